@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import Final
 
 import numpy as np
+from scipy.spatial.distance import cdist
 
 from agents.scene.body import SteeredBody
 from planning.arrays import Floats
@@ -21,7 +22,7 @@ from planning.world.router_spots import ROUTER_RADIUS_M, bars_path, list_wall_sp
 from protocol.messages import Point, Router
 
 ARM_M: Final = 1.0
-"""A router lies within this distance of where the person stood when they confirmed it."""
+"""A router lies within this distance of where the person stood when they put it down."""
 
 WIDEST_M: Final = 1.0
 """In a hall, a robot allows for so much of the estimate's error."""
@@ -36,6 +37,18 @@ _SHIFTS: Final = np.vstack(
 """(n, 2): the shifts of a goal that are tried, the shortest first."""
 
 
+class _Stack:
+    """Joins two arrays of capsules. The result is the same object while they are, so that a robot keeps its course."""
+
+    def __init__(self) -> None:
+        self._first = self._second = self._both = NO_CAPSULES
+
+    def of(self, first: Floats, second: Floats) -> Floats:
+        if first is not self._first or second is not self._second:
+            self._first, self._second, self._both = first, second, np.vstack([first, second]) if len(second) else first
+        return self._both
+
+
 class FloorRouters:
     """The obstacles that the routers are to one robot. Positions are metres in the map frame.
 
@@ -46,9 +59,8 @@ class FloorRouters:
     def __init__(self, routers: Callable[[], Sequence[Router]]) -> None:
         self._routers = routers
         self._made_of: tuple[Sequence[Router], Environment | None] = (), None
-        self._discs = self._minded = NO_CAPSULES
-        self._joined = NO_CAPSULES, NO_CAPSULES, NO_CAPSULES
-        """Some walls, the discs that count, and both together."""
+        self._discs = self._minded = self._islands = NO_CAPSULES
+        self._walls, self._ground = _Stack(), _Stack()
 
     def look(self, floor: Environment, free: Environment, body: SteeredBody, position: Point) -> None:
         """Begin a control period. ``free`` is where the robot's centre can be on the floor."""
@@ -59,15 +71,17 @@ class FloorRouters:
             self._discs = np.vstack([NO_CAPSULES, *(d for one in routers for d in _list_discs(one, floor, free, body))])
         # A robot has to be able to drive off a router that it has just dropped.
         minded = self._discs[np.hypot(*(self._discs[:, :2] - position).T) > self._discs[:, 4] + body.box.side_m]
-        self._minded = self._minded if np.array_equal(minded, self._minded) else minded
+        if not np.array_equal(minded, self._minded):
+            is_island = cdist(minded[:, :2], [one.position for one in routers]).min(axis=1) == 0.0
+            self._minded, self._islands = minded, minded[is_island]
 
     def add_to(self, walls: Floats) -> Floats:
-        """Some walls (w, 5) with the routers. The array stays the same while they do, so the course is kept."""
-        if not len(self._minded):
-            return walls
-        if self._joined[0] is not walls or self._joined[1] is not self._minded:
-            self._joined = walls, self._minded, np.vstack([walls, self._minded])
-        return self._joined[2]
+        """Some walls (w, 5) together with all that the routers may fill."""
+        return self._walls.of(walls, self._minded)
+
+    def add_islands_to(self, obstacles: Floats) -> Floats:
+        """Some capsules (o, 5) that paths lead round, together with the routers that lie in the open."""
+        return self._ground.of(obstacles, self._islands)
 
     def move_off(self, goal: Point, free: Environment, body: SteeredBody) -> Point:
         """The position nearest to a goal at which the robot is clear of the routers."""

@@ -255,6 +255,7 @@ class DriverSeat:
         if self._drives_in_parts:
             scene = self.strangers.guard(around.scene, near, self._path, is_wary=part.is_wary)
             around, silent = around._replace(scene=scene), self.strangers.ground
+        silent = self._routers.add_islands_to(silent)
         snapshot = self._snapshots.make(
             around, body, state, near, floor, task, teammates, silent, self._tables().destinations, now_s,
             is_cut_off=part.is_cut_off,

@@ -111,7 +111,7 @@ class Snapshot:
     teammates: Sequence[Teammate] = ()
     """The teammates that are heard, or were a moment ago."""
     silent: Floats = field(default_factory=lambda: NO_CAPSULES)
-    """(s, 5): the ground of robots that will not make way."""
+    """(s, 5): the ground of robots that will not make way, and routers that lie in the open."""
     forecasts: Mapping[str, PersonForecast] = field(default_factory=dict)
     """The forecasts of the persons who are near, or whom this robot escorts."""
     passers_by: Sequence[PersonForecast] = ()
