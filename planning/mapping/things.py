@@ -128,6 +128,7 @@ def _groups(cells: Floats) -> Iterator[Floats]:
         )
 
 
+@np.errstate(invalid="ignore", divide="ignore")  # raised within the buffer, at corners that are nearly straight
 def _cover(cells: Floats, walls: BaseGeometry, tiles: Tiles) -> list[shapely.Polygon]:
     """A rectangle around some cells, or their hull, or the same for each half of them."""
     corners = np.asarray(shapely.points(shapely.get_coordinates(shapely.MultiPoint(cells).convex_hull)))
