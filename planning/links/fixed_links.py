@@ -20,6 +20,9 @@ A robot moves when its link turns out weak, and a router cannot. With this reser
 lose nearly twice as much as stated, as concrete does in the place of an office wall.
 """
 
+AT_WORST: Final = Caution(PLANNED_SHARE, 1.0)
+"""Behind such walls, a link still needs a reserve for shadowing: the team plans over no link that it finds weak."""
+
 _HOPELESS_DB: Final = 30.0
 """A link that lacks so much has no chance. The kernels give margins only above zero, so they get this much more."""
 
@@ -33,8 +36,10 @@ def find_trunk_links(links: LinkModel, sites: Floats) -> Bools:
         known,
         wall_db=known.wall_db + WORST_WALLS * known.wall_doubt_db,
         floor_db=known.floor_db + WORST_WALLS * known.floor_doubt_db,
+        wall_doubt_db=0.0,
+        floor_doubt_db=0.0,
     )
-    at_worst = replace(links, radio=replace(links.radio, known=worse, caution=Caution(PLANNED_SHARE, 0.0)))
+    at_worst = replace(links, radio=replace(links.radio, known=worse, caution=AT_WORST))
     return links.matrix(sites) & at_worst.matrix(sites)
 
 

@@ -39,7 +39,7 @@ FLOORS = ("large21_as_it_is", "large22_as_it_is", "large23")
 ROBOTS, ROUTERS, AIM = 2, 3, 0.97
 
 LEG_S = 10.0
-"""Most legs take longer, so one further goal for each such time keeps a walk from repeating itself."""
+"""Most legs take longer, so one further goal for each such time keeps the person walking."""
 
 COLUMNS = ("contact", "promised", "promised alone", "routers alone", "(mean)", "five dropped", "(mean)")
 

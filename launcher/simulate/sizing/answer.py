@@ -43,6 +43,8 @@ class RoughAnswer(Struct, frozen=True, kw_only=True):
     """If no robot in a building climbs: the robots of all storeys that such chains need. One chain has fewer."""
     storeys: tuple[StoreyFacts, ...] | UnsetType = UNSET
     """Of a building, with the team of the first guess."""
+    routers: int | UnsetType = UNSET
+    """The placed routers of the scenario, which all these figures count on."""
 
     def reached_by(self, robots: int) -> float:
         """The share of the person's floor that a standing chain of any number of robots reaches."""

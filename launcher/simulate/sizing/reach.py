@@ -113,6 +113,7 @@ class ChainReach:
             persons=self._persons,
             standing=standing or UNSET,
             storeys=self.describe_storeys(robots),
+            routers=len(self._scenario.placed_routers) or UNSET,
         )
 
     def plan_routers(self) -> RouterPlanner:

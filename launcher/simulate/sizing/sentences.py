@@ -92,6 +92,8 @@ def explain_rough(rough: RoughAnswer) -> Iterator[str]:
             + f"As a rule of thumb, a walking person needs {ahead} more to go ahead."
             * (ahead > 0)
         ).rstrip()
+    if rough.routers:
+        yield f"Each share includes what the scenario's {counted(rough.routers, 'placed router')} can add."
     yield from _limits(rough, rough.storeys or ())
 
 

@@ -67,8 +67,10 @@ def test_the_chance_of_a_link_is_how_often_it_holds_among_the_radios_that_may_be
     assert held.min() < 0.2 and find_link_chances(LINKS, ROW[:1], ROW)[0] == pytest.approx(held, abs=0.1)
 
 
-def test_links_between_routers_stay_good_through_much_worse_walls_and_planned_links_do_not():
-    concrete = Coverage(replace(RADIO, wall_db=1.9 * RADIO.wall_db), ROOMS)
+def test_links_between_routers_stay_good_in_a_shadow_behind_worse_walls_and_planned_links_do_not():
+    concrete = Coverage(
+        replace(RADIO, wall_db=1.9 * RADIO.wall_db, power_dbm=RADIO.power_dbm - RADIO.shadowing_db), ROOMS
+    )
     trunk, planned = (
         concrete.shares(*ROW[np.argwhere(one).T]) for one in (find_trunk_links(LINKS, ROW), LINKS.matrix(ROW))
     )
