@@ -87,8 +87,10 @@ class RouterPlanner:
         starts = [base, *scenario.robots.starts, *(one.start for one in persons)]
         fits = roadmap.links.sight.contains(sites) & (cdist(sites, starts).min(axis=1) > OFF_STARTS_M)
         self._sites = np.vstack([base, sites[fits]])
-        self._linked = find_trunk_links(roadmap.links, self._sites)
-        self._chances = find_link_chances(roadmap.briefing.radio.nominal_links(world.free), self._sites, spots)
+        # The team plans among walls that are grown by the pose error, where two walls can merge into one.
+        drawn = roadmap.briefing.radio.nominal_links(world.free)
+        self._linked = find_trunk_links(roadmap.links, self._sites) & find_trunk_links(drawn, self._sites)
+        self._chances = find_link_chances(drawn, self._sites, spots)
         paces = [scenario.robots.speed_m_s / one.speed_m_s for one in persons if not one.heeds]
         self._in_time = IN_TIME * min([1.0, *paces])
 
