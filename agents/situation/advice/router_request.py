@@ -30,7 +30,7 @@ HERE_M: Final = 3.0
 """The person is asked when a good spot is so near. They still find it if their position is a little off."""
 
 LIKELY: Final = 0.6
-"""A router is spent on a break that has this chance."""
+"""A router is spent on a break that has this chance if the person walks on."""
 
 AROUND_M, NEARLY = 25.0, 0.9
 """A spot is worth the floor that it adds within this walk. This share of a later spot's worth is enough."""
@@ -62,10 +62,10 @@ def ask_for_router(now: AdviceSnapshot) -> str:
 
 
 def _best_db(request: AdviceRequest, positions: Floats, after_s: float) -> Floats:
-    """The expected margins (n,) at some positions (n, 2), when the robots have driven on for some time."""
+    """The margins (n,) to count on at some positions (n, 2), when the robots have driven on for some time."""
     members = [walk(np.array(one.path), np.array([one.speed_m_s * after_s]))[0] for one in request.members]
     radios = pulled_inside(request.links.sight, np.array([*members, *request.links.working_routers.values()]))
-    return np.asarray(request.links.expected_margins_db(radios[:, None], positions).max(axis=0))
+    return np.asarray(request.belief.between(radios, positions).sure_db.max(axis=0))
 
 
 def _will_robots_help(request: AdviceRequest) -> bool:
@@ -83,8 +83,9 @@ def _is_best_spot(now: AdviceSnapshot, request: AdviceRequest) -> bool:
     here_db = _best_db(request, np.array([request.position]), 0.0)[0]
     if now.margin_db is not None and here_db < AMPLE_DB <= now.margin_db:  # the model is wrong here
         return False
-    ends = ahead_db[:, -1] < LOW_DB
-    if chances @ ends < LIKELY:
+    ends = ahead_db[:, -1] < GOOD_DB
+    goes_on = (paths[:, -1] != paths[:, -2]).any(axis=1)  # a person who rests on the way needs the router afterwards
+    if chances @ ends < LIKELY * max(chances @ (goes_on | ends), LIKELY):
         return False
     path = paths[(chances * ends).argmax()]
     spots = choose_spots(request.links.sight, path, request.person.trail, path, HERE_M).positions
