@@ -91,13 +91,12 @@ class NodeDrops:
             return None
         (x, y), error_m = guess
         error_m += abs((person.track.time_s if person.track else now_s) - down_s) * self._team.person_speed_m_s
-        asked_s, asked = self._carried.asked.get(name, (-math.inf, person))
         is_sure = person.track is None or (len(person.ranged_by) >= 2 and error_m <= 2.0 * EXACT_M)
         error_m = error_m if is_sure else math.hypot(error_m, WALKS_M)
-        if not is_sure and down_s < asked_s + OBEYS_S and (guess := asked.best_guess):
+        if not is_sure and (asked := self._carried.asked.get(name)) and down_s < asked.time_s + OBEYS_S:
             # Without good ranges the track walks on while the person stops, so the estimate at the request is better.
-            spots = choose_spots(self._requests.world.likely, np.array([guess[0]]), asked.trail)
-            (x, y), error_m = spots.positions[0].tolist(), math.hypot(guess[1], WALKS_M)
+            spots = choose_spots(self._requests.world.likely, np.array([asked.position]), asked.trail)
+            (x, y), error_m = spots.positions[0].tolist(), math.hypot(asked.error_m, WALKS_M)
         if error_m > UNKNOWN_M:
             return None
         return Router(name=name, position=(round(x, 2), round(y, 2)), error_m=round(max(error_m, EXACT_M), 1))

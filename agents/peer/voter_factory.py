@@ -308,7 +308,7 @@ class VoterBuilder:
         for each in sightings:
             each.watch(self.robot)
         if self.carried.next_of(name):
-            parts.append(NodeDropper(name, self.orders, self.carried, self.tables().world.free.rooms))
+            parts.append(NodeDropper(name, self.orders, self.tables().world.free.rooms, self.carried))
         return [*parts, self.robot]
 
     def _steered_robot(self, held: HeldGround, watched: dict[str, WatchedPerson]) -> tuple[SteeredRobot, Surveyor]:

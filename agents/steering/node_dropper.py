@@ -19,23 +19,31 @@ class NodeDropper:
     Args:
         name: of the robot.
         orders: the leader's orders.
-        carried: knows who carries which router, and publishes the report.
         rooms: of the map, to name the place.
+        carried: knows who carries which router, and publishes the report; None: the robot has only nodes.
     """
 
     hears = frozenset({"deployment"})
     next_s = math.inf
 
-    def __init__(self, name: str, orders: StandingOrders, carried: CarriedRouters, rooms: Sequence[Room] = ()) -> None:
+    def __init__(
+        self, name: str, orders: StandingOrders, rooms: Sequence[Room] = (), carried: CarriedRouters | None = None
+    ) -> None:
         self._name, self._orders, self._carried, self._rooms = name, orders, carried, rooms
         self._ordered: str | None = None
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Try once for each time that the orders begin to name a router of this robot."""
         for router, position in event.dropped if isinstance(event, Woken) else ():
-            self._carried.put_down(router, PutDown(now_s, position))
+            if self._carried is not None:
+                self._carried.put_down(router, PutDown(now_s, position))
             yield Record(LogLine(level="info", text=f"dropped {router} at {describe_place(position, self._rooms)}"))
         latest, before = self._orders.latest, self._ordered
         self._ordered = latest.drops.name if latest and latest.drops else None
-        if self._ordered and before != self._ordered == self._carried.next_of(self._name):
+        if self._ordered and self._ordered != before and self._carries(self._ordered):
             yield DropNode(self._ordered)
+
+    def _carries(self, router: str) -> bool:
+        if self._carried is None:
+            return router.startswith(f"{self._name}_node")
+        return router == self._carried.next_of(self._name)

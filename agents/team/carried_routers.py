@@ -6,15 +6,12 @@ Each carrier repeats ``router_down`` for the rest of the mission, so a peer that
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable
-from typing import TYPE_CHECKING, NamedTuple
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
 
 from agents.briefing import Team
 from agents.role import Effect, Event, Heard, Publish
 from protocol.messages import DeploymentOrder, Point, RouterDown
-
-if TYPE_CHECKING:
-    from agents.tracking.target import Target
 
 SOON_S, REPEAT_S = 0.5, 3.0
 """A carrier repeats a new report at the first interval, and at the second when it is older than that."""
@@ -25,6 +22,15 @@ class PutDown(NamedTuple):
 
     time_s: float
     position: Point | None = None
+
+
+class Asked(NamedTuple):
+    """When a person was asked for a router, their estimated position then, and the path that they had come."""
+
+    time_s: float
+    position: Point
+    error_m: float
+    trail: Sequence[Point]
 
 
 class CarriedRouters:
@@ -38,8 +44,8 @@ class CarriedRouters:
         """Router → who carries it at the start."""
         self.carriers |= {f"{robot}_node{number}": robot for robot in team.robots for number in numbers}
         self.down: dict[str, PutDown] = {}
-        self.asked: dict[str, tuple[float, Target]] = {}
-        """Router → when this peer last began to ask a person for it, and the estimate of that person then."""
+        self.asked: dict[str, Asked] = {}
+        """Router → this peer's last request for it."""
         self._reports_s: dict[str, float] = {}
         """Router that this peer has put down → when it reports that next."""
 

@@ -25,7 +25,7 @@ from agents.situation.advice.rules import CRAWLS, IDLE_S, choose_advice
 from agents.situation.advice.snapshot import AdviceSnapshot
 from agents.situation.advice.stairs_advice import warn_of_robot
 from agents.team.allegiance import Allegiance
-from agents.team.carried_routers import CarriedRouters
+from agents.team.carried_routers import Asked, CarriedRouters
 from agents.team.direction import Direction
 from agents.team.latest_reports import LatestReports
 from agents.team.link_margins import AMPLE_DB, Margins
@@ -103,7 +103,7 @@ class Advisor:
         inform: gives a link model what the team has learned of its radio.
         direction: has the gap, if there is one, and says whether this peer acts; None: only a leader advises.
         margins: returns what is measured of the links.
-        carried: knows which routers the person still carries.
+        carried: knows which routers the person still carries; None: all that they had.
     """
 
     hears = frozenset[str]()
@@ -125,10 +125,9 @@ class Advisor:
         inform: Callable[[LinkModel], LinkModel] = lambda links: links,
         direction: Direction | None = None,
         margins: Callable[[], Margins] = Margins,
-        *,
-        carried: CarriedRouters,
+        carried: CarriedRouters | None = None,
     ) -> None:
-        self._carried = carried
+        self._carried = carried or CarriedRouters(team)
         self._inform, self._direction, self._margins = inform, direction, margins
         self._team, self._person, self._radio, self._job = team, person, radio, f"{ADVISING} {person.name}"
         self._tables, self._links, self._allegiance, self._orders = tables, tables().nominal_links, allegiance, orders
@@ -274,8 +273,9 @@ class Advisor:
             advice = structs.replace(advice, epoch=term.epoch)
         else:
             return ()
-        if advice.put_down and (last := self._last) and last.request and last.unasked_s == last.now_s:
-            self._carried.asked[advice.put_down] = now_s, last.request.person
+        request = self._last.request if self._last and self._last.unasked_s == self._last.now_s else None
+        if advice.put_down and request and (guess := request.person.best_guess):
+            self._carried.asked[advice.put_down] = Asked(now_s, *guess, request.person.trail)
         if advice.is_at_limit:
             self.at_limit_s = now_s
         valid_for_s = 2.4 * CALM_S if self._is_calm else 4.4 * LOOK_S  # some may be lost

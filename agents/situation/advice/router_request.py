@@ -69,7 +69,10 @@ def _best_db(request: AdviceRequest, positions: Floats, after_s: float) -> Float
 
 
 def _will_robots_help(request: AdviceRequest) -> bool:
-    here = np.array([request.position])
+    here, apart_m = np.array([request.position]), request.links.sight.space.distance_m
+    reach_m = WAITS_S * request.robot_speed_m_s
+    if any(one.speed_m_s and apart_m(one.path[0], request.position) < reach_m for one in request.members):
+        return True
     return bool(_best_db(request, here, WAITS_S)[0] >= _best_db(request, here, 0.0)[0] + AMPLE_DB - GOOD_DB)
 
 

@@ -88,7 +88,7 @@ def test_the_review_finds_the_corner_that_touches_a_wall():
     times_s = np.linspace(0.0, 1.0, 11)
     shape = {"headings_rad": times_s.clip(max=drive(0.0, 1.0).heading_rad), "footprint": HULL.footprint}
     trail = Trail("robot1", "robot", 0.5, 1.0, times_s, np.tile((1.0, 0.4), (11, 1)), **shape)
-    trace = SimpleNamespace(testimony=None, true_floor=ALLEY, trails=[trail], control_hz=10.0, bumps=())
+    trace = SimpleNamespace(testimony=None, true_floor=ALLEY, trails=[trail], control_hz=10.0, routers=(), bumps=())
     (sentence,) = describe_hits(trace, find_wall_contacts(trace, ALLEY), None)
     assert sentence.startswith("robot1 hit a wall 1 time, first at 0.3 s")
 

@@ -46,6 +46,7 @@ export class Signals {
     if (!isNew && (isObeyed || performance.now() < this.#told_ms + AGAIN_MS[what])) return;
     [this.#told, this.#told_ms] = [what, performance.now()];
     signal(TUNES[what]);
-    if (isNew || !talks) say(what === "none" ? "No advice. Do not go on." : `${what === "router" ? PUT_DOWN : ADVICE[what]}.`);
+    if (isNew || !talks)
+      say(what === "none" ? "No advice. Do not go on." : `${what === "router" ? PUT_DOWN : ADVICE[what]}.`);
   }
 }
