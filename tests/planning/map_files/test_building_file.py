@@ -13,8 +13,6 @@ import yaml
 from planning.environment import Environment
 from planning.map_files.text_file import UnreadableMap
 
-PIXEL_M = 0.05
-
 
 def edge(first: int, last: int, **more: Any) -> list[Any]:
     return [first, last, more]

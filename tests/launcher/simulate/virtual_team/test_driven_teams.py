@@ -18,8 +18,6 @@ from launcher.simulate.virtual_team import simulate
 from tests.missions import WHOLE_DEPLOYMENTS
 from tests.places import ROOT
 
-FOLDER = str(ROOT / "examples")
-
 
 @cache
 def example() -> Preparation:
