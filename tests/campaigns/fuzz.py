@@ -24,6 +24,7 @@ from pathlib import Path
 from typing import Final, Literal
 
 import msgspec
+from msgspec import structs
 
 from agents.mission import Mission, RangingModel
 from agents.peer.composition import Casting
@@ -60,7 +61,8 @@ ROOMS = Environment([(0, 0), (8, 0), (8, 3), (9, 3), (9, 0), (17, 0), (17, 6), (
 
 def make_team(*, announces: bool = True, topology: TreeMethod = "optimum") -> Mission:
     """A small team in two rooms."""
-    return make_mission((1.0, 1.0), (3.0, 3.0), [(2.0, 1.0), (1.0, 2.0)], announces=announces, topology=topology)
+    made = make_mission((1.0, 1.0), (3.0, 3.0), [(2.0, 1.0), (1.0, 2.0)], announces=announces, topology=topology)
+    return structs.replace(made, nodes=1)
 
 
 class Witnessed(PeerShell):

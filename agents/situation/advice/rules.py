@@ -94,7 +94,9 @@ def failed_link(now: AdviceSnapshot) -> Iterator[Advice]:
         return
     gained_db, promised_db, is_open = now.breaks.expect_gains(now.request, failure, now.goals)
     has_passed = (is_open or not failure.has_broken) and now.now_s > failure.weak_s + PASSES_S
-    is_mended = (gained_db >= GAINED_DB or has_passed) and (now.margin_db or 0.0) >= GOOD_DB and not is_repeated
+    # After a second break, only a robot that has arrived is reason to try again. Another may be waiting for the person.
+    has_gained = gained_db >= GAINED_DB and not (is_repeated and now.drives)
+    is_mended = (has_gained or (has_passed and not is_repeated)) and (now.margin_db or 0.0) >= GOOD_DB
     if not is_mended or (promised_db >= PROMISED_DB and now.drives):
         how = "has broken twice" if is_repeated else "has broken" if failure.has_broken else "has been weak"
         yield _await_robots(now, f"the person's link {how} here", failure.stopped_s, helps=promised_db >= PROMISED_DB)

@@ -58,7 +58,7 @@ class LightCasting:
         self.sight = AgentSight(CORNER, CORNER.inflated(AGENT_RADIUS_M))
         self.truth = SimpleNamespace(physics=lambda _: None)
 
-    def staged(self, *_: object) -> LightCasting:
+    def staged(self, *_: object, **__: object) -> LightCasting:
         return self
 
     def cast(

@@ -61,6 +61,13 @@ def test_the_person_waits_once_for_the_robot_although_the_link_is_good_again(loo
     assert look(60.0, 40.0, POST) == "go"
 
 
+def test_after_a_second_break_the_person_goes_on_when_a_robot_has_arrived(look):
+    before = (19.5, 1.5)  # as near to the person as the post, but without a view round the corner
+    for now_s, margin_db in ((0.0, -math.inf), (2.0, -math.inf), (3.0, 25.0), (6.0, -math.inf), (8.0, -math.inf)):
+        look(now_s, margin_db, before, POST)
+    assert [look(10.0, 25.0, POST, drives=True), look(13.0, 25.0, POST)] == ["wait", "go"]
+
+
 def test_with_all_robots_at_their_posts_the_limit_stands_until_the_person_has_left(look):
     assert look(0.0, 5.0, ROBOT) == "wait", "the warning comes before the break"
     assert [look(0.5, 1.0, ROBOT), look(2.0, 25.0, ROBOT)] == ["back", "wait"]
