@@ -33,6 +33,9 @@ SHADOW_M, LACK_M, FARTHEST_M = 6.0, 4.0, 12.0
 """What a reading adds to the model falls to 1/e over the first distance, as shadowing does. What it takes away may be
 an unknown wall, and stays almost whole for half of the second distance. Beyond the third, a reading says nothing."""
 
+SAME_M: Final = 1.5
+"""A link whose ends are so near to those of a failed one is not tried again."""
+
 WALL_DB: Final = 6.0
 """A link that loses so much more than a measured one passes another wall, so the reading lessens no doubt of it."""
 
@@ -101,6 +104,22 @@ class LinkBelief:
             # What the model cannot explain, such as a signal that comes round a corner, may end with any step.
             doubts_db[is_near] = np.hypot(doubts_db[is_near], credit_db) * (1.0 - likeness * (lost_db <= WALL_DB))
         return Believed(margins_db, doubts_db)
+
+    def drop_failed(self, linked: Bools, stops: Floats) -> Bools:
+        """Some links (n, n) among stops (n, 2), without those that are measured to fail against the model.
+
+        It costs little, and serves the planners that keep large tables of the model's links.
+        """
+        if not self.measured.readings:
+            return linked
+        ends, read_db, surprises_db = self._surprises
+        if not (fails := (read_db + surprises_db < FAILING_DB) & (surprises_db < 0.0)).any():
+            return linked
+        near = np.flatnonzero(cdist(ends[fails, 0], stops).min(axis=0) < SAME_M)
+        rows, _ = find_nearest_links(cdist(ends[:, 0], stops[near]), cdist(ends[:, 1], stops[near]), SAME_M)
+        linked = linked.copy()
+        linked[np.ix_(near, near)] &= ~(fails[rows] & (rows >= 0))
+        return linked
 
     def predict_db(self, p: Floats, q: Floats) -> Floats:
         """The model's own margins from p to q, whose poses are not exact. Shapes (..., 2) broadcast."""

@@ -98,6 +98,8 @@ class Margins:
     """Of each robot and person that has had one by radio."""
     readings: tuple[Reading, ...] = ()
     """Of the present links, and of those that have lately been weak or broken."""
+    places: Mapping[str, Point] = field(default_factory=dict)
+    """Where each robot is that reports a position. One that takes no part in plans still relays."""
     persons: frozenset[str] = frozenset()
     """The peers that pass nothing on."""
     failures: Mapping[str, LinkFailure] = field(default_factory=dict)

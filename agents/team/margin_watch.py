@@ -110,6 +110,7 @@ class MarginWatch:
                 routes[name] = routes[name]._replace(failed_s=now_s)
         self.margins = replace(
             measured, good_places=places, steady=frozenset(steady), good_routes=routes,
+            places={name: at for name, at in heard.items() if name in team.robots},
             readings=self._list_readings(unheard, now_s),
             failures={name: one for name in team.persons if (one := self._follow(name, heard, unheard, now_s))},
         )  # fmt: skip
@@ -160,9 +161,11 @@ class MarginWatch:
         if self._sensitivity_dbm is None:
             return {}
         found: dict[frozenset[str], float] = {}
-        carried, has_mute_routers = self._carried(), not self._routers().keys() <= self._team.routers.keys()
+        team, routers = self._team, self._routers()
+        members = {team.base, *team.robots, *team.persons, *team.routers, *routers} - {*self._carried()}
+        has_mute_routers = not routers.keys() <= team.routers.keys()
         for end, link in self._links.reported(now_s):
-            if end in unheard or end in carried or link.to in carried or link.by == "ranged":
+            if end in unheard or end not in members or link.to not in members or link.by == "ranged":
                 continue
             before, smoothed_db = self._read.get((end, link.to), (None, math.inf))
             if before is None or (link.delivery, link.signal_dbm) != (before.delivery, before.signal_dbm):

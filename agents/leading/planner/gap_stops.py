@@ -90,7 +90,7 @@ class GapStops:
         if links.radio is not None and roadmap.team.base in request.unheard:  # whatever the model says
             base = self._rows[roadmap.team.base_position]
             direct[:members, base] = direct[base, :members] = False
-        self._linked = links.add_routers(direct, stops, stops)
+        self._linked = links.add_routers(request.belief.drop_failed(direct, stops), stops, stops)
         self._stops, doors = stops, find_doors(request.world.likely).gaps(roadmap.apart_m)
         self._door_s2 = DOOR_S2 * _within(stops, doors, 0.0)
         self._drives_s = cache_method(self._find_drives_s, None)

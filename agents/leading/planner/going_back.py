@@ -76,6 +76,8 @@ def go_back(roadmap: Roadmap, request: PlanRequest, tasks: Sequence[RobotTask]) 
     if (lost := min(awaited, key=lambda name: len(routes[name].margins_db), default=None)) is None:
         return tuple(tasks)
     free = {one.robot for one in tasks} - request.sent.keys() - request.homeward.keys()
+    if not _list_lost(request):  # the others serve a person
+        free &= {lost}
     back = {
         name: send_back(name, find_good_place(roadmap, request, name) if name == lost else roadmap.park(name, at), lost)
         for name, at in routes[lost].robots.items()
@@ -84,13 +86,17 @@ def go_back(roadmap: Roadmap, request: PlanRequest, tasks: Sequence[RobotTask]) 
     return (*back.values(), *(one for one in tasks if one.robot not in back))
 
 
+def _list_lost(request: PlanRequest) -> list[str]:
+    return [one.name for one in request.targets if request.margins.routes_db.get(one.name, -math.inf) < FAILING_DB]
+
+
 def _is_awaited(roadmap: Roadmap, request: PlanRequest, member: str) -> bool:
     """Whether the robots go back for a member now. A silent robot matters only if it has taken a person's contact."""
     team, margins, route = roadmap.team, request.margins, request.margins.good_routes[member]
     speeds_m_s, passed_s = [*map(team.speed_of, route.robots)], request.time_s - route.failed_s
     if not speeds_m_s or not 0.0 <= passed_s < RETURNS_S + RETURNS_M / min(speeds_m_s) or member in request.sent:
         return False
-    lost = [one.name for one in request.targets if margins.routes_db.get(one.name, -math.inf) < FAILING_DB]
+    lost = _list_lost(request)
     if member in team.persons:
         is_slow = max(speeds_m_s) < KEEPS_UP * team.person_speed_m_s
         if not (is_slow and passed_s > MISSED_S and member in lost and member == request.targets[0].name):

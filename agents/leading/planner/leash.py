@@ -38,7 +38,8 @@ def hold_on_leash(
         relays: the planned ones. They, the present ones and the first escorts keep the doubt as a reserve.
         persons: groups of positions (g, 2) that must stay covered; metres, map frame.
     """
-    heard = {name: at for name, at in request.onset.places.items() if name not in request.unheard}
+    places = {**request.margins.places, **request.onset.places}
+    heard = {name: at for name, at in places.items() if name not in request.unheard}
     names, belief, held = [*heard], request.belief, {}
     here = np.array([*heard.values(), *request.links.working_routers.values()])
     margins_db, base = belief.between(here, here).margins_db, names.index(roadmap.team.base)
@@ -57,9 +58,11 @@ def hold_on_leash(
         routes_db = _find_routes_db(trials_db, base)
         is_weak = routes_db[:, : len(names)] < least_db
         # A robot that has just overrun the end of its link is not free to go on, while the reports lag behind.
-        is_weak[:, row] |= (routes_db[:, row] < FAILING_DB) & (
-            request.margins.routes_db.get(task.robot, 0.0) >= GOOD_DB
-        )
+        if (route := request.margins.fewest_hops.get(task.robot)) and {*route} <= {
+            *names,
+            *request.links.working_routers,
+        }:
+            is_weak[:, row] |= routes_db[:, row] < FAILING_DB
         is_barred = np.asarray(is_weak.any(axis=1))
         for person, cover in () if task.escorts else zip(persons, covers, strict=True):
             others = (is_member | (routes_db >= FAILING_DB)) & (np.arange(len(here)) != row)  # a router needs a route

@@ -46,8 +46,10 @@ def read_tree(team: Team, request: PlanRequest, demands: Mapping[str, Demand], g
     relays = [name for _, name in edges if name in goals]
     order = (*relays, *(name for name in goals if name not in relays))
 
+    joined = [at for name, at in routers.items() if name in request.margins.routes_db or name not in team.routers]
+
     def state_of(name: str) -> Literal["kept", "at_risk", "given_up"]:
-        radios = np.array([team.base_position, *goals.values(), *routers.values()])
+        radios = np.array([team.base_position, *goals.values(), *joined])
         if (
             name == request.targets[0].name
             or request.belief.cover(radios, demands[name].guesses).max(axis=0).mean() >= COVERED

@@ -148,7 +148,7 @@ class SceneMaker:
         over them.
         """
         for links in dict.fromkeys((request.links, request.links.strained, request.links.strained.unmeasured)):
-            network_to = cache(partial(StopNetwork, stops, links, direct=self._link_by_radio(stops, links)))
+            network_to = cache(partial(StopNetwork, stops, links, direct=self._link_by_radio(stops, links, request)))
             crew = []
             for target, forecast in zip(request.targets, forecasts, strict=True):
                 network = network_to(_links_to(target, links, request.world.likely))
@@ -158,11 +158,12 @@ class SceneMaker:
                 break
         return crew
 
-    def _link_by_radio(self, stops: Stops, links: LinkModel) -> Bools | None:
+    def _link_by_radio(self, stops: Stops, links: LinkModel, request: PlanRequest) -> Bools | None:
         """The direct links among the stops; None if they follow from the lines of sight, which the stops have."""
         if links.radio is None:
             return None
-        return self._link_memory(links.without_routers).matrix(stops.positions[: -len(self.model.graph)])
+        linked = self._link_memory(links.without_routers).matrix(stops.positions[: -len(self.model.graph)])
+        return request.belief.drop_failed(linked, stops.positions)
 
     def _speed_m_s(self, target: Target) -> float:
         return self._team.persons[target.name].speed_m_s

@@ -50,7 +50,7 @@ RADIOS: Final[dict[RadioName, OfferedRadio]] = {
             "2.4ghz",
             "a radio at 2.4 GHz that passes walls",
             "Wi-Fi or mesh at 2.4 GHz: passes a few ordinary walls",
-            (*_THROUGH_WALLS, ("wall_db", 7.0, "the loss in a wall, until the team has measured it")),
+            (*_THROUGH_WALLS, ("wall_db", 7.0, "the loss in a wall: the team's first guess, and the simulation's")),
         ),
         OfferedRadio(
             "5ghz",
@@ -59,7 +59,7 @@ RADIOS: Final[dict[RadioName, OfferedRadio]] = {
             (
                 *_THROUGH_WALLS,
                 ("frequency_ghz", 5.2, ""),
-                ("wall_db", 12.0, "the loss in a wall, until the team has measured it"),
+                ("wall_db", 12.0, "the loss in a wall: the team's first guess, and the simulation's"),
             ),
         ),
     )

@@ -62,3 +62,10 @@ def test_no_route_leads_over_a_person():
     links_db = {frozenset((one, "agent")): 30.0 for one in ("base", "robot1")}
     margins = Margins("base", links_db, persons=frozenset({"agent"}))
     assert margins.routes_db.keys() == margins.fewest_hops.keys() == {"base", "agent"}
+
+
+@pytest.mark.parametrize(("margin_db", "is_kept"), [(-np.inf, False), (10.0, True)])
+def test_a_planners_table_loses_only_the_links_at_a_failure(margin_db, is_kept):
+    ends, stops = (BASE, (15.0, 1.5)), np.array([BASE, (15.5, 1.5), (12.0, 1.5)])
+    belief = LinkBelief(LINKS, CORNER, Margins(readings=(Reading(ends, ends, margin_db),)))
+    assert belief.drop_failed(LINKS.matrix(stops), stops).tolist() == [[1, is_kept, 1], [is_kept, 1, 1], [1, 1, 1]]

@@ -137,3 +137,23 @@ def test_a_link_whose_signal_has_just_vanished_is_not_taken_for_perfect(team):
     watch, steps = MeasuredTeam(team.roadmap.team), ((3.0, 20.0), (0.5, math.inf), (1.0, math.inf))
     found_db = [watch.measure(for_s, {"base agent": db}).routes_db["agent"] for for_s, db in steps]
     assert found_db == [20.0, FAILING_DB, math.inf]
+
+
+def test_a_robot_that_takes_no_part_in_the_plan_still_relays_and_is_not_left_behind(team):
+    watch, places = MeasuredTeam(team.roadmap.team), {"robot1": (21.3, 1.5), "robot2": GOAL}
+    margins = watch.measure(3.0, {"base robot1": 25.0, "robot1 robot2": 25.0}, **places)
+    for robot, source in (("robot1", "leash"), ("robot2", "")):
+        request = make_request(team, stand(BASE, **{robot: places[robot]}), WALK, margins=margins)
+        assert hold_on_leash(team.roadmap, request, [RobotTask(robot=robot, goal=WALK[0])], ())[0].source == source
+
+
+def test_the_weak_link_of_a_spare_does_not_call_back_the_relay_of_the_person(team):
+    watch, links_db = MeasuredTeam(team.roadmap.team), {"base robot1": 30.0, "robot1 agent": 30.0}
+    watch.measure(3.0, links_db | {"robot1 robot2": 11.0}, robot1=(9.0, 1.5), robot2=(18.0, 1.5))
+    margins = watch.measure(0.5, links_db | {"robot1 robot2": 0.0}, robot2=(19.0, 1.5))
+    tasks = team.team_planner().plan(ask(team, watch, margins)).tasks
+    assert [one.robot for one in tasks if one.source == "return"] == ["robot2"]
+
+
+def test_a_link_to_an_invented_name_is_ignored(team):
+    assert not MeasuredTeam(team.roadmap.team).measure(1.0, {"base nobody": 30.0}).links_db
