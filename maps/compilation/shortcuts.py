@@ -5,19 +5,24 @@ A kernel computes the same with and without them, so all processes share one cac
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, Final
 
+from llvmlite.binding import Linkage
 from numba.core.codegen import CPUCodeLibrary
 from numba.core.typing.templates import builtin_registry
 from numba.np import arrayobj
 
 from maps.compilation.callee import treat_numpy_as_callees
 
+INLINED_LINES: Final = 170
+"""LLVM hardly ever inlines a function with more lines of intermediate code."""
+
 
 def take_shortcuts() -> None:
     """Make all these changes. They hold for this whole process."""
     _shorten_errors()
     _optimise_once()
+    _optimise_callees_once()
     treat_numpy_as_callees()
 
 
@@ -46,3 +51,29 @@ def _optimise_once() -> None:
         module.data_layout = library._codegen._data_layout
 
     CPUCodeLibrary._optimize_functions = set_layout
+
+
+def _optimise_callees_once() -> None:
+    """Have numba leave a large callee as it is, instead of optimising it again in each kernel that calls it.
+
+    Such copies are most of the intermediate code: the line of sight is in dozens of kernels. The optimiser drops a
+    function that is marked as available elsewhere, so the callee's finished code is linked in again afterwards.
+    """
+    optimise = CPUCodeLibrary._optimize_final_module
+
+    def optimise_the_rest(library: Any) -> None:
+        copies = (one for one in library._final_module.functions if one.linkage == Linkage.linkonce_odr)
+        large = [one for one in copies if _stays_a_call(one)]
+        for function in large:
+            function.linkage = Linkage.available_externally
+            function.add_function_attribute("noinline")
+            function.add_function_attribute("optnone")
+        optimise(library)
+        for callee in dict.fromkeys(library._linking_libraries) if large else ():
+            library._final_module.link_in(callee._get_module_for_linking(), preserve=True)
+
+    CPUCodeLibrary._optimize_final_module = optimise_the_rest
+
+
+def _stays_a_call(function: Any) -> bool:
+    return str(function).count("\n") > INLINED_LINES and b"alwaysinline" not in b" ".join(function.attributes)
