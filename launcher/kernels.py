@@ -36,6 +36,7 @@ PARTS: tuple[str, ...] = (
     "planning.crews",
     "planning.scans",
     "planning.storeys",
+    "planning.rays",
     "planning.references",
     "estimation.references",
     "planning.cells",

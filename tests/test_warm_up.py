@@ -302,5 +302,10 @@ print(*(module.split(".")[1] for module, _, _ in compiled("planning.")))
 
 
 def test_the_installation_compiles_exactly_what_the_demo_needs() -> None:
-    mission = prepare(ROOT / "launcher" / "scenarios" / "rescue.toml", lambda _: None).mission
+    mission = prepare(ROOT / "launcher" / "scenarios" / "demo.toml", lambda _: None).mission
     assert kernel_parts(mission) == launcher.kernels.DEMO_PARTS
+
+
+def test_every_part_of_a_package_can_be_asked_for() -> None:
+    parts = {f"{one}.{part}" for one in ("planning", "estimation") for part in import_module(f"{one}.warm_up").PARTS}
+    assert parts == set(launcher.kernels.PARTS)

@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from launcher.review.judging.report import Metrics
     from launcher.run.live.run import RunOutcome
 
-DEMO = "rescue"
+DEMO = "demo"
 
 PARTLY_CONFIRMED = 3
 """Exit status of an order that some voters have, but that is not confirmed."""
@@ -54,7 +54,7 @@ def demo(
     verbose: Verbose = False,
     real_time_factor: RealTimeFactor = None,
 ) -> None:
-    """Run the demo: six simulated robots find a person in an office, follow, and close the gap when a relay dies."""
+    """Run the demo: two simulated Jackals and a router keep a person in contact, and replace a relay that dies."""
     with plainly():
         _run(DEMO, name, duration_s, console=console, live=live, verbose=verbose, factor=real_time_factor)
 

@@ -1,4 +1,4 @@
-"""Processor time of teams of real processes beside the baseline commit: the demo, and one that stands."""
+"""Processor time of teams of real processes beside the baseline commit: that of `rescue`, and one that stands."""
 
 from __future__ import annotations
 
@@ -23,10 +23,10 @@ TITLES = (
 
 def measure(size: Size, folder: Path) -> Table:
     baseline = export(BASELINE, folder / "baseline")
-    demo = (baseline / "launcher" / "scenarios" / "rescue.toml").read_text(encoding="utf-8")
+    rescue = (baseline / "launcher" / "scenarios" / "rescue.toml").read_text(encoding="utf-8")
     standing = field_conditions("office", *STARTS["office"]).replace('"tour"', '"goals"')
     cases = (
-        ("the demo, before its faults", demo, 1.25),
+        ("`rescue`, before its faults", rescue, 1.25),
         ("8 peers under field conditions, the person stands", standing, 1.25),
     )
     runs, window_s = size.count(1), size.seconds(30.0)

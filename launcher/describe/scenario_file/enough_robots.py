@@ -93,6 +93,8 @@ def check_robots_suffice(
         )
     if not beyond and most <= count:
         return ()
+    if not beyond and most <= most_relays:
+        return (f"some positions need {counted(most, 'relay')}, so a carried router has to be put down on the way",)
     beyond = beyond or f"some positions on this map need {counted(most, 'robot')}"
     unless = ", unless carried routers are put down in time" * (most_relays > count)
     return (

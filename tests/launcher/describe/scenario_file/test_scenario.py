@@ -379,7 +379,7 @@ def test_fewer_robots_than_another_place_needs_is_a_warning(write: Write) -> Non
 @pytest.mark.parametrize("name", packaged())
 def test_packaged_scenarios_are_sound(name: str) -> None:
     preparation = prepared(find_scenario(name))
-    assert preparation.mission.team == {"rescue": "office"}.get(name, name), "programs know the demo by its team"
+    assert preparation.mission.team == ("office" if name in ("demo", "rescue") else name), "programs know these teams"
 
 
 def test_a_taken_port_is_named(write: Write) -> None:

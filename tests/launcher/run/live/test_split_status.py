@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
 from launcher.run.live.observer import Status, TeamView
 from launcher.run.live.person_view import ContactView
 from protocol.buses.bus import BusEvent, Received
 from protocol.keys import Address
-from protocol.messages import ChainReport, Envelope, Heartbeat, encode
+from protocol.messages import ChainReport, Envelope, Heartbeat, RouterStatus, encode
 from tests.split_team import DIES_S, MISSION, split_mission
 from tests.terminal_text import panel_of, rows_of
 
@@ -51,3 +53,12 @@ def test_a_report_counts_although_a_later_message_of_another_kind_has_overtaken_
         envelope = Envelope(sender="base", incarnation=0, sequence=sequence, sent_at_s=1.0, body=body)
         view.handle(Received(Address("team", "base", envelope.kind).key, encode(envelope)), 1.0)
     assert view.status(1.0).chain == broken
+
+
+def test_the_panel_names_only_the_routers_that_have_been_put_down() -> None:
+    states = {"one": "put_down", "two": "carried", "hall": "placed"}
+    routers = tuple(RouterStatus(name=name, state=one, is_heard=True, carrier="agent") for name, one in states.items())
+    chain = ChainReport(epoch=1, leader="base", holds=True, since_s=0.0, links=(), text="", routers=routers)
+    status = status_at([], 1.0)
+    assert "Routers" not in rows_of(status, MISSION, 1.0)
+    assert rows_of(replace(status, chain=chain), MISSION, 1.0)["Routers"] == "the person has put one down"
