@@ -51,6 +51,8 @@ def hold_on_leash(
         if task.robot not in heard or task.robot in request.sent or task.source == "return":
             continue
         row, ahead = names.index(task.robot), _look_ahead(roadmap, request, task)
+        if now_db[row] < FAILING_DB and _regains_route(request, task, here[now_db >= GOOD_DB]):
+            continue
         believed, carries = belief.between(ahead, here), task.robot in relays or task.is_first_escort
         trials_db = np.repeat(margins_db[None], len(ahead), axis=0)
         added_db = (believed.doubts_db - believed.doubts_db[0]).clip(0.0)
@@ -79,6 +81,15 @@ def hold_on_leash(
         is_joined = (_find_routes_db(worse_db, base)[:, : len(names)] >= least_db).all(axis=1)
         margins_db = worse_db[is_joined][-1] if is_joined.any() else margins_db
     return tuple(held.get(one.robot, one) for one in tasks)
+
+
+def _regains_route(request: PlanRequest, task: RobotTask, joined: Floats) -> bool:
+    """Whether a robot with a weak route by radio has a goal that is linked to one of some positions (n, 2).
+
+    A failing route is not worth keeping. Each step adds doubt, so the leash would hold that robot there for good.
+    """
+    is_weak = request.links.radio is not None and request.margins.routes_db.get(task.robot, 0.0) < GOOD_DB
+    return is_weak and not task.escorts and bool(request.belief.between(np.array([task.goal]), joined).holds.any())
 
 
 def _look_ahead(roadmap: Roadmap, request: PlanRequest, task: RobotTask) -> Floats:

@@ -1,10 +1,13 @@
 """Robots that cannot spare an escort take the posts that cover most, and keep the links that they measure."""
 
+from dataclasses import replace
+
 import pytest
 
 from agents.leading.planner.leash import hold_on_leash
 from agents.peer.composition import Casting
 from agents.policies.covering.demand import find_demand
+from agents.team.link_margins import Margins, Reading
 from agents.tracking.target import Target
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import find_scenario
@@ -53,6 +56,14 @@ def test_a_robot_keeps_the_way_back_of_a_person_who_has_just_lost_contact(team):
         for now_s in (2.0, 15.0)
     )
     assert CORNER.sees(soon.goal, GOAL) and soon.reason == "keeps the link of the person" and late == task
+
+
+@pytest.mark.parametrize(("goal", "is_held"), [((22.5, 1.5), False), ((22.5, 20.0), True)])
+def test_a_robot_on_a_failing_link_may_drive_only_to_a_good_one(team, goal, is_held):
+    ends, task = (BASE, (22.5, 8.0)), RobotTask(robot="robot1", goal=goal)
+    margins = Margins("base", {frozenset(("base", "robot1")): 1.0}, readings=(Reading(ends, ends, 1.0),))
+    request = replace(make_request(team, stand(BASE, robot1=ends[1]), [GOAL]), margins=margins)
+    assert (hold_on_leash(team.roadmap, request, [task], ["robot1"]) != (task,)) == is_held
 
 
 def test_one_slow_robot_takes_the_corner_for_the_second_person_of_a_crew(tmp_path):
