@@ -165,7 +165,7 @@ def find_breaks(
 
 def find_held_up(trace: MissionTrace, one: ChainBreak, rooms: Sequence[Room] = ()) -> tuple[RobotWait, ...]:
     """The field ``held_up`` of a break."""
-    robots = (name for name in dict.fromkeys((one.late, *one.link)) if name in trace.steered)
+    robots = (name for name in dict.fromkeys((one.late, *one.link)) if name in trace.steered and name not in one.gone)
     waits = (main_hold_up(trace, name, one.at_s - BEFORE_S, one.at_s + one.lasted_s, rooms) for name in robots)
     return tuple(sorted(filter(None, waits), key=lambda wait: -wait.lasted_s))
 

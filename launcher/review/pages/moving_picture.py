@@ -295,4 +295,4 @@ def _label_of(trail: Trail, is_down: bool, closes_gap: bool) -> tuple[str, str] 
         return name, _PERSON
     if closes_gap:
         return f"{name} closes the gap", _BLUE
-    return (name, _INK) if trail.role == "base_station" else None
+    return (name, _INK) if trail.role == "base_station" or trail.lies_on_floor else None
