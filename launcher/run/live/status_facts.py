@@ -70,7 +70,8 @@ def list_facts(status: Status, mission: Mission, now_s: float, rooms: Sequence[R
     team = f"{status.up}/{len(status.peers)} up, {_leads(status, mission)}"
     relays = f", {counted(status.relays, 'relay')}" if any(person.route for person in status.persons) else ""
     facts.append(Fact(("team", None), "Team", team + relays, team, is_urgent=True))
-    if down := [one for one in (status.chain.routers if status.chain else ()) if one.state == "put_down"]:
+    routers = status.chain.routers if status.chain else ()
+    if down := [one for one in routers or () if one.state == "put_down"]:
         text = "; ".join(f"{in_prose(one.carrier or 'somebody')} has put {one.name} down" for one in down)
         facts.append(Fact(("routers", None), "Routers", text, text))
     if status.relief is not None:
