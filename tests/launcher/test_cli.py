@@ -229,7 +229,7 @@ def test_plan_takes_negative_places_and_geojson(tmp_path: Path) -> None:
         (["map", "--rdius", "1"], ["--rdius", "did you mean --radius?"]),
         (["map", "--json=yes"], ["'--json' does not take a value; see"]),
         (["goal"], ["goal needs X,Y; see"]),
-        (["plam"], ["no such command 'plam'; did you mean 'plan'?"]),
+        (["plam"], ["no such command 'plam'; did you mean 'plan', 'place'?"]),
     ],
 )
 def test_a_refusal_is_one_sentence(

@@ -47,6 +47,7 @@ def hold_on_leash(
     least_db = np.minimum(GOOD_DB, now_db[: len(names)] - SLACK_DB)
     covers, is_member = [belief.cover(here, one) for one in persons], np.arange(len(here)) < len(names)
     relays = {*relays, *(name for one in request.targets for name in request.margins.fewest_hops.get(one.name, ()))}
+    located = {*names, *request.links.working_routers}
     for task in tasks:
         if task.robot not in heard or task.robot in request.sent or task.source == "return":
             continue
@@ -60,10 +61,7 @@ def hold_on_leash(
         routes_db = _find_routes_db(trials_db, base)
         is_weak = routes_db[:, : len(names)] < least_db
         # A robot that has just overrun the end of its link is not free to go on, while the reports lag behind.
-        if (route := request.margins.fewest_hops.get(task.robot)) and {*route} <= {
-            *names,
-            *request.links.working_routers,
-        }:
+        if (route := request.margins.fewest_hops.get(task.robot)) and located.issuperset(route):
             is_weak[:, row] |= routes_db[:, row] < FAILING_DB
         is_barred = np.asarray(is_weak.any(axis=1))
         for person, cover in () if task.escorts else zip(persons, covers, strict=True):
