@@ -14,8 +14,9 @@ from agents.tracking.constants import SEARCH
 
 Planner: TypeAlias = Literal["ladder", "mender", "search", "posts", "policy"]
 
-STAYS_S: Final = 10.0
-"""Robots keep to posts for so long after the last reason for them, so that two planners do not take turns."""
+STAYS_S, STAYS_BY_SIGHT_S = 10.0, 2.0
+"""Robots keep to posts for so long after the last reason for them, so that two planners do not take turns. By
+sight, a person is lost at the next corner unless an escort follows soon."""
 
 HELD_S: Final = 3.0
 """A team whose escort the leash has held so long, and far from the person, cannot spare one."""
@@ -63,5 +64,6 @@ def note_need_of_posts(covering: Covering, request: PlanRequest, robots: Collect
     is_due = (
         is_inherited or is_broken or now_s > held_s + HELD_S or covering.is_due(request, robots, has_begun=had_posts)
     )
-    until_s = now_s + STAYS_S if is_due and covering.has_posts else memory.posts_until_s
+    stays_s = STAYS_BY_SIGHT_S if request.links.radio is None else STAYS_S
+    until_s = now_s + stays_s if is_due and covering.has_posts else memory.posts_until_s
     return replace(memory, posts_until_s=until_s, held_s=held_s)
