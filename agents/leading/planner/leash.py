@@ -11,7 +11,7 @@ import numpy as np
 from agents.leading.planner.tasks import locate
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
-from agents.team.link_margins import FAILING_DB, GOOD_DB
+from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB
 from planning.arrays import Floats
 from planning.paths.polyline import walk
 from protocol.messages import Point, RobotTask
@@ -68,6 +68,9 @@ def hold_on_leash(
             others = (is_member | (routes_db >= FAILING_DB)) & (np.arange(len(here)) != row)  # a router needs a route
             kept = np.maximum((others[:, :, None] * cover).max(axis=1), belief.cover(ahead, person)).mean(axis=1)
             is_barred |= kept < kept[0] - LOST_COVER
+        if request.margins.routes_db.get(task.robot, 0.0) >= AMPLE_DB:
+            # The model is poor within a stairwell, and a robot that waits there bars it. So only measurements stop one.
+            is_barred &= ~np.logical_or.accumulate(request.world.free.space.are_on_stairs(ahead))
         steps = 1 + int(np.append(is_barred[1:], True).argmax())
         if steps < len(ahead):
             weak = [name for name, one in zip(names, is_weak[steps], strict=True) if one]
