@@ -29,7 +29,7 @@ from tests.yardstick.deaths import BranchingTour
 from tests.yardstick.decisions import count_coverable, count_goal_jumps
 from tests.yardstick.kept import RESULTS, Death, Result, read_results
 from tests.yardstick.progress import WalkRecorder
-from tests.yardstick.rows import ROWS, Tour, by_row, list_tours
+from tests.yardstick.rows import ROWS, Tour, list_tours
 from tests.yardstick.tables import show_headline, show_in_full
 from tests.yardstick.touring import run_tour
 from tests.yardstick.without_robots import contact_without_robots, walk_alone
@@ -175,7 +175,7 @@ def test_the_readme_and_the_manual_show_all_kept_tours_of_the_commit_that_they_n
     commit = re.search(r"at commit (\w+)", manual)
     assert commit, "run `make yardstick WRITE=1`"
     results = read_results(RESULTS, commit[1])
-    assert results.keys() >= {tour.name for tour in list_tours(by_row(results))}
+    assert results.keys() >= {tour.name for tour in list_tours()}
     assert show_in_full(results) in manual and show_headline(results) == readme.strip()
 
 
