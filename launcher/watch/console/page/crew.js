@@ -2,7 +2,7 @@
 
 import { fill, keep } from "./lists.js";
 import { whereIs } from "./whereabouts.js";
-import { ADVICE, isWithheld, lasting, reasonOf, shortened } from "./words.js";
+import { ADVICE, isWithheld, lasting, reasonOfAdvice, shortened } from "./words.js";
 
 /** @import {Moment, Peer, Person, PersonContact, PersonState, Standing} from "./types.js" */
 
@@ -92,5 +92,6 @@ function details(person, hasCalled) {
   const via = contact?.route.length ? `via ${contact.route.at(-2)}` : "";
   const link = contact?.holds ? via : contact ? `for ${lasting(contact.since_s)}` : "";
   const told = advice ? `“${ADVICE[advice.body.what]}”${advice.onDevice ? "" : " not confirmed"}` : "";
-  return [link, told, whereIs(person), reasonOf(advice?.body)].filter((part) => part).join(" · ");
+  const why = reasonOfAdvice(advice?.body);
+  return [link, told, whereIs(person), why].filter((part) => part).join(" · ");
 }

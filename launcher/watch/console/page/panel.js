@@ -7,7 +7,7 @@ import { fill, keep } from "./lists.js";
 import { isThere } from "./map/scene.js";
 import { countRouters, describeNearness, describeRouter, statusOf } from "./routers.js";
 import { whereIs } from "./whereabouts.js";
-import { ADVICE, isWithheld, lasting, MODES, reasonOf, shortened } from "./words.js";
+import { ADVICE, isWithheld, lasting, MODES, reasonOf, reasonOfAdvice, shortened } from "./words.js";
 
 /** @import {Rooms} from "./rooms.js" */
 /** @import {Mission, Moment, Peer, Person} from "./types.js" */
@@ -32,7 +32,7 @@ function describeAdvice(advice, hasCalled) {
   const title = ADVICE[what];
   const more = for_s === null ? text.replace(`${title}.`, "").trim() : `For about ${Math.max(1, Math.round(for_s))} s.`;
   const told = advice.onDevice ? more || "on the person’s device" : `${more} Sent by the leader; not confirmed.`.trim();
-  const why = reasonOf(advice.body);
+  const why = reasonOfAdvice(advice.body);
   return [title, why ? `${told} (${why})` : told];
 }
 

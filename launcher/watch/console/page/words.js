@@ -114,3 +114,11 @@ export function distance_m(one, other) {
 export function reasonOf(decided) {
   return [decided?.source, decided?.reason].filter((words) => words).join(": ");
 }
+
+/**
+ * The same for an advice. It may outlast a break, so it speaks of that in the past.
+ * @param {{source?: string, reason?: string} | undefined} advice
+ */
+export function reasonOfAdvice(advice) {
+  return reasonOf(advice).replace("the chain is broken", "contact was lost").replace("has broken", "failed");
+}
