@@ -106,7 +106,7 @@ class NodeDrops:
         if not self._carried.names or self._drops or dict(request.links.routers) != self.routers:
             return
         is_urgent = not plan.serves or any(one.source == "leash" for one in tasks) or _has_weak_link(request)
-        if not is_urgent and not any(is_left_behind(request, one.position) for one in request.targets if one.position):
+        if not is_urgent and not any(is_left_behind(request, one) for one in request.targets):
             return
         for robot in self._list_needed(request, plan, tasks):
             name = self._carried.next_of(robot)

@@ -35,6 +35,7 @@ from planning.steering.costs import (
 )
 from planning.steering.rollouts import MOMENT_S, MOMENTS, STEP_S
 from planning.steering.routes import Room
+from planning.steering.window import interpolate
 from planning.world.doorways import PASSES_M, is_in_door
 
 PROGRESS_S: Final = 2.25
@@ -42,6 +43,9 @@ PROGRESS_S: Final = 2.25
 
 PROGRESS_MOMENTS: Final[Ints] = np.array([2, 5, 7])
 """The moments of a rollout at which the way left counts."""
+
+TO_TURN_M, FACES_AWAY = 1.0, 1.3
+"""A robot drives about so far to where it can turn round, and back. It has to if it faces away by so much, of 2."""
 
 METRE, RADIAN = 0.1, 0.04
 """The costs of driving and of turning."""
@@ -151,7 +155,17 @@ class Rollouts(NamedTuple):
 def progress(rollouts: Rollouts) -> Floats:
     """The time that the robot still has to drive to its goal, or to its place behind the person."""
     left_m = measure_way_left(rollouts.tracks, rollouts.course.ways, PROGRESS_MOMENTS, rollouts.enough_m)
+    left_m[_find_wedged(rollouts, left_m)] += TO_TURN_M
     return np.asarray(rollouts.haste * PROGRESS_S / _pace_m_s(rollouts) * (left_m - left_m.min()))
+
+
+def _find_wedged(rollouts: Rollouts, left_m: Floats) -> list[int]:
+    """The rollouts after which a robot that cannot reverse has to turn round, and has no room for that."""
+    body, course, ends = rollouts.body, rollouts.course, rollouts.tracks[:, -1]
+    if body.outline is None or body.dynamics.reverse_m_s or left_m.min() < TO_TURN_M:
+        return []
+    rows = np.flatnonzero(measure_facing(rollouts.tracks, course.ways, MOMENTS - 1) > FACES_AWAY).tolist()
+    return [row for row in rows if interpolate(*course.clearances, ends[row, 0], ends[row, 1]) < body.wall_m]
 
 
 def _pace_m_s(rollouts: Rollouts) -> float:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 from dataclasses import dataclass
+from functools import cached_property
 from typing import NamedTuple
 
 import numpy as np
@@ -55,6 +56,11 @@ class Target:
         if self.region is not None:
             return self.region.center
         return self.announced_path[0] if self.announced_path else None
+
+    @cached_property
+    def likely_position(self) -> Point | None:
+        """The position by the track, if there is one. A single radio's set of a worn tag is centred on that radio."""
+        return guess[0] if (guess := self.best_guess) else self.position
 
     @property
     def trail(self) -> list[Point]:

@@ -161,7 +161,7 @@ class _Mender:
 
     def _find_seed(self, person: Target) -> str | None:
         """The unheard robot that was last with a person; None if the person was not lost with any."""
-        lost_s, position = None if person.region is None else person.region.newest_s, person.position
+        lost_s, position = None if person.region is None else person.region.newest_s, person.likely_position
         assert position is not None
         ranks = {}
         for name, one in self._unheard.items():
@@ -176,19 +176,19 @@ class _Mender:
 
     def _escort(self, person: Target) -> Point:
         """Give a person of this side an escort. Returns where their chain begins."""
-        assert person.position is not None
+        position = locate(person)
         links_db = self._request.margins.of(person.name).values()
         if links_db and (max(links_db) >= FAILING_DB or len(self._free) == 1):
-            return locate(person)  # their radio is heard, or an escort would leave no robot for the gap
+            return position  # their radio is heard, or an escort would leave no robot for the gap
         posted = {name for name, one in self._before.items() if one.insists} - self._request.held_up
-        near = [name for name, at in self._free.items() if self._space.from_above_m(at, person.position) < NEAR_M]
+        near = [name for name, at in self._free.items() if self._space.from_above_m(at, position) < NEAR_M]
         # A robot that cannot get past the person changes places with the escort, which then stays a closer.
         robots = [name for name in near if name in self._request.held_up] or [
             name for name in self._free if name not in posted
         ]
         task = choose_escort(person, robots or near, self._request, self._roadmap)
         if task is None:
-            return person.position
+            return position
         self._escorts[task.robot] = task
         return self._free.pop(task.robot)
 

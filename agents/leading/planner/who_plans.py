@@ -58,7 +58,7 @@ def note_need_of_posts(covering: Covering, request: PlanRequest, robots: Collect
     had_posts = now_s < memory.posts_until_s
     is_inherited = "posts" in sources and memory.posts_until_s == -math.inf
     is_held = not had_posts and "leash" in sources and not any(one.escorts for one in request.tasks)
-    is_held = is_held and any(is_left_behind(request, one.position) for one in request.targets if one.position)
+    is_held = is_held and any(is_left_behind(request, one) for one in request.targets)
     held_s = min(memory.held_s, now_s) if is_held else math.inf
     is_broken = had_posts and any(now_s < one.heard_s + STAYS_S for one in request.unheard.values())
     is_due = (

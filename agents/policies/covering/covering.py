@@ -168,13 +168,16 @@ class Covering:
         return is_slow or self._needs_all(request, count, has_begun=has_begun)
 
     def _needs_all(self, request: PlanRequest, robots: int, *, has_begun: bool) -> bool:
-        """Whether so many fast robots cannot spare an escort: at present, or anywhere for a small team by radio."""
+        """Whether so many fast robots cannot spare an escort: at present, or anywhere for a small team by radio.
+
+        A single robot has no chain to prepare, so it follows for as long as its own link reaches.
+        """
         tables = self._tables_of(request)
-        if request.links.radio is not None and len(self._team.robots) <= MOST_FAST:
+        if request.links.radio is not None and 1 < len(self._team.robots) <= MOST_FAST:
             return tables.robots_needed + has_begun >= max(robots, 2)
-        places = [one.position for one in request.targets if one.position]
+        places = [one.likely_position for one in request.targets if one.likely_position]
         is_spent = request.previous is not None and len(request.previous.relays) == robots
-        if request.links.radio is None and is_spent and all(is_left_behind(request, one) for one in places):
+        if request.links.radio is None and is_spent and all(is_left_behind(request, one) for one in request.targets):
             return True  # another chain may do with fewer, but this one has no robot left
         return any(tables.robots_to(one) > robots for one in places)
 
@@ -326,9 +329,10 @@ class Covering:
         return np.where(ways_m < NO_WAY_M, ways_m, math.inf)
 
 
-def is_left_behind(request: PlanRequest, person: Point) -> bool:
-    """Whether no member of the team is near a person's position; metres, map frame."""
-    return all(request.world.free.space.distance_m(person, at) > LEFT_M for at in request.onset.places.values())
+def is_left_behind(request: PlanRequest, person: Target) -> bool:
+    """Whether a person is located, and no member of the team is near them."""
+    position, space = person.likely_position, request.world.free.space
+    return position is not None and all(space.distance_m(position, at) > LEFT_M for at in request.onset.places.values())
 
 
 def _is_linked(person: Target, request: PlanRequest) -> bool:
