@@ -106,6 +106,9 @@ DOUBT_S: Final = 0.7
 """A position from which a worn tag should answer loses its weight to 1/e in so long a silence. One missing answer says
 little, since what hides a tag lasts."""
 
+ANSWERED_S: Final = 2.0 * DOUBT_S
+"""The answers of so long a time count as one. That a far tag answers at all says that it is probably in sight."""
+
 OVERLOOKED_S: Final = 0.12
 """A particle that walks over floor which a scan shows empty loses its weight to 1/e in this time, but keeps at least
 ``LOST`` for one scan. A particle at rest keeps its weight, because a scanner may look over a person who has fallen."""
@@ -312,7 +315,8 @@ class ParticleFilter:
                 in_sight = np.asarray(self._environment.sees(np.array(one.anchor), then))
                 then = self._space.as_seen_from(one.anchor, then)
                 likelihood, biases[one.peer] = fit_range(tag, one, then, velocities, in_sight, biases.get(one.peer))
-                fit += likelihood
+                answers = chance_of_answer(np.hypot(*(then - one.anchor).T), in_sight)
+                fit += likelihood + np.log(answers) * self._period_s / ANSWERED_S
         return fit
 
     def _fit_silent_tag(self, tracks: _Tracks, silent: Floats) -> Floats:
