@@ -107,6 +107,7 @@ def _write(named: str, folder: Path, kind: OfferedKind, count: int | None, radio
     tell(f"Wrote {' and '.join(map(str, files.written))}. The scenario is short and commented: edit it. Then:")
     map_word, scenario_word = _as_word(files.map_file), _as_word(files.scenario_file)
     tell(f"  sightline map {map_word} --picture {_as_word(files.scenario_file.with_suffix('.floor.png'))}")
+    tell(f"  sightline place {scenario_word}")
     tell(f"  sightline simulate {scenario_word} --console")
     tell(f"  sightline size {scenario_word}")
 

@@ -75,11 +75,11 @@ def place(
             plan = planner.reach_aim(robots, aim / 100.0) if routers is None else None
             plan = plan or planner.place(robots, MOST_ROUTERS if routers is None else routers)
             carried = [name for name, one in team.routers.items() if one.position is None]
-            proposal = state_proposal(plan, floor.space, [*carried, *team.persons])
+            proposal = state_proposal(plan, planner.find_needed_doors(plan), floor.space, [*carried, *team.persons])
             headline = _state_coverage(proposal, "floor" if floor.building is None else "building")
             draw_routers(plan, floor, picture, headline.removesuffix("."))
-        for doubt in (*floor.assumptions, *floor.describe_doubts()):
-            tell(f"{Path(team.map).name}: {doubt}", err)
+        for caveat in opened.ground.describe_caveats():
+            tell(f"{Path(team.map).name}: {caveat}", err)
         if as_json:
             print_json(proposal, {"picture": str(picture)})
             return
@@ -107,13 +107,20 @@ def _explain(proposal: RouterProposal, opened: OpenedScenario, asked: int | None
     scenario, building = opened.scenario, opened.ground.environment.building
     if proposal.robots:
         alone = percent(proposal.coverage_without_robots)
-        yield f"Without robots, it is {alone}. Floor that needs robots counts less, because they may be late."
+        if proposal.coverage_without_robots >= aim / 100.0:
+            who = "The routers alone cover" if proposal.routers else "The base station alone covers"
+            yield f"{who} {alone}, so you need robots only to locate the person, or to replace a relay that fails."
+        else:
+            yield f"Without robots, it is {alone}. Floor that needs robots counts less, because they may be late."
         if building is not None and not scenario.robots.climbs:
             yield "The robots take no stairs, and are taken to stay on the storey of the base station."
     if len(proposal.routers) < (asked or 0):
         yield "Further routers would add nothing, or find no position by a wall that has a link."
     if proposal.coverage < aim / 100.0:
         yield f"That misses the aim of {aim:g} %."
+    for router in (one for one in proposal.routers if one.open_doors):
+        doors = " and ".join(f"the door at [{x:.1f}, {y:.1f}]" for x, y in router.open_doors)
+        yield f"Keep {doors} open, or the link from {router.name} to {router.linked_to} may fail."
     yield f"The base station stands at {text_of(scenario.base.position, building)}."
     if (radio := scenario.radio).links == "radio":
         wall_db = (radio.learned or radio).wall_db

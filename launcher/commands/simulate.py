@@ -30,6 +30,7 @@ from launcher.commands.options import (
 )
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.terminal import LONGEST_S, busy, check_option, err, plainly, print_json, print_table, tell
+from launcher.wording import counted
 
 if TYPE_CHECKING:
     from launcher.describe.starter.first_scenario import OpenedScenario
@@ -159,7 +160,10 @@ def _simulate(
     begun_s = time.perf_counter()
     numbers = range(mission.seed, mission.seed + seeds)
     missions = machines.run_all([first, *(Job(run, preparation, (seed,)) for seed in numbers[1:])])
-    with Progress(*Progress.get_default_columns(), MofNCompleteColumn(), console=err, transient=True) as progress:
+    if not err.is_terminal and not as_json:
+        tell(f"Simulating {counted(seeds, 'mission')} of {length_s:g} s ...", err)
+    columns = *Progress.get_default_columns(), MofNCompleteColumn()
+    with Progress(*columns, console=err, transient=True, disable=not err.is_terminal) as progress:
         metrics = progress.track(missions, total=seeds, description="Simulating ...")
         results = dict(zip(numbers, metrics, strict=True))
     took_s = time.perf_counter() - begun_s

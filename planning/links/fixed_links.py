@@ -27,14 +27,19 @@ _HOPELESS_DB: Final = 30.0
 """A link that lacks so much has no chance. The kernels give margins only above zero, so they get this much more."""
 
 
-def find_trunk_links(links: LinkModel, sites: Floats) -> Bools:
-    """Which sites (s, 2) have a planned link that also holds through much worse walls: (s, s) bool."""
+def find_trunk_links(links: LinkModel, sites: Floats, shut_doors: int = 0) -> Bools:
+    """Which sites (s, 2) have a planned link that also holds through much worse walls: (s, s) bool.
+
+    Each link has to pass ``shut_doors`` besides the walls of the map. A shut door counts as a wall.
+    """
     if links.radio is None:
-        return links.matrix(sites)
+        return links.matrix(sites) & (shut_doors == 0)
     known = links.radio.known
+    wall_db = known.wall_db + WORST_WALLS * known.wall_doubt_db
     worse = replace(
         known,
-        wall_db=known.wall_db + WORST_WALLS * known.wall_doubt_db,
+        offset_db=known.offset_db + shut_doors * wall_db,
+        wall_db=wall_db,
         floor_db=known.floor_db + WORST_WALLS * known.floor_doubt_db,
         wall_doubt_db=0.0,
         floor_doubt_db=0.0,

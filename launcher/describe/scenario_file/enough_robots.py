@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Callable
 from pathlib import Path
 from typing import Final
 
@@ -31,9 +32,15 @@ def check_reach(file: Path, mission: Mission) -> None:
 
 
 def check_robots_suffice(
-    ground: Ground, scenario: Scenario, mission: Mission, roadmap: Roadmap, *, explores: bool = False
+    ground: Ground,
+    scenario: Scenario,
+    mission: Mission,
+    roadmap: Roadmap,
+    announce: Callable[[str], None],
+    *,
+    explores: bool = False,
 ) -> tuple[str, ...]:
-    """Return a warning if some places need more robots than there are.
+    """Return a warning if some places need more robots than there are, or ``announce`` that routers make up for them.
 
     If the team ``explores``, nothing is said of places that no chain on the known floor reaches.
 
@@ -94,7 +101,8 @@ def check_robots_suffice(
     if not beyond and most <= count:
         return ()
     if not beyond and most <= most_relays:
-        return (f"some positions need {counted(most, 'relay')}, so a carried router has to be put down on the way",)
+        announce(f"The farthest positions need {counted(most, 'relay')}, so the team counts on carried routers there.")
+        return ()
     beyond = beyond or f"some positions on this map need {counted(most, 'robot')}"
     unless = ", unless carried routers are put down in time" * (most_relays > count)
     return (

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import shlex
 from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -14,7 +15,7 @@ from msgspec import structs
 from launcher.describe.scenario_file.planning_table import Planning
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault, find_map, read_scenario
 from launcher.describe.scenario_file.storey_maps import join_storeys, read_storeys
-from launcher.wording import text_of, text_of_bounds
+from launcher.wording import counted, text_of, text_of_bounds
 from planning.map_files.grid_file import BadGrid
 from planning.map_files.map_file import read_map
 from planning.map_files.text_file import split_level
@@ -106,6 +107,16 @@ class Ground:
     def text_of(self, point: Point) -> str:
         """A position as scenario files write it."""
         return text_of(point, self.environment.building)
+
+    def describe_caveats(self) -> list[str]:
+        """Lines on what the map's reader has assumed, and its doubts. For a scenario, the doubts are only counted."""
+        floor = self.environment
+        doubts = floor.describe_doubts()
+        if doubts and self.file.suffix.lower() == ".toml":
+            count = len(floor.doubts) if floor.building is None else sum(len(one.doubts) for one in floor.drawn)
+            command = f"sightline map {shlex.quote(str(self.file))}"
+            doubts = [f"the floor plan may be misread at {counted(count, 'place')}, which `{command}` lists"]
+        return [*floor.assumptions, *doubts]
 
     def roughly(self, point: Point) -> str:
         """The same with one decimal."""

@@ -130,8 +130,8 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     scenario = scenario.with_discs([name for name, choice in drivers.items() if takes_only_paths(load(choice, ()))])
     sensors = sensors_of(file, scenario)
     warm_up(announce, _kernel_parts_of_scenario(scenario))
-    for assumption in (*ground.environment.assumptions, *ground.environment.describe_doubts()):
-        announce(assumption if scenario.storeys else f"{Path(scenario.map or '').name}: {assumption}")
+    for caveat in ground.describe_caveats():
+        announce(caveat if scenario.storeys else f"{Path(scenario.map or '').name}: {caveat}")
     truth = read_true_floor(file, scenario)
     check_same_building(ground, truth)
     ground, starts = checked_starts(scenario, ground, truth)
@@ -152,7 +152,9 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
     if mission.placements == "cells":
         _check_cells(file, mission, casting.certain_sight)
     try:
-        warnings = check_robots_suffice(ground, scenario, mission, casting.roadmap, explores=explores(scenario, ground))
+        warnings = check_robots_suffice(
+            ground, scenario, mission, casting.roadmap, announce, explores=explores(scenario, ground)
+        )
     except TooManyCells as problem:
         raise ScenarioFault(f"{file}: map: {problem}") from problem
     except UnfitSpacing as problem:

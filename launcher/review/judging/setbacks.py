@@ -185,7 +185,16 @@ def _unranged(trace: MissionTrace, name: str) -> Iterator[Setback]:
     lasted_s, at_s = max(gaps, default=(0.0, 0.0))
     if lasted_s >= UNRANGED_S:
         text = f"the base station knew no range to {in_prose(name)} for {lasted_s:.0f} s, from {at_s:.1f} s on"
+        if router := _find_serving_router(trace, name, at_s, at_s + lasted_s):
+            text += f": their link was to {router}, which cannot locate them; that takes a robot nearby"
         yield Setback(kind="no_range", who=name, at_s=at_s, text=text)
+
+
+def _find_serving_router(trace: MissionTrace, name: str, from_s: float, until_s: float) -> str:
+    """The router that was the last hop to a person in most of the team's reports of a time; empty if none was."""
+    routes = [chain.for_person(name).route for at_s, chain in trace.chains if from_s <= at_s <= until_s]
+    last_hops = [route[-2] for route in routes if len(route) > 1]
+    return next((one.peer for one in trace.routers if 2 * last_hops.count(one.peer) > len(routes)), "")
 
 
 def _missed(name: str, figures: PersonFigures) -> Iterator[Setback]:

@@ -81,7 +81,9 @@ class RunPage:
     def _summary(self) -> Iterator[str]:
         mission, metrics = self._run.mission, self._metrics
         begun = datetime.fromtimestamp(mission.epoch_unix_s, UTC)
-        team = counted(metrics.robots, "robot") if metrics.robots else "the team"
+        routers = len({*mission.routers, *mission.router_traits}) + mission.nodes * metrics.robots
+        counts = {"robot": metrics.robots, "router": routers}
+        team = " and ".join(counted(count, kind) for kind, count in counts.items() if count) or "the team"
         yield f"<header><h1>{escape(self._name)}</h1><p>The task of {team} was to keep a "
         crew = f"each person of a crew: {escape(', '.join(metrics.persons))}"
         chain = "chain of radio links" if mission.radio.links == "radio" else "line-of-sight chain"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from itertools import count
 from typing import TYPE_CHECKING
 
@@ -26,6 +26,8 @@ class ProposedRouter(Struct, frozen=True, kw_only=True):
     storey: str | UnsetType = UNSET
     linked_to: str
     """The next member towards the base station."""
+    open_doors: tuple[Point, ...]
+    """The doors that have to stay open for that link, on the router's storey and in the frame of its position."""
 
 
 class RouterProposal(Struct, frozen=True, kw_only=True):
@@ -38,8 +40,10 @@ class RouterProposal(Struct, frozen=True, kw_only=True):
     coverage_without_robots: float
 
 
-def state_proposal(plan: RouterPlan, space: Space, taken: Collection[str]) -> RouterProposal:
-    """A plan with the positions that users know, and with names that are not ``taken``."""
+def state_proposal(
+    plan: RouterPlan, doors: Sequence[Sequence[Point]], space: Space, taken: Collection[str]
+) -> RouterProposal:
+    """A plan and each router's needed ``doors`` with the positions that users know, and names not yet ``taken``."""
     stems = ("placed_" * more + "router" for more in count())
     stem = next(one for one in stems if not any(f"{one}{row + 1}" in taken for row in range(plan.routers)))
     routers = []
@@ -48,6 +52,7 @@ def state_proposal(plan: RouterPlan, space: Space, taken: Collection[str]) -> Ro
         router = ProposedRouter(
             name=f"{stem}{row}", position=(round(x, 2), round(y, 2)), storey=space.name_storey(place) or UNSET,
             linked_to=f"{stem}{parent}" if parent else BASE,
+            open_doors=tuple((round(u, 1), round(v, 1)) for u, v in map(space.in_frame, doors[row - 1])),
         )  # fmt: skip
         routers.append(router)
     return RouterProposal(

@@ -14,6 +14,7 @@ from itertools import islice
 from typing import TYPE_CHECKING, Final
 
 import numpy as np
+import shapely
 from scipy.sparse.csgraph import breadth_first_order
 from scipy.spatial.distance import cdist
 
@@ -24,11 +25,13 @@ from launcher.simulate.sizing.router_sites import find_router_sites
 from planning.environment.certain_sight import pulled_inside
 from planning.links.fixed_links import find_link_chances, find_trunk_links
 from planning.links.router_cover import count_relays_between, grow_cover
+from planning.world.doorways import NARROWEST_M, find_doors
 
 if TYPE_CHECKING:
     from agents.policies.roadmap import Roadmap
     from launcher.describe.scenario_file.scenario import Scenario
     from planning.arrays import Floats, Ints
+    from protocol.messages import Point
 
 IN_TIME: Final = 0.8
 """The chance t for a robot that keeps up with the person. Chosen. For a slower robot it falls with the speed."""
@@ -88,7 +91,7 @@ class RouterPlanner:
         fits = roadmap.links.sight.contains(sites) & (cdist(sites, starts).min(axis=1) > OFF_STARTS_M)
         self._sites = np.vstack([base, sites[fits]])
         # The team plans among walls that are grown by the pose error, where two walls can merge into one.
-        drawn = roadmap.briefing.radio.nominal_links(world.free)
+        self._drawn = drawn = roadmap.briefing.radio.nominal_links(world.free)
         self._linked = find_trunk_links(roadmap.links, self._sites) & find_trunk_links(drawn, self._sites)
         self._chances = find_link_chances(drawn, self._sites, spots)
         paces = [scenario.robots.speed_m_s / one.speed_m_s for one in persons if not one.heeds]
@@ -102,6 +105,25 @@ class RouterPlanner:
     def reach_aim(self, robots: int, aim: float) -> RouterPlan | None:
         """The plan with the fewest routers that covers a share of the floor; None if a team cannot have so many."""
         return next((plan for plan in islice(self._grow(robots), MOST_ROUTERS + 1) if plan.coverage >= aim), None)
+
+    def find_needed_doors(self, plan: RouterPlan) -> list[list[Point]]:
+        """For each router, the middles of the doors that have to stay open for its link towards the base station.
+
+        A link needs no door if it would also be planned with its doors shut. Links between storeys are not checked.
+        """
+        floor = self._roadmap.world.free
+        doors = find_doors(floor)
+        halves = 0.5 * doors.widths_m[:, None] * doors.across
+        leaves = shapely.linestrings(np.stack([doors.middles - halves, doors.middles + halves], axis=1))
+        needed = []
+        for row, parent in enumerate(plan.parents, 1):
+            ends = plan.members[[parent, row]]
+            crossed = doors.middles[shapely.intersects(leaves, shapely.LineString(ends))]
+            crossed = crossed[~np.tril(cdist(crossed, crossed) < NARROWEST_M, -1).any(axis=1)]  # each jamb lists it
+            is_level = len({floor.space.name_storey(end) for end in ends.tolist()}) == 1
+            is_needed = is_level and not find_trunk_links(self._drawn, ends, len(crossed))[0, 1]
+            needed.append([(x, y) for x, y in crossed.tolist()] if is_needed else [])
+        return needed
 
     def _grow(self, robots: int) -> Iterator[RouterPlan]:
         """The plans for 0, 1, 2 ... routers."""

@@ -13,6 +13,7 @@ from PIL import Image, ImageDraw
 
 from launcher.describe.starter.first_scenario import is_bare_map, open_scenario
 from tests.launcher.test_cli import refusal, sightline
+from tests.places import ROOT
 
 HALL = json.dumps({"outer": [[0, 0], [14, 0], [14, 6], [0, 6]]})
 
@@ -82,3 +83,13 @@ def test_the_name_of_a_map_need_not_be_unicode() -> None:
     name = os.fsdecode(b"S\xfcd.json")
     Path(name).write_text(HALL)
     assert open_scenario(name, count=1).scenario.name == "s_d"
+
+
+def test_new_lists_the_doubts_and_later_commands_count_them() -> None:
+    plan = ROOT / "tests/promises/342f85a7/doubts.json"
+    count = len(json.loads(plan.read_text())["doubts"])
+    done = sightline("new", str(plan), "--no-browser", "--robots", "2")
+    assert f"doubt {count} at" in done.stderr and "  sightline place doubts.toml\n" in done.stdout
+    checked = sightline("check", "doubts.toml").stderr
+    assert f"at {count} places, which `sightline map doubts.toml` lists" in checked and "doubt 1" not in checked
+    assert f"in doubt   {count} at" in sightline("map", "doubts.toml").stdout

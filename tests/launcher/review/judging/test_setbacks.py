@@ -1,5 +1,8 @@
 """What the verdict leads with, in traces made by hand."""
 
+from dataclasses import replace
+
+import pytest
 from msgspec import structs
 
 from agents.records import ChannelUse, Charge, Estimate, Hindered, LogLine, Mishap, Told
@@ -79,7 +82,8 @@ def test_a_robot_has_given_up_only_if_it_is_stuck_until_the_end():
     assert not setbacks(stuck(5.0, 35.0), motion="steering")
 
 
-def test_the_longest_time_without_any_range_is_told():
+@pytest.mark.parametrize("last_hop", ["robot1", "router1"])
+def test_the_longest_time_without_any_range_is_told(last_hop):
     def estimate(at_s):
         counts = dict.fromkeys(("made", "heard", "held", "folded", "late", "refused"), 0)
         ring = (8.0, 1.0), (9.9, 1.0), (9.9, 3.0), (8.0, 3.0)
@@ -88,8 +92,14 @@ def test_the_longest_time_without_any_range_is_told():
             center=(9.0, 2.0), area_m2=4.0, age_s=age_s, rings=(ring,), compared_s=0.0, fingerprint=None, **counts
         )
 
-    assert setbacks([*team(), *((float(at_s), "base", estimate(at_s)) for at_s in range(40))]) == [
-        ("no_range", "the base station knew no range to the person for 30 s, from 4.0 s on")
+    chain = ChainReport(
+        epoch=1, leader="base", holds=True, since_s=0, links=(), text="", route=("base", last_hop, "agent")
+    )
+    records = [(float(at_s), "base", one) for at_s in range(40) for one in (estimate(at_s), Told(body=chain))]
+    radio = replace(make_mission().radio, routers=((5.0, 1.0),))
+    why = ": their link was to router1, which cannot locate them; that takes a robot nearby" * (last_hop == "router1")
+    assert setbacks([*team(), *records], radio=radio) == [
+        ("no_range", f"the base station knew no range to the person for 30 s, from 4.0 s on{why}")
     ]
 
 

@@ -3,6 +3,7 @@
 import json
 import re
 import shutil
+from dataclasses import replace
 from pathlib import Path
 
 import numpy as np
@@ -117,3 +118,27 @@ def test_in_a_building_the_lines_name_their_storeys():
     add_proposal("--robots 0 --routers 1")
     scenario, ground = open_scenario("team.toml").read
     assert ground.environment.space.name_storey(scenario.routers["router1"].position) == "first"  # the middle one
+
+
+@pytest.mark.parametrize(("wall_db", "is_needed"), [(40, True), (2, False)])
+def test_a_door_on_a_link_is_needed_only_if_a_wall_in_its_place_would_cut_the_link(wall_db, is_needed):
+    Path("team.toml").write_text(SCENARIO.replace("wall_db = 20", f"wall_db = {wall_db}"))
+    planner = ChainReach(open_scenario("team.toml")).plan_routers()
+    plan = replace(planner.place(0, 0), members=np.array([(4.0, 1.5), (8.0, 1.5), (8.0, 5.0)]), parents=(0, 1))
+    assert planner.find_needed_doors(plan) == [[pytest.approx(DOORS[0], abs=0.05)] * is_needed, []]
+
+
+def test_place_names_open_doors_and_says_that_routers_alone_are_enough():
+    Path("team.toml").write_text(SCENARIO.replace("wall_db = 20", "wall_db = 30"))
+    told = run("place team.toml --routers 6")
+    assert "The routers alone cover" in told and "Without robots" not in told
+    named = {(float(x), float(y)) for x, y in re.findall(r"the door at \[(\S+), (\S+)\]", told)}
+    assert named == set(DOORS), told  # no link passes such a wall
+
+
+def test_a_team_with_enough_carried_routers_gets_no_warning_and_its_report_counts_them():
+    Path("team.toml").write_text(SCENARIO.replace("35.0, 5.0", "4.0, 5.0") + "nodes = 5")
+    told = run("simulate team.toml --duration 1 --report walk.html")
+    assert "counts on carried routers" in told and "Warning:" not in told
+    assert "Simulating 1 mission of 1 s ...\n" in told
+    assert "The task of 1 robot and 5 routers" in Path("walk.html").read_text()
