@@ -19,11 +19,11 @@ def floor_of(shape):
     return Environment(shape.exterior.coords[:-1], [ring.coords[:-1] for ring in shape.interiors])
 
 
-def _strips(shape, chance, length_m, least_m=0.0, most_m=OFF_M):
+def _strips(shape, chance, length_m, least_m=0.0):
     """Strips of random widths around pieces of the outline."""
     rings = [np.array(ring.coords) for ring in shapely.get_rings(shape.segmentize(length_m))]
     pieces = shapely.linestrings(np.concatenate([np.stack([ring[:-1], ring[1:]], axis=1) for ring in rings]))
-    return shapely.union_all(shapely.buffer(pieces, chance.uniform(least_m, most_m, len(pieces)), quad_segs=1))
+    return shapely.union_all(shapely.buffer(pieces, chance.uniform(least_m, OFF_M, len(pieces)), quad_segs=1))
 
 
 MAPS = {
