@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 import shutil
 import signal
 import subprocess
@@ -18,6 +19,7 @@ from typer.testing import CliRunner
 
 from agents.peer.mission_clock import MissionClock
 from agents.records import Taken
+from agents.situation.advice.router_taps import confirmation_of
 from launcher.cli import app
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review.judging.recordings import read_records
@@ -212,7 +214,7 @@ links = "radio"
 [routers.hall]
 position = [10.0, 1.5]
 [routers.stairs]
-position = [20.0, 1.5]
+carried_by = "agent"
 sensors.mesh = { driver = "mesh_adapter:Adapter" }
 [network]
 keys = "keys"
@@ -225,6 +227,15 @@ class Adapter:
     def __init__(self, name): ...
     def signal_strengths(self): return {"hall": -57.0, "agent": -63.0}
 """
+TAP = """
+import json, ssl, sys
+from websockets.sync.client import connect
+address, certificate, text = sys.argv[1:]
+with connect(f"wss:{address}feed", ssl=ssl.create_default_context(cafile=certificate), proxy=None) as page:
+    page.send(json.dumps({"kind": "write", "id": 1, "token": "a", "channel": "text", "text": text}))
+    for frame in page: print(frame, flush=True)
+"""
+"""Sends a text as the phone's page does, from the person's host."""
 
 
 @pytest.mark.long
@@ -269,10 +280,16 @@ def test_two_routers_carry_a_text_and_a_voice_and_the_far_one_rejoins_after_a_re
     start(1, "at_base", *program, mission.entry("base").endpoint, tmp_path / "keys", "launcher", "v1/stairs/links")
     person = start(4, "at_person", *program, mission.entry("agent").endpoint, tmp_path / "keys", "agent")
     whole = True, ["base", "hall", "stairs", "agent"], ["hall", "stairs"]
-    wait_for(lambda: heard("at_person", "/capacity/") and "4/4 up" in said() and state() == whole, "contact")
+    wait_for(lambda: heard("at_person", "/capacity/") and "4/4 up" in said() and state()[2] == whole[2], "the routers")
+    assert [one["state"] for one in latest("/chain")["routers"]] == ["placed", "carried"]
+    assert not state()[0], "a router that is still carried is no relay"
+    wait_for(lambda: "fingerprint" in said("agent"), "the address and the certificate of the page")
+    tap, address = confirmation_of("stairs"), re.findall(r"Device +https:(\S+)", said("agent"))[0]
+    start(4, "phone", sys.executable, "-c", TAP, address, next(tmp_path.glob("agent/**/10.77.0.4.pem")), tap)
+    wait_for(lambda: latest("/chain")["routers"][1]["state"] == "put_down" and state() == whole, "the tap, and contact")
     wait_for(lambda: is_heard("voice before"), "the voice")
     person.stdin.write(b"before\n")
-    wait_for(lambda: heard("at_base", "/data/agent/text"), "the text")
+    wait_for(lambda: "before" in heard("at_base", "/data/agent/text"), "the text")
     wait_for(lambda: {one["signal_dbm"] for one in latest("/links").get("links", ())} >= {-57.0, -63.0}, "the signals")
     libraries = Path(f"/proc/{processes_of(tmp_path / 'stairs')['stairs']}/maps").read_text()
     assert "llvmlite" not in libraries and not (prepared / "stairs" / "kernels").exists(), "a router has no kernels"
@@ -284,11 +301,11 @@ def test_two_routers_carry_a_text_and_a_voice_and_the_far_one_rejoins_after_a_re
     person.stdin.write(b"meanwhile\n")
 
     stairs = boot(3, "stairs")
-    wait_for(lambda: len(heard("at_base", "/data/agent/text")) > 1, "the text that has waited", PATIENT_S)
+    wait_for(lambda: "meanwhile" in heard("at_base", "/data/agent/text"), "the text that has waited", PATIENT_S)
     wait_for(lambda: is_heard("voice after") and state() == whole, "the voice and contact again")
     run.send_signal(signal.SIGINT)
     wait_for(lambda: None not in (run.poll(), hall.poll(), stairs.poll()), "the end of the run", PATIENT_S)
     assert (run.returncode, hall.returncode, stairs.returncode) == (130, 0, 0), said()
-    assert heard("at_base", "/data/agent/text") == ["before", "meanwhile"]
+    assert heard("at_base", "/data/agent/text") == [tap, "before", "meanwhile"]
     assert {peer for _, peer, _ in read_records(files.recording)} >= {"hall", "stairs"}
     assert not [log for log in files.path.glob("logs/*.log") if "may not publish" in log.read_text()]
