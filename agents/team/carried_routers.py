@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterable, Sequence
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from agents.briefing import Team
 from agents.role import Effect, Event, Heard, Publish
@@ -15,6 +15,10 @@ from protocol.messages import DeploymentOrder, Point, RouterDown
 
 SOON_S, REPEAT_S = 0.5, 3.0
 """A carrier repeats a new report at the first interval, and at the second when it is older than that."""
+
+PAUSE_S: Final = 5.0
+"""A request that returns within this time is still the same one. It pauses if the link improves while the person walks
+to a wall, which takes up to so long."""
 
 
 class PutDown(NamedTuple):
@@ -45,7 +49,9 @@ class CarriedRouters:
         self.carriers |= {f"{robot}_node{number}": robot for robot in team.robots for number in numbers}
         self.down: dict[str, PutDown] = {}
         self.asked: dict[str, Asked] = {}
-        """Router → this peer's last request for it."""
+        """Router → the beginning of this peer's last request for it."""
+        self._repeated_s: dict[str, float] = {}
+        """Router → when this peer last repeated that request."""
         self._reports_s: dict[str, float] = {}
         """Router that this peer has put down → when it reports that next."""
 
@@ -66,6 +72,12 @@ class CarriedRouters:
     def last_down_s(self, carrier: str) -> float:
         """When a person or robot last put a router down; minus infinity if they have not."""
         return max((one.time_s for name, one in self.down.items() if self.carriers[name] == carrier), default=-math.inf)
+
+    def note_request(self, router: str, asked: Asked) -> None:
+        """Note an advice that asks for a router. The person chooses the spot from where they first read it."""
+        if asked.time_s > self._repeated_s.get(router, -math.inf) + PAUSE_S:
+            self.asked[router] = asked
+        self._repeated_s[router] = asked.time_s
 
     def put_down(self, router: str, how: PutDown) -> None:
         """Note that this peer has put a router down. Only the first call for a router counts."""

@@ -273,9 +273,9 @@ class Advisor:
             advice = structs.replace(advice, epoch=term.epoch)
         else:
             return ()
-        request = self._last.request if self._last and self._last.unasked_s == self._last.now_s else None
+        request = self._last.request if self._last else None
         if advice.put_down and request and (guess := request.person.best_guess):
-            self._carried.asked[advice.put_down] = Asked(now_s, *guess, request.person.trail)
+            self._carried.note_request(advice.put_down, Asked(now_s, *guess, request.person.trail))
         if advice.is_at_limit:
             self.at_limit_s = now_s
         valid_for_s = 2.4 * CALM_S if self._is_calm else 4.4 * LOOK_S  # some may be lost
