@@ -19,6 +19,7 @@ from agents.leading.request_maker import RequestMaker
 from agents.policies.covering.covering import is_left_behind
 from agents.policies.request import PlanRequest
 from agents.team.link_margins import AMPLE_DB, GOOD_DB
+from planning.environment.certain_sight import pulled_inside
 from planning.world.router_spots import ROUTER_RADIUS_M, WALKS_M, bars_path, choose_spots
 from protocol.messages import DeploymentOrder, Plan, Point, RobotTask, Router
 
@@ -54,7 +55,7 @@ class NodeDrops:
     """
 
     def __init__(self, briefing: Briefing, requests: RequestMaker, order: DeploymentOrder) -> None:
-        self._team, self._fixed = briefing.team, briefing.radio.routers
+        self._team, self._fixed, self._margin_m = briefing.team, briefing.radio.routers, briefing.radio.margin_m
         self._requests, self._carried = requests, requests.carried
         self._nodes, self._known = order.nodes, {node.name for node in order.nodes}
         self._drops: Router | None = None
@@ -68,8 +69,17 @@ class NodeDrops:
 
     @property
     def routers(self) -> dict[str, Point]:
-        """All routers to plan with."""
-        return {**self._fixed} | {node.name: node.position for node in self._nodes}
+        """All routers to plan with.
+
+        Planners grow the walls by the pose error, and ignore a router inside a wall. So a router that lies against a
+        wall, or in a corner, is moved out of that margin.
+        """
+        known = {**self._fixed} | {node.name: node.position for node in self._nodes}
+        inside = pulled_inside(self._requests.world.sight(self._margin_m), [*known.values()]).tolist()
+        return {
+            name: (x, y) if math.dist((x, y), position) <= math.sqrt(2.0) * self._margin_m else position
+            for (name, position), (x, y) in zip(known.items(), inside, strict=True)
+        }
 
     def look(self, now_s: float) -> bool:
         """Take in the routers that are down; return whether there is something new to order."""
