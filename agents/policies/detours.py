@@ -74,6 +74,10 @@ class Detours:
         """The length from one position to the free point nearest to another; inf if no path leads there."""
         return float(self.lengths_m(start, np.array([self._pull_inside(end)]))[0])
 
+    def paths_from(self, start: Point) -> GeodesicMap:
+        """The shortest paths in the part of the floor that has a position."""
+        return self._graph.geodesics if (found := self._part_at(start)) is None else found[0].geodesics
+
     def _to_placements_m(self, start: Point) -> Floats:
         lengths_m = np.full(len(self._graph), math.inf)
         if (found := self._part_at(start)) is not None:

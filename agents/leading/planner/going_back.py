@@ -43,7 +43,7 @@ def find_good_place(roadmap: Roadmap, request: PlanRequest, robot: str) -> Point
     """Where a robot returns to whose own route has failed; metres, map frame."""
     position, base, kind = request.onset.places[robot], roadmap.team.base_position, roadmap.fleet[robot]
     goal, paths = request.margins.good_places.get(robot, position), kind.graph.geodesics
-    if drive_m(kind, goal, base, request.blocked) > drive_m(kind, position, base, request.blocked) + BEYOND_M:
+    if drive_m(kind, goal, base, ()) > drive_m(kind, position, base, ()) + BEYOND_M:
         goal = position
     is_cut_off = request.links.radio is not None and roadmap.team.base in request.unheard
     if is_cut_off and math.dist(goal, position) < FADES_M and paths.joins(goal, base):

@@ -127,7 +127,7 @@ class _Ladder:
 
     def _go_home(self, late: tuple[str, ...]) -> Rung:
         base = self._team.base_position
-        for robot in self._by_nearness():
+        for robot in sorted(self._robots, key=lambda name: self._way_m(name, base)):
             if robot not in late and self._way_m(robot, base) < math.inf:
                 x, y = self._roadmap.fleet[robot].graph.geodesics.nearest(base).tolist()
                 return Rung("going_home", robot, (x, y), self._deadline_s(robot, base), late=late)
@@ -178,7 +178,9 @@ class _Ladder:
         return Mending(tuple(tasks), Gap(position=team.base_position, silent=list_silent(request, team)), {})
 
     def _by_nearness(self) -> list[str]:
-        return sorted(self._robots, key=lambda name: self._way_m(name, self._team.base_position))
+        """The robots in the order of their chain, which no dead robot in a passage changes."""
+        fleet, base = self._roadmap.fleet, self._team.base_position
+        return sorted(self._robots, key=lambda name: drive_m(fleet[name], self._robots[name], base, ()))
 
     def _way_m(self, robot: str, goal: Point) -> float:
         return drive_m(self._roadmap.fleet[robot], self._robots[robot], goal, self._request.blocked)

@@ -29,9 +29,10 @@ from msgspec import structs
 from agents.briefing import Team
 from agents.leading.planner.gap_stops import THERE_M, GapChain, GapStops
 from agents.leading.planner.tasks import choose_escort, follow, locate, send
+from agents.leading.planner.unblocking import swap_tasks
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
-from agents.team.link_margins import FAILING_DB
+from agents.team.link_margins import FAILING_DB, GOOD_DB
 from agents.tracking.target import Target
 from protocol.messages import Gap, Point, RobotTask, SilentRobot
 
@@ -62,6 +63,11 @@ NEAR_M: Final = 6.0
 AT_BASE_M: Final = 3.0
 """A base station that is missed from so near has failed. Until then a door may have shut on the link."""
 
+FINISHES_S: Final = 30.0
+"""A robot keeps its post in a gap for at most so long after its route has failed."""
+
+CLOSES: Final = "closes the gap"
+
 
 class Mending(NamedTuple):
     """What a part does about a gap."""
@@ -89,6 +95,22 @@ def mend(roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) ->
     """The tasks of some robots, which are at these positions; None if there is no gap that could be closed."""
     heard = {name: position for name, position in robots.items() if name not in request.unheard}
     return _Mender(roadmap, request, heard).mend() if request.unheard else None
+
+
+def finish_closing(request: PlanRequest, tasks: Sequence[RobotTask]) -> tuple[RobotTask, ...]:
+    """Some tasks, in which closers drive on until their routes are good. A first packet comes metres before that."""
+    margins, places = request.margins, request.onset.places
+    kept = {
+        one.robot: one
+        for one in request.tasks
+        if one.reason == CLOSES
+        and one.robot not in request.sent
+        and margins.routes_db.get(one.robot, -math.inf) < GOOD_DB
+        and math.dist(places.get(one.robot, one.goal), one.goal) > THERE_M
+        and (route := margins.good_routes.get(one.robot)) is not None
+        and 0.0 <= request.time_s - route.failed_s < FINISHES_S
+    }
+    return tuple(kept.get(one.robot, one) for one in tasks)
 
 
 def is_on_this_side(person: Target, request: PlanRequest, team: Team) -> bool:
@@ -157,6 +179,9 @@ class _Mender:
                 gaps.append(self._lead_to_person(stops, person, seeds[person.name]))
         if not (found := [one for one in gaps if one is not None]):
             return None
+        for person in own:  # a robot that the chain can spare stays with them, also while their radio is heard
+            if all(one.escorts != person.name for one in self._escorts.values()):
+                self._send_escort(person, [*self._free])
         return self._finish(found[0], [name for one in found for name in one.agents])
 
     def _find_seed(self, person: Target) -> str | None:
@@ -186,9 +211,12 @@ class _Mender:
         robots = [name for name in near if name in self._request.held_up] or [
             name for name in self._free if name not in posted
         ]
-        task = choose_escort(person, robots or near, self._request, self._roadmap)
-        if task is None:
-            return position
+        return self._send_escort(person, robots or near) or position
+
+    def _send_escort(self, person: Target, robots: Sequence[str]) -> Point | None:
+        """Let one of some robots follow a person. Returns its position; None if none can."""
+        if (task := choose_escort(person, robots, self._request, self._roadmap)) is None:
+            return None
         self._escorts[task.robot] = task
         return self._free.pop(task.robot)
 
@@ -309,7 +337,7 @@ class _Mender:
         """Spares go on as they were. Only a robot that may drive without its leader is told to break links."""
         insists = self._roadmap.briefing.drives_in_parts
         posts = [
-            RobotTask(robot=name, goal=post, insists=insists, source="mender", reason="closes the gap")
+            RobotTask(robot=name, goal=post, insists=insists, source="mender", reason=CLOSES)
             for name, post in self._posts.items()
         ]
         files, spares = {one.escorts: [one] for one in self._escorts.values()}, []
@@ -325,11 +353,9 @@ class _Mender:
         ]
         followers = [one for file in files.values() for one in file[1:]]
         gap = structs.replace(gap, silent=list_silent(self._request, self._team), agents=tuple(agents))
-        return Mending(
-            (*self._escorts.values(), *posts, *followers, *homeward, *spares),
-            doubt_closers(gap, self._request),
-            self._closing,
-        )
+        tasks = [*self._escorts.values(), *posts, *followers, *homeward, *spares]
+        tasks, gap = swap_tasks(tasks, gap, self._request, self._roadmap.fleet)
+        return Mending(tuple(tasks), doubt_closers(gap, self._request), self._closing)
 
 
 def _closed_by(gap: Gap, chain: GapChain, takes_s: float, *, is_assumed: bool) -> Gap:

@@ -19,7 +19,7 @@ from msgspec import structs
 from agents.leading.planner.going_back import go_back
 from agents.leading.planner.ladder import climb, keep_rung
 from agents.leading.planner.leash import hold_on_leash
-from agents.leading.planner.mender import Mending, mend
+from agents.leading.planner.mender import Mending, finish_closing, mend
 from agents.leading.planner.plausibility import PlausibleRequest, make_plausible, nearest_free
 from agents.leading.planner.result import PlanResult, last_relay, with_sent_robots
 from agents.leading.planner.tasks import close_files, make_tasks, send
@@ -99,7 +99,7 @@ class TeamPlanner:
         if keeps_links or (hears_base and planner == "posts"):
             covered = list_covered(request, result.memory.of_posts if planner == "posts" else None)
             tasks, relays = go_back(self.roadmap, request, tasks), [one.robot for one in result.plan.relays]
-            tasks = close_files(hold_on_leash(self.roadmap, request, tasks, relays, *covered))
+            tasks = close_files(finish_closing(request, hold_on_leash(self.roadmap, request, tasks, relays, *covered)))
         if keeps_links:  # a first escort still minds its sight of the person, for the ranges
             tasks = tuple(structs.replace(one, ignores_links=not one.is_first_escort) for one in tasks)
         memory = replace(result.memory, rung=rung, keeps_links=keeps_links)

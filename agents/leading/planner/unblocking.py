@@ -1,9 +1,9 @@
-"""Gives the posts of any policy to the robots that can reach them, when a teammate blocks a passage."""
+"""Gives the posts of any planner to the robots that can reach them, when a teammate blocks a passage."""
 
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from itertools import permutations
 from typing import Final
 
@@ -12,13 +12,13 @@ from msgspec import structs
 from scipy.optimize import linear_sum_assignment
 from scipy.spatial.distance import cdist
 
-from agents.leading.planner.tasks import drive_m
-from agents.policies.detours import find_detours
+from agents.leading.planner.tasks import drive_m, locate
+from agents.policies.detours import Blocked, find_detours
 from agents.policies.fleet import Fleet, RobotKind
 from agents.policies.request import PlanRequest
 from planning.arrays import Floats
 from planning.paths.polyline import length, walk
-from protocol.messages import Plan, Point
+from protocol.messages import Gap, Plan, Point, RobotTask
 
 NEVER_M: Final = 1e4
 
@@ -63,30 +63,42 @@ def swap_posts(plan: Plan, request: PlanRequest, fleet: Fleet) -> Plan:
 
     A parked relay then moves on, and the robot behind it takes its place. A robot on its way to charge keeps its goal.
     """
-    places = request.onset.places
-    posts = {one.robot: one for one in plan.placements if one.robot not in request.homeward}
-    paths = {name: _sample_path(fleet[name], places[name], one.position) for name, one in posts.items()}
-
-    def drives_m(robots: tuple[str, str], owners: tuple[str, str]) -> float:
-        pairs = zip(robots, owners, strict=True)
-        return math.hypot(*(drive_m(fleet[a], places[a], posts[b].position, request.blocked) for a, b in pairs))
-
-    for one, other in [*permutations(posts, 2)] * 2:  # one swap can call for another
-        pair, swapped, apart_m = (one, other), (other, one), fleet[one].clear_radius_m + fleet[other].clear_radius_m
-        if (
-            _meet_in_passage(fleet[one], paths[one], paths[other], apart_m)
-            and all(fleet[a].graph.free.contains([posts[b].position])[0] for a, b in (pair, swapped))
-            and drives_m(pair, swapped) < drives_m(pair, pair) - GAIN_M
-        ):
-            posts[one], posts[other] = posts[other], posts[one]
-            paths |= {name: _sample_path(fleet[name], places[name], posts[name].position) for name in pair}
-    heirs = {post.robot: name for name, post in posts.items() if post.robot != name}
+    heirs = _find_heirs({one.robot: one.position for one in plan.placements}, request, fleet)
     return _with_heirs(plan, heirs) if heirs else plan
 
 
-def _sample_path(kind: RobotKind, start: Point, goal: Point) -> Floats:
+def swap_tasks(tasks: Sequence[RobotTask], gap: Gap, request: PlanRequest, fleet: Fleet) -> tuple[list[RobotTask], Gap]:
+    """The same for the tasks that close a gap. An escort's goal is its person."""
+    persons = {one.name: locate(one) for one in request.targets if one.position}
+    heirs = _find_heirs({one.robot: persons.get(one.escorts or "", one.goal) for one in tasks}, request, fleet)
+    swapped = [structs.replace(one, robot=heirs.get(one.robot, one.robot)) for one in tasks]
+    return swapped, structs.replace(gap, closers=tuple(heirs.get(name, name) for name in gap.closers))
+
+
+def _find_heirs(goals: Mapping[str, Point], request: PlanRequest, fleet: Fleet) -> dict[str, str]:
+    """Each robot that gives its goal away → the robot that takes it."""
+    places, owners = request.onset.places, {name: name for name in goals if name not in request.homeward}
+    paths = {name: _sample_path(fleet[name], places[name], goals[name], request.blocked) for name in owners}
+
+    def drives_m(*pairs: tuple[str, str]) -> float:
+        return math.hypot(*(drive_m(fleet[a], places[a], goals[owners[b]], request.blocked) for a, b in pairs))
+
+    for one, other in [*permutations(owners, 2)] * 2:  # one swap can call for another
+        swapped, apart_m = ((one, other), (other, one)), fleet[one].clear_radius_m + fleet[other].clear_radius_m
+        if (
+            _meet_in_passage(fleet[one], paths[one], paths[other], apart_m)
+            and all(fleet[a] is fleet[b] or fleet[a].graph.free.contains([goals[owners[b]]])[0] for a, b in swapped)
+            and drives_m(*swapped) < drives_m((one, one), (other, other)) - GAIN_M
+        ):
+            owners[one], owners[other] = owners[other], owners[one]
+            for name in (one, other):
+                paths[name] = _sample_path(fleet[name], places[name], goals[owners[name]], request.blocked)
+    return {owner: name for name, owner in owners.items() if owner != name}
+
+
+def _sample_path(kind: RobotKind, start: Point, goal: Point, blocked: Blocked) -> Floats:
     """Evenly spaced points (n, 2) of a robot's shortest path; only the start if it stays, or has no path."""
-    geodesics = kind.graph.geodesics
+    geodesics = kind.graph.geodesics if (detours := find_detours(kind, blocked)) is None else detours.paths_from(start)
     if math.dist(start, goal) < ALONG_M or not geodesics.joins(start, goal):
         return np.array([start])
     path = geodesics.path(geodesics.nearest(start), geodesics.nearest(goal))

@@ -7,7 +7,7 @@ from collections.abc import Collection
 from dataclasses import replace
 from typing import Final, Literal, TypeAlias
 
-from agents.policies.covering.covering import Covering, is_left_behind
+from agents.policies.covering.covering import MOST_FAST, Covering, is_driving, is_left_behind
 from agents.policies.request import PlanMemory, PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.tracking.constants import SEARCH
@@ -19,7 +19,7 @@ STAYS_S, STAYS_BY_SIGHT_S = 10.0, 2.0
 sight, a person is lost at the next corner unless an escort follows soon."""
 
 HELD_S: Final = 3.0
-"""A team whose escort the leash has held so long, and far from the person, cannot spare one."""
+"""A team whose escort the leash has held so long, and far from the person, cannot spare one, unless a spare comes."""
 
 
 def list_planners(roadmap: Roadmap, request: PlanRequest) -> list[Planner]:
@@ -35,7 +35,9 @@ def list_planners(roadmap: Roadmap, request: PlanRequest) -> list[Planner]:
     if team.base in request.unheard:
         return ["ladder", planner]
     # Posts by radio reach from the base station towards the person, and so they close a gap by themselves.
-    if request.unheard and not (planner == "posts" and request.links.radio is not None):
+    # In a larger team, fast robots beyond the gap count on those before it to stay.
+    closes = planner == "posts" and request.links.radio is not None
+    if request.unheard and not (closes and (len(team.robots) <= MOST_FAST or team.is_outpaced)):
         return ["mender", planner]
     return [planner]
 
@@ -59,6 +61,8 @@ def note_need_of_posts(covering: Covering, request: PlanRequest, robots: Collect
     is_inherited = "posts" in sources and memory.posts_until_s == -math.inf
     is_held = not had_posts and "leash" in sources and not any(one.escorts for one in request.tasks)
     is_held = is_held and any(is_left_behind(request, one) for one in request.targets)
+    spares = {one.robot for one in (request.previous.placements if request.previous else ()) if one.spare}
+    is_held = is_held and not any(one.robot in spares and is_driving(one, request) for one in request.tasks)
     held_s = min(memory.held_s, now_s) if is_held else math.inf
     is_broken = had_posts and any(now_s < one.heard_s + STAYS_S for one in request.unheard.values())
     is_due = (

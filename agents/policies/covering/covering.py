@@ -38,7 +38,7 @@ from planning.links.joined_drive import drive_joined
 from planning.paths.geodesic import NO_WAY_M
 from planning.paths.polyline import length, walk
 from planning.placements.wider_placements import WiderPlacements
-from protocol.messages import Point
+from protocol.messages import Point, RobotTask
 
 MOST_FAST: Final = 3
 """A larger team of fast robots does better with an escort, who shows where the person turns, while it can spare one."""
@@ -290,6 +290,9 @@ class Covering:
         stops, rows = np.vstack(steps), [range(*ends) for ends in pairwise(accumulate(map(len, steps)))]
         reaches = _reach_routers(request, stops, FAILING_DB)
         linked = (request.belief.between(stops, stops).sure_db >= FAILING_DB) | (reaches.T @ reaches)
+        for name, own in zip(robots, rows, strict=True):
+            if request.margins.routes_db.get(name, math.inf) < FAILING_DB:  # it has no route to lose
+                linked[0, own] = linked[own, 0] = True
         left, name, end = max(
             (own[-1] - end, name, end) for name, own, end in zip(robots, rows, drive_joined(linked, rows), strict=True)
         )
@@ -346,10 +349,13 @@ def _reach_routers(request: PlanRequest, stops: Floats, needed_db: Floats | floa
     return request.belief.reach_routers_db(stops) >= np.where(np.arange(len(stops)), needed_db, FAILING_DB)
 
 
+def is_driving(task: RobotTask, request: PlanRequest) -> bool:
+    """Whether a robot has yet to reach the goal of its task."""
+    return math.dist(task.goal, request.onset.places.get(task.robot, task.goal)) > THERE_M
+
+
 def _all_stand(request: PlanRequest) -> bool:
-    """Whether each robot has reached the goal of its task."""
-    places = request.onset.places
-    return all(math.dist(one.goal, places.get(one.robot, one.goal)) <= THERE_M for one in request.tasks)
+    return not any(is_driving(one, request) for one in request.tasks)
 
 
 def _bar_posts(memory: CoverMemory, request: PlanRequest) -> CoverMemory:

@@ -6,13 +6,14 @@ from types import SimpleNamespace
 
 import pytest
 
-from agents.leading.planner.unblocking import hand_over_posts, swap_posts
+from agents.leading.planner.unblocking import hand_over_posts, swap_posts, swap_tasks
 from agents.policies.fleet import RobotKind
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.placements.compiled_map import CompiledMap
+from protocol.messages import Gap, RobotTask
 from tests.agents.leading.planner.test_unblocking import plan_of
 
 CLEAR_M = 0.494
@@ -69,6 +70,23 @@ def test_nobody_is_sent_past_a_dead_relay():
     dead = ((8.0, 0.6, 8.0, 0.6, CLEAR_M),)
     assert goals_of((2, 15), (11, 5), blocked=dead) == [5, 15]
     assert goals_of((2, 15), blocked=dead) == [2]
+
+
+def test_a_closer_and_an_escort_swap_if_they_would_meet_on_the_way_round_a_dead_relay():
+    ring = Environment([(0, 0), (20, 0), (20, 10), (0, 10)], [[(1.5, 1.5), (1.5, 8.5), (18.5, 8.5), (18.5, 1.5)]])
+    graph = CompiledMap(ring, "inflection", CLEAR_M, containing=(1.0, 0.75)).point_placements(None)
+    places = {"robot1": (3.0, 9.25), "robot2": (9.0, 9.25)}
+    fleet = dict.fromkeys(places, RobotKind(2.0, CLEAR_M, 0.0, graph))
+    person = SimpleNamespace(name="agent", position=(5.5, 9.25), track=None)
+    tasks = [RobotTask(robot="robot1", goal=(2.0, 0.75)), RobotTask(robot="robot2", goal=(9.0, 9.25), escorts="agent")]
+
+    def closer_and_escort(*blocked):
+        request = SimpleNamespace(onset=SimpleNamespace(places=places), blocked=blocked, homeward=(), targets=[person])
+        swapped, gap = swap_tasks(tasks, Gap(position=(0.0, 0.0), closers=("robot1",)), request, fleet)
+        return *gap.closers, *(one.robot for one in swapped if one.escorts)
+
+    assert closer_and_escort() == ("robot1", "robot2")
+    assert closer_and_escort((0.75, 5.0, 0.75, 5.0, CLEAR_M)) == ("robot2", "robot1")
 
 
 def play(tmp_path, starts_x, duration_s, faults=""):
