@@ -10,7 +10,7 @@ from tests.figures.live_runs import started
 from tests.figures.table import Size, Table, judged
 from tests.figures.trees import ONE_THREAD, environment_of, export, snapshot
 
-BASELINE = "8d885418"
+BASELINE = "2c477553"
 AIM = 0.7
 
 DEPLOYED_S = 8.0

@@ -3,16 +3,23 @@
 import math
 from dataclasses import replace
 
+import numpy as np
 import pytest
+import shapely
 from msgspec import structs
 
 from agents.leading.planner.going_back import has_driven_out
 from agents.leading.planner.leash import hold_on_leash
+from agents.leading.planner.mender import CLOSES
 from agents.leading.planner.who_plans import STAYS_S
 from agents.peer.composition import Casting
+from agents.policies.covering.covering import is_left_behind
 from agents.policies.request import PlanMemory
+from agents.sensing.target_set import describe
 from agents.team.link_margins import FAILING_DB
 from agents.team.silences import Unheard
+from agents.tracking.target import Target
+from agents.tracking.track import ParticleTrack
 from planning.radio.radio_model import RadioModel
 from protocol.messages import RobotTask
 from tests.agents.policies.test_covering import BASE, CORNER, GOAL
@@ -157,3 +164,19 @@ def test_the_weak_link_of_a_spare_does_not_call_back_the_relay_of_the_person(tea
 
 def test_a_link_to_an_invented_name_is_ignored(team):
     assert not MeasuredTeam(team.roadmap.team).measure(1.0, {"base nobody": 30.0}).links_db
+
+
+@pytest.mark.parametrize(("margin_db", "for_s", "goes_on"), [(1.0, 1.0, True), (20.0, 1.0, False), (1.0, 40.0, False)])
+def test_a_robot_that_closes_a_gap_does_not_stop_at_the_first_packet(team, margin_db, for_s, goes_on):
+    watch, task = MeasuredTeam(team.roadmap.team), RobotTask(robot="robot1", goal=(9.0, 1.5), reason=CLOSES)
+    watch.measure(3.0, {"base robot1": 30.0}, robot1=(15.0, 1.5))
+    watch.measure(2.0, {"base robot1": GONE_DB}, ["base"])
+    request = ask(team, watch, watch.measure(for_s, {"base robot1": margin_db}), tasks=(task,))
+    assert (team.team_planner().plan(request).tasks[0].reason == CLOSES) == goes_on
+
+
+def test_a_person_with_a_tag_is_left_behind_although_their_set_is_centred_on_a_robot(team):
+    around = describe(shapely.box(0.0, 0.0, 6.0, 3.0))
+    track = ParticleTrack(0.0, np.full((9, 2), (12.0, 1.5)), np.zeros((9, 2)))
+    assert not is_left_behind(at_starts(team), Target(name="agent", region=around))
+    assert is_left_behind(at_starts(team), Target(name="agent", region=around, track=track))
