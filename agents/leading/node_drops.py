@@ -39,7 +39,7 @@ ANSWERS_S, RETRY_S = 3.0, 30.0
 """A robot that has not reported a drop within the first time is not asked again for the second."""
 
 OBEYS_S: Final = 20.0
-"""A person who confirms a router so soon after the request has not walked on meanwhile."""
+"""A person who confirms a router so soon after the request began has not walked on meanwhile."""
 
 EXACT_M, UNKNOWN_M = 0.3, 10.0
 """The least error of the position at which a person has put a router down, and the greatest that is of any use."""

@@ -80,6 +80,8 @@ def place(
             draw_routers(plan, floor, picture, headline.removesuffix("."))
         for caveat in opened.ground.describe_caveats():
             tell(f"{Path(team.map).name}: {caveat}", err)
+        if robots and (door := _name_barring_door(opened)):
+            tell(f"Warning: {door}", err, "yellow")
         if as_json:
             print_json(proposal, {"picture": str(picture)})
             return
@@ -91,6 +93,16 @@ def place(
             is_replacing = bool(team.radio.routers) or len(carried) < len(team.routers)
             tell(f"Add these lines at the end of the scenario{', and remove its placed routers' * is_replacing}:")
             typer.echo("\n".join(["", *write_tables(proposal)]))
+
+
+def _name_barring_door(opened: OpenedScenario) -> str:
+    from launcher.describe.scenario_file.enough_robots import name_barring_door
+    from launcher.describe.scenario_file.preparation import make_mission
+
+    team = opened.scenario
+    return name_barring_door(
+        opened.ground, make_mission(team, (team.base.position,) * team.robot_count, None, {}, None)
+    )
 
 
 def _state_coverage(proposal: RouterProposal, whole: str) -> str:

@@ -107,7 +107,7 @@ def size(
 
         team = search.opened.scenario
         mission = make_mission(team, (team.base.position,) * team.robot_count, None, {}, None)
-        if team.map and not (as_json or as_lines) and (door := name_barring_door(opened.ground, mission)):
+        if team.map and not as_lines and (door := name_barring_door(opened.ground, mission)):
             tell(f"Warning: {door}", err, "yellow")
         space = search.reach.floor.space
 

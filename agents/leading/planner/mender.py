@@ -2,7 +2,7 @@
 
 The robots beyond the gap are taken to stand at their posts, except those that are missed (:mod:`agents.team.silences`).
 The part makes the quickest chain to any of them. If that brings no answer, that robot is missed too, and so the next
-plan reaches farther. A robot that is too many becomes a spare.
+plan reaches farther. A robot that is too many follows the person, or waits.
 
 The two sides cannot agree on a plan. If both moved, each might drive to where the other no longer is. So each works out
 the other's plan too, and the base station's side stands unless it is much the quicker, or the other side is overdue.
@@ -29,7 +29,7 @@ from msgspec import structs
 from agents.briefing import Team
 from agents.leading.planner.gap_stops import THERE_M, GapChain, GapStops
 from agents.leading.planner.tasks import choose_escort, follow, locate, send
-from agents.leading.planner.unblocking import swap_tasks
+from agents.leading.planner.unblocking import find_task_swaps
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.team.link_margins import FAILING_DB, GOOD_DB
@@ -64,7 +64,7 @@ AT_BASE_M: Final = 3.0
 """A base station that is missed from so near has failed. Until then a door may have shut on the link."""
 
 FINISHES_S: Final = 30.0
-"""A robot keeps its post in a gap for at most so long after its route has failed."""
+"""A closer drives on for at most so long after its route has failed."""
 
 CLOSES: Final = "closes the gap"
 
@@ -104,13 +104,14 @@ def finish_closing(request: PlanRequest, tasks: Sequence[RobotTask]) -> tuple[Ro
         one.robot: one
         for one in request.tasks
         if one.reason == CLOSES
-        and one.robot not in request.sent
+        and one.robot not in {*request.sent, *request.homeward, *request.held_up}
+        and all(other.robot == one.robot or math.dist(other.goal, one.goal) > THERE_M for other in tasks)
         and margins.routes_db.get(one.robot, -math.inf) < GOOD_DB
         and math.dist(places.get(one.robot, one.goal), one.goal) > THERE_M
         and (route := margins.good_routes.get(one.robot)) is not None
         and 0.0 <= request.time_s - route.failed_s < FINISHES_S
     }
-    return tuple(kept.get(one.robot, one) for one in tasks)
+    return tuple(one if one.source == "mender" else kept.get(one.robot, one) for one in tasks)
 
 
 def is_on_this_side(person: Target, request: PlanRequest, team: Team) -> bool:
@@ -313,7 +314,7 @@ class _Mender:
 
     def _take(self, chain: GapChain | None) -> None:
         for name, post in () if chain is None else chain.posts.items():
-            position = self._free.pop(name)
+            position = self._roadmap.park(name, self._free.pop(name))
             has_time = chain is not None and chain.drives_s.get(name, 0.0) < chain.takes_s - EARLY_S
             self._posts[name] = (
                 position if name in self._relays and has_time and not self._has_left(name, post) else post
@@ -353,9 +354,23 @@ class _Mender:
         ]
         followers = [one for file in files.values() for one in file[1:]]
         gap = structs.replace(gap, silent=list_silent(self._request, self._team), agents=tuple(agents))
-        tasks = [*self._escorts.values(), *posts, *followers, *homeward, *spares]
-        tasks, gap = swap_tasks(tasks, gap, self._request, self._roadmap.fleet)
-        return Mending(tuple(tasks), doubt_closers(gap, self._request), self._closing)
+        return self._swap([*self._escorts.values(), *posts, *followers, *homeward, *spares], gap)
+
+    def _swap(self, tasks: Sequence[RobotTask], gap: Gap) -> Mending:
+        """The result, in which no two robots have to pass each other in a narrow corridor."""
+        heirs = find_task_swaps(tasks, self._request, self._roadmap.fleet)
+        swapped = (
+            structs.replace(one, robot=heir, goal=self._robots[heir] if one.escorts else one.goal)
+            if (heir := heirs.get(one.robot))
+            else one
+            for one in tasks
+        )
+        closing = {
+            person: ({heirs.get(name, name): post for name, post in posts.items()}, end)
+            for person, (posts, end) in self._closing.items()
+        }
+        gap = structs.replace(gap, closers=tuple(heirs.get(name, name) for name in gap.closers))
+        return Mending(tuple(swapped), doubt_closers(gap, self._request), closing)
 
 
 def _closed_by(gap: Gap, chain: GapChain, takes_s: float, *, is_assumed: bool) -> Gap:

@@ -18,7 +18,7 @@ from agents.policies.fleet import Fleet, RobotKind
 from agents.policies.request import PlanRequest
 from planning.arrays import Floats
 from planning.paths.polyline import length, walk
-from protocol.messages import Gap, Plan, Point, RobotTask
+from protocol.messages import Plan, Point, RobotTask
 
 NEVER_M: Final = 1e4
 
@@ -67,12 +67,15 @@ def swap_posts(plan: Plan, request: PlanRequest, fleet: Fleet) -> Plan:
     return _with_heirs(plan, heirs) if heirs else plan
 
 
-def swap_tasks(tasks: Sequence[RobotTask], gap: Gap, request: PlanRequest, fleet: Fleet) -> tuple[list[RobotTask], Gap]:
-    """The same for the tasks that close a gap. An escort's goal is its person."""
+def find_task_swaps(tasks: Sequence[RobotTask], request: PlanRequest, fleet: Fleet) -> dict[str, str]:
+    """The same for the tasks that close a gap: each robot that gives its task away → the robot that takes it.
+
+    An escort's goal is its person. Nobody swaps if an escort would hand over to a slower robot.
+    """
     persons = {one.name: locate(one) for one in request.targets if one.position}
     heirs = _find_heirs({one.robot: persons.get(one.escorts or "", one.goal) for one in tasks}, request, fleet)
-    swapped = [structs.replace(one, robot=heirs.get(one.robot, one.robot)) for one in tasks]
-    return swapped, structs.replace(gap, closers=tuple(heirs.get(name, name) for name in gap.closers))
+    escorts = (one.robot for one in tasks if one.escorts and one.robot in heirs)
+    return {} if any(fleet[heirs[name]].speed_m_s < fleet[name].speed_m_s for name in escorts) else heirs
 
 
 def _find_heirs(goals: Mapping[str, Point], request: PlanRequest, fleet: Fleet) -> dict[str, str]:

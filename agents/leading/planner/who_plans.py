@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Collection
 from dataclasses import replace
-from typing import Final, Literal, TypeAlias
+from typing import Literal, TypeAlias
 
 from agents.policies.covering.covering import MOST_FAST, Covering, is_driving, is_left_behind
 from agents.policies.request import PlanMemory, PlanRequest
@@ -18,8 +18,9 @@ STAYS_S, STAYS_BY_SIGHT_S = 10.0, 2.0
 """Robots keep to posts for so long after the last reason for them, so that two planners do not take turns. By
 sight, a person is lost at the next corner unless an escort follows soon."""
 
-HELD_S: Final = 3.0
-"""A team whose escort the leash has held so long, and far from the person, cannot spare one, unless a spare comes."""
+HELD_S, SPARE_S = 3.0, 12.0
+"""A team whose escort the leash has held so long, and far from the person, cannot spare one. The second time
+applies while a spare is on its way."""
 
 
 def list_planners(roadmap: Roadmap, request: PlanRequest) -> list[Planner]:
@@ -62,11 +63,11 @@ def note_need_of_posts(covering: Covering, request: PlanRequest, robots: Collect
     is_held = not had_posts and "leash" in sources and not any(one.escorts for one in request.tasks)
     is_held = is_held and any(is_left_behind(request, one) for one in request.targets)
     spares = {one.robot for one in (request.previous.placements if request.previous else ()) if one.spare}
-    is_held = is_held and not any(one.robot in spares and is_driving(one, request) for one in request.tasks)
+    waits_s = SPARE_S if any(one.robot in spares and is_driving(one, request) for one in request.tasks) else HELD_S
     held_s = min(memory.held_s, now_s) if is_held else math.inf
     is_broken = had_posts and any(now_s < one.heard_s + STAYS_S for one in request.unheard.values())
     is_due = (
-        is_inherited or is_broken or now_s > held_s + HELD_S or covering.is_due(request, robots, has_begun=had_posts)
+        is_inherited or is_broken or now_s > held_s + waits_s or covering.is_due(request, robots, has_begun=had_posts)
     )
     stays_s = STAYS_BY_SIGHT_S if request.links.radio is None else STAYS_S
     until_s = now_s + stays_s if is_due and covering.has_posts else memory.posts_until_s

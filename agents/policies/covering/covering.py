@@ -290,9 +290,6 @@ class Covering:
         stops, rows = np.vstack(steps), [range(*ends) for ends in pairwise(accumulate(map(len, steps)))]
         reaches = _reach_routers(request, stops, FAILING_DB)
         linked = (request.belief.between(stops, stops).sure_db >= FAILING_DB) | (reaches.T @ reaches)
-        for name, own in zip(robots, rows, strict=True):
-            if request.margins.routes_db.get(name, math.inf) < FAILING_DB:  # it has no route to lose
-                linked[0, own] = linked[own, 0] = True
         left, name, end = max(
             (own[-1] - end, name, end) for name, own, end in zip(robots, rows, drive_joined(linked, rows), strict=True)
         )

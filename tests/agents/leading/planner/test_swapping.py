@@ -6,14 +6,14 @@ from types import SimpleNamespace
 
 import pytest
 
-from agents.leading.planner.unblocking import hand_over_posts, swap_posts, swap_tasks
+from agents.leading.planner.unblocking import find_task_swaps, hand_over_posts, swap_posts
 from agents.policies.fleet import RobotKind
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.placements.compiled_map import CompiledMap
-from protocol.messages import Gap, RobotTask
+from protocol.messages import RobotTask
 from tests.agents.leading.planner.test_unblocking import plan_of
 
 CLEAR_M = 0.494
@@ -80,13 +80,14 @@ def test_a_closer_and_an_escort_swap_if_they_would_meet_on_the_way_round_a_dead_
     person = SimpleNamespace(name="agent", position=(5.5, 9.25), track=None)
     tasks = [RobotTask(robot="robot1", goal=(2.0, 0.75)), RobotTask(robot="robot2", goal=(9.0, 9.25), escorts="agent")]
 
-    def closer_and_escort(*blocked):
+    def swaps(*blocked):
         request = SimpleNamespace(onset=SimpleNamespace(places=places), blocked=blocked, homeward=(), targets=[person])
-        swapped, gap = swap_tasks(tasks, Gap(position=(0.0, 0.0), closers=("robot1",)), request, fleet)
-        return *gap.closers, *(one.robot for one in swapped if one.escorts)
+        return find_task_swaps(tasks, request, fleet)
 
-    assert closer_and_escort() == ("robot1", "robot2")
-    assert closer_and_escort((0.75, 5.0, 0.75, 5.0, CLEAR_M)) == ("robot2", "robot1")
+    assert not swaps()
+    assert swaps(dead := (0.75, 5.0, 0.75, 5.0, CLEAR_M)) == {"robot1": "robot2", "robot2": "robot1"}
+    fleet["robot1"] = RobotKind(0.3, CLEAR_M, 0.0, graph)
+    assert not swaps(dead), "a slow robot is no escort"
 
 
 def play(tmp_path, starts_x, duration_s, faults=""):
