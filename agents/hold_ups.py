@@ -21,20 +21,24 @@ class HoldUp(NamedTuple):
     """Whether the sentence goes on with the door or the room."""
     joined_by: str = "for"
     """Stands between the verb and the words."""
+    makes_rest: bool = False
+    """Whether the cause takes a robot's goal away. No other cause holds up a robot that rests."""
 
 
 HOLD_UPS: Final = {
     # One for each limit of the guard, by the name of its function.
-    "lease": HoldUp("a leader", has_place=False),
-    "operator": HoldUp("a task", has_place=False),
+    "lease": HoldUp("a leader", has_place=False, makes_rest=True),
+    "operator": HoldUp("a task", has_place=False, makes_rest=True),
     "walls": HoldUp("room beside a wall", "room beside walls"),
     "scan": HoldUp("an obstacle or a silent scanner", "obstacles or silent scanners", joined_by="because of"),
     "unseen": HoldUp("a late or partly blind scanner", "late or partly blind scanners", joined_by="because of"),
     "backing": HoldUp("a way to back out", "ways to back out"),
     "person": HoldUp("the person", "a person"),
-    "stairs": HoldUp("the person on the stairs", "stairs", after_name=" on the stairs", has_place=False),
+    "stairs": HoldUp(
+        "the person on the stairs", "stairs", after_name=" on the stairs", has_place=False, makes_rest=True
+    ),
     "ground": HoldUp("the leader's grant", "the leader's grants"),
-    # The other causes that agents.wording.hold_up_of tells apart.
+    # The other causes that agents.wording.restraint_of tells apart.
     "teammate": HoldUp("a teammate", "teammates"),
     "passer_by": HoldUp("a passer-by", "passers-by"),
     "choice": HoldUp("a link or for room", "links or room"),

@@ -224,6 +224,15 @@ def describe_area(area_m2: float) -> str:
 def hold_up_of(driving: DrivingReport) -> str:
     """What keeps a robot that steers itself from getting on; empty if nothing does.
 
+    That is :func:`restraint_of`, unless the robot rests, and so wants to go nowhere.
+    """
+    cause = restraint_of(driving)
+    return cause if driving.activity != "resting" or (cause in HOLD_UPS and HOLD_UPS[cause].makes_rest) else ""
+
+
+def restraint_of(driving: DrivingReport) -> str:
+    """What restrains a robot, whether or not it wants to move; empty if nothing does.
+
     That is the name of the limit that binds, or ``teammate`` for ground that another robot holds, or ``passer_by``, or
     ``stuck``. It is ``choice`` if no limit binds, and the robot's cost terms make it stay although it has a way left.
     """

@@ -24,6 +24,7 @@ from agents.wording import (
     describe_position,
     hold_up_of,
     list_robots,
+    restraint_of,
     space_of,
 )
 from planning.environment.named_rooms import Room
@@ -321,7 +322,7 @@ def _queues_for_person(robot: str, states: Mapping[str, State]) -> bool:
     for _ in states:
         if robot not in states or (driving := states[robot].driving) is None:
             break
-        if (cause := hold_up_of(driving)) != "teammate" or driving.waits_for is None:
+        if (cause := restraint_of(driving)) != "teammate" or driving.waits_for is None:
             return cause in ("person", "passer_by", "stairs")
         robot = driving.waits_for
     return False

@@ -31,6 +31,9 @@ RECORDS = {
 }
 """Some kinds of records that the run of each commit has."""
 
+RESTED = {"342f85a7": ("person", 0.322663, 0.028446), "afe5d3ba": ("ground", 0.006955, 0.265885)}
+"""These commits counted a resting robot's limit as waiting. Each has that limit, its right share, and that of rest."""
+
 
 @pytest.fixture(params=WITH_RUNS)
 def commit(request: pytest.FixtureRequest) -> str:
@@ -67,10 +70,14 @@ def _rounded(text: str | bytes) -> dict:
     return json.loads(text, parse_float=lambda number: round(float(number), 6))
 
 
-def test_a_review_finds_the_stored_figures_and_writes_the_report(run: RunFolder, tmp_path: Path) -> None:
+def test_a_review_finds_the_stored_figures_and_writes_the_report(commit: str, run: RunFolder, tmp_path: Path) -> None:
     done = CliRunner().invoke(app, ["review", str(run.path), "--json", "--report", str(tmp_path / "report.html")])
     assert done.exit_code == 0, done.output
     stored = _rounded(run.metrics_file.read_bytes()) | {"run": str(run.path), "recording": str(run.recording)}
+    if commit in RESTED:
+        driving, (limit, waiting, resting) = stored["driving"], RESTED[commit]
+        assert waiting + resting == pytest.approx(driving["waiting"][limit] + driving["resting"])
+        driving["waiting"][limit], driving["resting"] = waiting, resting
     assert without_news(_rounded(done.stdout), stored) == stored
     assert stored["takeovers"][0]["what"] in (tmp_path / "report.html").read_text(encoding="utf-8")
 

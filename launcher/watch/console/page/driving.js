@@ -16,7 +16,8 @@ export function describeDriving({ driving, place }, rooms, holdUps) {
   const { activity, limit, waits_for, passer_by, in_door, intention } = driving;
   const stays = activity === "blocked" || (activity === "waiting" && !intention?.length);
   const cause = activity === "stuck" ? "stuck" : passer_by ? "passer_by" : limit || (stays ? "choice" : "");
-  if (!cause) return activity === "resting" ? "rests" : "drives freely";
+  if (activity === "resting" && !holdUps[cause]?.makes_rest) return "rests";
+  if (!cause) return "drives freely";
   const named = waits_for && waits_for !== "agent" ? shortened(waits_for, 18) : "";
   const unknown = { one: `its limit '${cause}'`, after_name: "", has_place: true, joined_by: "for" };
   const words = Object.hasOwn(holdUps, cause) ? holdUps[cause] : unknown;

@@ -22,7 +22,9 @@ export interface Mission {
   /** The robots whose bodies Sightline simulates. */
   built_in: string[];
   /** The cause of a hold-up → its words; agents/hold_ups.py describes them. */
-  hold_ups: { [cause: string]: { one: string; after_name: string; has_place: boolean; joined_by: string } };
+  hold_ups: {
+    [cause: string]: { one: string; after_name: string; has_place: boolean; joined_by: string; makes_rest: boolean };
+  };
 }
 
 export interface FloorRings {

@@ -29,7 +29,10 @@ WORDS = [
     (DrivingReport(activity="waiting", intention=AHEAD), ""),  # it turns on the spot
     (IN_DOOR, "waits for robot2 in the door"),
     (BEHIND, "slows down for the person in Hall"),
-    (DrivingReport(activity="resting", limit="person", waits_for="anna"), "waits for anna in Hall"),
+    (DrivingReport(activity="waiting", limit="person", waits_for="anna"), "waits for anna in Hall"),
+    (DrivingReport(activity="resting", limit="person", waits_for="anna"), ""),
+    (DrivingReport(activity="resting", limit="ground"), ""),
+    (DrivingReport(activity="resting", limit="stairs", waits_for="anna"), "waits for anna on the stairs"),
     (DrivingReport(activity="waiting", limit="ground"), "waits for the leader's grant in Hall"),
     (DrivingReport(activity="driving", limit="walls", in_door=True), "slows down for room beside a wall in the door"),
     (DrivingReport(activity="blocked", limit="scan"), "waits because of an obstacle or a silent scanner in Hall"),
@@ -78,6 +81,11 @@ def test_shares_count_from_the_first_task_and_only_while_a_robot_records() -> No
         "the longest for a teammate at 4.0 s: robot1 waited for robot2 in the door (2.0 s)"
     )
     assert msgspec.json.decode(msgspec.json.encode(metrics), type=Metrics) == metrics
+
+
+def test_a_robot_that_has_arrived_waits_for_no_reserved_area() -> None:
+    driving = judge(*steers("robot1", (1.0, 2.0), (0, 100, structs.replace(RESTS, limit="ground")))).driving
+    assert (driving.resting, driving.waiting) == (1.0, {})
 
 
 def test_no_figure_claims_a_certificate() -> None:
