@@ -299,9 +299,13 @@ def _answer_roughly(named: str, file: Path, environment: Environment, patience_s
     base = text_of(opened.scenario.base.position, environment.building)
     person_m_s, robot_m_s = _speeds_of(opened.scenario)
     which, why = ("the scenario's", "") if _is_scenario(file) else ("small", ", where it sees far")
+    radio, links = opened.scenario.radio, "that need a line of sight"
+    if radio.links == "radio":
+        links = f"by radio through walls of {(radio.learned or radio).wall_db:.3g} dB"
+    wifi = "" if _is_scenario(file) else " For Wi-Fi, give sightline size the option --radio 2.4ghz."
     team = (
         f"That is for {which} robots at {robot_m_s:g} m/s, a person at {person_m_s:g} m/s, and a base station "
-        f"at {base}{why}."
+        f"at {base}{why}. It assumes links {links}.{wifi}"
     )
     return [
         ("robots", state_rough(rough)),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -29,8 +30,13 @@ if TYPE_CHECKING:
     from collections.abc import Iterator
 
     from launcher.describe.starter.first_scenario import OpenedScenario
+    from launcher.simulate.sizing.router_plan import RouterPlan
+    from planning.environment import Environment
 
 USUAL_PICTURE = Path("runs/routers.png")
+
+PAIR_M = 2.0
+"""Two linked routers that lie closer look like a mistake, so the answer explains them."""
 
 
 def place(
@@ -86,7 +92,7 @@ def place(
             print_json(proposal, {"picture": str(picture)})
             return
         tell(headline, style="bold")
-        for remark in _explain(proposal, opened, routers, aim):
+        for remark in _explain(proposal, plan, opened, routers, aim):
             tell(f"  {remark}")
         tell(f"Picture  {picture}")
         if proposal.routers:
@@ -112,7 +118,9 @@ def _state_coverage(proposal: RouterProposal, whole: str) -> str:
     return f"With {mix}, {percent(proposal.coverage)} of the {whole} is expected to be covered."
 
 
-def _explain(proposal: RouterProposal, opened: OpenedScenario, asked: int | None, aim: float) -> Iterator[str]:
+def _explain(
+    proposal: RouterProposal, plan: RouterPlan, opened: OpenedScenario, asked: int | None, aim: float
+) -> Iterator[str]:
     """What the coverage rests on, and where the proposal differs from what was asked."""
     from launcher.simulate.sizing.sentences import percent
 
@@ -129,10 +137,13 @@ def _explain(proposal: RouterProposal, opened: OpenedScenario, asked: int | None
     if len(proposal.routers) < (asked or 0):
         yield "Further routers would add nothing, or find no position by a wall that has a link."
     if proposal.coverage < aim / 100.0:
-        yield f"That misses the aim of {aim:g} %."
-    for router in (one for one in proposal.routers if one.open_doors):
-        doors = " and ".join(f"the door at [{x:.1f}, {y:.1f}]" for x, y in router.open_doors)
-        yield f"Keep {doors} open, or the link from {router.name} to {router.linked_to} may fail."
+        may_add = asked == plan.routers < MOST_ROUTERS
+        step = "Leave out --routers to see how many it takes, or try" if may_add else "Try"
+        yield f"That misses the aim of {aim:g} %. {step} more --robots or another --base."
+    if (least := float(plan.values.min())) < aim / 100.0:
+        x, y = plan.worst_spot.round(1).tolist()
+        yield f"Coverage is worst near {text_of((x, y), building)}, at {percent(least)}."
+    yield from _explain_links(proposal, plan, opened.ground.environment)
     yield f"The base station stands at {text_of(scenario.base.position, building)}."
     if (radio := scenario.radio).links == "radio":
         wall_db = (radio.learned or radio).wall_db
@@ -140,3 +151,18 @@ def _explain(proposal: RouterProposal, opened: OpenedScenario, asked: int | None
     else:
         remedy = 'set model = "path-loss" and links = "radio"' if opened.text is None else "add --radio 2.4ghz"
         yield f"This is not simulated, and each link needs a line of sight. For Wi-Fi, {remedy}."
+
+
+def _explain_links(proposal: RouterProposal, plan: RouterPlan, floor: Environment) -> Iterator[str]:
+    """Why two routers lie side by side, and which doors the links need open."""
+    for router, place, parent in zip(proposal.routers, plan.members[1:], plan.parents, strict=True):
+        other = plan.members[parent]
+        if parent and (apart_m := math.dist(place, other)) < PAIR_M and not floor.line_of_sight(place, other):
+            yield (
+                f"{router.linked_to} and {router.name} lie {apart_m:.1f} m apart with a wall between them: the short "
+                "link takes the chain through that wall, and each router serves its own side."
+            )
+        if doors := " and ".join(f"the door at [{x:.1f}, {y:.1f}]" for x, y in router.open_doors):
+            yield f"Keep {doors} open, or the link from {router.name} to {router.linked_to} may fail."
+    if proposal.routers:
+        yield "Not all doors are recognised. Follow the links in the picture, and keep the doors on them open."

@@ -148,9 +148,9 @@ def check_format(file: Path) -> None:
 
 
 def draw_floor(
-    environment: Environment, polygons: Sequence[Floats] | None, file: Path, title: str
+    environment: Environment, polygons: Sequence[Floats] | None, file: Path, title: str, *, hatches: bool = True
 ) -> tuple[Figure, Axes]:
-    """Make a figure with the map to scale. Everything that is not free is solid, unexplored space is hatched."""
+    """Make a figure with the map to scale. All that is not free is solid, but it ``hatches`` unexplored space."""
     check_format(file)
     from matplotlib.collections import LineCollection, PolyCollection
     from matplotlib.figure import Figure
@@ -181,14 +181,15 @@ def draw_floor(
         known = shapely.get_parts(shapely.intersection(environment.polygon.boundary, beside))
         lines = [shapely.get_coordinates(line) for line in known]
         axes.add_collection(LineCollection(lines, colors=WALL, linewidths=1.2, zorder=3))
-        for part in _find_unexplored(environment, environment.unwalled):
+        unexplored = _find_unexplored(environment, environment.unwalled) if hatches else []
+        for part in unexplored:
             area = Outline.make_compound_path(
                 *(Outline(np.array(ring.coords), closed=True) for ring in (part.exterior, *part.interiors))
             )
             axes.add_patch(
                 PathPatch(area, facecolor=_UNEXPLORED, edgecolor=_SOLID, linewidth=0, hatch="////", zorder=0.5)
             )
-        title += "; hatched: unexplored"
+        title += "; hatched: unexplored" * any(not part.is_empty for part in unexplored)
     for label in fit_labels(find_spaces(environment.rooms, environment.polygon), _ROOM_PT / 72 / scale):
         axes.text(
             *label.position, "\n".join(label.lines), color=ROUTER, fontsize=_ROOM_PT, ha="center", va="center",

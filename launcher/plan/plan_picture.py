@@ -32,7 +32,8 @@ def draw_over_plan(environment: Environment, plan: OriginalPlan, file: Path) -> 
 
     left, bottom, right, top = plan.bounds
     title = f"{environment.name}: blue is floor, {environment.area:.0f} m²"
-    figure, axes = draw_floor(environment, None, file, title + "; orange is in doubt" * bool(environment.doubts))
+    title += "; orange is in doubt" * bool(environment.doubts)
+    figure, axes = draw_floor(environment, None, file, title, hatches=False)  # the plan would hide the hatching
     axes.imshow(np.asarray(open_underlay(plan)), extent=(left, right, bottom, top), zorder=3.2)
     rings = [Outline(np.vstack([ring, ring[:1]]), closed=True) for ring in environment.rings]
     floor = Outline.make_compound_path(*rings)

@@ -172,8 +172,13 @@ def _describe_choices(
     base, start = (describe_position(one, floor.rooms) for one in (scenario.base.position, scenario.agent.start))
     toured = "floor" if floor.building is None else "building"
     waits = f", and waits for the robots when told to: at {kind.speed_m_s:.2g} m/s they cannot keep up" * kind.is_slow
+    walls = ""
+    if scenario.radio.links == "radio":
+        walls = (
+            f" Each wall is assumed to take {scenario.radio.wall_db:g} dB; a scenario states yours as radio.wall_db."
+        )
     return (
-        f"Chosen: {counted(scenario.robot_count, 'robot')}{why} ({kind.label}), and {radio.words}.",
+        f"Chosen: {counted(scenario.robot_count, 'robot')}{why} ({kind.label}), and {radio.words}.{walls}",
         f"The base station stands {base}, where it sees far. The person starts {start}, tours the {toured} at "
         f"{WALKING_M_S:g} m/s{waits or ' and tells no route'}.",
         *filter(None, [describe_obstruction(floor, scenario.base.position)]),

@@ -17,6 +17,7 @@ from agents.team.link_margins import AMPLE_DB, margin_db
 from agents.wording import describe_reason
 from launcher.review.judging.beliefs import track_at
 from launcher.review.trace.mission_trace import MissionTrace
+from launcher.review.trace.shown_positions import tell_position
 from launcher.wording import in_prose
 from protocol.messages import MeasuredLink, NamedEdge, Point
 
@@ -94,7 +95,8 @@ def diagnose(
     found = BreakDiagnosis(
         margin_db=last_db, margin_age_s=age_s, robots=tuple(robots[:MOST_ROBOTS]), advice=advice, advised_s=advised_s
     )
-    return msgspec.structs.replace(found, remedy=next(_list_remedies(trace, found, ends, failed)))
+    where = _locate_router(trace, at_s, ends, person_at)
+    return msgspec.structs.replace(found, remedy=next(_list_remedies(trace, found, ends, failed, where)))
 
 
 def recent_readings(trace: MissionTrace, link: NamedEdge, at_s: float) -> Iterator[tuple[float, MeasuredLink]]:
@@ -143,9 +145,9 @@ def _list_robots(trace: MissionTrace, at_s: float, person_at: Point | None) -> I
 
 
 def _list_remedies(
-    trace: MissionTrace, found: BreakDiagnosis, ends: Sequence[str], failed: Sequence[str]
+    trace: MissionTrace, found: BreakDiagnosis, ends: Sequence[str], failed: Sequence[str], where: str
 ) -> Iterator[str]:
-    """The remedies that fit a break, the most specific first. The last one fits every break."""
+    """The remedies that fit a break, the most specific first. The last one fits all. A router would go ``where``."""
     person, has_robots = in_prose(trace.first_person), any(one.role == "robot" for one in trace.trails)
     for name in failed:
         is_robot = any(one.peer == name and one.role == "robot" for one in trace.trails)
@@ -165,11 +167,22 @@ def _list_remedies(
         if one.source == "leash":
             yield f"add a robot or a router, since {one.robot} could not drive on without losing a link"
     if found.margin_db is not None and found.margin_db >= AMPLE_DB:
-        yield "put a router near this place, where a strong link failed at once, as it does behind a thick wall"
+        yield f"put a router {where}, since a strong link failed at once, as it does behind a thick wall"
     if is_last_link and any(one.activity == "driving" for one in found.robots):
         yield f"have {person} walk more slowly here, or use faster robots"
-    where = "between the ends of this link" if ends else "near this place"
     yield f"{'add a robot, or ' * has_robots}put a router {where}"
+
+
+def _locate_router(trace: MissionTrace, at_s: float, ends: Sequence[str], person_at: Point | None) -> str:
+    """Words on where a router would have bridged a break, with the positions that are known."""
+    known = {one.peer: one.position_at(at_s) for one in trace.trails if one.peer in ends and len(one.times_s)}
+    if person_at is not None:
+        known[trace.first_person] = person_at
+    names = ends or [trace.first_person]
+    places = [
+        in_prose(one) + (f" at {tell_position(known[one], trace.space)}" if one in known else "") for one in names
+    ]
+    return f"{'between' if ends else 'near'} {' and '.join(places)}"
 
 
 def describe_diagnosis(found: BreakDiagnosis, *, is_brief: bool = False) -> list[str]:

@@ -40,6 +40,10 @@ SHARES: Final = ("share of time", "whole run", "since first deployment")
 CHANGES: Final = ("time", "decision", "reason", "cost", "lower bound")
 """Heads of the columns of :func:`tell_changes`."""
 
+CHANGES_NOTE: Final = (
+    "A person's position here is the leader's guess, which can be many metres off if the estimate is large."
+)
+
 OF_ROBOTS: Final = ("first deployment", "distance driven", "planning", "decisions", "tree", "motion")
 """Rows that say nothing about a team without robots, besides those that name robots."""
 

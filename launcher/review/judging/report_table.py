@@ -6,7 +6,15 @@ from rich.console import Group
 from rich.markup import escape
 from rich.table import Table
 
-from launcher.review.judging.figures_in_words import CHANGES, LIVE_LOGS, SHARES, tell_changes, tell_figures, tell_shares
+from launcher.review.judging.figures_in_words import (
+    CHANGES,
+    CHANGES_NOTE,
+    LIVE_LOGS,
+    SHARES,
+    tell_changes,
+    tell_figures,
+    tell_shares,
+)
 from launcher.review.judging.report import Metrics
 from launcher.review.judging.report_trees import tabulate_trees
 
@@ -26,7 +34,7 @@ def render(metrics: Metrics, log: str = LIVE_LOGS) -> Group:
         figures.add_row(title, escape(value))
     parts: list[Table] = [shares, figures]
     if metrics.topology_changes:
-        changes = Table(*CHANGES, title="Changed links")
+        changes = Table(*CHANGES, title="Changed links", caption=CHANGES_NOTE)
         for change in tell_changes(metrics):
             changes.add_row(*map(escape, change))
         parts.append(changes)

@@ -42,6 +42,7 @@ def draw_coverage(trace: MissionTrace, floor: Environment, colours: Mapping[str,
     if floor.building is not None:
         yield f"It expected a floor between two storeys to cost {believed.floor_db:.1f} dB, and takes"
         yield f"{report.learned.floor_db:.1f} dB, with a standard deviation of {report.learned.floor_doubt_db:.1f} dB."
+    yield "That is a fit to the links of this run, and can be several dB off. Do not lower wall_db without measuring."
     if places := [describe_position(place, floor.rooms) for place in known.lossy_places]:
         yield f"It suspects something that radio passes badly {escape('; '.join(places))}."
     yield f"At {at_s:.0f} s the team covered {100.0 * shapely.area(covered) / floor.area:.0f} % of the floor.</p>"

@@ -15,6 +15,7 @@ from launcher.review.judging.broken_moment import moment_at
 from launcher.review.judging.chain_breaks import ChainBreak, describe_break
 from launcher.review.judging.figures_in_words import (
     CHANGES,
+    CHANGES_NOTE,
     LIVE_LOGS,
     SHARES,
     SIMULATED_LOGS,
@@ -272,6 +273,7 @@ class RunPage:
         yield _table((), tell_figures(self._metrics, LIVE_LOGS if self._seed is None else SIMULATED_LOGS))
         if self._metrics.topology_changes:
             yield "<details><summary>Decisions that changed the links</summary>"
+            yield f"<p class='note'>{CHANGES_NOTE}</p>"
             yield f"{_table(CHANGES, tell_changes(self._metrics))}</details>"
         yield "</section>"
 

@@ -72,6 +72,12 @@ class RouterPlan:
         """The expected share of the floor on which a person is in contact."""
         return float(self.values.mean())
 
+    @property
+    def worst_spot(self) -> Floats:
+        """(2,): the spot of the least value; of several, the farthest from all members."""
+        worst = self.spots[self.values == self.values.min()]
+        return np.asarray(worst[cdist(worst, self.members).min(axis=1).argmax()])
+
 
 class RouterPlanner:
     """The tables from which the plans for all mixes of robots and routers on one floor follow.

@@ -9,7 +9,7 @@ import numpy as np
 import pytest
 from PIL import Image
 
-from launcher.plan.picture import BadPicture, draw_map, draw_plan
+from launcher.plan.picture import BadPicture, draw_floor, draw_map, draw_plan
 from planning.environment import Environment
 
 ROOM = Environment([(0, 0), (12, 0), (12, 8), (0, 8)], [[(4, 2), (6, 2), (6, 6), (4, 6)]], "room")
@@ -113,6 +113,15 @@ def test_unexplored_space_is_hatched_and_walls_are_not(tmp_path: Path) -> None:
     for environment, hatched in ((ROOM, False), (seen, True)):
         draw_map(environment, None, tmp_path / "map.png", "room")
         assert (hexadecimal(picture._UNEXPLORED) in colours(tmp_path / "map.png")) == hatched
+
+
+@pytest.mark.parametrize(
+    ("holes", "hatches", "is_named"), [((), True, True), ((), False, False), (ROOM.holes, True, False)]
+)
+def test_the_title_names_hatching_only_if_there_is_some(holes, hatches: bool, is_named: bool) -> None:
+    seen = Environment(ROOM.outer, ROOM.holes, unwalled=Environment(ROOM.outer, holes))
+    _, axes = draw_floor(seen, None, Path("map.png"), "room", hatches=hatches)
+    assert ("hatched" in axes.get_title("left")) == is_named
 
 
 @pytest.mark.parametrize("suffix", ["png", "svg"])

@@ -59,8 +59,8 @@ def test_a_break_has_its_link_its_margin_and_the_task_of_that_moment():
         ({"robot_until_s": 4.5}, "check the power and the radio of robot1"),
         ({"source": "operator"}, "release robot1"),
         ({"advice": "wait"}, "follow the advice"),
-        ({"source": "posts", "signal_dbm": -55.0}, "a strong link failed at once"),
-        ({"source": "posts", "signal_dbm": None}, "between the ends of this link"),
+        ({"source": "posts", "signal_dbm": -55.0}, "(7.0, 1.0) m, since a strong link failed at once"),
+        ({"source": "posts", "signal_dbm": None}, "between robot1 at (1.0, 1.0) m and the person at (7.0, 1.0) m"),
     ],
 )
 def test_the_remedy_fits_the_evidence(run, remedy):

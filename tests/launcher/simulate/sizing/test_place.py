@@ -13,8 +13,11 @@ from typer.testing import CliRunner
 
 import launcher
 from launcher.cli import app
+from launcher.commands.place import _explain_links
 from launcher.describe.starter.first_scenario import open_scenario
 from launcher.simulate.sizing.reach import ChainReach
+from launcher.simulate.sizing.router_facts import state_proposal
+from launcher.simulate.sizing.router_plan import RouterPlan
 from launcher.simulate.sizing.router_sites import find_router_sites
 from planning.environment import Environment
 from tests.yardstick.without_robots import true_radio
@@ -134,6 +137,36 @@ def test_place_names_open_doors_and_says_that_routers_alone_are_enough():
     assert "The routers alone cover" in told and "Without robots" not in told
     named = {(float(x), float(y)) for x, y in re.findall(r"the door at \[(\S+), (\S+)\]", told)}
     assert named == set(DOORS), told  # no link passes such a wall
+
+
+def test_a_missed_aim_has_a_next_step_and_the_worst_place():
+    told = " ".join(run("place team.toml --robots 0 --routers 1").split())
+    assert "Leave out --routers" in told and "Not all doors are recognised" in told
+    assert float(re.search(r"worst near \[(\S+),", told)[1]) > 30.0  # the last room
+
+
+@pytest.mark.parametrize(("x", "is_explained"), [(6.3, True), (5.0, False), (11.0, False)])
+def test_two_routers_on_both_sides_of_a_wall_are_explained(x, is_explained):
+    floor, members = Environment(ROOMS.exterior.coords[:-1]), np.array([(1.0, 3.0), (5.7, 5.0), (x, 5.0)])
+    plan = RouterPlan(0, members, (0, 1), members, np.ones(3), np.ones(3))
+    told = " ".join(_explain_links(state_proposal(plan, [[], []], floor.space, ()), plan, floor))
+    assert ("with a wall between them" in told) == is_explained
+
+
+@pytest.mark.parametrize("robots", [0, 1])
+def test_place_warns_of_a_door_that_is_too_narrow_only_if_there_are_robots(robots):
+    narrowed = ROOMS - shapely.box(17.9, 1.0, 18.1, 1.35)
+    Path("rooms.json").write_text(json.dumps({"outer": narrowed.exterior.coords[:-1]}))
+    told = " ".join(run(f"place team.toml --robots {robots} --routers 0").split())
+    assert bool(re.search(r"Warning: the door at .1[78].* is too narrow: it is 0.60 m wide", told)) == bool(robots), (
+        told
+    )
+
+
+def test_map_and_new_name_the_radio_that_they_assume():
+    assert "links that need a line of sight" in " ".join(run("map rooms.json").split())
+    assert "walls of 20 dB" in " ".join(run("map team.toml").split())
+    assert "take 7 dB" in " ".join(run("new rooms.json --radio 2.4ghz --no-browser --folder made").split())
 
 
 def test_a_team_with_enough_carried_routers_gets_no_warning_and_its_report_counts_them():
