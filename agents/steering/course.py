@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-import cmath
 import math
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -148,7 +147,7 @@ class CourseKeeper:
         cell_m = min(WAY_CELL_M, body.door_m)
         ways = measure_ways(clearances, cell_m, route, rest_m, clear_m, obstacles), *clearances[1:3], cell_m
         ahead_m = [interpolate(*clearances, x, y) for x, y in route[AHEAD].tolist()]
-        room = room_of(body, is_at_door=_passes_door(route, ahead_m, clearances, clear_m))
+        room = room_of(body, is_at_door=min(ahead_m, default=math.inf) < clear_m)
         paces_m_s = np.full(len(route), body.top_m_s)
         if body.takes != "steps":
             paces_m_s = pace_route(route, clearances, body.dynamics, room)
@@ -160,18 +159,6 @@ class CourseKeeper:
 def room_of(body: SteeredBody, *, is_at_door: bool) -> Room:
     """What the guard asks of a body."""
     return Room(body.box, door_margin(body, body.wall_m, (body.wall_m - body.door_m) * is_at_door))
-
-
-def _passes_door(route: Floats, ahead_m: Sequence[float], clearances: Grid, clear_m: float) -> bool:
-    """Whether a route (r, 2) lacks room on both sides at a point :data:`AHEAD`. A single corner earns no slack."""
-    points = (route @ (1.0, 1.0j)).tolist()
-    for row, room_m in zip(range(len(route))[AHEAD], ahead_m, strict=True):
-        if room_m < clear_m:
-            aside = cmath.rect(2.0 * (clear_m - room_m), cmath.phase(points[row] - points[row - 1]) + 0.5 * math.pi)
-            beside = points[row] + aside, points[row] - aside
-            if all(interpolate(*clearances, one.real, one.imag) < clear_m for one in beside):
-                return True
-    return False
 
 
 def _spaced(path: Floats, pitch_m: float) -> Floats:

@@ -160,12 +160,17 @@ def progress(rollouts: Rollouts) -> Floats:
 
 
 def _find_wedged(rollouts: Rollouts, left_m: Floats) -> list[int]:
-    """The rollouts after which a robot that cannot reverse has to turn round, and has no room for that."""
-    body, course, ends = rollouts.body, rollouts.course, rollouts.tracks[:, -1]
+    """The rollouts that leave a robot without room to turn round, if it needs and lacks that now and cannot reverse."""
+    body, course, snapshot = rollouts.body, rollouts.course, rollouts.snapshot
     if body.outline is None or body.dynamics.reverse_m_s or left_m.min() < TO_TURN_M:
         return []
+    # Driving on would take a robot that yields deeper into the door.
+    if snapshot.yielding is not None or interpolate(*course.clearances, *snapshot.position) >= body.wall_m:
+        return []
+    if measure_facing(rollouts.tracks, course.ways, 0)[0] <= FACES_AWAY:
+        return []
     rows = np.flatnonzero(measure_facing(rollouts.tracks, course.ways, MOMENTS - 1) > FACES_AWAY).tolist()
-    return [row for row in rows if interpolate(*course.clearances, ends[row, 0], ends[row, 1]) < body.wall_m]
+    return [row for row in rows if interpolate(*course.clearances, *rollouts.tracks[row, -1, :2]) < body.wall_m]
 
 
 def _pace_m_s(rollouts: Rollouts) -> float:

@@ -315,8 +315,10 @@ class ParticleFilter:
                 in_sight = np.asarray(self._environment.sees(np.array(one.anchor), then))
                 then = self._space.as_seen_from(one.anchor, then)
                 likelihood, biases[one.peer] = fit_range(tag, one, then, velocities, in_sight, biases.get(one.peer))
-                answers = chance_of_answer(np.hypot(*(then - one.anchor).T), in_sight)
-                fit += likelihood + np.log(answers) * self._period_s / ANSWERED_S
+                fit += likelihood
+                if self._space.building is None:  # that chance knows no ceilings or stairwells
+                    answers = chance_of_answer(np.hypot(*(then - one.anchor).T), in_sight)
+                    fit += np.log(answers) * self._period_s / ANSWERED_S
         return fit
 
     def _fit_silent_tag(self, tracks: _Tracks, silent: Floats) -> Floats:
