@@ -89,7 +89,7 @@ def draw_meeting(profile: str, seed: int) -> DoorScene:
     duration_s = round(walks_s + 4.0)
     robots = f"starts = [[{x}, {y}], [{x - 0.5}, {y - 1.3}]]"
     if seed % 4 == 2:
-        walk = (x, 4.6), (x, chance.uniform(7.3, 9.3)), inside
+        walk = (x, max(4.6, y + 0.6)), (x, chance.uniform(7.3, 9.3)), inside
         return DoorScene(f"{profile}_{seed}", seed, profile, door_m, walk, 0.2, 13.0, robots, 6.0, 1.5)
     return DoorScene(f"{profile}_{seed}", seed, profile, door_m, walk, 1.0, duration_s, robots)
 
