@@ -79,10 +79,11 @@ def pass_door(profile: str, seed: int, rough_m: float | None = None) -> list[Pas
         (chance.uniform(-1.5, 1.5), wall_m + chance.uniform(0.7, 1.6) if row % 2 else -chance.uniform(0.7, 1.3))
         for row in range(PASSAGES + 1)
     )
-    plan, noise_m = "floor.json", 0.0
+    plan, noise_m, radio = "floor.json", 0.0, ""
     if rough_m:
         floor -= shapely.box(width_m / 2, 0.0, width_m / 2 + 0.04, wall_m + width_m)
         plan, noise_m, goals = "grid.yaml", 0.02, [(x, y + width_m * (y > 0.0)) for x, y in goals]
+        radio = ", wall_db = 0.5"  # or the leash would hold the robot before a goal so deep in the room
     Errand.goal = start
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "floor.json").write_text(json.dumps({"outer": floor.exterior.coords[:-1]}))
@@ -94,7 +95,7 @@ map = "{plan}"
 base = {{ position = [-11.5, -1.0] }}
 agent = {{ start = [-10.5, -1.0], behaviour = "script", goals = [[-10.0, -1.0]] }}
 robots = {{ profile = "{profile}", starts = [{list(start)}], scanner = true, pose_noise_m = {noise_m} }}
-radio = {{ model = "path-loss", links = "radio" }}
+radio = {{ model = "path-loss", links = "radio"{radio} }}
 planning = {{ policy = "{__name__}:Errand" }}
 """)
         ready = prepare(file, lambda _: None)
