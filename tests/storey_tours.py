@@ -34,9 +34,6 @@ BUILDINGS = {
 
 STOREYS = ("ground", "first", "second")
 
-TEAMS = ("climbing", "wheels", "sight")
-"""By radio with six robots that climb, or with three on wheels on each storey; by sight with twelve that climb."""
-
 
 def write_tour(folder: Path, data: Path, building: str, team: str, seed: int, more: str = "") -> Path:
     """The file of a tour. Its person walks to a place on a storey, and then takes the stairs up or down."""

@@ -8,7 +8,7 @@ from launcher.simulate.virtual_team.simulation import simulate
 from planning.environment import Environment
 
 CORNER = Environment([(0, 0), (14, 0), (14, 20), (11, 20), (11, 3), (0, 3)])
-BASE, GOAL = (1.0, 1.5), (12.5, 18.0)
+GOAL = (12.5, 18.0)
 
 SCENARIO = """\
 map = "corner.json"
