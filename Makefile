@@ -30,7 +30,7 @@ demo: $(READY)
 test: $(DEVELOPED)
 	$(PYTEST) -m "not long"
 
-# All other tests: about 25 minutes.
+# All other tests: about an hour.
 test-long: $(DEVELOPED)
 	$(PYTEST) -m long
 
@@ -63,7 +63,7 @@ yardstick: $(DEVELOPED)
 		$(if $(SEEDS),--seeds $(SEEDS)) $(if $(PICTURES),--pictures $(PICTURES)) \
 		$(if $(STORED),--stored $(STORED)) $(if $(RESULTS),--results $(RESULTS)) $(if $(WRITE),--write)
 
-# Measures and writes the tables of docs/measurements.md: some 35 minutes on two cores that have nothing else to do.
+# Measures and writes the tables of docs/measurements.md: about an hour and a quarter on two idle cores.
 # `make figures ONLY=tags SCALE=3` makes one table, with three times as many missions.
 figures: $(DEVELOPED)
 	-@$(INSTALL_REFERENCES)

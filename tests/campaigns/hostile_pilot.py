@@ -2,13 +2,7 @@
 
     python -m tests.campaigns.hostile_pilot --scenes 5000
     python -m tests.campaigns.hostile_pilot --scenes 300 --mutant walls
-    python -m tests.campaigns.hostile_pilot --scenes 500 --seed 1000000   # robots in different parts of a split team
-    python -m tests.campaigns.hostile_pilot --scenes 2000 --seed 2000000  # failed rays, late scans, real scanners
-    python -m tests.campaigns.hostile_pilot --scenes 500 --seed 3000000   # a worn tag behind a corner, a wrong track
-    python -m tests.campaigns.hostile_pilot --scenes 500 --seed 4000000   # deaths, limits of scanners, radiators
-    python -m tests.campaigns.hostile_pilot --scenes 500 --seed 5000000   # footprints at jambs and beside persons
-    python -m tests.campaigns.hostile_pilot --scenes 100 --seed 6000000   # robots that are blind behind back out
-    python -m tests.campaigns.hostile_pilot --scenes 200 --seed 7000000   # somebody stands before or behind a robot
+    python -m tests.campaigns.hostile_pilot --scenes 500 --seed 5000000   # the millions choose among `KINDS`
 
 The judge (:mod:`tests.hostile.judge`) goes by true positions. The campaign ends with status 1 if a robot has broken a
 promise of its guard. ``--seed`` and ``--scenes 1`` play such a scene again.
@@ -18,13 +12,44 @@ from __future__ import annotations
 
 import argparse
 import sys
-import time
+from collections.abc import Sequence
 from contextlib import nullcontext
 
 from launcher.kernels import warm_up
+from tests.figures.table import Table, conclude, seeded
+from tests.hostile import scenes
 from tests.hostile.mutants import MUTANTS, mutated
-from tests.hostile.scenes import draw_scene
 from tests.hostile.tally import Tally
+
+KINDS = {
+    0: "walls, stairs, teammates and people",
+    scenes.FIRST_SPLIT: "robots of a split team",
+    scenes.FIRST_FAULTY: "failed rays and late scans",
+    scenes.FIRST_TAGGED: "a worn tag behind a corner",
+    scenes.FIRST_REAL: "a dying process, a limited scanner, or radiators",
+    scenes.FIRST_CORNERED: "a footprint at jambs and beside people",
+    scenes.FIRST_BACKING: "a footprint that backs out",
+    scenes.FIRST_CLOSE: "a footprint with somebody just before or behind it",
+}
+"""The first seed of each kind of scene → what the scenes have."""
+
+TITLES = ("scenes with", "scenes", "distance driven, m", "excused touches", "failures")
+
+
+def measure_scenes(batches: Sequence[range]) -> Table:
+    """Play each range of seeds, all of one kind, and give it a row."""
+    rows, failures = [], []
+    for seeds in batches:
+        kind, tally = KINDS[max(first for first in KINDS if first <= seeds[0])], Tally()
+        for seed in seeds:
+            for failure in seeded(kind, seed, tally.add(seed)):
+                failures.append(failure)
+                print(f"BROKEN: {failure}", flush=True)
+            if tally.scenes % 500 == 0 or seed == seeds[-1]:
+                print(f"{kind}: {tally}", flush=True)
+        counts = tally.scenes, sum(tally.driven_m), tally.excused.total(), len(tally.breaches)
+        rows.append((kind, *(f"{count:,.0f}" for count in counts)))
+    return Table(TITLES, rows, failures=failures)
 
 
 def main() -> int:
@@ -35,15 +60,8 @@ def main() -> int:
     parser.add_argument("--mutant", choices=MUTANTS, help="switch a limit off, or put a hole into the guard")
     options = parser.parse_args()
     warm_up(print)
-    tally, begun_s = Tally(), time.process_time()
     with mutated(options.mutant) if options.mutant else nullcontext():
-        for seed in range(options.seed, options.seed + options.scenes):
-            for breach in tally.add(seed):
-                print(f"scene {seed} ({draw_scene(seed).floor_name}): BROKEN: {breach}", flush=True)
-            if tally.scenes % 500 == 0:
-                print(f"{tally.scenes} of {options.scenes} scenes", file=sys.stderr, flush=True)
-    print(f"{tally}\n  CPU: {(time.process_time() - begun_s) / tally.scenes:.2f} s a scene")
-    return int(bool(tally.breaches))
+        return conclude(measure_scenes([range(options.seed, options.seed + options.scenes)]))
 
 
 if __name__ == "__main__":

@@ -14,6 +14,7 @@ of the shadowing, and as the mean of many draws. The command ends with status 1 
 from __future__ import annotations
 
 import argparse
+from collections.abc import Sequence
 from pathlib import Path
 
 import numpy as np
@@ -30,6 +31,7 @@ from launcher.simulate.sizing.reach import ChainReach
 from launcher.simulate.sizing.router_plan import RouterPlan
 from launcher.simulate.virtual_team.simulation import simulate
 from planning.radio.coverage import LIVE_SHARE, Coverage
+from tests.figures.table import Table, conclude, judged, percent, seeded
 from tests.yardstick.breadcrumbs import contact_with_breadcrumbs
 from tests.yardstick.picture import draw_tour
 from tests.yardstick.rows import SCENARIOS
@@ -41,7 +43,10 @@ ROBOTS, ROUTERS, AIM = 2, 3, 0.97
 LEG_S = 10.0
 """Most legs take longer, so one further goal for each such time keeps the person walking."""
 
-COLUMNS = ("contact", "promised", "promised alone", "routers alone", "(mean)", "five dropped", "(mean)")
+COLUMNS = (
+    "time in contact, %", "predicted coverage, %", "predicted without robots, %", "contact with the routers alone, %",
+    "the same, mean, %", "contact with five dropped radios, %", "the same, mean, %",
+)  # fmt: skip
 
 
 def place_routers(floor: str, duration_s: float, *, is_measured: bool) -> tuple[OpenedScenario, RouterPlan]:
@@ -84,9 +89,20 @@ def walk_floor(opened: OpenedScenario, plan: RouterPlan, pictures: Path | None) 
     return [*own, alone[0], np.mean(alone), dropped[0], np.mean(dropped)], (*metrics.failures, *metrics.first_errors)
 
 
-def _print_row(name: str, shares) -> None:
-    cells = (f"{100.0 * share:{len(column)}.1f}" for column, share in zip(COLUMNS, shares, strict=True))
-    print(f"{name:18}", *cells, sep="  ", flush=True)
+def measure_floors(
+    floors: Sequence[str], duration_s: float, pictures: Path | None = None, *, is_measured: bool = False
+) -> Table:
+    """A row for one walk on each floor, and one for their mean."""
+    shares, failures = {}, []
+    for floor in floors:
+        opened, plan = place_routers(floor, duration_s, is_measured=is_measured)
+        shares[floor], failed = walk_floor(opened, plan, pictures)
+        failures += seeded(floor, opened.scenario.seed, failed)
+        print(floor, *map(percent, shares[floor]), *failed, sep=" | ", flush=True)
+    shares["all"] = np.mean([*shares.values()], axis=0).tolist()
+    rows = [(name, *map(percent, row)) for name, row in shares.items()]
+    aim = judged(f"Contact for {AIM:.0%}", met=shares["all"][0] >= AIM) + "."
+    return Table(("floor", *COLUMNS), rows, [f"Each floor has one walk of {duration_s:g} s."], failures, [aim])
 
 
 def main() -> int:
@@ -95,18 +111,8 @@ def main() -> int:
     parser.add_argument("--duration", type=float, default=150.0, help="seconds of each walk")
     parser.add_argument("--measured", action="store_true", help="state the true loss of the walls")
     parser.add_argument("--pictures", type=Path, help="an existing folder for the tracks")
-    options, rows, has_failed = parser.parse_args(), [], False
-    print(f"{'%':18}", *COLUMNS, sep="  ")
-    for floor in options.floors:
-        opened, plan = place_routers(floor, options.duration, is_measured=options.measured)
-        shares, failures = walk_floor(opened, plan, options.pictures)
-        rows.append(shares)
-        _print_row(floor, shares)
-        for failure in failures:
-            has_failed = True
-            print(f"  {failure}")
-    _print_row("mean", means := np.mean(rows, axis=0))
-    return int(has_failed or means[0] < AIM)
+    options = parser.parse_args()
+    return conclude(measure_floors(options.floors, options.duration, options.pictures, is_measured=options.measured))
 
 
 if __name__ == "__main__":

@@ -15,8 +15,12 @@ from tempfile import TemporaryDirectory
 from planning.environment import Environment
 from tests.campaigns.air.team import CORNER
 from tests.figures.live_runs import SIGHTLINE, started
+from tests.figures.table import Table, conclude
 
 FROM_S, UNTIL_S = 8.0, 28.0
+
+HOSTS = {"hall": "the router", "robot1": "a robot"}
+TITLES = ("host of", "peer's memory, MB", "peer's load, cores", "with `sightline join`, MB", "with it, cores")
 
 SCENARIO = f"""
 map = "corner.json"
@@ -54,14 +58,15 @@ def host_mb(processes: list[Path]) -> float:
     return libraries_mb + sum(memory_mb(one, "Pss_Anon") for one in processes)
 
 
-def measure(folder: Path) -> None:
+def measure_hosts(folder: Path) -> Table:
+    """Run the team in an empty folder."""
     (folder / "team.toml").write_text(SCENARIO)
     Environment(CORNER).save(folder / "corner.json")
     for command in (("keys", "init", "team.toml"), ("prepare", "team.toml", ".")):
         subprocess.run([*SIGHTLINE, *command], cwd=folder, check=True, stdout=subprocess.DEVNULL)
     with ExitStack() as stack:
         joins = {}
-        for peer in ("hall", "robot1"):
+        for peer in HOSTS:
             join = subprocess.Popen([*SIGHTLINE, "join", ".", peer], cwd=folder / peer, stdout=subprocess.DEVNULL)
             joins[peer] = stack.enter_context(join)
             stack.callback(join.terminate)
@@ -71,13 +76,16 @@ def measure(folder: Path) -> None:
         before_s = {one: processor_s(one) for host in hosts.values() for one in host.values()}
         run.sleep_until(UNTIL_S)
         cores = {one: (processor_s(one) - used_s) / (UNTIL_S - FROM_S) for one, used_s in before_s.items()}
-        for peer, host in hosts.items():
-            print(
-                f"{peer}: {memory_mb(host[peer], 'Rss'):.0f} MB and {cores[host[peer]]:.3f} cores; with its launcher, "
-                f"{host_mb([*host.values()]):.0f} MB and {sum(cores[one] for one in host.values()):.3f} cores"
+        rows = [
+            (
+                HOSTS[peer], f"{memory_mb(host[peer], 'Rss'):.0f}", f"{cores[host[peer]]:.3f}",
+                f"{host_mb([*host.values()]):.0f}", f"{sum(cores[one] for one in host.values()):.3f}",
             )
+            for peer, host in hosts.items()
+        ]  # fmt: skip
+    return Table(TITLES, rows, [f"This is one run of {UNTIL_S - FROM_S:g} s."])
 
 
 if __name__ == "__main__":
     with TemporaryDirectory() as place:
-        measure(Path(place))
+        conclude(measure_hosts(Path(place)))

@@ -10,7 +10,6 @@ drive expires before the next one comes.
 from __future__ import annotations
 
 import argparse
-import math
 import os
 import sys
 import tempfile
@@ -24,6 +23,7 @@ from launcher import cli
 from launcher.run.hosts.kit.processor import CGROUPS, survey_processor
 from protocol.election import LEASE_S
 from tests.figures.live_runs import LiveRun, started
+from tests.figures.table import MissingInput, Table, conclude, judged
 from tests.figures.trees import environment_of
 from tests.places import ROOT
 
@@ -36,6 +36,11 @@ WEIGHT = 3
 PAUSED_S, PAUSE_S = 4.0, 3.0
 TAKEOVER = f'[[faults]]\nkind = "pause"\nwho = "base"\nat_s = {PAUSED_S}\nfor_s = {PAUSE_S}\n'
 SPARE = "seconds left of the last command: "
+
+TITLES = (
+    "cores for each peer", "drive commands", "late commands", "latest by, s", "plans", "median time to plan, s",
+    "longest time to plan, s", "leases lost by a leader", "times that a follower lacked a leader", "aim",
+)  # fmt: skip
 
 
 def launch() -> None:
@@ -103,33 +108,46 @@ def count_lapses(folder: Path) -> int:
     return sum(float(line.split()[0]) < PAUSED_S or "leader: base" not in line for line in lapses)
 
 
+def measure_team(scenario: str, share: float, folder: Path) -> Table:
+    """One run in an empty folder. Raises `MissingInput` without the right to create control groups."""
+    try:
+        with control_group("trial", share):
+            host = survey_processor()
+    except OSError as problem:
+        remedy = "run this as root, with a share of at least 0.1"
+        raise MissingInput(f"no control group can be made ({problem}); {remedy}") from problem
+    metrics, spare_s = run_team(scenario, share, folder)
+    terms, plans, late_s = metrics["reigns"], metrics["planning"], [-one for one in spare_s if one < 0.0]
+    for term in terms:
+        print(f"{term['leader']} led from {term['from_s']:.1f} to {term['until_s']:.1f} s.", flush=True)
+    ended = [one for one in terms if one["until_s"] < metrics["duration_s"] - LEASE_S]
+    lost = sum(one["leader"] != "base" or not PAUSED_S < one["until_s"] < PAUSED_S + PAUSE_S for one in ended)
+    planning = (str(plans["count"]), f"{plans['median_s']:.2f}", f"{plans['max_s']:.2f}") if plans else ("0", "–", "–")
+    row = (
+        f"{share:g}", str(len(spare_s)), str(len(late_s)), f"{max(late_s, default=0.0):.2f}", *planning, str(lost),
+        str(count_lapses(folder)), judged("nothing late or lost", met=not (lost or late_s)),
+    )  # fmt: skip
+    note = (
+        f"This is one run of {metrics['duration_s']:.0f} s, on cores like those of a {2.0 * host.speed:.1f} GHz Xeon. "
+        f"Other programs took {host.busy:.1f} cores."
+    )
+    failures = list(metrics["failures"])
+    if not (spare_s and plans and terms and terms[-1]["leader"] != "base"):
+        failures.append("the team did not plan and drive with a robot as its last leader")
+    return Table(TITLES, [row], [note], failures)
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("scenario", nargs="?", default="lab", help="a packaged scenario, or a file's absolute path")
     parser.add_argument("--share", type=float, default=0.2, help="of a core for each peer; at least 0.1")
     options = parser.parse_args()
-    try:
-        with control_group("trial", options.share):
-            host = survey_processor()
-    except OSError as problem:
-        parser.error(f"no control group can be made ({problem}): run this as root, with a --share of at least 0.1")
-    print(f"Each peer has {options.share:g} cores like a Xeon of {2.0 * host.speed:.1f} GHz.")
-    print(f"Other programs take {host.busy:.1f} of {host.cores:g} cores. They make peers late, too.")
     folder = Path(tempfile.mkdtemp(prefix="sightline-slow-"))
-    metrics, spare_s = run_team(options.scenario, options.share, folder)
-    terms, late = metrics["reigns"], sum(one < 0.0 for one in spare_s)
-    ended = [one for one in terms if one["until_s"] < metrics["duration_s"] - LEASE_S]
-    lost = sum(one["leader"] != "base" or not PAUSED_S < one["until_s"] < PAUSED_S + PAUSE_S for one in ended)
-    print("Leaders   " + ", ".join(f"{one['leader']} {one['from_s']:.1f} to {one['until_s']:.1f} s" for one in terms))
-    print(f"Leases    {lost} lost by a leader; followers were briefly without one {count_lapses(folder)} times")
-    print(
-        f"Commands  {late} of {len(spare_s)} late; the least margin was {1e3 * min(spare_s, default=math.nan):.0f} ms"
-    )
-    if plans := metrics["planning"]:
-        print(f"Planning  {plans['count']} plans; median {plans['median_s']:.2f} s, at most {plans['max_s']:.2f} s")
-    print(f"Failures  {'; '.join(metrics['failures']) or 'none'}\nRun       {folder / 'runs/latest'}")
-    is_staged = spare_s and plans and terms and terms[-1]["leader"] != "base"
-    return 0 if is_staged and not (lost or late or metrics["failures"]) else 1
+    print(f"The run goes into {folder}.", flush=True)
+    try:
+        return conclude(measure_team(options.scenario, options.share, folder))
+    except MissingInput as problem:
+        parser.error(str(problem))
 
 
 if __name__ == "__main__":

@@ -14,7 +14,7 @@ import os
 import subprocess
 import sys
 
-from tests.figures.making import MODULES, RATIOS, TABLES, make_tables
+from tests.figures.making import MEASUREMENTS, RATIOS, TABLES, make_tables
 from tests.figures.table import Size
 from tests.figures.trees import ONE_THREAD
 from tests.places import ROOT
@@ -25,21 +25,23 @@ def main() -> int:
         prog="python -m tests.figures", description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
     )
     parser.add_argument(
-        "tables", nargs="*", help=f"yardstick, {', '.join(MODULES)}; ratios stands for {', '.join(RATIOS)}"
+        "tables", nargs="*", help=f"yardstick, {', '.join(MEASUREMENTS)}; ratios stands for {', '.join(RATIOS)}"
     )
     parser.add_argument("--scale", type=float, default=1.0, help="factor on the numbers of missions and trials")
     parser.add_argument("--print", action="store_true", help="leave the documents as they are")
     options = parser.parse_args()
     asked = options.tables or ["yardstick", *TABLES]
     names = [name for one in asked if one != "yardstick" for name in (RATIOS if one == "ratios" else [one])]
-    if unknown := [name for name in names if name not in MODULES]:
-        parser.error(f"there is no table '{unknown[0]}'; choose among yardstick, {', '.join(MODULES)} and ratios")
+    if unknown := [name for name in names if name not in MEASUREMENTS]:
+        parser.error(f"there is no table '{unknown[0]}'; choose among yardstick, {', '.join(MEASUREMENTS)} and ratios")
     if not options.print and (unwritten := [name for name in names if name not in TABLES]):
         parser.error(f"the manual has no table '{unwritten[0]}'; `make bench ONLY={unwritten[0]}` prints it")
     if not 0.0 < options.scale <= 1000.0:
         parser.error(f"the scale is {options.scale:g}; give more than 0 and at most 1000")
     os.environ.update(ONE_THREAD)
-    failed = make_tables({name: MODULES[name] for name in names}, Size(options.scale), None if options.print else ROOT)
+    failed = make_tables(
+        {name: MEASUREMENTS[name] for name in names}, Size(options.scale), None if options.print else ROOT
+    )
     yardstick = [sys.executable, "-m", "tests.yardstick", *([] if options.print else ["--write"])]
     if "yardstick" in asked and subprocess.run(yardstick, cwd=ROOT, check=False).returncode:
         failed.append("yardstick")

@@ -7,33 +7,41 @@ import time
 import traceback
 from collections.abc import Mapping
 from concurrent.futures import ProcessPoolExecutor
-from importlib import import_module
 from multiprocessing import get_context
 from pathlib import Path
+from pkgutil import resolve_name
 
 from tests.figures.page import describe_commit, describe_machine, write_block
 from tests.figures.table import MissingInput, Size, Table
 
-TABLES = ("tags", "ranges", "signals", "wifi", "scans")
+OF_CAMPAIGNS = (
+    "routers", "hostile", "doors", "barn", "queues", "hold-ups", "chase", "gazebo", "slow-host", "router-host",
+)  # fmt: skip
+"""The tables that campaigns return, at the sizes of :mod:`tests.figures.campaigns`."""
+
+TABLES = ("tags", "ranges", "signals", "wifi", "scans", *OF_CAMPAIGNS, "air")
 """The tables of the manual, but for the yardstick's. They are printed with their aims, and written without them."""
 
 RATIOS = ("simulation-cost", "live-cost", "growth", "start")
 """The tables that compare costs: with an earlier commit, or with a smaller mission."""
 
 ONLY_PRINTED = (
-    "references", "thesis", "evidence", "building", "crews", "storeys", "fleet", "doors", "batteries",
-    "faults", "data", "air", "traffic", "demo", "speed", *RATIOS,
+    "references", "thesis", "evidence", "building", "crews", "storeys", "fleet", "batteries",
+    "faults", "data", "traffic", "demo", "speed", *RATIOS,
 )  # fmt: skip
 """The tables for developers, which `make bench` prints."""
 
-MODULES = {name: f"tests.figures.{name.replace('-', '_')}" for name in (*TABLES, *ONLY_PRINTED)}
-"""Each has a function ``measure``, which takes a `Size` and an empty folder, and returns a `Table`."""
+MEASUREMENTS = {
+    name: "tests.figures." + (f"campaigns:{name}" if name in OF_CAMPAIGNS else f"{name}:measure").replace("-", "_")
+    for name in (*TABLES, *ONLY_PRINTED)
+}
+"""The function of each table. It takes a `Size` and an empty folder, and returns a `Table`."""
 
 
-def make_tables(modules: Mapping[str, str], size: Size, root: Path | None) -> list[str]:
+def make_tables(measurements: Mapping[str, str], size: Size, root: Path | None) -> list[str]:
     """Measure and print each table, and write it to the documents below ``root``. Return the names of failed ones."""
     failed = []
-    for name, module in modules.items():
+    for name, function in measurements.items():
         print(f"Measuring {name} ...", flush=True)
         began_s, commit = time.monotonic(), describe_commit()
         try:
@@ -42,7 +50,7 @@ def make_tables(modules: Mapping[str, str], size: Size, root: Path | None) -> li
                 tempfile.TemporaryDirectory(prefix="sightline-figures-") as folder,
                 ProcessPoolExecutor(1, get_context("spawn")) as process,
             ):
-                table = process.submit(_measure, module, size, Path(folder)).result()
+                table = process.submit(_measure, function, size, Path(folder)).result()
             _publish(name, table, size, f"at {commit}, in {time.monotonic() - began_s:.0f} s", root)
             if table.failures:
                 failed.append(name)
@@ -55,8 +63,8 @@ def make_tables(modules: Mapping[str, str], size: Size, root: Path | None) -> li
     return failed
 
 
-def _measure(module: str, size: Size, folder: Path) -> Table:
-    return import_module(module).measure(size, folder)
+def _measure(function: str, size: Size, folder: Path) -> Table:
+    return resolve_name(function)(size, folder)
 
 
 def _publish(name: str, table: Table, size: Size, when: str, root: Path | None) -> None:
@@ -67,4 +75,4 @@ def _publish(name: str, table: Table, size: Size, when: str, root: Path | None) 
     origin = f"Measured by `{command}` {when}, on {describe_machine()}.{trial}"
     print(f"\n{table.markdown()}\n\n{origin}\n", flush=True)
     if root is not None:
-        write_block(root / "docs" / "measurements.md", name, f"\n{table.without_aims().markdown()}\n\n{origin}\n")
+        write_block(root / "docs" / "measurements.md", name, f"\n{table.for_manual().markdown()}\n\n{origin}\n")

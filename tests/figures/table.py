@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
@@ -9,6 +10,8 @@ from launcher.simulate.evaluation.summary import mean_of
 
 SHORTEST_S = 10.0
 """A shorter mission would end before the team has moved."""
+
+MISSED = "**missed**"
 
 
 class MissingInput(Exception):
@@ -37,13 +40,14 @@ class Table:
     failures: Sequence[str] = ()
     """What must not happen and did. The table is written with them, and the command fails."""
     aims: Sequence[str] = ()
-    """Sentences on the aims that hold for all rows. The aims of single rows stand in the column "aim" or "aims"."""
+    """Sentences on the aims that hold for all rows. The aims of single rows stand in the column "aim"."""
 
-    def without_aims(self) -> Table:
-        """The table as the manual shows it."""
+    def for_manual(self) -> Table:
+        """The table without its aims, and without the seeds of its failures."""
         kept = [column for column, title in enumerate(self.titles) if title != "aim"]
         titles, *rows = ([row[column] for column in kept] for row in (self.titles, *self.rows))
-        return replace(self, titles=titles, rows=rows, aims=())
+        failures = [re.sub(r" \(seed \d+\)$", "", failure) for failure in self.failures]
+        return replace(self, titles=titles, rows=rows, failures=failures, aims=())
 
     def markdown(self) -> str:
         lines = [_row(self.titles), "|---" * len(self.titles) + "|", *map(_row, self.rows)]
@@ -52,6 +56,17 @@ class Table:
         if self.failures:
             lines += ["", *(f"- **Failed:** {failure}" for failure in self.failures)]
         return "\n".join(lines)
+
+
+def conclude(table: Table) -> int:
+    """Print a campaign's table, and return its exit status: 1 after a failure or a missed aim."""
+    print(f"\n{table.markdown()}\n", flush=True)
+    return int(bool(table.failures) or MISSED in table.markdown())
+
+
+def seeded(case: str, seed: int, failures: Iterable[object]) -> list[str]:
+    """The failures of one mission, each with the seed that plays it again."""
+    return [f"{case}: {failure} (seed {seed})" for failure in failures]
 
 
 def _row(cells: Sequence[str]) -> str:
@@ -69,7 +84,7 @@ def with_interval(shares: Iterable[float], sign: str = "") -> str:
 
 
 def judged(aim: str, *, met: bool) -> str:
-    return f"{aim}: {'met' if met else '**missed**'}"
+    return f"{aim}: {'met' if met else MISSED}"
 
 
 def contact_of(metrics: Mapping) -> float:

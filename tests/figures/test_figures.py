@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 import re
-from importlib import import_module
+from pkgutil import resolve_name
 
 import pytest
 
 from launcher.api import simulate_scenario
 from tests.figures import references
 from tests.figures.demo import leaders_lost
-from tests.figures.making import MODULES, TABLES, make_tables
+from tests.figures.making import MEASUREMENTS, TABLES, make_tables
 from tests.figures.page import blocks
 from tests.figures.simulation_cost import compare
-from tests.figures.table import MissingInput, Size, Table, contact_of
+from tests.figures.table import MissingInput, Size, Table, conclude, contact_of, judged, seeded
 from tests.figures.timed_missions import TimedMission, simulator
 from tests.figures.trees import export
 from tests.places import ROOT
@@ -41,7 +41,7 @@ def test_a_table_that_crashes_or_lacks_its_input_stays_and_the_others_are_writte
     page = tmp_path / "docs" / "measurements.md"
     page.write_text("".join(f"On {step}.\n<!-- figures: {step} -->\nold\n<!-- end -->\n" for step in steps))
 
-    assert make_tables({step: step for step in steps}, Size(0.5), tmp_path) == ["crash", "fail"]
+    assert make_tables({step: f"{step}:measure" for step in steps}, Size(0.5), tmp_path) == ["crash", "fail"]
 
     written = blocks(page.read_text())
     assert written["crash"] == written["miss"] == "old\n"
@@ -52,28 +52,46 @@ def test_a_table_that_crashes_or_lacks_its_input_stays_and_the_others_are_writte
     assert "The table miss is left as it stands: there are no data." in capsys.readouterr().out
 
 
-def test_the_page_has_every_table_with_its_origin_and_no_other_table():
+def test_the_page_has_every_table_and_no_other_table_seed_or_campaign():
     page = (ROOT / "docs" / "measurements.md").read_text(encoding="utf-8")
-    written = blocks(page)
-    page = page.replace(written.pop("yardstick"), "")  # tests/yardstick compares it with the kept results
-    assert set(written) == set(TABLES)
+    assert set(blocks(page)) == {"yardstick", *TABLES}
+    assert not re.search(r"seeds? \d|tests\.campaigns", page)
+    prose = re.sub(r"<!-- figures.*?<!-- end -->", "", page, flags=re.DOTALL)
+    assert not re.search(r"\|---|\b[0-9a-f]{8}\b", prose)
+
+
+def test_all_tables_of_the_page_are_measured_in_full_at_one_commit():
+    written = blocks((ROOT / "docs" / "measurements.md").read_text(encoding="utf-8"))
+    commits = {}
     for name, text in written.items():
-        assert f"Measured by `make figures ONLY={name}" in text
-        page = page.replace(text, "")
-    assert "|---" not in page
+        origin = re.search(rf"Measured by `make (?:figures ONLY=)?{name}[^`]*` at commit (\w+),", text)
+        commits.setdefault(origin[1] if origin and "shortened trial" not in text else None, []).append(name)
+    assert len(commits) == 1 and None not in commits, f"run `make figures` in a clean checkout: {commits}"
+
+
+def test_a_failure_is_printed_with_its_seed_and_written_without_it(capsys):
+    table = Table(["scenes"], [["4"]], failures=seeded("doors", 17, ["a touch"]))
+    assert conclude(table) == 1
+    assert "doors: a touch (seed 17)" in capsys.readouterr().out
+    assert table.for_manual().markdown().endswith("**Failed:** doors: a touch")
+
+
+@pytest.mark.parametrize(("met", "status"), [(True, 0), (False, 1)])
+def test_a_campaign_fails_if_it_misses_an_aim(met, status):
+    assert conclude(Table(["aim"], [[judged("6 s", met=met)]])) == status
 
 
 def test_aims_are_printed_but_stay_out_of_the_manual():
     table = Table(["missions", "aim"], [["4", "99 %: met"]], ["A note."], aims=["No ghosts: met."])
     assert table.markdown().count(": met") == 2
-    assert table.without_aims().markdown() == "| missions |\n|---|\n| 4 |\n\nA note."
+    assert table.for_manual().markdown() == "| missions |\n|---|\n| 4 |\n\nA note."
     page = (ROOT / "docs" / "measurements.md").read_text(encoding="utf-8")
     assert not re.search(r"\b(aims?|met|missed)\b", page)
 
 
-@pytest.mark.parametrize("module", MODULES.values())
-def test_every_table_can_be_imported(module):
-    assert callable(import_module(module).measure)
+@pytest.mark.parametrize("function", MEASUREMENTS.values())
+def test_every_table_can_be_imported(function):
+    assert callable(resolve_name(function))
 
 
 @pytest.mark.long

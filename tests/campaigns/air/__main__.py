@@ -54,6 +54,7 @@ TRIALS = {
             "fades": Phase(4, talks=True, fades_s=(0.3, 0.3, 3.0, 3.0, 30.0)),
         }
     ),
+    "voice": Trial({"a chain, with voice": Phase(40, talks=True)}, rate_mbit_s=6),
     "mesh": Trial({"a chain that routes": Phase(20, talks=True, is_routed=True)}),
     "eight": Trial({"a chain": Phase(30)}, robots=8),
     "short": Trial({"a chain that loses 20 %": Phase(8, talks=True, loss=0.2, fades_s=(3.0,))}, robots=2),

@@ -4,12 +4,14 @@ It fails if a robot touches anything, or a run fails its own verdict.
 """
 
 import argparse
+import json
 import math
 import os
 import sys
 import time
+from dataclasses import asdict
 from pathlib import Path
-from statistics import mean
+from subprocess import TimeoutExpired
 
 from launcher.api import simulate_prepared
 from launcher.describe.scenario_file.preparation import prepare
@@ -19,6 +21,12 @@ from launcher.simulate.gazebo.driven_scenario import moved, toml_text
 from launcher.simulate.gazebo.export import export
 from tests.campaigns.gazebo.judge import judge
 from tests.campaigns.gazebo.trial import PAUSE_S, run_trial
+from tests.figures.table import Table, conclude, percent, seeded
+
+TITLES = (
+    "run", "time in contact, %", "in `sightline simulate`, %", "touches", "shortest drive of a robot, m",
+    "reversals per robot and minute",
+)  # fmt: skip
 
 
 def arguments():
@@ -28,6 +36,7 @@ def arguments():
     parser.add_argument("--pace", type=float, default=1.0, help="Gazebo's real-time factor")
     parser.add_argument("--pause-at", type=float, default=math.inf, help=f"mission time of a pause of {PAUSE_S:g} s")
     parser.add_argument("--duration", type=float, help="seconds, instead of the scenario's")
+    parser.add_argument("--table", type=Path, help="write the table into this file as JSON, instead of printing it")
     given = parser.parse_args()
     if given.runs < 1 or not given.pace > 0.0:
         parser.error("--runs and --pace must be positive")
@@ -43,31 +52,39 @@ def export_with_seed(file, seed, folder):
     export(folder / "built_in.toml", folder, print)
 
 
-def report(title, contact, built_in, reversals, touches):
-    shares = f"contact {100 * contact:.1f} % in Gazebo, {100 * built_in:.1f} % in simulate"
-    print(f"{title}: {shares}; {reversals:.1f} reversals per robot and minute; touches: {touches:g}", flush=True)
-
-
-def main(given):
+def measure_runs(given):
     file = find_scenario(given.scenario)
     ready, home = prepare(file, print), Path("runs", f"gazebo-{file.stem}-{time.strftime('%Y%m%d-%H%M%S')}")
     if ready.mission.drivers or not all(one.robots.scanner for one in ready.scenario.by_robot.values()):
         raise ScenarioFault(f"{file}: the comparison needs built-in robots with scanner = true")
-    duration_s, rows, has_failed = given.duration or ready.mission.duration_s or 60.0, [], False
+    duration_s, rows, failures = given.duration or ready.mission.duration_s or 60.0, [], []
     print(f"Logs, tracks, commands and pictures go into {home}.", flush=True)
-    for seed in range(ready.mission.seed, ready.mission.seed + given.runs):
+    for number, seed in enumerate(range(ready.mission.seed, ready.mission.seed + given.runs), 1):
         export_with_seed(file, seed, folder := home.absolute() / f"seed{seed}")
-        run_trial(folder, ready, duration_s, given.pace, given.pause_at)
+        try:
+            run_trial(folder, ready, duration_s, given.pace, given.pause_at)
+        except (ScenarioFault, TimeoutExpired) as problem:
+            print(f"Run {number} broke off: {problem}", flush=True)
+            failures += seeded(f"run {number}", seed, ["it broke off"])
+            continue
         found, built_in = judge(folder), simulate_prepared(ready, seed, duration_s=duration_s).whole_run
-        rows.append((found.contact, built_in.chain_connected, found.reversals_per_minute, len(found.touches)))
-        report(f"seed {seed}", *rows[-1])
-        print(f"  pace {found.pace:.2f}, longest pause {found.longest_pause_s:.1f} s")
-        for kind, texts in ("touch", found.touches), ("alarm", found.alarms), ("failure", found.failures):
-            for text in texts:
-                print(f"  {kind}: {text}")
-        has_failed |= bool(found.touches or found.failures)
-    report("mean", *map(mean, zip(*rows, strict=True)))
-    return int(has_failed)
+        rows.append((
+            str(number), percent(found.contact), percent(built_in.chain_connected), str(len(found.touches)),
+            f"{found.least_driven_m:.1f}", f"{found.reversals_per_minute:.1f}",
+        ))  # fmt: skip
+        failures += (failed := seeded(f"run {number}", seed, [*found.touches, *found.failures]))
+        pace = f"pace {found.pace:.2f}, longest pause {found.longest_pause_s:.1f} s"
+        print(" | ".join(rows[-1]), pace, *found.alarms, *failed, sep="\n  ", flush=True)
+    note = f"Each run lasts {duration_s:g} s, with a real-time factor of {given.pace:g}."
+    return Table(TITLES, rows, [note], failures)
+
+
+def main(given):
+    table = measure_runs(given)
+    if given.table is None:
+        return conclude(table)
+    given.table.write_text(json.dumps(asdict(table)), encoding="utf-8")
+    return int(bool(table.failures))
 
 
 if __name__ == "__main__":

@@ -11,6 +11,7 @@ from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review.judging.conclusion import review_run
 from launcher.review.judging.recordings import read_records
 from launcher.review.judging.report import measure
+from planning.paths.polyline import length
 from protocol.messages import AlarmReport
 from tests.campaigns.gazebo.trial import RUN, TIMES, TRUTH
 
@@ -24,6 +25,8 @@ class Findings:
     contact: float
     reversals_per_minute: float
     """The mean of the robots."""
+    least_driven_m: float
+    """The length of the shortest track of a robot. Robots that stand still would touch nothing either."""
     pace: float
     longest_pause_s: float
     touches: list[str]
@@ -68,6 +71,7 @@ def judge(folder):
     return Findings(
         contact=metrics.whole_run.chain_connected,
         reversals_per_minute=60.0 * np.mean(reversals) / np.ptp(mission_s),
+        least_driven_m=min(length(one.positions) for one in trails if one.peer in robots),
         pace=np.ptp(mission_s) / np.ptp(real_s),
         longest_pause_s=np.diff(real_s).max(),
         touches=[touch for robot in robots for touch in find_touches(rows["touch", robot])],

@@ -18,6 +18,7 @@ import shapely
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.simulate.virtual_team import simulate
 from tests.campaigns.keeping_up.doors import Errand, Passage, draw_slowest, watch_bumps
+from tests.figures.table import MissingInput, Table, conclude
 from tests.places import SHARED
 
 WORLDS = SHARED / "data" / "barn" / "worlds.json"
@@ -68,20 +69,32 @@ planning = {{ policy = "{Errand.__module__}:Errand" }}
     return passages[0]
 
 
+def measure_worlds(every: int, picture: Path | None = None) -> Table:
+    """Cross every so many of the worlds. Raises `MissingInput` without their file."""
+    if not WORLDS.exists():
+        raise MissingInput(f"there is no {WORLDS}; set SIGHTLINE_DATA to the folder above data")
+    passages = []
+    for name, world in [*json.loads(WORLDS.read_text()).items()][::every]:
+        passages.append(one := cross(name, world))
+        print(f"{one.title}: {one.took_s:.1f} s, ended at {one.track[-1].round(1)}", *one.breaches, flush=True)
+    if picture is not None:
+        draw_slowest(passages, picture)
+    crossed = [one for one in passages if one.took_s < math.inf]
+    score = sum(np.clip(one.free_s / one.took_s, 0.125, 0.5) for one in crossed) / len(passages)
+    return Table(
+        ("worlds", "crossed without a touch", "mean score"),
+        [(str(len(passages)), str(len(crossed)), f"{score:.3f}")],
+        failures=[f"{one.title}: {breach}" for one in passages for breach in one.breaches],
+    )
+
+
 def main(arguments: list[str]) -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--every", type=int, default=1, help="take only every so many of the 50 worlds")
     parser.add_argument("--picture", type=Path, help="draw the slowest passages into this file")
     options = parser.parse_args(arguments)
-    if not WORLDS.exists():
-        print(f"The BARN worlds are left out, because {WORLDS} is missing; name the data's folder in SIGHTLINE_DATA.")
+    try:
+        return conclude(measure_worlds(options.every, options.picture))
+    except MissingInput as problem:
+        print(f"The BARN worlds are left out: {problem}.")
         return 0
-    passages = [cross(*one) for one in [*json.loads(WORLDS.read_text()).items()][:: options.every]]
-    crossed = [one for one in passages if one.took_s < math.inf]
-    score = sum(np.clip(one.free_s / one.took_s, 0.125, 0.5) for one in crossed) / len(passages)
-    print(f"A Jackal has crossed {len(crossed)} of {len(passages)} worlds, with a score of {score:.3f}.")
-    for one in (one for one in passages if one.took_s == math.inf):
-        print(f"{one.title}: ended at {one.track[-1].round(1)}", *one.breaches)
-    if options.picture is not None:
-        draw_slowest(passages, options.picture)
-    return int(any(one.breaches for one in passages))

@@ -23,6 +23,7 @@ from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
 from planning.paths.geodesic import GeodesicMap
+from tests.figures.table import Table, conclude, judged, percent, seeded
 
 FLOORS = ("large21_as_it_is", "large23", "jackals_floor12_as_it_is", "jackals_narrow31")
 SCENARIOS = [Path(__file__).parents[2] / "yardstick" / "scenarios" / f"{name}.toml" for name in FLOORS]
@@ -35,6 +36,11 @@ LEAST_SHARE, FARTHEST_M = 0.55, 15.0
 
 BEGINS_S, STEP_S = 3.0, 0.1
 """The samples begin when the team has a leader, and have this spacing."""
+
+TITLES = (
+    "floor", f"time within {NEAR_M:g} m, %", "median distance, m", "greatest distance, m",
+    "seconds lost, by cause",
+)  # fmt: skip
 
 
 class Chase(NamedTuple):
@@ -75,16 +81,13 @@ def run_chase(file: Path, duration_s: float, added_seed: int = 0) -> Chase:
     return Chase(floor.walls, times_s, person, robot, behind_m, causes, lost_s, measure(trace, floor).failures)
 
 
-def describe(name: str, chases: Sequence[Chase]) -> str:
-    """One line on some runs."""
+def _sum_up(name: str, chases: Sequence[Chase]) -> tuple[str, ...]:
     behind_m, lost_s = np.concatenate([one.behind_m for one in chases]), Counter()
     for one in chases:
         lost_s.update({cause: one.lost_s[one.causes == cause].sum() for cause in set(one.causes)})
     causes = ", ".join(f"{cause} {sum_s:.0f}" for cause, sum_s in lost_s.most_common() if sum_s > 0.5)
-    return (
-        f"{name:28} within {NEAR_M:g} m {np.mean(behind_m < NEAR_M):4.0%}, median {np.median(behind_m):4.1f} m, "
-        f"at most {behind_m.max():4.1f} m; seconds lost: {causes or 'none'}"
-    )
+    near = percent(np.mean(behind_m < NEAR_M))
+    return name, near, f"{np.median(behind_m):.1f}", f"{behind_m.max():.1f}", causes or "none"
 
 
 def draw(chase: Chase, file: Path) -> None:
@@ -108,20 +111,33 @@ def draw(chase: Chase, file: Path) -> None:
     figure.savefig(file, dpi=90)
 
 
+def measure_chases(
+    scenarios: Sequence[Path], duration_s: float, seeds: Sequence[int], pictures: Path | None = None
+) -> Table:
+    """A row for each scenario, and one for all. Each seed is added to the scenario's own."""
+    rows, failures, chases = [], [], []
+    for file in scenarios:
+        for seed in seeds:
+            chases.append(chase := run_chase(file, duration_s, seed))
+            failures += seeded(file.stem, seed, chase.failures)
+            print(*_sum_up(f"{file.stem} +{seed}", [chase]), *chase.failures, sep=" | ", flush=True)
+            if pictures is not None:
+                draw(chase, pictures / f"chase-{file.stem}-{seed}.png")
+        rows.append(_sum_up(file.stem, chases[-len(seeds) :]))
+    behind_m = np.concatenate([one.behind_m for one in chases])
+    aims = [
+        judged(f"Near for {LEAST_SHARE:.0%}", met=np.mean(behind_m < NEAR_M) >= LEAST_SHARE) + ".",
+        judged(f"Never beyond {FARTHEST_M:g} m", met=behind_m.max() <= FARTHEST_M) + ".",
+    ]
+    note = f"Each floor has {len(seeds)} walk{'s' * (len(seeds) > 1)} of {duration_s:g} s."
+    return Table(TITLES, [*rows, _sum_up("all", chases)], [note], failures, aims)
+
+
 def main(arguments: Sequence[str]) -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("scenarios", nargs="*", type=Path, default=SCENARIOS, help="by default, four of the yardstick")
     parser.add_argument("--duration", type=float, default=80.0, help="of each run, in seconds")
     parser.add_argument("--seeds", nargs="+", type=int, default=[0], help="each is added to the scenario's seed")
     parser.add_argument("--pictures", type=Path, help="a folder for the tracks")
-    options, chases = parser.parse_args(arguments), []
-    for file in options.scenarios:
-        for seed in options.seeds:
-            chases.append(chase := run_chase(file, options.duration, seed))
-            print(describe(f"{file.stem} +{seed}", [chase]), *chase.failures, sep="\n    ", flush=True)
-            if options.pictures is not None:
-                draw(chase, options.pictures / f"chase-{file.stem}-{seed}.png")
-    print(describe("all", chases))
-    behind_m = np.concatenate([one.behind_m for one in chases])
-    keeps_up = np.mean(behind_m < NEAR_M) >= LEAST_SHARE and behind_m.max() <= FARTHEST_M
-    return int(not keeps_up or any(one.failures for one in chases))
+    options = parser.parse_args(arguments)
+    return conclude(measure_chases(options.scenarios, options.duration, options.seeds, options.pictures))

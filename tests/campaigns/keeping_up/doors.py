@@ -14,6 +14,7 @@ import argparse
 import json
 import math
 import tempfile
+from collections.abc import Sequence
 from functools import partial
 from pathlib import Path
 from random import Random
@@ -33,6 +34,7 @@ from planning.footprint import Box
 from planning.paths.polyline import length
 from planning.world.door_radii import DOOR_MARGIN_M
 from tests.campaigns.wheel_commands import count_reversals, record_commands
+from tests.figures.table import Table, conclude, judged, seeded
 
 PASSAGES = 5
 """Through each door."""
@@ -40,6 +42,19 @@ PASSAGES = 5
 ARRIVED_M, GIVEN_UP_S = 0.3, 60.0
 CORRIDOR_M, ROOM_M = 2.0, 3.0
 CELL_M = 0.05
+
+TITLES = (
+    "robot", "doors", "passages", "completed", "median time, s", "median time, in free drives",
+    "longest time, in free drives", "reversals a minute", "aim",
+)  # fmt: skip
+
+
+class Doors(NamedTuple):
+    """The arguments of `pass_door` for one row of the table, with a seed for each door."""
+
+    profile: str
+    seeds: range
+    rough_m: float | None = None
 
 
 class Passage(NamedTuple):
@@ -166,6 +181,36 @@ def draw_slowest(passages: list[Passage], file: Path) -> None:
     figure.savefig(file)
 
 
+def measure_doors(cases: Sequence[Doors], picture: Path | None = None) -> Table:
+    """Pass all doors. After a passage that is given up, the others of that door count as not completed."""
+    warm_up(print)
+    rows, failures, everything = [], [], []
+    for case in cases:
+        passages, doors = [], run_seeds(partial(pass_door, case.profile, rough_m=case.rough_m), case.seeds)
+        for seed, door in zip(case.seeds, doors, strict=True):
+            passages += door
+            breaches = sorted({str(breach) for one in door for breach in one.breaches})
+            failures += seeded(PROFILES[case.profile].model, seed, breaches)
+            for one in door:
+                print(f"{one.title}: {one.took_s:.1f} s, beside {one.free_s:.1f} s", *one.breaches, flush=True)
+        rows.append(_sum_up(case, passages))
+        everything += passages
+    if picture is not None:
+        draw_slowest(everything, picture)
+    return Table(TITLES, rows, failures=failures)
+
+
+def _sum_up(case: Doors, passages: list[Passage]) -> tuple[str, ...]:
+    took_s, free_s, reversals = np.array([(one.took_s, one.free_s, one.reversals) for one in passages]).T
+    return (
+        PROFILES[case.profile].model, f"rough, {case.rough_m:g} m" if case.rough_m else "plain",
+        str(PASSAGES * len(case.seeds)), str(np.sum(took_s.round(1) < GIVEN_UP_S)), f"{np.median(took_s):.1f}",
+        f"{np.median(took_s / free_s):.1f}", f"{max(took_s / free_s):.1f}",
+        f"{60.0 * reversals.sum() / took_s.sum():.1f}",
+        judged("none is slow", met=not any(one.is_slow for one in passages)),
+    )  # fmt: skip
+
+
 def main(arguments: list[str]) -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("profiles", nargs="*", help=f"some of {', '.join(PROFILES)}")
@@ -177,23 +222,6 @@ def main(arguments: list[str]) -> int:
     options = parser.parse_args(arguments)
     if unknown := set(options.profiles) - set(PROFILES):
         parser.error(f"there is no profile {min(unknown)!r}")
-    warm_up(print)
-    seeds, everything = range(options.seed, options.seed + options.doors), []
-    for profile in options.profiles or PROFILES:
-        everything += (
-            passages := [
-                one for door in run_seeds(partial(pass_door, profile, rough_m=options.rough), seeds) for one in door
-            ]
-        )
-        took_s, free_s, reversals = np.array([(one.took_s, one.free_s, one.reversals) for one in passages]).T
-        print(
-            f"{profile}: {sum(one.is_slow for one in passages)} of {len(passages)} passages are slow. They take"
-            f" {np.median(took_s / free_s):.2f} times the free drive, and at most {max(took_s / free_s):.2f} times."
-            f" The turning reverses {60.0 * reversals.sum() / took_s.sum():.1f} times a minute.",
-            flush=True,
-        )
-    for one in (failed := [one for one in everything if one.is_slow or one.breaches]):
-        print(f"{one.title}: {one.took_s:.1f} s, beside {one.free_s:.1f} s", *one.breaches)
-    if options.picture is not None:
-        draw_slowest(everything, options.picture)
-    return int(bool(failed))
+    seeds = range(options.seed, options.seed + options.doors)
+    cases = [Doors(profile, seeds, options.rough) for profile in options.profiles or PROFILES]
+    return conclude(measure_doors(cases, options.picture))

@@ -16,6 +16,7 @@ import json
 import math
 import tempfile
 from collections.abc import Sequence
+from itertools import chain
 from pathlib import Path
 from random import Random
 from typing import Final, NamedTuple
@@ -32,6 +33,7 @@ from launcher.review.trace.hold_ups import longest_hold_up_s
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.simulate.virtual_team import simulate
 from protocol.messages import Point
+from tests.figures.table import Table, conclude, judged, seeded
 
 WALKS_M_S: Final = 1.3
 
@@ -46,6 +48,12 @@ OUT_S: Final = (6.0, 9.0)
 
 USUAL_S, USUAL, LONGEST_S = 3.0, 0.95, 6.0
 """The aim: this share of the hold-ups lasts the first time at most, and all the second. Slow robots get twice that."""
+
+QUEUE_TITLES = (
+    "door, m", "scenes", "first robot, median, s", "first robot, worst, s", "second robot, median, s",
+    "second robot, worst, s", "third robot, median, s", "aim",
+)  # fmt: skip
+HOLD_UP_TITLES = ("robots", "scenes", "with a hold-up", f"with one above {USUAL_S:g} s", "longest hold-up, s", "aim")
 
 
 class DoorScene(NamedTuple):
@@ -151,29 +159,42 @@ def draw_tracks(scene: DoorScene, trace: MissionTrace, folder: Path) -> None:
     figure.savefig(folder / f"{scene.name}.png")
 
 
-def _run(scene: DoorScene, pictures: Path | None) -> tuple[list[float], float, bool]:
-    """Play and print one scene. Returns the times out of the door, the hold-up, and whether the mission has failed."""
+def _run(scene: DoorScene, pictures: Path | None) -> tuple[list[float], float, list[str]]:
+    """Play and print one scene. Returns the times out of the door, the hold-up, and the mission's failures."""
     trace, failures = play(scene)
     out_s, held_s = measure_out_s(trace), longest_hold_up_s(trace)
     if pictures is not None:
         draw_tracks(scene, trace, pictures)
     print(f"{scene.name:15} out after {np.round(out_s, 1)} s, held up for {held_s:.1f} s", *failures, flush=True)
-    return out_s, held_s, bool(failures)
+    return out_s, held_s, seeded(f"{PROFILES[scene.profile].model}, door of {scene.door_m} m", scene.seed, failures)
 
 
-def _judge_queues(door_m: float, seeds: range, pictures: Path | None) -> bool:
-    out_s, _, failed = zip(*(_run(stage_queue(door_m, seed), pictures) for seed in seeds), strict=True)
-    usual_s, worst_s = np.median(out_s, axis=0), np.max(out_s, axis=0)
-    print(f"Door of {door_m} m: out after {usual_s.round(1)} s in the median, and {worst_s.round(1)} s at most.")
-    return bool((usual_s[:2] <= OUT_S).all()) and not any(failed)
+def measure_queues(seeds: range, pictures: Path | None = None) -> Table:
+    """How long after the person three Jackals are out of each door."""
+    rows, failures = [], []
+    for door_m in (0.8, 0.9):
+        out_s, _, failed = zip(*(_run(stage_queue(door_m, seed), pictures) for seed in seeds), strict=True)
+        usual_s, worst_s = np.median(out_s, axis=0), np.max(out_s, axis=0)
+        times_s = usual_s[0], worst_s[0], usual_s[1], worst_s[1], usual_s[2]
+        cells = (f"{one:.1f}" if math.isfinite(one) else "still inside" for one in times_s)
+        aim = judged(f"{OUT_S[0]:g} and {OUT_S[1]:g} s", met=bool((usual_s[:2] <= OUT_S).all()))
+        rows.append((f"{door_m:g}", str(len(seeds)), *cells, aim))
+        failures += chain(*failed)
+    return Table(QUEUE_TITLES, rows, failures=failures)
 
 
-def _judge_hold_ups(profile: str, seeds: range, pictures: Path | None) -> bool:
-    _, held_s, failed = zip(*(_run(draw_meeting(profile, seed), pictures) for seed in seeds), strict=True)
-    usual_s, longest_s = np.multiply((USUAL_S, LONGEST_S), 1 + is_slow(profile))
-    short = sum(one <= usual_s for one in held_s)
-    print(f"{profile}: {short} of {len(seeds)} hold-ups last {usual_s:.0f} s at most, the longest {max(held_s):.1f} s.")
-    return short >= USUAL * len(seeds) and max(held_s) <= longest_s and not any(failed)
+def measure_hold_ups(profiles: Sequence[str], seeds: range, pictures: Path | None = None) -> Table:
+    """How often and how long the robots of each profile hold the person up."""
+    rows, failures = [], []
+    for profile in profiles:
+        _, held_s, failed = zip(*(_run(draw_meeting(profile, seed), pictures) for seed in seeds), strict=True)
+        usual_s, longest_s = np.multiply((USUAL_S, LONGEST_S), 1 + is_slow(profile))
+        met = sum(one <= usual_s for one in held_s) >= USUAL * len(seeds) and max(held_s) <= longest_s
+        counts = len(seeds), sum(one > 0.0 for one in held_s), sum(one > USUAL_S for one in held_s)
+        aim = judged(f"{usual_s:g} s in {USUAL:.0%}, and {longest_s:g} s in all", met=met)
+        rows.append((PROFILES[profile].model, *map(str, counts), f"{max(held_s):.1f}", aim))
+        failures += chain(*failed)
+    return Table(HOLD_UP_TITLES, rows, failures=failures)
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -185,6 +206,6 @@ def main(arguments: Sequence[str]) -> int:
     parser.add_argument("--pictures", type=Path, help="a folder for the tracks")
     options = parser.parse_args(arguments)
     queues, meetings = (range(options.seed, options.seed + count) for count in (options.queues, options.hold_ups))
-    met = [_judge_queues(door_m, queues, options.pictures) for door_m in (0.8, 0.9) if queues]
-    met += [_judge_hold_ups(profile, meetings, options.pictures) for profile in options.profiles if meetings]
-    return int(not all(met))
+    tables = [measure_queues(queues, options.pictures)] if queues else []
+    tables += [measure_hold_ups(options.profiles, meetings, options.pictures)] if meetings else []
+    return max(map(conclude, tables), default=0)
