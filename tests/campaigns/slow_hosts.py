@@ -47,9 +47,9 @@ def launch() -> None:
     """Be ``sightline``, with peers that log how much was left of each command to move when the next one came."""
     drive, expires_s = PeerShell._drive, None
 
-    def timed(shell: PeerShell, command: Drive) -> None:
+    def timed(shell: PeerShell, command: Drive, decided_s: float) -> None:
         nonlocal expires_s
-        drive(shell, command)
+        drive(shell, command, decided_s)
         now_s = shell._now()
         if expires_s is not None:
             os.write(1, f"\n{SPARE}{expires_s - now_s}\n".encode())
