@@ -36,7 +36,10 @@ STOREYS = ("ground", "first", "second")
 
 
 def write_tour(folder: Path, data: Path, building: str, team: str, seed: int, more: str = "") -> Path:
-    """The file of a tour. Its person walks to a place on a storey, and then takes the stairs up or down."""
+    """The file of a tour. Its person walks to a place on a storey, and then takes the stairs up or down.
+
+    The team is "climbing" (six robots, by radio), "wheels" (three on each storey, by radio) or "sight" (twelve climb).
+    """
     free = _read_floor(folder, data, building).inflated(0.36)
     chance, goals, storey = np.random.default_rng(seed), [], 0
     places = draw_places(free, chance, 2000)
