@@ -12,6 +12,7 @@ from agents.briefing import MATCHED_M, RobotTraits
 from agents.hardware.scanned import LEAST_FIELD_RAD
 from agents.scanner_limits import BUILT_IN_SCANNER
 from agents.scene.body import WALKS_M_S, SteeredBody
+from agents.scene.command_log import CommandLog
 from agents.scene.doorway import DoorWatch
 from agents.scene.passers_by import DEPTH_M, LINGERS_S, WALKED_M, Mover, find_legs
 from agents.scene.scan_memory import DRIVER_S, FOLLOWED_M, NOTICES_S, RECENT_S, SCATTER_M, SWEEP_S, ScanMemory, Sweep
@@ -23,6 +24,8 @@ from planning.local_grid.blank_rays import LEG_M, sample_gaps
 from planning.mapping.moved_hits import find_near
 from planning.segments import NO_CAPSULES, find_clear, gaps_to_capsules
 from planning.space import Space
+from planning.world.door_radii import SAME_M
+from protocol.messages import Point
 
 OVERHANG_M: Final = 0.15
 """The body of somebody who stands reaches so far beyond their shins."""
@@ -67,6 +70,23 @@ class ScanView(ScanMemory):
         self._rate_hz = (robot.scanner_limits or BUILT_IN_SCANNER).rate_hz
         self._read: tuple[Sweep, Floats, ScanReading] | None = None
         """A scan, the walls of a map, and what follows from them."""
+
+    def correct(self, pose: Point, log: CommandLog, now_s: float) -> Point:
+        """What to add to the present pose of a robot that steers by its scans; metres, map frame.
+
+        Matching removes the error that the pose had at the scan, and none that has come since. So the robot is taken to
+        be no farther from the scan's origin than its commands can have moved it, unless no error explains the rest.
+        """
+        sweep, (dx, dy) = self.latest, self.shift
+        is_matched = self._robot.steers_by_walls and log.body.takes == "velocities"
+        if sweep is None or not is_matched or now_s > sweep.time_s + SILENT_S:
+            return dx, dy
+        x, y = pose[0] + dx - sweep.origin[0], pose[1] + dy - sweep.origin[1]
+        moved_m = math.hypot(x, y)
+        excess_m = moved_m - log.farthest_m(now_s - self.age_s(sweep.time_s, now_s), now_s)
+        if not SAME_M < excess_m <= 2.0 * min(self._robot.pose_error_m, MATCHED_M):
+            return dx, dy
+        return dx - x * excess_m / moved_m, dy - y * excess_m / moved_m
 
     def shows_free(self, points: Floats, margin_m: float) -> Bools:
         """Which points (p, 2) the last scan has shown free, with no hit within a margin."""

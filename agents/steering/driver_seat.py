@@ -172,7 +172,8 @@ class DriverSeat:
         if self._wheels is not None and (lasts_periods := self._lateness.note(now_s)) != self._lasts_periods:
             self._lasts_periods = lasts_periods
             self._motions.restate(self._body_with(self._wheels, lasts_periods))
-        (dx, dy), held, motions = (shift := self.scans.shift), self._held, self._motions
+        held, motions = self._held, self._motions
+        dx, dy = shift = self.scans.correct(woken.position, motions.log, now_s)
         position = woken.position[0] + dx, woken.position[1] + dy
         heading_rad = self._commander.heading_rad if woken.heading_rad is None else woken.heading_rad
         motion = motions.miss(position, now_s) if woken.lost else motions.see(woken.position, heading_rad, now_s, shift)
