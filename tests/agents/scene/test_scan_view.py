@@ -10,6 +10,7 @@ import pytest
 
 from agents.hardware.scanned import Scanned
 from agents.mission import brief
+from agents.scene.command_log import CommandLog
 from agents.scene.passers_by import TeamBodies
 from agents.scene.scanned_person import ScannedPerson
 from agents.scene.vicinity import Vicinity
@@ -121,3 +122,17 @@ def test_a_robot_retreats_from_a_person_who_walks_at_it_and_stands_for_one_who_o
 def test_only_an_echo_of_the_size_of_legs_gets_room_for_a_body(view, discs, may_carry_body):
     show(view, 0.0, discs)
     assert (view.read(WALLS, BODY).hits[:, 4].max() > BODY.radius_m + 0.15) == may_carry_body
+
+
+@pytest.mark.parametrize(
+    ("told_m_s", "age_s", "step_m", "believed_m"),
+    [(0.0, 0.1, 0.08, 0.0), (1.0, 0.1, 0.08, 0.08), (0.0, 0.1, 0.3, 0.3), (0.0, 1.0, 0.08, 0.08)],
+    ids=["noise", "driven", "pushed", "old scan"],
+)
+def test_a_step_of_the_pose_since_the_scan_counts_unless_only_its_error_explains_it(
+    told_m_s, age_s, step_m, believed_m
+):
+    view, log = make_view(scanner=True, pose_error_m=0.06, door_margin_m=0.1), CommandLog(BODY)
+    show(view, 0.0, [])
+    log.tell(told_m_s, 1.0, 1.0, -0.9)
+    assert view.correct((step_m, 0.0), log, age_s) == pytest.approx((believed_m - step_m, 0.0))

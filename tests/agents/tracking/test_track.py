@@ -64,6 +64,17 @@ def test_a_worn_tag_that_answers_nobody_is_not_beside_the_radios():
     assert np.mean(np.abs(course.places[:, 0] - 12.0) > 6.0) > 0.9
 
 
+def test_a_far_tag_that_keeps_answering_is_in_sight():
+    """The range is exact for half of the particles, and too long by the usual bias of a wall for the others."""
+    follower = ParticleFilter(CORNER, spread(GeodesicMap(CORNER.inflated(0.2))), 0.01, 0.5, "helmet")
+    places = np.repeat([(29.0, 1.5), (27.5, 8.5)], 200, axis=0)
+    course, anywhere = ParticleTrack(0.0, places, np.zeros((400, 2))), describe(CORNER.polygon)
+    for now_s in np.arange(0.5, 4.0, 0.5):
+        heard = LatestRanges((ReadRange("robot1", now_s, (1.0, 1.5), 28.0, 0.35),))
+        course = follower.follow(course, replace(anywhere, time_s=now_s, newest_s=now_s), heard, np.empty((0, 2)))
+    assert np.mean(course.places[:, 1] < 3.0) > 0.99
+
+
 @pytest.mark.parametrize("was_lost", [True, False])
 def test_one_radio_that_finds_a_lost_tag_again_reopens_the_choice_of_room(was_lost):
     """The particles are 2 m from the radio behind a wall. So exact a range is likelier from the room in sight."""
