@@ -52,6 +52,8 @@ class RobotTraits(msgspec.Struct, frozen=True, kw_only=True):
     speed_m_s: float
     pose_error_m: float = 0.0
     """Greatest distance between the robot's true position and its pose."""
+    pose_noise_m: float = 0.0
+    """The standard deviation on each axis of the part of that error which is new in each pose."""
     tracking_error_m: float = 0.0
     """Greatest distance between the robot's pose and a path that it follows."""
     braking_s: float = 0.0

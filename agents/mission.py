@@ -653,7 +653,7 @@ def _traits_of(mission: Mission, robot: str) -> RobotTraits:
         fixed_margin_m=build.margin_m if build.scanner else None,
         range_bound_m=mission.ranging_errors_m(robot)[0],
         has_driver=robot in mission.drivers,
-        **_take(build, ("pose_error_m", "tracking_error_m", "braking_s", "braking_m", "door_margin_m")),
+        **_take(build, ("pose_error_m", "pose_noise_m", "tracking_error_m", "braking_s", "braking_m", "door_margin_m")),
         **_take(build, ("scanner", "ranges", "battery_s", "charge_s", "climb_m_s", "reverses")),
         **_take(build, ("wheel_limits", "scanner_limits", "footprint")),
     )

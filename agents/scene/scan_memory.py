@@ -70,6 +70,8 @@ class Sweep(NamedTuple):
     """(c, 2): from the origin to where failed rays may hide a walker who can have got there unseen."""
     at_rear: Floats
     """(a, 2): from the origin to where a passer-by may stand who has left the field of view beside the robot."""
+    to_centre: Floats
+    """(2,): from the origin to the robot's centre."""
 
 
 class ScanMemory:
@@ -155,7 +157,7 @@ class ScanMemory:
             telling_rad=scan.angles_rad[tells], live_rad=scan.angles_rad[~is_dead], has_dead=bool(is_dead.any()),
             field_rad=scan.field_rad, reach_m=scan.reach_m,
             cover=cover[self._anybody.may_be_at(cover)] - origin,
-            at_rear=self._follow_behind(movers, scan, time_s) - origin,
+            at_rear=self._follow_behind(movers, scan, time_s) - origin, to_centre=np.subtract(scan.centre, origin),
         )  # fmt: skip
 
     def watch(self, walker: HiddenWalker) -> bool:

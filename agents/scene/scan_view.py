@@ -24,7 +24,6 @@ from planning.local_grid.blank_rays import LEG_M, sample_gaps
 from planning.mapping.moved_hits import find_near
 from planning.segments import NO_CAPSULES, find_clear, gaps_to_capsules
 from planning.space import Space
-from planning.world.door_radii import SAME_M
 from protocol.messages import Point
 
 OVERHANG_M: Final = 0.15
@@ -39,6 +38,9 @@ BLIND_RAD: Final = 0.6
 
 SHALLOW_M, SHALLOW_HITS = 0.05, 5
 """Something stands along a wall if most of so many hits in a row are so far from it. The wall's margin covers less."""
+
+NOISY_STEP: Final = 6.0
+"""Two poses of a robot that stands differ by at most so many standard deviations of their noise."""
 
 
 class ScanReading(NamedTuple):
@@ -74,17 +76,17 @@ class ScanView(ScanMemory):
     def correct(self, pose: Point, log: CommandLog, now_s: float) -> Point:
         """What to add to the present pose of a robot that steers by its scans; metres, map frame.
 
-        Matching removes the error that the pose had at the scan, and none that has come since. So the robot is taken to
-        be no farther from the scan's origin than its commands can have moved it, unless no error explains the rest.
+        Matching removes the noise that the pose had at the scan, and not that of a later pose. So a step since the scan
+        is cut to what the commands explain, if noise explains the rest. A pose without noise is always believed.
         """
-        sweep, (dx, dy) = self.latest, self.shift
+        sweep, (dx, dy), noise_m = self.latest, self.shift, self._robot.pose_noise_m
         is_matched = self._robot.steers_by_walls and log.body.takes == "velocities"
-        if sweep is None or not is_matched or now_s > sweep.time_s + SILENT_S:
+        if sweep is None or not (noise_m and is_matched) or now_s > sweep.time_s + SILENT_S:
             return dx, dy
-        x, y = pose[0] + dx - sweep.origin[0], pose[1] + dy - sweep.origin[1]
+        x, y = (np.add(pose, self.shift) - sweep.origin - sweep.to_centre).tolist()
         moved_m = math.hypot(x, y)
         excess_m = moved_m - log.farthest_m(now_s - self.age_s(sweep.time_s, now_s), now_s)
-        if not SAME_M < excess_m <= 2.0 * min(self._robot.pose_error_m, MATCHED_M):
+        if not 0.0 < excess_m <= NOISY_STEP * noise_m:
             return dx, dy
         return dx - x * excess_m / moved_m, dy - y * excess_m / moved_m
 

@@ -173,7 +173,7 @@ class DriverSeat:
             self._lasts_periods = lasts_periods
             self._motions.restate(self._body_with(self._wheels, lasts_periods))
         held, motions = self._held, self._motions
-        dx, dy = shift = self.scans.correct(woken.position, motions.log, now_s)
+        dx, dy = shift = self.scans.shift if woken.lost else self.scans.correct(woken.position, motions.log, now_s)
         position = woken.position[0] + dx, woken.position[1] + dy
         heading_rad = self._commander.heading_rad if woken.heading_rad is None else woken.heading_rad
         motion = motions.miss(position, now_s) if woken.lost else motions.see(woken.position, heading_rad, now_s, shift)

@@ -140,7 +140,8 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     """An upper bound on the localisation error of robots and base station. Default: ``pose_jump_m`` + 3 ×
     ``pose_noise_m``."""
     pose_noise_m: Error = 0.0
-    """The standard deviation of simulated poses on each axis. The noise is cut off at ``pose_error_m``."""
+    """The standard deviation of the jitter of poses on each axis; 0 for smooth odometry. Simulated poses get this
+    noise, cut off at ``pose_error_m``."""
     pose_jump_m: Error = 0.0
     """The simulated localisation jumps by this distance about every 20 s."""
     tracking_error_m: Error | None = None

@@ -21,7 +21,7 @@ from planning.paths.corner_paths import list_corners
 from planning.plane import PITCH_M
 from planning.segments import NO_CAPSULES
 from planning.space import Space
-from tests.agents.scene.views import ALONE, make_view
+from tests.agents.scene.views import ALONE, feed, make_view
 from tests.missions import hazard_finder
 from tests.planning.guard.scenes import BODY, MISSION, permitted, scene_of
 from tests.small_building import HOUSE
@@ -124,15 +124,21 @@ def test_only_an_echo_of_the_size_of_legs_gets_room_for_a_body(view, discs, may_
     assert (view.read(WALLS, BODY).hits[:, 4].max() > BODY.radius_m + 0.15) == may_carry_body
 
 
+@pytest.mark.parametrize("mounted_m", [0.0, 0.12])
 @pytest.mark.parametrize(
-    ("told_m_s", "age_s", "step_m", "believed_m"),
-    [(0.0, 0.1, 0.08, 0.0), (1.0, 0.1, 0.08, 0.08), (0.0, 0.1, 0.3, 0.3), (0.0, 1.0, 0.08, 0.08)],
-    ids=["noise", "driven", "pushed", "old scan"],
+    ("noise_m", "told_m_s", "age_s", "step_m", "counts"),
+    [
+        pytest.param(0.02, 0.0, 0.1, 0.08, False, id="noise"),
+        pytest.param(0.02, 1.0, 0.1, 0.08, True, id="driven"),
+        pytest.param(0.02, 0.0, 0.1, 0.15, True, id="pushed"),
+        pytest.param(0.02, 0.0, 1.0, 0.08, True, id="old scan"),
+        pytest.param(0.0, 0.0, 0.1, 0.08, True, id="smooth odometry"),
+    ],
 )
-def test_a_step_of_the_pose_since_the_scan_counts_unless_only_its_error_explains_it(
-    told_m_s, age_s, step_m, believed_m
-):
-    view, log = make_view(scanner=True, pose_error_m=0.06, door_margin_m=0.1), CommandLog(BODY)
-    show(view, 0.0, [])
+def test_a_step_since_the_scan_counts_unless_it_is_noise(noise_m, told_m_s, age_s, step_m, counts, mounted_m):
+    view, log = make_view(scanner=True, pose_error_m=0.3, pose_noise_m=noise_m), CommandLog(BODY)
+    rays_rad = np.radians(np.arange(-180, 180))
+    scan = Scanned((mounted_m, 0.0), rays_rad, np.full(360, 3.0), bearings_rad=rays_rad, centre_at=(-mounted_m, 0.0))
+    feed(view, scan, 0.0)
     log.tell(told_m_s, 1.0, 1.0, -0.9)
-    assert view.correct((step_m, 0.0), log, age_s) == pytest.approx((believed_m - step_m, 0.0))
+    assert view.correct((step_m, 0.0), log, age_s) == pytest.approx((0.0 if counts else -step_m, 0.0))
