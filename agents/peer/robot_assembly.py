@@ -17,7 +17,7 @@ from agents.team.latest_reports import LatestReports
 from agents.team.silences import Silences
 from agents.team.standing_orders import StandingOrders
 from planning.links.link_model import LinkModel
-from protocol.messages import MapObservation
+from protocol.messages import MapObservation, Router
 
 
 def build_steered_robot(
@@ -31,9 +31,10 @@ def build_steered_robot(
     ``observe`` takes what the scans add to the map, and ``measure`` adds to a link model what is known at a time.
     """
     team, rates, own = briefing.team, briefing.rates, briefing.team.robots[name]
+    placed = tuple(Router(name=router, position=one.position) for router, one in team.routers.items() if one.position)
     seat = DriverSeat(
         briefing, name, lambda: team_map.tables, held, watched, needs_scans=own.scanner, measure=measure,
-        put_down=lambda: () if orders.latest is None else orders.latest.nodes,
+        put_down=lambda: placed if orders.latest is None else placed + orders.latest.nodes,
     )  # fmt: skip
     robot = SteeredRobot(own, rates, name, seat, direction, silences, orders, lambda: team_map.revision, now_s)
     bodies = KnownBodies(team, rates, briefing.radio, name, reports, [one.located for one in senses])

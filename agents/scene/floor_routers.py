@@ -1,8 +1,8 @@
-"""Keeps a robot clear of the routers that have been put down. They lie below its scanner, so it goes by reports.
+"""Keeps a robot clear of the routers on the floor. They lie below its scanner, so it goes by their stated positions.
 
-A robot knows where it has dropped a router. One that a person has put down may lie at any wall near their estimated
-position, or at that position in a hall. What would bar a passage is made smaller or left out, because a robot that
-can never pass costs more contact than a router that it may touch.
+The position is exact if the scenario has placed the router, or a robot has dropped it. A router that a person has put
+down may lie at any wall near their estimated position, or at that position in a hall. What would bar a passage is made
+smaller or left out, because a robot that can never pass costs more contact than a router that it may touch.
 """
 
 from __future__ import annotations
@@ -53,7 +53,7 @@ class FloorRouters:
     """The obstacles that the routers are to one robot. Positions are metres in the map frame.
 
     Args:
-        routers: returns those that have been put down.
+        routers: returns those that have been placed or put down.
     """
 
     def __init__(self, routers: Callable[[], Sequence[Router]]) -> None:

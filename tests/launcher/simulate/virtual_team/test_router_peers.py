@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import cache
 
 import pytest
+import shapely
 from msgspec import structs
 
 from agents.mission import Mission, OnDemand, Remark, RosterEntry, Scripted
@@ -16,7 +17,9 @@ from launcher.review.judging.account import follow_team
 from launcher.review.judging.report import measure
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.simulate.virtual_team.simulation import SimulatedTeam, simulate
+from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
+from planning.world.router_spots import ROUTER_RADIUS_M
 from protocol.messages import AlarmReport, ChainReport, Point
 from tests.launcher.simulate.virtual_team.test_routers import SNAKE
 from tests.missions import make_mission
@@ -112,3 +115,14 @@ def test_a_carried_router_relays_from_where_it_is_put_down() -> None:
     assert trail.position(-1) == pytest.approx((4.1, 7.0), abs=0.05)
     assert trace.chains[-1][1].route == ("base", "spare", "agent")
     assert not measure(trace, SNAKE).chain_breaks
+
+
+@pytest.mark.long
+def test_a_robot_drives_round_a_router_that_was_placed_on_its_path() -> None:
+    corner, router = Environment([(0, 0), (14, 0), (14, 12), (11, 12), (11, 3), (0, 3)]), (5.0, 1.1)
+    team = make_mission((1.0, 1.5), (9.0, 1.5), [(2.5, 1.5)], behaviour=Scripted(goals=((12.5, 10.0),)))
+    trace = simulate(with_routers(team, hall=router), corner, duration_s=10.0)
+    (robot,) = (one for one in trace.trails if one.role == "robot")
+    path = shapely.LineString(robot.positions_at(robot.times_s))
+    assert robot.position(-1)[0] > router[0] + 2.0
+    assert path.distance(shapely.Point(router)) > robot.radius_m + ROUTER_RADIUS_M
