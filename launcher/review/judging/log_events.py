@@ -21,6 +21,9 @@ _NUMBER: Final = re.compile(r"(?<![\w.-])-?\d+(\.\d+)?")
 _DETAILS: Final = re.compile(r"[:;,(]| (?:in|at|on|for|from|to) ")
 """The subject of a line ends before its first place, cause or remedy."""
 
+_OF_A_SPLIT: Final = re.compile("leader lease|lost contact with")
+"""What peers log on both sides of a relay that has gone."""
+
 
 class WarningKind(msgspec.Struct, frozen=True, kw_only=True):
     """The events that were logged as warnings about one subject."""
@@ -81,6 +84,11 @@ def group_by_kind(events: Iterable[LogEvent], names: Collection[str]) -> tuple[W
         subject = _DETAILS.split(_NUMBER.sub("", event.text.removeprefix("alarm: ")), maxsplit=1)[0]
         kinds.setdefault(tuple(word for word in subject.split() if word not in names), []).append(event)
     return tuple(WarningKind(count=len(some), first_s=some[0].at_s, first=some[0].text) for some in kinds.values())
+
+
+def follows_a_loss(kind: WarningKind, losses_s: Iterable[float]) -> bool:
+    """Whether a kind of warning tells of a split team, and began when a peer was lost at one of some mission times."""
+    return bool(_OF_A_SPLIT.search(kind.first)) and any(0.0 <= kind.first_s - at_s <= SAME_EVENT_S for at_s in losses_s)
 
 
 def describe_kind(kind: WarningKind) -> str:

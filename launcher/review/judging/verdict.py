@@ -10,7 +10,7 @@ from typing import Final, TypeAlias
 from launcher.review.judging.break_diagnosis import with_diagnosis
 from launcher.review.judging.chain_breaks import describe_cause, describe_closers
 from launcher.review.judging.figures_in_words import OVERLOADED_S, tell_stand_in
-from launcher.review.judging.log_events import describe_kind
+from launcher.review.judging.log_events import describe_kind, follows_a_loss
 from launcher.review.judging.report import Metrics, Shares
 from launcher.review.judging.report_channel import describe_channel
 from launcher.review.judging.report_crew import describe_person
@@ -259,13 +259,15 @@ def _takeover(metrics: Metrics) -> str:
 
 
 def _log(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
-    """How much the logs hold, and the kinds of warnings in the mission that has most."""
+    """How much the logs hold, and the kinds of warnings in the mission that has most, unless an incident says why."""
     every = missions.values()
     warnings, errors = sum(metrics.warnings for metrics in every), sum(metrics.errors for metrics in every)
     yield "Log", f"{counted(warnings, 'warning')}, {counted(errors, 'error')}"
     seed = max(missions, key=lambda seed: missions[seed].warnings)
     whose = f"with seed {seed}, " * (len(missions) > 1)
-    texts = [whose + printable(describe_kind(kind)) for kind in missions[seed].warning_kinds]
+    losses_s = [one.at_s for one in missions[seed].setbacks if one.kind == "peer_lost" and one.at_s is not None]
+    kinds = [kind for kind in missions[seed].warning_kinds if not follows_a_loss(kind, losses_s)]
+    texts = [whose + printable(describe_kind(kind)) for kind in kinds]
     yield from (("Warning", text) for text in _shortened(texts, MOST_KINDS, "kind"))
 
 

@@ -138,6 +138,14 @@ def test_warnings_are_grouped_by_kind_with_the_first_of_each():
     ]
 
 
+@pytest.mark.parametrize(("at_s", "told"), [(6.0, 1), (20.0, 3)])
+def test_the_split_behind_a_dead_relay_is_no_further_warning(at_s, told):
+    texts = "leader lease expired (last leader: base)", "lost contact with base", "robot1 is stuck"
+    metrics = judge([*team(robot2=5.0), *((at_s, "robot1", LogLine(level="warning", text=one)) for one in texts)], 40.0)
+    assert [heading for heading, _ in tell_verdict({1: metrics})].count("Warning") == told
+    assert len(metrics.warning_kinds) == 3
+
+
 def test_a_change_of_leader_is_told_with_the_fault_that_went_before():
     reigns = tuple(
         TermInterval(peer=peer, leader=peer, incarnation=0, epoch=epoch, from_s=5.0 * epoch, until_s=5.0 * epoch + 4.0)
