@@ -1,7 +1,7 @@
 """Prints the memory and the processor time of a router and of a robot, each on a host of its own. Takes a minute.
 
 The hosts are addresses of this machine, and the team has credentials. The base station hears only the router, which
-therefore relays all its messages and the person's voice.
+therefore relays all its messages.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ SCENARIO = f"""
 map = "corner.json"
 duration_s = {UNTIL_S + 2.0}
 base.position = [2.0, 1.5]
-agent = {{ start = [6.0, 1.5], behaviour = "script", goals = [[28.5, 17.0]], announces = false, talks = true }}
+agent = {{ start = [6.0, 1.5], behaviour = "script", goals = [[28.5, 17.0]], announces = false }}
 robots = {{ count = 2, profile = "jackal" }}
 routers.hall = {{ position = [4.0, 2.55], sensors.wifi = {{}} }}
 radio = {{ model = "path-loss", links = "radio" }}
