@@ -45,7 +45,7 @@ LEG_S = 10.0
 
 COLUMNS = (
     "time in contact, %", "predicted coverage, %", "predicted without robots, %", "contact with the routers alone, %",
-    "the same, mean, %", "contact with five dropped radios, %", "the same, mean, %",
+    "routers alone, mean, %", "contact with five dropped radios, %", "dropped radios, mean, %",
 )  # fmt: skip
 
 

@@ -32,7 +32,7 @@ def measure(size: Size, folder: Path) -> Table:
     cores = sorted(os.sched_getaffinity(0))
     if len(cores) < 2:
         raise MissingInput("this process may use only one core; give it two")
-    shortened = ["--duration", str(size.seconds(55.0))] if size.scale < 1.0 else []
+    shortened = ["--duration", str(size.seconds(58.0))] if size.scale < 1.0 else []
     runs, environment = [], environment_of(ROOT)
     del environment["SIGHTLINE_REAL_TIME_FACTOR"]
     for count in (*[2] * size.count(RUNS), 1):

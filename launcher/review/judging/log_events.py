@@ -33,6 +33,8 @@ class WarningKind(msgspec.Struct, frozen=True, kw_only=True):
     """Mission time of the first."""
     first: str
     """Its text."""
+    last_s: float | None = None
+    """Mission time of the last; None if that was not stored."""
 
 
 @dataclass
@@ -83,12 +85,17 @@ def group_by_kind(events: Iterable[LogEvent], names: Collection[str]) -> tuple[W
     for event in events:
         subject = _DETAILS.split(_NUMBER.sub("", event.text.removeprefix("alarm: ")), maxsplit=1)[0]
         kinds.setdefault(tuple(word for word in subject.split() if word not in names), []).append(event)
-    return tuple(WarningKind(count=len(some), first_s=some[0].at_s, first=some[0].text) for some in kinds.values())
+    return tuple(
+        WarningKind(count=len(some), first_s=some[0].at_s, first=some[0].text, last_s=some[-1].at_s)
+        for some in kinds.values()
+    )
 
 
 def follows_a_loss(kind: WarningKind, losses_s: Iterable[float]) -> bool:
-    """Whether a kind of warning tells of a split team, and began when a peer was lost at one of some mission times."""
-    return bool(_OF_A_SPLIT.search(kind.first)) and any(0.0 <= kind.first_s - at_s <= SAME_EVENT_S for at_s in losses_s)
+    """Whether all warnings of a kind tell of the split after one loss of a peer, given the mission times of these."""
+    if kind.last_s is None or not _OF_A_SPLIT.search(kind.first):
+        return False
+    return any(at_s <= kind.first_s and kind.last_s <= at_s + SAME_EVENT_S for at_s in losses_s)
 
 
 def describe_kind(kind: WarningKind) -> str:

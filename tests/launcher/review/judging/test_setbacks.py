@@ -138,10 +138,11 @@ def test_warnings_are_grouped_by_kind_with_the_first_of_each():
     ]
 
 
-@pytest.mark.parametrize(("at_s", "told"), [(6.0, 1), (20.0, 3)])
-def test_the_split_behind_a_dead_relay_is_no_further_warning(at_s, told):
+@pytest.mark.parametrize(("times_s", "told"), [([6.0], 1), ([20.0], 3), ([6.0, 20.0], 3)])
+def test_the_split_behind_a_dead_relay_is_no_further_warning(times_s, told):
     texts = "leader lease expired (last leader: base)", "lost contact with base", "robot1 is stuck"
-    metrics = judge([*team(robot2=5.0), *((at_s, "robot1", LogLine(level="warning", text=one)) for one in texts)], 40.0)
+    lines = [(at_s, "robot1", LogLine(level="warning", text=one)) for at_s in times_s for one in texts]
+    metrics = judge([*team(robot2=5.0), *lines], 40.0)
     assert [heading for heading, _ in tell_verdict({1: metrics})].count("Warning") == told
     assert len(metrics.warning_kinds) == 3
 
