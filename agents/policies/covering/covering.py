@@ -86,6 +86,9 @@ IN_DOOR, AT_CORNER, CORNER_M = 0.15, 0.02, 0.4
 BESIDE, BESIDE_M = 0.15, 2.5
 """The cost of a new post so near to the person. The guard may not let a robot turn there when it has to leave."""
 
+STANDS_M_S: Final = 0.3
+"""A slower person will still be there when the robot arrives."""
+
 AVOIDED_S, AVOIDED_M = 40.0, 1.5
 """Plans avoid a post that cannot be reached for so long and within this distance."""
 
@@ -144,6 +147,12 @@ class Covering:
 
     def _is_slow(self, robot: str) -> bool:
         return self._team.speed_of(robot) < KEEPS_UP * self._team.person_speed_m_s
+
+    def _stands_with_tag(self, person: Target) -> bool:
+        """Whether a guard may find a person on all sides: scans tell only walkers, and a tag's range reads long."""
+        if self._roadmap.briefing.ranging.tag is None or person.track is None:
+            return False
+        return math.hypot(*person.track.velocities.mean(axis=0)) < STANDS_M_S
 
     @property
     def has_posts(self) -> bool:
@@ -219,7 +228,9 @@ class Covering:
         stands = self._price_standing(stops, memory.demands[request.targets[0].name], away)
         if request.links.radio is not None:
             apart_m = cdist(stops[len(own) :], memory.demands[request.targets[0].name].guesses)
-            stands[len(own) :] += BESIDE * (apart_m < BESIDE_M).mean(axis=1)
+            beside = (apart_m < BESIDE_M).mean(axis=1)
+            is_trap = (beside > 0.5) & self._stands_with_tag(request.targets[0])
+            stands[len(own) :] += np.where(is_trap, math.inf, BESIDE * beside)
         misses, drives_s, costs = [], [], np.empty((count, len(stops)))
         for row, name in enumerate(robots):
             ways_m, is_slow = self._measure_ways_m(name, own[1 + row], own, request), self._is_slow(name)
