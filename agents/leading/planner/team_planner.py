@@ -23,7 +23,7 @@ from agents.leading.planner.mender import Mending, finish_closing, mend
 from agents.leading.planner.plausibility import PlausibleRequest, make_plausible, nearest_free
 from agents.leading.planner.result import PlanResult, last_relay, with_sent_robots
 from agents.leading.planner.tasks import close_files, make_tasks, send
-from agents.leading.planner.unblocking import hand_over_posts, leave_doors, swap_posts
+from agents.leading.planner.unblocking import hand_over_posts, swap_posts
 from agents.leading.planner.who_plans import Planner, is_long_missed, list_planners, note_need_of_posts
 from agents.policies.checked_posts import ask_policy
 from agents.policies.covering.covering import Covering, list_covered
@@ -177,8 +177,6 @@ class TeamPlanner:
     def _move(self, situation: Situation, plan: Plan, sent: Mapping[str, Point], posts: PlannedPosts) -> PlanResult:
         """The plan with the robots' tasks."""
         request, fleet = situation.plan_request, self.roadmap.fleet
-        if self.roadmap.has_default_policy:
-            plan = leave_doors(plan, request, self.roadmap)
         plan = with_sent_robots(swap_posts(hand_over_posts(plan, request, fleet), request, fleet), sent)
         speeds_m_s = {name: one.speed_m_s for name, one in self._team.persons.items()}
         return PlanResult(

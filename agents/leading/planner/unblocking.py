@@ -16,7 +16,6 @@ from agents.leading.planner.tasks import drive_m, locate
 from agents.policies.detours import Blocked, find_detours
 from agents.policies.fleet import Fleet, RobotKind
 from agents.policies.request import PlanRequest
-from agents.policies.roadmap import Roadmap
 from planning.arrays import Floats
 from planning.paths.polyline import length, walk
 from protocol.messages import Plan, Point, RobotTask
@@ -32,27 +31,8 @@ ALONG_M, ACROSS_M = 0.25, 0.05
 NARROW_POINTS: Final = 6
 """A passage counts if it is narrow at so many points in a row. At a door, one robot can wait for the other."""
 
-PARKS_S: Final = 0.7
-"""A robot that reaches its goal within this time stops there. A farther goal moves on with the next plan."""
-
 GAIN_M: Final = 0.2
 """A swap has to shorten the drives by so much, so that the noise of poses does not undo it."""
-
-
-def leave_doors(plan: Plan, request: PlanRequest, roadmap: Roadmap) -> Plan:
-    """The plan in which a robot that would park in a narrow door keeps its last goal, outside the door's mouth.
-
-    The default policy chooses no such goal, but a robot can inherit one that a teammate would have driven through.
-    """
-    places, before = request.onset.places, {one.robot: one.goal for one in request.tasks}
-    placements = (
-        structs.replace(one, position=roadmap.park(one.robot, before.get(one.robot, one.position)))
-        if math.dist(places[one.robot], one.position) < PARKS_S * roadmap.fleet[one.robot].speed_m_s
-        and roadmap.mouths.contain(np.array([one.position]))[0]
-        else one
-        for one in plan.placements
-    )
-    return structs.replace(plan, placements=tuple(placements))
 
 
 def hand_over_posts(plan: Plan, request: PlanRequest, fleet: Fleet) -> Plan:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from typing import Final
 
 import numpy as np
 
@@ -12,12 +13,16 @@ from agents.policies.foresight.moves import SAME_M, RobotMoves
 from agents.policies.foresight.scene import MoveScene
 from planning.arrays import Floats, Ints
 
+PARKS_S: Final = 0.7
+"""A robot that reaches its goal within this time stops there. A farther goal moves on with the next plan."""
+
 
 def uncross(scene: MoveScene) -> Ints:
     """Whose goal each robot takes, (k,). Robots whose paths meet exchange goals if the sum of squared times falls.
 
     Otherwise the first robot in a door would have to wait there for one behind it that goes farther. A robot that stays
-    is only sent on by one that would drive through it. No robot takes a goal where it does not fit.
+    is only sent on by one that would drive through it. No robot takes a goal where it does not fit, or one that would
+    park it in a narrow door which the other robot would only have driven through.
     """
     moves = scene.moves
     own_m = np.array([robot.apart_m for robot in moves])
@@ -31,6 +36,8 @@ def uncross(scene: MoveScene) -> Ints:
         if going[pair].all() and scene.homeward.keys() & pair.tolist():
             continue  # a robot on its way to charge would be turned back
         times_s = [[_time_s(moves[row], goal, scene.team.blocked) for goal in goals[owners[pair]]] for row in pair]
+        if (scene.model.mouths.contain(goals[owners[pair]]) & np.less((times_s[1][0], times_s[0][1]), PARKS_S)).any():
+            continue
         if math.hypot(times_s[0][1], times_s[1][0]) < math.hypot(times_s[0][0], times_s[1][1]) - SAME_M:
             owners[pair] = owners[pair[::-1]]
     return owners
