@@ -1,7 +1,8 @@
 """Finds the doors of a floor from its walls alone. Robots keep out of them, and reports name them.
 
 A door has a *jamb*: the short end of a wall, with a gap of a door's width before it. A gap at the end of a shelf looks
-the same. The door of a map whose walls have ragged ends is not found.
+the same, and so does the only gap beside a box in a corridor. The door of a map whose walls have ragged ends is not
+found.
 """
 
 from __future__ import annotations
@@ -19,6 +20,9 @@ THICKEST_M: Final = 0.6
 
 LEAST_WALL: Final = 1.5
 """One side of the wall is at least so many times as long as its end. That leaves pillars out."""
+
+BOX_M, BOX_GAP_M = 1.2, 1.0
+"""A side of a box up to the first length is a jamb too, if the only way past is a gap up to the second width."""
 
 NARROWEST_M, WIDEST_M = 0.5, 1.8
 
@@ -69,7 +73,8 @@ def find_doors(floor: Environment) -> Doors:
     lengths_m = np.hypot(*along.T)
     sides_m = lengths_m[after]
     sides_m[after] = np.maximum(sides_m[after], lengths_m)
-    ends = floor.is_reflex & floor.is_reflex[after] & (lengths_m <= np.minimum(THICKEST_M, sides_m / LEAST_WALL))
+    is_thin = lengths_m <= np.minimum(THICKEST_M, sides_m / LEAST_WALL)
+    ends = floor.is_reflex & floor.is_reflex[after] & (is_thin | ((lengths_m > THICKEST_M) & (lengths_m <= BOX_M)))
     ends &= ~floor.space.are_on_steps(walls[:, 0])  # the wall between the two halves of a dog-leg ends likewise
     rows = []
     for wall in np.flatnonzero(ends).tolist():
@@ -77,9 +82,21 @@ def find_doors(floor: Environment) -> Doors:
         is_open = np.asarray(floor.line_of_sight(jamb + 0.01 * outward, jamb + np.outer(_WIDTHS_M, outward)))
         if is_open[0] and not is_open[-1]:
             width_m = _WIDTHS_M[is_open.argmin()] - 0.025
-            rows.append((*(jamb + 0.5 * width_m * outward), *outward, width_m, lengths_m[wall]))
+            if is_thin[wall] or (width_m <= BOX_GAP_M and _is_only_gap(floor, wall)):
+                rows.append((*(jamb + 0.5 * width_m * outward), *outward, width_m, lengths_m[wall]))
     table = np.array(rows, dtype=np.float64).reshape(-1, 6)
     return Doors(table[:, :2], table[:, 2:4], table[:, 4], table[:, 5])
+
+
+def _is_only_gap(floor: Environment, wall: int) -> bool:
+    """Whether a wall is one side of a box, at whose opposite side a person has no room to pass."""
+    after = floor.successors
+    back = after[after[wall]]
+    start, end = floor.walls[back]
+    middle, outward = 0.5 * (start + end), (end - start)[::-1] * (-1.0, 1.0) / np.hypot(*(end - start))
+    return bool(after[after[back]] == wall) and not floor.line_of_sight(
+        middle + 0.01 * outward, middle + PASSES_M * outward
+    )
 
 
 def is_in_door(floor: Environment, position: tuple[float, float]) -> bool:

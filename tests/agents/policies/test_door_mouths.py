@@ -3,6 +3,7 @@
 from dataclasses import replace
 from functools import cache
 
+import numpy as np
 import pytest
 import shapely
 
@@ -15,6 +16,7 @@ from launcher.describe.scenario_file.scenario import find_scenario
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from planning.trees.deployment import NO_CHAIN
+from planning.world.door_mouths import DoorMouths
 from protocol.messages import RobotTask
 from tests.agents.thesis.stages.test_motion_planner import stand
 from tests.missions import make_mission
@@ -76,3 +78,11 @@ def test_a_gap_is_closed_without_a_robot_in_the_door():
     request = make_request(team, stand(BASE, **robots), [PERSON])
     chain = GapStops(team.roadmap, request, [BASE, *robots.values()], [PERSON]).chain([BASE], [PERSON], robots, {})
     assert chain.is_whole and not any(map(bars, chain.posts.values()))
+
+
+@pytest.mark.parametrize(("behind_m", "is_barred"), [(0.3, True), (0.9, False)])
+def test_the_gap_beside_a_box_is_a_door_if_no_other_way_leads_past(behind_m, is_barred):
+    corridor, box, in_gap = shapely.box(0, 0, 10, 1.6 + behind_m), shapely.box(4.5, 0.8, 5.5, 1.6), (5.0, 0.4)
+    walkable = (corridor - box - shapely.Point(in_gap).buffer(RADIUS_M)).buffer(-0.25)
+    mouths = DoorMouths(Environment(corridor.exterior.coords[:-1], [box.exterior.coords[:-1]]), RADIUS_M, 0.1)
+    assert mouths.contain(np.array([in_gap]))[0] == (len(shapely.get_parts(walkable)) > 1) == is_barred
