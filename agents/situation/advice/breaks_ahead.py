@@ -19,14 +19,14 @@ from agents.briefing import Person
 from agents.policies.covering.demand import guess_positions
 from agents.policies.roadmap import Roadmap
 from agents.team.link_belief import LinkBelief
-from agents.team.link_margins import FAILING_DB, LinkFailure, Margins
+from agents.team.link_margins import AMPLE_DB, FAILING_DB, LinkFailure, Margins
 from agents.tracking.forecast import Forecaster
 from agents.tracking.target import Target
 from planning.arrays import Floats
 from planning.environment.certain_sight import pulled_inside
 from planning.environment.connectivity import component_labels
 from planning.links.link_model import LinkModel
-from planning.paths.polyline import walk
+from planning.paths.polyline import length, walk
 from planning.world.corrected_floor import frontier_distances_m
 from protocol.messages import Point
 
@@ -45,6 +45,9 @@ FRONTIER_M: Final = 1.5
 AROUND_M, MOVED_M = 6.0, 1.0
 """A break lies within the first distance of where the person was thought to be. A shorter move than the second gains
 nothing there, whatever the model says."""
+
+PASSED_M: Final = 2.0
+"""A robot may help on its way to a goal, so its path is judged at this spacing."""
 
 OPEN_M, OPEN_DB = 2.5, 28.0
 """A break is in the open if this margin is expected everywhere within this distance."""
@@ -146,20 +149,26 @@ class BreaksAhead:
     def expect_gains(
         self, request: AdviceRequest | None, failure: LinkFailure, goals: Sequence[Point]
     ) -> tuple[float, float, bool]:
-        """What the weakest spots around a failure have gained, and will gain from robots at some goals, dB.
+        """What the weakest spots around a failure have gained, and will gain as robots drive to some goals, dB.
 
+        After a large gain, only what the spots still lack of an ample margin counts as a further one.
         The third value says that no place explains the failure: it was in the open, or its place is unknown.
         """
         if request is None or failure.place is None:
             return 0.0, 0.0, True
         members, around = [one.path[0] for one in request.members], self.spots_near(failure.place, AROUND_M)
+        routers = request.links.working_routers.values()
+        paths = (np.array(one.path) for one in request.members if one.speed_m_s)
+        passed = [(x, y) for path in paths for x, y in walk(path, np.arange(0.0, length(path), PASSED_M)).tolist()]
 
         def best_db(radios: Sequence[Point], spots: Floats = around) -> Floats:
-            return np.asarray(request.belief.predict_db(np.array(radios)[:, None], spots).max(axis=0))
+            return np.asarray(request.belief.predict_db(np.array([*radios, *routers])[:, None], spots).max(axis=0))
 
-        then_db, now_db, soon_db = best_db(failure.radios), best_db(members), best_db([*members, *goals])
+        then_db, now_db, soon_db = best_db(failure.radios), best_db(members), best_db([*members, *passed, *goals])
         is_weak, has_moved = then_db <= np.quantile(then_db, 0.3), cdist(members, failure.radios).min(axis=1) >= MOVED_M
         gained_db = float((now_db - then_db)[is_weak].mean()) if has_moved.any() else 0.0
+        if gained_db >= AMPLE_DB:  # a smaller gain may not make up for the error of the model, which has failed here
+            soon_db = np.minimum(soon_db, np.maximum(now_db, AMPLE_DB))
         is_open = best_db(failure.radios, self.spots_near(failure.place, OPEN_M)).min() >= OPEN_DB
         return gained_db, float((soon_db - now_db)[is_weak].mean()), bool(is_open)
 

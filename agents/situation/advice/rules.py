@@ -27,12 +27,15 @@ Rule: TypeAlias = Callable[[AdviceSnapshot], Iterator[Advice]]
 CRAWLS: Final = 0.15
 """A person or robot that is no faster than this share of their speed counts as standing."""
 
+WALKS_M_S: Final = 0.5
+"""A person who is told to wait or turn back, and is so fast, has turned back."""
+
 HOLDS_S, SLOW_HOLDS_S = 0.7, 2.0
 """No milder advice follows within this time; within the second, if a measured link has slowed the person down."""
 
 IDLE_S, SETTLED_S, OVERDUE_S = 1.5, 4.0, 10.0
-"""Robots stand when none has moved for the first time, and have done all they can when none has been late for the
-second. After the third, a person need not wait for robots that gain nothing."""
+"""Robots stand when none has moved for the first time, and have done all they can when none has been late or got on
+for the second. After the third, a person need not wait for robots that gain nothing."""
 
 UNEXPLAINED_S: Final = 5.0
 """A gap that nobody can close may close by itself while no robot is missed. A person waits so long for that."""
@@ -99,7 +102,8 @@ def failed_link(now: AdviceSnapshot) -> Iterator[Advice]:
     is_mended = (has_gained or (has_passed and not is_repeated)) and (now.margin_db or 0.0) >= GOOD_DB
     if not is_mended or (promised_db >= PROMISED_DB and now.drives):
         how = "has broken twice" if is_repeated else "has broken" if failure.has_broken else "has been weak"
-        yield _await_robots(now, f"the person's link {how} here", failure.stopped_s, helps=promised_db >= PROMISED_DB)
+        helps = promised_db >= PROMISED_DB or gained_db >= GAINED_DB
+        yield _await_robots(now, f"the person's link {how} here", failure.stopped_s, helps=helps)
 
 
 def stairs(now: AdviceSnapshot) -> Iterator[Advice]:
@@ -187,7 +191,7 @@ def choose_advice(now: AdviceSnapshot) -> Advice | None:
 def _await_robots(now: AdviceSnapshot, reason: str, since_s: float = 0.0, *, helps: bool = False) -> Advice:
     """For a person who cannot go on since some time. ``helps``: the robots will improve that by reaching their goals.
 
-    Only this function finds the team at its limit. That stands while the person turns back, and the robots follow.
+    Only this function finds the team at its limit. A person who may turn back keeps that choice while robots follow.
     """
     if not now.has_robots:
         is_sure = (now.before and now.before.is_at_limit) or now.now_s >= since_s + SETTLED_S
@@ -196,12 +200,15 @@ def _await_robots(now: AdviceSnapshot, reason: str, since_s: float = 0.0, *, hel
         return structs.replace(make_advice("wait", reason, words.OUT_OF_REACH), is_at_limit=True)
     if now.is_held:
         return make_advice("wait", f"{reason}, and an operator holds the robots", words.AT_THE_END)
-    if (now.before and now.before.is_at_limit) or now.now_s >= max(since_s, now.late_s) + SETTLED_S:
+    was_at_limit = now.before is not None and now.before.is_at_limit
+    if (was_at_limit and not now.late) or now.now_s >= max(since_s, now.late_s, now.drove_s) + SETTLED_S:
         advice = make_advice("wait", f"{reason}, and no relay can move up", words.AT_THE_END)
         return structs.replace(advice, is_at_limit=True)
     reason += f", and {min(now.late)} has yet to arrive" if now.late else ""
     is_overdue = now.now_s >= max(since_s, now.drove_s if helps else since_s) + OVERDUE_S
-    if is_overdue and (now.late or (now.before and now.before.text == words.LATE)):
+    was_late = now.before is not None and now.before.text == words.LATE
+    has_turned = (was_at_limit or was_late) and math.hypot(*now.velocity) >= WALKS_M_S
+    if has_turned or (is_overdue and (now.late or now.drives or was_late)):
         return make_advice("wait", reason, words.LATE)
     return _wait(now, reason) if helps else make_advice("wait", reason)
 

@@ -61,11 +61,42 @@ def test_the_person_waits_once_for_the_robot_although_the_link_is_good_again(loo
     assert look(60.0, 40.0, POST) == "go"
 
 
-def test_after_a_second_break_the_person_goes_on_when_a_robot_has_arrived(look):
+def test_the_person_does_not_wait_for_more_than_an_ample_gain(look):
+    look(0.0, -math.inf, ROBOT)
+    assert look(60.0, 40.0, POST, (22.5, 8.0), drives=True) == "go"
+
+
+def test_a_limit_ends_when_a_robot_sets_off_and_only_a_person_who_has_turned_walks_on(advise):
+    advise(0.0, -math.inf, ROBOT)
+    assert not advise(5.0, 25.0, ROBOT, drives=True).is_at_limit, "the robot still creeps on at the end of its leash"
+    limit = advise(9.0, 25.0, ROBOT)
+    assert limit.is_at_limit
+    told = [advise(9.5, 25.0, ROBOT, POST, before=limit, velocity=(x_m_s, 0.0)) for x_m_s in (0.0, -1.3)]
+    assert [(one.text, one.is_at_limit) for one in told] == [("Wait here.", False), (LATE, False)]
+
+
+def test_a_robot_promises_a_gain_on_its_way_and_a_router_that_stays_is_no_loss(roadmap):
+    breaks, links = BreaksAhead(roadmap, roadmap.team.first_person), roadmap.briefing.radio.nominal_links(CORNER)
+
+    def expect_db(course, **routers):
+        request = AdviceRequest(
+            person=Target(name="agent", announced_path=(PERSON,)), walked_m=0.0, pace=0.0, reacts_s=0.9,
+            robot_speed_m_s=0.3, members=[MemberCourse((BASE,)), course],
+            links=replace(links, routers=tuple(routers.items())),
+        )  # fmt: skip
+        failure = follow_failure(None, 0.0, PERSON, (BASE, ROBOT, *routers.values()), CORNER.space, 0.0)
+        return breaks.expect_gains(request, failure, course.path[-1:])[:2]
+
+    assert expect_db(MemberCourse((ROBOT, POST, ROBOT), 0.3))[1] > 18.0, "the post has a wall less"
+    assert expect_db(MemberCourse(((5.0, 1.5),)), router=POST) == (0.0, 0.0)
+
+
+def test_after_a_second_break_the_person_goes_on_when_a_robot_has_arrived(advise, look):
     before = (19.5, 1.5)  # as near to the person as the post, but without a view round the corner
     for now_s, margin_db in ((0.0, -math.inf), (2.0, -math.inf), (3.0, 25.0), (6.0, -math.inf), (8.0, -math.inf)):
         look(now_s, margin_db, before, POST)
-    assert [look(10.0, 25.0, POST, drives=True), look(13.0, 25.0, POST)] == ["wait", "go"]
+    assert {advise(now_s, 25.0, POST, drives=True).text for now_s in (10.0, 30.0)} == {"Wait here."}
+    assert look(33.0, 25.0, POST) == "go"
 
 
 def test_with_all_robots_at_their_posts_the_limit_stands_until_the_person_has_left(look):
