@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from functools import cache
+from types import SimpleNamespace
 
 import numpy as np
 import pytest
@@ -10,6 +11,7 @@ import shapely
 from agents.leading.planner.gap_stops import GapStops
 from agents.leading.planner.leash import hold_on_leash
 from agents.peer.composition import Casting
+from agents.policies.foresight.uncrossing import uncross
 from agents.team.link_margins import Margins, Reading
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import find_scenario
@@ -86,3 +88,17 @@ def test_the_gap_beside_a_box_is_a_door_if_no_other_way_leads_past(behind_m, is_
     walkable = (corridor - box - shapely.Point(in_gap).buffer(RADIUS_M)).buffer(-0.25)
     mouths = DoorMouths(Environment(corridor.exterior.coords[:-1], [box.exterior.coords[:-1]]), RADIUS_M, 0.1)
     assert mouths.contain(np.array([in_gap]))[0] == (len(shapely.get_parts(walkable)) > 1) == is_barred
+
+
+@pytest.mark.parametrize("goal", [(5.0, 1.6), (5.0, 3.5)])
+def test_a_robot_before_the_door_takes_over_a_goal_unless_it_would_park_in_the_door(goal):
+    roadmap, ahead, behind = team_of().roadmap, (5.0, 1.1), (5.0, 0.4)
+    moves = [
+        SimpleNamespace(kind=roadmap.fleet["robot1"], apart_m=0.6, goals=np.array(goals), chosen=len(goals) - 1)
+        for goals in ([ahead], [behind, goal])
+    ]
+    tracks = np.linspace([BASE, ahead, behind], [BASE, ahead, goal], 10, axis=1)
+    scene = SimpleNamespace(
+        moves=moves, tracks=lambda _: tracks, homeward={}, model=roadmap, team=SimpleNamespace(blocked=())
+    )
+    assert uncross(scene).tolist() == ([0, 1] if bars(goal) else [1, 0])
