@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import cmath
 import math
 from collections import deque
 from typing import Final, NamedTuple
@@ -13,6 +14,9 @@ STEP_S: Final = 0.05
 
 KEPT_S: Final = 2.5
 """A command is remembered for so long after the body should stand."""
+
+RECKONED_S: Final = 1.0
+"""The body's motion is remembered for so long."""
 
 
 class Told(NamedTuple):
@@ -99,13 +103,23 @@ class CommandLog:
             driven_m += speed_m_s * max(min(end_s, until_s) - max(end_s - for_s, from_s), 0.0)
         return driven_m
 
+    def reckon(self, heading_rad: float, since_s: float, now_s: float) -> complex:
+        """The vector x + iy by which a body on wheels has moved lately, given its heading now; metres, map frame."""
+        self._live(now_s)
+        from_s, until_s, moved = since_s - self.body.usual_s, now_s - self.body.usual_s, 0j
+        for end_s, for_s, speed_m_s, turning_rad_s in reversed(self._steps):
+            if (for_s := min(end_s, until_s) - max(end_s - for_s, from_s)) > 0.0:
+                moved += cmath.rect(speed_m_s * for_s, heading_rad - 0.5 * turning_rad_s * for_s)
+                heading_rad -= turning_rad_s * for_s
+        return moved
+
     def foresee(self, position: Point, heading_rad: float, now_s: float) -> BodyState:
         """The state of a body on wheels when a command of now takes effect; metres and radians, map frame."""
         self._live(now_s)
         (x, y), since_s = position, now_s - self.body.usual_s
-        while self._steps and self._steps[0].end_s <= since_s:
+        while self._steps and self._steps[0].end_s <= since_s - RECKONED_S:
             self._steps.popleft()
-        for end_s, for_s, speed_m_s, turning_rad_s in self._steps:
+        for end_s, for_s, speed_m_s, turning_rad_s in (one for one in self._steps if one.end_s > since_s):
             for_s = min(for_s, end_s - since_s)
             middle_rad = heading_rad + 0.5 * for_s * turning_rad_s
             x, y = x + for_s * speed_m_s * math.cos(middle_rad), y + for_s * speed_m_s * math.sin(middle_rad)

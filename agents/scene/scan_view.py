@@ -42,6 +42,9 @@ SHALLOW_M, SHALLOW_HITS = 0.05, 5
 NOISY_STEP: Final = 6.0
 """Two poses of a robot that stands differ by at most so many standard deviations of their noise."""
 
+SLIPS: Final = 0.2
+"""A body may end beside where its commands lead, by this share of the distance."""
+
 
 class ScanReading(NamedTuple):
     """The floor around a robot by its map and its scans. See :class:`~planning.guard.scene.Scene`."""
@@ -73,22 +76,26 @@ class ScanView(ScanMemory):
         self._read: tuple[Sweep, Floats, ScanReading] | None = None
         """A scan, the walls of a map, and what follows from them."""
 
-    def correct(self, pose: Point, log: CommandLog, now_s: float) -> Point:
+    def correct(self, pose: Point, heading_rad: float, log: CommandLog, now_s: float) -> Point:
         """What to add to the present pose of a robot that steers by its scans; metres, map frame.
 
-        Matching removes the noise that the pose had at the scan, and not that of a later pose. So a step since the scan
-        is cut to what the commands explain, if noise explains the rest. A pose without noise is always believed.
+        Matching removes the noise that the pose had at the scan, and not that of a later pose. So a noisy pose is drawn
+        to where the commands have taken the robot since the sweep, unless it is farther off than noise and a jump
+        explain. A pose without noise is always believed.
         """
-        sweep, (dx, dy), noise_m = self.latest, self.shift, self._robot.pose_noise_m
-        is_matched = self._robot.steers_by_walls and log.body.takes == "velocities"
-        if sweep is None or not (noise_m and is_matched) or now_s > sweep.time_s + SILENT_S:
-            return dx, dy
-        x, y = (np.add(pose, self.shift) - sweep.origin - sweep.to_centre).tolist()
-        moved_m = math.hypot(x, y)
-        excess_m = moved_m - log.farthest_m(now_s - self.age_s(sweep.time_s, now_s), now_s)
-        if not 0.0 < excess_m <= NOISY_STEP * noise_m:
-            return dx, dy
-        return dx - x * excess_m / moved_m, dy - y * excess_m / moved_m
+        sweep, robot = self.latest, self._robot
+        is_matched = robot.steers_by_walls and log.body.takes == "velocities"
+        if sweep is None or not (robot.pose_noise_m and is_matched) or now_s > sweep.time_s + SILENT_S:
+            return self.shift
+        moved = complex(*(np.add(pose, self.shift) - sweep.origin - sweep.to_centre))
+        least, most = (log.reckon(heading_rad, at_s, now_s) for at_s in (sweep.time_s, sweep.time_s - self._older_s))
+        share = min(max(((moved - least) / (most - least)).real, 0.0), 1.0) if most != least else 0.0
+        off = moved - least - share * (most - least)
+        excess_m = abs(off) - SLIPS * abs(most)
+        if not 0.0 < excess_m <= min(NOISY_STEP * robot.pose_noise_m + MATCHED_M, 2.0 * robot.pose_error_m):
+            return self.shift
+        shift = complex(*self.shift) - off * excess_m / abs(off)
+        return shift.real, shift.imag
 
     def shows_free(self, points: Floats, margin_m: float) -> Bools:
         """Which points (p, 2) the last scan has shown free, with no hit within a margin."""

@@ -172,10 +172,10 @@ class DriverSeat:
         if self._wheels is not None and (lasts_periods := self._lateness.note(now_s)) != self._lasts_periods:
             self._lasts_periods = lasts_periods
             self._motions.restate(self._body_with(self._wheels, lasts_periods))
-        held, motions = self._held, self._motions
-        dx, dy = shift = self.scans.shift if woken.lost else self.scans.correct(woken.position, motions.log, now_s)
-        position = woken.position[0] + dx, woken.position[1] + dy
+        held, motions, scans = self._held, self._motions, self.scans
         heading_rad = self._commander.heading_rad if woken.heading_rad is None else woken.heading_rad
+        dx, dy = shift = scans.shift if woken.lost else scans.correct(woken.position, heading_rad, motions.log, now_s)
+        position = woken.position[0] + dx, woken.position[1] + dy
         motion = motions.miss(position, now_s) if woken.lost else motions.see(woken.position, heading_rad, now_s, shift)
         body, floor = motions.body, self._find_floor(now_s)
         task = None if woken.lost or is_held else next((one for one in tasks if one.robot == self._name), None)

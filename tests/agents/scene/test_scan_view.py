@@ -130,7 +130,8 @@ def test_only_an_echo_of_the_size_of_legs_gets_room_for_a_body(view, discs, may_
     [
         pytest.param(0.02, 0.0, 0.1, 0.08, False, id="noise"),
         pytest.param(0.02, 1.0, 0.1, 0.08, True, id="driven"),
-        pytest.param(0.02, 0.0, 0.1, 0.15, True, id="pushed"),
+        pytest.param(0.02, 0.0, 0.1, 0.15, False, id="jump"),
+        pytest.param(0.02, 0.0, 0.1, 0.3, True, id="pushed"),
         pytest.param(0.02, 0.0, 1.0, 0.08, True, id="old scan"),
         pytest.param(0.0, 0.0, 0.1, 0.08, True, id="smooth odometry"),
     ],
@@ -140,5 +141,11 @@ def test_a_step_since_the_scan_counts_unless_it_is_noise(noise_m, told_m_s, age_
     rays_rad = np.radians(np.arange(-180, 180))
     scan = Scanned((mounted_m, 0.0), rays_rad, np.full(360, 3.0), bearings_rad=rays_rad, centre_at=(-mounted_m, 0.0))
     feed(view, scan, 0.0)
-    log.tell(told_m_s, 1.0, 1.0, -0.9)
-    assert view.correct((step_m, 0.0), log, age_s) == pytest.approx((0.0 if counts else -step_m, 0.0))
+    log.tell(told_m_s, 0.0, 1.0, -0.9)
+    assert view.correct((step_m, 0.0), 0.0, log, age_s) == pytest.approx((0.0 if counts else -step_m, 0.0))
+
+
+def test_dead_reckoning_gives_the_chord_of_a_steady_curve():
+    (log := CommandLog(BODY)).tell(0.5, 1.0, 1.2, 0.0)
+    chord = 0.5 * complex(math.sin(2.0) - math.sin(1.5), math.cos(1.5) - math.cos(2.0))
+    assert log.reckon(2.0, 0.7, 1.2) == pytest.approx(chord, abs=1e-3)
