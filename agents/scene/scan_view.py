@@ -42,7 +42,7 @@ SHALLOW_M, SHALLOW_HITS = 0.05, 5
 NOISY_STEP: Final = 6.0
 """Two poses of a robot that stands differ by at most so many standard deviations of their noise."""
 
-SLIPS: Final = 0.2
+SLIPS: Final = 0.1
 """A body may end beside where its commands lead, by this share of the distance."""
 
 
@@ -88,7 +88,8 @@ class ScanView(ScanMemory):
         if sweep is None or not (robot.pose_noise_m and is_matched) or now_s > sweep.time_s + SILENT_S:
             return self.shift
         moved = complex(*(np.add(pose, self.shift) - sweep.origin - sweep.to_centre))
-        least, most = (log.reckon(heading_rad, at_s, now_s) for at_s in (sweep.time_s, sweep.time_s - self._older_s))
+        middle_s = sweep.time_s - 0.5 * self._older_s
+        least, most = (log.reckon(heading_rad, at_s, now_s) for at_s in (sweep.time_s, middle_s))
         share = min(max(((moved - least) / (most - least)).real, 0.0), 1.0) if most != least else 0.0
         off = moved - least - share * (most - least)
         excess_m = abs(off) - SLIPS * abs(most)

@@ -27,6 +27,9 @@ PERSON_M_S2: Final = 6.0
 SWEPT_RAD: Final = 0.06
 """A box that turns is judged at headings that are at most so far apart."""
 
+EDGES_RAD_S: Final = 0.5
+"""The greatest rate of a turn on the spot within the margin of a door."""
+
 AWAY: Final = -0.3
 """A robot drives away from a position if the cosine between its course and the direction there is below this."""
 
@@ -50,7 +53,8 @@ def stay_within(places: Floats, ground: Floats, radius_m: float) -> Bools:
 def keep_clear(tracks: StoppingTracks, box: Box, obstacles: Floats, margin: Margin) -> Bools:
     """On which tracks a body keeps a margin from some capsules (o, 5). One that is too near may get no nearer.
 
-    The body is its box on tracks that have headings, and else its disc.
+    The body is its box on tracks that have headings, and else its disc. A box that is too near in a door turns on the
+    spot only slowly, because an error of a few centimetres decides whether a corner swings away from the jamb.
     """
     places, speeds_m_s, headings_rad = tracks.places, tracks.speeds_m_s, tracks.headings_rad
     permitted, x, y, reach_m = np.ones(places.shape[:2], np.bool_), places[0, 0, 0, 0], places[0, 0, 0, 1], 0.0
@@ -75,6 +79,10 @@ def keep_clear(tracks: StoppingTracks, box: Box, obstacles: Floats, margin: Marg
                     if len(headings_rad):
                         turn_rad = headings_rad[i, k, point - 1], headings_rad[i, k, point]
                         before_m, gap_m = _sweep(box, qx - px, qy - py, turn_rad, ax - px, ay - py, bx - px, by - py)
+                        most_rad = EDGES_RAD_S * (tracks.times_s[i, k, point] - tracks.times_s[i, k, point - 1])
+                        spins = tracks.told_m_s[i, 0] == 0.0 and abs(turn_rad[1] - turn_rad[0]) > most_rad
+                        if spins and margin.slack_m > 0.0:
+                            before_m = math.inf
                     else:
                         before_m = min(at_start_m, distance_to_segment(px, py, ax, ay, bx, by))
                     if gap_m < min(least_m, before_m) - 1e-9:

@@ -126,7 +126,7 @@ def test_no_corner_swings_into_a_jamb_or_into_somebody():
     assert tally.closest_m["wall"] < 0.15 and tally.stood_for >= 10, str(tally)
 
 
-@pytest.mark.parametrize("seed", [5300675, 5301170, 5500385])
+@pytest.mark.parametrize("seed", [5300675, 5301170, 5500385, 5600300])
 def test_a_robot_with_a_noisy_pose_does_not_turn_into_a_jamb_bit_by_bit(seed):
     assert not Tally().add(seed)
 

@@ -129,7 +129,7 @@ def test_only_an_echo_of_the_size_of_legs_gets_room_for_a_body(view, discs, may_
     ("noise_m", "told_m_s", "age_s", "step_m", "counts"),
     [
         pytest.param(0.02, 0.0, 0.1, 0.08, False, id="noise"),
-        pytest.param(0.02, 1.0, 0.1, 0.08, True, id="driven"),
+        pytest.param(0.02, 1.0, 0.1, 0.12, True, id="driven"),
         pytest.param(0.02, 0.0, 0.1, 0.15, False, id="jump"),
         pytest.param(0.02, 0.0, 0.1, 0.3, True, id="pushed"),
         pytest.param(0.02, 0.0, 1.0, 0.08, True, id="old scan"),

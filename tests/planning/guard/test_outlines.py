@@ -47,6 +47,12 @@ def test_a_robot_drives_through_a_passage_in_which_it_cannot_turn():
     assert turning_s(scene) == 0.0 < turning_s(scene_of(body=LONG, walls=passage(1.0)))
 
 
+def test_a_robot_that_is_too_near_to_a_jamb_turns_away_from_it_slowly():
+    jamb = np.array([(0.35, -0.18, 0.35, -1.0, 0.0)])
+    assert 0.0 < permitted(scene_of(body=LONG, walls=jamb, door_slack_m=0.001), 0.0, 3.0)[1] < 1.0
+    assert permitted(scene_of(body=LONG, walls=jamb), 0.0, 3.0)[1] == 3.0
+
+
 def test_a_turn_is_slowed_to_what_the_room_allows():
     assert 0.0 < permitted(scene_of(body=LONG, walls=passage(0.55)), 0.0, 3.0)[1] < 3.0
 
