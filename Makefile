@@ -30,7 +30,7 @@ demo: $(READY)
 test: $(DEVELOPED)
 	$(PYTEST) -m "not long"
 
-# All other tests: about an hour.
+# All other tests: about 25 minutes.
 test-long: $(DEVELOPED)
 	$(PYTEST) -m long
 

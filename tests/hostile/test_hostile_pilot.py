@@ -41,7 +41,7 @@ FOUND_OUT = {
     "fast_on_late_scans": ("passer-by", (2000229, 2000128, 2001797)),
     "no_timeout": ("wall", (4000266, 4000416)),
     "no_near_zone": ("passer-by", (4000017, 4000057, 4000107)),
-    "flat_walls": ("thing", (4003669,)),
+    "flat_walls": ("thing", (4000794, 4002154)),
     "no_corners": ("wall", (5000010, 5000015, 5000005)),
     "no_overhang": ("passer-by", (7000024, 7000030)),
     "forgets_the_rear": ("passer-by", (7000013, 7000039)),
