@@ -179,10 +179,12 @@ class Covering:
     def _needs_all(self, request: PlanRequest, robots: int, *, has_begun: bool) -> bool:
         """Whether so many fast robots cannot spare an escort: at present, or anywhere for a small team by radio.
 
-        A single robot has no chain to prepare, so it follows for as long as its own link reaches.
+        A single robot has no chain to prepare, so it follows for as long as its own link reaches. Placed routers hold
+        a part of the chain, so they count towards the size of the team.
         """
         tables = self._tables_of(request)
-        if request.links.radio is not None and 1 < len(self._team.robots) <= MOST_FAST:
+        placed = len(self._roadmap.briefing.radio.routers)
+        if request.links.radio is not None and 1 < len(self._team.robots) <= MOST_FAST - placed:
             return tables.robots_needed + has_begun >= max(robots, 2)
         places = [one.likely_position for one in request.targets if one.likely_position]
         is_spent = request.previous is not None and len(request.previous.relays) == robots

@@ -13,7 +13,7 @@ from agents.leading.planner.leash import hold_on_leash
 from agents.leading.planner.mender import CLOSES
 from agents.leading.planner.who_plans import STAYS_S
 from agents.peer.composition import Casting
-from agents.policies.covering.covering import is_left_behind
+from agents.policies.covering.covering import Covering, is_left_behind
 from agents.policies.request import PlanMemory
 from agents.sensing.target_set import describe
 from agents.team.link_margins import FAILING_DB
@@ -180,3 +180,11 @@ def test_a_person_with_a_tag_is_left_behind_although_their_set_is_centred_on_a_r
     track = ParticleTrack(0.0, np.full((9, 2), (12.0, 1.5)), np.zeros((9, 2)))
     assert not is_left_behind(at_starts(team), Target(name="agent", region=around))
     assert is_left_behind(at_starts(team), Target(name="agent", region=around, track=track))
+
+
+@pytest.mark.parametrize(("routers", "takes_posts"), [(0, True), (2, False)])
+def test_two_fast_robots_with_placed_routers_spare_an_escort(routers, takes_posts):
+    team = cast(speed_m_s=2.0, radio=replace(RADIO, routers=((3.0, 2.5), (5.0, 2.5))[:routers]))
+    request = make_request(team, stand(BASE, robot1=(2.0, 0.7), robot2=(3.0, 0.7)), WALK)
+    request = replace(request, targets=(Target(name="agent", region=describe(shapely.Point(WALK[0]).buffer(0.5))),))
+    assert Covering(team.roadmap).is_due(request, ("robot1", "robot2"), has_begun=True) == takes_posts
