@@ -49,7 +49,7 @@ def test_a_robot_drives_through_a_passage_in_which_it_cannot_turn():
 
 def test_a_robot_that_is_too_near_to_a_jamb_turns_away_from_it_slowly():
     jamb = np.array([(0.35, -0.18, 0.35, -1.0, 0.0)])
-    assert 0.0 < permitted(scene_of(body=LONG, walls=jamb, door_slack_m=0.001), 0.0, 3.0)[1] < 1.0
+    assert 0.0 < permitted(scene_of(body=LONG, walls=jamb, door_slack_m=0.001), 0.0, 3.0)[1] <= 0.5
     assert permitted(scene_of(body=LONG, walls=jamb), 0.0, 3.0)[1] == 3.0
 
 
