@@ -46,7 +46,9 @@ export class Storeys {
     const [{ flight }, building] = [this, this.editor.draft?.building];
     if (!flight || !building) return "";
     if (flight.path.length <= bends()) return `Click the middle of bend ${flight.path.length} of these stairs.`;
-    return `This is “${building.storeys[flight.to].name}”. Click the middle of the last step.`;
+    const { name } = building.storeys[flight.to];
+    if (building.shown !== flight.to) return `Opening “${name}”.`;
+    return `This is “${name}”. Click the middle of the last step.`;
   }
 
   /** Take a click on the first step, on a bend or on the last step. @param {Point} position in the plan's frame */
@@ -58,8 +60,10 @@ export class Storeys {
     const { from, to, path } = this.flight;
     path.push(toBuilding(building.storeys[building.shown].pose, position));
     editor.show();
-    if (path.length === bends() + 1) await editor.send({ kind: "show", number: to });
-    if (path.length < bends() + 2) return;
+    if (path.length < bends() + 2) {
+      if (path.length > bends()) editor.send({ kind: "show", number: to });
+      return;
+    }
     this.flight = null;
     const [width_m, form] = [field("stairs-width").valueAsNumber, field("stairs-kind").value];
     const request = { kind: "stairs", storeys: [from, to], path, width_m, form };

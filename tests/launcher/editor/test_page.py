@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import os
 import re
+import signal
 import subprocess
 import sys
 import time
@@ -39,6 +40,16 @@ def running(folder: Path, *plan: str) -> Iterator[subprocess.Popen[str]]:
             yield command
         finally:
             command.kill()
+
+
+@contextlib.contextmanager
+def paused(command: subprocess.Popen[str]) -> Iterator[None]:
+    """The command answers nothing meanwhile, as on a slow host."""
+    command.send_signal(signal.SIGSTOP)
+    try:
+        yield
+    finally:
+        command.send_signal(signal.SIGCONT)
 
 
 def working_in(folder: Path) -> list[str]:
@@ -224,12 +235,18 @@ def test_two_pictures_become_a_building_by_clicks(page: Page, tmp_path: Path) ->
         page.click("#next")
         page.click("#next")
         shows("#apart", f"No stairs lead to {MARKUP}")
-        for last, where, outcome in (((11, 4.3), "#notes", "in a wall"), ((11, 5.2), "#flights", "Stairs 1")):
+        page.mouse.click(*at(11 + 2, 7.8 + 1))
+        shows("#detail", "This is “ground”")
+        page.mouse.click(*at(11 + 2, 4.3 + 1))  # the view stays at the same place of the building
+        shows("#notes", "in a wall")
+        shows("#storeys [aria-pressed=true]", MARKUP)
+        with paused(command):  # the last step is clicked before its storey shows
             page.mouse.click(*at(11 + 2, 7.8 + 1))
-            shows("#detail", "This is “ground”")
-            page.mouse.click(*at(last[0] + 2, last[1] + 1))  # the view stays at the same place of the building
-            shows(where, outcome)
-            shows("#storeys [aria-pressed=true]", "ground" if where == "#flights" else MARKUP)
+            expect(page.locator("#detail")).to_contain_text("Opening “ground”", timeout=PATIENCE_MS)
+            page.mouse.click(*at(11 + 2, 5.2 + 1))
+        shows("#flights", "Stairs 1")
+        shows("#storeys [aria-pressed=true]", "ground")
+        expect(page.locator("#notes")).to_be_empty()
 
         page.click("#next")
         shows("#base-storey", "ground")
