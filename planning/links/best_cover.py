@@ -48,6 +48,12 @@ def improve_cover(problem: CoverProblem, posts: Sequence[int]) -> list[int] | No
     return chosen if is_joined else None
 
 
+def price_cover(problem: CoverProblem, posts: Sequence[int]) -> float:
+    """What it costs if each robot takes one of some posts, be they joined or not. O(k n)."""
+    missed = np.prod([misses[post] for misses, post in zip(problem.misses, posts, strict=True)], axis=0)
+    return float(missed @ problem.weights + problem.costs[range(len(posts)), posts].sum())
+
+
 def _pair_up(problem: CoverProblem, posts: Sequence[int]) -> list[tuple[int, ...]]:
     hops = shortest_path(problem.linked[np.ix_([0, *posts], [0, *posts])], unweighted=True, indices=0)[1:]
     return [*pairwise(np.argsort(hops, kind="stable").tolist())]

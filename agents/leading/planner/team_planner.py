@@ -26,7 +26,8 @@ from agents.leading.planner.tasks import close_files, make_tasks, send
 from agents.leading.planner.unblocking import hand_over_posts, swap_posts
 from agents.leading.planner.who_plans import Planner, is_long_missed, list_planners, note_need_of_posts
 from agents.policies.checked_posts import ask_policy
-from agents.policies.covering.covering import Covering, list_covered
+from agents.policies.covering.covering import Covering
+from agents.policies.covering.memory import list_covered
 from agents.policies.expectation import expect_whereabouts
 from agents.policies.loading import policy_of
 from agents.policies.policy import Policy, build_policy

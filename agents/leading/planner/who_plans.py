@@ -7,7 +7,8 @@ from collections.abc import Collection
 from dataclasses import replace
 from typing import Literal, TypeAlias
 
-from agents.policies.covering.covering import MOST_FAST, Covering, is_driving, is_left_behind
+from agents.policies.covering.covering import MOST_FAST, Covering, is_left_behind
+from agents.policies.covering.memory import is_driving
 from agents.policies.request import PlanMemory, PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.tracking.constants import SEARCH

@@ -13,16 +13,17 @@ from __future__ import annotations
 
 import math
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 from functools import cached_property
-from itertools import accumulate, compress, pairwise, takewhile
+from itertools import accumulate, compress, pairwise
 from typing import Final, NamedTuple
 
 import numpy as np
 from scipy.optimize import linear_sum_assignment
 from scipy.spatial.distance import cdist
 
-from agents.policies.covering.demand import Demand, find_demand, guess_positions
+from agents.policies.covering.demand import Demand, find_demand
+from agents.policies.covering.memory import CoverMemory, all_stand, bar_posts, is_linked, note_posts, recall
 from agents.policies.covering.tables import CoverTables, choose_posts, find_in_the_way
 from agents.policies.covering.tree import read_tree
 from agents.policies.detours import find_detours
@@ -33,12 +34,12 @@ from agents.policies.situation import PlannedPosts, Situation
 from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB
 from agents.tracking.target import Target
 from planning.arrays import Bools, Floats, Ints
-from planning.links.best_cover import CoverProblem, improve_cover
+from planning.links.best_cover import CoverProblem, improve_cover, price_cover
 from planning.links.joined_drive import drive_joined
 from planning.paths.geodesic import NO_WAY_M
 from planning.paths.polyline import length, walk
 from planning.placements.wider_placements import WiderPlacements
-from protocol.messages import Point, RobotTask
+from protocol.messages import Point
 
 MOST_FAST: Final = 3
 """A larger team of fast robots does better with an escort, who shows where the person turns, while it can spare one."""
@@ -68,8 +69,12 @@ LATE_S, SLOW_LATE_S = 8.0, 150.0
 METRE, CHANGE, SLOW_CHANGE = 0.001, 0.025, 0.04
 """The cost of each metre to a post, and of giving a post up; the latter for a slow robot."""
 
-LOYAL: Final = 0.05
-"""Robots exchange their posts only if that saves this share of their squared driving times."""
+BACK, BACK_M = 0.2, 8.0
+"""The cost of a post that lies so much nearer to one that the robot has just given up. The first metres of a long
+drive gain nothing, so a robot that follows each change of the estimate arrives nowhere."""
+
+LOYAL, EXCHANGE = 0.05, 0.15
+"""Robots exchange their posts if that saves this share of their squared driving times, and costs no more than this."""
 
 AWAY: Final = 0.002
 """The cost of each metre from the person. So a robot that covers nothing yet moves up."""
@@ -89,34 +94,14 @@ BESIDE, BESIDE_M = 0.15, 2.5
 STANDS_M_S: Final = 0.3
 """A slower person will still be there when the robot arrives."""
 
-AVOIDED_S, AVOIDED_M = 40.0, 1.5
-"""Plans avoid a post that cannot be reached for so long and within this distance."""
+AVOIDED_M: Final = 1.5
+"""Plans keep this distance from a post that cannot be reached."""
 
 TRIES: Final = 3
-"""Posts that lie beyond a break are ruled out so often. Then the robots stay where they are."""
+"""Posts that lie beyond a break are ruled out so often. Then the robots keep their posts."""
 
 STEP_M, BEYOND = 1.0, 4
 """Paths are checked for breaks at this spacing, and a post may lie fewer than so many steps beyond one."""
-
-STALLS_S: Final = 3.0
-"""Posts count as unreachable when the leash has held all robots for so long."""
-
-THERE_M: Final = 0.4
-
-
-@dataclass(frozen=True, eq=False)
-class CoverMemory:
-    """What one plan hands on to the next. Times are mission time."""
-
-    demands: Mapping[str, Demand] = field(default_factory=dict)
-    """Of each person, by falling priority."""
-    posts: Mapping[str, Point] = field(default_factory=dict)
-    barred: Mapping[Point, float] = field(default_factory=dict)
-    """A post that a robot could not reach without a break → when."""
-    moved_s: float = 0.0
-    """When the leash last let the team get on."""
-    weak_s: float = -math.inf
-    """When the first person's own link last had no margin to spare."""
 
 
 class _Needs(NamedTuple):
@@ -195,30 +180,27 @@ class Covering:
     def plan(self, situation: Situation) -> PlannedPosts:
         """The posts, and the chain that the robots make now."""
         request, now_s = situation.plan_request, situation.plan_request.time_s
-        before = request.memory.of_posts if isinstance(request.memory.of_posts, CoverMemory) else CoverMemory()
+        before = recall(request)
         tables, spots, first = self._tables_of(request), self._roadmap.destinations, request.targets[0].name
-        if not any(now_s < one.time_s + STALLS_S for one in before.demands.values()):  # somebody else has planned since
-            posts = {one.robot: one.goal for one in request.tasks if one.source == "posts"}
-            before = CoverMemory(posts=posts, barred=before.barred, moved_s=now_s)
         demands = {
-            one.name: find_demand(spots, one, before.demands.get(one.name), now_s, is_linked=_is_linked(one, request))
+            one.name: find_demand(spots, one, before.demands.get(one.name), now_s, is_linked=is_linked(one, request))
             for one in request.targets
         }
         is_weak = max(request.margins.of(first).values(), default=math.inf) < AMPLE_DB
-        is_weak &= now_s < before.weak_s + MOVES_UP_S or _all_stand(request)  # else they may only be late
-        memory = replace(_bar_posts(before, request), demands=demands, weak_s=now_s if is_weak else before.weak_s)
+        is_weak &= now_s < before.weak_s + MOVES_UP_S or all_stand(request)  # else they may only be late
+        memory = replace(bar_posts(before, request), demands=demands, weak_s=now_s if is_weak else before.weak_s)
         homes = {name: at for name, at in request.homeward.items() if name in situation.robots}
         robots = {name: at for name, at in situation.robots.items() if name not in homes}
         posts = self._choose(situation, robots, tables, memory) if robots else {}
         plan = read_tree(self._team, request, demands, posts | homes)
-        return PlannedPosts.of(plan, memory=replace(memory, posts=posts), attended=[*demands])
+        return PlannedPosts.of(plan, memory=note_posts(memory, posts, now_s), attended=[*demands])
 
     def _choose(
         self, situation: Situation, robots: Mapping[str, Point], tables: CoverTables, memory: CoverMemory
     ) -> dict[str, Point]:
         """The stops are the base station, the robots' positions, their posts so far, and the posts of the floor."""
         request, count = situation.plan_request, len(robots)
-        kept = (self._roadmap.park(name, memory.posts.get(name, at)) for name, at in robots.items())
+        kept = [self._roadmap.park(name, memory.posts.get(name, at)) for name, at in robots.items()]
         own = np.array([self._team.base_position, *robots.values(), *kept])
         stops = np.vstack([own, self._roadmap.graph.positions[self._rows]])
         crew = [self._list_needs(one, memory.demands[one.name], request, own, stops) for one in request.targets]
@@ -245,6 +227,9 @@ class Covering:
                 + METRE * ways_m
                 + (SLOW_CHANGE if is_slow else CHANGE) * (np.arange(len(stops)) != 1 + count + row)
             )
+            if name in memory.left:
+                from_left_m = cdist([memory.left[name][0]], stops)[0]
+                costs[row] += BACK * ((from_left_m[1 + count + row] - from_left_m) / BACK_M).clip(0.0, 1.0)
             barred = np.reshape([*memory.barred], (-1, 2))
             is_unfit = np.asarray(is_taken.any(axis=1) | (cdist(stops, barred) < AVOIDED_M).any(axis=1))
             is_unfit[: 1 + count] = np.arange(1 + count) != 1 + row
@@ -254,21 +239,24 @@ class Covering:
             cdist(stops, stops) > self._roadmap.apart_m,
         )
         is_apart[1 : 1 + count, 1 : 1 + count] = True
-        problem = CoverProblem(linked, is_apart, misses, costs, weights)
+        problem, so_far = CoverProblem(linked, is_apart, misses, costs, weights), [*range(1 + count, len(own))]
         for _ in range(TRIES):
-            chosen = improve_cover(problem, range(1 + count, len(own))) or improve_cover(problem, range(1, 1 + count))
+            chosen = improve_cover(problem, so_far) or improve_cover(problem, range(1, 1 + count))
             if chosen is None:
                 break
-            posts = _hand_out(robots, np.array(drives_s)[:, chosen], stops[chosen])
-            if (found := self._find_break(request, robots, posts)) is None:
+            handed = stops[_hand_out(problem, np.array(drives_s)[:, chosen], chosen)].tolist()
+            posts = {name: (x, y) for name, (x, y) in zip(robots, handed, strict=True)}
+            # The paths to the posts so far have been judged. The leash bars those posts if that was wrong.
+            if chosen == so_far or (found := self._find_break(request, robots, posts)) is None:
                 return posts
             # A post at the break is worth a try, because the others then take posts that reach it.
             row, name = [*robots].index(found[0]), found[0]
             onward_s = self._measure_ways_m(name, found[1], own, request) / self._team.speed_of(name)
             is_beyond = onward_s[1 + row] + onward_s <= drives_s[row] + AVOIDED_M / self._team.speed_of(name)
-            is_beyond[: 1 + count] = False
+            is_beyond[: len(own)] = False
             costs[:, is_beyond] = math.inf
-        return {name: self._roadmap.park(name, at) for name, at in robots.items()}
+        stays = {name: self._roadmap.park(name, at) for name, at in robots.items()}
+        return stays | {name: kept[row] for row, name in enumerate(robots) if costs[row, so_far[row]] < math.inf}
 
     def _list_needs(self, person: Target, demand: Demand, request: PlanRequest, own: Floats, stops: Floats) -> _Needs:
         """The needs of one person: cover ahead, cover where they are, and ranges. ``own`` are the first stops."""
@@ -348,63 +336,20 @@ def is_left_behind(request: PlanRequest, person: Target) -> bool:
     return position is not None and all(space.distance_m(position, at) > LEFT_M for at in request.onset.places.values())
 
 
-def _is_linked(person: Target, request: PlanRequest) -> bool:
-    if request.links.radio is None:
-        return bool(person.ranged_by or person.announced_path)
-    return request.margins.routes_db.get(person.name, -math.inf) >= FAILING_DB
-
-
 def _reach_routers(request: PlanRequest, stops: Floats, needed_db: Floats | float) -> Bools:
     """Which groups of routers reach which stops (g, s). Stop 0, the base station, cannot move and needs no reserve."""
     return request.belief.reach_routers_db(stops) >= np.where(np.arange(len(stops)), needed_db, FAILING_DB)
 
 
-def is_driving(task: RobotTask, request: PlanRequest) -> bool:
-    """Whether a robot has yet to reach the goal of its task."""
-    return math.dist(task.goal, request.onset.places.get(task.robot, task.goal)) > THERE_M
+def _hand_out(problem: CoverProblem, drives_s: Floats, chosen: list[int]) -> list[int]:
+    """Which of k chosen stops each robot takes, given the driving times (k, k).
 
-
-def _all_stand(request: PlanRequest) -> bool:
-    return not any(is_driving(one, request) for one in request.tasks)
-
-
-def _bar_posts(memory: CoverMemory, request: PlanRequest) -> CoverMemory:
-    """The memory with the posts that cannot be reached: those of robots which the leash holds while no other drives."""
-    now_s = request.time_s
-    barred = {post: at_s for post, at_s in memory.barred.items() if now_s < at_s + AVOIDED_S}
-    held = [memory.posts[one.robot] for one in request.tasks if one.source == "leash" and one.robot in memory.posts]
-    if not held or not _all_stand(request):
-        return replace(memory, barred=barred, moved_s=now_s)
-    if now_s > memory.moved_s + STALLS_S:
-        return replace(memory, barred=barred | dict.fromkeys(held, now_s), moved_s=now_s)
-    return memory
-
-
-def list_covered(request: PlanRequest, memory: object) -> list[Floats]:
-    """The groups of positions (m, 2) that must stay covered, given the memory of a plan of posts, if that is in force.
-
-    Nobody holds robots back from a person before them who is in need.
+    The robot in front goes on, and the next one takes its post. That is quicker, and nobody has to overtake. But an
+    exchange must not lose the cover that the stops were chosen for, or the next plan would undo it.
     """
-    if not isinstance(memory, CoverMemory) or any(one.name not in memory.demands for one in request.targets):
-        persons = takewhile(lambda one: _is_linked(one, request) and not one.is_meeting_place, request.targets)
-        return [guess_positions(one) for one in persons if one.track or one.announced_path]
-    kept: list[Floats] = []
-    for person in request.targets:
-        kept += (demand := memory.demands[person.name]).kept
-        if demand.is_overdue or (person.has_called and not _is_linked(person, request)):
-            break
-    return kept
-
-
-def _hand_out(robots: Mapping[str, Point], drives_s: Floats, posts: Floats) -> dict[str, Point]:
-    """Who takes which of k posts (k, 2), given the driving times (k, k).
-
-    The robot in front goes on, and the next one takes its post. That is quicker, and nobody has to overtake.
-    """
-    squares = np.minimum(drives_s, 1e4) ** 2 * (1.0 - LOYAL * np.eye(len(robots)))
-    return {
-        name: (x, y) for name, (x, y) in zip(robots, posts[linear_sum_assignment(squares)[1]].tolist(), strict=True)
-    }
+    squares = np.minimum(drives_s, 1e4) ** 2 * (1.0 - LOYAL * np.eye(len(chosen)))
+    handed = [chosen[column] for column in linear_sum_assignment(squares)[1]]
+    return handed if price_cover(problem, handed) <= price_cover(problem, chosen) + EXCHANGE else chosen
 
 
 def _price_ranging(tables: CoverTables, stops: Floats, person: Floats) -> Floats:

@@ -3,10 +3,13 @@
 from dataclasses import replace
 
 import pytest
+from msgspec import structs
 
 from agents.leading.planner.leash import hold_on_leash
 from agents.peer.composition import Casting
 from agents.policies.covering.demand import find_demand
+from agents.policies.covering.memory import recall
+from agents.records import Obeyed
 from agents.team.link_margins import Margins, Reading
 from agents.tracking.target import Target
 from launcher.describe.scenario_file.preparation import prepare
@@ -15,11 +18,12 @@ from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.radio.coverage import LIVE_SHARE, Coverage
 from planning.radio.radio_model import RadioModel
-from protocol.messages import RobotTask
+from protocol.messages import Placement, RobotTask
 from tests.agents.thesis.stages.test_motion_planner import stand
 from tests.campaigns.ordinary import judge_mission, run_mission
 from tests.missions import make_mission
 from tests.plan_requests import make_request
+from tests.yardstick.decisions import count_goal_jumps
 
 CORNER = Environment([(0, 0), (24, 0), (24, 25), (21, 25), (21, 3), (0, 3)])
 BASE, GOAL = (1.0, 1.5), (22.5, 24.0)
@@ -39,6 +43,29 @@ def test_a_slow_robot_goes_ahead_to_the_corner_and_stays_there(team):
     later = make_request(team, stand(BASE, robot1=task.goal), [(22.5, 15.0), GOAL], memory=first.memory, time_s=70.0)
     (task,) = planner.plan(later).tasks
     assert CORNER.sees(task.goal, BASE) and CORNER.sees(task.goal, GOAL)
+
+
+def test_a_slow_robot_does_not_turn_round_whenever_the_person_seems_to():
+    floor = Environment([(0, 0), (40, 0), (40, 20), (37, 20), (37, 3), (3, 3), (3, 20), (0, 20)])
+    base, radio = (20.0, 0.6), RadioModel(model="path-loss", links="radio", wall_db=30.0)
+    team = Casting(make_mission(base, (20.0, 2.4), [(21.0, 1.5)], radio=radio, robot_speed_m_s=0.3), floor)
+    planner, before, obeyed = team.team_planner(), {}, []
+    for time_s in range(30):
+        walk = [(20.0, 2.4), (38.5 if time_s // 3 % 2 else 1.5, 19.0)]
+        result = planner.plan(make_request(team, stand(base, robot1=(21.0, 1.5)), walk, time_s=time_s, **before))
+        before = {"previous": result.plan, "memory": result.memory}
+        obeyed.append((time_s, "robot1", Obeyed(task=result.tasks[0])))
+    assert {one.task.goal[0] > 20.0 for _, _, one in obeyed} == {False, True} and count_goal_jumps(obeyed) == 0
+
+
+def test_posts_that_robots_have_swapped_in_a_corridor_stay_swapped(team):
+    first, second = (10.0, 1.5), (21.0, 1.5)
+    request = make_request(team, stand(BASE, robot1=(3.0, 1.5)), [GOAL])
+    result = team.team_planner().plan(request)
+    memory = replace(result.memory, of_posts=replace(result.memory.of_posts, posts={"a": first, "b": second}))
+    swapped = Placement(robot="a", position=second), Placement(robot="b", position=first)
+    request = replace(request, memory=memory, previous=structs.replace(result.plan, placements=swapped))
+    assert recall(request).posts == {"a": second, "b": first}
 
 
 def test_a_robot_keeps_the_way_back_of_a_person_who_has_just_lost_contact(team):

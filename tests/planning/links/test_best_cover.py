@@ -6,7 +6,7 @@ import networkx as nx
 import numpy as np
 import pytest
 
-from planning.links.best_cover import CoverProblem, improve_cover
+from planning.links.best_cover import CoverProblem, improve_cover, price_cover
 
 POSTS = 9
 
@@ -29,4 +29,5 @@ def test_one_or_two_robots_get_the_best_joined_posts_and_more_get_no_worse_ones(
     first = [*range(1, 1 + robots)]
     rivals = permutations(range(1, POSTS), robots) if robots < 3 else [first]
     assert price(problem, improve_cover(problem, first)) <= min(price(problem, [*one]) for one in rivals) + 1e-12
+    assert price_cover(problem, first) == pytest.approx(price(problem, first))
     assert improve_cover(problem._replace(linked=same), first) is None
