@@ -45,9 +45,15 @@ def find_by_sight(
     seen = {name: one.sighting.position for name, one in robots.items() if one.sighting and one.sighting.position}
     unseen = {name: one.position for name, one in robots.items() if one.sighting is None and name not in counted}
     lost = {name: np.array([at]) for name, at in {**unseen, **seen, **standing}.items()}
-    return InTheWay(lost, _discs(team, {**seen, **standing}))
+    # A robot that drives no more needs no margin of its own, and may leave just enough room in a corridor.
+    bodies = (_disc(at, team.robots[name].radius_m) for name, at in seen.items())
+    return InTheWay(lost, (*bodies, *_discs(team, standing)))
 
 
 def _discs(team: Team, positions: Mapping[str, Point]) -> tuple[Capsule, ...]:
-    rounded = {name: (PITCH_M * round(x / PITCH_M), PITCH_M * round(y / PITCH_M)) for name, (x, y) in positions.items()}
-    return tuple((*at, *at, team.robots[name].clear_radius_m) for name, at in rounded.items())
+    return tuple(_disc(at, team.robots[name].clear_radius_m) for name, at in positions.items())
+
+
+def _disc(position: Point, radius_m: float) -> Capsule:
+    x, y = (PITCH_M * round(one / PITCH_M) for one in position)
+    return x, y, x, y, radius_m

@@ -227,14 +227,15 @@ class VoterBuilder:
         """What is measured of the links at present."""
         return self.margin_watch.margins
 
-    def locate(self, name: str, now_s: float) -> tuple[Point | None, bool]:
-        """A person's likeliest position, unless their track is stale; and whether they are ranged or announce."""
+    def locate(self, name: str, now_s: float) -> tuple[Point | None, float, bool]:
+        """A person's likeliest position, unless the track is stale; its error; whether they are ranged or announce."""
         if (person := self.senses[name].tracker.latest(now_s)) is None:
-            return None, False
+            return None, 0.0, False
         if person.track is None:
-            return person.position, True
+            return person.position, 0.0, True
         x, y = self.tables().world.free.space.median(person.track.places).tolist()
-        return (x, y) if now_s < person.track.time_s + STEADY_S else None, bool(person.ranged_by)
+        error_m = 0.0 if person.ranged_by or (guess := person.best_guess) is None else guess[1]
+        return (x, y) if now_s < person.track.time_s + STEADY_S else None, error_m, bool(person.ranged_by)
 
     def signals_of(self, person: str) -> HeardSignals | None:
         """How well the members hear a person's radio; None if none does, since the radio may then be off."""

@@ -31,7 +31,7 @@ NEARER_M: Final = 2.0
 
 def follow_failure(
     last: LinkFailure | None, margin_db: float, person: Point | None, radios: tuple[Point, ...], space: Space,
-    now_s: float, *, is_seen: bool = False,
+    now_s: float, *, is_seen: bool = False, error_m: float = 0.0,
 ) -> LinkFailure | None:  # fmt: skip
     """The record after one more look at a person's link; None if there is nothing to remember.
 
@@ -43,16 +43,17 @@ def follow_failure(
         space: measures distances.
         now_s: the present time.
         is_seen: whether a member ranges the person, so that a break lies elsewhere in the chain.
+        error_m: of that position. An estimate that wanders within its error does not show that the person has left.
     """
 
     def apart_m(one: Point | None, other: Point | None) -> float:
         return 0.0 if one is None or other is None else space.distance_m(one, other)
 
     state = "holds" if last is None else last.state
+    away_m = 0.0 if last is None else apart_m(person, last.place) - error_m - last.error_m
     if (state == "holds" and margin_db < WEAK_DB) or (state == "weak" and margin_db < FAILING_DB):
-        new, state = LinkFailure(person, radios, now_s, now_s), "weak"
-        is_same = last is not None and apart_m(person, last.place) <= SAME_M
-        last = new._replace(breaks_s=last.breaks_s, lost_at=last.lost_at) if last and is_same else new
+        new, state = LinkFailure(person, radios, now_s, now_s, error_m=error_m), "weak"
+        last = new._replace(breaks_s=last.breaks_s, lost_at=last.lost_at) if last and away_m <= SAME_M else new
     if last is None:
         return None
     last = last._replace(place=last.place or person, weak_s=now_s if margin_db < AMPLE_DB else last.weak_s)
@@ -62,7 +63,7 @@ def follow_failure(
             last = last._replace(breaks_s=(*last.breaks_s[-1:], last.began_s), lost_at=None if is_seen else person)
         return last._replace(state="failing", failed_s=now_s)
     left_m = LEFT_M if margin_db >= last.rested_db + GAINED_DB else 2.0 * LEFT_M
-    if margin_db >= GOOD_DB and (apart_m(person, last.place) > left_m or now_s > last.weak_s + KEPT_S):
+    if margin_db >= GOOD_DB and (away_m > left_m or now_s > last.weak_s + KEPT_S):
         return None
     return last._replace(
         state="holds" if margin_db >= GOOD_DB or state == "holds" else "weak",

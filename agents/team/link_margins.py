@@ -71,6 +71,8 @@ class LinkFailure(NamedTuple):
     """When the last two long breaks at this place began."""
     lost_at: Point | None = None
     """Where the person probably was during the last of these, unseen."""
+    error_m: float = 0.0
+    """Of ``place``."""
 
     @property
     def has_broken(self) -> bool:
@@ -97,7 +99,7 @@ class Margins:
     good_routes: Mapping[str, GoodRoute] = field(default_factory=dict)
     """Of each robot and person that has had one by radio."""
     readings: tuple[Reading, ...] = ()
-    """Of the present links, and of those that have lately been weak or broken."""
+    """Of the present links, of those that have lately been weak or broken, and of silent members' last good ones."""
     places: Mapping[str, Point] = field(default_factory=dict)
     """Where each robot is that reports a position. One that takes no part in plans still relays."""
     persons: frozenset[str] = frozenset()

@@ -32,7 +32,7 @@ STEADY_S: Final = 2.0
 """A route counts as good once it has been so for this time. A report may be almost as old."""
 
 KEPT_S, MOST_KEPT = 40.0, 100
-"""The reading of a weak or broken link is remembered for so long; one for each metre, and the latest so many."""
+"""Readings are remembered for so long. Of weak or broken links, one is kept for each metre, and the latest so many."""
 
 
 class _Look(NamedTuple):
@@ -51,7 +51,7 @@ class MarginWatch:
         silences: knows who is unheard.
         position_of: says where a robot is; None if it is absent or lost.
         routers: returns the position of each router that stands at a known one.
-        locate: says where a person is at a time, if that is known, and whether any member sees them.
+        locate: says where a person is at a time, if that is known; the error of that; and whether any member sees them.
         space: measures distances.
         carried: returns the routers that are still carried. Their links do not count.
     """
@@ -62,7 +62,7 @@ class MarginWatch:
     def __init__(
         self, team: Team, sensitivity_dbm: float | None, links: TeamLinks, silences: Silences,
         position_of: Callable[[str], Point | None], routers: Callable[[], Mapping[str, Point]] = dict,
-        locate: Callable[[str, float], tuple[Point | None, bool]] = lambda *_: (None, False),
+        locate: Callable[[str, float], tuple[Point | None, float, bool]] = lambda *_: (None, 0.0, False),
         space: Space = ONE_FLOOR, carried: Callable[[], Set[str]] = frozenset,
     ) -> None:  # fmt: skip
         self.margins = Margins(team.base)
@@ -81,6 +81,8 @@ class MarginWatch:
         """For how many looks in a row each member's route has been good."""
         self._weak: dict[frozenset[tuple[int, int]], tuple[float, frozenset[str], Reading]] = {}
         """Rounded positions → when a link between them was weak, who its ends were, and the reading."""
+        self._good: dict[frozenset[str], tuple[float, Reading]] = {}
+        """The ends of a link → when it was last good, and the reading."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Look at the reports when that is due."""
@@ -132,12 +134,15 @@ class MarginWatch:
             return None
         if last is None and self._looks[-2].margins.joining_db(name) == -math.inf:
             link_db = -math.inf  # a person who walks back into reach must not stop at its very edge
-        position, is_seen = self._locate(name, now_s)
+        position, error_m, is_seen = self._locate(name, now_s)
         radios = self._team.base_position, *robots.values()
-        return follow_failure(last, link_db, position, radios, self._space, now_s, is_seen=is_seen)
+        return follow_failure(last, link_db, position, radios, self._space, now_s, is_seen=is_seen, error_m=error_m)
 
     def _list_readings(self, unheard: Set[str], now_s: float) -> tuple[Reading, ...]:
-        """The present ones, and the remembered ones. A silent member may be dead, so its links say nothing."""
+        """The present ones, and the remembered ones.
+
+        A silent member may be dead, so its failed links say nothing. Its last good ones show where another could stand.
+        """
         (places, margins), before, present = self._looks[-1], self._looks[(len(self._looks) - 1) // 2].places, []
         for link, link_db in margins.links_db.items():
             if link <= before.keys():
@@ -147,11 +152,14 @@ class MarginWatch:
                 cells = frozenset((round(x), round(y)) for x, y in reading.ends)
                 if link_db >= GOOD_DB:
                     self._weak.pop(cells, None)
+                    self._good |= {} if link & unheard else {link: (now_s, reading)}
                 elif self._looks[-2].margins.links_db.get(link, -math.inf) > -math.inf and self._has_moved(link):
                     self._weak.pop(cells, None)
                     self._weak[cells] = now_s, link, reading
         self._weak = {cells: one for cells, one in [*self._weak.items()][-MOST_KEPT:] if now_s < one[0] + KEPT_S}
-        return (*present, *(reading for _, link, reading in self._weak.values() if not link & unheard))
+        weak = (reading for _, link, reading in self._weak.values() if not link & unheard)
+        good = (reading for link, (at_s, reading) in self._good.items() if link & unheard and now_s < at_s + KEPT_S)
+        return (*present, *weak, *good)
 
     def _has_moved(self, link: Set[str]) -> bool:
         then, now = self._looks[0].places, self._looks[-1].places

@@ -12,6 +12,7 @@ from scipy.spatial.distance import cdist
 from agents.policies.detours import find_detours
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
+from agents.team.link_margins import AMPLE_DB, FAILING_DB
 from planning.arrays import Bools, Floats
 from planning.environment.certain_sight import pulled_inside
 from planning.method_cache import cache_method
@@ -66,7 +67,7 @@ class GapStops:
 
     Args:
         roadmap: the tables of the map.
-        request: has the links, and the ground that is blocked.
+        request: has the belief about links, and the ground that is blocked.
         heard: the positions of this part's members, metres. A weak link between them counts, since it carries.
         others: all further positions that may become a stop or an end.
     """
@@ -74,19 +75,19 @@ class GapStops:
     def __init__(self, roadmap: Roadmap, request: PlanRequest, heard: Sequence[Point], others: Sequence[Point]) -> None:
         self._roadmap, self._request, graph, links = roadmap, request, roadmap.graph, request.links
         points = [*dict.fromkeys([*heard, *others, *_around_missed(roadmap, request)])]
+        members, known = len({*heard}), len({*heard, *others})
         self._own = own = pulled_inside(links.sight, points)
         self._places = [*points, *((x, y) for x, y in graph.positions.tolist())]
         self._rows = {place: row for row, place in reversed([*enumerate(self._places)])}
         stops, count = np.vstack([own, graph.positions]), len(own)
         direct = np.empty((len(stops), len(stops)), np.bool_)
         direct[count:, count:] = links.restrict(graph.visible, graph.positions, graph.positions)
-        direct[:count] = links.between(own, stops)
-        direct[:, :count] = direct[:count].T
-        self._weak = roadmap.briefing.radio.nominal_links(request.world.likely)
-        if links.radio is not None:
-            self._weak = links.strained
-        members = len(set(heard))
-        direct[:members, :members] |= self._weak.matrix(own[:members])
+        # A closer learns only at its post whether its link holds, so it keeps the whole reserve.
+        believed = request.belief.between(own[:known], stops)
+        direct[:known], direct[known:count] = believed.sure_db >= AMPLE_DB, links.between(own[known:], stops)
+        direct[:, :known], direct[count:, known:count] = direct[:known].T, direct[known:count, count:].T
+        self._carries = believed.sure_db[:, :known] >= FAILING_DB
+        direct[:members, :members] |= self._carries[:members, :members]
         if links.radio is not None and roadmap.team.base in request.unheard:  # whatever the model says
             base = self._rows[roadmap.team.base_position]
             direct[:members, base] = direct[base, :members] = False
@@ -98,7 +99,7 @@ class GapStops:
     def joined(self, first: Point, others: Mapping[str, Point]) -> list[str]:
         """Those of some members that are joined to a position over each other, if weak links count too."""
         rows = [self._rows[one] for one in (first, *others.values())]
-        linked = self._linked[np.ix_(rows, rows)] | self._weak.matrix(self._own[rows])
+        linked = self._linked[np.ix_(rows, rows)] | self._carries[np.ix_(rows, rows)]
         hops = count_links(linked, np.arange(len(rows)) == 0)
         return [name for name, count in zip(others, hops[1:].tolist(), strict=True) if count >= 0]
 

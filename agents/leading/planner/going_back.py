@@ -27,7 +27,7 @@ MISSED_S: Final = 3.0
 """A person who has lost contact is told to go back. Slow robots return too, if that has not helped within this time."""
 
 BEYOND_M: Final = 1.0
-"""A robot does not return to a place that is so much farther from the base station. Its relay has left that link."""
+"""A robot returns to a place that is so much farther from the base station only if its relay returns too."""
 
 FADES_M: Final = 1.0
 """A robot that is cut off by radio so near to its last good place returns so much farther."""
@@ -43,9 +43,11 @@ def find_good_place(roadmap: Roadmap, request: PlanRequest, robot: str) -> Point
     """Where a robot returns to whose own route has failed; metres, map frame."""
     position, base, kind = request.onset.places[robot], roadmap.team.base_position, roadmap.fleet[robot]
     goal, paths = request.margins.good_places.get(robot, position), kind.graph.geodesics
-    if drive_m(kind, goal, base, ()) > drive_m(kind, position, base, ()) + BEYOND_M:
-        goal = position
     is_cut_off = request.links.radio is not None and roadmap.team.base in request.unheard
+    # Relays return for a person whom this robot has taken with it.
+    has_person = any(request.margins.of(robot).get(name, -math.inf) >= FAILING_DB for name in _list_lost(request))
+    if not has_person and drive_m(kind, goal, base, ()) > drive_m(kind, position, base, ()) + BEYOND_M:
+        goal = position
     if is_cut_off and math.dist(goal, position) < FADES_M and paths.joins(goal, base):
         x, y = walk(paths.path(paths.nearest(goal), paths.nearest(base)), np.array([FADES_M]))[0].tolist()
         return x, y

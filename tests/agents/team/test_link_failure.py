@@ -29,6 +29,15 @@ def test_a_second_break_counts_at_one_place_if_no_robot_has_come_nearer(robot_m,
     assert (failure is not None and len(failure.breaks_s) == 2) == is_repeated
 
 
+@pytest.mark.parametrize(("error_m", "breaks"), [(0.5, 1), (10.0, 2)])
+def test_an_estimate_that_wanders_within_its_error_does_not_hide_a_second_break(error_m, breaks):
+    failure = None
+    for now_s in (0.25 * step for step in range(64)):
+        margin_db, person = -math.inf if now_s % 10.0 < 3.0 else math.inf, (9.0 if now_s < 5.0 else 24.0, 0.0)
+        failure = follow_failure(failure, margin_db, person, ((0.0, 0.0),), ONE_FLOOR, now_s, error_m=error_m)
+    assert len(failure.breaks_s) == breaks
+
+
 def test_only_a_link_to_a_member_with_a_route_counts():
     links_db = {"base robot1": -30.0, "robot1 agent": 30.0, "base agent": 6.0}
     margins = MeasuredTeam(BRIEFING.team).measure(1.0, links_db, robot1=(5.0, 0.0))

@@ -130,7 +130,7 @@ def test_nobody_goes_back_for_a_link_that_driving_has_not_broken(team, position,
     unheard = {"base": Unheard(BASE, 3.0, BASE), "robot1": Unheard((5.0, 1.5), 3.0, (5.0, 1.5))}
     margins = watch.measure(1.0, {"robot2 robot1": GONE_DB}, unheard, robot2=position)
     assert has_driven_out(team.roadmap, ask(team, watch, margins, unheard=unheard), "robot2") == has
-    assert not margins.readings, "the silent robot may be dead, so its place is not a bad one"
+    assert {one.margin_db for one in margins.readings} == {40.0, 26.0}, "the silent robot may be dead at a good place"
 
 
 def test_a_robot_that_has_overrun_the_end_of_its_link_does_not_drive_on(team):
