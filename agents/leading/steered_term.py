@@ -8,7 +8,7 @@ before.
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from typing import Any, Final
 
@@ -17,6 +17,7 @@ from msgspec import structs
 from agents.gap_words import name_gap
 from agents.leading.bodies_in_the_way import find_by_ground, find_by_sight
 from agents.leading.operator_desk import HOLD
+from agents.leading.planner.mender import close_gap
 from agents.leading.term_of_office import PACE_S, TermOfOffice
 from agents.policies.onset import Onset
 from agents.policies.request import PlanRequest
@@ -111,6 +112,14 @@ class SteeredTerm(TermOfOffice):
                 elif name in self._stuck_s and now_s > self._stuck_s[name] + RETRY_S and activity != "blocked":
                     del self._stuck_s[name]
 
+    def _list_closers(self, available: Collection[str]) -> Iterator[RobotTask]:
+        """The tasks of robots that have driven into hearing, to a goal that their own part gave them."""
+        tasked = {one.robot for one in self._tasks}
+        for name in (one for one in available if one not in tasked and self._direction.drives_in_parts):
+            state = self._states[name]
+            if state.mode == "moving" and state.target and state.driving and not state.driving.escorts:
+                yield close_gap(name, state.target, insists=True)
+
     def _available(self, now_s: float) -> list[str]:
         """The robots that can be given a task."""
         if HOLD in self._instructions:
@@ -158,7 +167,7 @@ class SteeredTerm(TermOfOffice):
         return replace(
             self._requests.make(targets, Onset(0, 0, 0, places), self._nodes.routers, now_s),
             previous=self._latest,
-            tasks=self._tasks,
+            tasks=(*self._tasks, *self._list_closers(available)),
             lost=lost,
             blocked=blocked,
             unheard=unheard,

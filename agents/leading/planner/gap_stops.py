@@ -32,6 +32,10 @@ HELD_UP_S: Final = 10.0
 RELAY_S2, DOOR_S2 = 1.0, 9.0
 """One more robot in a chain costs so many square seconds, and a post in a wide door so many more."""
 
+DOUBT_S_DB: Final = 1.0
+"""Each decibel of doubt about the link across the gap counts as so long a drive. A closer stops as soon as its route is
+good, so a surer post in the same direction costs nothing, while a link that fails costs a second drive."""
+
 THERE_M: Final = 0.3
 """A robot that is so near to its post has taken it."""
 
@@ -86,6 +90,7 @@ class GapStops:
         believed = request.belief.between(own[:known], stops)
         direct[:known], direct[known:count] = believed.sure_db >= AMPLE_DB, links.between(own[known:], stops)
         direct[:, :known], direct[count:, known:count] = direct[:known].T, direct[known:count, count:].T
+        self._doubts_db = np.where(direct[:known], believed.doubts_db, math.inf)
         self._carries = believed.sure_db[:, :known] >= FAILING_DB
         direct[:members, :members] |= self._carries[:members, :members]
         if links.radio is not None and roadmap.team.base in request.unheard:  # whatever the model says
@@ -127,6 +132,7 @@ class GapStops:
         rows = [self._rows[one] for one in robots.values()]
         orders = (np.argsort(ranks[rows]).tolist() for ranks in (begin_m, -end_m, begin_m - end_m))
         short = np.where(lacking > 0, LACKING_S2 * lacking + SHORT_S2_M * end_m, np.where(lacking < 0, math.inf, 0.0))
+        short += self._price_doubt(ends)
         if (found := quickest_chain(self._linked, first, short, costs, orders)) is None:
             return GapChain({}, {}, self.nearest(begins[0], ends), False)
         stop = found.posts[-1][1]
@@ -154,8 +160,15 @@ class GapStops:
         """The stop that a robot reaches first among those with a link to any of some positions; None if none."""
         discs = np.array([(*one, *one, self._roadmap.apart_m) for one in taken]).reshape(-1, 5)
         is_fit = self._linked_with(ends, within_m) & ~_within(self._stops, discs, 0.0)
-        costs = np.where(is_fit, np.square(self._drives_s(robot, position)) + self._door_s2, math.inf)
+        costs = np.square(self._drives_s(robot, position)) + self._door_s2 + self._price_doubt(ends)
+        costs[~is_fit] = math.inf
         return self._places[int(costs.argmin())] if costs.min() < math.inf else None
+
+    def _price_doubt(self, ends: Sequence[Point]) -> Floats:
+        """The square seconds (n,) that each stop costs for the doubt of its direct link to any of some positions."""
+        rows = [row for one in ends if (row := self._rows[one]) < len(self._doubts_db)]
+        doubts_db = np.nan_to_num(self._doubts_db[rows].min(axis=0, initial=math.inf), posinf=0.0)
+        return np.asarray(np.square(DOUBT_S_DB * doubts_db))
 
     def _linked_with(self, places: Sequence[Point], within_m: float = math.inf) -> Bools:
         rows = [self._rows[one] for one in places]

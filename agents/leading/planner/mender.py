@@ -97,6 +97,11 @@ def mend(roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) ->
     return _Mender(roadmap, request, heard).mend() if request.unheard else None
 
 
+def close_gap(robot: str, post: Point, *, insists: bool) -> RobotTask:
+    """The task of a robot that closes a gap at a post; metres, map frame."""
+    return RobotTask(robot=robot, goal=post, insists=insists, source="mender", reason=CLOSES)
+
+
 def finish_closing(request: PlanRequest, tasks: Sequence[RobotTask]) -> tuple[RobotTask, ...]:
     """Some tasks, in which closers drive on until their routes are good. A first packet comes metres before that."""
     margins, places = request.margins, request.onset.places
@@ -337,10 +342,7 @@ class _Mender:
     def _finish(self, gap: Gap, agents: Sequence[str]) -> Mending:
         """Spares go on as they were. Only a robot that may drive without its leader is told to break links."""
         insists = self._roadmap.briefing.drives_in_parts
-        posts = [
-            RobotTask(robot=name, goal=post, insists=insists, source="mender", reason=CLOSES)
-            for name, post in self._posts.items()
-        ]
+        posts = [close_gap(name, post, insists=insists) for name, post in self._posts.items()]
         files, spares = {one.escorts: [one] for one in self._escorts.values()}, []
         for name in sorted(self._free, key=lambda one: self._before[one].behind if one in self._before else 0):
             before = self._before.get(name)

@@ -8,7 +8,7 @@ import pytest
 import shapely
 from msgspec import structs
 
-from agents.leading.planner.going_back import has_driven_out
+from agents.leading.planner.going_back import find_good_place, has_driven_out
 from agents.leading.planner.leash import hold_on_leash
 from agents.leading.planner.mender import CLOSES
 from agents.leading.planner.who_plans import STAYS_S
@@ -131,6 +131,15 @@ def test_nobody_goes_back_for_a_link_that_driving_has_not_broken(team, position,
     margins = watch.measure(1.0, {"robot2 robot1": GONE_DB}, unheard, robot2=position)
     assert has_driven_out(team.roadmap, ask(team, watch, margins, unheard=unheard), "robot2") == has
     assert {one.margin_db for one in margins.readings} == {40.0, 26.0}, "the silent robot may be dead at a good place"
+
+
+@pytest.mark.parametrize(("person_db", "goal"), [(30.0, (15.0, 1.5)), (GONE_DB, (10.0, 1.5))])
+def test_a_robot_that_is_cut_off_returns_away_from_the_base_station_only_if_its_relay_does(team, person_db, goal):
+    watch, unheard = MeasuredTeam(team.roadmap.team), {"base": Unheard(BASE, 3.0, BASE)}
+    watch.measure(3.0, {"base robot1": 30.0, "robot1 robot2": 30.0}, robot1=(5.0, 1.5), robot2=(15.0, 1.5))
+    margins = watch.measure(1.0, {"robot2 agent": person_db}, ["base", "robot1"], robot2=(11.0, 1.5))
+    request = ask(team, watch, margins, unheard=unheard)
+    assert find_good_place(team.roadmap, request, "robot2") == pytest.approx(goal)
 
 
 def test_a_robot_that_has_overrun_the_end_of_its_link_does_not_drive_on(team):
