@@ -32,6 +32,9 @@ HELD_UP_S: Final = 10.0
 RELAY_S2, DOOR_S2 = 1.0, 9.0
 """One more robot in a chain costs so many square seconds, and a post in a wide door so many more."""
 
+LOSES_S2: Final = 25.0
+"""A lone closer's post costs so many square seconds if the person has to walk back to reach it."""
+
 DOUBT_S_DB: Final = 1.0
 """Each decibel of doubt about the link across the gap counts as so long a drive. A closer stops as soon as its route is
 good, so a surer post in the same direction costs nothing, while a link that fails costs a second drive."""
@@ -155,12 +158,17 @@ class GapStops:
         return GapChain(dict(posts), drives_s, end, True)
 
     def nearest_link(
-        self, robot: str, position: Point, ends: Sequence[Point], taken: Collection[Point], within_m: float
-    ) -> Point | None:
-        """The stop that a robot reaches first among those with a link to any of some positions; None if none."""
+        self, robot: str, position: Point, ends: Sequence[Point], taken: Collection[Point], within_m: float,
+        persons: Sequence[Point] = (),
+    ) -> Point | None:  # fmt: skip
+        """The stop that a robot reaches first among those with a link to any of some positions; None if none.
+
+        The robot drives a little farther for a stop that also has a link to one of the ``persons``.
+        """
         discs = np.array([(*one, *one, self._roadmap.apart_m) for one in taken]).reshape(-1, 5)
         is_fit = self._linked_with(ends, within_m) & ~_within(self._stops, discs, 0.0)
         costs = np.square(self._drives_s(robot, position)) + self._door_s2 + self._price_doubt(ends)
+        costs += LOSES_S2 * ~self._linked_with(persons)
         costs[~is_fit] = math.inf
         return self._places[int(costs.argmin())] if costs.min() < math.inf else None
 

@@ -295,7 +295,7 @@ class _Mender:
         ):
             # A lone robot first regains the base station. The advice brings the person along meanwhile.
             ((name, position),) = self._free.items()
-            post = stops.nearest_link(name, position, other.ends, (), other.within_m)
+            post = stops.nearest_link(name, position, other.ends, (), other.within_m, begins)
             if post and (quickest := stops.resume({name: post}, stops.nearest(post, other.ends), self._free)):
                 return quickest
         own = self._chain(stops, begins, other.ends, other.within_m)

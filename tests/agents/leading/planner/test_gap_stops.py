@@ -13,7 +13,7 @@ from agents.team.silences import Unheard
 from planning.environment import Environment
 from protocol.messages import Sighting
 from tests.agents.leading.planner.test_who_plans import GONE_DB, ask, cast
-from tests.agents.policies.test_covering import BASE
+from tests.agents.policies.test_covering import BASE, CORNER
 from tests.agents.team.measured_team import MeasuredTeam
 from tests.missions import make_mission
 
@@ -30,6 +30,16 @@ def test_a_closer_goes_where_the_dead_relay_had_a_link_that_the_model_denies(aft
     assert not request.links.direct(BASE, RELAY)
     post = GapStops(team.roadmap, request, [FAR], [BASE, RELAY]).nearest_link("robot2", FAR, [BASE], (), math.inf)
     assert post[1] > 10.0 if is_remembered else post[1] < 4.0
+
+
+def test_a_lone_closer_drives_a_little_farther_to_a_post_that_keeps_the_person():
+    team, robot = cast(speed_m_s=2.0), (19.0, 1.5)
+    watch = MeasuredTeam(team.roadmap.team)
+    request = ask(team, watch, watch.measure(1.0, {}, robot2=robot))
+    stops = GapStops(team.roadmap, request, [robot, FAR], [BASE])
+    assert stops.nearest_link("robot2", robot, [BASE], (), math.inf) == robot
+    post = stops.nearest_link("robot2", robot, [BASE], (), math.inf, [FAR])
+    assert CORNER.sees(post, BASE) and CORNER.sees(post, FAR)
 
 
 @pytest.mark.parametrize(("spare_m", "passes"), [(0.08, True), (-0.08, False)])
