@@ -59,7 +59,9 @@ def test_a_robot_returns_to_its_last_good_place_then_to_the_base_station_and_par
     steps = [*drive_unheard(cast(radio=RADIO), {"robot1": FAR}, OUTAGE_S + 5.0)]
     ends = [(name, [*run][-1][2]["robot1"]) for name, run in groupby(steps, lambda step: step[0].name)]
     assert [name for name, _ in ends] == ["returning", "mending", "going_home", "failed"]
-    assert [at for _, at in ends] == [pytest.approx(at) for at in (GOOD, GOOD, BASE, STARTS[0])]
+    returned, mended, *later = (at for _, at in ends)
+    assert [returned, *later] == [pytest.approx(at) for at in (GOOD, BASE, STARTS[0])]
+    assert 0.0 < math.dist(mended, GOOD) < 2.0, "the mender tries a surer link nearby"
     for (*_, before), (_, gap, after) in pairwise(steps):
         assert not gap.closers or before != after, "only a robot that drives is named"
 
