@@ -1,6 +1,6 @@
 """Finds bodies that overlapped, as far as recorded poses can tell.
 
-Towards a person a robot has its footprint. Two robots have to keep their enclosing discs apart.
+A robot has its footprint. Two robots are apart if the footprint of either stays out of the other's enclosing disc.
 """
 
 from __future__ import annotations
@@ -145,8 +145,9 @@ def _find_contacts(
         arms = arms_between(places[:, i], places[:, j], building, touch_m)
         gaps_m, both = np.hypot(*arms.T) - touch_m, there[:, i] & there[:, j]
         for robot, other, sign in ((trails[i], trails[j], 1.0), (trails[j], trails[i], -1.0)):
-            if robot.footprint and other.role != "robot" and (near := both & (gaps_m < 0.0)).any():
-                gaps_m[near] = robot.beyond_m(sign * arms[near], times_s[near]) - other.radius_m + TOUCHING_M
+            if robot.footprint and (near := both & (gaps_m < 0.0)).any():
+                beyond_m = robot.beyond_m(sign * arms[near], times_s[near])
+                gaps_m[near] = np.maximum(gaps_m[near], beyond_m - other.radius_m + TOUCHING_M)
         sure = (gaps_m < -doubts_m[:, i] - doubts_m[:, j]) & both
         if sure.any():
             yield _Contact((i, j), sure, (gaps_m < 0.0) & both)

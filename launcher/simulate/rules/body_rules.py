@@ -1,4 +1,8 @@
-"""The rule on bodies: whatever robots are told, and whoever of them lives, their discs never overlap."""
+"""The rule on bodies: whatever robots are told, and whoever of them lives, they never overlap.
+
+Two robots are apart if the footprint of either stays out of the other's enclosing disc. Their discs may overlap,
+because a robot that hears nothing of another passes it like any obstacle in its scans.
+"""
 
 from __future__ import annotations
 
@@ -37,24 +41,33 @@ class BodyRules:
     def __init__(self, mission: Mission, team: SimulatedTeam, building: Building | None = None) -> None:
         self._team, self._building = team, building
         self._robots = [team.peers[robot.name] for robot in mission.robots]
-        self._radii_m = {robot.name: mission.build_of(robot.name).robot_radius_m for robot in mission.robots}
+        self._hulls, self._space = hulls_of(mission), Space.of(building)
         self._places: dict[str, Point] = {}
+        self._headings_rad: dict[str, float] = {}
         """When that was looked at last."""
         team.time.call_at(LOOK_S, self._look)
 
     def _look(self) -> None:
         places = {peer.name: peer.place for peer in self._robots}
-        if places != self._places:
-            before, self._places = self._places, places
-            for name, place in places.items():
-                if before.get(name) != place:
-                    self._judge(name, place)
+        headings_rad = {peer.name: peer.heading_rad for peer in self._robots if self._hulls[peer.name].footprint}
+        turned = {name for name, heading_rad in headings_rad.items() if heading_rad != self._headings_rad.get(name)}
+        before, self._places, self._headings_rad = self._places, places, headings_rad
+        for name, place in places.items():
+            if before.get(name) != place or name in turned:
+                self._judge(name, place)
         self._team.time.call_at(self._team.time.now_s + LOOK_S, self._look)
 
     def _judge(self, name: str, place: Point) -> None:
         for other, where in self._places.items():
-            touch_m = self._radii_m[name] + self._radii_m[other] - ROUNDING_M
-            if other != name and touch(place, where, touch_m, self._building):
-                apart_m = Space.of(self._building).from_above_m(place, where)
+            touch_m = self._hulls[name].radius_m + self._hulls[other].radius_m - ROUNDING_M
+            is_near = other != name and touch(place, where, touch_m, self._building)
+            if is_near and self._enters(name, other) and self._enters(other, name):
+                apart_m = self._space.from_above_m(place, where)
                 text = f"{name} and {other} are {apart_m:.3f} m apart, centre to centre"
                 raise BrokenRule("robots do not touch", text)
+
+    def _enters(self, name: str, other: str) -> bool:
+        """Whether the footprint of one robot reaches into the disc of another."""
+        arm = self._space.offsets(self._places[name], self._places[other])
+        beyond_m = self._hulls[name].beyond_m([arm], [self._team.peers[name].heading_rad])
+        return bool(beyond_m[0] < self._hulls[other].radius_m - ROUNDING_M)

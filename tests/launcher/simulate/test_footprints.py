@@ -1,6 +1,7 @@
 """Tests that the built-in body and the judges go by a robot's footprint. The expected poses are worked out by hand."""
 
 import math
+from contextlib import nullcontext
 from types import SimpleNamespace
 
 import numpy as np
@@ -14,11 +15,13 @@ from agents.simulated.hull_bumper import HullBumper
 from agents.simulator import SimulatedDisc, SimulatorSetup
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import find_scenario
-from launcher.review.judging.contacts import find_agent_contacts
+from launcher.review.judging.contacts import find_agent_contacts, find_overlaps
 from launcher.review.judging.hits import describe_hits
 from launcher.review.judging.report import measure
 from launcher.review.judging.wall_contacts import find_wall_contacts
 from launcher.review.trace.mission_trace import Trail
+from launcher.simulate.rules import body_rules
+from launcher.simulate.rules.violation import BrokenRule
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.footprint import rectangle
@@ -60,6 +63,25 @@ def test_a_person_at_the_flank_is_hit_only_if_the_robot_turns(turned_rad, hits):
     )
     found = find_agent_contacts(trails, places, np.ones((11, 2), bool), times_s, np.full(11, 0.1))
     assert (len(found.robot_drove), found.agent_walked) == (hits, ())
+
+
+@pytest.mark.parametrize(("turned_rad", "overlaps"), [(0.0, 0), (0.9, 1)])
+def test_two_robots_side_by_side_overlap_only_if_they_turn(turned_rad, overlaps, monkeypatch):
+    times_s, places = np.linspace(0.0, 1.0, 11), np.tile([(0.0, 0.0), (0.0, 0.85)], (11, 1, 1))
+    shape, names = {"headings_rad": turned_rad * times_s, "footprint": HULL.footprint}, ("robot1", "robot2")
+    trails = tuple(Trail(name, "robot", 0.5, 1.0, times_s, places[:, row], **shape) for row, name in enumerate(names))
+    assert len([*find_overlaps(trails, places, np.ones((11, 2), bool), times_s, np.full(11, 0.1))]) == overlaps
+
+    monkeypatch.setattr(body_rules, "hulls_of", lambda _: dict.fromkeys(names, HULL))
+    robots = [SimpleNamespace(name=one.peer, place=one.position(0), heading_rad=0.0) for one in trails]
+    looks = []
+    time = SimpleNamespace(now_s=0.0, call_at=lambda _, look: looks.append(look))
+    team = SimpleNamespace(peers={one.name: one for one in robots}, time=time)
+    body_rules.BodyRules(SimpleNamespace(robots=robots), team)
+    looks.pop()()
+    robots[0].heading_rad = robots[1].heading_rad = turned_rad
+    with pytest.raises(BrokenRule, match="robot1 and robot2") if overlaps else nullcontext():
+        looks.pop()()
 
 
 def test_mujoco_stops_the_same_body_at_its_front():
