@@ -50,6 +50,7 @@ from agents.team.direction import Direction
 from agents.team.direction_log import DirectionLog
 from agents.team.known_radio import KnownRadio
 from agents.team.latest_reports import LatestReports
+from agents.team.link_failure import locate_particles
 from agents.team.link_margins import Margins
 from agents.team.link_meter import LinkMeter
 from agents.team.link_watch import LinkWatch
@@ -233,9 +234,9 @@ class VoterBuilder:
             return None, 0.0, False
         if person.track is None:
             return person.position, 0.0, True
-        x, y = self.tables().world.free.space.median(person.track.places).tolist()
-        error_m = 0.0 if person.ranged_by or (guess := person.best_guess) is None else guess[1]
-        return (x, y) if now_s < person.track.time_s + STEADY_S else None, error_m, bool(person.ranged_by)
+        position, error_m = locate_particles(person.track.places, self.tables().world.free.space)
+        is_fresh, is_ranged = now_s < person.track.time_s + STEADY_S, bool(person.ranged_by)
+        return position if is_fresh else None, 0.0 if is_ranged else error_m, is_ranged
 
     def signals_of(self, person: str) -> HeardSignals | None:
         """How well the members hear a person's radio; None if none does, since the radio may then be off."""

@@ -7,7 +7,10 @@ from __future__ import annotations
 
 from typing import Final
 
+import numpy as np
+
 from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB, LinkFailure
+from planning.arrays import Floats
 from planning.space import Space
 from protocol.messages import Point
 
@@ -27,6 +30,12 @@ the person has left; beyond twice that unless their link has gained, as tracks j
 
 NEARER_M: Final = 2.0
 """Earlier breaks no longer count when a radio has come so much nearer, or two fifths of its way."""
+
+
+def locate_particles(places: Floats, space: Space) -> tuple[Point, float]:
+    """The median of a track's particles (n, 2), and the distance as seen from above within which nine in ten lie."""
+    x, y = space.median(places).tolist()
+    return (x, y), float(np.quantile(np.hypot(*space.offsets((x, y), places).T), 0.9))
 
 
 def follow_failure(
