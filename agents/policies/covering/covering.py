@@ -182,10 +182,14 @@ class Covering:
         request, now_s = situation.plan_request, situation.plan_request.time_s
         before = recall(request)
         tables, spots, first = self._tables_of(request), self._roadmap.destinations, request.targets[0].name
+        failed = {name: one.place for name, one in request.margins.failures.items()}
         demands = {
-            one.name: find_demand(spots, one, before.demands.get(one.name), now_s, is_linked=is_linked(one, request))
+            one.name: find_demand(
+                spots, one, before.demands.get(one.name), now_s, is_linked=is_linked(one, request),
+                failed_at=failed.get(one.name),
+            )
             for one in request.targets
-        }
+        }  # fmt: skip
         is_weak = max(request.margins.of(first).values(), default=math.inf) < AMPLE_DB
         is_weak &= now_s < before.weak_s + MOVES_UP_S or all_stand(request)  # else they may only be late
         memory = replace(bar_posts(before, request), demands=demands, weak_s=now_s if is_weak else before.weak_s)

@@ -9,8 +9,9 @@ import numpy as np
 
 from agents.tracking.target import Target
 from planning.arrays import Floats
-from planning.paths.geodesic import NO_WAY_M
+from planning.paths.geodesic import NO_WAY_M, GeodesicMap
 from planning.paths.geodesic_table import GeodesicTable
+from protocol.messages import Point
 
 GUESSES: Final = 12
 """So many particles stand for the person's position."""
@@ -26,6 +27,9 @@ ASIDE_M: Final = 0.5
 
 SOON_M: Final = 20.0
 """A spot that lies so much farther ahead counts e times less."""
+
+STOPPED_M: Final = 6.0
+"""A person who is so near behind the place where their link has failed has been sent back, and still wants to go on."""
 
 FADES_S: Final = 1.0
 """The demand is the mean of about so long a time, which evens out the noise of the track."""
@@ -72,9 +76,10 @@ def guess_positions(person: Target) -> Floats:
 
 
 def find_demand(
-    spots: GeodesicTable, person: Target, before: Demand | None, now_s: float, *, is_linked: bool
-) -> Demand:
-    """The demand of a person who has a track or an announced path. O(n²)."""
+    spots: GeodesicTable, person: Target, before: Demand | None, now_s: float, *, is_linked: bool,
+    failed_at: Point | None = None,
+) -> Demand:  # fmt: skip
+    """The demand of a person who has a track or an announced path, and whose link may have failed at a place. O(n²)."""
 
     def measure_m(start: Floats) -> Floats:
         return np.minimum(spots.lengths(spots.geodesics.nearest(start)), NO_WAY_M)
@@ -83,13 +88,15 @@ def find_demand(
     apart_m = np.linalg.norm(guesses[:, None] - guesses, axis=2).mean(axis=1)
     middle = guesses[apart_m.argmin()]
     trail = (middle, middle) if before is None else before.trail
-    if np.linalg.norm(middle - trail[1]) > TRAIL_M + apart_m.min():
+    error_m = float(np.hypot(*spots.geodesics.environment.space.offsets(middle, guesses).T).mean())
+    waits = failed_at is not None and _is_sent_back(spots.geodesics, trail[0], failed_at, middle, error_m)
+    if not waits and np.linalg.norm(middle - trail[1]) > TRAIL_M + apart_m.min():
         trail = trail[1], middle
     away_m = measure_m(middle)
     if len(person.announced_path) > 1:
         chances = np.exp(-measure_m(np.array(person.announced_path[-1])) / DETOUR_M) + 1e-4
     else:
-        detours_m = away_m - measure_m(trail[0])
+        detours_m = (measure_m(np.array(failed_at)) if waits else away_m) - measure_m(trail[0])
         chances = np.exp((detours_m.min() - detours_m) / DETOUR_M) + TURNS
     passes = away_m[:, None] + spots.between <= away_m + ASIDE_M
     weights = (passes @ chances) * np.exp((away_m.min() - away_m) / SOON_M)
@@ -98,3 +105,10 @@ def find_demand(
         weights += np.exp((before.time_s - now_s) / FADES_S) * (before.weights - weights)
     linked = (np.array([*trail, middle]), now_s) if is_linked or before is None else (before.linked, before.linked_s)
     return Demand(spots, now_s, guesses, middle, trail, away_m, weights, *linked)
+
+
+def _is_sent_back(paths: GeodesicMap, came_from: Floats, failed_at: Point, position: Floats, error_m: float) -> bool:
+    """Whether a person is near the place where their link has failed, and has not got past it."""
+    start, place, here = (paths.nearest(one) for one in (came_from, failed_at, position))
+    is_near = paths.length(here, place) < STOPPED_M + error_m
+    return is_near and paths.length(start, here) < paths.length(start, place) + error_m

@@ -1,7 +1,9 @@
 """Robots that cannot spare an escort take the posts that cover most, and keep the links that they measure."""
 
 from dataclasses import replace
+from types import SimpleNamespace
 
+import numpy as np
 import pytest
 from msgspec import structs
 
@@ -83,6 +85,16 @@ def test_a_robot_keeps_the_way_back_of_a_person_who_has_just_lost_contact(team):
         for now_s in (2.0, 15.0)
     )
     assert CORNER.sees(soon.goal, GOAL) and soon.reason == "keeps the link of the person" and late == task
+
+
+@pytest.mark.parametrize(("failed_at", "goes_on"), [((21.5, 4.0), True), (None, False)])
+def test_a_person_whom_a_failed_link_has_sent_back_still_wants_to_go_on(team, failed_at, goes_on):
+    spots, demand = team.roadmap.destinations, None
+    walk = [(x_m, 2.5) for x_m in (10.0, 14.0, 18.0)] + [(21.5, 4.0)] + [(17.5, 2.5)] * 5
+    for now_s, position in enumerate(walk):
+        person = SimpleNamespace(announced_path=(), track=SimpleNamespace(places=np.array([position])))
+        demand = find_demand(spots, person, demand, now_s, is_linked=True, failed_at=failed_at if now_s > 3 else None)
+    assert (demand.weights[spots.places[:, 1] > 3.0].sum() > 0.5) == goes_on
 
 
 @pytest.mark.parametrize(("goal", "is_held"), [((22.5, 1.5), False), ((22.5, 20.0), True)])
