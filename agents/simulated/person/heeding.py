@@ -58,6 +58,11 @@ class Heeding:
         """Whether the person waits where the team reaches no farther or is late, and has yet to turn back."""
         return self.counsel == "wait" and not self._has_turned and self._may_turn()
 
+    @property
+    def is_free(self) -> bool:
+        """Whether the device lets the person go on in any direction."""
+        return bool(PACES[self._advised()])
+
     def _may_turn(self) -> bool:
         return (shown := self._shown()) is not None and (shown.is_at_limit or shown.text == LATE)
 

@@ -253,6 +253,8 @@ class TrackedAgent:
         if heeding is None:
             return STANDING if self._whims.stands(now_s) else self._steer(self._follower, position, now_s)
         self._logs += heeding.record(has_goal=self._mode == "moving")
+        if heeding.is_free:
+            self._trail.left_limit = None
         if heeding.is_at_limit and self._mode == "moving":
             self._turn_back(heeding, position, now_s)
         self._held_s = (
@@ -277,6 +279,7 @@ class TrackedAgent:
         """Go on if the goal lies back the way that the person came. Otherwise give up a goal of their own."""
         if self._trail.leads_back(position, self._follower.remaining(position)):
             heeding.turn_back()
+            self._trail.left_limit = self._trail.left_limit or position
         elif self._errand == "own":
             self._follower.stop()
             self._rest(position, now_s)

@@ -38,6 +38,8 @@ class WayCome:
         """Where the person last began to go back."""
         self.entrance: Point | None = None
         """Where the person came in."""
+        self.left_limit: Point | None = None
+        """Where the person has turned back from the team's limit; None once they have been told to go on."""
 
     def forward(self, position: Point) -> bool:
         """Note a position of the person who does not go back. Return whether they did until now."""
@@ -49,14 +51,19 @@ class WayCome:
         return went_back
 
     def leads_back(self, position: Point, path: Sequence[Point]) -> bool:
-        """Whether a path from a position sets off towards where the person came from, and not to where they turned."""
+        """Whether a path from a position sets off towards where the person came from, and not to where they turned.
+
+        A person who has begun to walk back has last come from the limit, so any path counts that leads away from it.
+        """
         behind = next((one for one in reversed(self._places) if math.dist(one, position) >= BEHIND_M), None)
         ahead = walk(np.array([position, *path]), STEP_M * np.arange(1.0, 8.0, 0.5))
         if behind is None or np.hypot(*(ahead - self._turned_at).T).min() < 0.5 * STEP_M:
             return False
-        x, y = ahead[2].tolist()
+        (x, y), path_to, limit = ahead[2].tolist(), self._routes.path, self.left_limit
         try:  # by paths, because a room beside the corridor lies the same way as the corridor
-            return length(self._routes.path((x, y), behind)) < length(self._routes.path(position, behind))
+            if limit is not None and math.dist(position, limit) >= STEP_M:
+                return length(path_to((x, y), limit)) > length(path_to(position, limit))
+            return length(path_to((x, y), behind)) < length(path_to(position, behind))
         except ValueError:
             return False
 

@@ -11,3 +11,11 @@ def test_a_room_behind_a_hairpin_door_is_not_the_way_back():
         way.forward((float(x_m), 3.4))
     assert way.leads_back((0.9, 3.4), [(8.0, 4.0)])
     assert not way.leads_back((0.9, 3.4), [(0.9, 2.9), (8.0, 2.0)])
+
+
+def test_a_person_who_has_stopped_on_their_way_back_from_the_limit_may_go_on_back():
+    way = WayCome(GeodesicMap(Environment([(0, 0), (30, 0), (30, 3), (0, 3)])), 1.3)
+    for x_m in (*range(1, 21), *range(19, 15, -1)):
+        way.forward((float(x_m), 1.5))
+    way.left_limit = (20.0, 1.5)
+    assert [way.leads_back((16.0, 1.5), [(x_m, 1.5)]) for x_m in (1.0, 29.0)] == [True, False]
