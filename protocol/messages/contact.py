@@ -76,8 +76,8 @@ class Advice(MessageBody, frozen=True, kw_only=True, tag="advice"):
     """About how long the person has to wait; null: unknown, or the advice is not ``wait``."""
     way: Annotated[tuple[Point, ...], msgspec.Meta(max_length=64)] = ()
     """With ``back``, the path from the person to the last position in contact, or away from a robot that has to leave a
-    door; empty: the person retraces their steps. With ``wait`` on stairs, the path to the landing where the person is
-    to wait; empty: wait here."""
+    door; empty: the person retraces their steps. With ``wait``, the path to the place where the person is to wait, on
+    a landing or out of a robot's way; empty: wait here."""
     valid_for_s: Seconds
     """The advice is void after this time, unless it has been repeated."""
     text: Text

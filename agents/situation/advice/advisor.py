@@ -21,9 +21,10 @@ from agents.role import Compute, Effect, Event, JobDone, Publish, Woken
 from agents.situation.advice.advice_words import PACES, REACTS_S
 from agents.situation.advice.breaks_ahead import AdviceRequest, BreaksAhead, MemberCourse
 from agents.situation.advice.given_advice import GivenAdvice
-from agents.situation.advice.rules import CRAWLS, IDLE_S, choose_advice
+from agents.situation.advice.rules import IDLE_S, STRANDED, choose_advice
 from agents.situation.advice.snapshot import AdviceSnapshot
 from agents.situation.advice.stairs_advice import warn_of_robot
+from agents.situation.advice.waiting import CRAWLS
 from agents.team.allegiance import Allegiance
 from agents.team.carried_routers import Asked, CarriedRouters
 from agents.team.direction import Direction
@@ -193,6 +194,8 @@ class Advisor:
             drives=drives, before=self._advice, has_robots=bool(self._team.robots),
             changed_s=last.now_s if self._given.since_s >= last.now_s else last.changed_s,
             freed_s=last.now_s if self._advice and PACES[self._advice.what] else last.freed_s,
+            risked_s=last.now_s if self._advice and self._advice.reason == STRANDED else last.risked_s,
+            promised_s=last.now_s if self._advice and self._advice.for_s is not None else last.promised_s,
             moved_s=now_s if any(one.speed_m_s for one in members) else last.moved_s,
             drove_s=now_s if drives else last.drove_s, late_s=now_s if late else last.late_s,
             router=self._carried.next_of(name), put_down_s=self._carried.last_down_s(name),

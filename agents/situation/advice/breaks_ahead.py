@@ -26,8 +26,9 @@ from planning.arrays import Floats
 from planning.environment.certain_sight import pulled_inside
 from planning.environment.connectivity import component_labels
 from planning.links.link_model import LinkModel
-from planning.paths.polyline import length, walk
+from planning.paths.polyline import distance, length, walk
 from planning.world.corrected_floor import frontier_distances_m
+from planning.world.doorways import find_doors
 from protocol.messages import Point
 
 MOMENTS_S: Final = np.array([0.4, 0.8, 1.2, 1.6, 2.2, 3.0, 4.0])
@@ -41,6 +42,9 @@ PLACED_M: Final = 2.5
 
 FRONTIER_M: Final = 1.5
 """Unexplored space that is so near to a person is where their next steps may lead."""
+
+DOOR_M: Final = 0.6
+"""A path that comes so near to the middle of a door leads through it."""
 
 AROUND_M, MOVED_M = 6.0, 1.0
 """A break lies within the first distance of where the person was thought to be. A shorter move than the second gains
@@ -176,6 +180,10 @@ class BreaksAhead:
         """Whether unexplored space is near. It may be the person's own shadow, which lasts while they stand."""
         frontier = self._roadmap.world.frontier
         return bool(len(frontier)) and float(frontier_distances_m(frontier, np.array([position]))[0]) < FRONTIER_M
+
+    def passes_door(self, path: Floats) -> bool:
+        """Whether a path (m, 2) leads through a door."""
+        return distance(path, find_doors(self._roadmap.world.likely).middles) < DOOR_M
 
     def spots_near(self, position: Point, within_m: float) -> Floats:
         """A position, and the spots of the floor to which the person has no farther to walk from it: (n, 2) metres."""

@@ -42,7 +42,14 @@ _ALONE, _STRANDED, _SILENT, _NO_BASE, _UNLED = (
         words.make_advice("wait", "no leader's advice arrives", words.UNLED),
     )
 )
-_NEWS: Final = words.NEEDED_ELSEWHERE, words.GIVEN_UP, words.AT_THE_END, words.OUT_OF_REACH, words.LATE
+_NEWS: Final = (
+    words.NEEDED_ELSEWHERE,
+    words.GIVEN_UP,
+    words.AT_THE_END,
+    words.OUT_OF_REACH,
+    words.LATE,
+    words.STEP_ASIDE,
+)
 
 
 class Device:

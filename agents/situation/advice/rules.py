@@ -6,7 +6,6 @@ import math
 from collections.abc import Callable, Iterator
 from typing import Final, TypeAlias
 
-import numpy as np
 from msgspec import structs
 
 from agents.gap_words import CLOSING, advise_at_gap, name_gap
@@ -16,26 +15,20 @@ from agents.situation.advice.pace_choice import choose_pace, choose_pace_by_radi
 from agents.situation.advice.router_request import ask_for_router
 from agents.situation.advice.snapshot import AdviceSnapshot
 from agents.situation.advice.stairs_advice import advise_at_stairs
-from agents.situation.advice.stepping_back import find_step_back
+from agents.situation.advice.stepping_back import COMES_M, find_step_back, list_passing
+from agents.situation.advice.waiting import SETTLED_S, await_robots, wait
 from agents.team.link_failure import GAINED_DB
-from agents.team.link_margins import AMPLE_DB, GOOD_DB
-from planning.paths.polyline import length
-from protocol.messages import Advice
+from agents.team.link_margins import AMPLE_DB, GOOD_DB, LinkFailure
+from planning.paths.polyline import head
+from protocol.messages import Advice, Point
 
 Rule: TypeAlias = Callable[[AdviceSnapshot], Iterator[Advice]]
-
-CRAWLS: Final = 0.15
-"""A person or robot that is no faster than this share of their speed counts as standing."""
-
-WALKS_M_S: Final = 0.5
-"""A person who is told to wait or turn back, and is so fast, has turned back."""
 
 HOLDS_S, SLOW_HOLDS_S = 0.7, 2.0
 """No milder advice follows within this time; within the second, if a measured link has slowed the person down."""
 
-IDLE_S, SETTLED_S, OVERDUE_S = 1.5, 4.0, 10.0
-"""Robots stand when none has moved for the first time, and have done all they can when none has been late or got on
-for the second. After the third, a person need not wait for robots that gain nothing."""
+IDLE_S: Final = 1.5
+"""Robots stand when none has moved for this time."""
 
 UNEXPLAINED_S: Final = 5.0
 """A gap that nobody can close may close by itself while no robot is missed. A person waits so long for that."""
@@ -48,6 +41,12 @@ PROMISED_DB: Final = 2.0
 
 PASSES_S: Final = 3.0
 """A failure that no place explains is over when the link has been ample for this time."""
+
+STRANDED_S, TRIES_S = 15.0, 6.0
+"""A person who has stood at the limit for the first time may have no other way. If their link has only come close to
+breaking there, they may try it, and have the second time to reach the place."""
+
+STRANDED: Final = "the person has not turned back, and their link has not broken for long here"
 
 
 def door(now: AdviceSnapshot) -> Iterator[Advice]:
@@ -64,7 +63,7 @@ def gap(now: AdviceSnapshot) -> Iterator[Advice]:
     text, for_s = advise_at_gap(found), found.closes_in_s if found.closers and not found.is_assumed else None
     request = now.request
     if now.is_held:
-        yield _await_robots(now, name_gap(found))
+        yield await_robots(now, name_gap(found))
     elif request and request.links.radio and for_s and now.goals and request.cover(now.goals) < COVERED:
         way = now.breaks.way_back(request.position, found.position)
         yield make_advice("back", f"{name_gap(found)}, and may lose the person", words.FOLLOW, way=way)
@@ -92,18 +91,40 @@ def failed_link(now: AdviceSnapshot) -> Iterator[Advice]:
     is_repeated = len(failure.breaks_s) > 1 and now.in_contact and failure.place is not None
     if not is_repeated and (now.margin_db is None or now.freed_s > failure.stopped_s):
         return
+    is_stranded = now.before is not None and now.before.is_at_limit and now.now_s >= failure.stopped_s + STRANDED_S
+    if not failure.breaks_s and (is_stranded or now.now_s < now.risked_s + TRIES_S):
+        if is_stranded or failure.state != "holds":
+            yield make_advice("slow", STRANDED, words.RISKY)
+        return
     if failure.state == "failing" and now.margin_db is not None:
         yield make_advice("back", "the person's link is failing")
         return
+    yield from _await_gain(now, failure, is_repeated=is_repeated)
+
+
+def _await_gain(now: AdviceSnapshot, failure: LinkFailure, *, is_repeated: bool) -> Iterator[Advice]:
+    """The advice for a person whom a failure has stopped, and whose link holds again; none if they may go on."""
     gained_db, promised_db, is_open = now.breaks.expect_gains(now.request, failure, now.goals)
     has_passed = (is_open or not failure.has_broken) and now.now_s > failure.weak_s + PASSES_S
     # After a second break, only a robot that has arrived is reason to try again. Another may be waiting for the person.
     has_gained = gained_db >= GAINED_DB and not (is_repeated and now.drives)
     is_mended = (has_gained or (has_passed and not is_repeated)) and (now.margin_db or 0.0) >= GOOD_DB
-    if not is_mended or (promised_db >= PROMISED_DB and now.drives):
-        how = "has broken twice" if is_repeated else "has broken" if failure.has_broken else "has been weak"
-        helps = promised_db >= PROMISED_DB or gained_db >= GAINED_DB
-        yield _await_robots(now, f"the person's link {how} here", failure.stopped_s, helps=helps)
+    if is_mended and not (promised_db >= PROMISED_DB and now.drives) and not _would_meet(now, failure.place):
+        return
+    how = "has broken twice" if is_repeated else "has broken" if failure.has_broken else "has been weak"
+    helps = promised_db >= PROMISED_DB or gained_db >= GAINED_DB
+    advice = await_robots(now, f"the person's link {how} here", failure.stopped_s, helps=helps)
+    if advice.is_at_limit and not failure.has_broken and now.has_robots:  # the reserve is there to be spent
+        advice = make_advice("slow", "the person's link is weak, and no relay can move up", words.RISKY)
+    yield advice
+
+
+def _would_meet(now: AdviceSnapshot, place: Point | None) -> bool:
+    """Whether a person who set off for a place would meet a robot in a door, and stop it there."""
+    if now.request is None or place is None or now.now_s >= now.drove_s + SETTLED_S:
+        return False
+    paths = list_passing(now.breaks, now.request, now.goals, place).values()
+    return any(now.breaks.passes_door(head(one, COMES_M)) for one in paths)
 
 
 def stairs(now: AdviceSnapshot) -> Iterator[Advice]:
@@ -126,7 +147,7 @@ def contact(now: AdviceSnapshot) -> Iterator[Advice]:
     """A person without contact waits. One whom no robot sees goes back, once the robots have had their turn."""
     if now.in_contact or (now.request is None and now.margin_db is None):
         return
-    yield _wait(now, "the chain is broken")
+    yield wait(now, "the chain is broken")
     is_astray = now.margin_db is None and now.request and not now.request.person.ranged_by
     if is_astray and now.request and now.failure and now.now_s > now.failure.began_s + IDLE_S:
         chosen = choose_return(now.breaks, now.request, now.failure.place)
@@ -156,11 +177,11 @@ def forecast(now: AdviceSnapshot) -> Iterator[Advice]:
     if counsel != "wait":
         yield make_advice(counsel, reason, words.RISKY if is_risky else "")
     elif not now.is_held and (now.margin_db is not None or (now.spares >= 0 and now.now_s <= now.moved_s + IDLE_S)):
-        yield _wait(now, reason)
+        yield wait(now, reason)
     elif not now.is_held and now.spares + now.breaks.is_at_frontier(request.position) > 0:
         yield make_advice("slow", reason, words.RISKY)  # if the person moves on, a spare may come, or the floor grow
     else:
-        yield _await_robots(now, reason, now.changed_s, helps=now.spares >= 0)
+        yield await_robots(now, reason, now.changed_s, helps=now.spares >= 0)
 
 
 def steadiness(now: AdviceSnapshot) -> Iterator[Advice]:
@@ -186,38 +207,3 @@ def choose_advice(now: AdviceSnapshot) -> Advice | None:
     if advice and now.warning and advice.source not in ("door", "gap"):  # a device shows a time in place of the text
         return structs.replace(advice, text=f"{now.warning} {advice.text}", for_s=None)
     return advice
-
-
-def _await_robots(now: AdviceSnapshot, reason: str, since_s: float = 0.0, *, helps: bool = False) -> Advice:
-    """For a person who cannot go on since some time. ``helps``: the robots will improve that by reaching their goals.
-
-    Only this function finds the team at its limit. A person who may turn back keeps that choice while robots follow.
-    """
-    if not now.has_robots:
-        is_sure = (now.before and now.before.is_at_limit) or now.now_s >= since_s + SETTLED_S
-        if not is_sure and (now.margin_db or 0.0) >= AMPLE_DB:  # a router may just have come back
-            return make_advice("wait", reason)
-        return structs.replace(make_advice("wait", reason, words.OUT_OF_REACH), is_at_limit=True)
-    if now.is_held:
-        return make_advice("wait", f"{reason}, and an operator holds the robots", words.AT_THE_END)
-    was_at_limit = now.before is not None and now.before.is_at_limit
-    if (was_at_limit and not now.late) or now.now_s >= max(since_s, now.late_s, now.drove_s) + SETTLED_S:
-        advice = make_advice("wait", f"{reason}, and no relay can move up", words.AT_THE_END)
-        return structs.replace(advice, is_at_limit=True)
-    reason += f", and {min(now.late)} has yet to arrive" if now.late else ""
-    is_overdue = now.now_s >= max(since_s, now.drove_s if helps else since_s) + OVERDUE_S
-    was_late = now.before is not None and now.before.text == words.LATE
-    has_turned = (was_at_limit or was_late) and math.hypot(*now.velocity) >= WALKS_M_S
-    if has_turned or (is_overdue and (now.late or now.drives or was_late)):
-        return make_advice("wait", reason, words.LATE)
-    return _wait(now, reason) if helps else make_advice("wait", reason)
-
-
-def _wait(now: AdviceSnapshot, reason: str) -> Advice:
-    """The advice names a time only while robots get on."""
-    members = now.request.members if now.request and now.drives else ()
-    crawl_m_s = CRAWLS * now.request.robot_speed_m_s if now.request else 0.0
-    if not (drives_s := [length(np.array(one.path)) / one.speed_m_s for one in members if one.speed_m_s > crawl_m_s]):
-        return make_advice("wait", reason)
-    for_s = round(float(np.median(drives_s)), 1)
-    return make_advice("wait", reason, words.describe_wait(for_s), for_s)

@@ -53,6 +53,10 @@ class AdviceSnapshot:
     """The time of the snapshot that first led to that advice."""
     freed_s: float = -math.inf
     """When the person was last allowed to walk on."""
+    risked_s: float = -math.inf
+    """When they were last allowed to try a place where their link has failed."""
+    promised_s: float = -math.inf
+    """When the advice last named a time at which robots will help."""
     moved_s: float = -math.inf
     drove_s: float = -math.inf
     late_s: float = -math.inf

@@ -1,13 +1,17 @@
-"""Where a person is sent who has cornered a robot in a door. The way that they came may lead through that door."""
+"""Where a person is sent who is in a robot's way. Positions are metres in the map frame."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Final
 
 import numpy as np
 
+from agents.situation.advice.breaks_ahead import AdviceRequest, BreaksAhead
+from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
+from planning.paths.polyline import distance, distances, head
 from protocol.messages import Point
 
 _STEPS_M: Final = np.outer((1.5, 0.75), np.exp(2.0j * np.pi * np.arange(16) / 16)).ravel()
@@ -15,12 +19,49 @@ _STEPS_M: Final = np.outer((1.5, 0.75), np.exp(2.0j * np.pi * np.arange(16) / 16
 BEYOND: Final = 1.3
 """The floor has to be free for so many times the length of a step, which leaves room for the body."""
 
+COMES_M, IN_THE_WAY_M = 4.0, 1.3
+"""A person is in a robot's way if so many metres of its path lead so near to them."""
+
+ASIDE_M, CLEAR_M, COVERED = 4.0, 1.8, 0.8
+"""A person steps aside by at most the first distance, to the second from that path, and keeps this chance of cover."""
+
 
 def find_step_back(floor: Environment, person: Point, robot: Point) -> tuple[Point, ...]:
-    """The short straight path that takes a person farthest from a robot; empty if there is none. Metres, map frame."""
+    """The short straight path that takes a person farthest from a robot in a door; empty if there is none.
+
+    The way that they came may lead through that door.
+    """
     start, steps = pulled_inside(floor, np.array([person]))[0], np.column_stack([_STEPS_M.real, _STEPS_M.imag])
     ends = start + steps[np.asarray(floor.line_of_sight(start, start + BEYOND * steps))]
     if not len(ends):
         return ()
     x, y = ends[np.hypot(*(ends - robot).T).argmax()].tolist()
     return person, (x, y)
+
+
+def list_passing(
+    breaks: BreaksAhead, request: AdviceRequest, goals: Sequence[Point], position: Point
+) -> dict[int, Floats]:
+    """The row in ``request.members`` of each robot that has to pass a position soon → its path (m, 2) to its goal."""
+    found = {}
+    for row, (member, goal) in enumerate(zip(request.members[1:], goals, strict=False), 1):
+        if goal != (start := member.path[0]) and request.links.sight.space.distance_m(start, position) < COMES_M:
+            path = np.array(breaks.way_back(start, goal))
+            if distance(head(path, COMES_M), [position]) < min(IN_THE_WAY_M, distance(path[:1], [position])):
+                found[row] = path
+    return found
+
+
+def find_step_aside(breaks: BreaksAhead, request: AdviceRequest, paths: Sequence[Floats]) -> tuple[Point, ...]:
+    """The person's path to the nearest covered spot beside some paths of robots; empty if there is none.
+
+    A spot behind a robot does not count, because a corridor may leave the person no room to get there.
+    """
+    position, radios = request.position, np.array([one.path[0] for one in request.members])
+    spots = breaks.spots_near(position, ASIDE_M)
+    for path in paths:
+        spots = spots[(distances(path, spots) >= CLEAR_M) & (distances(path[:1], spots) > distances([position], spots))]
+    if not len(spots) or not len(spots := spots[request.belief.cover(radios, spots).max(axis=0) >= COVERED]):
+        return ()
+    x, y = spots[np.hypot(*(spots - position).T).argmin()].tolist()
+    return breaks.way_back(position, (x, y))

@@ -3,19 +3,22 @@
 import math
 from dataclasses import replace
 
+import numpy as np
 import pytest
+import shapely
 
 from agents.peer.composition import Casting
-from agents.situation.advice.advice_words import AT_THE_END, LATE
+from agents.situation.advice.advice_words import AT_THE_END, LATE, RISKY, STEP_ASIDE
 from agents.situation.advice.breaks_ahead import AdviceRequest, BreaksAhead, MemberCourse
 from agents.situation.advice.rules import choose_advice
 from agents.situation.advice.snapshot import AdviceSnapshot
-from agents.team.link_failure import follow_failure
+from agents.team.link_failure import follow_failure, locate_particles
 from agents.tracking.target import Target
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from protocol.messages import Gap
 from tests.missions import make_mission
+from tests.planning.buildings.houses import house
 
 CORNER = Environment([(0, 0), (24, 0), (24, 20), (21, 20), (21, 3), (0, 3)])
 BASE, ROBOT, POST, PERSON = (1.0, 1.5), (3.0, 1.5), (22.5, 1.5), (21.5, 3.0)
@@ -105,6 +108,86 @@ def test_with_all_robots_at_their_posts_the_limit_stands_until_the_person_has_le
     assert {look(now_s, 25.0, ROBOT) for now_s in range(5, 55, 5)} == {"limit"}
     assert look(52.0, 25.0, ROBOT, person=(14.0, 1.5)) == "limit", "only the track has jumped"
     assert look(55.0, 30.0, ROBOT, person=(12.0, 1.5)) == "go"
+
+
+def test_a_link_that_has_only_been_weak_is_no_limit(advise, look):
+    assert [look(0.0, 5.0, ROBOT), look(2.0, 6.0, ROBOT)] == ["wait", "wait"], "the robots get their time to move up"
+    assert advise(5.0, 6.0, ROBOT).text == RISKY
+    assert look(6.0, 1.0, ROBOT, freed_s=5.5) == "back"
+
+
+@pytest.mark.parametrize(("fails_until_s", "then"), [(1.0, "slow"), (2.0, "limit")])
+def test_a_person_who_does_not_turn_back_may_try_a_place_without_a_long_break(advise, look, fails_until_s, then):
+    for now_s in (0.0, fails_until_s):
+        look(now_s, 1.0, ROBOT)
+    limit = advise(8.0, 25.0, ROBOT)
+    assert limit.is_at_limit and look(18.0, 25.0, ROBOT, before=limit) == then
+    tried = [look(now_s, 1.0, ROBOT, before=None, risked_s=18.0) for now_s in (20.0, 21.5)]
+    assert tried == ["slow" if then == "slow" else "back", "back"]
+
+
+def test_robots_that_arrive_after_a_long_drive_are_not_called_late(advise):
+    useless = (5.0, 1.5)
+    advise(0.0, -math.inf, ROBOT, POST)
+    assert advise(20.0, 25.0, ROBOT, useless, drives=True, promised_s=19.0).text == "Wait here."
+    assert advise(30.0, 25.0, ROBOT, useless, drives=True).text == LATE
+    assert advise(31.0, 25.0, useless, drives=True).text == "Wait here."
+
+
+def test_a_person_in_a_robots_way_steps_aside_and_waits_there(advise, look):
+    person, behind, goal = (21.3, 2.7), (19.5, 2.5), (21.4, 9.0)
+    look(0.0, -math.inf, behind, person=person)
+    told = advise(1.0, 25.0, behind, goal, person=person, drives=True)
+    assert (told.what, told.text, told.way[0]) == ("wait", STEP_ASIDE, person)
+    aside = told.way[-1]
+    assert shapely.LineString([behind, (21.0, 3.0), goal]).distance(shapely.Point(aside)) > 1.5
+    assert CORNER.sees(aside, behind)
+    there = advise(4.0, 25.0, behind, goal, person=aside, drives=True, before=told)
+    assert (there.what, there.way) == ("wait", ())
+    assert look(12.0, 40.0, goal, person=aside, before=there) == "go"
+
+
+def test_a_person_who_cannot_step_aside_walks_on_ahead_of_a_robot_that_they_hold_up(advise):
+    person, behind = (12.0, 1.5), (10.0, 1.5)
+    advise(0.0, -math.inf, behind, (20.0, 1.5), person=person)
+    told = [advise(now_s, 9.0, behind, (20.0, 1.5), person=person) for now_s in (2.0, 5.0)]
+    assert [one.text for one in told] == ["Wait here.", RISKY] and "has to pass the person" in told[1].reason
+
+
+def test_a_person_lets_a_robot_through_a_door_first():
+    rooms = Environment(
+        [(0, 0), (9, 0), (9, 4), (9.2, 4), (9.2, 0), (20, 0), (20, 9), (9.2, 9), (9.2, 5), (9, 5), (9, 9), (0, 9)]
+    )
+    base, door, goal = (1.0, 4.5), (9.3, 4.5), (11.0, 4.5)
+    radio = RadioModel(model="path-loss", links="radio", wall_db=18.0)
+    roadmap = Casting(make_mission(base, (7.5, 7.0), [(2.0, 1.0)], radio=radio), rooms).roadmap
+    failure = follow_failure(None, 0.0, door, (base, (2.0, 1.0)), rooms.space, 0.0)._replace(state="holds")
+
+    def advise(robot):
+        request = AdviceRequest(
+            person=Target(name="agent", announced_path=((7.5, 7.0),)), walked_m=0.0, pace=0.0, reacts_s=0.9,
+            robot_speed_m_s=0.3, members=[MemberCourse((base,)), MemberCourse((robot,))],
+            links=roadmap.briefing.radio.nominal_links(rooms),
+        )  # fmt: skip
+        now = AdviceSnapshot(
+            now_s=30.0, breaks=BreaksAhead(roadmap, roadmap.team.first_person), request=request, margin_db=40.0,
+            failure=failure, late=["robot1"], goals=[goal], late_s=30.0, drove_s=28.0,
+        )  # fmt: skip
+        return choose_advice(now).what
+
+    assert [advise((8.5, 4.5)), advise((9.9, 4.5))] == ["wait", "go"]
+
+
+def test_a_person_keeps_the_choice_to_turn_back_while_robots_promise_nothing(advise):
+    advise(0.0, -math.inf, ROBOT)
+    limit = advise(9.0, 25.0, ROBOT)
+    assert limit.is_at_limit and advise(9.5, 25.0, ROBOT, (5.0, 1.5), before=limit).text == LATE
+
+
+def test_particles_on_two_storeys_are_as_far_apart_as_they_are_from_above():
+    floor = house()
+    places = np.array([floor.building.place((x_m, 6.0), layer) for x_m, layer in [(2.0, 0)] * 6 + [(5.0, 1)] * 4])
+    assert locate_particles(places, floor.space) == ((2.0, 6.0), pytest.approx(3.0))
 
 
 def test_a_robot_that_is_held_up_is_no_limit_and_nobody_waits_for_it_for_ever(advise):
