@@ -43,8 +43,8 @@ PASSES_S: Final = 3.0
 """A failure that no place explains is over when the link has been ample for this time."""
 
 STRANDED_S, TRIES_S = 15.0, 6.0
-"""A person who has stood at the limit for the first time may have no other way. If their link has only come close to
-breaking there, they may try it, and have the second time to reach the place."""
+"""A person who still stands at the limit after ``STRANDED_S`` may have no other way. If their link has failed there
+only briefly, they may try that place again, and have ``TRIES_S`` to reach it."""
 
 STRANDED: Final = "the person has not turned back, and their link has not broken for long here"
 

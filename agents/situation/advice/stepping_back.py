@@ -23,7 +23,8 @@ COMES_M, IN_THE_WAY_M = 4.0, 1.3
 """A person is in a robot's way if so many metres of its path lead so near to them."""
 
 ASIDE_M, CLEAR_M, COVERED = 4.0, 1.8, 0.8
-"""A person steps aside by at most the first distance, to the second from that path, and keeps this chance of cover."""
+"""A person steps aside by at most ``ASIDE_M``, to a spot that is at least ``CLEAR_M`` from the robot's path, and that
+the radios cover with at least the chance ``COVERED``."""
 
 
 def find_step_back(floor: Environment, person: Point, robot: Point) -> tuple[Point, ...]:

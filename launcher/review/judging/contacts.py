@@ -28,7 +28,7 @@ STANDING_M_S: Final = 0.05
 
 
 class Overlap(msgspec.Struct, frozen=True, kw_only=True):
-    """Two peers whose discs overlapped."""
+    """Two peers whose bodies overlapped."""
 
     peers: tuple[str, str]
     episodes: int
@@ -36,7 +36,7 @@ class Overlap(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class AgentContacts(msgspec.Struct, frozen=True, kw_only=True):
-    """Overlaps of robots and agent, told apart by who moved towards whom when the discs began to overlap."""
+    """Overlaps of robots and agent, told apart by who moved towards whom when the bodies began to overlap."""
 
     robot_drove: tuple[Overlap, ...] = ()
     """The robot moved towards the agent, whatever the agent did."""
@@ -68,7 +68,7 @@ def find_overlaps(
     lengths_s: Floats,
     building: Building | None = None,
 ) -> Iterator[Overlap]:
-    """Find pairs of robots and agent whose discs certainly overlapped. The base station takes no room.
+    """Find pairs of robots and agent whose bodies certainly overlapped. The base station takes no room.
 
     Two persons who touch are none of the team's doing, and are left out.
 
