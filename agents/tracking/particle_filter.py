@@ -176,7 +176,7 @@ class ParticleFilter:
             target: the feasible set.
             heard: the latest ranges; those since the last estimate count.
             silent: (k, 2) float, metres: positions of the peers that have asked in vain twice.
-            allows: says which of some positions (n, 2) agree with a barometer.
+            allows: says which of some positions (n, 2) agree with a barometer, and with the feasible set.
             signals: how well the members hear the person's radio.
             empty: what a recent scan shows.
 

@@ -32,7 +32,7 @@ from agents.tracking.sightings import Sightings
 from agents.tracking.standing import WINDOW_S, StandingWatch
 from agents.tracking.target import Glance, Target
 from agents.tracking.track import ParticleTrack
-from planning.arrays import Floats
+from planning.arrays import Bools, Floats
 from planning.world.world import World
 from protocol.messages import Point, State
 
@@ -306,12 +306,19 @@ class RangedTracker:
         silent = [position for name in asking if (position := self._position_of(name)) is not None]
         before = self.track if self._standby is None else self._filter.begin(self._standby)
         self._standby = None
-        allows = None if self._height is None else partial(self._height.allows, now_s=time_s)
+        # Silence alone would keep the particles behind the wrong wall. A worn tag's filter renews them instead.
+        shape = None if self._has_tag or estimate.seen_by(time_s) else estimate.state_at(time_s).region
+        allows = partial(self._allows, shape, time_s)
         eyes = np.reshape(silent, (-1, 2))
         signals = self.signals() if len(estimate.seen_by(time_s)) < 2 else None
         if empty is not None and before is not None and before.time_s == self._sighted_s:
             before = self._filter.on_floor(self.sightings.rewind(before))
         self._follow(self._filter.follow(before, region, estimate.latest(time_s), eyes, allows, signals, empty), region)
+
+    def _allows(self, shape: shapely.Geometry | None, time_s: float, places: Floats) -> Bools:
+        """Which positions (n, 2) agree with the barometers, and lie in a feasible set if one is given."""
+        inside = np.ones(len(places), np.bool_) if shape is None else shapely.contains_xy(shape, *places.T)
+        return np.asarray(inside if self._height is None else inside & self._height.allows(places, time_s))
 
     def _follow(self, track: ParticleTrack, region: TargetSet) -> None:
         time_s = region.time_s
