@@ -88,7 +88,9 @@ class SteeredRobot:
             self._seat.teammates.hear(event.envelope.sender, state.position, state.driving, now_s)
             self._seat.strangers.hear(event.envelope.sender, state, now_s)
         elif isinstance(event, Woken) and now_s >= self.next_s - EARLY_S:
-            if self.said is not None and now_s < self._steered_s + 0.5 * self._period_s:
+            # A step between two reports would let go of ground, and claim more, without telling anybody.
+            is_due = self._report.is_body_due(now_s) and now_s >= self._steered_s + 0.5 * self._period_s
+            if self.said is not None and not is_due:
                 return self._report.due(now_s, self.said)  # only a heartbeat is due
             return self.steer(event, now_s)
         return ()

@@ -63,6 +63,10 @@ class SelfReport:
         control_s, heartbeat_s = self._control.next_s, self._heartbeat.next_s
         return control_s if control_s < heartbeat_s else heartbeat_s
 
+    def is_body_due(self, now_s: float) -> bool:
+        """Whether a report of the body is due, and not only a heartbeat."""
+        return now_s >= self._control.next_s - EARLY_S
+
     def due(
         self, now_s: float, body: State | Intent, *, urgent: bool = False, silent: bool = False, calm: bool = False
     ) -> list[Effect]:

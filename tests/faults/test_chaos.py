@@ -13,7 +13,9 @@ from msgspec import structs
 
 from agents.peer.composition import Casting
 from agents.records import TermChange
+from agents.role import Publish
 from agents.simulated.scenery import Scenery, Thing
+from agents.steering.steered_robot import SteeredRobot
 from launcher.describe.scenario_file.fault_timetable import Clock, Kill, Loss, Partition
 from launcher.review.trace.leader_terms import find_leader_terms
 from launcher.simulate.rules.person_rules import PersonRules
@@ -122,6 +124,19 @@ def test_robots_that_steer_themselves_retreat_and_break_no_rule(seed: int, ends_
     verdict = run_chaos(case)
     assert verdict.broken is None, verdict.trace()
     assert verdict.went_back
+
+
+def test_a_robot_reports_each_step_although_its_heartbeats_fall_between_them(monkeypatch):
+    """Otherwise a robot that leads grants ground which it has let go of in secret."""
+    steps, steer = [], SteeredRobot.steer
+
+    def note(robot, woken, now_s):
+        steps.append(steer(robot, woken, now_s))
+        return steps[-1]
+
+    monkeypatch.setattr(SteeredRobot, "steer", note)
+    assert run_chaos(structs.replace(draw_steered_case(16), ends_s=13.0)).broken is None
+    assert steps and all(any(isinstance(effect, Publish) for effect in step) for step in steps)
 
 
 def test_some_missions_have_all_features_at_once() -> None:
