@@ -36,7 +36,9 @@ def build_steered_robot(
         briefing, name, lambda: team_map.tables, held, watched, needs_scans=own.scanner, measure=measure,
         put_down=lambda: placed if orders.latest is None else placed + orders.latest.nodes,
     )  # fmt: skip
-    robot = SteeredRobot(own, rates, name, seat, direction, silences, orders, lambda: team_map.revision, now_s)
+    robot = SteeredRobot(
+        own, rates, name, seat, direction, silences, orders, lambda: team_map.revision, now_s, reports.pass_on
+    )
     bodies = KnownBodies(team, rates, briefing.radio, name, reports, [one.located for one in senses])
     surveyor = Surveyor(own, lambda: team_map.tables, bodies, seat.scans, robot, observe, lambda: seat.strangers.names)
     return robot, surveyor

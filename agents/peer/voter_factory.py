@@ -133,7 +133,13 @@ class VoterBuilder:
         starts = {one.name: one.start if one.announces and radio.is_relayed else None for one in team.persons.values()}
         space = factory.atlas.roadmap.world.free.space
         self.orders = orders = StandingOrders(allegiance, began_s)
-        self.reports = reports = LatestReports(allegiance, team.first_person.name, crew=starts, space=space)
+        self.reports = reports = LatestReports(
+            allegiance,
+            team.first_person.name,
+            crew=starts,
+            space=space,
+            staged_robots=() if self.steers else team.robots,
+        )
         self.carried = CarriedRouters(team)
         self.routers = RouterContact(team, name, lambda: self.carried.names) if team.routers else None
         self.team_map = TeamMap(factory.atlas, allegiance, reports, orders.book)

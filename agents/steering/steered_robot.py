@@ -6,7 +6,7 @@ import math
 from collections.abc import Callable, Iterable
 from typing import Final
 
-from msgspec import structs
+from msgspec import UNSET, structs
 
 from agents.briefing import Rates, RobotTraits
 from agents.records import LogLine, Obeyed, Weighed
@@ -14,6 +14,7 @@ from agents.rhythm import EARLY_S, Rhythm
 from agents.role import Effect, Event, Heard, Record, Woken
 from agents.steering.driver_seat import DriverSeat, PartView
 from agents.team.direction import Direction, Directive
+from agents.team.latest_reports import PassOn
 from agents.team.self_report import SelfReport
 from agents.team.silences import Silences
 from agents.team.standing_orders import StandingOrders
@@ -45,6 +46,7 @@ class SteeredRobot:
         orders: the leader's orders; the leader may be this robot.
         revision: returns that of the map in force.
         now_s: the present time.
+        pass_on: returns the last reports of silent peers.
     """
 
     hears = frozenset({"state"})
@@ -60,7 +62,9 @@ class SteeredRobot:
         orders: StandingOrders,
         revision: Callable[[], MapRevision],
         now_s: float,
+        pass_on: PassOn = lambda _: UNSET,
     ) -> None:
+        self._pass_on = pass_on
         self.state: State | None = None
         """The robot's last report; None while it has no pose."""
         self.said: State | None = None
@@ -114,6 +118,7 @@ class SteeredRobot:
             obeying=None if latest is None else latest.authority,
             map_revision=self._revision(),
             person_at=self.person_at,
+            passed_on=self._pass_on(now_s),
             heading_rad=round(woken.heading_rad, 2) if self._has_footprint and woken.heading_rad is not None else None,
         )
         self.state = None if woken.lost else state

@@ -73,6 +73,7 @@ class BaseStation:
             obeying=None if latest is None else latest.authority,
             map_revision=self._revision(),
             ground=self._ground(),
+            passed_on=self._reports.pass_on(now_s),
         )
         effects = self._report.due(now_s, state, calm=self._orders.is_calm(now_s))
         if any(isinstance(effect, Record) for effect in effects):

@@ -1,25 +1,35 @@
 """The latest reports: what each peer said last. So a new leader knows at once where everybody is.
 
 Peers repeat all that stands: ``state`` and ``intent`` at the control rate, orders several times a second. So a peer
-that joins late or loses messages knows everything within a second, without asking.
+that joins late or loses messages knows everything within a second, without asking. A peer that has fallen silent
+repeats nothing, so the voters pass on its last report: the leader may have been cut off when that was sent.
 """
 
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from itertools import pairwise, takewhile
-from typing import Final
+from typing import Final, TypeAlias
 
 import msgspec
 
 from agents.role import Effect, Event, Heard, Woken
 from agents.team.allegiance import Allegiance
 from planning.space import ONE_FLOOR, Space
-from protocol.messages import Intent, Point, State
+from protocol.messages import Intent, LastReport, Point, State, Term
 
 MOST_WAYPOINTS: Final = 1000
 """Waypoints remembered of the way that each robot has come; it says far fewer."""
+
+PASSES_S, SILENT_S = 3.0, 1.0
+"""For so long after a change of leader, a voter passes on the last reports of robots that are silent for so long."""
+
+MOST_PASSED: Final = 64
+"""A ``state`` has room for so many of them."""
+
+PassOn: TypeAlias = Callable[[float], "tuple[LastReport, ...] | msgspec.UnsetType"]
+"""Returns the field ``passed_on`` for a ``state`` at a time."""
 
 
 class Known(msgspec.Struct, frozen=True):
@@ -27,6 +37,7 @@ class Known(msgspec.Struct, frozen=True):
 
     body: State | Intent
     incarnation: int
+    sequence: int = 0
 
 
 class LatestReports:
@@ -38,6 +49,7 @@ class LatestReports:
         start: where that person is assumed to be until they are heard, if radio may not reach them there.
         crew: the name of each person → such a start.
         space: of the positions.
+        staged_robots: the robots of a team that drives in stages. Reserved areas keep other robots apart.
     """
 
     hears = frozenset({"state", "intent"})
@@ -50,8 +62,11 @@ class LatestReports:
         start: Point | None = None,
         crew: Mapping[str, Point | None] | None = None,
         space: Space = ONE_FLOOR,
+        staged_robots: Collection[str] = (),
     ) -> None:
-        self._space = space
+        self._space, self._staged_robots = space, staged_robots
+        self._followed: tuple[Term | None, float] = None, -math.inf
+        """The term that this peer follows, and since when."""
         self._allegiance, self._is_there = allegiance, allegiance.is_there
         self._agent, self._starts = agent, {agent: start, **(crew or {})}
         self._known: dict[str, Known] = {}
@@ -74,16 +89,57 @@ class LatestReports:
                 if isinstance(body, State):
                     if body.hears is not None:
                         self._hears[peer] = frozenset(body.hears)
+                    for report in body.passed_on or ():
+                        self._take_passed(report, now_s)
                     if body.lost:
                         self._lost.add(peer)
                         return ()
                     if self._lost:
                         self._lost.discard(peer)
                     self._follow(peer, body)
-                self._known[peer], self._reported_s[peer] = Known(body, event.envelope.incarnation), now_s
+                self._known[peer] = Known(body, event.envelope.incarnation, event.envelope.sequence)
+                self._reported_s[peer] = now_s
         elif isinstance(event, Woken):
             self._own = None if event.hears is None else frozenset(event.hears)
         return ()
+
+    def pass_on(self, now_s: float) -> tuple[LastReport, ...] | msgspec.UnsetType:
+        """The last reports of silent peers, for the ``state`` that this peer sends now."""
+        if (followed := self._allegiance.followed) != self._followed[0]:
+            self._followed = followed, now_s
+        silent = [person for person in self._starts if person in self._known and self.body(person) is None]
+        if now_s < self._followed[1] + PASSES_S:
+            silent += [one for one in self._staged_robots if self._reported_s.get(one, now_s) < now_s - SILENT_S]
+        return tuple(self._sum_up(peer, now_s) for peer in silent[:MOST_PASSED]) or msgspec.UNSET
+
+    def _sum_up(self, peer: str, now_s: float) -> LastReport:
+        known, body = self._known[peer], self._known[peer].body
+        obeying, progress = (body.obeying, body.progress) if isinstance(body, State) else (None, None)
+        return LastReport(
+            peer=peer, incarnation=known.incarnation, sequence=known.sequence,
+            age_s=round(max(now_s - self._reported_s[peer], 0.0), 2), position=body.position, velocity=body.velocity,
+            mode=body.mode, path=body.path, behind=self.behind(peer), obeying=obeying, progress=progress,
+        )  # fmt: skip
+
+    def _take_passed(self, last: LastReport, now_s: float) -> None:
+        """Take a report that another voter passes on, if it is a later one of a peer that is not heard here."""
+        peer, known = last.peer, self._known.get(last.peer)
+        if peer == self._allegiance.name or self.body(peer) is not None:
+            return
+        if known is not None and (known.incarnation, known.sequence) >= (last.incarnation, last.sequence):
+            return
+        body: State | Intent
+        if peer in self._starts:
+            body = Intent(position=last.position, velocity=last.velocity, mode=last.mode, path=last.path)
+        elif peer in self._staged_robots:
+            self._behind[peer] = last.behind[:MOST_WAYPOINTS]
+            body = State(
+                position=last.position, velocity=last.velocity, mode=last.mode, path=last.path, obeying=last.obeying,
+                progress=last.progress,
+            )  # fmt: skip
+        else:
+            return
+        self._known[peer], self._reported_s[peer] = Known(body, last.incarnation, last.sequence), now_s - last.age_s
 
     def _follow(self, robot: str, now: State) -> None:
         """Note the way that a robot has come: what it says of it now and then, and what it has passed since."""

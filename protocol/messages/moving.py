@@ -22,6 +22,7 @@ from protocol.messages.wire_types import (
     Name,
     Point,
     RoleName,
+    Seconds,
     Share,
     Text,
     Vector,
@@ -92,6 +93,33 @@ class DrivingReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=Tru
     """The ``reason`` of that task."""
 
 
+class LastReport(msgspec.Struct, frozen=True, kw_only=True):
+    """The last ``state`` or ``intent`` of a silent peer, passed on by a voter in case the leader has missed it."""
+
+    peer: Name
+    """The silent robot or person."""
+    incarnation: Count
+    """The ``incarnation`` in the envelope of that message."""
+    sequence: Count
+    """The ``sequence`` in the envelope of that message."""
+    age_s: Seconds
+    """Seconds since that message was received."""
+    position: Point
+    """The peer's position in that message."""
+    velocity: Vector
+    """The peer's velocity in that message."""
+    mode: Mode
+    """What the peer was doing."""
+    path: tuple[Point, ...] = ()
+    """The peer's remaining path."""
+    behind: tuple[Point, ...] = ()
+    """The path that a robot has travelled, latest position first."""
+    obeying: Authority | None = None
+    """The latest order that a robot had received."""
+    progress: Progress | None = None
+    """How far a robot had come in the motion that the leader had planned for all robots."""
+
+
 class State(MessageBody, frozen=True, kw_only=True, tag="state"):
     """The position and the activity of a robot or the base station."""
 
@@ -148,6 +176,10 @@ class State(MessageBody, frozen=True, kw_only=True, tag="state"):
     sightings: Annotated[tuple[Sighting, ...], msgspec.Meta(max_length=64)] = ()
     """What the robot's scanner shows in the areas where unreachable teammates were last allowed to drive. Empty if the
     robot has scanned no such area, or if the team drives only under an elected leader."""
+    passed_on: Annotated[tuple[LastReport, ...], msgspec.Meta(max_length=64)] | msgspec.UnsetType = msgspec.UNSET
+    """The last reports of silent persons who announce their routes. If the scenario sets ``planning.motion`` to
+    ``"stages"``, it also has those of silent robots, for 3 s after a change of leader. The field is missing if there
+    are none."""
 
 
 class Intent(MessageBody, frozen=True, kw_only=True, tag="intent"):

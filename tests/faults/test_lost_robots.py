@@ -10,7 +10,7 @@ from agents.team.latest_reports import LatestReports
 from agents.thesis.stages import travelled_way
 from agents.thesis.stages.leader_term import LeaderTerm
 from tests.faults.chaos import run_chaos
-from tests.faults.chaos_mission import ChaosCase, draw_cut_case, write_case
+from tests.faults.chaos_mission import ChaosCase, draw_case, draw_cut_case, write_case
 from tests.faults.real_team import draw_real_case, draw_real_cut_case
 
 RULE = "the team keeps clear of lost robots"
@@ -32,6 +32,14 @@ def test_others_go_on_though_one_stands_in_the_middle_of_its_way() -> None:
     """The lost robot may be on either side of that one."""
     broken = run_chaos(draw_real_case(70030), keep=False).broken
     assert broken is None, broken
+
+
+@pytest.mark.parametrize("seed", [334, 894])
+def test_a_leader_that_was_cut_off_is_told_where_a_robot_was_lost(seed, monkeypatch):
+    """The robot drove under a leader of which the new one has heard nothing."""
+    assert run_chaos(draw_case(seed), keep=False).broken is None
+    monkeypatch.setattr(LatestReports, "_take_passed", lambda *_: None)
+    assert run_chaos(draw_case(seed), keep=False).broken.rule == RULE
 
 
 @pytest.fixture

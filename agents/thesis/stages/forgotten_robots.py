@@ -1,7 +1,7 @@
 """Finds robots that the leader has forgotten, in the way of one that has not.
 
-A leader that begins anew assumes that an absent robot stands at its start, although it may have failed elsewhere. Its
-last report tells where: there, or as much farther along its way as a body goes on without its mind.
+A leader that has restarted, and is told nothing else, assumes that an absent robot stands at its start. A robot that
+joins later may know its last report: it is there, or as much farther along its way as a body goes on without its mind.
 """
 
 from __future__ import annotations

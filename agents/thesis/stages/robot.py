@@ -20,7 +20,7 @@ import math
 from collections.abc import Iterable
 from typing import Final, Literal, Protocol
 
-from msgspec import structs
+from msgspec import UNSET, structs
 
 from agents.briefing import Briefing
 from agents.driver import patience_s
@@ -30,6 +30,7 @@ from agents.records import LogLine
 from agents.rhythm import EARLY_S
 from agents.role import Compute, Effect, Event, Heard, JobDone, Record, Woken
 from agents.team.allegiance import AT_ONCE_S, Allegiance
+from agents.team.latest_reports import PassOn
 from agents.team.self_report import SelfReport
 from agents.team.standing_orders import StandingOrders, task_of
 from agents.thesis.stages.certificate_judge import Judge
@@ -87,6 +88,7 @@ class Robot:
         now_s: the present time.
         scan_guard: has to be None, as robots with scanners steer themselves.
         door_pace: likewise.
+        pass_on: returns the last reports of silent peers.
     """
 
     hears = frozenset({"state"})
@@ -104,7 +106,10 @@ class Robot:
         now_s: float,
         scan_guard: None = None,  # noqa: ARG002 - programs pass it
         door_pace: None = None,  # noqa: ARG002
+        *,
+        pass_on: PassOn = lambda _: UNSET,
     ) -> None:
+        self._pass_on = pass_on
         briefing = brief(mission)
         team, rates, own = briefing.team, briefing.rates, briefing.team.robots[name]
         self.state: State | None = None
@@ -242,6 +247,7 @@ class Robot:
             refusing=self._refusing,
             behind=self._follower.behind(place) if self._report.tells_way(now_s) else None,
             map_revision=self._map_revision,
+            passed_on=self._pass_on(now_s),
         )
         epoch = None if self._orders is None else self._orders.authority.epoch
         news = (self.state.progress, self.state.refusing, self.state.mode == "holding", epoch)
@@ -347,9 +353,9 @@ class Robot:
             self._effects.append(Compute(CERTIFICATE, self._judge, (asked,)))
 
     def _object_to_forgotten(self, motion: OrderedMotion) -> str:
-        """Why another robot blocks its way, judged by reports that a restarted leader may have missed.
+        """Why another robot blocks its way, judged by reports that nobody has passed on before the leader planned.
 
-        This robot then stands until another peer leads or the lost one comes back: nobody tells the leader where it is.
+        This robot then stands until another peer leads or the lost one comes back.
         """
         last = {robot: state for robot in self._starts if (state := self._others.last_state(robot)) is not None}
         return object_to_forgotten(motion, self._name, self._starts, last, self._apart_m, self._unheard_m)

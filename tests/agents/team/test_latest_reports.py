@@ -1,15 +1,16 @@
-"""Which way a robot came that is heard no more: it may have gone back there."""
+"""What is known of a peer that is heard no more: which way it came, where it goes, and what others have heard."""
 
 from __future__ import annotations
 
 from typing import Any
 
-from msgspec import structs
+import pytest
+from msgspec import UNSET, structs
 
 from agents.role import Heard
-from agents.team.latest_reports import LatestReports
+from agents.team.latest_reports import PASSES_S, LatestReports
 from protocol.keys import Address
-from protocol.messages import Envelope, Intent, Point, Progress, State
+from protocol.messages import Envelope, Intent, Point, Progress, State, Term
 
 CORNERS: tuple[Point, ...] = ((0.0, 0.0), (2.0, 0.0), (2.0, 3.0), (5.0, 3.0))
 
@@ -18,7 +19,7 @@ class Attendance:
     """Says who is there."""
 
     def __init__(self, *there: str) -> None:
-        self.there = set(there)
+        self.there, self.name, self.followed = set(there), "base", None
 
     def is_there(self, peer: str, _incarnation: int) -> bool:
         return peer in self.there
@@ -92,3 +93,63 @@ def test_an_agent_that_is_not_heard_any_more_goes_on_as_it_said() -> None:
     assert reports.agent_way(12.0) == ((1.0, 0.0), (2.0, 0.0), (2.0, 3.0))
     assert reports.agent_way(16.0) == ((2.0, 1.0), (2.0, 3.0))
     assert reports.agent_way(60.0) == ((2.0, 3.0),)
+
+
+WALKS = Intent(position=(0.0, 0.0), velocity=(0.5, 0.0), mode="moving", path=CORNERS)
+
+
+def voter(*there, staged=("robot1", "robot2")):
+    attendance = Attendance(*there)
+    return LatestReports(attendance, "agent", start=(9.0, 9.0), staged_robots=staged), attendance
+
+
+def hear(reports, sender, body, now_s, sequence=0, incarnation=0):
+    envelope = Envelope(sender=sender, incarnation=incarnation, sequence=sequence, sent_at_s=0.0, body=body)
+    reports.handle(Heard(Address("team", sender, "state"), envelope), now_s)
+
+
+def tell(reports, passed_on, now_s):
+    hear(reports, "robot2", structs.replace(state((7.0, 7.0)), passed_on=passed_on), now_s)
+
+
+def test_a_leader_that_never_heard_the_person_learns_their_way_from_a_robot():
+    (robot, attendance), (leader, _) = voter("agent"), voter()
+    hear(robot, "agent", WALKS, 10.0)
+    assert robot.pass_on(11.0) is UNSET, "the person speaks for themselves"
+    attendance.there.clear()
+    assert leader.agent_way(100.0) == ((9.0, 9.0),)
+    tell(leader, robot.pass_on(12.0), 100.0)
+    assert leader.agent_way(104.0) == robot.agent_way(16.0) == ((2.0, 1.0), *CORNERS[2:])
+    assert leader.intent() is None, "they are still not heard"
+
+
+def test_a_new_leader_learns_where_a_staged_robot_was_lost_and_which_way_it_came():
+    (robot, attendance), (leader, _) = voter(), voter()
+    hear(leader, *ON_ITS_WAY[0], 0.0)
+    for sequence, said in enumerate(ON_ITS_WAY):
+        hear(robot, *said, float(sequence), sequence)
+    assert robot.pass_on(9.0) is UNSET, "nobody has been elected since"
+    attendance.followed = Term(epoch=2, leader="base", incarnation=0)
+    tell(leader, robot.pass_on(10.0), 10.0)
+    assert leader.last_state("robot1") == ON_ITS_WAY[-1][1]
+    assert leader.behind("robot1") == ((2.0, 3.0), (2.0, 0.0))
+    assert robot.pass_on(10.0 + PASSES_S) is UNSET
+
+
+@pytest.mark.parametrize(
+    ("own", "there", "staged", "is_taken"),
+    [
+        ((0, 4), (), ("robot1",), True),
+        ((0, 6), (), ("robot1",), False),  # the leader's own report is later
+        ((1, 0), (), ("robot1",), False),  # and so is one of a later process
+        ((0, 4), ("robot1",), ("robot1",), False),  # nobody speaks for a robot that is heard
+        ((0, 4), (), (), False),  # or for one that steers itself
+    ],
+)
+def test_only_a_later_report_of_a_silent_peer_is_taken(own, there, staged, is_taken):
+    (robot, attendance), (leader, _) = voter(), voter(*there, staged=staged)
+    attendance.followed = Term(epoch=2, leader="base", incarnation=0)
+    hear(robot, "robot1", state((5.0, 3.0)), 0.0, 5)
+    hear(leader, "robot1", state((1.0, 0.0)), 0.0, own[1], own[0])
+    tell(leader, robot.pass_on(10.0), 10.0)
+    assert leader.heard_at("robot1") == ((5.0, 3.0) if is_taken else (1.0, 0.0))
