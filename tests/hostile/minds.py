@@ -66,7 +66,9 @@ class RobotMind:
     ) -> None:
         person, self.term = briefing.team.first_person, term
         self._now_s, self._heard_s, self._tasks, self._lease_s, self._is_held = 0.0, {}, (), math.inf, False
-        members = SimpleNamespace(name=name, is_there=lambda peer, _: self._now_s < self._heard_s[peer] + ABSENT_S)
+        members = SimpleNamespace(
+            followed=None, name=name, is_there=lambda peer, _: self._now_s < self._heard_s[peer] + ABSENT_S
+        )
         reports = LatestReports(members, person.name, space=tables.world.free.space)
         senses = PersonSenses(briefing, person, name, lambda: tables, reports, 0, 0.0, lambda _: False)
         watched = senses.watched(lambda _: self._lease_s > 0.0, lambda _: has_person)
