@@ -2,7 +2,7 @@
 
 import { fill, keep } from "./lists.js";
 import { whereIs } from "./whereabouts.js";
-import { ADVICE, isWithheld, lasting, reasonOfAdvice, shortened } from "./words.js";
+import { ADVICE, counselOf, isWithheld, lasting, reasonOfAdvice, shortened } from "./words.js";
 
 /** @import {Moment, Peer, Person, PersonContact, PersonState, Standing} from "./types.js" */
 
@@ -91,7 +91,7 @@ function details(person, hasCalled) {
   const advice = hasCalled && isWithheld(person.advice?.body.what) ? null : person.advice;
   const via = contact?.route.length ? `via ${contact.route.at(-2)}` : "";
   const link = contact?.holds ? via : contact ? `for ${lasting(contact.since_s)}` : "";
-  const told = advice ? `“${ADVICE[advice.body.what]}”${advice.onDevice ? "" : " not confirmed"}` : "";
+  const told = advice ? `“${ADVICE[counselOf(advice.body)]}”${advice.onDevice ? "" : " not confirmed"}` : "";
   const why = reasonOfAdvice(advice?.body);
   return [link, told, whereIs(person), why].filter((part) => part).join(" · ");
 }

@@ -7,7 +7,7 @@ import { fill, keep } from "./lists.js";
 import { isThere } from "./map/scene.js";
 import { countRouters, describeNearness, describeRouter, statusOf } from "./routers.js";
 import { whereIs } from "./whereabouts.js";
-import { ADVICE, isWithheld, lasting, MODES, reasonOf, reasonOfAdvice, shortened } from "./words.js";
+import { ADVICE, counselOf, isWithheld, lasting, MODES, reasonOf, reasonOfAdvice, shortened } from "./words.js";
 
 /** @import {Rooms} from "./rooms.js" */
 /** @import {Mission, Moment, Peer, Person} from "./types.js" */
@@ -28,9 +28,11 @@ function breakable(name) {
 function describeAdvice(advice, hasCalled) {
   if (hasCalled && isWithheld(advice?.body.what)) return ["none", "the phone shows the mayday"];
   if (!advice) return ["none", "nobody reports any"];
-  const { what, for_s, text } = advice.body;
-  const title = ADVICE[what];
-  const more = for_s === null ? text.replace(`${title}.`, "").trim() : `For about ${Math.max(1, Math.round(for_s))} s.`;
+  const { for_s, text } = advice.body;
+  const counsel = counselOf(advice.body);
+  const title = ADVICE[counsel];
+  const isTimed = for_s !== null && counsel !== "move";
+  const more = isTimed ? `For about ${Math.max(1, Math.round(for_s))} s.` : text.replace(`${title}.`, "").trim();
   const told = advice.onDevice ? more || "on the person’s device" : `${more} Sent by the leader; not confirmed.`.trim();
   const why = reasonOfAdvice(advice.body);
   return [title, why ? `${told} (${why})` : told];

@@ -12,8 +12,16 @@ export const MODES = {
   yielding: "yielding",
 };
 
-/** @type {Record<Advice["what"], string>} */
-export const ADVICE = { go: "Go on", slow: "Slow down", wait: "Wait here", back: "Go back" };
+/** @type {Record<Advice["what"] | "move", string>} */
+export const ADVICE = { go: "Go on", slow: "Slow down", wait: "Wait here", move: "Move, then wait", back: "Go back" };
+
+/** A person who is so near to the place where they are to wait has reached it. */
+const THERE_M = 0.7;
+
+/** What an advice asks for: `move` if the person is to wait somewhere else. @param {Advice} advice */
+export function counselOf({ what, way }) {
+  return what === "wait" && way.length > 1 && distance_m(way[0], way[way.length - 1]) > THERE_M ? "move" : what;
+}
 
 /** @type {Record<Duty, string>} empty: the robot works as any other */
 export const DUTIES = {

@@ -2,7 +2,7 @@
 
 import { part, setText } from "./lists.js";
 import { describeWay, drawWay } from "./way.js";
-import { ADVICE, isWithheld } from "./words.js";
+import { ADVICE, counselOf, isWithheld } from "./words.js";
 
 /** @import {Building} from "./building.js" */
 /** @import {Advice} from "./types.js" */
@@ -14,10 +14,11 @@ import { ADVICE, isWithheld } from "./words.js";
  */
 export function showAdvice(advice, whyNone, building) {
   document.body.dataset.advice = advice?.what ?? "none";
-  const title = advice ? ADVICE[advice.what] : "No advice";
+  const counsel = advice && counselOf(advice);
+  const title = counsel ? ADVICE[counsel] : "No advice";
   document.title = `${title} · Sightline`;
   setText(part("title"), title);
-  const for_s = advice?.for_s ?? null;
+  const for_s = counsel === "move" ? null : (advice?.for_s ?? null); // the text says where, and for how long
   part("detail").classList.toggle("time", for_s !== null);
   if (!advice) setText(part("detail"), whyNone);
   else if (for_s !== null) setText(part("detail"), `for about ${Math.max(1, Math.round(for_s))} s`);

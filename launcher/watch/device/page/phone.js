@@ -10,6 +10,7 @@ import { RouterButton } from "./router_button.js";
 import { Signals } from "./signals.js";
 import { Talk } from "./talk/talk.js";
 import { Walking } from "./walking.js";
+import { counselOf } from "./words.js";
 
 /** @import {Advice, Frame} from "./types.js" */
 
@@ -93,7 +94,12 @@ class Phone {
     part("call").hidden = !outcome && !note;
     part("call").classList.toggle("over", outcome.startsWith("✓"));
     const talks = this.talk.microphone.isSending || this.talk.speaker.isHearing;
-    this.signals.tell(asks ? "router" : (advice?.what ?? "none"), this.walking.stands, talks, Boolean(progress));
+    this.signals.tell(
+      asks ? "router" : advice ? counselOf(advice) : "none",
+      this.walking.stands,
+      talks,
+      Boolean(progress),
+    );
     this.checks.show();
     this.talk.show();
   }

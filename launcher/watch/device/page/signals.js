@@ -8,7 +8,7 @@ import { ADVICE, isWithheld } from "./words.js";
 /** @import {Tune} from "./talk/sound.js" */
 /** @import {Advice} from "./types.js" */
 
-/** @typedef {Advice["what"] | "none" | "router"} Counsel */
+/** @typedef {Advice["what"] | "move" | "none" | "router"} Counsel */
 
 /** @type {Record<Counsel, Tune>} each has a rhythm of its own, for a phone that only vibrates */
 // biome-ignore format: one tune a line
@@ -16,13 +16,14 @@ const TUNES = {
   go: [[660, 0.1], [990, 0.15]],
   slow: [[590, 0.3], [0, 0.15], [590, 0.3]],
   wait: [[440, 0.9]],
+  move: [[660, 0.1], [0, 0.1], [440, 0.9]],
   back: [[880, 0.2], [660, 0.2], [440, 0.2], [0, 0.1], [880, 0.2], [660, 0.2], [440, 0.2]],
   router: [[990, 0.1], [0, 0.1], [990, 0.1], [0, 0.1], [495, 0.5]],
   none: [[330, 0.15], [0, 0.1], [330, 0.15], [0, 0.1], [330, 0.15], [0, 0.1], [330, 0.15]],
 };
 
 /** @type {Record<Counsel, number>} time from one signal to the next */
-const AGAIN_MS = { go: Infinity, slow: Infinity, wait: 4000, back: 4000, router: 4000, none: 12000 };
+const AGAIN_MS = { go: Infinity, slow: Infinity, wait: 4000, move: 4000, back: 4000, router: 4000, none: 12000 };
 
 export class Signals {
   /** @type {Counsel | null} */

@@ -80,6 +80,13 @@ def test_the_phone_signals_each_advice_and_drops_one_that_is_not_repeated(page: 
         peer.advice = Advice(epoch=1, what="wait", for_s=4.2, valid_for_s=1.0, text="Wait here for about 4 s.")
         expect(page.locator("header")).to_contain_text(re.compile(r"Wait here\s+for about 4 s"))
         wait_until(page, "heard.tones > 0 && heard.vibrations > 0")
+        # A person who waits in a robot's way, or on the stairs, must not hear "Wait here".
+        aside = (9.0, 5.0), (9.0, 7.0)
+        peer.advice = Advice(epoch=1, what="wait", for_s=6.0, way=aside, valid_for_s=1.0, text="Wait at the top.")
+        expect(page.locator("header")).to_contain_text(re.compile(r"Move, then wait\s+Wait at the top. About 2\sm."))
+        wait_until(page, "heard.words.includes('Move, then wait.')")
+        peer.advice = structs.replace(peer.advice, way=((9.0, 6.5), aside[1]))
+        expect(title).to_have_text("Wait here")
         west_then_south = ((9.0, 5.0), (7.0, 5.1), (5.0, 5.0), (5.0, 2.0))
         peer.advice = Advice(epoch=1, what="back", way=west_then_south, valid_for_s=1.0, text="Go back. <b>")
         expect(detail).to_have_text("<b> About 4 m, then left 3 m.")
