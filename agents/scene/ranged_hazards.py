@@ -139,7 +139,8 @@ class RangedHazards(HazardFinder):
         position, known = near.position, self._estimate.where(now_s)
         is_silent = self._is_silent(position, now_s)
         if known is None:
-            corners = near.blind_corners(self._reach_m(body, self._period_s))
+            reach_m = self._reach_m(body, self._period_s)
+            corners = np.vstack([near.blind_corners(reach_m), near.jambs_of_gates(reach_m)])
             anywhere = (self._walking(position + AROUND, 0.0),)
             return PersonHazards(
                 self._creeping(corners, np.zeros(len(corners)), body, now_s) if is_silent else anywhere
@@ -373,7 +374,9 @@ class RangedHazards(HazardFinder):
     def _is_silent(self, position: Point, now_s: float) -> bool:
         """Whether this robot would range the person if it saw them."""
         estimate = self._estimate
-        if not self._has_radio or (self._radio is not None and self._radio.has_failed(position, now_s)):
+        if not self._has_radio or not estimate.has_asked(now_s):
+            return False
+        if self._radio is not None and self._radio.has_failed(position, now_s):
             return False
         return estimate.sees(now_s) is not None or estimate.where(now_s) is None or estimate.is_out_of_sight(now_s)
 

@@ -55,6 +55,15 @@ class Vicinity:
         """The corners (c, 2) within a distance that hide something from the position."""
         return find_blind_corners(*self.position, reach_m, self.floor.corners, self.floor.possible.triangles)
 
+    def jambs_of_gates(self, reach_m: float) -> Floats:
+        """Both ends (c, 2) of each gate within a distance. The layer of a flight has no corners there."""
+        if (around := self.unfolding) is None:
+            return np.empty((0, 2))
+        gates = around.gates_within(reach_m)
+        return np.reshape(
+            [one.at(around.layer, 0.0, side * one.width_m) for one in gates for side in (-0.5, 0.5)], (-1, 2)
+        )
+
     def shadow_edges(self, reach_m: float) -> Floats:
         """Capsules (c, 5) without a radius that lead from each blind corner straight away, up to a distance."""
         arms = (corners := self.blind_corners(reach_m)) - self.position

@@ -167,6 +167,8 @@ class SharedEstimate:
         self._radioless = frozenset(robot for robot, traits in team.robots.items() if not traits.ranges)
         self._asks = self._is_simulated and name not in self._radioless
         self._unseen_s = 2.0 / ranging.rate_hz
+        self._lost_s = -math.inf
+        """When this peer last had no pose, and so measured no ranges."""
         self._refused = 0
 
     @property
@@ -194,8 +196,10 @@ class SharedEstimate:
                 self._compare(event.address.speaker, event.envelope.incarnation, body, now_s)
             else:
                 self._adopt(body, now_s)
-        elif isinstance(event, Woken) and now_s >= self.next_s - EARLY_S:
-            return self._work(now_s)
+        elif isinstance(event, Woken):
+            self._lost_s = now_s if event.lost else self._lost_s
+            if now_s >= self.next_s - EARLY_S:
+                return self._work(now_s)
         return ()
 
     def _work(self, now_s: float) -> Iterator[Effect]:
@@ -308,6 +312,10 @@ class SharedEstimate:
     def is_out_of_sight(self, now_s: float) -> bool:
         """Whether nobody has had a range for so long that all have asked in vain, twice."""
         return now_s - self.newest_s > self._unseen_s
+
+    def has_asked(self, now_s: float) -> bool:
+        """Whether this peer has had its pose for long enough to ask twice."""
+        return now_s - self._lost_s > self._unseen_s
 
     def sees(self, now_s: float) -> bool | None:
         """Whether this peer has not asked in vain twice. Before it has a motion to drive, it has asked more often.

@@ -185,6 +185,18 @@ def test_a_scan_does_not_mislead_a_robot(seed):
     assert not judge(play(draw_scene(seed))).breaches
 
 
+@pytest.mark.parametrize(
+    "seed",
+    [
+        pytest.param(186, id="it climbs towards a person who has never been ranged"),
+        pytest.param(2519, id="it descends towards one"),
+        pytest.param(1819, id="it has had no pose, and so has not asked"),
+    ],
+)
+def test_the_silence_of_its_radio_does_not_mislead_a_robot(seed):
+    assert not judge(play(draw_scene(seed))).breaches
+
+
 def test_a_half_hidden_passer_by_who_stands_counts_as_furniture_for_the_judge_too():
     assert [one.excuse for one in judge(play(draw_scene(2401984))).findings] == ["was furniture"]
 
