@@ -165,7 +165,7 @@ class PersonSenses:
             tracker = self.tracker
             assert isinstance(tracker, RangedTracker)
             hazards = RangedHazards(robot, person, ranging, source, silent, self.height, lambda: tracker.track)
-        hazards.may_lie = self.lying.may_lie
+        hazards.may_lie, hazards.has_called = self.lying.may_lie, lambda: self.lying.has_called
         return WatchedPerson(PersonLookout(robot, person, ranging, self.tracker), hazards, is_near)
 
     @property

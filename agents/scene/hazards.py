@@ -70,6 +70,8 @@ class HazardFinder(ABC):
         self._creep_m_s = CREEP_M / self._period_s
         self.may_lie: Callable[[float], bool] = lambda _: False
         """Says whether the person may be lying at a mission time."""
+        self.has_called: Callable[[], bool] = lambda: False
+        """Says whether the person has called mayday, and does not walk."""
         self._lies = False
 
     def find(self, near: Vicinity, body: Body, now_s: float, scans: ScanView | None = None) -> PersonHazards:

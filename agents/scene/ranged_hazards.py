@@ -314,6 +314,9 @@ class RangedHazards(HazardFinder):
         behind_m = case.near.walks_m(corners, outline, 2.0 * case.reach_m)
         behind_m[shapely.intersects_xy(case.region.shape, *corners.T) & (not self._has_tag)] = 0.0
         corners, behind_m = np.vstack([corners, case.beyond]), np.append(behind_m, np.zeros(len(case.beyond)))
+        if self._has_tag and self.has_called() and not case.has_scans and self._has_ranged_nearby(case.now_s):
+            # A caller's legs may lie round the corner. No crawl is slow enough for a robot that cannot see them.
+            return self._standing(corners, behind_m, 0.0), *self._creeping(corners, behind_m, case.body, case.now_s)
         if case.now_s < self._left_s + LEFT_S:
             return (self._standing(corners, behind_m, self._creep_m_s),)
         if self._has_tag and case.is_level and self._has_ranged_nearby(case.now_s):  # the track may be wrong

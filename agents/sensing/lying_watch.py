@@ -32,6 +32,9 @@ SLOW_PACE: Final = 0.8
 CALLED_S: Final = 120.0
 """A person who walks on after a mayday may still collapse within so long."""
 
+SETTLES_S: Final = 2.0
+"""For so long after a call, the estimate may still catch up with a person who has fallen, and overshoot."""
+
 SHORTER_M, SHORT_IN_A_ROW = 0.1, 2
 """A tag is low if so many ranges are so much shorter than that to a person who stands against the robot."""
 
@@ -133,7 +136,7 @@ class LyingWatch:
 
     def _look(self, now_s: float) -> None:
         trail = self._trail
-        if (position := self._position(now_s)) is None:
+        if now_s < self._called_until_s - CALLED_S + SETTLES_S or (position := self._position(now_s)) is None:
             return
         while trail and trail[0][0] < now_s - 1.25 * WALKED_S:
             trail.popleft()

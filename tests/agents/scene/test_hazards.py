@@ -187,6 +187,11 @@ def test_a_robot_crawls_past_a_corner_behind_which_it_ranges_a_tag_whatever_rang
     hazards = finder.find(near, BODY, 0.5, scans if has_scans else None).hazards
     assert [permitted(scene_of(one, near.position, persons=hazards), one)[2] for one in (0.2, 0.5)] == ["", "person"]
 
+    finder.may_lie, finder.has_called = lambda _: True, lambda: True
+    hazards = finder.find(near, BODY, 0.5, scans if has_scans else None).hazards
+    is_stopped = permitted(scene_of(0.0, near.position, persons=hazards), 0.2)[0] == 0.0
+    assert is_stopped != has_scans, "a caller's legs may lie round the corner, and only a scanner would show them"
+
 
 @pytest.mark.parametrize("jump_m", [0.0, 0.12, 0.25])
 def test_a_jump_of_the_pose_does_not_take_a_robot_past_a_person_who_may_be_on_any_side(jump_m):

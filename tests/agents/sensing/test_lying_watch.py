@@ -93,6 +93,13 @@ def test_only_a_robot_without_a_scanner_is_wary_of_a_near_tag_that_does_not_walk
     assert not Watched().live(5.0, slant_m=2.5)
 
 
+def test_an_estimate_that_overshoots_a_fallen_caller_is_no_walk():
+    one = Watched(None)
+    one.watch.handle(Called("agent"), 0.0)
+    assert all(one.live(0.25, speed_m_s=0.8) for _ in range(18))
+    assert all(one.live(0.25) for _ in range(20))
+
+
 def test_a_slow_person_can_walk_too():
     one = Watched(person=replace(PERSON, speed_m_s=0.4))
     assert one.live(1.0, slant_m=1.0)
