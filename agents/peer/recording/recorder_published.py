@@ -1,7 +1,8 @@
 """Draws what the team has published of each person: where they are, and whether they are in contact.
 
-Nothing is computed here, so the recording shows what operators and programs were told. Each part of a split team
-publishes. The message of the higher epoch then counts, and in the same epoch the one with the newer range.
+The recording shows what operators and programs were told. As on the console, contact is unknown while the person's
+advice speaks against it. Each part of a split team publishes. The message of the higher epoch then counts, and in the
+same epoch the one with the newer range.
 """
 
 from __future__ import annotations
@@ -17,6 +18,8 @@ from agents.peer.recording.recorder_crew import STATE_OF, STATES
 from agents.peer.recording.recorder_file import RecordingFile
 from agents.peer.recording.recorder_layout import PUBLISHED, STOREY, WHERE
 from agents.peer.recording.recorder_style import BEST, colours_of, style_lane
+from agents.records import Advised
+from agents.situation.advice.advice_words import denies_contact
 from protocol.messages import ChainReport, EstimateReport
 
 HOME: Final = f"world/{PUBLISHED}"
@@ -46,6 +49,7 @@ class PublishedDrawing:
         self._chain = -math.inf, (0, False)
         """The time and the rank of the latest chain that is drawn: its epoch, and whether the base station led."""
         self._base = mission.base_station.name
+        self._advised: dict[str, Advised] = {}
 
     def style(self) -> None:
         """Set the style of the drawings, once."""
@@ -87,6 +91,10 @@ class PublishedDrawing:
         self._write(time_s)
         file.flush(now=False)
 
+    def advice(self, person: str, record: Advised) -> None:
+        """Note what a person's device says. It counts from the next report of the chain on."""
+        self._advised[person] = record
+
     def chain(self, time_s: float, report: ChainReport) -> None:
         """Draw whether each person is in contact. Remove the region of a person who is outside."""
         rank = report.epoch, report.leader == self._base
@@ -97,7 +105,9 @@ class PublishedDrawing:
         self._file.set_time(round(time_s * 1e9))
         outside = {one.agent for one in report.persons if one.state == "outside"}
         for person, label in self._labels.items():
-            state = "outside" if person in outside else STATE_OF[report.for_person(person).holds]
+            own, advice = report.for_person(person), self._advised.get(person)
+            is_denied = own.holds and advice is not None and denies_contact(advice.what, advice.text, own)
+            state = "outside" if person in outside else STATE_OF[None if is_denied else own.holds]
             self._file.enter(f"{PUBLISHED}/contact/{label}", state)
             if person in outside and self._told.pop(person, None) is not None:
                 self._file.log(f"{HOME}/{label}", rr.Clear(recursive=True))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final, Literal, TypeAlias
 
-from protocol.messages import Advice, Point
+from protocol.messages import Advice, ChainReport, Point
 
 Counsel: TypeAlias = Literal["go", "slow", "wait", "back"]
 
@@ -32,6 +32,14 @@ OUT_OF_REACH: Final = "Wait here, or turn back. The radios reach no farther."
 LATE: Final = "Wait here, or turn back. The robots are late."
 NEEDED_ELSEWHERE: Final = "Wait here, or turn back. The robots are too few, and others need them."
 GIVEN_UP: Final = "Go back. The robots are too few, and have to follow others."
+
+WITHOUT_CONTACT: Final = (OUT_OF_CONTACT, WAY_OUT, INTERRUPTED, NO_BASE)
+"""What a device advises by itself for lack of contact."""
+
+
+def denies_contact(what: Counsel, text: str, chain: ChainReport) -> bool:
+    """Whether an advice speaks against the report of its person's chain. One who is given up goes back in contact."""
+    return text in WITHOUT_CONTACT or (what == "back" and not any(one.state == "given_up" for one in chain.persons))
 
 
 def make_advice(

@@ -56,11 +56,14 @@ def record_account(
         shown = conditions
         account.names(time_s, {one.peer: one.position_at(time_s) for one in trace.trails if one.peer in conditions})
 
-    for time_s, report in heapq.merge(trace.chains, trace.told_estimates, key=lambda told: told[0]):
+    advised = ([(at_s, (name, one)) for at_s, one in person.advised] for name, person in trace.persons.items())
+    for time_s, report in heapq.merge(*advised, trace.chains, trace.told_estimates, key=lambda told: told[0]):
         if isinstance(report, ChainReport):
             published.chain(time_s, report)
         elif isinstance(report, EstimateReport):
             published.estimate(time_s, report)
+        elif isinstance(report, tuple):
+            published.advice(*report)
     published.age(trace.duration_s)
 
 

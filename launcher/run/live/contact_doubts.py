@@ -7,14 +7,10 @@ in contact only while none of them says otherwise.
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from typing import Final
 
-from agents.situation.advice.advice_words import INTERRUPTED, NO_BASE, OUT_OF_CONTACT, WAY_OUT
+from agents.situation.advice.advice_words import WITHOUT_CONTACT, denies_contact
 from launcher.wording import in_prose, is_named
 from protocol.messages import Advice, ChainLink, ChainReport
-
-_WITHOUT_CONTACT: Final = (OUT_OF_CONTACT, WAY_OUT, INTERRUPTED, NO_BASE)
-"""What a device advises by itself for lack of contact."""
 
 
 class ContactDoubts:
@@ -49,12 +45,10 @@ class ContactDoubts:
         valid = {is_own: advice for is_own, (advice, until_s) in self._advice.items() if now_s < until_s}
         if self._hears_device and True in self._advice and True not in valid:
             return f"{device} is silent"
-        if (advice := valid.get(True) or valid.get(False)) is None:
+        advice = valid.get(True) or valid.get(False)
+        if advice is None or not denies_contact(advice.what, advice.text, chain):
             return ""
-        if advice.text in _WITHOUT_CONTACT:
-            return f"{device} reports no contact"
-        is_given_up = any(person.state == "given_up" for person in chain.persons)
-        return "the advice is still to go back" if advice.what == "back" and not is_given_up else ""
+        return f"{device} reports no contact" if advice.text in WITHOUT_CONTACT else "the advice is still to go back"
 
     def _relied_on(self, links: Sequence[ChainLink]) -> list[str]:
         """The members of the planned chain if that is whole, for a report without a route."""

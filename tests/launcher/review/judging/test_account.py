@@ -7,7 +7,8 @@ import pytest
 from msgspec import structs
 
 from agents.peer.recording.recorder import RerunRecorder
-from agents.records import MaydaySent, Mishap, Told
+from agents.records import Advised, MaydaySent, Mishap, Told
+from agents.situation.advice.advice_words import INTERRUPTED
 from launcher.review.judging.account import record_account
 from launcher.review.judging.chain_breaks import describe_cause
 from launcher.review.judging.report import measure
@@ -124,6 +125,20 @@ def test_upstairs_by_radio_the_person_is_linked_but_not_visible_and_the_publishe
     ((at_s, call),) = events(file, "mayday")
     assert at_s == 4.2 and "In truth, the person was in Attic, at (10.0, 6.0) m on storey first." in call
     assert np.allclose(rows(file, "/world/maydays/0", "Points3D:positions")[0][1], [(10.0, 6.0, 3.3)])
+
+
+def test_reported_contact_is_unknown_while_the_device_denies_it(tmp_path):
+    chain = Told(body=ChainReport(epoch=1, leader="base", holds=True, since_s=0.0, links=(), text=""))
+    said = {1.5: ("wait", INTERRUPTED), 2.5: ("go", "Go on."), 3.5: ("back", "Go back."), 4.5: ("wait", "Wait here.")}
+    records = [
+        *walks(base=BASE, agent=BEND),
+        *((float(at_s), "base", chain) for at_s in range(1, 10)),
+        *((at_s, "agent", Advised(what=what, text=text, is_own=False)) for at_s, (what, text) in said.items()),
+    ]
+    file, _ = finish(tmp_path, make_mission(BASE, BEND, []), CORNER, records)
+    assert texts(file, "/published/contact/person") == [
+        (1.0, "in contact"), (2.0, "unknown"), (3.0, "in contact"), (4.0, "unknown"), (5.0, "in contact"),
+    ]  # fmt: skip
 
 
 def test_the_names_of_a_crowd_and_of_its_mayday_stand_a_line_apart(tmp_path):
