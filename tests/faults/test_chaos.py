@@ -5,6 +5,7 @@ The campaign (``make chaos``) runs thousands of them.
 
 from __future__ import annotations
 
+import math
 from functools import partial
 from types import SimpleNamespace
 
@@ -221,6 +222,14 @@ def test_where_radio_ends_at_walls_no_rule_is_broken_and_lost_parts_come_back() 
         )
         assert verdict.went_back > 0
         assert verdict.led_after_s > case.retreat_after_s
+
+
+@pytest.mark.long
+def test_no_leader_is_due_while_half_of_the_voters_have_restarted_behind_walls():
+    """They do not know the way back, so an operator has to restore the link."""
+    verdict = run_chaos(draw_walled_case(27), keep=False)
+    assert verdict.broken is None, verdict.broken
+    assert verdict.led_after_s == math.inf
 
 
 @pytest.mark.long

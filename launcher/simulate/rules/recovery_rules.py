@@ -78,6 +78,8 @@ class RecoveryRules:
         lost = self._lost()
         if not lost:
             self.led_after_s = after_s
+        elif after_s > self._led_within_s and self._is_majority_stranded():
+            self.led_after_s = self.planned_after_s = math.inf
         elif after_s > self._led_within_s:
             text = f"{after_s:.1f} s after the last fault {', '.join(lost)} follow no current leader"
             raise BrokenRule("the team has a leader soon after the last fault", text)
@@ -87,6 +89,14 @@ class RecoveryRules:
         if self._parts:
             self._led |= {peer.name for peer in self._voters() if peer.incarnation > 0 or self._is_led(peer)}
         return [peer.name for peer in self._voters() if peer.name not in self._led and not self._is_led(peer)]
+
+    def _is_majority_stranded(self) -> bool:
+        """Whether every majority needs a robot that has begun anew out of the base station's reach, and so stays."""
+        if not self._parts or (base := self._team.peers[self._mission.base_station.name].allegiance) is None:
+            return False
+        restarted = {peer.name for peer in self._voters() if peer.incarnation > 0} - {base.name}
+        stranded = {name for name in restarted if base.presence(name) is not Presence.PRESENT}
+        return not self._mission.voters.is_majority([peer.name for peer in self._voters() if peer.name not in stranded])
 
     def _is_led(self, peer: SimulatedPeer) -> bool:
         """Whether a peer obeys somebody who leads: it may obey who has died for some moments more."""
