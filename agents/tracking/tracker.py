@@ -54,6 +54,10 @@ SHORT_SLACK_S: Final = 0.4
 COMPARED: Final = 100
 """About so many particles are compared to find the middle one."""
 
+ASTRAY_SHARE: Final = 0.15
+"""A track has gone astray if a smaller share of its particles lies in the feasible set. A sound track is not cut to the
+set: a person at top speed is at its edge, so the track would lag."""
+
 STANDBY_S: Final = 2.4
 """A peer whose track is this old does not plan, and follows the middle of the set instead."""
 
@@ -316,8 +320,9 @@ class RangedTracker:
         self._follow(self._filter.follow(before, region, estimate.latest(time_s), eyes, allows, signals, empty), region)
 
     def _allows(self, shape: shapely.Geometry | None, time_s: float, places: Floats) -> Bools:
-        """Which positions (n, 2) agree with the barometers, and lie in a feasible set if one is given."""
+        """Which positions (n, 2) agree with the barometers, and lie in a feasible set if most of them miss that."""
         inside = np.ones(len(places), np.bool_) if shape is None else shapely.contains_xy(shape, *places.T)
+        inside |= inside.mean() >= ASTRAY_SHARE
         return np.asarray(inside if self._height is None else inside & self._height.allows(places, time_s))
 
     def _follow(self, track: ParticleTrack, region: TargetSet) -> None:

@@ -8,7 +8,7 @@ import pytest
 import shapely
 from msgspec import structs
 
-from agents.tracking.tracker import RangedTracker
+from agents.tracking.tracker import ASTRAY_SHARE, RangedTracker
 from launcher.simulate.rules.contact_rules import find_drive_s
 from tests.campaigns.healing import DOOR, RING
 from tests.faults.chaos import run_chaos
@@ -52,7 +52,7 @@ def test_a_split_team_breaks_no_rule_and_has_contact_in_the_end(seed):
 
 
 @pytest.mark.long
-def test_the_track_of_a_person_whom_nobody_ranges_keeps_to_the_feasible_set(monkeypatch):
+def test_the_track_of_a_person_whom_nobody_ranges_returns_to_the_feasible_set(monkeypatch):
     outside, follow = [], RangedTracker._follow
 
     def note(tracker, track, region):
@@ -64,4 +64,4 @@ def test_the_track_of_a_person_whom_nobody_ranges_keeps_to_the_feasible_set(monk
     monkeypatch.setattr(RangedTracker, "_follow", note)
     run_chaos(structs.replace(draw_split_case(20), ends_s=16.0))
     assert len(outside) > 20
-    assert sum(share > 0.5 for share in outside) <= 2, "fresh particles need a step or two to take over"
+    assert sum(share > 1.0 - ASTRAY_SHARE for share in outside) <= 2, "fresh particles need a step or two to take over"
