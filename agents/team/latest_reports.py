@@ -23,7 +23,7 @@ MOST_WAYPOINTS: Final = 1000
 """Waypoints remembered of the way that each robot has come; it says far fewer."""
 
 PASSES_S, SILENT_S = 3.0, 1.0
-"""For so long after a change of leader, a voter passes on the last reports of robots that are silent for so long."""
+"""How long after a change of leader a voter passes on robots' reports, and after how long a robot counts as silent."""
 
 MOST_PASSED: Final = 64
 """A ``state`` has room for so many of them."""

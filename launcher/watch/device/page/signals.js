@@ -38,6 +38,7 @@ export class Signals {
    * @param {boolean} hasCalled whether the person's mayday is open; the page then does not tell them to walk on
    */
   tell(what, stands, talks, hasCalled) {
+    if (hasCalled && what === "move") what = "wait"; // a caller may be unable to move
     if (hasCalled && what !== "router" && isWithheld(what)) {
       this.#told = null;
       return;

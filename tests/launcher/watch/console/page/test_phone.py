@@ -108,6 +108,22 @@ def test_the_phone_signals_each_advice_and_drops_one_that_is_not_repeated(page: 
         expect(detail).to_contain_text("Do not go on.")
 
 
+def test_a_caller_is_not_told_to_move_before_they_wait(page: Page, tmp_path: Path) -> None:
+    page.add_init_script(SPY)
+    with serving(Advising(), tmp_path / "address", FOLDERS) as door:
+        page.goto(door.address)
+        page.locator("header").dispatch_event("click")
+        words = page.evaluate(
+            """async () => {
+                const { Signals } = await import("./signals.js");
+                heard.words = [];
+                for (const hasCalled of [false, true]) new Signals().tell("move", false, false, hasCalled);
+                return heard.words;
+            }"""
+        )
+        assert words == ["Move, then wait.", "Wait here."]
+
+
 @pytest.mark.long
 def test_the_way_back_names_stairs_and_lifts_and_does_not_jump(page: Page, tmp_path: Path) -> None:
     class InTower(Advising):
