@@ -331,7 +331,7 @@ class RobotTask(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     insists: bool = False
     """True if the robot is to reach its goal even if links break, as after an operator's ``go``."""
     ignores_links: bool = False
-    """True if the leader has checked the links along the path, so that the robot ignores them when it steers."""
+    """True if the robot ignores links when it steers: the leader has checked them, or they have failed already."""
     source: Text = ""
     """Who has decided: ``operator``, ``battery``, ``ladder``, ``mender``, ``search``, ``posts``, ``policy``,
     ``escort``, ``return`` or ``leash``. Later versions may name others."""

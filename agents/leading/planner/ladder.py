@@ -137,7 +137,8 @@ class _Ladder:
         """An escort stays with its person. The others take their last good places, or that of the robot before."""
         assert rung.goal is not None
         given = {one.robot: one for one in (self._request.tasks if mending is None else mending.tasks)}
-        first = send_back(rung.robot, rung.goal, rung.robot)
+        # Its links by the model have failed. To keep them, it would stop where it last sees the person, as in a door.
+        first = structs.replace(send_back(rung.robot, rung.goal, rung.robot), ignores_links=True)
         if rung.name == "going_home":
             first = structs.replace(first, source="ladder", reason="seeks the base station")
         tasks, ahead = [first], rung.robot

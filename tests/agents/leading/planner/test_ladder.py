@@ -156,3 +156,11 @@ def test_from_another_storey_only_a_robot_that_climbs_is_sent_home(climb_m_s):
         assert_reaches_base(team, {"robot1": upstairs})
     else:
         assert {rung.name for rung, *_ in drive_unheard(team, {"robot1": upstairs}, 120.0, step_s=4.0)} == {"mending"}
+
+
+def test_a_robot_that_goes_back_does_not_keep_the_links_that_the_model_gives_it():
+    team, unheard = cast(radio=RADIO), {"base": Unheard(BASE, 0.0, BASE)}
+    for rung in (Rung("returning", "robot1", GOOD, 9.0), Rung("going_home", "robot1", BASE, 9.0)):
+        request = make_request(team, stand(BASE, robot1=FAR), unheard=unheard, time_s=1.0, memory=PlanMemory(rung=rung))
+        (task,) = climb(team.roadmap, request, {"robot1": FAR})[0].tasks
+        assert (task.goal, task.insists, task.ignores_links) == (rung.goal, True, True)
