@@ -6,7 +6,8 @@ body then counts as a passer-by in the scans. The rest of the rule is here:
 - The last ground of an unheard teammate is an obstacle, until the scanner has seen it free or has found the robot, or
   an operator has freed it.
 - A scanner may see only a mast. So a thin thing may be the middle of the widest teammate.
-- A *wary* robot creeps at stairs and where a corner hides its path, and does not drive where its scanner does not look.
+- A *wary* robot creeps at stairs, close to blind corners and where one hides its path. It does not drive where its
+  scanner does not look.
 
 Positions are metres in the map frame.
 """
@@ -152,9 +153,8 @@ class Strangers:
         if is_wary and sweep is not None:
             masts = _find_masts(sweep.loose)
             ground = np.vstack([ground, np.column_stack([masts, masts, np.full(len(masts), self._widest_m)])])
-            touch_m = body.radius_m + body.pose_error_m + self._widest_m
             hazards = [_widened(one, self._widest_m) for one in hazards]
-            hazards += _behind_corner(near, path, touch_m)
+            hazards += _behind_corners(near, path, body.radius_m + body.pose_error_m, self._widest_m)
             blind = find_blind(sweep, body)
             if not near.is_level(LOOKS_M):  # steps hide a robot as a corner does
                 pace_m_s = min(pace_m_s, CREEP_M_S)
@@ -207,12 +207,14 @@ def _widened(hazard: Hazard, radius_m: float) -> Hazard:
     return hazard._replace(touch_m=hazard.touch_m + radius_m) if width_m(hazard.places) <= MAST_M else hazard
 
 
-def _behind_corner(near: Vicinity, path: Floats | None, touch_m: float) -> list[Hazard]:
-    """Another wary robot, at the first point of a path that a wall hides."""
-    if path is None or len(path) < 3:
-        return []
-    points = _sample(path, LOOKS_M + math.dist(path[0], near.position))
-    ahead = points[int(np.hypot(*(points - near.position).T).argmin()) :]
-    hidden = ahead[~near.sees(ahead)][:1]
-    each = np.ones(len(hidden))
-    return [Hazard(None, hidden, touch_m * each, -CREEP_M_S * each, NOTICES_S, CREEP_M_S, CREEP_M_S)] * len(hidden)
+def _behind_corners(near: Vicinity, path: Floats | None, touch_m: float, radius_m: float) -> list[Hazard]:
+    """Another wary robot of a radius: with its front at any blind corner, or at the first hidden point of a path."""
+    corners, hidden = near.blind_corners(LOOKS_M), NOWHERE
+    if path is not None and len(path) > 2:
+        points = _sample(path, LOOKS_M + math.dist(path[0], near.position))
+        ahead = points[int(np.hypot(*(points - near.position).T).argmin()) :]
+        hidden = ahead[~near.sees(ahead)][:1]
+    places = np.vstack([hidden, corners])
+    touches_m = np.repeat([touch_m + radius_m, touch_m], [len(hidden), len(corners)])
+    away_m_s = np.full(len(places), -CREEP_M_S)
+    return [Hazard(None, places, touches_m, away_m_s, NOTICES_S, CREEP_M_S, CREEP_M_S)] if len(places) else []

@@ -13,6 +13,7 @@ from agents.steering.driver_seat import DriverSeat
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
 from planning.guard.scene import Hazard, ScanScene, Scene
+from planning.paths.corner_paths import list_corners
 from protocol.messages import Authority, GroundReport, State
 from tests.agents.orders.split_team import SplitTeam
 from tests.agents.scene.views import feed, make_view
@@ -30,7 +31,7 @@ LANE = (3.0, -1.0, 3.0, 1.0, 0.25)
 class Observer:
     """A robot with one teammate, which has last held ``lane``."""
 
-    possible = FLOOR
+    possible, corners = FLOOR, list_corners(FLOOR)
 
     def __init__(self, lane=LANE):
         self.watch, self.now_s = make_view(pose_error_m=0.0), 0.0
@@ -168,18 +169,24 @@ def test_to_a_wary_robot_a_thin_thing_may_be_the_middle_of_a_teammate():
     assert math.dist(disc[:2], mast) < 0.06 and disc[4] == pytest.approx(RADIUS_M + BODY.radius_m)
     assert not len(robot.guard(is_wary=False).hits)
     thin, wide = (Hazard(None, np.array([(1.0, 0.0), (1.0, y)]), np.ones(2), np.zeros(2), 0.0, 1.0) for y in (0.1, 0.4))
-    assert [one.touch_m[0] for one in robot.guard(thin, wide).passers_by] == [1.0 + RADIUS_M, 1.0]
+    assert [one.touch_m[0] for one in robot.guard(thin, wide).passers_by[:2]] == [1.0 + RADIUS_M, 1.0]
 
 
 def test_a_wary_robot_expects_another_where_a_corner_begins_to_hide_its_path():
     robot, path = Observer(), np.array([(-1.0, 1.7), (0.8, 1.7), (0.8, 7.0)])
     robot.scan(for_s=0.2)
     (hazard,) = robot.guard(path=path).passers_by
-    ((x, y),) = hazard.places
+    x, y = hazard.places[0]
     in_sight = [FLOOR.polygon.covers(shapely.LineString([HERE, (x, y - back_m)])) for back_m in (0.0, PITCH_M)]
     assert (x, in_sight, hazard.creep_m_s) == (pytest.approx(0.8), [False, True], CREEP_M_S)
     assert not robot.guard(path=path, is_wary=False).passers_by
-    assert not robot.guard(path=np.array([HERE, (1.0, 1.0), (8.0, 1.0)])).passers_by
+
+
+def test_a_wary_robot_expects_another_at_a_blind_corner_beside_its_path():
+    robot = Observer()
+    robot.scan(for_s=0.2)
+    (hazard,) = robot.guard(path=np.array([HERE, (1.0, 1.0), (8.0, 1.0)])).passers_by
+    assert (hazard.places.tolist(), hazard.creep_m_s) == ([pytest.approx([0.5, 2.0], abs=0.02)], CREEP_M_S)
 
 
 def test_a_wary_robot_expects_something_right_where_its_scanner_does_not_look():
