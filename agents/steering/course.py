@@ -16,7 +16,7 @@ from planning.guard.limits import door_margin
 from planning.guard.outlines import HEADING_ERROR_RAD
 from planning.paths.carving import carve
 from planning.paths.geodesic import GeodesicMap
-from planning.paths.polyline import distance, length, walk, walk_points
+from planning.paths.polyline import length, walk, walk_points
 from planning.segments import gaps_to_capsules
 from planning.steering.rollouts import STEP_S, STEPS
 from planning.steering.routes import KNOT_M, Room, pace_route, relax_band
@@ -127,7 +127,8 @@ class CourseKeeper:
         if any(gaps_to_capsules(a, b, c, d, snapshot.silent).min() < clear_m for a, b, c, d in pieces):
             discs = [(one[:4].reshape(2, 2), float(one[4])) for one in snapshot.silent]
             around = _shortest(carve(routes, discs, clear_m, path[:1]), snapshot.position, goal)
-            if distance(around[-1:], path[-1:]) < 4.0 * clear_m + snapshot.silent[:, 4].max():
+            # By the way that is left: the nearest place to a goal that is cut off may be behind a wall.
+            if length(_shortest(routes, around[-1], path[-1])) < 4.0 * clear_m + snapshot.silent[:, 4].max():
                 return around
         return path
 
@@ -166,5 +167,5 @@ def _spaced(path: Floats, pitch_m: float) -> Floats:
     return walk_points(path, np.arange(pieces + 1.0) * (length_m / pieces)) if pieces else path
 
 
-def _shortest(routes: GeodesicMap, start: Point, goal: Point) -> Floats:
+def _shortest(routes: GeodesicMap, start: Point | Floats, goal: Point | Floats) -> Floats:
     return routes.path(routes.nearest(start), routes.nearest(goal))
