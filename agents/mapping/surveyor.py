@@ -166,6 +166,8 @@ class Surveyor:
             return  # the ranges of a tilted scanner are too long for the map
         self._added_s, marks = now_s, np.isfinite(scan.ranges_m)
         on_bodies = known | (kinds.on_open_floor & self._bodies.on_unranged(scan.hits, now_s))
+        if len(door := self._view.shared_door(now_s)):
+            on_bodies |= kinds.on_open_floor & ~find_clear(scan.hits, door, 0.0)
         marks[marks] = ~(on_bodies | on_walkers(scan.origin, scan.hits, kinds.on_open_floor, self._view.movers))
         grid.add(scan.starts, scan.angles_rad, ranges_m, marks, hides_failures=scan.hides_failures)
         if now_s >= self._told_s + TELL_S:

@@ -75,6 +75,15 @@ class ScanView(ScanMemory):
         self._rate_hz = (robot.scanner_limits or BUILT_IN_SCANNER).rate_hz
         self._read: tuple[Sweep, Floats, ScanReading] | None = None
         """A scan, the walls of a map, and what follows from them."""
+        self._shared, self._shared_s = NO_CAPSULES, -math.inf
+
+    def share_door(self, disc: Floats, now_s: float) -> None:
+        """Note that the robot takes turns with a stranger at a door, within a disc (1, 5)."""
+        self._shared, self._shared_s = disc, now_s
+
+    def shared_door(self, now_s: float) -> Floats:
+        """That disc, or none (0, 5) if the two are done. Mapped there, the stranger would shut the door for good."""
+        return self._shared if now_s < self._shared_s + SILENT_S else NO_CAPSULES
 
     def correct(self, pose: Point, heading_rad: float, log: CommandLog, now_s: float) -> Point:
         """What to add to the present pose of a robot that steers by its scans; metres, map frame.

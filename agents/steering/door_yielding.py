@@ -1,4 +1,4 @@
-"""Decides when a robot leaves a door to a person, and how.
+"""Decides when a robot leaves a door to a person or to a teammate that it does not hear, and how.
 
 A person who is held up stands, and then no forecast shows what they want. So a robot that has seen a person come to a
 door remembers that until they are through, or have gone. Meanwhile:
@@ -13,6 +13,10 @@ is in the door, and stands                       is *cornered*, and has the lead
 ===============================================  ====================================================================
 
 A nimble robot gets no bay, since its rollouts reach out of the door (:func:`agents.steering.terms.in_doorway`).
+
+Two robots that do not hear each other are passers-by to each other, and cannot agree on who goes first. So the one
+that heads roughly north-east leaves the door in the same way, and the other only if that has not helped.
+
 These are preferences: the guard keeps the robot safe.
 """
 
@@ -33,6 +37,7 @@ from planning.environment.certain_sight import pulled_inside
 from planning.guard.limits import BACKS_M, ON_TRACK_M, UNSEEN_M_S
 from planning.guard.scene import NOWHERE
 from planning.guard.stopping import STANDS_M_S
+from planning.paths.polyline import distances
 from protocol.messages import Point
 
 NEAR_M: Final = 2.5
@@ -53,15 +58,25 @@ STOPS_M: Final = 1.5
 CORNERED_S, HELD_M, TURNS_RAD_S = 0.8, 0.5, 0.5
 """A robot is cornered once it has stood in the door for so long, so close to the person, turning no faster."""
 
+GIVES_WAY: Final = cmath.rect(1.0, 1.0)
+"""Of two strangers at a door, the one that heads this way yields. No usual door is at right angles to it."""
+
+FACES_M: Final = 0.5
+"""Two strangers meet at a door if both are within this distance of its mouth."""
+
+INSISTS_S: Final = 5.0
+"""The other one yields, too, once it has stood at the door for so long."""
+
 BAY_S, PITCH_M = 1.0, 0.2
 """A robot chooses its bay anew after so long, from a grid of this pitch."""
 
 
 @dataclass(slots=True)
 class _Meeting:
-    """A door that a person wants. Its frame is complex metres from its middle, with the real axis to their side."""
+    """A door that somebody wants. Its frame is complex metres from its middle, with the real axis to their side."""
 
-    who: str
+    who: str | None
+    """The person; None for a passer-by that may be a teammate."""
     middle: complex
     axis: complex
     mouth_m: float
@@ -75,6 +90,8 @@ class _Meeting:
     chosen_s: float = -math.inf
     is_cornered: bool = False
     was_cornered: bool = False
+    is_leaving: bool = False
+    """Whether a stranger has last moved away from the door."""
 
     def locate(self, position: Point | Floats) -> complex:
         return (complex(position[0], position[1]) - self.middle) / self.axis
@@ -85,17 +102,33 @@ class DoorYielding:
 
     def __init__(self) -> None:
         self._meeting: _Meeting | None = None
+        self._stranger: _Meeting | None = None
+
+    @property
+    def shared(self) -> Floats | None:
+        """The disc (1, 5) around the door at which the robot takes turns with a stranger; None if there is none."""
+        if (one := self._stranger) is None:
+            return None
+        return np.array([(*(one.middle.real, one.middle.imag) * 2, one.mouth_m + FACES_M)])
 
     def update(self, snapshot: Snapshot, body: SteeredBody) -> Yielding | None:
-        """What the robot does for a person at a door now; None if nothing."""
+        """What the robot does for somebody at a door now; None if nothing."""
         if self._meeting is None or not _goes_on(self._meeting, snapshot):
             self._meeting = _find_meeting(snapshot, body)
-        if (meeting := self._meeting) is None or snapshot.clearing is not None:
+        if self._stranger is None or not _is_awaited(self._stranger, snapshot):
+            self._stranger = _find_stranger(snapshot, body)
+        if (meeting := self._meeting or self._stranger) is None or snapshot.clearing is not None:
             return None
-        _note_cornered(meeting, snapshot, body)
-        if is_nimble(body) or _is_bound_elsewhere(meeting, snapshot):
-            return Yielding(meeting.who, is_cornered=meeting.is_cornered)
-        side = _choose_side(meeting, snapshot, body)
+        if meeting.who is None:
+            if not _gives_way(meeting, snapshot):
+                return None
+            side = -1.0
+        else:
+            forecast = snapshot.forecasts[meeting.who]
+            _note_cornered(meeting, forecast, snapshot, body)
+            if is_nimble(body) or _is_bound_elsewhere(meeting, snapshot):
+                return Yielding(meeting.who, is_cornered=meeting.is_cornered)
+            side = _choose_side(meeting, forecast, snapshot, body)
         if side != meeting.side or snapshot.time_s >= meeting.chosen_s + BAY_S:
             meeting.side, meeting.chosen_s = side, snapshot.time_s
             meeting.bay = _choose_bay(meeting, snapshot, body)
@@ -136,7 +169,7 @@ def _find_meeting(snapshot: Snapshot, body: SteeredBody) -> _Meeting | None:
 
 def _goes_on(meeting: _Meeting, snapshot: Snapshot) -> bool:
     """Whether the person still wants the door. Notes whether they come nearer."""
-    if (forecast := snapshot.forecasts.get(meeting.who)) is None:
+    if (forecast := snapshot.forecasts.get(meeting.who or "")) is None:
         return False
     here, person = meeting.locate(snapshot.position), meeting.locate(forecast.likely[0])
     nears = _nears(forecast, meeting.middle)
@@ -147,10 +180,48 @@ def _goes_on(meeting: _Meeting, snapshot: Snapshot) -> bool:
     return is_expected and person.real > -meeting.mouth_m and abs(here) < NEAR_M + BACKS_M
 
 
-def _note_cornered(meeting: _Meeting, snapshot: Snapshot, body: SteeredBody) -> None:
+def _find_stranger(snapshot: Snapshot, body: SteeredBody) -> _Meeting | None:
+    """The door at which a robot is, if a passer-by that may be a teammate comes to its other side."""
+    doors, now_s = snapshot.floor.doors, snapshot.time_s
+    if not (snapshot.is_wary and snapshot.passers_by and len(doors.middles)):
+        return None
+    row = int(np.hypot(*(doors.middles - snapshot.position).T).argmin())
+    middle, axis = complex(*doors.middles[row]), 1.0j * complex(*doors.across[row])
+    here, mouth_m = (complex(*snapshot.position) - middle) / axis, doors.mouths(body.radius_m).item(row, 4)
+    for one in snapshot.passers_by:
+        other = (complex(*one.likely[0, :2]) - middle) / axis
+        side = math.copysign(1.0, (other - here).real)
+        is_opposite = max(side * here.real, -side * other.real) < body.radius_m
+        leaves = side * (complex(*one.likely[0, 2:4]) / axis).real > STANDS_M_S
+        if is_opposite and not leaves and max(abs(here), abs(other)) < mouth_m + FACES_M:
+            return _Meeting(None, middle, side * axis, mouth_m, now_s, now_s)
+    return None
+
+
+def _is_awaited(meeting: _Meeting, snapshot: Snapshot) -> bool:
+    """Whether a stranger has yet to pass. Notes where it moves, because it is out of sight from most bays."""
+    within_m = meeting.mouth_m + FACES_M
+    at_door = [one for one in snapshot.passers_by if abs(meeting.locate(one.likely[0])) < within_m]
+    if not meeting.side:  # this robot goes first
+        return bool(at_door) and abs(meeting.locate(snapshot.position)) < within_m
+    for one in at_door:
+        if nears := _nears(one, meeting.middle):
+            meeting.came_s, meeting.is_leaving = snapshot.time_s, nears < 0.0
+    return snapshot.time_s < meeting.came_s + (HOLDS_S if meeting.is_leaving and not at_door else PATIENCE_S)
+
+
+def _gives_way(meeting: _Meeting, snapshot: Snapshot) -> bool:
+    """Whether it is this robot that leaves the door to a stranger. Notes whether it moves."""
+    if abs(snapshot.state.speed_m_s) > STANDS_M_S:
+        meeting.moved_s = snapshot.time_s
+    if not meeting.side:
+        meeting.came_s = snapshot.time_s
+    return bool(meeting.side) or (meeting.axis / GIVES_WAY).real > 0.0 or snapshot.time_s > meeting.moved_s + INSISTS_S
+
+
+def _note_cornered(meeting: _Meeting, forecast: PersonForecast, snapshot: Snapshot, body: SteeredBody) -> None:
     """A robot stays cornered until it is out of the door, or the person has passed it or has left it room."""
-    state, forecast = snapshot.state, snapshot.forecasts[meeting.who]
-    here, person = meeting.locate(snapshot.position), meeting.locate(forecast.likely[0])
+    state, here, person = snapshot.state, meeting.locate(snapshot.position), meeting.locate(forecast.likely[0])
     within_m = AT_DOOR_M if meeting.is_cornered else body.radius_m + forecast.radius_m + HELD_M
     bars = abs(here) < meeting.mouth_m and person.real > here.real and abs(person - here) < within_m
     if not bars or abs(state.speed_m_s) > STANDS_M_S or abs(state.turning_rad_s) > TURNS_RAD_S:
@@ -170,10 +241,9 @@ def _is_bound_elsewhere(meeting: _Meeting, snapshot: Snapshot) -> bool:
     return is_clear and not snapshot.task.escorts and here.real * goal.real > 0.0
 
 
-def _choose_side(meeting: _Meeting, snapshot: Snapshot, body: SteeredBody) -> float:
+def _choose_side(meeting: _Meeting, forecast: PersonForecast, snapshot: Snapshot, body: SteeredBody) -> float:
     """:attr:`_Meeting.side`. A robot in the door drives on if it has the time for that, or no way back."""
-    state, forecast = snapshot.state, snapshot.forecasts[meeting.who]
-    here, person = meeting.locate(snapshot.position), meeting.locate(forecast.likely[0])
+    state, here, person = snapshot.state, meeting.locate(snapshot.position), meeting.locate(forecast.likely[0])
     if abs(here) > meeting.mouth_m or (here.real > 0.0 and abs(here.imag) > 0.5 * meeting.mouth_m):
         return math.copysign(1.0, here.real)
     ahead = cmath.rect(1.0, state.heading_rad) / meeting.axis
@@ -199,6 +269,10 @@ def _choose_bay(meeting: _Meeting, snapshot: Snapshot, body: SteeredBody) -> Poi
     if not (is_on_side := local.real * meeting.side > 0.0).any():
         return None
     lacks_m = np.maximum(meeting.mouth_m + PITCH_M - np.abs(local), 0.0)
+    if meeting.who is None:  # its guard wants more room than a person, and a robot that is cut off drives home
+        door, base = routes.nearest((meeting.middle.real, meeting.middle.imag)), routes.nearest(snapshot.base)
+        home = routes.path(door, base if routes.joins(door, base) else door)
+        lacks_m = np.maximum(meeting.mouth_m + PITCH_M + FACES_M - distances(home, places), 0.0)
     for mate in snapshot.teammates if meeting.side < 0.0 else ():
         if abs(meeting.locate(mate.intention[0])) < min(abs(local[0]), meeting.mouth_m):
             lacks_m += np.maximum(body.ground_m + mate.ground_m + PITCH_M - np.abs(local + meeting.mouth_m), 0.0)

@@ -259,7 +259,7 @@ class DriverSeat:
         silent = self._routers.add_islands_to(silent)
         snapshot = self._snapshots.make(
             around, body, state, near, floor, task, teammates, silent, self._tables().destinations, now_s,
-            is_cut_off=part.is_cut_off,
+            is_cut_off=part.is_cut_off, is_wary=part.is_wary and self._drives_in_parts,
         )  # fmt: skip
         command = self._commander.choose(around.scene, self._pilot.propose(snapshot, self._watch.haste(now_s)), now_s)
         manoeuvre = self._pilot.conclude(snapshot, command)

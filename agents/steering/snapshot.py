@@ -85,9 +85,10 @@ class PersonForecast(NamedTuple):
 
 
 class Yielding(NamedTuple):
-    """How a robot leaves a door to a person (:mod:`agents.steering.door_yielding`)."""
+    """How a robot leaves a door to somebody (:mod:`agents.steering.door_yielding`)."""
 
-    who: str
+    who: str | None
+    """The person; None for a teammate that the robot does not hear."""
     bay: Point | None = None
     """Where it waits; None if it keeps its goal."""
     way_back: Floats | None = None
@@ -121,5 +122,7 @@ class Snapshot:
     yielding: Yielding | None = None
     things: Floats = field(default_factory=lambda: NO_CAPSULES)
     """(t, 5): the hits of the last scan that are neither on the map nor on a known or moving body."""
+    is_wary: bool = False
+    """Whether a passer-by may be a teammate (:mod:`agents.scene.strangers`)."""
     may_part: bool = False
     """Whether the robot drives on when it is cut off from its leader."""

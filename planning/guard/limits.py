@@ -107,11 +107,12 @@ def unseen(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
 
 
 def backing(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
-    """A robot that is blind behind reverses only along its own fresh track, and only to make room for a person."""
+    """A robot that is blind behind reverses only along its own fresh track, and only to make room for somebody."""
     if not scene.body.backs_m_s or (permitted := tracks.told_m_s >= 0.0).all():
         return
     track, here = scene.fresh_track, scene.motion.state[:2]
-    if len(track) > 1 and any((np.hypot(*(one.places - here).T) < MEETS_M).any() for one in scene.persons):
+    others = (*scene.persons, *(one for one in (scene.scan.passers_by if scene.scan else ()) if not one.creep_m_s))
+    if len(track) > 1 and any((np.hypot(*(one.places - here).T) < MEETS_M).any() for one in others):
         capsules = np.column_stack([track[:-1], track[1:], np.full(len(track) - 1, ON_TRACK_M)])
         permitted |= stay_within(tracks.places, capsules, ASTRAY_M)
     yield Permit(permitted)

@@ -51,6 +51,12 @@ def test_it_stands_otherwise(case):
     assert back_up(**case)[0] == 0.0
 
 
+def test_it_backs_out_for_a_passer_by_but_not_for_a_corner_that_may_hide_one():
+    seen, hidden = hazard_at(1.0, 0.0), hazard_at(1.0, 0.0)._replace(creep_m_s=0.5)
+    assert back_up(persons=[], scan=ScanScene(0.1, passers_by=[seen]))[0] > 0.9
+    assert back_up(persons=[], scan=ScanScene(0.1, passers_by=[hidden]))[0] == 0.0
+
+
 def test_it_does_not_leave_its_track():
     beside = np.array([(0.0, 0.0), (-0.5, 0.5)])
     assert back_up(fresh_track=beside)[0] <= 0.1 * np.sqrt(2.0)
