@@ -6,7 +6,7 @@ body then counts as a passer-by in the scans. The rest of the rule is here:
 - The last ground of an unheard teammate is an obstacle, until the scanner has seen it free or has found the robot, or
   an operator has freed it.
 - A scanner may see only a mast. So a thin thing may be the middle of the widest teammate.
-- A *wary* robot creeps at stairs, close to blind corners and where one hides its path. It does not drive where its
+- A *wary* robot creeps at stairs, through doors, and where a corner hides its path. It does not drive where its
   scanner does not look.
 
 Positions are metres in the map frame.
@@ -29,9 +29,10 @@ from agents.scene.vicinity import Vicinity
 from planning.arrays import Floats
 from planning.guard.scene import NOWHERE, Hazard, Scene
 from planning.mapping.moved_hits import find_near
-from planning.paths.polyline import length, walk
-from planning.segments import NO_CAPSULES
+from planning.paths.polyline import distances, length, walk
+from planning.segments import NO_CAPSULES, find_clear
 from planning.unfolding import Unfolding
+from planning.world.doorways import find_doors
 from protocol.messages import Point, Sighting, State
 
 SETTLES_S: Final = 0.5
@@ -46,6 +47,9 @@ MAST_M: Final = 0.2
 CREEP_M_S: Final = 0.5
 NOTICES_S: Final = 0.3
 """A wary robot's speed at a corner, and how long it needs to notice another that comes round it."""
+
+THROUGH_M: Final = 0.5
+"""A path that comes so near to the middle of a door leads through it, or close by."""
 
 LOOKS_M: Final = 3.0
 """It minds so much of its path."""
@@ -208,12 +212,18 @@ def _widened(hazard: Hazard, radius_m: float) -> Hazard:
 
 
 def _behind_corners(near: Vicinity, path: Floats | None, touch_m: float, radius_m: float) -> list[Hazard]:
-    """Another wary robot of a radius: with its front at any blind corner, or at the first hidden point of a path."""
-    corners, hidden = near.blind_corners(LOOKS_M), NOWHERE
-    if path is not None and len(path) > 2:
-        points = _sample(path, LOOKS_M + math.dist(path[0], near.position))
-        ahead = points[int(np.hypot(*(points - near.position).T).argmin()) :]
-        hidden = ahead[~near.sees(ahead)][:1]
+    """Another wary robot of a radius, at the first hidden point of a path, or with its front at a jamb on that path.
+
+    Paths from all sides meet in a door. Whoever comes out of a door beside the path creeps for that reason.
+    """
+    if path is None or len(path) < 3:
+        return []
+    points = _sample(path, LOOKS_M + math.dist(path[0], near.position))
+    ahead = points[int(np.hypot(*(points - near.position).T).argmin()) :]
+    hidden, corners = ahead[~near.sees(ahead)][:1], near.blind_corners(LOOKS_M)
+    gaps = find_doors(near.floor.possible).gaps(0.0)
+    on_path = gaps[distances(points, 0.5 * (gaps[:, :2] + gaps[:, 2:4])) < THROUGH_M]
+    corners = corners[~find_clear(corners, on_path, PITCH_M)]
     places = np.vstack([hidden, corners])
     touches_m = np.repeat([touch_m + radius_m, touch_m], [len(hidden), len(corners)])
     away_m_s = np.full(len(places), -CREEP_M_S)

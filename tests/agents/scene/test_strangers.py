@@ -169,24 +169,18 @@ def test_to_a_wary_robot_a_thin_thing_may_be_the_middle_of_a_teammate():
     assert math.dist(disc[:2], mast) < 0.06 and disc[4] == pytest.approx(RADIUS_M + BODY.radius_m)
     assert not len(robot.guard(is_wary=False).hits)
     thin, wide = (Hazard(None, np.array([(1.0, 0.0), (1.0, y)]), np.ones(2), np.zeros(2), 0.0, 1.0) for y in (0.1, 0.4))
-    assert [one.touch_m[0] for one in robot.guard(thin, wide).passers_by[:2]] == [1.0 + RADIUS_M, 1.0]
+    assert [one.touch_m[0] for one in robot.guard(thin, wide).passers_by] == [1.0 + RADIUS_M, 1.0]
 
 
 def test_a_wary_robot_expects_another_where_a_corner_begins_to_hide_its_path():
     robot, path = Observer(), np.array([(-1.0, 1.7), (0.8, 1.7), (0.8, 7.0)])
     robot.scan(for_s=0.2)
     (hazard,) = robot.guard(path=path).passers_by
-    x, y = hazard.places[0]
+    ((x, y),) = hazard.places
     in_sight = [FLOOR.polygon.covers(shapely.LineString([HERE, (x, y - back_m)])) for back_m in (0.0, PITCH_M)]
     assert (x, in_sight, hazard.creep_m_s) == (pytest.approx(0.8), [False, True], CREEP_M_S)
     assert not robot.guard(path=path, is_wary=False).passers_by
-
-
-def test_a_wary_robot_expects_another_at_a_blind_corner_beside_its_path():
-    robot = Observer()
-    robot.scan(for_s=0.2)
-    (hazard,) = robot.guard(path=np.array([HERE, (1.0, 1.0), (8.0, 1.0)])).passers_by
-    assert (hazard.places.tolist(), hazard.creep_m_s) == ([pytest.approx([0.5, 2.0], abs=0.02)], CREEP_M_S)
+    assert not robot.guard(path=np.array([HERE, (1.0, 1.0), (8.0, 1.0)])).passers_by
 
 
 def test_a_wary_robot_expects_something_right_where_its_scanner_does_not_look():
