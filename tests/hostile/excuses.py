@@ -11,6 +11,7 @@ stopped dead              the person walked away and stopped at once, and so got
 came back round a corner  the person was hidden, had walked away out of sight within 2.5 s, and came back
 hidden, and it crept      the person was hidden, and the robot was no faster than 0.8 m/s; with a worn tag, 0.5 m/s
 seen late                 a passer-by or thing was hidden, and also within the stopping time plus two sweeps
+hidden by steps           the same for a teammate, but walls and bodies do not count: wary robots creep at corners
 was furniture             a passer-by had stood for long, and set off within the stopping time plus two sweeps
 no ray could see          failed rays or late scans hid a passer-by or thing, and the robot crawled
 ========================  ==============================================================================================
@@ -19,6 +20,7 @@ no ray could see          failed rays or late scans hid a passer-by or thing, an
 from __future__ import annotations
 
 import math
+from dataclasses import replace
 from functools import cache
 from typing import Final
 
@@ -108,6 +110,11 @@ class Touch:
             is_late and (was_hidden or self._was_furniture(shown, swept.start))
         )
         return "no ray could see" * (is_unseen and crawls)
+
+    def excuse_teammate(self, view: ScannerView, radius_m: float) -> str:
+        """Which exception for a teammate of another partition was the cause; empty if none was."""
+        only_steps = replace(view, walls=lambda _: np.empty((0, 2, 2)), bodies=())
+        return "hidden by steps" * (self.excuse_scanned(only_steps, radius_m) == "seen late")
 
     def _find_last_chance(self) -> int:
         build = self.robot.build

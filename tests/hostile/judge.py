@@ -5,7 +5,7 @@ promise      a robot
 ===========  ======================================================================================================
 wall, drop   never touches a wall, a closed area, or the first step of a flight that it cannot take
 thing        never touches a thing that has been in its scans for its stopping time plus two sweeps
-teammate     never touches another robot; in a split team, that robot is a passer-by
+teammate     never touches another robot; in a split team, it does not move towards one that it touches
 lease, hold  stands and does not turn, once it has had the time to brake; it may retreat without a lease
 backing      that is blind behind reverses only at a crawl, and along the last metre that it has driven forwards
 pace         is no faster than its pace while its centre is on a flight
@@ -145,7 +145,7 @@ class _Conduct:
             self._note_gaps("teammate", gaps_m, towards_m_s)
             # Simulated bodies pass through each other, so nothing counts after the first touch.
             for tick in (one for one in _beginnings(gaps_m < -TOUCHING_M)[:1] if towards_m_s[one] > STANDING_M_S):
-                excuse = self._touch(track, tick).excuse_scanned(self._view(None, row), radius_m)
+                excuse = self._touch(track, tick).excuse_teammate(self._view(None), radius_m)
                 yield self._finding("teammate", tick, excuse, towards_m_s)
 
     def _teammates(self) -> Iterator[Finding]:
@@ -252,11 +252,11 @@ class _Conduct:
         spot = np.full_like(self.track, line[0] + 0.1 * (line[1] - line[0]))
         return self._touch(spot, tick).excuse_scanned(self._view(None), 0.01)
 
-    def _view(self, walker: int | None, robot: int | None = None) -> ScannerView:
-        """What the robot's scanner shows, if one walker or robot hides nothing."""
+    def _view(self, walker: int | None) -> ScannerView:
+        """What the robot's scanner shows, if one walker hides nothing."""
         played, radii_m = self.played, [one.build.robot_radius_m for one in self.scene.robots]
         robots = enumerate(zip(radii_m, played.robots, strict=True))
-        others = [one for row, one in robots if row not in (self.row, robot)]
+        others = [one for row, one in robots if row != self.row]
         others += [(WALKER_M, track) for row, track in enumerate(played.walkers) if row != walker]
         discs = [Disc(radius_m, partial(_place_at, track)) for radius_m, track in others]
         return ScannerView(lambda _: self.floor.scanned, discs, self.building, self.robot.scanner.reach_m)

@@ -99,6 +99,13 @@ def test_hostile_pilots_that_do_not_hear_each_other_give_way_as_to_passers_by():
     assert tally.fast_share > 0.5 and tally.closest_m["teammate"] < NEAR_M["teammate"], str(tally)
 
 
+def test_robots_that_do_not_hear_each_other_only_creep_where_steps_hide_them():
+    """One climbs down the last step, and the other drives up to it."""
+    findings = judge(play(draw_scene(FIRST_SPLIT + 153))).findings
+    assert [(one.promise, one.excuse) for one in findings] == [("teammate", "hidden by steps")] * 2
+    assert max(one.speed_m_s for one in findings) <= 0.5
+
+
 @pytest.mark.long
 def test_failed_rays_and_late_scans_break_no_promise_and_robots_still_drive():
     tally = Tally()
