@@ -1,4 +1,4 @@
-"""The one way to go back: the robots of a route that has failed return to where they were when it was good.
+"""The robots of a route that has failed return to where they were when it was good.
 
 Both sides of a break do that from their own belief, so they restore the link without a word. It is of no use if a relay
 has died, and so it is done only if driving explains the failure.
