@@ -13,6 +13,8 @@ from typing import Final
 import numpy as np
 
 from agents.leading.planner.tasks import drive_m, name_member
+from agents.policies.covering import demand
+from agents.policies.covering.memory import is_driving
 from agents.policies.fleet import KEEPS_UP
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
@@ -99,12 +101,14 @@ def _is_awaited(roadmap: Roadmap, request: PlanRequest, member: str) -> bool:
     if not speeds_m_s or not 0.0 <= passed_s < RETURNS_S + RETURNS_M / min(speeds_m_s) or member in request.sent:
         return False
     lost = _list_lost(request)
+    returns = [one for one in request.tasks if one.source == "return" and one.robot in route.robots]
     if member in team.persons:
         is_slow = max(speeds_m_s) < KEEPS_UP * team.person_speed_m_s
         if not (is_slow and passed_s > MISSED_S and member in lost and member == request.targets[0].name):
             return False
+        if passed_s > demand.RETURNS_S:  # a robot that waits there for a person who does not come bars the others' way
+            return any(is_driving(one, request) for one in returns)
     elif not lost if member in request.unheard else margins.routes_db.get(member, -math.inf) >= GOOD_DB:
         return False
     # A robot that has got back no longer shows that it had moved.
-    goes_back = any(one.source == "return" and one.robot in route.robots for one in request.tasks)
-    return goes_back or has_driven_out(roadmap, request, member)
+    return bool(returns) or has_driven_out(roadmap, request, member)

@@ -123,6 +123,24 @@ def test_a_slow_robot_returns_to_where_it_last_heard_the_person_well(team):
     assert returns == [False, True, False]
 
 
+@pytest.mark.parametrize(
+    ("x_m", "lost_s", "source", "returns"),
+    [
+        (9.0, 8.0, "return", True),
+        (9.0, 12.0, "return", False),
+        (9.8, 12.0, "return", True),
+        (9.8, 12.0, "posts", False),
+    ],
+    ids=["waits", "has waited", "is on its way", "has set off again"],
+)
+def test_a_slow_robot_that_is_back_does_not_wait_for_a_person_who_is_overdue(team, x_m, lost_s, source, returns):
+    watch, before = MeasuredTeam(team.roadmap.team), RobotTask(robot="robot1", goal=(9.0, 1.5), source=source)
+    watch.measure(3.0, {"base robot1": 30.0, "robot1 agent": 30.0}, robot1=(9.0, 1.5))
+    margins = watch.measure(lost_s, {"base robot1": 30.0, "robot1 agent": GONE_DB}, robot1=(x_m, 1.5))
+    (task,) = team.team_planner().plan(ask(team, watch, margins, tasks=(before,))).tasks
+    assert (task.source == "return") == returns
+
+
 @pytest.mark.parametrize(("position", "has"), [((23.0, 2.0), False), ((22.5, 5.0), True)], ids=["death", "corner"])
 def test_nobody_goes_back_for_a_link_that_driving_has_not_broken(team, position, has):
     watch = MeasuredTeam(team.roadmap.team)
