@@ -166,6 +166,7 @@ GATES = {
         "protocol/buses/data_client.py",
         "protocol/buses/datagrams.py",
         "protocol/buses/demand.py",
+        "protocol/buses/listener.py",
         "protocol/buses/questions.py",
         "protocol/buses/zenoh_bus.py",
         "protocol/buses/zenoh_settings.py",

@@ -87,7 +87,9 @@ class LiveRelay:
         self._right_of_way = right_of_way or RightOfWay()
         sys.setswitchinterval(SWITCH_S)
         self._arrivals: SimpleQueue[bytes] = SimpleQueue()
-        self._datagrams = Datagrams(mission.team, name, self._endpoints, self._arrive, identity, self._warn)
+        self._datagrams = Datagrams(
+            mission.team, name, self._endpoints, self._arrive, identity, self._warn, self._note_stop
+        )
         self._below = _Below(programs, self._datagrams)
         bus = pass_on(
             mission, name, incarnation, self._below, kinds=role.hears, deliver=self._news.append, now=now,
@@ -225,6 +227,10 @@ class LiveRelay:
     def _warn(self, other: str) -> None:
         address, _, port = self._endpoints[other].partition("/")[2].rpartition(":")
         text = f"only TCP reaches {other}, so messages stall after each fade; open UDP port {port} on {address}"
+        self._record(self._now(), LogLine(level="warning", text=text))
+
+    def _note_stop(self) -> None:
+        text = "this peer heard nobody for a moment, because its UDP listener stopped; it opens a new one"
         self._record(self._now(), LogLine(level="warning", text=text))
 
 

@@ -10,6 +10,8 @@ session of its own. The reasons:
 - A session does not notice that its listener has restarted. So it is replaced while that peer does not answer.
 - A full queue makes the sender wait, since a session that has dropped a datagram may drop all later ones. On a slow
   link that takes seconds, and zenoh sets no limit over UDP. So each peer on another host has its own sending thread.
+- A datagram that follows the end of its session can stop the other peer's listener (:mod:`protocol.buses.listener`).
+  So a session is closed only when no thread sends on it.
 
 Anybody can join these sessions, so they carry only what protects itself (:mod:`protocol.relaying.frames`). If UDP does
 not reach a peer and TCP does, datagrams go to that peer's TCP port.
@@ -22,22 +24,20 @@ import threading
 import time
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 
 import zenoh
 
 from protocol import keys
+from protocol.buses.listener import KEY, Listener
 from protocol.buses.send_queue import SendQueue
-from protocol.buses.zenoh_settings import dial_for_datagrams, listen_for_datagrams
+from protocol.buses.zenoh_settings import dial_for_datagrams
 from protocol.credentials.holders import is_exposed
 
 if TYPE_CHECKING:
     from protocol.credentials.identity import Identity
-
-KEY: Final = "f"
-"""Of all datagrams over UDP. It travels with each, so it is short."""
 
 ANSWERS_MS: Final = (120, 120, 120, 120, 1000)
 """How long dials wait for an answer, in turn. The short ones get past loss, and the long one past a full channel."""
@@ -63,6 +63,8 @@ class _Line:
     endpoint: str
     session: Any = None
     key: str = KEY
+    sending: threading.Lock = field(default_factory=threading.Lock)
+    """Held to send on the session, and to replace it."""
     is_dialling: bool = False
     failures: int = 0
     """Dials over UDP that have failed in a row."""
@@ -85,6 +87,7 @@ class Datagrams:
         deliver: takes each datagram that comes over UDP, in a thread of zenoh. It must only enqueue.
         identity: protects a link over TCP; None: the team has no keys.
         blocked: is told the name of a peer that only TCP reaches, once; None: TCP is not tried.
+        stopped: is called each time that this peer's listener has stopped, and is opened anew.
 
     Raises:
         BusUnavailable: the port to listen on is not available.
@@ -98,14 +101,13 @@ class Datagrams:
         deliver: Callable[[bytes], None],
         identity: Identity | None = None,
         blocked: Callable[[str], None] | None = None,
+        stopped: Callable[[], None] = lambda: None,
     ) -> None:
         self._team, self._name, self._identity, self._blocked = team, name, identity, blocked
         self._lines = {other: _Line(other, endpoint) for other, endpoint in endpoints.items() if other != name}
         self._is_open, self._dialling = True, threading.Lock()
         self._diallers: list[threading.Thread] = []
-        self._listener = listen_for_datagrams(endpoints[name])
-        arrives: Any = zenoh.handlers.Callback(lambda sample: deliver(sample.payload.to_bytes()), indirect=False)
-        self._subscriber = self._listener.declare_subscriber(KEY, arrives)
+        self._listener = Listener(endpoints[name], deliver, stopped)
         remote = (line for line in self._lines.values() if is_exposed(line.endpoint))
         self._queues = {line.name: SendQueue(partial(self._send, line)) for line in remote}
 
@@ -117,12 +119,13 @@ class Datagrams:
             self._send(self._lines[to], datagram)
 
     def _send(self, line: _Line, datagram: bytes) -> None:
-        if (session := line.session) is None:
-            line.last = datagram
-            self._begin_dial(line)
-            return
-        with suppress(zenoh.ZError):  # the session has just been replaced
-            session.put(line.key, datagram, express=True, congestion_control=zenoh.CongestionControl.BLOCK)
+        with line.sending:
+            if line.session is None:
+                line.last = datagram
+                self._begin_dial(line)
+                return
+            with suppress(zenoh.ZError):  # loses this datagram only
+                line.session.put(line.key, datagram, express=True, congestion_control=zenoh.CongestionControl.BLOCK)
 
     def look(self, unanswering: Iterable[tuple[str, bool]]) -> None:
         """Replace the sessions that may be dead. Call it several times a second.
@@ -155,7 +158,6 @@ class Datagrams:
         closing.join(CLOSED_WITHIN_S)
 
     def _close(self) -> None:
-        self._subscriber.undeclare()
         self._listener.close()
         for queue in self._queues.values():
             queue.close()
@@ -207,7 +209,8 @@ class Datagrams:
             self._replace(line, session, keys.Address(self._team, self._name, keys.HOP, to=line.name).key)
 
     def _replace(self, line: _Line, session: Any, key: str) -> None:
-        before, line.key, line.session = line.session, key, session
+        with line.sending:
+            before, line.key, line.session = line.session, key, session
         if before is not None:
             with suppress(zenoh.ZError):
                 before.close()

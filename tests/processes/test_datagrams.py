@@ -1,4 +1,4 @@
-"""Datagrams over zenoh's UDP: no link stays deaf after a first meeting under loss, a fade or a restart."""
+"""Datagrams over zenoh's UDP: no link stays deaf after a first meeting under loss, a fade, a restart or a stop."""
 
 from __future__ import annotations
 
@@ -17,6 +17,7 @@ from launcher.run.hosts.places import address_of
 from protocol.buses import datagrams, send_queue
 from protocol.buses.datagrams import Datagrams
 from protocol.buses.zenoh_settings import BusUnavailable, free_endpoints
+from tests.campaigns import listeners
 from tests.processes.test_protected_bus import wait_for
 
 pytestmark = pytest.mark.processes
@@ -106,6 +107,60 @@ def test_a_fade_needs_no_new_session():
         pair.speaker.look = lambda _: None
         pair.tries_until_heard()
         assert len(pair.door._callers) == sessions
+
+
+@pytest.mark.long
+def test_a_peer_receives_throughout_redials():
+    assert listeners.redial(200).received >= 2  # it fails by itself if nothing arrives after the last redial
+
+
+def test_a_session_is_not_closed_while_a_datagram_is_sent_on_it(monkeypatch):
+    calls, dialled, drains = [], [], threading.Event()
+
+    def dial(*_):
+        def put(_key, datagram, **_):
+            calls.append(datagram)
+            drains.wait()
+            calls.append("sent")
+
+        dialled.append(True)
+        return SimpleNamespace(put=put, close=lambda: calls.append("closed"))
+
+    monkeypatch.setattr(datagrams, "dial_for_datagrams", dial)
+    monkeypatch.setattr(datagrams, "is_exposed", lambda _: True)
+    with closing(Datagrams("team", "base", {"base": free_endpoints(1)[0], "agent": "agent"}, id)) as base:
+        base.send("agent", b"first")
+        wait_for(lambda: calls, "a session")
+        wait_for(lambda: base.look([("agent", True)]) or len(dialled) == 2, "a second session")
+        time.sleep(0.05)
+        drains.set()
+        wait_for(lambda: len(calls) == 3, "the end of the first session")
+        assert calls == [b"first", "sent", "closed"]
+
+
+@pytest.mark.long
+def test_a_listener_that_is_stopped_on_purpose_is_opened_anew_each_time():
+    assert min(listeners.stop(2, pause_s=0.0)) > 0.4, "it had stopped"
+
+
+@pytest.mark.long
+def test_a_listener_is_not_taken_for_stopped_while_it_is_idle_or_works_off_equal_datagrams():
+    endpoints, heard, stops = dict(zip(("base", "agent"), free_endpoints(2), strict=True)), [], []
+
+    def hear(datagram):
+        time.sleep(0.02)
+        heard.append(datagram)
+
+    with (
+        closing(Datagrams("team", "base", endpoints, id)) as speaker,
+        closing(Datagrams("team", "agent", endpoints, hear, stopped=lambda: stops.append(True))),
+    ):
+        wait_for(lambda: speaker.send("agent", b"hello") or heard, "a session")
+        time.sleep(0.8)
+        for _ in range(50):
+            speaker.send("agent", b"equal")
+        wait_for(lambda: heard.count(b"equal") == 50, "all datagrams")
+    assert not stops
 
 
 def test_a_port_that_is_taken_is_named():

@@ -1,0 +1,165 @@
+"""The UDP port at which a peer receives datagrams. A listener that has stopped is opened anew.
+
+In zenoh 1.10, one task reads the port, and hands each datagram to the session of its sender through a slot for one
+datagram (``accept_read_task`` in ``zenoh-link-udp``). A session that ends stops emptying its slot a moment before the
+task forgets that session. If two datagrams of that sender arrive in this moment, the task waits for ever. The listener
+then hears nobody, and keeps its port even after it is closed.
+
+Sightline's own senders avoid that (:mod:`protocol.buses.datagrams`), but a network can repeat or reorder datagrams, and
+anybody can send to the port. So a thread watches the queue of zenoh's socket, and takes the port from a listener that
+has stopped reading it.
+"""
+
+from __future__ import annotations
+
+import atexit
+import os
+import socket
+import threading
+import time
+from collections.abc import Callable
+from contextlib import suppress
+from typing import Any, Final
+
+import zenoh
+
+from protocol.buses.zenoh_settings import BusUnavailable, listen_for_datagrams
+
+KEY: Final = "f"
+"""The zenoh key of all datagrams over UDP. It travels with each, so it is short."""
+
+LOOK_S: Final = 0.1
+"""Time between two looks at the socket's queue."""
+
+STOPPED_LOOKS: Final = 5
+"""A listener has stopped if it reads nothing during so many looks while a datagram waits. Looks are counted, and not
+seconds, so that a pause of the whole process does not count."""
+
+PEEKED_BYTES: Final = 64
+"""So much of a waiting datagram tells it from the next one."""
+
+ENDS_WITHIN_S: Final = 3.0
+"""The end of the process waits for a session until so long after its port was freed."""
+
+
+class Listener:
+    """Receives datagrams at the UDP port that has the number of a ``tcp/HOST:PORT``.
+
+    Args:
+        endpoint: of this peer.
+        deliver: takes each datagram, in a thread of zenoh. It must only enqueue.
+        stopped: is called each time that the listener is found stopped, in the watching thread.
+
+    Raises:
+        BusUnavailable: the port is not available.
+    """
+
+    def __init__(self, endpoint: str, deliver: Callable[[bytes], None], stopped: Callable[[], None]) -> None:
+        self._endpoint, self._deliver, self._stopped = endpoint, deliver, stopped
+        self._delivered, self._ends = 0, threading.Event()
+        self._open()
+        self._watcher = threading.Thread(target=self._watch, name="listener watch", daemon=True)
+        self._watcher.start()
+
+    def close(self) -> None:
+        """Free the port."""
+        self._ends.set()
+        self._watcher.join()
+
+    def _open(self) -> None:
+        earlier = set(_open_sockets().values())
+        self._session = listen_for_datagrams(self._endpoint)
+        arrives: Any = zenoh.handlers.Callback(self._arrive, indirect=False)
+        self._subscriber = self._session.declare_subscriber(KEY, arrives)
+        if (found := _find_socket(self._endpoint, earlier)) is None:
+            _end(self._subscriber, self._session)
+            raise BusUnavailable(f"the UDP socket of {self._endpoint} cannot be watched: raise the limit of open files")
+        self._socket = found
+
+    def _arrive(self, sample: Any) -> None:
+        self._delivered += 1
+        self._deliver(sample.payload.to_bytes())
+
+    def _watch(self) -> None:
+        while self._wait_until_stopped():
+            self._release()
+            self._stopped()
+            if not self._reopen():
+                return
+        self._release()
+
+    def _wait_until_stopped(self) -> bool:
+        """Return true once the listener has stopped, and false once it is to be closed."""
+        before, looks = None, 0
+        while looks < STOPPED_LOOKS:
+            if self._ends.wait(LOOK_S):
+                return False
+            try:
+                waiting = self._delivered, self._socket.recvfrom(PEEKED_BYTES, socket.MSG_PEEK)
+            except OSError:  # the queue is empty
+                waiting = None
+            before, looks = waiting, looks + 1 if waiting is not None and waiting == before else 0
+        return True
+
+    def _reopen(self) -> bool:
+        """Try until the port is free. Return false if the listener is to be closed before that."""
+        while True:
+            with suppress(BusUnavailable, OSError):
+                self._open()
+                return True
+            if self._ends.wait(LOOK_S):
+                return False
+
+    def _release(self) -> None:
+        """Free the port at once. The session ends in the background, which takes 10 s if it has stopped."""
+        _close_everywhere(self._socket)
+        closing = threading.Thread(
+            target=_end, args=(self._subscriber, self._session), name="listener end", daemon=True
+        )
+        closing.start()
+        # A thread that returns from zenoh while the interpreter ends would abort the process.
+        atexit.register(_join_until, closing, time.monotonic() + ENDS_WITHIN_S)
+
+
+def _join_until(thread: threading.Thread, until_s: float) -> None:
+    thread.join(max(until_s - time.monotonic(), 0.0))
+
+
+def _end(subscriber: Any, session: Any) -> None:
+    with suppress(zenoh.ZError):
+        subscriber.undeclare()
+        session.close()
+
+
+def _open_sockets() -> dict[int, str]:
+    """File descriptor → Linux's name of the socket, for each socket of this process."""
+    targets = {}
+    for descriptor in os.listdir("/proc/self/fd"):  # noqa: PTH208
+        with suppress(OSError):  # another thread has closed it
+            targets[int(descriptor)] = os.readlink(f"/proc/self/fd/{descriptor}")  # noqa: PTH115
+    return {descriptor: name for descriptor, name in targets.items() if name.startswith("socket:")}
+
+
+def _find_socket(endpoint: str, earlier: set[str]) -> socket.socket | None:
+    """A second descriptor of the UDP socket that zenoh has just bound for an endpoint. zenoh does not offer it."""
+    port = int(endpoint.partition("?")[0].partition("#")[0].rpartition(":")[2])
+    for descriptor, name in _open_sockets().items():
+        if name in earlier:
+            continue
+        with suppress(OSError):  # another thread has closed it
+            found = socket.socket(fileno=os.dup(descriptor))
+            is_udp = found.type == socket.SOCK_DGRAM and found.family in (socket.AF_INET, socket.AF_INET6)
+            if is_udp and found.getsockname()[1] == port:
+                found.setblocking(False)
+                return found
+            found.close()
+    return None
+
+
+def _close_everywhere(shared: socket.socket) -> None:
+    """Close a socket that zenoh holds too. zenoh's descriptor stays valid, and leads to an unbound socket."""
+    sockets = _open_sockets()
+    with shared, socket.socket(shared.family, socket.SOCK_DGRAM | socket.SOCK_NONBLOCK) as unbound:
+        for descriptor, name in sockets.items():
+            if name == sockets[shared.fileno()]:
+                os.dup2(unbound.fileno(), descriptor, inheritable=False)
