@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from pathlib import Path
 
-COMMITS = ("6fd154e", "13aa97f1", "8d885418", "342f85a7", "afe5d3ba", "2c477553")
+COMMITS = ("6fd154e", "13aa97f1", "8d885418", "342f85a7", "afe5d3ba", "2c477553", "e0890404")
 
 FOLDERS = {commit: Path(__file__).with_name(commit) for commit in COMMITS}
 
-WITH_RUNS = ("8d885418", "342f85a7", "afe5d3ba", "2c477553")
+WITH_RUNS = ("8d885418", "342f85a7", "afe5d3ba", "2c477553", "e0890404")
 """The commits whose folders hold a live run."""

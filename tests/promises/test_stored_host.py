@@ -7,26 +7,21 @@ take the time of each commit's run for the present, so no certificate expires.
 from __future__ import annotations
 
 import json
-import re
-import shlex
 import shutil
-import time
-from string import Template
 
 import msgspec
 import pytest
-from typer.testing import CliRunner
 
 from agents.mission import RULES, read_mission, write_mission
 from agents.peer.team_identity import identity_of
-from launcher.cli import app
 from launcher.run.hosts.host_folder import read_host_folder
 from protocol.credentials.key_folder import KeyFolder
 from tests.promises.commits import FOLDERS
+from tests.promises.joining import join_as_service
 from tests.promises.stored_json import without_news
 
 
-@pytest.fixture(params=["afe5d3ba", "2c477553"])
+@pytest.fixture(params=["afe5d3ba", "2c477553", "e0890404"])
 def folder(request):
     return FOLDERS[request.param]
 
@@ -51,6 +46,7 @@ def test_the_keys_of_the_main_host_keep_their_offices_and_the_revoked_one_stays_
     keys = KeyFolder(folder / "test_keys")
     peers, operators = ("agent", "base", "robot1", "robot2"), ("ada", "eve", "launcher")
     offices = dict.fromkeys(peers, "peer") | dict.fromkeys(operators, "operator")
+    offices |= dict.fromkeys(("hall", "spare") if folder.name == "e0890404" else (), "router")
     assert {name: keys.office(name) for name in keys.names()} == offices
     assert [name for name in keys.names() if keys.doubt(name, then_s)] == ["eve"]
 
@@ -64,21 +60,7 @@ def test_the_host_and_the_main_host_accept_each_others_signatures(home, folder, 
         assert listener.judge(key, b"{}", speaker.seal(key, b"{}")) == ""
 
 
-class Ready(BaseException):
-    """Ends ``join`` when it has checked and loaded the folder, before it starts a process or opens a port."""
-
-
 @pytest.mark.long
 def test_the_command_of_the_stored_service_gets_the_host_ready(home, then_s, monkeypatch):
-    def stop(casting):
-        raise Ready(casting.mission.team)
-
     pytest.importorskip("cyclonedds")
-    monkeypatch.setattr("launcher.run.live.join.ForkServer", stop)
-    monkeypatch.setattr("launcher.run.hosts.host_kernels.other_folders", [])
-    monkeypatch.setattr(time, "time", lambda: then_s)
-    unit = (home / "services" / "sightline.service").read_text(encoding="utf-8")
-    words = shlex.split(re.search(r"ExecStart=/usr/bin/env \$\{SIGHTLINE\} (.*)", unit)[1])
-    with pytest.raises(Ready, match="flat"):
-        done = CliRunner().invoke(app, [Template(word).substitute(SIGHTLINE_FOLDER=home) for word in words])
-        pytest.fail(done.output or repr(done.exception))
+    assert join_as_service(home, then_s, monkeypatch).mission.team == "flat"

@@ -1,7 +1,7 @@
 """The signed orders that robot2 stored in the live run of commit afe5d3ba still bind it after a restart.
 
 The operator held robot1, let it go on, held robot2, and sent robot1 to a position. Then the operator closed an area,
-opened it, and closed another one. In the run of 2c477553, the operator only held robot2.
+opened it, and closed another one. In the later runs, the operator only held robot2.
 """
 
 from __future__ import annotations
@@ -56,11 +56,12 @@ def test_the_restarted_robot_obeys_the_orders_that_were_not_ended(ledger):
     assert [{*area.outline} for area in closed_areas(orders.book.ledger)] == [{(1, 6), (2, 6), (2, 7), (1, 7)}]
 
 
-def test_the_hold_that_2c477553_stored_keeps_its_signature_and_binds(tmp_path):
-    run = FOLDERS["2c477553"] / "run"
+@pytest.mark.parametrize(("commit", "epoch", "leader"), [("2c477553", 2, "robot2"), ("e0890404", 4, "robot1")])
+def test_the_hold_of_a_later_run_keeps_its_signature_and_binds(commit, epoch, leader, tmp_path):
+    run = FOLDERS[commit] / "run"
     shutil.copytree(run / "promises", tmp_path / "promises")
     mission, file = read_mission(run / "mission.json"), VoterFile(tmp_path, "robot2")
-    assert file.read(team="flat", incarnation=1) == Term(epoch=2, leader="robot2", incarnation=0)
+    assert file.read(team="flat", incarnation=1) == Term(epoch=epoch, leader=leader, incarnation=0)
     assert vouched(mission, file.instructed) == [True]
     mind, _ = Casting.load(mission, run).cast("robot2", incarnation=1, instructed=file.instructed)
     orders = next(part for part in mind.parts if isinstance(part, StandingOrders))

@@ -2,13 +2,14 @@
 
 In each run, two robots follow a ranged person, and their leader is killed on the way. Those of 8d885418 drive in stages
 into the next room. Those of 342f85a7 steer themselves and have scanners. Their person takes the stairs of a building
-with a bystander, and with a thing that its plan lacks. Those of afe5d3ba and 2c477553 are TurtleBots with keys, which
-get orders.
+with a bystander, and with a thing that its plan lacks. The later ones are TurtleBots with keys, which get orders.
+Those of e0890404 also have a carried router and a placed one, which is killed. Their host was too slow for them.
 """
 
 from __future__ import annotations
 
 import json
+import shutil
 from pathlib import Path
 
 import msgspec
@@ -19,6 +20,7 @@ from typer.testing import CliRunner
 from launcher.cli import app
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review import read_records
+from launcher.review.judging.recordings import merge
 from launcher.watch.console.recorded_film import RecordedFilm
 from tests.promises.commits import FOLDERS, WITH_RUNS
 from tests.promises.stored_json import without_news
@@ -28,6 +30,7 @@ RECORDS = {
     "342f85a7": {"track", "decision", "office", "estimate", "hearing", "advised", "carried"},
     "afe5d3ba": {"track", "decision", "office", "estimate", "hearing", "directed", "channel_use"},
     "2c477553": {"track", "decision", "office", "estimate", "hearing", "directed", "channel_use"},
+    "e0890404": {"track", "decision", "office", "estimate", "hearing", "directed", "channel_use", "measured"},
 }
 """Some kinds of records that the run of each commit has."""
 
@@ -65,6 +68,15 @@ def test_every_record_is_read_with_all_its_values(commit: str, run: RunFolder) -
     assert without_news(json.loads(msgspec.json.encode(read_records(run.recording))), stored) == stored
 
 
+def test_the_files_of_a_killed_and_restarted_router_are_merged_as_they_were_then(tmp_path: Path) -> None:
+    """A process writes its file without an index, and a host that was cut off delivers it only later."""
+    stored = FOLDERS["e0890404"]
+    merged = read_records(merge(shutil.copytree(stored / "unmerged", tmp_path / "run")))
+    then = read_records(stored / "run" / "run.rrd")
+    assert {"hearing", "measured"} <= {record.__struct_config__.tag for *_, record in merged}
+    assert merged == [entry for entry in then if entry[1] == "hall"]
+
+
 def _rounded(text: str | bytes) -> dict:
     """The last digits of a sum depend on the processor."""
     return json.loads(text, parse_float=lambda number: round(float(number), 6))
@@ -84,5 +96,5 @@ def test_a_review_finds_the_stored_figures_and_writes_the_report(commit: str, ru
 
 def test_the_console_replays_it_to_the_end(run: RunFolder) -> None:
     film = RecordedFilm(run)
-    assert film.duration_s == pytest.approx(json.loads(run.metrics_file.read_bytes())["duration_s"], abs=0.5)
+    assert film.duration_s == pytest.approx(read_records(run.recording)[-1][0], abs=0.5)
     assert len(film.reel.moments) >= 5 * film.duration_s
