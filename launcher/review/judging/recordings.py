@@ -14,15 +14,15 @@ import time
 import warnings
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
 from importlib import resources
 from itertools import chain, groupby
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from typing import Self, TypeVar
 
 import msgspec
+from rerun import Viewer
 from rerun.chunk import LazyChunkStream, RrdReader, StoreEntry
-from rerun.experimental import ViewerClient
 
 from agents.peer.recording.recorder import JOURNAL
 from agents.peer.recording.recorder_layout import TIMELINE
@@ -35,13 +35,18 @@ from launcher.review.trace.packed_list import pack, unpack
 _AT_ONCE_BYTES = 16_000_000
 """Rerun compacts so much in one go, and needs a few times as much memory."""
 _MERGING_S = 600.0
-_VIEWER_START_S = 30.0
-_VIEWER_DRAW_S = 15.0
-_VIEWER_SETTLE_S = 6.0
-"""Views load in the background under the viewer's notices. Nothing reports when that is over."""
+_LOOPBACK = "127.0.0.1"
+"""A viewer listens only here, because whoever reaches its port can read the recording and control the viewer."""
+_VIEWER_HUNG_S = 300.0
+"""Wall time after which a viewer counts as hung. Without a graphics card, a busy host needs a minute for a picture."""
+_VIEWER_NOTICES_S = 6.0
+"""The viewer's notices cover the views for so long. Nothing reports when they are gone."""
+_VIEWER_POLL_S = 0.1
 _PICTURE_SIZE = "1600x900"
 _SPAN_NS = 10_000_000_000
 """The records of so much mission time are unpacked and sorted together."""
+
+_Answer = TypeVar("_Answer")
 
 _decoder = msgspec.json.Decoder(AnyRecord)
 
@@ -209,7 +214,7 @@ def open_viewer(shown: Path | str, *more: Path) -> str:
         return f"No display here; where there is one, `{command}` shows the {what}."
     try:
         subprocess.Popen(
-            [_rerun(), *files, *map(str, more)],
+            [_rerun(), "--bind", _LOOPBACK, *files, *map(str, more)],
             stdin=subprocess.DEVNULL,
             stdout=subprocess.DEVNULL,
             stderr=subprocess.DEVNULL,
@@ -224,66 +229,69 @@ def draw_picture(rrd: Path, time_s: float, picture: Path) -> None:
     """Draw what the viewer shows at a mission time as a PNG, without a display.
 
     Raises:
-        RecordingFault: the recording is missing, or this machine has no renderer.
+        RecordingFault: the recording is missing, this machine has no renderer, or the viewer hangs.
     """
     if not rrd.is_file():
         raise RecordingFault(f"{rrd}: there is no such recording")
     picture.unlink(missing_ok=True)
-    with _headless_viewer(rrd) as viewer:
-        viewer.set_time(TIMELINE, duration=time_s, play_state="paused")
-        time.sleep(_VIEWER_SETTLE_S)
-        viewer.save_screenshot(str(picture.absolute()))
-        _wait_for(picture.is_file, _VIEWER_DRAW_S, f"{picture}: the viewer did not write the picture")
+    with _HeadlessViewer(rrd) as viewer:
+        picture.write_bytes(viewer.draw(time_s))
 
 
-@contextmanager
-def _headless_viewer(rrd: Path) -> Iterator[ViewerClient]:
-    """Start a viewer without a window, and wait until it has loaded the recording."""
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        port = probe.getsockname()[1]
-    process = subprocess.Popen(
-        [
-            _rerun(),
-            str(rrd),
-            "--headless",
-            "--hide-welcome-screen",
-            *("--bind", "127.0.0.1", "--port", str(port), "--window-size", _PICTURE_SIZE),
-        ],
-        stdin=subprocess.DEVNULL,
-        stdout=subprocess.DEVNULL,
-        stderr=subprocess.DEVNULL,
-    )
-    clients: list[ViewerClient] = []
+class _HeadlessViewer:
+    """A viewer without a window. Its methods raise RecordingFault if it ends or hangs."""
 
-    def loaded() -> bool:
-        if process.poll() is not None:
-            raise RecordingFault(
-                f"{rrd}: no picture, since this machine has no renderer; on Debian, apt-get install mesa-vulkan-drivers"
-            )
-        try:
-            if not clients:
-                clients.append(ViewerClient.connect(f"rerun+http://127.0.0.1:{port}/proxy"))
-            state = clients[0].get_state()
-        except Exception:
-            return False  # not yet listening
-        return bool(state.recordings and state.views and not state.loading)
+    def __init__(self, rrd: Path) -> None:
+        with socket.create_server((_LOOPBACK, 0)) as probe:
+            self.port = probe.getsockname()[1]
+        self._rrd = rrd
+        self._process = subprocess.Popen(
+            [
+                _rerun(),
+                str(rrd),
+                "--headless",
+                "--hide-welcome-screen",
+                *("--bind", _LOOPBACK, "--port", str(self.port), "--window-size", _PICTURE_SIZE),
+            ],
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.DEVNULL,
+            stderr=subprocess.DEVNULL,
+        )
+        self._deadline_s = time.monotonic() + _VIEWER_HUNG_S
 
-    try:
-        _wait_for(loaded, _VIEWER_START_S, f"{rrd}: the viewer did not load the recording")
-        yield clients[0]
-    finally:
-        process.terminate()
-        process.wait()
+    def __enter__(self) -> Self:
+        return self
 
+    def __exit__(self, *_: object) -> None:
+        self._process.kill()
+        self._process.wait()
 
-def _wait_for(happened: Callable[[], bool], timeout_s: float, otherwise: str) -> None:
-    """Wait until ``happened`` returns True. Raise RecordingFault with the text ``otherwise`` after the timeout."""
-    deadline_s = time.monotonic() + timeout_s
-    while not happened():
-        if time.monotonic() > deadline_s:
-            raise RecordingFault(otherwise)
-        time.sleep(0.1)
+    def draw(self, time_s: float) -> bytes:
+        """The PNG of a mission time. Views load in the background, so it is taken when two pictures in a row agree."""
+        while not ((state := self.ask(Viewer.get_state)).recordings and state.views and not state.loading):
+            time.sleep(_VIEWER_POLL_S)
+        self.ask(lambda viewer: viewer.set_time(TIMELINE, duration=time_s, play_state="paused"))
+        time.sleep(_VIEWER_NOTICES_S)
+        before, png = b"", self.ask(Viewer.take_screenshot)
+        while png != before:
+            before, png = png, self.ask(Viewer.take_screenshot)
+        return bytes(png)
+
+    def ask(self, request: Callable[[Viewer], _Answer]) -> _Answer:
+        """Repeat a request until it is answered. It fails while the viewer starts, and after 15 s on a busy host."""
+        cause = ""
+        while self._process.poll() is None:
+            if time.monotonic() > self._deadline_s:
+                raise RecordingFault(f"{self._rrd}: the viewer drew no picture in {_VIEWER_HUNG_S:.0f} s{cause}")
+            try:
+                return request(Viewer.connect(f"rerun+http://{_LOOPBACK}:{self.port}/relay"))
+            except Exception as problem:  # rerun has no exceptions of its own
+                cause = f" ({problem})"
+                time.sleep(_VIEWER_POLL_S)
+        raise RecordingFault(
+            f"{self._rrd}: no picture, since this machine has no renderer; "
+            "on Debian, apt-get install mesa-vulkan-drivers"
+        )
 
 
 def _rerun() -> str:

@@ -34,5 +34,5 @@ def show_beside(folder: RunFolder, *, console: bool, live: bool) -> Iterator[Non
             with socket.create_server((LOOPBACK, 0)) as probe:
                 port = probe.getsockname()[1]
             stack.enter_context(companion("launcher.watch.console.streaming", folder, str(port)))
-            tell(open_viewer(f"rerun+http://{LOOPBACK}:{port}/proxy"))
+            tell(open_viewer(f"rerun+http://{LOOPBACK}:{port}/relay"))
         yield

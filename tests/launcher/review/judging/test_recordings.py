@@ -1,5 +1,6 @@
 from __future__ import annotations
 
+import io
 import itertools
 import math
 import os
@@ -12,11 +13,13 @@ import textwrap
 from collections import Counter
 from pathlib import Path
 from types import SimpleNamespace
+from unittest.mock import Mock
 
 import msgspec
 import numpy as np
 import pytest
 from PIL import Image
+from rerun import Viewer
 from rerun.chunk import RrdReader
 
 from agents.peer.recording import recorder_file
@@ -316,9 +319,9 @@ def test_with_a_display_the_viewer_starts_on_its_own(monkeypatch: pytest.MonkeyP
     monkeypatch.setenv("DISPLAY", ":7")
     monkeypatch.setattr(subprocess, "Popen", Process)
     assert "opens" in open_viewer(Path("runs/x/run.rrd"))
-    ((program, rrd),) = started
+    ((program, *arguments),) = started
     assert os.access(program, os.X_OK)
-    assert rrd == "runs/x/run.rrd"
+    assert arguments == ["--bind", "127.0.0.1", "runs/x/run.rrd"], "no other machine may reach the viewer"
 
 
 def test_a_picture_needs_a_renderer(run_folder: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -331,21 +334,49 @@ def test_a_picture_needs_a_renderer(run_folder: Path, tmp_path: Path, monkeypatc
         recordings.draw_picture(run_folder / "run.rrd", 5.0, tmp_path / "picture.png")
 
 
-def test_the_picture_is_not_mirrored_and_no_view_complains(
-    run_folder: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+@pytest.fixture
+def idle_viewer(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Mock:
+    """The client of a viewer that has loaded its recording, and whose process only waits."""
+    program = tmp_path / "rerun"
+    program.write_text("#!/bin/sh\nexec sleep 3600\n")
+    program.chmod(0o755)
+    client = Mock(get_state=lambda _: SimpleNamespace(recordings=["run"], views=["map"], loading=[]))
+    monkeypatch.setattr(recordings, "_rerun", lambda: str(program))
+    monkeypatch.setattr(recordings, "Viewer", client)
+    seconds = itertools.count()
+    monkeypatch.setattr(recordings, "time", SimpleNamespace(monotonic=lambda: next(seconds), sleep=lambda _: None))
+    return client
+
+
+def test_a_slow_viewer_is_asked_until_its_picture_is_complete(
+    idle_viewer: Mock, run_folder: Path, tmp_path: Path
 ) -> None:
+    late = RuntimeError("timed out")
+    idle_viewer.take_screenshot.side_effect = [late, b"empty", late, late, b"half", b"whole", late, b"whole"]
+    recordings.draw_picture(run_folder / "run.rrd", 5.0, tmp_path / "picture.png")
+    assert (tmp_path / "picture.png").read_bytes() == b"whole"
+
+
+def test_a_hung_viewer_is_given_up_with_its_last_error(idle_viewer: Mock, run_folder: Path, tmp_path: Path) -> None:
+    idle_viewer.take_screenshot.side_effect = RuntimeError("timed out")
+    with pytest.raises(RecordingFault, match=r"run.rrd: the viewer drew no picture in 300 s \(timed out\)"):
+        recordings.draw_picture(run_folder / "run.rrd", 5.0, tmp_path / "picture.png")
+    assert not (tmp_path / "picture.png").exists()
+
+
+@pytest.mark.long
+def test_the_picture_is_not_mirrored_and_no_view_complains(run_folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The base station stands one metre from the left and from the *lower* wall of a room of 20 m."""
-    monkeypatch.setattr(recordings, "_VIEWER_SETTLE_S", 1.0)
-    picture = tmp_path / "picture.png"
+    monkeypatch.setattr(recordings, "_VIEWER_HUNG_S", math.inf)
     try:
-        recordings.draw_picture(run_folder / "run.rrd", 0.0, picture)
-        with recordings._headless_viewer(run_folder / "run.rrd") as viewer:
-            reports = [(view.name, report) for view in viewer.get_state().views for report in view.reports]
+        with recordings._HeadlessViewer(run_folder / "run.rrd") as viewer:
+            picture = io.BytesIO(viewer.draw(0.0))
+            views = viewer.ask(Viewer.get_state).views
     except RecordingFault as fault:
         if "no renderer" not in str(fault):
             raise
         pytest.skip(str(fault))
-    assert reports == []
+    assert [(view.name, report) for view in views for report in view.reports] == []
     pixels = np.asarray(Image.open(picture).convert("RGB")).astype(int)[:620, 200:1140]  # the view of the map
 
     def places(colour: tuple[int, int, int]) -> tuple[np.ndarray, np.ndarray]:

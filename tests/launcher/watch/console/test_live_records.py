@@ -53,7 +53,7 @@ def test_what_is_heard_makes_the_records_that_the_peers_wrote(overheard: Overhea
 def test_viewers_are_served_on_this_machine_alone() -> None:
     port = int(free_endpoints(1)[0].rpartition(":")[2])
     recorder = RerunRecorder(Served(port), team="team", recording_id="live", peer="live")
-    for _ in range(200):
+    while True:
         with socket.socket() as client:
             if client.connect_ex(("127.0.0.1", port)) == 0:
                 break
