@@ -70,6 +70,10 @@ class Heard(msgspec.Struct, frozen=True):
     envelope: Envelope
     signed: Received | None = None
     """For an operator's message in a team with keys: the message as it arrived, with its seal."""
+    ignored: tuple[str, ...] = ()
+    """For an order: the names of its unknown fields."""
+    dropped: str = ""
+    """For an order: why this message does not count, although its operator is to get a reply."""
 
 
 class JobDone(msgspec.Struct, frozen=True):

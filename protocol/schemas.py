@@ -212,6 +212,7 @@ The `{version}` in the keys and `schema` in the envelope are the same version nu
 It increases when a change would mislead an
 older reader: when a field is removed, or changes its meaning. New kinds, and new fields with a default, come without a
 new number. So ignore kinds and fields that you do not know, as the peers do, and subscribe to `{version}` only.
+The peers make one exception: they refuse an [order](#order) with a misspelt field.
 
 `make docs` writes this page from `protocol/messages/`: change it there.
 """

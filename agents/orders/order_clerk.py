@@ -19,6 +19,7 @@ from msgspec import structs
 from agents.briefing import Briefing
 from agents.mapping.closed_areas import is_blocked, object_to_closing, reopened_by
 from agents.mapping.team_map import TeamMap
+from agents.orders.dropped_orders import DroppedOrders
 from agents.orders.objections import object_at_present, object_to_form
 from agents.records import OrderReceived
 from agents.role import Compute, Effect, Event, Heard, JobDone, Publish, Record
@@ -58,6 +59,8 @@ class _Request:
     first_s: float
     latest_s: float
     """When it arrived first, and last."""
+    ignored: tuple[str, ...] = ()
+    """The unknown fields of its last repetition."""
     is_judged: bool = False
     refusal: str = ""
     is_accepted: bool = False
@@ -95,6 +98,7 @@ class OrderClerk:
         self._orders, self._book, self._notary = orders, orders.book, notary
         self._map, self._position_of = team_map, position_of
         self._requests: dict[str, _Request] = {}
+        self._dropped = DroppedOrders()
         self._open_until_s = -math.inf
         self._looking: tuple[_Request, int, OrderProof | None] | None = None
         """The order that a job looks at, when it was given, and its proof."""
@@ -106,14 +110,18 @@ class OrderClerk:
         if isinstance(event, JobDone) and event.job == LOOKING and self._looking is not None:
             (request, given_ms, proof), self._looking = self._looking, None
             request.refusal = event.failure or event.result or self._take(request, given_ms, proof)
-        if now_s > self._open_until_s:
+        if now_s > self._open_until_s and not self._dropped:
             return ()
         recent = [request for request in self._requests.values() if now_s <= request.latest_s + OPEN_S]
-        return [effect for request in recent for effect in self._reply(request, now_s, is_asked=False)]
+        news = [effect for request in recent for effect in self._reply(request, now_s, is_asked=False)]
+        return [*news, *self._dropped.refuse(self._book.ledger, now_s)]
 
     def _receive(self, heard: Heard, order: OperatorOrder, now_s: float) -> Iterator[Effect]:
         request = self._requests.get(order.correlation)
         if request is None or request.order != order:
+            if heard.dropped:  # a stale copy of a known order counts as a repetition
+                self._dropped.add(order, heard.dropped, now_s)
+                return
             known = frozenset((*self._requests, *(entry.order.correlation for entry in self._book.ledger.entries)))
             arrival = Arrival(known, self._notary.sent_ms(order, heard.envelope.sent_at_s))
             request = self._requests[order.correlation] = _Request(order, arrival, now_s, now_s)
@@ -121,7 +129,9 @@ class OrderClerk:
                 del self._requests[next(iter(self._requests))]
             if not isinstance(order, UnreadableOrder):
                 yield Record(OrderReceived(operator=heard.envelope.sender, order=order))
-        request.latest_s, self._open_until_s = now_s, now_s + OPEN_S
+        if not heard.dropped:
+            self._dropped.withdraw(order.correlation)
+        request.latest_s, request.ignored, self._open_until_s = now_s, heard.ignored, now_s + OPEN_S
         request.is_judged = request.is_judged or bool(self._book.ledger.entries_of(order))
         is_turn = self._looking is None and now_s >= request.first_s + self._wait_s(now_s)
         if not request.is_judged and (is_turn or is_urgent(order)):
@@ -200,7 +210,8 @@ class OrderClerk:
         order, voters = request.order, self._team.voters.voters
         entries = self._book.ledger.entries_of(order)
         if request.refusal and not entries:
-            return OrderReply(correlation=order.correlation, accepted=False, reason=request.refusal[:500])
+            reason = request.refusal[:500]
+            return OrderReply(correlation=order.correlation, accepted=False, reason=reason, ignored=request.ignored)
         if not entries:
             return request.said if request.is_accepted else None
         confirmed = self._book.receipts.confirmed(entries, voters)
@@ -210,8 +221,9 @@ class OrderClerk:
         freed = {one.robot for one in self._orders.instructions if one.what == "free"}
         unconfirmed = tuple(voter for voter in voters if voter not in confirmed and voter not in freed)
         return OrderReply(
-            correlation=order.correlation, accepted=request.is_accepted, confirmed=confirmed, unconfirmed=unconfirmed
-        )
+            correlation=order.correlation, accepted=request.is_accepted, confirmed=confirmed, unconfirmed=unconfirmed,
+            ignored=request.ignored,
+        )  # fmt: skip
 
     def _accepts(self, entries: list[LedgerEntry], confirmed: tuple[str, ...], now_s: float) -> bool:
         if not (self._allegiance.leads(now_s) and self._team.voters.is_majority(confirmed)):

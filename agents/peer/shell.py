@@ -75,6 +75,7 @@ from protocol.messages import (
     RangeRequest,
     ReliefReport,
     State,
+    UnreadableOrder,
     addressee_of,
     decode,
     decode_order,
@@ -82,6 +83,7 @@ from protocol.messages import (
     kind_of,
     subject_of,
 )
+from protocol.messages.order_fields import find_correlation, find_unknown_fields
 
 MAXIMUM_OPERATORS: Final = 64
 """Most operators remembered at a time. Their names are not on the roster, so memory must be bounded."""
@@ -108,8 +110,9 @@ def read(publication: Received, layers: Sequence[str] | None = None) -> Heard | 
     address = parse(publication.key)
     if address is None:
         return "foreign"
+    is_order = address.kind == "order"
     try:
-        envelope = (decode_order if address.kind == "order" else decode)(publication.payload, layers)
+        envelope = (decode_order if is_order else decode)(publication.payload, layers)
     except MalformedMessage:
         return "malformed"
     if envelope.sender != address.speaker:
@@ -122,7 +125,8 @@ def read(publication: Received, layers: Sequence[str] | None = None) -> Heard | 
         return "misplaced"
     if (envelope.kind in OPERATORS_KINDS) is not address.operator:
         return "misplaced"
-    return Heard(address, envelope, publication if publication.seal else None)
+    ignored = find_unknown_fields(publication.payload, Envelope.__struct_fields__).names if is_order else ()
+    return Heard(address, envelope, publication if publication.seal else None, ignored)
 
 
 class PeerShell:
@@ -244,8 +248,11 @@ class PeerShell:
                 self._refuse(event.key, message, event.payload)
             elif self._is_news(address, message.envelope):
                 self._tell(message, self._now())
+                return
             else:
                 self._refuse(event.key, "stale")
+            if address.operator and address.kind == "order":
+                self._tell_dropped(address, message, event.payload)
         elif isinstance(event, Refused):
             self._refuse(event.key, event.why)
         elif event.peer in self._peers and event.peer != self._name:
@@ -349,6 +356,27 @@ class PeerShell:
         if address.operator and len(memory) > MAXIMUM_OPERATORS:
             del memory[next(iter(memory))]
         return True
+
+    def _tell_dropped(self, address: Address, message: Heard | Refusal, payload: bytes) -> None:
+        """Have the role reply to a refused order: a stale message, or one that ``read`` has refused."""
+        if isinstance(message, Heard):
+            incarnation, sequence = self._operators[address.speaker, address.kind + address.about]
+            why = (
+                f"{address.speaker} has already sent an order with incarnation {incarnation} and sequence {sequence}: "
+                "raise 'sequence' with each message, and 'incarnation' with each start of the program"
+            )
+            self._tell(structs.replace(message, dropped=why), self._now())
+        elif correlation := find_correlation(payload):
+            if message == "impersonated":
+                why = f"the key of the order names {address.speaker}: write that name in 'sender' too"
+            elif message == "malformed":
+                why = f"the envelope of the order is malformed: {_fault(payload, self._layers)}"
+            else:
+                key = Address(self._team, address.speaker, "order", operator=True).key
+                why = f"the message does not fit its key: publish a body of the kind 'order' under {key}"
+            order = UnreadableOrder(correlation=correlation, what="hold", fault=why)
+            envelope = Envelope(sender=address.speaker, incarnation=0, sequence=0, sent_at_s=0.0, body=order)
+            self._tell(Heard(address, envelope, dropped=why), self._now())
 
     def _refuse(self, key: str, reason: Refusal, payload: bytes = b"") -> None:
         """Count a refusal.

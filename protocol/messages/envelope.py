@@ -5,7 +5,8 @@ An envelope names the speaker (``sender``, ``incarnation``), the order of its me
 Kinds can overtake one another on the way. So readers tell old from new by (incarnation, sequence) within a kind.
 
 Positions are metres in the map frame; in a building they name their layers (:mod:`protocol.messages.layers`).
-Readers ignore unknown fields, so that an addition does not break older readers.
+Readers ignore unknown fields, so that an addition does not break older readers. Only an order is refused for
+a misspelt one (:mod:`protocol.messages.order_fields`).
 A change of meaning raises :data:`SCHEMA_VERSION`, and readers refuse a schema that they do not know.
 """
 
@@ -37,7 +38,8 @@ from protocol.messages import (
 from protocol.messages.contact import Advice, LyingReport
 from protocol.messages.layers import NeedsDigits, NoLayer, in_layers, to_plane
 from protocol.messages.leading import Vote
-from protocol.messages.operating import UnreadableOrder
+from protocol.messages.operating import OperatorOrder, UnreadableOrder
+from protocol.messages.order_fields import find_unknown_fields
 from protocol.messages.ranging import (
     RangeBase,
     RangeDigest,
@@ -213,11 +215,13 @@ def _decode_layered(payload: bytes, layers: Sequence[str] | None) -> Envelope | 
 def decode_order(payload: bytes, layers: Sequence[str] | None = None) -> Envelope:
     """Envelope of an untrusted payload that should be an order; its body is an :class:`UnreadableOrder` if it is none.
 
+    An order with a misspelt field is none either.
+
     Raises:
-        MalformedMessage: nobody could even be told so.
+        MalformedMessage: the envelope itself is malformed, or the order has no id.
     """
     try:
-        return decode(payload, layers)
+        envelope = decode(payload, layers)
     except MalformedMessage as problem:
         if len(payload) > MAXIMUM_PAYLOAD_BYTES:
             raise
@@ -228,8 +232,14 @@ def decode_order(payload: bytes, layers: Sequence[str] | None = None) -> Envelop
         orders = "hold, go, leave, free, meet, prefer, go_on, close or open"
         fault = f"{problem}; an order is {orders}, with 'robot', 'agent', 'place' and 'area' where needed"
         fault = str(problem) if isinstance(problem.__cause__, NoLayer) else fault
+        fault = find_unknown_fields(payload, Envelope.__struct_fields__).fault or fault
         order = UnreadableOrder(correlation=asked.body.correlation, what="hold", fault=fault)
         return Envelope(
             sender=asked.sender, incarnation=asked.incarnation, sequence=asked.sequence, sent_at_s=asked.sent_at_s,
             body=order,
         )  # fmt: skip
+    if not isinstance(body := envelope.body, OperatorOrder):
+        return envelope
+    if fault := find_unknown_fields(payload, Envelope.__struct_fields__).fault:
+        body = UnreadableOrder(correlation=body.correlation, what="hold", fault=fault)
+    return msgspec.structs.replace(envelope, body=body)

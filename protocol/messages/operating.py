@@ -19,6 +19,9 @@ MOST_SENT: Final = 16
 MOST_SIGNED_BYTES: Final = 8192
 """Longest payload of an ``order`` in a team with keys, and longest seal."""
 
+MOST_IGNORED: Final = 64
+"""Most unknown fields in an ``order`` and its envelope."""
+
 OrderIds: TypeAlias = Annotated[tuple[Correlation, ...], msgspec.Meta(max_length=MOST_ENDED)]
 """The ids of some operator's orders. An order's id is its field ``correlation``."""
 
@@ -36,6 +39,9 @@ class OperatorOrder(MessageBody, Instruction, frozen=True, kw_only=True, tag="or
     """An operator's order to the team. The operator sends it to all peers, and repeats it until the team replies.
 
     Each robot that receives the order obeys it, even without a leader. The order's ``correlation`` is its id.
+
+    The team refuses an order with an unknown field that resembles a known one, such as ``robots`` or ``robot_id``. It
+    ignores up to 64 other unknown fields, and names them in its reply.
     """
 
     traffic = Traffic(
@@ -79,6 +85,10 @@ class OrderReply(MessageBody, frozen=True, kw_only=True, tag="order_reply"):
 
     An order is refused if ``accepted`` is false and ``reason`` is not empty. If the order sets ``progress``, the team
     also sends interim replies, which neither accept nor refuse it. Each partition of a split team replies for itself.
+
+    A peer drops an order whose envelope is malformed, or whose ``incarnation`` and ``sequence`` are not newer than in
+    the operator's last order. If the base station or a robot does so, it refuses the order 2 s later, unless a sound
+    repetition has arrived. An order gets no reply if it is no JSON, has no ``correlation``, or is not authentic.
     """
 
     traffic = Traffic(
@@ -96,6 +106,8 @@ class OrderReply(MessageBody, frozen=True, kw_only=True, tag="order_reply"):
     """The peers that have stored the order on disk, and obey it."""
     unconfirmed: Voters = ()
     """The peers that have not confirmed the order, except robots that an operator has reported as carried away."""
+    ignored: Annotated[tuple[Text, ...], msgspec.Meta(max_length=MOST_IGNORED)] = ()
+    """The unknown fields of the order and of its envelope. They have no effect."""
 
 
 class OrderInForce(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):

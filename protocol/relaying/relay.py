@@ -146,7 +146,10 @@ class Relay:
         handling, order = handling_of(message.key), identify(message.payload)
         if handling is None or order is None:
             self.news.append(message)  # whoever reads it will say what is wrong with it
-        elif self._seen.is_new(handling.series, *order):
+        elif not self._seen.is_new(handling.series, *order):
+            if handling.address is not None and handling.address.kind == "order":
+                self.news.append(message)  # it may be another order under used numbers, whose operator awaits a reply
+        else:
             # Voters compare the seals of orders, so those travel as they are.
             parcel = Parcel(handling, self._packer.pack(message.payload), order, message.seal)
             self._dispatch(parcel, self.members.everybody, now_s, self._own, now_s)

@@ -249,14 +249,15 @@ def test_two_parts_that_meet_know_at_once_what_stands_and_what_a_dead_leader_has
     assert team.messages("robot3", "deployment", "base")
 
 
-def test_an_order_that_enters_at_two_peers_is_delivered_once_with_its_seal():
+def test_an_order_that_enters_at_two_peers_is_passed_on_once_with_its_seal():
     team = settled(5)
     order = Received(Address(TEAM, "ada", "order", operator=True).key, b'{"incarnation":1,"sequence":0}', b"as it was")
     for name in ("base", "robot2", "base"):
         team.relays[name].enter(order, team.time.now_s)
         team.settle(name)
     team.run(0.1)
-    assert [[one for _, one in team.messages(name)] for name in team.names] == 5 * [[order]]
+    delivered = [[one for _, one in team.messages(name)] for name in team.names]
+    assert delivered == [[order, order], *4 * [[order]]], "the base station answers the operator's repetition too"
 
 
 def test_a_glossary_that_begins_anew_loses_no_message(monkeypatch):
