@@ -16,11 +16,21 @@ octet='(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])'
 echo "$address" | grep -qxE "($octet\.){3}$octet" || fail "$address is no IPv4 address; give one such as 10.0.0.11"
 command -v iw >/dev/null || fail "iw is not found; install it, as by 'sudo apt install iw'"
 about=$(iw dev "$card" info 2>/dev/null) || fail "$card is no Wi-Fi card; name one that 'iw dev' shows"
-iw "phy#$(echo "$about" | sed -n 's/^[[:space:]]*wiphy //p')" info | grep -q '\* mesh point$' ||
+phy=$(echo "$about" | sed -n 's/^[[:space:]]*wiphy //p')
+iw "phy#$phy" info | grep -q '\* mesh point$' ||
     fail "$card has no mesh mode; name an adapter for which 'iw list' shows 'mesh point'"
 if ! echo "$about" | grep -q 'type mesh point' && [ -n "$(ip -o address show dev "$card" scope global)" ]; then
     fail "$card is in use, perhaps for your login; name another adapter, or disconnect this one first"
 fi
+# The block is not lifted here: it may stand for a missing country, which decides what the adapter may send.
+blocks=$(rfkill list 2>/dev/null | sed -n "/^[0-9]*: phy$phy:/,/Hard blocked/p")
+case $blocks in
+*"Hard blocked: yes"*) fail "$card is blocked by a switch or by the firmware (rfkill); switch Wi-Fi on there" ;;
+*"Soft blocked: yes"*)
+    fail "$card is blocked (rfkill); set the Wi-Fi country, on a Raspberry Pi with 'sudo raspi-config', \
+or else call 'sudo rfkill unblock wifi'"
+    ;;
+esac
 
 # Cards can swap their names at a boot, so the service touches only the card that has this hardware address.
 hardware=$(ip -o link show dev "$card" | sed -E 's/.*(link\/ether|permaddr) ([0-9a-f:]+).*/\2/')
@@ -74,7 +84,8 @@ WantedBy=$device
 END
 sudo systemctl daemon-reload
 sudo systemctl reenable sightline-mesh
-sudo systemctl restart sightline-mesh
+sudo systemctl restart sightline-mesh ||
+    fail "$card has not joined the mesh; if 'journalctl -u sightline-mesh' names RF-kill, set the Wi-Fi country"
 iw dev "$card" get mesh_param mesh_nolearn 2>/dev/null | grep -qx 1 ||
     echo "$card has not taken mesh_nolearn=1, so weak links may fall silent for seconds; upgrade Linux and iw" >&2
 echo "$card is in the mesh as $address; its neighbours: iw dev $card station dump"

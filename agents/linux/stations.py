@@ -3,7 +3,8 @@
 Fading scatters the power of single frames by up to 5.6 dB, so the driver's mean is preferred. In mac80211 each frame
 enters that mean with a weight of 1/8. Ten beacons and ten keep-alives a second make it lag by about 0.4 s.
 
-Some drivers report 0 or a positive power now and then, and a station that has left stays in the table for a minute.
+Some drivers report 0 or a positive power now and then, and a mesh keeps a station that has left in the table for
+half an hour (Linux, ``net/wireless/mesh.c``).
 """
 
 from __future__ import annotations

@@ -13,12 +13,16 @@ PROGRAMS = {
     "systemctl": "#!/bin/sh\n",
     "iw": r"""#!/bin/sh
 case "$*" in
-"dev wlan"[0123]" info") printf 'Interface %s\n\ttype managed\n\twiphy %s\n' "$2" "${2#wlan}" ;;
+"dev wlan"[0-5]" info") printf 'Interface %s\n\ttype managed\n\twiphy %s\n' "$2" "${2#wlan}" ;;
 "phy#0 info") printf '\t\t * managed\n' ;;
 phy*) printf '\t\t * managed\n\t\t * mesh point\n' ;;
 "dev wlan1 get mesh_param mesh_nolearn") echo 1 ;;
 *) exit 237 ;;
 esac
+""",
+    "rfkill": r"""#!/bin/sh
+printf '%s: Wireless LAN\n\tSoft blocked: %s\n\tHard blocked: %s\n' \
+    "0: phy0" yes no "1: phy1" no no "2: phy4" yes no "3: phy5" no yes "4: phy11" yes no
 """,
     "ip": """#!/bin/sh
 case "$*" in
@@ -27,7 +31,8 @@ case "$*" in
 esac
 """,
 }
-"""wlan0 is a built-in card, wlan1 a free adapter, and wlan2 one that is connected. wlan3 lacks mesh_nolearn."""
+"""wlan0 is a built-in card, wlan1 a free adapter, and wlan2 one that is connected. wlan3 lacks mesh_nolearn.
+wlan4 is blocked as on a Raspberry Pi without a country, and wlan5 by a switch."""
 
 
 def join(home, *arguments):
@@ -73,6 +78,8 @@ def test_a_system_that_cannot_skip_path_discovery_joins_with_a_warning(tmp_path)
     [
         ("wlan0 10.0.0.11", "has no mesh mode"),
         ("wlan2 10.0.0.11", "is in use"),
+        ("wlan4 10.0.0.11", "set the Wi-Fi country"),
+        ("wlan5 10.0.0.11", "blocked by a switch"),
         ("eth0 10.0.0.11", "is no Wi-Fi card"),
         ("wlan1 10.0.0.311", "is no IPv4 address"),
         ("", "give the adapter"),
