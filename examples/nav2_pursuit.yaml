@@ -1,9 +1,11 @@
 # Settings with which Nav2's Regulated Pure Pursuit keeps to Sightline's paths. Merge them into your Nav2 parameters.
 controller_server:
   ros__parameters:
-    goal_checker_plugins: [goal_checker]
+    # The controller needs the robot's velocity, or it keeps its shortest lookahead and turns very slowly.
+    odom_topic: odom  # for a Jackal: platform/odom/filtered
+    goal_checker_plugins: [general_goal_checker]  # Nav2's default behaviour tree asks for this name
     controller_plugins: [FollowPath]
-    goal_checker:
+    general_goal_checker:
       plugin: nav2_controller::SimpleGoalChecker
       xy_goal_tolerance: 0.08  # below tracking_error_m
       yaw_goal_tolerance: 3.15  # any heading will do at the end of a path
@@ -23,3 +25,8 @@ controller_server:
       rotate_to_heading_angular_vel: 1.2
       # Paths are short, and Sightline lowers the speed towards their ends.
       approach_velocity_scaling_dist: 0.3
+velocity_smoother:
+  ros__parameters:
+    # It limits the controller's output, by default to 0.5 m/s. Give your robot's speed_m_s, 0, and turning_rad_s.
+    max_velocity: [2.0, 0.0, 2.0]  # those of a Jackal
+    min_velocity: [-0.5, 0.0, -2.0]

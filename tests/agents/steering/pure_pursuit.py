@@ -43,7 +43,7 @@ class PurePursuit(NamedTuple):
     def recommended(cls) -> PurePursuit:
         """With the settings that the manual gives."""
         server = yaml.safe_load(SETTINGS.read_text(encoding="utf-8"))["controller_server"]["ros__parameters"]
-        given = server["goal_checker"] | server["FollowPath"]
+        given = server[server["goal_checker_plugins"][0]] | server["FollowPath"]
         return cls(**{name: value for name, value in given.items() if name in cls._fields})
 
     def decide(self, body: DifferentialDriver, now_s: float) -> Wheels:
