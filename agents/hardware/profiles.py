@@ -15,18 +15,19 @@ turtlebot4    Radius: turtlebot/turtlebot4, ``turtlebot4_navigation/config/nav2.
               ``turtlebot4_description/urdf/sensors/rplidar.urdf.xacro``, and the 0.135 s between the scans of a real
               robot in ethanckim/MTE544_student, ``laser_content_spiral.csv``.
 jackal        clearpathrobotics/clearpath_nav2_demos, ``config/j100/nav2.yaml``: its ``footprint``
-              of 0.508 m by 0.432 m, the speed of its velocity smoother, and the braking of its controller.
-              Odometry and scan are those of that file. Turning: half of the 4 rad/s in clearpath_control's
-              ``config/j100/control.yaml``, at which it would take bends too fast to stay within 0.1 m of its path.
+              of 0.508 m by 0.432 m, and its topics of odometry and scan. Speed: clearpath_control's
+              ``config/j100/control.yaml``. Braking: our choice, well below the 10 m/s² of that Nav2 file. Turning:
+              half of the 4 rad/s in ``control.yaml``, at which it would leave its path by more than 0.1 m in bends.
               Its timeout is the default of ros2_control's ``diff_drive_controller``. The angular acceleration is our
               choice: full turning rate in 0.25 s, a third of what ``control.yaml`` allows. That file limits no single
               wheel. Scanner: the Hokuyo UST in clearpath_sensors_description's ``urdf/hokuyo_ust.urdf.xacro``.
 go2           Unitree's data sheet, as dealers quote it: 0.70 m by 0.31 m when it stands, 2.5 m/s for the slowest
-              model, steps of 0.15 m, and a lidar that reaches 20 m all round. Unitree states no accelerations. Both
-              are those of the controller in abizovnuralem/go2_ros2_sdk, ``go2_robot_sdk/config/nav2_params.yaml``.
-              Turning: our choice of 2 rad/s, between the 1 of its recoveries and the 3 of its controller.
-              The topics are those of that package, and its README gives the 7 Hz of its clouds.
-              We assume that it turns about its middle, that its scans have the flaws of an RPLIDAR,
+              model, and steps of 0.15 m. It keeps a command for 1 s: Unitree, Motion Services Interface V2.0.
+              All else is from abizovnuralem/go2_ros2_sdk. Footprint and both accelerations:
+              ``go2_robot_sdk/config/nav2_params.yaml``. Turning: our choice of 2 rad/s, between the 1 of its
+              recoveries and the 3 of its controller. Its cloud comes at 7 Hz, and is the robot's voxel map, which
+              ends 3.2 m to each side. That cloud has ``base_link`` 0.4 m above the floor (``ros2_publisher.py``).
+              We assume that it turns about ``base_link``, that its scans have the flaws of an RPLIDAR,
               and that it needs the watchdog. Its pace on stairs is the default of all robots.
 ============  ======================================================================================================
 
@@ -77,6 +78,12 @@ ROS_TIMEOUT_S: Final = 0.5
 SHORT_TIMEOUT_S: Final = 0.2
 """The timeout that the manual recommends for a fast robot: two control periods, so that a late command is no stop."""
 
+GO2_TIMEOUT_S: Final = 1.0
+"""The watchdog cannot shorten it for sure: its zero passes through the Go2's ROS node and link, which may die, too."""
+
+SHORT_SIGHTED_M_S: Final = 0.4
+"""The guard's crawl. It allows no more to a robot that sees 3 m far and keeps a command for a second."""
+
 NAV2_TURNING_RAD_S2: Final = 3.2
 """The default limit of Nav2's velocity smoother. A driver that counts on more overshoots each turn, and swings."""
 
@@ -91,7 +98,12 @@ class RobotProfile:
     """The radius of the circle that the robot sweeps when it turns on the spot."""
     footprint: Footprint = ()
     """Its outline; empty if its maker states a disc."""
+    standing_footprint: Footprint = ()
+    """For a robot with legs: its smaller outline at rest."""
     speed_m_s: float
+    """Its top speed, as far as the scanner that it is sold with allows."""
+    added_lidar_m_s: float | None = None
+    """Its top speed for an owner who states a longer reach of the scanner; None: the scanner is not what limits it."""
     deceleration_m_s2: float
     turning_rad_s: float | None = None
     turning_rad_s2: float | None = None
@@ -105,11 +117,11 @@ class RobotProfile:
     reverses: bool = True
     """Whether the robot, as it is sold, obeys commands to drive backwards."""
     climbs: bool = False
-    """Whether it takes stairs."""
+    """Whether it is built for stairs. It takes them if the scenario says so."""
     unlocked_m_s: float | None = None
     """The limit of its wheels for an owner who states more than ``speed_m_s``, and so has unlocked it; None: none."""
     timeout_s: float | None = None
-    """Its base stops after so long without a command; None: it drives on, and needs the watchdog."""
+    """Its base stops after so long without a command; None: it needs the watchdog."""
     configured_timeout_s: float = ROS_TIMEOUT_S
     """That time after the manual's steps. A simulated robot has it."""
     bringup: str = ""
@@ -185,14 +197,22 @@ PROFILES: Final[dict[ProfileName, RobotProfile]] = {
     ),
     "go2": RobotProfile(
         model="Unitree Go2",
-        radius_m=0.383,
-        footprint=rectangle(0.70, 0.31),
-        speed_m_s=2.5,
+        radius_m=0.493,
+        footprint=((0.36, 0.2), (-0.45, 0.2), (-0.45, -0.2), (0.36, -0.2)),
+        standing_footprint=rectangle(0.70, 0.31),
+        speed_m_s=SHORT_SIGHTED_M_S,
+        added_lidar_m_s=2.5,
         deceleration_m_s2=2.5,
         climbs=True,
+        configured_timeout_s=GO2_TIMEOUT_S,
         turning_rad_s=2.0,
         turning_rad_s2=NAV2_TURNING_RAD_S2,
-        scanner=ScannerLimits(rate_hz=7.0, reach_m=20.0, model="rplidar"),
-        ros2={"scan": "scan"},
+        scanner=ScannerLimits(rate_hz=7.0, reach_m=3.0, model="rplidar"),
+        ros2={
+            "cloud": "point_cloud2",
+            "cloud_heights_m": (-0.25, 0.3),
+            "scan": "obstacle_scan",  # its package publishes a scan without low obstacles on "scan"
+            "command_timeout_s": GO2_TIMEOUT_S,
+        },
     ),
 }

@@ -121,7 +121,8 @@ class LaserReader:
         age_s = max(body.newest_stamp_s + silent_s, newest_s) - oldest_s
         return Scan(
             poses[0], first_rad, step_rad, ranges_m.tolist(), tuple(poses[1:]), age_s, self._no_echo != "free",
-            least_m=message.range_min if message.range_min > 0.0 else None, reach_m=message.range_max,
+            least_m=message.range_min if message.range_min > 0.0 else None,
+            reach_m=None if message.range_max == math.inf else message.range_max,
             centre_at=carried((0.0, 0.0, -mount[2]), (-mount[0], -mount[1])),
         )  # fmt: skip
 

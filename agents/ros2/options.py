@@ -24,6 +24,9 @@ ESTIMATES: Final = ("amcl_pose", "pose")
 MONITORED: Final = "cmd_vel_smoothed"
 """The default input of Nav2's collision monitor, whose output is ``cmd_vel`` (``collision_monitor_node.cpp``)."""
 
+MOST_BLIND_M: Final = 2.0
+"""A lidar's least range has to stay below the shortest reach that a scenario can state."""
+
 _TOPIC: Final = re.compile(r"/?\w+(/\w+)*", re.ASCII)
 _ENDPOINT: Final = re.compile(r"[a-z]+/[^/?#\s]+:[0-9]{1,5}([?#].*)?")
 
@@ -135,12 +138,16 @@ class Ros2Options:
     into the topic ``scan`` (docs/ros2.md#a-3d-lidar)."""
     cloud_heights_m: tuple[float, float] = (0.05, 0.5)
     """The lowest and the highest points of that cloud that count as obstacles, above the origin of the body's frame."""
+    cloud_least_m: float = 0.1
+    """The distance from the body's origin at which that cloud begins. The robot treats all nearer floor as unseen."""
 
     def __post_init__(self) -> None:
         topics = "odometry", "localisation", "command_topic", "scan", "battery", "tf", "pressure", "hazards", "cloud"
         for key in (*topics, "command", "frame", "base_frame", "interface", "zenoh_router"):
             if not isinstance(value := getattr(self, key), str):
                 raise ValueError(f"{key} = {value!r} is not a string; write it in quotes")
+            if not value.isprintable():
+                raise ValueError(f"{key} = {value!r} has a line break or another invisible character; remove that")
         if self.command not in self.TOPICS:
             raise ValueError(f"command = '{self.command}' is not one of {', '.join(self.TOPICS)}; choose one of them")
         if not (self.odometry or self.localisation or self.tf):
@@ -199,6 +206,8 @@ class Ros2Options:
     def _check_cloud(self) -> None:
         if self.cloud and not self.scan:
             raise ValueError('cloud has a topic and scan has none; add scan = "scan"')
+        if type(least_m := self.cloud_least_m) not in (int, float) or not 0.0 <= least_m <= MOST_BLIND_M:
+            raise ValueError(f"cloud_least_m = {least_m!r} is invalid; give metres from 0 to {MOST_BLIND_M:g}")
         match self.cloud_heights_m:
             case (int() | float() as low_m, int() | float() as high_m) if -math.inf < low_m < high_m < math.inf:
                 return

@@ -54,7 +54,7 @@ def with_team_of(draft: PlanDraft, scenario: Scenario) -> PlanDraft:
     robot, count = draft.robot or scenario.robots.profile, draft.count or scenario.robot_count
     base, agent = None if scenario.base.is_suggested else scenario.base.position, scenario.agent
     heeds = agent.heeds and not KINDS[robot or GENERIC.name].is_slow
-    radio, climbs = draft.radio or name_radio(scenario.radio), draft.climbs or scenario.robots.climbs
+    radio, climbs = draft.radio or name_radio(scenario.radio), draft.climbs or bool(scenario.robots.climbs)
     return replace(
         draft, base=base, start=agent.start, robot=robot, count=count, heeds=heeds, radio=radio, climbs=climbs
     )

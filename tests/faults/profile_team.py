@@ -27,6 +27,9 @@ STARTS: Final = {
 }
 """Office floor → where the base station stands and where the person starts."""
 
+GO2_BASE: Final = [25.3, 1.3]
+"""Here the base station of ``floor12_as_it_is`` has room for four walking Go2."""
+
 JACKALS_FLOORS: Final = ("floor12", "floor12_as_it_is")
 
 
@@ -54,15 +57,20 @@ def draw_profile_case(seed: int, duration_s: tuple[int, int] = (40, 60)) -> Chao
 
 
 def cast_profile_team(case: ChaosCase) -> tuple[Mission, Casting]:
-    """The mission of such a case, and its peers. The walls' loss and the person's manner follow from the seed."""
+    """The mission of such a case, and its peers. The walls' loss and the person's manner follow from the seed.
+
+    With an odd seed, each Go2 has an added lidar.
+    """
     chance, (base, start) = Random(f"{case.seed}/scenario"), STARTS[case.map]
+    is_go2 = case.profile == "go2"
+    base, lidar = GO2_BASE if is_go2 else base, ", scan_reach_m = 20" * (is_go2 and case.seed % 2)
     with tempfile.TemporaryDirectory() as folder:
         (file := Path(folder, "team.toml")).write_text(f"""\
 map = '{FLOOR12.with_stem(case.map)}'
 seed = {case.seed}
 duration_s = {case.duration_s}
 base = {{ position = {base} }}
-robots = {{ profile = "{case.profile}", count = {case.robots}, scanner = true }}
+robots = {{ profile = "{case.profile}", count = {case.robots}, scanner = true{lidar} }}
 radio = {{ model = "path-loss", links = "radio" }}
 ranging = {{ tag = "{case.tag}", simulated.model = "building" }}
 world = {{ bystanders = {case.bystanders}, radio.wall_db = {chance.choice((12, 15, 18))} }}

@@ -23,6 +23,9 @@ HOSTILE_SCENES = {
 }  # fmt: skip
 """The first seed of each kind of scene → the number of scenes."""
 
+ON_WHEELS = [name for name in PROFILES if name != "go2"]
+"""The figures of a Go2 depend on its lidar, and have a campaign of their own."""
+
 
 def _seeds(first: int, usual: int, size: Size) -> range:
     return range(first, first + size.count(usual))
@@ -37,9 +40,8 @@ def hostile(size: Size, _folder: Path) -> Table:
 
 
 def doors(size: Size, _folder: Path) -> Table:
-    plain = [Doors(profile, _seeds(200, 3, size)) for profile in PROFILES]
-    rough = [Doors(profile, _seeds(200, 10, size), rough_m=0.75) for profile in ("jackal", "go2")]
-    return measure_doors([*plain, *rough])
+    plain = [Doors(profile, _seeds(200, 3, size)) for profile in ON_WHEELS]
+    return measure_doors([*plain, Doors("jackal", _seeds(200, 10, size), rough_m=0.75)])
 
 
 def barn(size: Size, _folder: Path) -> Table:
@@ -51,7 +53,7 @@ def queues(size: Size, _folder: Path) -> Table:
 
 
 def hold_ups(size: Size, _folder: Path) -> Table:
-    return measure_hold_ups([*PROFILES], _seeds(300, 25, size))
+    return measure_hold_ups(ON_WHEELS, _seeds(300, 25, size))
 
 
 def chase(size: Size, _folder: Path) -> Table:

@@ -7,7 +7,9 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from functools import cache
 from pathlib import Path
 
 from msgspec import structs
@@ -46,6 +48,7 @@ from launcher.describe.scenario_file.channels_table import channels_of
 from launcher.describe.scenario_file.drivers import blaming_policy, checked_drivers, checked_policy
 from launcher.describe.scenario_file.enough_robots import check_reach, check_robots_suffice
 from launcher.describe.scenario_file.fault_timetable import FaultyTimetable, Timetable, checked
+from launcher.describe.scenario_file.go2_checks import check_go2, list_concessions
 from launcher.describe.scenario_file.ground import Ground, read_with_map
 from launcher.describe.scenario_file.heights import with_heights
 from launcher.describe.scenario_file.person_tables import REAL_SPEED_M_S, WALKING_M_S, Agent
@@ -126,6 +129,20 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
         ValueError: the map cannot be read.
     """
     scenario, ground = read or read_with_map(file)
+    announce = cache(announce)  # a second attempt says nothing twice
+    try:
+        return _prepare(file, announce, scenario, ground)
+    except ScenarioFault as refusal:
+        for assumed, conceded in list_concessions(scenario, has_stairs=ground.environment.building is not None):
+            with suppress(ScenarioFault):
+                ready = _prepare(file, announce, conceded, ground)
+                cause = str(refusal).removeprefix(f"{file}: ")
+                warning = f"Sightline assumes that a Go2 {assumed}, because otherwise {cause}"
+                return replace(ready, warnings=(warning, *ready.warnings))
+        raise
+
+
+def _prepare(file: Path, announce: Callable[[str], None], scenario: Scenario, ground: Ground) -> Preparation:
     drivers, policy = checked_drivers(file, scenario), checked_policy(file, scenario)
     scenario = scenario.with_discs([name for name, choice in drivers.items() if takes_only_paths(load(choice, ()))])
     sensors = sensors_of(file, scenario)
@@ -170,6 +187,7 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
         *check_storeys(scenario, casting.roadmap),
         *_check_pace(scenario),
         *_check_speeds(scenario),
+        *check_go2(scenario, drivers),
         *_check_real_speeds(scenario),
         *_check_real_tags(scenario),
         *check_choosing_tags(scenario, mission),

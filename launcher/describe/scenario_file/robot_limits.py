@@ -47,7 +47,8 @@ def _timeout_s(robots: Robots, driver: DriverChoice | None) -> float:
         return max(timeout_s, FOLLOWER_S) if driver.options.get("command") == "path" else timeout_s
     if robots.command_timeout_s is not None or robots.profile is None:
         return robots.command_timeout_s or 0.0
-    return PROFILES[robots.profile].configured_timeout_s if driver is None else ROS_TIMEOUT_S
+    configured_s = PROFILES[robots.profile].configured_timeout_s
+    return configured_s if driver is None else max(configured_s, ROS_TIMEOUT_S)
 
 
 def _stated(**values: float | str | None) -> dict[str, Any]:

@@ -9,7 +9,14 @@ import msgspec
 from msgspec import Meta
 
 from agents.briefing import CHARGE_S, LEAST_PACE, MATCHED_M
-from agents.hardware.profiles import PROFILES, ROS_2_DRIVER, ROS_LATENCY_S, ROS_USUAL_LATENCY_S, TURNING_KEYS
+from agents.hardware.profiles import (
+    PROFILES,
+    ROS_2_DRIVER,
+    ROS_LATENCY_S,
+    ROS_USUAL_LATENCY_S,
+    TURNING_KEYS,
+    RobotProfile,
+)
 from agents.hardware.profiles import ProfileName as ProfileName
 from agents.hardware.wheel_limits import GAIN_M_S2, LATE_S, OFF_M
 from agents.scanner_limits import ScanModel
@@ -188,8 +195,8 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     command_timeout_s: Latency | None = None
     """How long a robot's base keeps its last velocity when Sightline's process or computer dies
     (docs/ros2.md#the-robot-must-stop-by-itself). 0 means that the base itself ends each command in time, which no ROS 2
-    base does. Default: 0.5 with a profile or the ROS 2 driver, but 0.2 for a
-    simulated Jackal; else 0."""
+    base does. Default: 0.5 with a profile or the ROS 2 driver, but 1 for a Go2, and 0.2 for a simulated Jackal;
+    else 0."""
     deceleration_m_s2: Deceleration | None = None
     """How hard a robot brakes and accelerates. Default: 3."""
     turning_rad_s: Turning | None = None
@@ -202,8 +209,8 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     """The distance between the wheels."""
     reverses: bool = True
     """Whether robots on wheels may drive backwards. Otherwise they turn round first."""
-    climbs: bool = False
-    """Whether the robots take stairs (docs/storeys.md#robots)."""
+    climbs: bool | None = None
+    """Whether the robots take stairs (docs/storeys.md#robots). Default: false."""
     climb_m_s: Speed = CLIMB_M_S
     """A robot's horizontal speed on stairs."""
     ranges: bool = True
@@ -239,8 +246,8 @@ def with_profile(table: Any, team: Mapping[str, Any] | None = None) -> Any:
     both, keys = shared | table, _keys_of(table.get("profile"))
     if "radius_m" in table:
         keys["footprint"] = ()
-    if "profile" in table and shared.get("climbs") and "climbs" not in (team or {}):  # only the team's model climbs
-        keys.setdefault("climbs", False)
+    if (top_m_s := _added_lidar_m_s(both.get("profile"), table.get("scan_reach_m"))) is not None:
+        keys["speed_m_s"] = top_m_s if "profile" in table else (team or {}).get("speed_m_s", top_m_s)
     if "latency_s" in (team or {}):  # it depends on the lab's network more than on the model
         keys.pop("latency_s", None)
     if both.get("driver") in ROS_2 and _keys_of(both.get("profile")):
@@ -251,10 +258,21 @@ def with_profile(table: Any, team: Mapping[str, Any] | None = None) -> Any:
     return keys | table
 
 
+def _find_profile(name: object) -> RobotProfile | None:
+    return next((one for known, one in PROFILES.items() if known == name), None)
+
+
+def _added_lidar_m_s(name: object, reach_m: object) -> float | None:
+    """The top speed of a model whose own scanner slows it, if a longer reach is stated; otherwise None."""
+    profile = _find_profile(name)
+    if profile is None or not isinstance(reach_m, int | float) or reach_m <= profile.scanner.reach_m:
+        return None
+    return profile.added_lidar_m_s
+
+
 def _keys_of(name: object) -> dict[str, Any]:
     """The keys that a profile stands for; none if there is no such profile."""
-    profile = next((one for known, one in PROFILES.items() if known == name), None)
-    if profile is None:
+    if (profile := _find_profile(name)) is None:
         return {}
     return {
         "radius_m": profile.radius_m,
@@ -270,7 +288,6 @@ def _keys_of(name: object) -> dict[str, Any]:
         "scan_reach_m": profile.scanner.reach_m,
         "scan_field_deg": profile.scanner.field_deg,
         "scan_model": profile.scanner.model,
-        **({"climbs": True} if profile.climbs else {}),
         **{key: value for key in TURNING_KEYS if (value := getattr(profile, key)) is not None},
     }
 
@@ -310,7 +327,10 @@ def drivers_of(robots: Robots, own: Mapping[str, OwnTable]) -> dict[str, tuple[s
     for robot, graph in graphs.items():
         driver, options = drivers[robot]
         one = msgspec.structs.replace(robots, **own.get(robot, OwnTable()).differences)
-        drivers[robot] = driver, _stock_options(one, alone=list(graphs.values()).count(graph) == 1) | options
+        stock = _stock_options(one, alone=list(graphs.values()).count(graph) == 1)
+        if "scan" in options or not one.scanner:  # the profile's cloud is only for the profile's scan
+            stock.pop("cloud", None)
+        drivers[robot] = driver, stock | options
     return drivers
 
 
@@ -417,7 +437,8 @@ def misfitting_limits(table: str, given: Robots | OwnTable, robots: Robots) -> s
         if _is_given(given, key):
             return f'{table}.{key} is given, and a disc has no such limit; add body = "differential", or remove it'
     for key in () if robots.scanner else _NEED_SCANNER:
-        if _is_given(given, key):
+        sets_speed = key == "scan_reach_m" and _added_lidar_m_s(given.profile, given.scan_reach_m)
+        if _is_given(given, key) and not sets_speed:
             return f"{table}.{key} is given without a scanner; add scanner = true, or remove it"
     if (robots.wheel_m_s is None) != (robots.axle_m is None):
         return f"[{table}] has only one of wheel_m_s and axle_m; give the other one, too"

@@ -81,7 +81,7 @@ class OfferedKind:
     @property
     def climbs(self) -> bool:
         """Whether it takes stairs."""
-        return self._scenario.robots.climbs
+        return bool(self._scenario.robots.climbs)
 
     @property
     def label(self) -> str:

@@ -46,6 +46,12 @@ def test_a_scan_is_taken_where_the_scanner_was_at_its_stamp(after_s):
     assert math.remainder(pose.heading_rad - heading - 0.5, math.tau) == pytest.approx(0.0, abs=1e-6)
 
 
+def test_an_infinite_range_max_states_no_reach():
+    said = message("sensor_msgs/LaserScan", header=header(100), ranges=[2.0, math.inf], range_max=math.inf)
+    scan = scan_of(said, turning(), (0, 0, 0))
+    assert (scan.reach_m, scan.ranges_m) == (None, [2.0, math.inf])
+
+
 def test_what_is_too_near_is_a_hit_and_failures_differ_from_free_space():
     scan = scan_of(laser(100, 2.0, -math.inf, math.nan, 0.0, 0.05, 4.5, math.inf), turning(), (0, 0, 0))
     assert (scan.first_rad, scan.step_rad) == (-1.0, 0.5)

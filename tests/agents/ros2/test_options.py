@@ -26,6 +26,9 @@ ROUTER = {"zenoh_router": "tcp/127.0.0.1:7447"}
         ({"domain": 233}, "from 0 to 232"),
         ({"zenoh_router": "localhost:7447"}, "write it as tcp/127.0.0.1:7447"),
         ({"start_heading_deg": "north"}, "give degrees"),
+        ({"base_frame": "base_link\nExecStartPost=/bin/echo"}, "has a line break"),
+        ({"frame": "map\r"}, "has a line break"),
+        ({"cloud_least_m": -1}, "give metres from 0 to 2"),
         ({"interface": "127.0.0.2"}, "remove one of the two"),
     ],
 )

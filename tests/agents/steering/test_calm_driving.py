@@ -34,15 +34,15 @@ def test_ending_a_turn_is_free_and_turning_back_is_not():
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("profile", PROFILES)
-def test_a_robot_passes_a_narrow_door_in_one_go(profile):
-    passages = pass_door(profile, seed=1)  # 0.02 m wider than it has to be
+@pytest.mark.parametrize(("profile", "reach_m"), [*((name, None) for name in PROFILES), ("go2", 20.0)])
+def test_a_robot_passes_a_narrow_door_in_one_go(profile, reach_m):
+    passages = pass_door(profile, seed=1, reach_m=reach_m)  # 0.02 m wider than it has to be
     assert [one.is_slow or bool(one.breaches) for one in passages] == [False] * PASSAGES
     assert sum(one.reversals for one in passages) <= 3 * PASSAGES  # it turns at each end, and at each side of the door
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("profile", ["jackal", "go2"])
-def test_a_long_robot_passes_an_ordinary_door_with_a_leaf_on_a_coarse_map_with_a_noisy_pose(profile):
-    passages = pass_door(profile, seed=0, rough_m=0.75)
+@pytest.mark.parametrize(("profile", "reach_m"), [("jackal", None), ("go2", 20.0)])
+def test_a_long_robot_passes_an_ordinary_door_with_a_leaf_on_a_coarse_map_with_a_noisy_pose(profile, reach_m):
+    passages = pass_door(profile, seed=0, rough_m=0.75, reach_m=reach_m)
     assert [one.took_s < 0.25 * GIVEN_UP_S and not one.breaches for one in passages] == [True] * PASSAGES

@@ -1,13 +1,13 @@
 """Campaign: robots at doors, among posts, in a queue, and behind a walking person.
 
 python -m tests.campaigns.keeping_up                 # all parts
-python -m tests.campaigns.keeping_up doors --help    # one of doors, barn, queues and chase, with its options
+python -m tests.campaigns.keeping_up doors --help    # one of doors, barn, queues, chase and go2, with its options
 """
 
 import sys
 from importlib import import_module
 
-PARTS = ("doors", "barn", "queues", "chase")
+PARTS = ("doors", "barn", "queues", "chase", "go2")
 
 
 def main(arguments: list[str]) -> int:

@@ -15,6 +15,7 @@ import json
 import math
 import tempfile
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from random import Random
@@ -55,6 +56,7 @@ class Doors(NamedTuple):
     profile: str
     seeds: range
     rough_m: float | None = None
+    reach_m: float | None = None
 
 
 class Passage(NamedTuple):
@@ -82,9 +84,13 @@ class Errand:
         return Posts({}, {"robot1": self.goal}, attended=["agent"])
 
 
-def pass_door(profile: str, seed: int, rough_m: float | None = None) -> list[Passage]:
-    """The passages of one door between a corridor and a room. The person stands far down the corridor."""
+def pass_door(profile: str, seed: int, rough_m: float | None = None, reach_m: float | None = None) -> list[Passage]:
+    """The passages of one door between a corridor and a room. The person stands far down the corridor.
+
+    ``reach_m`` is that of an added lidar.
+    """
     chance, robot = Random(seed), PROFILES[profile]
+    lidar = f", scan_reach_m = {reach_m}" if reach_m else ""
     least_m = max(2.0 * (Box.around(robot.footprint, robot.radius_m).side_m + DOOR_MARGIN_M), 0.48)
     width_m, wall_m = least_m + 0.01 + 0.49 * chance.random() ** 2, chance.uniform(0.1, 0.3)
     width_m = rough_m or width_m
@@ -109,12 +115,13 @@ map = "{plan}"
 {'world.map = "floor.json"' * bool(rough_m)}
 base = {{ position = [-11.5, -1.0] }}
 agent = {{ start = [-10.5, -1.0], behaviour = "script", goals = [[-10.0, -1.0]] }}
-robots = {{ profile = "{profile}", starts = [{list(start)}], scanner = true, pose_noise_m = {noise_m} }}
+robots = {{ profile = "{profile}", starts = [{list(start)}], scanner = true, pose_noise_m = {noise_m}{lidar} }}
 radio = {{ model = "path-loss", links = "radio"{radio} }}
 planning = {{ policy = "{__name__}:Errand" }}
 """)
         ready = prepare(file, lambda _: None)
-    passages = []
+    assert ready.mission.robot_radius_m == robot.radius_m, ready.warnings
+    passages, robot = [], replace(robot, speed_m_s=ready.mission.robot_speed_m_s)
 
     def conduct(team, _ends_s):
         team.time.run_until(now_s := 3.0)
@@ -186,7 +193,8 @@ def measure_doors(cases: Sequence[Doors], picture: Path | None = None) -> Table:
     warm_up(print)
     rows, failures, everything = [], [], []
     for case in cases:
-        passages, doors = [], run_seeds(partial(pass_door, case.profile, rough_m=case.rough_m), case.seeds)
+        passages = []
+        doors = run_seeds(partial(pass_door, case.profile, rough_m=case.rough_m, reach_m=case.reach_m), case.seeds)
         for seed, door in zip(case.seeds, doors, strict=True):
             passages += door
             breaches = sorted({str(breach) for one in door for breach in one.breaches})

@@ -71,6 +71,8 @@ class DoorScene(NamedTuple):
     """Further keys of ``[robots]``."""
     corridor_m: float = 1.8
     start_after_s: float = 3.0
+    reach_m: float | None = None
+    """That of an added lidar."""
 
     @property
     def floor(self) -> shapely.Polygon:
@@ -78,8 +80,8 @@ class DoorScene(NamedTuple):
         return shapely.union_all([shapely.box(*box) for box in boxes])
 
 
-def is_slow(profile: str) -> bool:
-    return PROFILES[profile].speed_m_s < KEEPS_UP * WALKS_M_S
+def is_slow(profile: str, reach_m: float | None = None) -> bool:
+    return not reach_m and PROFILES[profile].speed_m_s < KEEPS_UP * WALKS_M_S
 
 
 def stage_queue(door_m: float, seed: int) -> DoorScene:
@@ -87,19 +89,19 @@ def stage_queue(door_m: float, seed: int) -> DoorScene:
     return DoorScene(f"queue_{door_m}_{seed}", seed, "jackal", door_m, walk, 60.0, 16.0, "count = 3")
 
 
-def draw_meeting(profile: str, seed: int) -> DoorScene:
+def draw_meeting(profile: str, seed: int, reach_m: float | None = None) -> DoorScene:
     """With an even seed, the person turns back. The scene ends when they should be in the room."""
     chance = Random(seed)
     door_m, far, inside = chance.choice((0.8, 0.9, 1.0)), (chance.uniform(6.0, 12.0), 6.1), (1.0, 4.0)
-    x, y = 3.5 + 0.5 * door_m, chance.uniform(3.4, 4.2) - (0.0 if seed % 2 or is_slow(profile) else 1.0)
+    x, y = 3.5 + 0.5 * door_m, chance.uniform(3.4, 4.2) - (0.0 if seed % 2 or is_slow(profile, reach_m) else 1.0)
     walk = (far, inside) if seed % 2 else ((x, y + 1.3), far, inside)
     walks_s = (len(walk) - 1) * (far[0] - 2.0) / WALKS_M_S
     duration_s = round(walks_s + 4.0)
     robots = f"starts = [[{x}, {y}], [{x - 0.5}, {y - 1.3}]]"
     if seed % 4 == 2:
         walk = (x, max(4.6, y + 0.6)), (x, chance.uniform(7.3, 9.3)), inside
-        return DoorScene(f"{profile}_{seed}", seed, profile, door_m, walk, 0.2, 13.0, robots, 6.0, 1.5)
-    return DoorScene(f"{profile}_{seed}", seed, profile, door_m, walk, 1.0, duration_s, robots)
+        return DoorScene(f"{profile}_{seed}", seed, profile, door_m, walk, 0.2, 13.0, robots, 6.0, 1.5, reach_m)
+    return DoorScene(f"{profile}_{seed}", seed, profile, door_m, walk, 1.0, duration_s, robots, reach_m=reach_m)
 
 
 def play(scene: DoorScene) -> tuple[MissionTrace, tuple[str, ...]]:
@@ -108,7 +110,9 @@ def play(scene: DoorScene) -> tuple[MissionTrace, tuple[str, ...]]:
     Walls cost next to no signal, so the robots only have to follow. Slow robots escort nobody, and would not come to
     the door at all. Their links are by sight.
     """
-    radio = "" if is_slow(scene.profile) else 'radio = { model = "path-loss", links = "radio", wall_db = 0.5 }'
+    radio = 'radio = { model = "path-loss", links = "radio", wall_db = 0.5 }'
+    radio = "" if is_slow(scene.profile, scene.reach_m) else radio
+    lidar = f"scan_reach_m = {scene.reach_m}" if scene.reach_m else ""
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "floor.json").write_text(json.dumps({"outer": scene.floor.exterior.coords[:-1], "holes": []}))
         (file := Path(folder, "door.toml")).write_text(f"""\
@@ -129,8 +133,10 @@ announces = false
 [robots]
 profile = "{scene.profile}"
 scanner = true
+{lidar}
 {scene.robots}""")
         ready = prepare(file, lambda _: None)
+    assert ready.mission.robot_radius_m == PROFILES[scene.profile].radius_m, ready.warnings
     trace = simulate(ready.mission, ready.environment, casting=ready.casting)
     person = next(one for one in trace.trails if one.peer == "agent")
     if longest_hold_up_s(trace) and math.dist(person.positions[-1], scene.walk[-1]) > 1.5:

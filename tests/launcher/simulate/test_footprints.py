@@ -119,11 +119,12 @@ def test_the_review_finds_the_corner_that_touches_a_wall():
 def test_two_go2_follow_a_person_over_stairs(tmp_path):
     packaged = find_scenario("storeys")
     text = packaged.read_text().replace("townhouse/", f"{packaged.parent}/townhouse/")
-    text = text.replace("count = 3\nclimbs = true\nspeed_m_s = 1.5", 'count = 2\nprofile = "go2"\nscanner = true')
+    robots = 'count = 2\nprofile = "go2"\nscanner = true\nscan_reach_m = 20\nclimbs = true'
+    text = text.replace("count = 3\nclimbs = true\nspeed_m_s = 1.5", robots)
     text = text.replace('[11.5, 2.0, "first"], ', "").replace("announces = false\nbarometer = true", "")
     (tmp_path / "go2.toml").write_text(text.partition("[ranging]")[0])
     ready = prepare(tmp_path / "go2.toml", lambda _: None)
-    assert len(ready.mission.footprints) == 2
+    assert (len(ready.mission.footprints), ready.mission.robot_radius_m) == (2, 0.493)
     trace = simulate(ready.mission, ready.environment, casting=ready.casting, duration_s=60.0)
     assert measure(trace, ready.environment).failures == ()
     for trail in trace.trails:

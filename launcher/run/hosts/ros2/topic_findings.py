@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterator, Set
 from typing import Final, NamedTuple
 
@@ -10,6 +11,7 @@ from agents.ros2.body_place import FITS_S
 from agents.ros2.bumpers import HAZARDS
 from agents.ros2.graph import Endpoint
 from agents.ros2.locating.locator import ESTIMATE
+from agents.ros2.options import Ros2Options
 from agents.ros2.ranging.topics import range_topics
 from agents.ros2.twists import TWIST, TWIST_STAMPED
 from launcher.run.hosts.finding import Finding
@@ -46,7 +48,7 @@ def judge_inputs(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
         *(_Input("ranges", topic.topic, topic.kind, targets=topic.targets.keys()) for topic in ranges),
     ):
         if one.topic:
-            yield _find_publisher(name, one, survey) or _judge_messages(setup, one, survey)
+            yield _find_publisher(options, one, survey) or _judge_messages(setup, one, survey)
     if (hazards := options.resolve(options.hazards)) and HAZARDS not in {
         one.kind for one in survey.publishers(hazards)
     }:
@@ -104,9 +106,9 @@ def _offer(survey: RobotSurvey, option: str, kinds: Set[str], *, publishes: bool
     return f"set the option {option} to {'one of ' * (len(topics) > 1)}{listed(topics)}" if topics else ""
 
 
-def _find_publisher(name: str, wanted: _Input, survey: RobotSurvey) -> Finding | None:
+def _find_publisher(options: Ros2Options, wanted: _Input, survey: RobotSurvey) -> Finding | None:
     """The fault of a topic that no node publishes with the right type."""
-    kinds = {one.kind for one in survey.publishers(wanted.topic)}
+    name, kinds = options.name, {one.kind for one in survey.publishers(wanted.topic)}
     has_arrived = survey.heard.get(wanted.topic, Traffic()).last is not None  # as a Range does in several versions
     if wanted.kind in kinds or has_arrived:
         return None
@@ -114,6 +116,9 @@ def _find_publisher(name: str, wanted: _Input, survey: RobotSurvey) -> Finding |
     if kinds:
         remedy = offer or f"name a topic of that type as {wanted.option}"
         return Finding(name, f"{wanted.topic} has the type {listed(kinds)}, not {wanted.kind}", remedy)
+    if wanted.option == "scan" and options.cloud:  # another scan may lack the heights that matter
+        remedy = f"make it from {options.resolve(options.cloud)}, as docs/ros2.md#a-3d-lidar says"
+        return Finding(name, f"no node publishes {wanted.topic} ({wanted.kind})", remedy)
     without = (
         f'set {wanted.option} = "" to do without' if wanted.option != "scan" else 'set scanner = false and scan = ""'
     )
@@ -143,6 +148,9 @@ def _judge_messages(setup: RobotSetup, wanted: _Input, survey: RobotSurvey) -> F
     if wanted.least_hz and not heard.stamps_advance:
         remedy = "stamp each message; if its node has use_sim_time, publish /clock"
         return Finding(name, f"the stamps on {topic} stand still", remedy)
+    if wanted.option == "scan" and getattr(heard.last, "range_max", None) == math.inf:
+        fault = f"the scans on {topic} have an infinite range_max, so they do not say how far the scanner sees"
+        return Finding(name, fault, "set range_max to that distance in the node that publishes them")
     text += f", {heard.rate_hz:.0f} Hz" if heard.rate_hz and heard.rate_hz >= 1.0 else ""
     if wanted.option == "battery":
         battery = battery_of(heard.last, topic, setup.options.battery_full, setup.options.battery_empty)

@@ -6,6 +6,7 @@ Only the host knows its user, its paths and its settings of ROS. ``install.sh`` 
 from __future__ import annotations
 
 import math
+import re
 import shutil
 from collections.abc import Sequence
 from importlib.resources import files
@@ -29,11 +30,19 @@ _LOCALISER: Final = "sightline-localiser"
 
 _THERE: Final = f"${{SIGHTLINE_FOLDER}}/{SERVICES}"
 
+_FRAME: Final = re.compile(r"([\w/][\w/.:-]*)?")
+"""Nothing in such a name means anything to systemd, or starts a substitution in a launch file."""
+
+_AFTER_MESH: Final = "After=sightline-mesh.service"
+"""For ``sightline join``, which starts again if it was too early. An unplugged port delays network-online by 2 min."""
+
+_AFTER_NETWORK: Final = "Wants=network-online.target\nAfter=network-online.target"
+"""For ROS nodes: Fast DDS announces only the addresses that the machine has at a node's start."""
+
 _UNIT: Final = """\
 [Unit]
 Description={name}
-Wants=network-online.target
-After=network-online.target
+{order}
 StartLimitIntervalSec=0
 
 [Service]
@@ -63,7 +72,7 @@ def write_services(home: Path, preparation: Preparation, peers: Sequence[str]) -
         peers: that run there.
 
     Raises:
-        ScenarioFault: the files cannot be written.
+        ScenarioFault: the files cannot be written, or a frame has a name that they cannot hold.
     """
     folder, drivers = home / SERVICES, preparation.mission.drivers
     robots = [one.name for one in preparation.mission.robots if one.name in peers and one.name in drivers]
@@ -79,7 +88,8 @@ def write_services(home: Path, preparation: Preparation, peers: Sequence[str]) -
             commands |= _equip_robot(folder, preparation, in_ros[0])
         for name, command in commands.items():
             restart = "no" if name == _LOCALISER else "always"
-            unit = _UNIT.format(name=name, restart=restart, command=command, rights=rights.get(name, ""))
+            order = _AFTER_MESH if name == "sightline" else _AFTER_NETWORK
+            unit = _UNIT.format(name=name, order=order, restart=restart, command=command, rights=rights.get(name, ""))
             (folder / f"{name}.service").write_text(unit, encoding="utf-8")
     except OSError as problem:
         raise ScenarioFault(f"{folder} cannot be written ({problem.strerror}); make room there") from problem
@@ -115,15 +125,27 @@ def _equip_robot(folder: Path, preparation: Preparation, options: Ros2Options) -
         arguments = f"-p timeout_s:={options.command_timeout_s:.2f} -r __ns:={options.prefix or '/'}"
         commands["sightline-watchdog"] = f"/usr/bin/python3 {_THERE}/ros2_watchdog.py --ros-args {arguments}"
     if options.cloud:
+        _check_frames(preparation, options, "base_frame")
         scanner = preparation.mission.build_of(options.name).scanner_limits or BUILT_IN_SCANNER
         commands["sightline-scan"] = _flatten_cloud(options, profile, scanner)
     needs_amcl = options.scan and not options.localisation
     if profile is not None and needs_amcl and scenario.map is not None and plan.building is None:
+        _check_frames(preparation, options, "base_frame", "frame")
         file = preparation.ground.file
         write_localiser_map(folder, find_map(scenario.map, file.parent, f"{file}: map: "), plan)
         write_localiser(folder, options, profile, preparation.mission.entry(options.name).start)
         commands[_LOCALISER] = f"ros2 launch {_THERE}/{LAUNCH_FILE}"
     return commands
+
+
+def _check_frames(preparation: Preparation, options: Ros2Options, *keys: str) -> None:
+    """Raise ScenarioFault unless these options stay text in a service. Topics and peers have plain names anyway."""
+    for key in keys:
+        if not _FRAME.fullmatch(frame := getattr(options, key)):
+            raise ScenarioFault(
+                f"{preparation.ground.file}: the option {key} of {options.name} is {frame!r}, which a service cannot "
+                "take as a name; name the frame with letters, digits and _ / . : - only"
+            )
 
 
 def _flatten_cloud(options: Ros2Options, profile: RobotProfile | None, scanner: ScannerLimits) -> str:
@@ -135,8 +157,8 @@ def _flatten_cloud(options: Ros2Options, profile: RobotProfile | None, scanner: 
         f"-r cloud_in:={options.resolve(options.cloud)} -r scan:={options.resolve(options.scan)} "
         f"-r /tf:={tf} -r /tf_static:={tf}_static -p target_frame:={options.base_frame or prefix + 'base_link'} "
         f"-p min_height:={low_m:.3f} -p max_height:={high_m:.3f} -p angle_min:={-half_rad:.5f} "
-        f"-p angle_max:={half_rad:.5f} -p range_min:=0.1 -p range_max:={scanner.reach_m:.1f} "
-        f"-p scan_time:={1.0 / scanner.rate_hz:.3f}"
+        f"-p angle_max:={half_rad:.5f} -p range_min:={options.cloud_least_m:.3f} "
+        f"-p range_max:={scanner.reach_m:.1f} -p scan_time:={1.0 / scanner.rate_hz:.3f}"
     )
 
 

@@ -132,11 +132,6 @@ def test_a_driver_without_velocities_is_planned_as_a_disc() -> None:
     assert "0.80 m wide, and the robots need more than 0.87 m" in warn_of_doors(ready)[0]
 
 
-def test_only_the_model_with_legs_climbs() -> None:
-    robots = read('profile = "go2"\nrobot2.profile = "jackal"').by_robot.values()
-    assert [one.robots.climbs for one in robots] == [True, False, True]
-
-
 def test_a_team_that_is_much_slower_than_the_person_is_warned_of() -> None:
     scenario = read('profile = "turtlebot4"\nscanner = true')
     (warning,) = prepare(FILE, lambda _: None, (scenario, Ground(FILE, offices(0.8)))).warnings

@@ -100,7 +100,7 @@ def drive_bends(profile: str, late_s: float, most_m_s: float) -> tuple[float, fl
 @pytest.mark.parametrize("late_s", [0.05, 0.15])
 def test_the_driver_keeps_the_robot_within_its_tracking_error(profile: str, late_s: float) -> None:
     scenario = with_one_line(profile)
-    off_m, lost_s = drive_bends(profile, late_s, scenario.robots.speed_m_s)
+    off_m, lost_s = drive_bends(profile, late_s, PROFILES[profile].added_lidar_m_s or scenario.robots.speed_m_s)
     assert off_m <= scenario.tracking_error_m
     if profile == "go2" and 4.0 <= lost_s < 5.0:
         pytest.xfail("a Go2 gains its turning rate so slowly that it loses up to a second too much")

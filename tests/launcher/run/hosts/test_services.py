@@ -1,5 +1,6 @@
 """The services of a prepared folder start all that its host needs. The installer runs with a stand-in for sudo."""
 
+import json
 import shutil
 import subprocess
 from xml.etree.ElementTree import parse
@@ -11,7 +12,13 @@ from PIL import Image
 from typer.testing import CliRunner
 
 from launcher.cli import app
+from launcher.describe.scenario_file.ground import Ground
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.hosts.services.localiser import write_localiser_map
+from launcher.run.hosts.services.units import write_services
+from tests.launcher.describe.starter.test_places import offices
+from tests.launcher.describe.starter.test_profiles import read
 from tests.places import ROOT
 
 SCENARIO = """
@@ -88,6 +95,44 @@ def test_each_host_starts_what_its_robot_lacks(prepared):
     assert (own / "map.pgm").is_file()
     assert "respawn" not in (own / "localiser.launch.xml").read_text()
     assert "Restart=no\n" in (own / "sightline-localiser.service").read_text()
+
+
+@pytest.mark.long
+def test_only_ros_nodes_wait_for_the_network(prepared):
+    for unit in prepared.glob("*/services/*.service"):
+        assert ("network-online" in unit.read_text()) == (unit.stem != "sightline")
+
+
+def equip_go2(home, **options):
+    """The words of the scan's service, for a Go2 with these options."""
+    floor, file = offices(0.9), home / "dog.toml"
+    floor.save(home / "floor.json")
+    given = ", ".join(f"{key} = {json.dumps(value)}" for key, value in options.items())
+    robot = '[robots.robot1]\ndriver = "ros2"\nprofile = "go2"\n'
+    robot += f'options = {{ zenoh_router = "tcp/127.0.0.1:7447", {given} }}'
+    write_services(home, prepare(file, lambda _: None, (read(robot), Ground(file, floor))), ["robot1"])
+    return dict(
+        word.split(":=") for word in (home / "services/sightline-scan.service").read_text().split() if ":=" in word
+    )
+
+
+@pytest.mark.long
+def test_the_scan_of_a_go2_includes_a_lying_person_and_not_the_floor(tmp_path):
+    words = equip_go2(tmp_path, cloud_least_m=0.45)
+    assert 0.1 <= 0.4 + float(words["min_height"]) <= 0.2, "its package puts base_link 0.4 m above the floor"
+    assert (words["cloud_in"], words["scan"]) == ("/point_cloud2", "/obstacle_scan")
+    assert (words["range_min"], words["range_max"]) == ("0.450", "3.0")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("key", "name"),
+    [*(("base_frame", one) for one in ("a\nUser=root", "a ; /bin/echo", "%h", "${HOME}")), ("frame", "$(command id)")],
+)
+def test_no_name_of_a_frame_becomes_a_command(tmp_path, key, name):
+    with pytest.raises(ScenarioFault, match=rf" {key} (=|of robot1 is) "):
+        equip_go2(tmp_path, **{key: name})
+    assert not [*tmp_path.glob("services/*.service"), *tmp_path.glob("services/*.xml")]
 
 
 @pytest.mark.parametrize(("quarters", "origin"), [(0, [1.0, 2.0, 0.0]), (1, [-2.0, 2.0, 0.0])])

@@ -112,6 +112,14 @@ FAULTS: list[tuple[dict[str, Any], str]] = [
     ({"heard": {"/odom": Traffic(rate_hz=2.0, last=1)}}, "wrong /odom arrives at 2.0 Hz"),
     ({"heard": {"/odom": Traffic(rate_hz=20, last=1, stamps_advance=False)}}, "wrong the stamps on /odom stand still"),
     ({"options": {"scan": ""}}, "wrong has scanner = true ... set the option scan to /scan"),
+    (
+        {"options": {"cloud": "dots", "scan": "low_scan"}},
+        "wrong no node publishes /low_scan ... make it from /dots",
+    ),
+    (
+        {"heard": {"/scan": Traffic(rate_hz=5, last=message("sensor_msgs/LaserScan", range_max=math.inf))}},
+        "wrong the scans on /scan have an infinite range_max ... set range_max",
+    ),
     ({"options": {"battery": "battery_state"}}, 'wrong no node publishes /battery_state ... battery = ""'),
     ({"scenario": {"must_range": True}, "more": (RANGE,)}, "wrong gives no ranges ... set the option ranges to /uwb"),
     (
