@@ -29,6 +29,7 @@ HOLD_UPS: Final = {
     # One for each limit of the guard, by the name of its function.
     "lease": HoldUp("a leader", has_place=False, makes_rest=True),
     "operator": HoldUp("a task", has_place=False, makes_rest=True),
+    "odometry": HoldUp("its odometry to show its motion", "odometry", has_place=False),
     "walls": HoldUp("room beside a wall", "room beside walls"),
     "scan": HoldUp("an obstacle or a silent scanner", "obstacles or silent scanners", joined_by="because of"),
     "unseen": HoldUp("a late or partly blind scanner", "late or partly blind scanners", joined_by="because of"),

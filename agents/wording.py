@@ -254,6 +254,14 @@ def describe_straying(robot: str) -> str:
     )
 
 
+def describe_late_odometry(delay_s: float) -> str:
+    """That a robot's poses answer its commands late, with the remedy."""
+    return (
+        f"the odometry answers commands {delay_s:.1f} s late, which is more than latency_s, so the robot makes only "
+        "short trial steps; remove the delay, or raise latency_s"
+    )
+
+
 def describe_braking(robot: str, brakes_m_s2: float | None = None) -> str:
     """That a robot brakes worse than stated, and on what it counts now if that is given."""
     text = f"{robot} brakes worse than its scenario says, and therefore drives more slowly"

@@ -52,6 +52,8 @@ class SteeredBody(Body):
     """That of its disc from walls at a crawl; ``wall_m`` for a robot without a door margin."""
     unsure_s: float = 0.0
     """By how much sooner or later than usual its driver may obey a velocity. A built-in body is always on time."""
+    may_lag: bool = False
+    """Whether its poses may answer its velocities later than stated, since they come from a driver."""
 
     @classmethod
     def of(
@@ -92,6 +94,7 @@ class SteeredBody(Body):
             late_s=max(late_s, usual_s),
             usual_s=usual_s,
             unsure_s=unsure_s,
+            may_lag=takes == "velocities" and robot.has_driver,
             lasts_s=lasts_s,
             extended_s=0.0 if takes == "paths" else (lasts_periods - LASTS_PERIODS) * period_s,
             timeout_s=0.0 if takes == "steps" else max(limits.timeout_s, robot.wheel_limits.timeout_s),

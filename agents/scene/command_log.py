@@ -98,10 +98,16 @@ class CommandLog:
     def driven_m(self, from_s: float, until_s: float) -> float:
         """How far along its heading a body on wheels gets between two recent times; below 0 in reverse."""
         self._live(until_s)
-        from_s, until_s, driven_m = from_s - self.body.usual_s, until_s - self.body.usual_s, 0.0
-        for end_s, for_s, speed_m_s, _ in self._steps:
-            driven_m += speed_m_s * max(min(end_s, until_s) - max(end_s - for_s, from_s), 0.0)
-        return driven_m
+        return self.undelayed(from_s - self.body.usual_s, until_s - self.body.usual_s)[0]
+
+    def undelayed(self, from_s: float, until_s: float) -> tuple[float, float]:
+        """The travel (m) and the turn (rad) between two recent times of a body on wheels that obeys at once."""
+        self._live(until_s)
+        driven_m = turned_rad = 0.0
+        for end_s, for_s, speed_m_s, turning_rad_s in self._steps:
+            within_s = max(min(end_s, until_s) - max(end_s - for_s, from_s), 0.0)
+            driven_m, turned_rad = driven_m + speed_m_s * within_s, turned_rad + turning_rad_s * within_s
+        return driven_m, turned_rad
 
     def reckon(self, heading_rad: float, since_s: float, now_s: float) -> complex:
         """The vector x + iy by which a body on wheels has moved lately, given its heading now; metres, map frame."""

@@ -2,7 +2,8 @@
 
 Two poses give a speed that is noisy and late. So the poses are compared with a body that obeys its commands as the
 scenario says (:mod:`agents.scene.command_log`). Where they show more motion than that, beyond their error, the excess
-counts. Where they show less, the body may be stuck or slipping, and may grip again at any moment.
+counts. Where they show less, the body may be stuck or slipping, and may grip again at any moment. Or the
+poses are late (:mod:`agents.scene.odometry_check`).
 """
 
 from __future__ import annotations
@@ -14,6 +15,7 @@ from typing import Final, NamedTuple
 from agents.scene.body import SteeredBody
 from agents.scene.brake_check import BrakeCheck
 from agents.scene.command_log import CommandLog
+from agents.scene.odometry_check import OdometryCheck
 from planning.guard.body import BodyState
 from planning.guard.scene import Motion
 from planning.space import ONE_FLOOR, Space
@@ -50,6 +52,7 @@ class MotionWatch:
         """The body as it has shown itself to be."""
         self.log = CommandLog(body)
         """Has to be told every command."""
+        self.odometry = OdometryCheck(self.log)
         self._brakes = BrakeCheck(self.log, self._space)
         self._last: tuple[Point, float, float] | None = None
         """Position, heading and time of the last pose."""
@@ -71,6 +74,7 @@ class MotionWatch:
         """Take a control period without a pose, given the last position. The next pose may be anywhere."""
         self._last, self._brakes = None, BrakeCheck(self.log, self._space)
         self._steps.clear()
+        self.odometry.forget_poses()
         speed_m_s = self._fastest_m_s(now_s - self.body.period_s)
         self._rolls_m = max(self._rolls_m, self.body.stopping_m(speed_m_s))
         return Motion(BodyState(*position, 0.0, speed_m_s, 0.0), speed_m_s, astray_m=self._rolls_m)
@@ -83,7 +87,9 @@ class MotionWatch:
         position, self._rolls_m = (pose[0] + shift[0], pose[1] + shift[1]), 0.0
         if self.body.takes == "steps":  # an ideal disc has no inertia
             return Motion(BodyState(*position, heading_rad, 0.0, 0.0))
-        if (brake_m_s2 := self._brakes.see(pose, now_s)) is not None:
+        if self.odometry.trusted_m_s < math.inf:  # motion that arrives late would look like a slide
+            self._brakes = BrakeCheck(self.log, self._space)
+        elif (brake_m_s2 := self._brakes.see(pose, now_s)) is not None:
             self.body = self.log.body = self._stated.braking_at(brake_m_s2)
         self._note_step(pose, heading_rad, now_s)
         forth_m, left_m, told_m = (sum(step[part] for step in self._steps) for part in (1, 2, 3))
@@ -102,7 +108,9 @@ class MotionWatch:
             slid = self.body.usual_s * complex(more_m_s, sideways_m_s) * complex(*_unit(heading_rad))
             x, y, speed_m_s = state.x_m + slid.real, state.y_m + slid.imag, state.speed_m_s + more_m_s
             state = state._replace(x_m=x, y_m=y, speed_m_s=speed_m_s)
-        return Motion(state, abs(state.speed_m_s), sideways_m_s, self._astray_m(state, now_s))
+        return Motion(
+            state, abs(state.speed_m_s), sideways_m_s, self._astray_m(state, now_s), self.odometry.trusted_m_s
+        )
 
     def _astray_m(self, state: BodyState, now_s: float) -> float:
         """A turn that ends at another time than usual leaves another heading for the whole stopping track."""
@@ -125,13 +133,16 @@ class MotionWatch:
         if last is None or now_s <= last[2]:
             return
         (x, y), from_s = self._space.project(last[0], position), last[2]
+        turn_rad = math.remainder(heading_rad - last[1], math.tau)
         if self.body.takes == "paths":  # its heading may be unknown
             (u, v), told_m = (1.0, 0.0), self.log.farthest_m(from_s, now_s)
         else:
-            u, v = _unit(last[1] + 0.5 * math.remainder(heading_rad - last[1], math.tau))
+            u, v = _unit(last[1] + 0.5 * turn_rad)
             told_m = self.log.driven_m(from_s, now_s)
         dx, dy = position[0] - x, position[1] - y
         steps.append(_Step(from_s, dx * u + dy * v, dy * u - dx * v, told_m))
+        if self.body.may_lag:
+            self.odometry.see(steps[-1].forth_m, turn_rad, now_s)
         while len(steps) > 1 and steps[1].from_s <= now_s - OVER_S:
             steps.popleft()
 

@@ -77,17 +77,18 @@ class ActivityWatch:
 
     def note(
         self, position: Point, heading_rad: float | None, goal: Point | None, command: Command, manoeuvre: Manoeuvre,
-        holder: str | None, now_s: float,
+        holder: str | None, now_s: float, *, is_unanswered: bool = False,
     ) -> None:  # fmt: skip
         """Take one control period.
 
         ``goal`` is None for a robot that holds, or escorts. ``holder`` is the teammate for whose ground it waits.
+        ``is_unanswered`` says that the guard has long held the robot back, because its poses lack its motion.
         """
         if goal is None or self._goal is None or math.dist(goal, self._goal) > GOT_ON_M:
             self._goal, self._goal_s = goal, now_s
         passed_s, self._noted_s = min(now_s - self._noted_s, self._body.lasts_s), now_s
         drives = math.hypot(*command.drive.velocity) > STANDS * self._body.top_m_s
-        is_jammed = self._jams.note(position, heading_rad, command.drive, now_s)
+        is_jammed = self._jams.note(position, heading_rad, command.drive, now_s) or is_unanswered
         self._scan_s += passed_s * (command.limit == "scan" and not (drives or command.yields_to_passer_by))
         may_wait = (
             manoeuvre.left_m <= self._far_m or holder is not None or _has_reason(command, manoeuvre, drives=drives)

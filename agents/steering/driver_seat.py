@@ -153,6 +153,11 @@ class DriverSeat:
         """As :attr:`agents.steering.commander.Commander.has_strayed`."""
         return self._commander.has_strayed
 
+    @property
+    def odometry_delay_s(self) -> float | None:
+        """As :attr:`agents.scene.odometry_check.OdometryCheck.delay_s`."""
+        return self._motions.odometry.delay_s
+
     def drive(
         self, woken: Woken, tasks: Sequence[RobotTask], lease_s: float, now_s: float, *, is_held: bool = False,
         part: PartView = WHOLE,
@@ -173,6 +178,8 @@ class DriverSeat:
             self._lasts_periods = lasts_periods
             self._motions.restate(self._body_with(self._wheels, lasts_periods))
         held, motions, scans = self._held, self._motions, self.scans
+        if woken.blocked:
+            motions.odometry.forget_poses()
         heading_rad = self._commander.heading_rad if woken.heading_rad is None else woken.heading_rad
         dx, dy = shift = scans.shift if woken.lost else scans.correct(woken.position, heading_rad, motions.log, now_s)
         position = woken.position[0] + dx, woken.position[1] + dy
@@ -216,10 +223,16 @@ class DriverSeat:
         claim = None if retreats or manoeuvre.claim is None else np.vstack([position, manoeuvre.claim[1:]])
         if is_led:
             trail = self._trail.follow(position, held.latest_s, teammates, now_s)
-            held.let_go(trail, body, now_s, claims=claim is not None)
+            if motions.odometry.awaits_motion:  # the robot may be anywhere on its ground
+                held.decline()
+            else:
+                held.let_go(trail, body, now_s, claims=claim is not None)
         holder = held.holder_near(claim, body) if claim is not None and command.limit == "ground" else None
         goal = None if task is None or task.escorts else task.goal
-        self._watch.note(position, woken.heading_rad, goal, command, manoeuvre, holder, now_s)
+        is_unanswered = motions.odometry.is_unanswered(now_s)
+        self._watch.note(
+            position, woken.heading_rad, goal, command, manoeuvre, holder, now_s, is_unanswered=is_unanswered
+        )
         report = structs.replace(
             report_driving(command, manoeuvre, self._watch, near, task, teammates, holder, obeys=lease_s > 0.0),
             lost=woken.lost,

@@ -9,6 +9,7 @@ from typing import Final
 from msgspec import UNSET, structs
 
 from agents.briefing import Rates, RobotTraits
+from agents.hardware.troubles import Troubles
 from agents.records import LogLine, Obeyed, Weighed
 from agents.rhythm import EARLY_S, Rhythm
 from agents.role import Effect, Event, Heard, Record, Woken
@@ -18,7 +19,7 @@ from agents.team.latest_reports import PassOn
 from agents.team.self_report import SelfReport
 from agents.team.silences import Silences
 from agents.team.standing_orders import StandingOrders
-from agents.wording import describe_braking, describe_hold_up, describe_straying
+from agents.wording import describe_braking, describe_hold_up, describe_late_odometry, describe_straying
 from protocol.messages import Gap, MapRevision, Point, RobotTask, State
 
 JOINS_S: Final = 1.5
@@ -76,6 +77,7 @@ class SteeredRobot:
         self._period_s, self._steered_s = 1.0 / rates.control_hz, -math.inf
         self._has_footprint = bool(robot.footprint)
         self._silences, self._complaint = silences, ""
+        self._troubles = Troubles(name)
         self._weighing, self._weighed = Rhythm(WEIGH_S, now_s), Weighed(costs={})
         self._obeyed: Obeyed | None = None
         self._given: tuple[RobotTask, str, float] | None = None
@@ -127,6 +129,9 @@ class SteeredRobot:
             lines.append(Record(LogLine(level="warning", text=describe_braking(self._name))))
         if self._seat.has_strayed and not had_strayed:
             lines.append(Record(LogLine(level="warning", text=describe_straying(self._name))))
+        delay_s = self._seat.odometry_delay_s
+        self._troubles.judge("odometry", "" if delay_s is None else describe_late_odometry(delay_s), now_s)
+        lines += map(Record, self._troubles.take())
         if self._weighing.due(now_s) and (self._seat.costs or self._weighed.costs):
             costs = {name: round(cost, 2) for name, cost in self._seat.costs.items() if math.isfinite(cost)}
             self._weighed = Weighed(costs=costs)

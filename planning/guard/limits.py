@@ -64,6 +64,12 @@ def operator(scene: Scene, _: StoppingTracks) -> Iterator[Permit]:
         yield Permit(None)
 
 
+def odometry(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
+    """A robot whose poses lack motion that it was told to make stands, or crawls to try again."""
+    if (trusted_m_s := scene.motion.trusted_m_s) < math.inf:
+        yield Permit(np.abs(tracks.told_m_s) <= trusted_m_s if trusted_m_s > 0.0 else None)
+
+
 def walls(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
     """A robot keeps its margin from the walls of the map. In a narrow door, it may come nearer as it slows."""
     yield Permit(keep_clear(tracks, scene.body.box, scene.walls, _in_door(scene, scene.body.wall_m)))
@@ -150,6 +156,7 @@ def ground(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
 LIMITS: Final[tuple[Callable[[Scene, StoppingTracks], Iterator[Permit]], ...]] = (
     lease,
     operator,
+    odometry,
     walls,
     scan,
     unseen,

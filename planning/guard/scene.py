@@ -32,6 +32,8 @@ class Motion(NamedTuple):
     """How fast it slides to the left of its heading."""
     astray_m: float = 0.0
     """How much farther than its margins allow it may stray from a track, since it turns sooner or later than usual."""
+    trusted_m_s: float = math.inf
+    """The greatest speed that it may be told, if its poses have not confirmed its commands. At 0 it may not turn."""
 
 
 class Hazard(NamedTuple):

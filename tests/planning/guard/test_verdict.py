@@ -24,6 +24,8 @@ BINDING = [
     ("lease", {"lease_s": 0.0}),
     ("lease", {"lease_s": math.nan}),
     ("operator", {"is_held": True}),
+    ("odometry", {"motion": scene_of(1.2).motion._replace(trusted_m_s=0.0)}),
+    ("odometry", {"motion": scene_of(1.2).motion._replace(trusted_m_s=1.0)}),
     ("walls", {"walls": AHEAD}),
     ("scan", {"scan": ScanScene(0.1, np.array([(0.6, 0.0, 0.6, 0.0, 0.2)]))}),
     ("scan", {"scan": ScanScene(0.7)}),

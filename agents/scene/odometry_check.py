@@ -1,0 +1,206 @@
+"""Notices poses that answer a robot's velocity commands later than its latency, whatever their stamps say.
+
+The robot stops when commanded travel that no pose has confirmed exceeds its margin. It may then be blocked, or its
+odometry may be late, so it waits for the motion:
+
+=========================  ===========================================================================
+the motion                 the robot
+=========================  ===========================================================================
+arrives in time after all  drives on
+arrives late               knows the delay. After a pause it makes a *trial step*, and waits again
+does not arrive            is blocked. It makes a trial step, and waits again
+=========================  ===========================================================================
+
+Wheels that slip also show less than was commanded. So each possible delay is fitted with a gain of its own, by least
+squares, and missing travel counts only if a long delay explains the poses much better than any permitted one.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from typing import Final, Literal, NamedTuple
+
+import numpy as np
+
+from agents.scene.command_log import CommandLog
+from planning.arrays import Bools, Floats
+from planning.guard.limits import UNSEEN_M_S
+
+LONGEST_S: Final = 5.0
+"""The longest delay that is looked for. A robot also pauses for so long before a trial step."""
+
+DELAYS_S: Final = np.arange(0.0, LONGEST_S, 0.05)
+
+WATCHED_S: Final = 2.0
+"""A robot that drives is judged by the poses of so long a time."""
+
+KEPT_S: Final = 3.0 * LONGEST_S
+
+GAINS: Final = (0.5, 1.2)
+"""The least and the greatest share of its commanded motion that a sound body makes."""
+
+LEAST_SHARE: Final = 0.3
+"""Poses that show a smaller share of the commanded motion have not answered it."""
+
+BETTER: Final = 3.0
+"""A long delay has to leave so many times less squared error than every permitted one."""
+
+ROUNDING: Final = (0.02, 0.05)
+"""An error of so many metres of travel, or radians of turn, is no evidence."""
+
+UNEXPLAINED: Final = 0.1
+"""A delay is named only if it leaves at most this share of the poses' variance."""
+
+LEAST_MARGIN_M: Final = 0.1
+"""Even an exact robot may have so much unconfirmed travel."""
+
+STILL_S: Final = 0.3
+STILL_M: Final = 0.03
+"""Motion is over when the poses have moved less far within that time."""
+
+UNANSWERED_S: Final = 1.4
+"""A robot counts as stuck so long after it was stopped. That is about 2 s after it set off, as for jammed wheels."""
+
+
+class _Fit(NamedTuple):
+    """How some poses follow the commands. Each last axis has the travel (m) and the turn (rad)."""
+
+    shown: Floats
+    """(n, 2): by the poses."""
+    due: Floats
+    """(p, n, 2): by the commands, with each permitted delay."""
+    errors: Floats
+    """(d, 2): the sum of squares that each of :data:`DELAYS_S` leaves. The permitted ones come first."""
+
+    @property
+    def is_late(self) -> Bools:
+        """(2,): whether no permitted delay explains the poses."""
+        permitted, longer = np.split(self.errors, [len(self.due)])
+        return np.asarray(permitted.min(axis=0) > BETTER * longer.min(axis=0, initial=math.inf) + np.square(ROUNDING))
+
+
+class OdometryCheck:
+    """Holds the poses of one robot that takes velocities against its commands.
+
+    Args:
+        log: has the commands, and the body as it is believed now.
+    """
+
+    def __init__(self, log: CommandLog) -> None:
+        self.delay_s: float | None = None
+        """The measured time from a command until the poses show it; None unless that exceeds the robot's latency."""
+        self._log = log
+        self._phase: Literal["drives", "waits", "pauses", "tries"] = "drives"
+        self._since_s = self._moved_s = self._doubted_s = -math.inf
+        """When the phase began, when the commands last moved the body, and when the robot last drove freely."""
+        self._told: deque[tuple[float, float, float]] = deque()
+        self._shown: deque[tuple[float, float, float]] = deque()
+        """Time, travel and turn since any beginning: by the commands without a delay, and by the poses."""
+        self._asked_s = -math.inf
+        """The robot waits for the answer to its commands from this time on."""
+
+    @property
+    def trusted_m_s(self) -> float:
+        """The greatest speed that the robot may be told; 0 if it may not even turn."""
+        if self._phase == "tries":
+            return min(UNSEEN_M_S, 0.5 * self._log.body.top_m_s)
+        return math.inf if self._phase == "drives" else 0.0
+
+    @property
+    def awaits_motion(self) -> bool:
+        """Whether the robot has been stopped, and may be ahead of its pose."""
+        return self._phase == "waits"
+
+    def is_unanswered(self, now_s: float) -> bool:
+        """Whether the robot has long been kept from driving freely."""
+        return self._phase != "drives" and now_s >= self._doubted_s + UNANSWERED_S
+
+    def forget_poses(self) -> None:
+        """Judge by later poses only, since the robot had none or is known to be blocked."""
+        self._shown.clear()
+
+    def see(self, forth_m: float, turn_rad: float, now_s: float) -> None:
+        """Take the pose of a control period, as its step along the heading and its turn since the pose before."""
+        told_m, told_rad = self._log.undelayed(self._told[-1][0] if self._told else now_s, now_s)
+        self._moved_s = now_s if told_m or told_rad else self._moved_s
+        _extend(self._told, told_m, told_rad, now_s)
+        _extend(self._shown, forth_m, turn_rad, now_s)
+        if self._phase == "drives":
+            has_moved = now_s < self._moved_s + self._log.body.late_s + WATCHED_S
+            if has_moved and self._unconfirmed_m(now_s) > self._margin_m:
+                self._phase, self._since_s, self._doubted_s = "waits", now_s, now_s
+                self._asked_s = now_s - self._log.body.late_s
+        elif self._phase == "waits":
+            self._wait(now_s)
+        elif self._phase == "pauses":
+            if now_s >= self._since_s + LONGEST_S:
+                self._phase, self._asked_s = "tries", now_s
+        elif now_s > self._moved_s + WATCHED_S and self._moved_s <= self._asked_s:
+            self._asked_s = now_s  # the step has not begun
+        elif self._extent_m(_since(self._told, self._asked_s)[:, 1:]) >= self._margin_m:
+            self._phase, self._since_s = "waits", now_s
+
+    @property
+    def _margin_m(self) -> float:
+        return max(self._log.body.wall_m - self._log.body.radius_m, LEAST_MARGIN_M)
+
+    def _unconfirmed_m(self, now_s: float) -> float:
+        """How far the body may end from its stopping track, if it has made the motion that its poses lack."""
+        body, fit = self._log.body, self._fit(now_s - WATCHED_S)
+        due, shown = np.abs(fit.due[:, -1:] - fit.due).min(axis=0), np.abs(fit.shown[-1] - fit.shown)
+        lacks_m, lacks_rad = ((due - shown).max(axis=0) * fit.is_late).tolist()
+        # At a steady speed all delays fit alike, and only a pose that stands still is evidence.
+        frozen_m = ((due - shown) * (shown < LEAST_SHARE * due))[:, 0].max() - body.pose_error_m
+        speed_m_s = self._log.fastest_m_s(now_s, body.dynamics.brake_m_s2, body.late_s)
+        return max(lacks_m, float(frozen_m)) + lacks_rad * (body.radius_m + body.stopping_m(speed_m_s))
+
+    def _wait(self, now_s: float) -> None:
+        due_s = self._moved_s + self._log.body.late_s + STILL_S
+        if now_s > max(self._moved_s, self._since_s) + LONGEST_S + STILL_S:
+            self._phase, self._asked_s = "tries", now_s
+        elif now_s >= due_s and self._has_arrived(now_s):
+            fit, weights = self._fit(self._asked_s), np.array([1.0, self._log.body.radius_m**2])
+            errors, variance = fit.errors @ weights, len(fit.shown) * fit.shown.var(axis=0) @ weights
+            best, is_explained = int(errors.argmin()), errors <= UNEXPLAINED * variance
+            if best >= len(fit.due) and fit.is_late.any():
+                if is_explained[best] and now_s >= self._moved_s + DELAYS_S[best]:
+                    self._phase, self._since_s, self.delay_s = "pauses", now_s, float(DELAYS_S[best])
+            elif now_s < due_s + STILL_S or is_explained[: len(fit.due)].any():
+                self._phase, self.delay_s = "drives", None
+                self._shown.clear()
+            else:  # no single delay fits, as when it has grown meanwhile
+                self._phase, self._asked_s = "tries", now_s
+
+    def _has_arrived(self, now_s: float) -> bool:
+        """Whether the poses have shown the motion that the robot waits for, and its end."""
+        shown, told = _since(self._shown, self._asked_s)[:, 1:], _since(self._told, self._asked_s)[:, 1:]
+        if len(shown) < 3 or self._extent_m(_since(self._shown, now_s - STILL_S - 1e-6)[[0, -1], 1:]) > STILL_M:
+            return False
+        smoothed = (shown[2:] + shown[1:-1] + shown[:-2]) / 3.0
+        return self._extent_m(smoothed) >= max(LEAST_SHARE * self._extent_m(told), 0.6 * self._margin_m)
+
+    def _extent_m(self, motion: Floats) -> float:
+        """How far some travels and turns (n, 2) move the body's rim."""
+        return float(np.ptp(motion, axis=0) @ (1.0, self._log.body.radius_m))
+
+    def _fit(self, from_s: float) -> _Fit:
+        poses, told = _since(self._shown, from_s), np.array(self._told)
+        times_s, shown = poses[:, 0] - DELAYS_S[:, None], poses[:, 1:] - poses[:, 1:].mean(axis=0)
+        due = np.stack([np.interp(times_s, told[:, 0], told[:, part]) for part in (1, 2)], axis=2)
+        due -= due.mean(axis=1, keepdims=True)
+        gains = ((due * shown).sum(axis=1) / np.maximum(np.square(due).sum(axis=1), 1e-12)).clip(*GAINS)
+        errors = np.square(shown - gains[:, None] * due).sum(axis=1)
+        return _Fit(shown, due[: np.searchsorted(DELAYS_S, self._log.body.late_s - 1e-6) + 1], errors)
+
+
+def _extend(series: deque[tuple[float, float, float]], forth_m: float, turn_rad: float, now_s: float) -> None:
+    _, travel_m, turned_rad = series[-1] if series else (now_s, 0.0, 0.0)
+    series.append((now_s, travel_m + forth_m, turned_rad + turn_rad))
+    while series[0][0] < now_s - KEPT_S:
+        series.popleft()
+
+
+def _since(series: deque[tuple[float, float, float]], from_s: float) -> Floats:
+    """The rows (n, 3) of a series from a time on."""
+    return np.array([row for row in series if row[0] >= from_s])
