@@ -1,7 +1,8 @@
 """Finds out whether a robot's base stops by itself when commands stay away, by moving it a few centimetres.
 
 The base gets one command to creep forwards, then nothing for a second, then zeros. Its odometry shows whether it stood
-before the zeros came, and for how long it kept the command.
+before the zeros came, and for how long it kept the command. Odometry may be late, so the silence is timed from
+the first motion that it shows.
 """
 
 from __future__ import annotations
@@ -10,7 +11,7 @@ import math
 import signal
 import time
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from typing import Final, NamedTuple
 
 from agents.ros2.commands import TICK_S
@@ -27,11 +28,17 @@ ZEROS_S: Final = 1.0
 """Zeros are published for so long before the command, while the base discovers the publisher, and after the silence."""
 
 MOVED_M: Final = 0.003
-"""A base that gets less far has not obeyed the command."""
+"""A base that never gets so far within :data:`WINDOW_S` has not obeyed the command."""
 
 STANDS_M_S: Final = 0.01
 WINDOW_S: Final = 0.2
 """A base stands if it has been slower than :data:`STANDS_M_S` over this time."""
+
+ANSWERS_S: Final = 5.0
+"""The test waits so long for the odometry to show the command."""
+
+SAMPLE_S: Final = 0.1
+"""Odometry at 10 Hz shows a standstill up to so long after it has begun."""
 
 LOOKS_S: Final = 0.01
 
@@ -49,9 +56,11 @@ class Stopping(NamedTuple):
     moved_m: float
     """Distance from the start to the end of the silence."""
     after_s: float | None
-    """Time from the command until the base stood; None if it still moved when the silence ended."""
+    """Time from the command until the odometry showed a standstill; None if the base moved throughout the silence."""
     stands_now: bool
     """Whether the odometry shows a standstill after the zeros."""
+    delay_s: float = 0.0
+    """Time from the command until the odometry showed its motion."""
 
     def kept_s(self, latency_s: float) -> float:
         """For how long a base with this latency has kept the command; infinite if it did not stop.
@@ -59,7 +68,9 @@ class Stopping(NamedTuple):
         The distance tells that best: delays do not change it, and braking adds what gaining speed has lost. The time
         counts if the base was slower than it was told.
         """
-        return math.inf if self.after_s is None else max(self.moved_m / SPEED_M_S, self.after_s - latency_s)
+        if self.after_s is None:
+            return math.inf
+        return max(self.moved_m / SPEED_M_S, self.after_s - max(latency_s, self.delay_s + SAMPLE_S))
 
 
 class _Sample(NamedTuple):
@@ -90,29 +101,39 @@ def try_stopping(node: Node, options: Ros2Options, wait_s: float) -> Stopping:
     if (speed_m_s := _last_speed_m_s(before)) is None:
         raise Inconclusive(f"{base.odometry} is too slow for the test; publish it at 10 Hz or more")
     if not speed_m_s < STANDS_M_S:
-        raise Inconclusive(f"{base.odometry} reports that the robot is moving; end all other programs that command it")
+        remedy = "end all other programs that command it. A robot on legs may sway too much for this test"
+        raise Inconclusive(f"{base.odometry} reports that the robot is moving; {remedy}")
     with _deferred_signals() as received:
         try:
             began_s = time.monotonic()
             base.twists.publish(SPEED_M_S, 0.0)
-            silence = base.watch(silence_s(options), zeros=False, unless=received)
+            samples = [before[-1], *base.watch(silence_s(options), zeros=False, unless=received)]
         finally:
-            base.stop()
+            stopped = base.stop()
     if received:
         raise Inconclusive("the test was interrupted; run it again")
+    samples += stopped
+    while (delay_s := _find_delay_s(samples, began_s)) is None and time.monotonic() < began_s + ANSWERS_S:
+        samples += base.watch(WINDOW_S, zeros=True)
+    ends_s = began_s + (delay_s or 0.0) + silence_s(options)
+    samples += base.watch(ends_s + ZEROS_S - time.monotonic(), zeros=True)
+    silence = [sample for sample in samples if sample.arrived_s <= ends_s]
     speed_m_s, final_m_s = _last_speed_m_s(silence), _last_speed_m_s(base.watch(3.0 * WINDOW_S, zeros=True))
-    if speed_m_s is None or silence[-1].arrived_s < began_s + silence_s(options) - WINDOW_S:
+    if speed_m_s is None or silence[-1].arrived_s < ends_s - WINDOW_S:
         raise Inconclusive(
             f"{base.odometry} failed during the test; make sure that the robot stands still, and run the test again"
         )
     end = silence[-1].position
     moved_m = math.dist(before[-1].position, end)
-    if moved_m < MOVED_M:
-        remedy = "switch its motors on, release its emergency stop, and end all other programs that command it"
+    if delay_s is None:
+        remedy = (
+            "switch its motors on, release its emergency stop, and end all other programs that command it. "
+            f"A robot on legs may not step at {SPEED_M_S} m/s"
+        )
         raise Inconclusive(f"the robot did not move when commanded on {options.commands_to}; {remedy}")
     stood = next(sample for sample in silence if math.dist(sample.position, end) <= STANDS_M_S * WINDOW_S)
     after_s = stood.arrived_s - began_s if speed_m_s < STANDS_M_S else None
-    return Stopping(moved_m, after_s, final_m_s is not None and final_m_s < STANDS_M_S)
+    return Stopping(moved_m, after_s, final_m_s is not None and final_m_s < STANDS_M_S, delay_s)
 
 
 class _Base:
@@ -146,11 +167,16 @@ class _Base:
             time.sleep(LOOKS_S)
         return samples
 
-    def stop(self) -> None:
-        """Publish zeros. It reads nothing, so that bad odometry cannot keep it from that."""
+    def stop(self) -> list[_Sample]:
+        """Publish zeros, and return the odometry of that time."""
+        samples = []
         for _ in range(round(ZEROS_S / TICK_S)):
             self.twists.publish(0.0, 0.0)
             time.sleep(TICK_S)
+            with suppress(Exception):  # bad odometry must not end the zeros
+                if (sample := self._take(time.monotonic())) is not None:
+                    samples.append(sample)
+        return samples
 
     def _take(self, now_s: float) -> _Sample | None:
         try:
@@ -164,6 +190,17 @@ class _Base:
             raise Inconclusive(f"a position on {self.odometry} is not a number; fix the node that publishes it")
         self._header.follow(odometry, now_s)
         return _Sample(now_s, stamp.sec + 1e-9 * stamp.nanosec, (position.x, position.y))
+
+
+def _find_delay_s(samples: Sequence[_Sample], began_s: float) -> float | None:
+    """Time from the command until the samples begin to move faster than drift; None if they never do."""
+    first = 0
+    for last, sample in enumerate(samples):
+        while first + 1 < last and samples[first + 1].arrived_s <= sample.arrived_s - WINDOW_S:
+            first += 1
+        if (moved_m := math.dist(samples[first].position, sample.position)) >= MOVED_M:
+            return max(sample.arrived_s - moved_m / SPEED_M_S - began_s, 0.0)
+    return None
 
 
 def _last_speed_m_s(samples: Sequence[_Sample]) -> float | None:

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Final
 
 from agents.hardware.own_layer import OwnLayer
+from agents.hardware.wheel_limits import LATE_S
 from agents.mission import Mission
 from agents.peer.peer_sensors import senses
 from agents.ros2.middleware import NoRosDomain
@@ -16,7 +17,7 @@ from agents.ros2.options import Ros2Options
 from agents.ros2.stopping import SPEED_M_S, Inconclusive, Stopping, silence_s, try_stopping
 from agents.ros2.transport import open_node
 from launcher.describe.scenario_file.drivers import checked_drivers
-from launcher.describe.scenario_file.robot_tables import ROS_2
+from launcher.describe.scenario_file.robot_tables import ROS_2, OwnTable
 from launcher.describe.scenario_file.scenario import BASE, Scenario, ScenarioFault, read_scenario
 from launcher.run.hosts.finding import Finding
 from launcher.run.hosts.ros2.findings import judge
@@ -26,6 +27,9 @@ from planning.environment import Environment
 
 TIMING_S: Final = 0.05
 """A base may notice its timeout so late, because it checks once in a cycle. A robot's latency includes that."""
+
+SETS_OFF_S: Final = 0.1
+"""The measured delay may be too long by so much, because the base has to gain speed and its odometry is sampled."""
 
 
 def check_robots(
@@ -82,7 +86,7 @@ def _setup_of(
 
 
 def check_stopping(file: Path, robot: str, wait_s: float) -> Iterator[Finding]:
-    """Move a robot by a few centimetres, and tell whether it stops by itself within the stated timeout.
+    """Move a robot by a few centimetres, and tell whether it answers within its latency and stops within its timeout.
 
     Args:
         file: the scenario.
@@ -92,7 +96,8 @@ def check_stopping(file: Path, robot: str, wait_s: float) -> Iterator[Finding]:
     Raises:
         ScenarioFault: the scenario has no such ROS 2 robot, or the test cannot be made with it on this machine.
     """
-    options = _options_of(file, robot)
+    scenario = read_scenario(file)
+    options = _options_of(file, scenario, robot)
     plan = f"will be commanded on {options.commands_to} to creep forwards, at {SPEED_M_S} m/s"
     yield Finding(robot, f"{plan} for up to {silence_s(options):g} s", careful=True)
     try:
@@ -102,9 +107,20 @@ def check_stopping(file: Path, robot: str, wait_s: float) -> Iterator[Finding]:
         why, _, remedy = str(problem).partition("; ")
         yield Finding(robot, f"is not known to stop by itself, because {why}", remedy)
         return
+    stated_s = scenario.own.get(robot, OwnTable()).differences.get("latency_s", scenario.robots.latency_s)
+    yield _judge_delay(robot, stopping.delay_s, LATE_S if stated_s is None else stated_s)
     yield _judge_timeout(options, stopping)
     if not stopping.stands_now:
         yield Finding(robot, "was commanded to stop, but its odometry shows no standstill", "stop it by hand, now")
+
+
+def _judge_delay(robot: str, delay_s: float, latency_s: float) -> Finding:
+    if delay_s <= latency_s + SETS_OFF_S:
+        return Finding(robot, f"showed the command in its odometry after {delay_s:.1f} s (latency_s = {latency_s:g})")
+    fault = f"has odometry that answers commands {delay_s:.1f} s late, and latency_s allows for only {latency_s:g} s"
+    return Finding(
+        robot, fault, "remove the delay from its ROS 2 driver or its network, or raise latency_s in [robots]"
+    )
 
 
 def _judge_timeout(options: Ros2Options, stopping: Stopping) -> Finding:
@@ -116,12 +132,11 @@ def _judge_timeout(options: Ros2Options, stopping: Stopping) -> Finding:
     if (kept_s := stopping.kept_s(options.latency_s)) > stated_s + TIMING_S:
         fault = f"kept its last command for {kept_s:.2f} s, and its stopping distance allows for only {stated_s:g} s"
         return Finding(robot, fault, f"{shorten}, or write command_timeout_s = {kept_s:.2f} in [robots]")
-    text = f"stopped by itself {stopping.after_s:.1f} s after the last command, within {moved}"
+    text = f"stopped by itself {stopping.after_s - stopping.delay_s:.1f} s after the last command, within {moved}"
     return Finding(robot, f"{text}, which fits command_timeout_s = {stated_s:g}")
 
 
-def _options_of(file: Path, robot: str) -> Ros2Options:
-    scenario = read_scenario(file)
+def _options_of(file: Path, scenario: Scenario, robot: str) -> Ros2Options:
     drivers = checked_drivers(file, scenario)
     robots = [name for name, choice in drivers.items() if choice.driver in ROS_2 and name != BASE]
     if robot not in robots:

@@ -98,13 +98,17 @@ class FakeNode:
 
 
 class Base(FakeNode):
-    """A node, a base with odometry at 20 Hz, and the clock. ``meanwhile`` happens 0.3 s after the base starts."""
+    """A node, a base with odometry at 20 Hz, and the clock. ``meanwhile`` happens 0.3 s after the base starts.
+
+    The odometry is late by ``delay_s``.
+    """
 
     def __init__(self, timeout_s: float = math.inf, meanwhile: Callable[[Base], Any] = lambda _: None) -> None:
         super().__init__(TWIST)
         self.timeout_s, self.meanwhile = timeout_s, meanwhile
         self.now_s, self.x_m, self.odometry_s, self.happens_s = 100.0, 0.0, 0.0, math.inf
-        self.share, self.drift_m_s = 1.0, 0.0
+        self.share, self.drift_m_s, self.delay_s = 1.0, 0.0, 0.0
+        self._track = deque([(self.now_s, self.x_m)])
         self.commands = [(0.0, 0.0)]
 
     def monotonic(self) -> float:
@@ -114,6 +118,9 @@ class Base(FakeNode):
         told_s, speed_m_s = self.commands[-1]
         self.x_m += for_s * (self.share * speed_m_s * (self.now_s < told_s + self.timeout_s) + self.drift_m_s)
         self.now_s += for_s
+        self._track.append((self.now_s, self.x_m))
+        while len(self._track) > 1 and self._track[1][0] <= self.now_s - self.delay_s:
+            self._track.popleft()
         if self.now_s >= self.happens_s:
             self.happens_s = math.inf
             self.meanwhile(self)
@@ -131,7 +138,7 @@ class Base(FakeNode):
         if self.now_s < self.odometry_s + 0.05:
             return None
         self.odometry_s = self.now_s
-        return message("nav_msgs/Odometry", pose={"pose": {"position": {"x": self.x_m}}})
+        return message("nav_msgs/Odometry", pose={"pose": {"position": {"x": self._track[0][1]}}})
 
     def silence_s(self) -> float:
         """Time from the only command that moves until the next, after which all are zero."""

@@ -34,6 +34,18 @@ def test_it_tells_whether_a_base_stops_by_itself(run: Callable[..., Stopping], t
     assert base.silence_s() == pytest.approx(1.0, abs=0.011)
 
 
+@pytest.mark.parametrize("delay_s", [0.0, 0.2, 0.5, 1.0, 1.5, 2.0, 3.0, 4.5])
+@pytest.mark.parametrize("timeout_s", [0.2, 0.5, math.inf])
+def test_the_delay_is_told_from_the_timeout(run: Callable[..., Stopping], delay_s: float, timeout_s: float) -> None:
+    base = Base(timeout_s)
+    base.delay_s = delay_s
+    found = run(base)
+    assert found.delay_s == pytest.approx(delay_s, abs=0.05)
+    assert found.kept_s(0.15) == pytest.approx(timeout_s, abs=0.05)
+    assert found.stands_now
+    assert base.silence_s() == pytest.approx(1.0, abs=0.011), "the base does not drive for longer"
+
+
 def test_a_base_that_ignores_the_zeros_is_not_said_to_stand(run: Callable[..., Stopping]) -> None:
     assert not run(Base(meanwhile=lambda base: setattr(base, "drift_m_s", 0.05))).stands_now
 
@@ -54,10 +66,11 @@ def test_a_robot_that_is_not_ready_is_not_moved(run: Callable[..., Stopping], na
     assert not any(speed_m_s for _, speed_m_s in base.commands)
 
 
-def test_a_base_that_never_moves_is_not_said_to_stop(run: Callable[..., Stopping]) -> None:
+@pytest.mark.parametrize("drift_m_s", [0.0, 0.005])
+def test_a_base_that_never_moves_is_not_said_to_stop(run: Callable[..., Stopping], drift_m_s: float) -> None:
     base = Base()
-    base.share = 0.0
-    with pytest.raises(Inconclusive, match="did not move"):
+    base.share, base.drift_m_s = 0.0, drift_m_s
+    with pytest.raises(Inconclusive, match=r"did not move.*on legs may not step"):
         run(base)
 
 

@@ -74,3 +74,13 @@ def test_the_stated_timeout_is_checked(tmp_path, monkeypatch, true_s, stated_s):
     result = doctor(tmp_path, monkeypatch, Base(true_s), more=f"command_timeout_s = {stated_s}")
     assert result.exit_code == (true_s > stated_s)
     assert (f"write command_timeout_s = {true_s}" in result.output) == (true_s > stated_s)
+
+
+@pytest.mark.parametrize("delay_s", [0.5, 2.0])
+def test_late_odometry_is_named_and_the_base_is_not_blamed(tmp_path, monkeypatch, delay_s):
+    base = Base(0.5)
+    base.delay_s = delay_s
+    result = doctor(tmp_path, monkeypatch, base)
+    assert result.exit_code == 1
+    assert f"wrong  robot2    has odometry that answers commands {delay_s} s late" in result.output
+    assert "within 2.5 cm, which fits command_timeout_s = 0.5" in result.output
