@@ -382,7 +382,7 @@ class RerunRecorder:
         from agents.peer.recording.corrections_picture import draw_corrections  # not on a router, which has no map
 
         if not found.areas:
-            self._log(FOUND, rr.Clear(recursive=True))
+            self._file.clear_all(FOUND)
             return
         if isinstance(space := self._file.space, BuildingSpace):
             draw_found_areas(self._file, found.areas, space)
@@ -440,7 +440,7 @@ class RerunRecorder:
                 self._log(f"log/{peer}", rr.TextLog(said, level=rr.TextLogLevel.INFO))
                 if not record.inside:
                     self._gone.add(peer)
-                    self._log(f"world/peers/{peer}", rr.Clear(recursive=True))
+                    self._file.clear_all(f"world/peers/{peer}")
                     clear_estimates(self._file, peer)
             case Charge():
                 self._crew_drawing.charge(now_ns, peer, record)

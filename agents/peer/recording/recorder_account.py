@@ -96,7 +96,7 @@ class AccountDrawing:
         )
         if until_s is not None:
             file.set_time(round(until_s * 1e9))
-            file.log(entity, rr.Clear(recursive=False))
+            file.log(entity, rr.Clear())
 
     def chains(self, time_s: float, chains: Sequence[Sequence[Point]]) -> None:
         """Replace the drawing of the true links from the base station to each person."""
@@ -140,7 +140,7 @@ class AccountDrawing:
             file.enter(f"{TEAM}/{peer}", condition)
         if condition == "down":
             for wish in ("path", "target", "intention"):
-                file.log(f"{home}/{wish}", rr.Clear(recursive=False))
+                file.log(f"{home}/{wish}", rr.Clear())
             steers = mission.motion == "steering" and mission.entry(peer).role == "robot"
             for lane in ("mode", LIMIT, TASK) if steers else ("mode",):
                 file.log(f"{lane}/{peer}", rr.StateChange(state="down"))

@@ -71,7 +71,7 @@ def draw_estimate(
 
 def clear_estimates(file: RecordingFile, person: str) -> None:
     """Remove all peers' estimates of a person of a crew from the map."""
-    file.log(f"{HOME}/{person}", rr.Clear(recursive=True))
+    file.clear_all(f"{HOME}/{person}")
 
 
 def _path(person: str, peer: str) -> str:

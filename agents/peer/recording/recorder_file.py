@@ -83,7 +83,7 @@ class RecordingFile:
             self._stream.set_sinks(rr.FileSink(str(file), write_footer=indexed))
             self._stream.send_property("recorded_by", rr.AnyValues(**{peer: file.name}))
         else:
-            self._stream.set_sinks(rr.GrpcServerSink("127.0.0.1", file.port, server_memory_limit=SERVED_MOST))
+            self._stream.set_sinks(rr.RelayServerSink("127.0.0.1", file.port, server_memory_limit=SERVED_MOST))
         self._stream.send_recording_name(team)
         self.open = True
         """Whether the file is still open for writing."""
@@ -115,6 +115,11 @@ class RecordingFile:
         if not static:
             self._stream.set_time(TIMELINE, duration=np.timedelta64(self._now_ns, "ns"))
         self._stream.log(entity, *values, static=static)
+
+    def clear_all(self, entity: str) -> None:
+        """Clear an entity and all below it, including what other processes have drawn there."""
+        # Rerun deprecates this in favour of a clear for each entity, but a process knows only its own entities.
+        self.log(entity, rr.Clear.from_fields(is_recursive=True))
 
     def enter(self, lane: str, state: str, *, anew: bool = False) -> None:
         """Write the state of a lane, if it has changed or ``anew`` is set."""

@@ -52,7 +52,7 @@ class GapDrawing:
         self._acting = self._acting | {peer} if record.acts else self._acting - {peer}
         self._enter(peer)
         if (gap := record.gap) is None:
-            self._file.log(f"{GAPS}/{peer}", rr.Clear(recursive=False))
+            self._file.log(f"{GAPS}/{peer}", rr.Clear())
             return
         marks = [(gap.position, f"gap for {peer}")]
         marks += [(post, f"{robot} closes the gap") for robot, post in record.posts.items() if robot == gap.closers[0]]
@@ -66,7 +66,7 @@ class GapDrawing:
         is_new = time_s > told_s + PAUSE_S
         for robot in self._robots if is_new else before:
             if all(one.robot != robot for one in chain.unheard):
-                self._file.log(f"{SILENT}/{robot}", rr.Clear(recursive=False))
+                self._file.log(f"{SILENT}/{robot}", rr.Clear())
         for robot, position in silent.items():
             if is_new or before.get(robot) != position:
                 self._mark(f"{SILENT}/{robot}", [(position, f"{robot} is silent")], OUT_OF_SIGHT)
@@ -76,7 +76,7 @@ class GapDrawing:
         for peer in mishap.who if mishap.kind in ("kill", "crash") else ():
             self._leading.discard(peer)
             self._acting.discard(peer)
-            self._file.log(f"{GAPS}/{peer}", rr.Clear(recursive=False))
+            self._file.log(f"{GAPS}/{peer}", rr.Clear())
             self._name_state(peer, "follows" if mishap.over else "down")
 
     def _enter(self, peer: str) -> None:

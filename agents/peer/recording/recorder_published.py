@@ -110,7 +110,7 @@ class PublishedDrawing:
             state = "outside" if person in outside else STATE_OF[None if is_denied else own.holds]
             self._file.enter(f"{PUBLISHED}/contact/{label}", state)
             if person in outside and self._told.pop(person, None) is not None:
-                self._file.log(f"{HOME}/{label}", rr.Clear(recursive=True))
+                self._file.clear_all(f"{HOME}/{label}")
                 self._words[person] = "Has left the building."
                 self._write(time_s)
 

@@ -54,7 +54,7 @@ def draw_found_areas(file: RecordingFile, areas: Sequence[MapArea], space: Build
     """Replace the faces of the corrections."""
     from agents.mapping.areas import ADDS_FLOOR  # not on a router, which has no map
 
-    file.log(f"{FOUND}/areas", rr.Clear(recursive=True))
+    file.clear_all(f"{FOUND}/areas")
     for kind, colour in (dict.fromkeys(ADDS_FLOOR, GAINED) | AREA_COLOURS).items():
         if faces := [space.face([area.outline, *area.holes], 0.02) for area in areas if area.kind == kind]:
             _draw_face(file, f"{FOUND}/areas/{kind}", np.concatenate(faces), faded(colour, 0x70))

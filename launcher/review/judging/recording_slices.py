@@ -6,11 +6,13 @@ The messages before the first chunk name the recording. A layout lasts from a la
 
 from __future__ import annotations
 
+import os
 import struct
 from collections.abc import Iterator
 from pathlib import Path
 from typing import BinaryIO, Final
 
+_MAGIC: Final = b"RRF2"
 _HEADER_BYTES: Final = 12
 _MESSAGE_HEAD: Final = struct.Struct("<QQ")
 _STORE, _CHUNK, _ACTIVATION = 1, 2, 3
@@ -36,6 +38,22 @@ def slice_recording(rrd: Path, slice_bytes: int) -> Iterator[bytearray]:
             if kind != _CHUNK:
                 in_layout = kind == _STORE
         yield opening + content
+
+
+def is_cut_off(rrd: Path) -> bool:
+    """Whether a rerun file ends within a message. Rerun reads such a file as far as it goes, and raises nothing."""
+    size_bytes = rrd.stat().st_size
+    with rrd.open("rb") as file:
+        if not file.read(_HEADER_BYTES).startswith(_MAGIC):
+            return False
+        while len(head := file.read(_MESSAGE_HEAD.size)) == _MESSAGE_HEAD.size:
+            kind, length_bytes = _MESSAGE_HEAD.unpack(head)
+            if file.tell() + length_bytes > size_bytes:
+                return True
+            if kind not in (_STORE, _CHUNK, _ACTIVATION):
+                return False
+            file.seek(length_bytes, os.SEEK_CUR)
+    return bool(head)
 
 
 def _read_messages(file: BinaryIO, size_bytes: int) -> Iterator[tuple[int, bytes]]:

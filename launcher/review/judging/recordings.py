@@ -29,7 +29,7 @@ from agents.peer.recording.recorder_layout import TIMELINE
 from agents.records import AnyRecord
 from launcher.describe.scenario_file.run_folder import RECORDINGS, RunFolder
 from launcher.review.judging.recorded_setting import SETTING, Setting
-from launcher.review.judging.recording_slices import slice_recording
+from launcher.review.judging.recording_slices import is_cut_off, slice_recording
 from launcher.review.trace.packed_list import pack, unpack
 
 _AT_ONCE_BYTES = 16_000_000
@@ -155,6 +155,8 @@ def stream_records(rrd: Path) -> Iterator[tuple[float, str, AnyRecord]]:
 
 def _read_spans(rrd: Path) -> dict[int, list[bytes]]:
     """The journal, which a file has in any order: number of a span of time → packed rows (nanoseconds, peer, JSON)."""
+    if is_cut_off(rrd):
+        raise ValueError("its end is missing")
     spans = defaultdict(list)
     with warnings.catch_warnings():
         warnings.simplefilter("ignore")  # rerun warns about files without a footer, and reads them

@@ -293,6 +293,16 @@ def test_a_recording_that_cannot_be_read_is_one_sentence(run_folder: Path, tmp_p
     assert "\n" not in str(fault.value)
 
 
+@pytest.mark.parametrize("share", [0.1, 0.3, 0.5])
+def test_a_half_copied_recording_does_not_pass_for_a_shorter_run(
+    run_folder: Path, tmp_path: Path, share: float
+) -> None:
+    first = next(slice_recording(run_folder / "run.rrd", round(share * (run_folder / "run.rrd").stat().st_size)))
+    (rrd := tmp_path / "run.rrd").write_bytes(first[:-1])
+    with pytest.raises(RecordingFault, match="its end is missing"):
+        read_records(rrd)
+
+
 def test_a_recording_of_something_else(tmp_path: Path) -> None:
     recorder = RerunRecorder(tmp_path / "run.rrd", team="others", recording_id="other", peer="base")
     recorder.log_map(synthetic.environment())
