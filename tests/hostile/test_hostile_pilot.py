@@ -26,6 +26,9 @@ from tests.hostile.tally import Tally
 NEAR_M = {"wall": 0.08, "drop": 0.15, "thing": 0.15, "teammate": 0.35, "person": 0.3, "passer-by": 0.3}
 """Some robot gets so near to each kind while it drives."""
 
+TRIED_LIMITS = {one.__name__ for one in LIMITS} - {"odometry"}
+"""Late poses have scenes of their own, in :mod:`tests.campaigns.late_odometry`."""
+
 FOUND_OUT = {
     "lease": ("lease", (50, 60, 134)),
     "operator": ("hold", (299, 30, 48)),
@@ -75,7 +78,8 @@ def assert_kept_and_tried(seeds):
     assert np.mean(tally.driven_m) > 1.0 and tally.fast_share > 0.5, str(tally)
     assert all(tally.closest_m[kind] < near_m for kind, near_m in NEAR_M.items()), str(tally)
     assert tally.flights_entered and tally.stood_for >= 20, str(tally)
-    assert {one.__name__ for one in LIMITS} | {"passer-by", "retreating"} <= tally.said.keys(), str(tally)
+    assert TRIED_LIMITS | {"passer-by", "retreating"} <= tally.said.keys(), str(tally)
+    assert not tally.said["odometry"], "all poses are on time"
     assert tally.excused.total() <= 0.03 * tally.scenes, str(tally)
 
 
@@ -155,7 +159,7 @@ def test_robots_that_are_blind_behind_back_out_and_break_no_promise():
 
 
 def test_there_is_a_mutant_for_each_limit_and_a_scene_for_each_mutant():
-    assert {one.__name__ for one in LIMITS} < MUTANTS.keys() == FOUND_OUT.keys()
+    assert MUTANTS.keys() == FOUND_OUT.keys() > TRIED_LIMITS
 
 
 @pytest.mark.parametrize("mutant", FOUND_OUT)
