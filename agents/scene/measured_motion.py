@@ -74,7 +74,7 @@ class MotionWatch:
         """Take a control period without a pose, given the last position. The next pose may be anywhere."""
         self._last, self._brakes = None, BrakeCheck(self.log, self._space)
         self._steps.clear()
-        self.odometry.forget_poses()
+        self.odometry.miss(now_s)
         speed_m_s = self._fastest_m_s(now_s - self.body.period_s)
         self._rolls_m = max(self._rolls_m, self.body.stopping_m(speed_m_s))
         return Motion(BodyState(*position, 0.0, speed_m_s, 0.0), speed_m_s, astray_m=self._rolls_m)

@@ -93,7 +93,7 @@ class OdometryCheck:
         self._log = log
         self._phase: Literal["drives", "waits", "pauses", "tries"] = "drives"
         self._since_s = self._moved_s = self._doubted_s = -math.inf
-        """When the phase began, when the commands last moved the body, and when the robot last drove freely."""
+        """When the phase began, when the commands last moved the body, and since when the robot has been held back."""
         self._told: deque[tuple[float, float, float]] = deque()
         self._shown: deque[tuple[float, float, float]] = deque()
         """Time, travel and turn since any beginning: by the commands without a delay, and by the poses."""
@@ -117,8 +117,15 @@ class OdometryCheck:
         return self._phase != "drives" and now_s >= self._doubted_s + UNANSWERED_S
 
     def forget_poses(self) -> None:
-        """Judge by later poses only, since the robot had none or is known to be blocked."""
+        """Judge by later poses only, as when the driver says that the robot is blocked."""
         self._shown.clear()
+
+    def miss(self, now_s: float) -> None:
+        """Take a control period without a pose. That explains missing motion, so a trial step may follow at once."""
+        self.forget_poses()
+        if self._phase == "waits" and self.delay_s is None:
+            self._phase = "tries"
+        self._asked_s = self._doubted_s = now_s
 
     def see(self, forth_m: float, turn_rad: float, now_s: float) -> None:
         """Take the pose of a control period, as its step along the heading and its turn since the pose before."""
@@ -136,8 +143,8 @@ class OdometryCheck:
         elif self._phase == "pauses":
             if now_s >= self._since_s + LONGEST_S:
                 self._phase, self._asked_s = "tries", now_s
-        elif now_s > self._moved_s + WATCHED_S and self._moved_s <= self._asked_s:
-            self._asked_s = now_s  # the step has not begun
+        elif now_s > self._moved_s + LONGEST_S:  # the robot has no reason to drive, so it is not stuck either
+            self._asked_s = self._doubted_s = now_s
         elif self._extent_m(_since(self._told, self._asked_s)[:, 1:]) >= self._margin_m:
             self._phase, self._since_s = "waits", now_s
 

@@ -17,7 +17,7 @@ from tests.planning.guard.scenes import MISSION
 BODY = steered_body(structs.replace(MISSION, drivers={"robot1": DriverChoice(driver="any")}), BUILT_IN_LIMITS)
 
 
-def drive(for_s, delay_s=lambda _: 0.0, share=lambda _: 1.0):
+def drive(for_s, delay_s=lambda _: 0.0, share=lambda _: 1.0, is_lost=lambda _: False):
     """A base is told 1.5 m/s along x whenever the check allows. It makes a share of that, and its pose is late.
 
     Returns the watch, and for each period the true position, the allowed speed and the named delay.
@@ -25,8 +25,9 @@ def drive(for_s, delay_s=lambda _: 0.0, share=lambda _: 1.0):
     watch, told, speed_m_s, track_m, rows = MotionWatch(BODY), deque([0.0] * 10), 0.0, [0.0], []
     for period in range(round(10 * for_s)):
         now_s = 0.1 * period
-        motion = watch.see((track_m[max(len(track_m) - 1 - round(100 * delay_s(now_s)), 0)], 0.0), 0.0, now_s)
-        watch.log.tell(wished_m_s := min(1.5, motion.trusted_m_s), 0.0, BODY.lasts_s, now_s)
+        position = track_m[max(len(track_m) - 1 - round(100 * delay_s(now_s)), 0)], 0.0
+        motion = watch.miss(position, now_s) if is_lost(now_s) else watch.see(position, 0.0, now_s)
+        watch.log.tell(wished_m_s := 0.0 if is_lost(now_s) else min(1.5, motion.trusted_m_s), 0.0, BODY.lasts_s, now_s)
         rows.append((track_m[-1], motion.trusted_m_s, watch.odometry.delay_s or 0.0))
         for _ in range(10):
             told.append(wished_m_s)
@@ -61,7 +62,7 @@ def test_a_blocked_robot_counts_as_stuck_names_no_delay_and_drives_on_when_it_is
     assert not named_s.any() and allowed_m_s[-1] == math.inf
 
 
-@pytest.mark.parametrize("share", [0.6, 1.0, 1.1])
+@pytest.mark.parametrize("share", [0.6, 1.0, pytest.param(1.1, marks=pytest.mark.long)])
 def test_wheels_that_slip_are_not_late(share):
     assert np.isinf(drive(5.0, share=lambda _: share)[2]).all()
 
@@ -76,6 +77,16 @@ def test_a_pose_that_falls_behind_at_full_speed_stops_the_robot():
 def test_a_pose_that_hangs_for_a_moment_costs_one_stop():
     _, _, allowed_m_s, named_s = drive(6.0, lambda now_s: (now_s - 3.0) * (3.0 < now_s < 3.45))
     assert 0 < (allowed_m_s == 0.0).sum() <= 12 and not named_s.any()
+
+
+def test_a_robot_that_was_lost_for_a_second_soon_drives_on():
+    def is_silent(now_s):
+        return 3.0 < now_s < 4.45
+
+    _, _, allowed_m_s, named_s = drive(
+        6.0, lambda now_s: (now_s - 3.0) * is_silent(now_s), is_lost=lambda now_s: now_s > 3.5 and is_silent(now_s)
+    )
+    assert allowed_m_s[45] == 0.3 and allowed_m_s[-1] == math.inf and not named_s.any()
 
 
 @pytest.mark.long
