@@ -45,7 +45,7 @@ from agents.hardware.checked_answers import (
 )
 from agents.hardware.checked_battery import checked_battery
 from agents.hardware.checked_limits import checked_limits
-from agents.hardware.checked_scans import LatestScan, checked_scan
+from agents.hardware.checked_scans import LatestScan, checked_scan, judge_field, warn_of_field
 from agents.hardware.frames import carried, inverted
 from agents.hardware.loading import follows_clock
 from agents.hardware.localising_turn import LocalisingTurn
@@ -80,6 +80,17 @@ BATTERY_S: Final = 10.0
 
 STALE_PERIODS: Final = 2.5
 """The peer itself steers a body that takes velocities. So that stands when its last pose is so many periods old."""
+
+_SENSORS: Final = {
+    "scans": "laser_scan",
+    "ranges": "ranges",
+    "radio": "ranges",
+    "links": "link_qualities",
+    "signals": "signal_strengths",
+    "battery": "battery",
+    "pressure": "air_pressure",
+}
+"""The subjects of troubles that are about a sensor → the driver's method that reads it."""
 
 
 class _Command(NamedTuple):
@@ -161,7 +172,7 @@ class CheckedDriver:
         """Why the driver could not be told its storey."""
         self._judge = PoseJudge(self._layer.plan, robot.pose_error_m)
         self._measured: list[Ranged] = []
-        self._scan = LatestScan()
+        self._scan, self._needs_scans = LatestScan(), robot.scanner
         self.is_blocked = False
         """Whether the driver says that something keeps the body from going on."""
         self.has_bumped = False
@@ -229,6 +240,10 @@ class CheckedDriver:
     def mishaps(self) -> Sequence[Mishap | LogLine]:
         """What went wrong since the last call, and what is over."""
         return self._troubles.take()
+
+    def failed_sensors(self) -> dict[str, str]:
+        """The driver's method for each sensor that keeps failing → what is wrong."""
+        return {method: text for subject, method in _SENSORS.items() if (text := self._troubles.lasting(subject))}
 
     def drive(self, velocity: Point, for_s: float) -> None:
         """Drive to where this command leads from its pose, and stand there."""
@@ -413,7 +428,10 @@ class CheckedDriver:
             self._troubles.judge("scans", f"{scan}; such scans are ignored", self._now_s)
         elif scan is not None and not self._judge.doubt:
             scan = scan.carried(frame) if any(frame := self._layer.frame) else scan
-            self._troubles.judge("scans", self._scan.put(scan, self._looked_s, self._now_s), self._now_s)
+            lateness = self._scan.put(scan, self._looked_s, self._now_s)
+            self._troubles.judge("scans", (judge_field(scan) if self._needs_scans else "") or lateness, self._now_s)
+            if not self._needs_scans and (warning := warn_of_field(scan)):
+                self._troubles.inform(warning, "warning")
 
     def _take_pose(self, answer: Pose | Wrong, at_s: float) -> None:
         begins = self._poses.known_s == -math.inf

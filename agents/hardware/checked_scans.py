@@ -32,6 +32,9 @@ OLDEST_S: Final = FRESH_S + 0.5
 LATE_SCANS: Final = 10
 """Scans are steadily late if so many in a row expire before the next one can come."""
 
+TOO_NARROW: Final = "so it does not drive; use a scanner that sees the whole front, at least 180°"
+"""The end of the sentence about a narrow scanner on which the team relies."""
+
 _LATE_REMEDY: Final = "check the scanner's clock, the network and the load of the robot's computer"
 
 
@@ -43,10 +46,8 @@ class LatestScan:
         self._asked_s, self._late = 0.0, 0
 
     def put(self, scan: Scanned, asked_s: float, now_s: float) -> str:
-        """Keep a scan that the driver was asked for at a mission time. Returns a sentence if scans will not do."""
+        """Keep a scan that the driver was asked for at a mission time. Returns a sentence if scans are late."""
         self._scan, self._asked_s = scan, asked_s
-        if fault := judge_field(scan):
-            return fault
         age_s = 0.0 if scan.age_s is None else scan.age_s + now_s - asked_s
         self._late = self._late + 1 if age_s > FRESH_S else 0
         if self._late < LATE_SCANS:
@@ -60,11 +61,17 @@ class LatestScan:
 
 
 def judge_field(scan: Scanned) -> str:
-    """Why no robot drives with this scan's field of view, and after a semicolon what to do; empty if it will do."""
+    """Why a robot with ``scanner = true`` does not drive with this field of view, and a remedy; empty if it does."""
     if scan.field_rad >= LEAST_FIELD_RAD:
         return ""
-    fault = f"its scanner sees only {math.degrees(scan.field_rad):.0f}°, so it does not drive"
-    return f"{fault}; use a scanner that sees the whole front, at least 180°"
+    return f"its scanner sees only {math.degrees(scan.field_rad):.0f}°, {TOO_NARROW}"
+
+
+def warn_of_field(scan: Scanned) -> str:
+    """The same for a robot on whose scanner the team does not rely. The text is alike for all narrow scans."""
+    if scan.field_rad >= LEAST_FIELD_RAD:
+        return ""
+    return "its scanner sees less than 180°, so it drives like a robot without one, and also stops for what it sees"
 
 
 def checked_scan(answer: Any, place: Point) -> Scanned | Wrong | None:

@@ -20,7 +20,7 @@ FAILED_RUN_RAD: Final = math.radians(30.0)
 """Such surfaces hardly ever cause a wider run."""
 
 LEAST_FIELD_RAD: Final = math.radians(175.0)
-"""A robot does not drive with a narrower field of view, because somebody could walk into its front unseen."""
+"""No robot relies on a scanner with a narrower field of view, because somebody could walk into its front unseen."""
 
 AT_REACH: Final = 0.999
 """A range of at least this share of the scanner's reach is no echo. Many scanners report a failed ray like that."""

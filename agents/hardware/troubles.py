@@ -8,12 +8,15 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from typing import Final
+from typing import Final, Literal
 
 from agents.records import LogLine, Mishap
 
 QUIET_S: Final = 2.0
 """Trouble is over when there has been no more of its kind for so long."""
+
+LASTS_S: Final = 2.0
+"""Trouble that has recurred for so long is no single wrong answer."""
 
 MOST_REASONS: Final = 4
 """Further reasons of the same trouble are not said."""
@@ -58,11 +61,16 @@ class Troubles:
             lasted_s = trouble.last_s - trouble.since_s
             self._note(f"over{f' after {lasted_s:.1f} s' if lasted_s else ''}: {trouble.what}", over=True)
 
-    def inform(self, text: str) -> None:
+    def inform(self, text: str, level: Literal["info", "warning"] = "info") -> None:
         """Say once what is no fault."""
         if text not in self._informed:
             self._informed.add(text)
-            self._mishaps.append(LogLine(level="info", text=f"{self._subject}: {text}"))
+            self._mishaps.append(LogLine(level=level, text=f"{self._subject}: {text}"))
+
+    def lasting(self, subject: str) -> str:
+        """What has been wrong with a task for some time, and is not over; empty if nothing is."""
+        trouble = self._present.get(subject)
+        return trouble.what if trouble is not None and trouble.last_s >= trouble.since_s + LASTS_S else ""
 
     def take(self) -> Sequence[Mishap | LogLine]:
         """What is new since the last call."""

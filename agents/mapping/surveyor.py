@@ -110,9 +110,9 @@ class Surveyor:
         """The hits of the last scan that stood out from the steps of a flight."""
 
     def empty_floor(self) -> EmptyFloor | None:
-        """Where the last scan shows nobody; None before the first one, and on stairs."""
+        """Where the last scan shows nobody; None before the first one, on stairs, and with a narrow scanner."""
         sweep = self._view.latest
-        if sweep is None or self._view.space.is_on_stairs(sweep.origin):
+        if sweep is None or self._view.is_narrow or self._view.space.is_on_stairs(sweep.origin):
             return None
         return EmptyFloor(sweep.time_s, sweep.origin, sweep.hits, self._tables.plan_walls)
 

@@ -44,6 +44,7 @@ from agents.team.carried_routers import CarriedRouters
 from agents.team.data_routes import DataRoutes
 from agents.team.probes import Probes
 from agents.team.router import router_parts
+from agents.team.sensor_health import SensorHealth
 from planning.environment import Environment
 from planning.world.start_floor import has_plan
 from planning.world.world import World
@@ -195,6 +196,10 @@ class Casting:
         parts += () if equipment is None else equipment.played
         body = body or self._make_body(briefing, name, incarnation, parts)
         parts += [] if sensors is None else [sensors.address_book]
+        if sources := [one.failed_sensors for one in (body, sensors) if isinstance(one, CheckedDriver | PeerSensors)]:
+            if (health := next((part for part in parts if isinstance(part, SensorHealth)), None)) is None:
+                parts.append(health := SensorHealth(name))
+            health.sources += sources
         if sensors is not None and (side := next((part for part in parts if isinstance(part, TagSide)), None)):
             sensors.chosen = lambda: side.radios
         if self._has_real_barometer(name):

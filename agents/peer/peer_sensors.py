@@ -155,6 +155,10 @@ class PeerSensors:
         pressure, self._pressure = self._pressure, None
         return pressure[0] if pressure is not None and monotonic() <= pressure[1] + FRESH_S else None
 
+    def failed_sensors(self) -> dict[str, str]:
+        """The name of each sensor that keeps failing → what is wrong."""
+        return {name: text for name, troubles in self._troubles.items() if (text := troubles.lasting("sensor"))}
+
     def close(self) -> None:
         """Release the devices."""
         for sensor in self._sensors.values():

@@ -7,10 +7,13 @@ from agents.mind import Mind
 from agents.mission import Mission, brief
 from agents.peer.peer_sensors import PeerSensors
 from agents.team.router import router_parts
+from agents.team.sensor_health import SensorHealth
 
 
 def compose_router(mission: Mission, name: str, sensors: PeerSensors | None, now_s: float) -> tuple[Mind, DiscDriver]:
     """The mind of a router that starts at the mission time ``now_s``, and a body that never moves."""
     parts = router_parts(brief(mission), name, now_s)
-    parts += [] if sensors is None else [sensors.address_book]
+    if sensors is not None:
+        parts += [sensors.address_book, health := SensorHealth(name)]
+        health.sources.append(sensors.failed_sensors)
     return Mind(parts), DiscDriver(mission.entry(name).start, 0.0)

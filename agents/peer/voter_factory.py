@@ -56,6 +56,7 @@ from agents.team.link_meter import LinkMeter
 from agents.team.link_watch import LinkWatch
 from agents.team.margin_watch import STEADY_S, MarginWatch
 from agents.team.probes import Probes
+from agents.team.sensor_health import SensorHealth
 from agents.team.silences import Silences
 from agents.team.standing_orders import StandingOrders
 from agents.team.surroundings import Surroundings
@@ -421,12 +422,13 @@ class VoterBuilder:
         silences = self.silences if self.steers and radio.is_relayed else None
         failures_s = tuple if self.routers is None else self.routers.failures_s
         gaps = GapWatch(team, self.allegiance, self.orders, self.reports, self.direction, silences, failures_s)
+        health = SensorHealth(self.allegiance.name, listens=True)
         situation = SituationReports(
             team, self.briefing.rates, radio, self.tables, self.allegiance, self.orders, self.reports,
             {person: one.in_view for person, one in self.senses.items()}, leadership, self.robot, self.link_watch,
             gaps, self.now_s, self.team_links, attendance.is_inside, self.known_radio.inform, self.probes,
             self.calls.alarms, lambda: {person: one.at_limit_s for person, one in advisors.items()},
-            lambda: any(estimate.is_short for estimate in self.estimates.values()), self.routers,
+            lambda: any(estimate.is_short for estimate in self.estimates.values()), self.routers, health.faults,
         )  # fmt: skip
         self.margin_watch.holds = situation.holds
         advisors: dict[str, Advisor] = {
@@ -438,4 +440,4 @@ class VoterBuilder:
             for person, one in self.senses.items()
             if advised is None or person in advised
         }  # fmt: skip
-        return [situation, *advisors.values(), *([DirectionLog(self.direction)] if self.steers else [])]
+        return [health, situation, *advisors.values(), *([DirectionLog(self.direction)] if self.steers else [])]

@@ -64,7 +64,7 @@ class ScanView(ScanMemory):
     """Takes the arguments of its base, and these.
 
     Args:
-        needs_scans: whether the robot may not drive before its first scan.
+        needs_scans: whether the robot may not drive before its first scan, nor with a narrow scanner.
         ranges_tag: whether it measures ranges to a worn tag.
     """
 
@@ -76,6 +76,11 @@ class ScanView(ScanMemory):
         self._read: tuple[Sweep, Floats, ScanReading] | None = None
         """A scan, the walls of a map, and what follows from them."""
         self._shared, self._shared_s = NO_CAPSULES, -math.inf
+
+    @property
+    def is_narrow(self) -> bool:
+        """Whether the last scan misses a part of the robot's front. It then shows obstacles, but rules nobody out."""
+        return self.latest is not None and self.latest.field_rad < LEAST_FIELD_RAD
 
     def share_door(self, disc: Floats, now_s: float) -> None:
         """Note that the robot takes turns with a stranger at a door, within a disc (1, 5)."""
@@ -154,9 +159,9 @@ class ScanView(ScanMemory):
         gaps = np.vstack([gaps, self.near_zone.unknown])
         unseen = gaps[self.grid.read(gaps, sweep.time_s).free_s < sweep.time_s - RECENT_S]
         sighted_m_s = math.inf if sweep.reach_m is None else body.sighted_m_s(sweep.reach_m, self._rate_hz)
-        return ScanReading(
-            walls, slack_m, hits, things, unseen, self._find_blind(sweep, body), fringes, sighted_m_s, frames
-        )
+        # A robot that does not rely on its scanner drives over unseen floor by the map.
+        unseen, blind = (NOWHERE, NOWHERE) if self.is_narrow else (unseen, self._find_blind(sweep, body))
+        return ScanReading(walls, slack_m, hits, things, unseen, blind, fringes, sighted_m_s, frames)
 
     def _find_blind(self, sweep: Sweep, body: SteeredBody) -> Floats:
         """Floor (b, 2) where the scanner has no live rays. The field of a real one may be narrower than stated."""
@@ -168,7 +173,7 @@ class ScanView(ScanMemory):
         """The guard's part of a reading. The movers that are known ``persons`` are left out."""
         if self.latest is None:
             return ScanScene(math.inf) if self._needs_scans else None
-        if self.latest.field_rad < LEAST_FIELD_RAD:
+        if self.is_narrow and self._needs_scans:
             return ScanScene(math.inf)
         hazards = [self._hazard_of(one, now_s) for one in self.passers_by(persons, now_s)]
         sweep, age_s = self.latest, self.age_s(self.latest.time_s, now_s)

@@ -59,7 +59,7 @@ class SceneMaker:
         """The whole scene, given one that has only the body, its motion, its lease and its ground."""
         scans, present = self._scans, {name: one.hazards for name, one in self._persons.items() if one.is_near(now_s)}
         scans.follow_into(near.position)
-        found = [finder.find(near, body, now_s, scans) for finder in present.values()]
+        found = [finder.find(near, body, now_s, None if scans.is_narrow else scans) for finder in present.values()]
         reading, persons = scans.read(near.floor.walls, body), [one.body for one in found if one.body is not None]
         for mover in persons:
             mover.is_person = True

@@ -16,6 +16,7 @@ from agents.situation.chain_watch import ChainWatch
 from agents.situation.nearest_radio import describe_nearest
 from agents.situation.situation_words import describe_region, describe_time
 from agents.wording import (
+    PERSON,
     building_of,
     count_relays,
     describe_braking,
@@ -29,7 +30,8 @@ from agents.wording import (
 )
 from planning.environment.named_rooms import Room
 from protocol.election.roster import Roster
-from protocol.messages import DeploymentOrder, Gap, Instruction, MapArea, NearestRadio, Plan, Point, State
+from protocol.keys import AGENT
+from protocol.messages import DeploymentOrder, Gap, Instruction, MapArea, NearestRadio, Plan, Point, SensorFault, State
 from protocol.relaying.reception import HOLDS_S
 
 UNPROVEN_S: Final = 2.0
@@ -281,6 +283,17 @@ def robot_concerns(
         else:
             remedy = "check what blocks it, and free it; the other robots drive around it"
             concerns.append(Concern("robot_stuck", f"{robot} is stuck{last}", remedy, robot))
+    return concerns
+
+
+def sensor_concerns(faults: Mapping[str, Sequence[SensorFault]]) -> list[Concern]:
+    """One concern for each peer that has failed sensors, given their faults. These have lasted already."""
+    concerns = []
+    for peer, own in faults.items():
+        names, owner = " and ".join(one.sensor for one in own), PERSON if peer == AGENT else peer
+        failed = f"the sensors {names} of {owner} fail" if own[1:] else f"the sensor {names} of {owner} fails"
+        remedy = "check the device, its cable and its settings; the team lacks its readings meanwhile"
+        concerns.append(Concern("sensor_failed", f"{failed}: {own[0].text}", remedy, peer, patience_s=0.0))
     return concerns
 
 

@@ -26,6 +26,7 @@ from agents.situation.concerns import (
     blocked_concerns,
     floor_concerns,
     robot_concerns,
+    sensor_concerns,
     split_concerns,
     voter_concerns,
     wall_concerns,
@@ -54,6 +55,7 @@ from protocol.messages import (
     MapArea,
     PersonContact,
     Point,
+    SensorFault,
     State,
     UnheardRobot,
 )
@@ -134,6 +136,7 @@ class SituationReports:
         at_limit_s: returns when this peer last told each person that they are at the team's limit.
         is_short: says whether this peer is short of processor time.
         routers: knows which routers this peer reaches; None: no router runs Sightline.
+        sensor_faults: returns each peer's failed sensors at a time.
     """
 
     hears = frozenset[str]()
@@ -161,8 +164,9 @@ class SituationReports:
         at_limit_s: Callable[[], Mapping[str, float]] = dict,
         is_short: Callable[[], bool] = lambda: False,
         routers: RouterContact | None = None,
+        sensor_faults: Callable[[float], Mapping[str, Sequence[SensorFault]]] = lambda _: {},
     ) -> None:
-        self._routers = routers
+        self._routers, self._sensor_faults = routers, sensor_faults
         self._team, self._rates, self._radio, self._tables = team, rates, radio, tables
         self._environment = tables().nominal_links.sight
         """The plan, which has the rooms. Revisions of the map have none."""
@@ -378,6 +382,7 @@ class SituationReports:
             *floor_concerns(self._leading.left_out, self._environment.rooms),
             *robot_concerns(stood, silent, lost, stuck, self._environment.rooms, gap),
             *(() if self._routers is None else self._routers.concerns(everywhere, self._environment.rooms)),
+            *sensor_concerns(self._sensor_faults(now_s)),
             *split_concerns(name, cut_off, drives_in_parts=in_parts),
             *voter_concerns(
                 self._rates, self._team.voters, {self._base, *self._robots} - silent, led=led or not speaks,

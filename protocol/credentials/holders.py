@@ -35,7 +35,9 @@ _SOCKET_SETTINGS: Final = frozenset({"iface", "bind", "dscp", "so_sndbuf", "so_r
 
 _BODY_SAYS: Final = frozenset({"pose", "range", "link", "scan", "battery", "pressure"})
 
-_ROUTER_SAYS: Final = frozenset({"heartbeat", "links", "addresses", "probe_reply", "neighbours", keys.HOP})
+_ROUTER_SAYS: Final = frozenset(
+    {"heartbeat", "links", "addresses", "sensor_faults", "probe_reply", "neighbours", keys.HOP}
+)
 """A router lies unguarded on the floor, so its key is good only for relaying and for reports about itself."""
 
 

@@ -37,6 +37,8 @@ from protocol.messages.contact import (
     RouterDown,
     SensorAddress,
     SensorAddresses,
+    SensorFault,
+    SensorFaults,
 )
 from protocol.messages.coverage import CoverageReport, LearnedRadio
 from protocol.messages.envelope import (
@@ -346,6 +348,8 @@ __all__ = [
     "Seconds",
     "SensorAddress",
     "SensorAddresses",
+    "SensorFault",
+    "SensorFaults",
     "Share",
     "SharedError",
     "SharedRange",

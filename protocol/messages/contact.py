@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Literal
+from typing import Annotated, Final, Literal
 
 import msgspec
 
 from protocol.messages.traffic import Audience, Traffic, Urgency
 from protocol.messages.wire_types import Count, Evidence, MessageBody, Name, Point, Seconds, Share, Signal, Text
+
+MOST_SENSOR_FAULTS: Final = 16
+"""Greatest number of faults in one message."""
 
 
 class MeasuredLink(msgspec.Struct, frozen=True, kw_only=True):
@@ -56,6 +59,27 @@ class SensorAddresses(MessageBody, frozen=True, kw_only=True, tag="addresses"):
     """The addresses of the sender's sensors."""
     lacks: Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)] = ()
     """The peers whose addresses the sender does not know. They answer with theirs."""
+
+
+class SensorFault(msgspec.Struct, frozen=True, kw_only=True):
+    """A sensor that has been failing for 2 s or more."""
+
+    sensor: Text
+    """The name of the sensor's line in the scenario, or the method of the driver that reads it."""
+    text: Text
+    """What is wrong."""
+
+
+class SensorFaults(MessageBody, frozen=True, kw_only=True, tag="sensor_faults"):
+    """The sender's sensors that have failed. The team raises the alarm ``sensor_failed`` for them."""
+
+    traffic = Traffic(
+        Urgency.REPORTS, Audience.VOTERS, "peers with a sensor or a driver",
+        "with every change, and every 2 s while a sensor fails", is_periodic=True,
+    )  # fmt: skip
+
+    faults: Annotated[tuple[SensorFault, ...], msgspec.Meta(max_length=MOST_SENSOR_FAULTS)]
+    """Empty when all sensors work again. The faults also count as over if no message repeats them for 10 s."""
 
 
 class Advice(MessageBody, frozen=True, kw_only=True, tag="advice"):

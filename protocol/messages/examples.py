@@ -88,6 +88,8 @@ from protocol.messages import (
     ScannedTile,
     SensorAddress,
     SensorAddresses,
+    SensorFault,
+    SensorFaults,
     SharedRange,
     SilentRobot,
     State,
@@ -378,6 +380,7 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
         )
     ),
     SensorAddresses(addresses=(SensorAddress(sensor="wifi", address="02:5c:10:4e:7a:21"),), lacks=("robot4",)),
+    SensorFaults(faults=(SensorFault(sensor="wifi", text="signal_strengths() does not return; check the device"),)),
     CoverageReport(
         epoch=3,
         learned=LearnedRadio(

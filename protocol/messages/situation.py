@@ -273,8 +273,8 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
     """The kind of problem, for programs: ``chain_broken``, ``link_dead``, ``router_silent``, ``agent_unheard``,
     ``out_of_reach``, ``agent_in_way``, ``robot_silent``, ``robot_lost``, ``robot_stuck``, ``robot_slides``,
     ``robot_off_floor``, ``team_split``, ``nobody_leads``, ``few_voters``, ``wall_doubted``, ``too_few_robots``,
-    ``no_relief``, ``battery_low``, ``battery_empty``, ``barometer_faulty``, ``at_limit`` or ``mayday``. Later versions
-    may add more."""
+    ``no_relief``, ``battery_low``, ``battery_empty``, ``barometer_faulty``, ``sensor_failed``, ``at_limit`` or
+    ``mayday``. Later versions may add more."""
     who: Name | None = None
     """The robot, router, person or base station that has the problem; null if the problem concerns the whole team."""
     text: Text

@@ -158,6 +158,8 @@ def margin(now: AdviceSnapshot) -> Iterator[Advice]:
     """A person walks slowly while their link has little to spare."""
     if now.margin_db is not None and now.margin_db < AMPLE_DB:
         yield make_advice("slow", f"the person's link has less than {AMPLE_DB:g} dB to spare")
+    elif now.margin_db == math.inf:
+        yield make_advice("go", "the strength of the person's link is not measured")
     elif now.margin_db is not None:
         yield make_advice("go", "the person's link is good")
 

@@ -10,7 +10,7 @@ import shapely
 
 from agents.driver import Pose, Scan
 from agents.hardware import simulated_scanner
-from agents.hardware.checked_scans import FRESH_S, LatestScan, checked_scan
+from agents.hardware.checked_scans import FRESH_S, LatestScan, checked_scan, judge_field, warn_of_field
 from agents.hardware.simulated_scanner import REACH_M, SimulatedScanner
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
@@ -112,7 +112,9 @@ def test_waiting_adds_to_the_age_of_a_scan_and_only_steady_lateness_is_reported(
 @pytest.mark.parametrize(("degrees", "is_refused"), [(87, True), (170, True), (180, False), (270, False)])
 def test_too_narrow_a_field_of_view_is_named(degrees, is_refused):
     scan = checked_scan(Scan(Pose(1.0, 2.0, 0.0), 0.0, math.radians(0.5), [1.0] * 2 * degrees), (1.0, 2.0))
-    assert (f"sees only {degrees}°, so it does not drive" in LatestScan().put(scan, 0.0, 0.0)) == is_refused
+    assert (
+        (f"sees only {degrees}°, so it does not drive" in judge_field(scan)) == is_refused == bool(warn_of_field(scan))
+    )
 
 
 def test_a_ray_that_reads_the_reach_has_no_echo():

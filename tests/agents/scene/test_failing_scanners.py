@@ -151,6 +151,13 @@ def test_a_robot_drives_only_if_its_scanner_sees_its_whole_front(field_deg, expe
     assert fastest_m_s(watch([scan], has_driver=True)) == expected_m_s
 
 
+@pytest.mark.parametrize(("discs", "expected_m_s"), [((), 1.5), ([(0.4, 0.0, 0.15)], 0.0)])
+def test_a_narrow_scanner_on_which_nobody_relies_stops_a_robot_only_for_what_it_sees(discs, expected_m_s):
+    whole = scan_of(discs=discs)
+    scan = Scanned(whole.origin, whole.angles_rad[120:240], whole.ranges_m[120:240])
+    assert fastest_m_s(watch([scan], needs_scans=False, has_driver=True)) == expected_m_s
+
+
 def test_a_robot_does_not_drive_where_its_scanner_does_not_look():
     backwards = scan_of(heading_rad=math.pi)
     scan = Scanned(backwards.origin, backwards.angles_rad[45:315], backwards.ranges_m[45:315])

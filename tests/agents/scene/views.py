@@ -13,8 +13,8 @@ from tests.planning.guard.scenes import MISSION
 ALONE = TeamBodies(NO_CAPSULES, np.zeros(0))
 
 
-def make_view(space=ONE_FLOOR, **traits):
-    return ScanView(structs.replace(brief(MISSION).team.robots["robot1"], **traits), space, needs_scans=True)
+def make_view(space=ONE_FLOOR, *, needs_scans=True, **traits):
+    return ScanView(structs.replace(brief(MISSION).team.robots["robot1"], **traits), space, needs_scans=needs_scans)
 
 
 def feed(view, scan, now_s, walls=NO_CAPSULES, team=ALONE):

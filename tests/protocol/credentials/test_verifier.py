@@ -219,7 +219,8 @@ def test_a_router_can_neither_steer_nor_vote_whatever_its_name(name: str, verifi
     tried |= {f"office/v1/{name}/vote/robot1", f"office/data/{name}/mayday", f"office/data/{name}/links"}
     tried.add(f"office/v1/{name}/{NEIGHBOURS}")
     sealed = {key: router.seal(key, PAYLOAD, NOW_S) for key in tried}
-    reports = {f"office/v1/{name}/{kind}" for kind in ("heartbeat", "links", "addresses", "probe_reply", NEIGHBOURS)}
+    kinds = "heartbeat", "links", "addresses", "sensor_faults", "probe_reply", NEIGHBOURS
+    reports = {f"office/v1/{name}/{kind}" for kind in kinds}
     assert {key for key in tried if not verifier.judge(key, PAYLOAD, sealed[key], NOW_S, brought_by=name)} == reports
     assert {key for key in tried if verifier.witness(key, PAYLOAD, sealed[key])} == reports, "nor if it is passed on"
 

@@ -2,7 +2,7 @@
 
 import { fill, keep } from "./lists.js";
 import { isGone } from "./one_state.js";
-import { lasting, sentence } from "./words.js";
+import { called, lasting, sentence } from "./words.js";
 
 /** @import {Alarm, Moment} from "./types.js" */
 /** @import {Verdict} from "./verdict.js" */
@@ -18,6 +18,7 @@ const ENDED = {
   robot_silent: (who) => `${who} is heard again`,
   router_silent: (who) => `${who === "the person" ? "The router" : who} is heard again`,
   robot_lost: (who) => `${who} is localised again`,
+  sensor_failed: (who) => `No sensor of ${called(who, "the")} reports a fault any more`,
   team_split: () => "The team is no longer split",
   nobody_leads: () => "The team has a leader again",
 };

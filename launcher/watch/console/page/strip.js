@@ -28,7 +28,7 @@ const LEAST_PX = 3;
 const FULL_M = 5;
 
 /** Alarms of something that has failed. The others are about the contact, or warn of what may come. */
-const FAULTS = new Set(["robot_lost", "robot_stuck", "link_dead", "router_silent", "battery_empty"]);
+const FAULTS = new Set(["robot_lost", "robot_stuck", "link_dead", "router_silent", "battery_empty", "sensor_failed"]);
 
 /** @typedef {{from_s: number, to_s: number}} Span */
 

@@ -64,6 +64,12 @@ def test_the_person_waits_once_for_the_robot_although_the_link_is_good_again(loo
     assert look(60.0, 40.0, POST) == "go"
 
 
+def test_a_link_is_called_good_only_if_its_margin_is_measured(advise):
+    assert advise(0.0, 25.0, ROBOT).reason == "the person's link is good"
+    unmeasured = advise(1.0, math.inf, ROBOT)
+    assert (unmeasured.what, unmeasured.reason) == ("go", "the strength of the person's link is not measured")
+
+
 def test_the_person_does_not_wait_for_more_than_an_ample_gain(look):
     look(0.0, -math.inf, ROBOT)
     assert look(60.0, 40.0, POST, (22.5, 8.0), drives=True) == "go"
