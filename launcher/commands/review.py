@@ -80,7 +80,7 @@ def review(
         folder = RunFolder.find(run)
         new = sum(folder.take_in(RunFolder(other)) for other in others or ())
         with busy("Measuring ..."):
-            from launcher.review.judging.conclusion import files_to_view, review_run
+            from launcher.review.judging.conclusion import file_to_view, review_run
             from launcher.review.judging.recordings import open_viewer
             from launcher.review.judging.report_table import render
 
@@ -123,7 +123,7 @@ def review(
         if console:
             _play(folder, browser=show is not False)
         elif show if show is not None else not files:
-            tell(open_viewer(*files_to_view(folder, reviewed)))
+            tell(open_viewer(file_to_view(folder, reviewed)))
 
 
 def _play(recording: RunFolder | Path, *, browser: bool) -> None:

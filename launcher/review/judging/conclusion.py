@@ -77,19 +77,24 @@ def review_run(folder: RunFolder) -> MeasuredRun:
         return MeasuredRun(*read, _measure(*read))
 
 
-def files_to_view(folder: RunFolder, run: MeasuredRun) -> list[Path]:
-    """What the viewer needs to show a run with its account.
+def file_to_view(folder: RunFolder, run: MeasuredRun) -> Path:
+    """The one file that shows a run with its account. Given several files, the viewer would drop the layout.
 
-    A run that still goes on, or was killed, has no merged recording. Its account so far is written into a temporary
+    A run that still goes on, or was killed, has no merged recording. What it has so far is merged in a temporary
     folder, which stays because the viewer outlives the command.
+
+    Raises:
+        RecordingFault: merging failed.
     """
     if folder.recording.is_file():
-        return [folder.recording]
-    pieces = folder.path / RECORDINGS
-    if (pieces / _ACCOUNT).is_file():
-        return [pieces]
-    _write_account(file := Path(mkdtemp(prefix="sightline-")) / _ACCOUNT, run)
-    return [pieces, file]
+        return folder.recording
+    with TemporaryDirectory(prefix="sightline-") as place:
+        (pieces := Path(place, RECORDINGS)).mkdir()
+        for piece in (folder.path / RECORDINGS).glob("*.rrd"):
+            (pieces / piece.name).symlink_to(piece.absolute())
+        if not (pieces / _ACCOUNT).exists():
+            _write_account(pieces / _ACCOUNT, run)
+        return merge(Path(place), Path(mkdtemp(prefix="sightline-"), folder.recording.name))
 
 
 @contextmanager

@@ -205,7 +205,7 @@ def open_viewer(shown: Path | str, *more: Path) -> str:
 
     Args:
         shown: a recording, the folder with the files of a run's processes, or the address of a run that is streamed.
-        more: further files of the same recording.
+        more: further files of the same recording. The viewer shows several files without their layout.
     """
     files = [str(shown)]
     if isinstance(shown, Path) and shown.is_dir():

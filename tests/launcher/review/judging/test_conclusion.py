@@ -17,7 +17,7 @@ from agents.peer.recording.recorder import RerunRecorder
 from agents.records import Connectivity
 from launcher.cli import app
 from launcher.describe.scenario_file.run_folder import RunFolder
-from launcher.review.judging.conclusion import conclude_run, files_to_view, review_run
+from launcher.review.judging.conclusion import conclude_run, file_to_view, review_run
 from launcher.review.judging.recordings import merge, read_records
 from tests.agents.peer.recording import synthetic_mission as synthetic
 
@@ -93,10 +93,10 @@ def test_a_killed_run_is_shown_with_its_account_and_its_folder_stays_as_it_is(
     monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
     run = leave_run(tmp_path / "run", silent)
     before = contents(run.path)
-    pieces, account = files_to_view(run, review_run(run))
-    assert contents(run.path) == before and pieces == run.path / "recordings"
-    assert [one.recording_id for one in RrdReader(account).recordings()] == [silent.recording_id]
-    assert {"/events/contact", "/verdict"} <= {chunk.entity_path for chunk in RrdReader(account).stream()}
+    shown = RrdReader(file_to_view(run, review_run(run)))
+    assert contents(run.path) == before
+    assert [one.recording_id for one in shown.recordings()] == [silent.recording_id]
+    assert {"/events/contact", "/verdict", "/journal/base"} <= {chunk.entity_path for chunk in shown.stream()}
 
 
 def test_a_file_with_several_recordings_is_read_whole(tmp_path: Path, silent: Mission) -> None:
