@@ -177,7 +177,9 @@ class ScanView(ScanMemory):
             return ScanScene(math.inf)
         hazards = [self._hazard_of(one, now_s) for one in self.passers_by(persons, now_s)]
         sweep, age_s = self.latest, self.age_s(self.latest.time_s, now_s)
-        covered = self._hazard_at(sweep.origin + sweep.cover, age_s) if len(sweep.cover) else None
+        covered = (
+            self._hazard_at(sweep.origin + sweep.cover, age_s) if len(sweep.cover) and not self.is_narrow else None
+        )
         if len(self.near_zone.walkers):
             hazards.append(self._hazard_at(self.near_zone.walkers, age_s))
         if len(sweep.at_rear):

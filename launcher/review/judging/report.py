@@ -31,6 +31,7 @@ from launcher.review.judging.connection import Shares as Shares
 from launcher.review.judging.contacts import Overlap, find_agent_contacts, find_overlaps
 from launcher.review.judging.hits import describe_hits
 from launcher.review.judging.log_events import WarningKind, describe_first, find_events, group_by_kind
+from launcher.review.judging.message_outages import MessageOutage, find_outages
 from launcher.review.judging.report_channel import ChannelFigures, measure_channel
 from launcher.review.judging.report_crew import PersonFigures, measure_person
 from launcher.review.judging.report_estimate import EstimateFigures, failures_of, measure_estimates
@@ -128,6 +129,9 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     chain_breaks: tuple[ChainBreak, ...] | None = ()
     """Why the chain broke, each time after it had been made; in a crew, once for each person who lost contact. None:
     unknown, because the person is real."""
+    message_outages: tuple[MessageOutage, ...] = ()
+    """Each time in which messages failed although the simulated links allowed contact. The shares count it as contact.
+    Empty with a real person, and on several hosts."""
     two_ways: float | None = None
     """Share of the time in which the chain would have outlived the loss of any one relay. None: unknown, or the mission
     did not ask for it."""
@@ -291,6 +295,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
             for one in found
         ]
     connection = ContactSeries.of_all([*connections.values()])
+    outages = [one for name, view in views.items() for one in find_outages(view, connections[name])]
     first_s = trace.decisions[0][0] if trace.decisions else None
     deployments = [decision.deployment for _, decision in trace.decisions]
     relays = [[place.robot for place in deployment.placements if not place.spare] for deployment in deployments]
@@ -329,6 +334,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         since_found=connection.since_found(first_s),
         chain_made_s=connection.chain_made_s,
         chain_breaks=tuple(sorted(chain.from_iterable(breaks.values()), key=lambda one: one.at_s)) if known else None,
+        message_outages=tuple(sorted(outages, key=lambda one: one.at_s)),
         two_ways=connection.two_ways_share,
         robots=len(robots),
         robots_used=len(set().union(*relays)),
@@ -410,7 +416,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
             *_failed_jobs(trace),
         ),
         noted_failures=noted,
-        setbacks=find_setbacks(trace, persons, breaks, bystanders or ()),
+        setbacks=find_setbacks(trace, persons, breaks, bystanders or (), outages),
         warning_kinds=group_by_kind(warnings, {trail.peer for trail in trace.trails}),
         warnings=len(warnings),
         errors=len(errors),

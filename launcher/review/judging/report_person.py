@@ -6,14 +6,19 @@ import math
 from collections import defaultdict
 from itertools import dropwhile
 from statistics import fmean
+from typing import Final
 
 import msgspec
+import numpy as np
 
 from agents.situation.advice.advice_words import PACES
 from launcher.review.judging.reported_breaks import LASTS_S
-from launcher.review.trace.mission_trace import MissionTrace
+from launcher.review.trace.mission_trace import MissionTrace, Trail
 from launcher.wording import counted
 from protocol.messages import ChainReport
+
+WALKS_M_S: Final = 0.05
+"""A person who is slower stands."""
 
 
 class ReportedContact(msgspec.Struct, frozen=True, kw_only=True):
@@ -34,8 +39,9 @@ class WaitingFigures(msgspec.Struct, frozen=True, kw_only=True):
     waited_s: float
     slowed_s: float
     went_back_s: float
+    """For how long they followed the advice to go back, also where they could go back no farther."""
     lost_s: float
-    """How much later they are than without advice. Going back costs its time twice."""
+    """How much later they are than without advice. Walking back costs its time twice."""
     pace: float
     """The share of their speed at which they got on."""
 
@@ -81,21 +87,32 @@ def _is_nobody_inside(chain: ChainReport) -> bool:
 
 def measure_waiting(trace: MissionTrace) -> WaitingFigures | None:
     """None unless a person is simulated, and heeds. The times of a crew are added up."""
-    persons = [person for person in trace.persons.values() if person.heeded]
+    persons = {name: person for name, person in trace.persons.items() if person.heeded}
     if not persons:
         return None
     seconds: dict[str | None, float] = defaultdict(float)
-    for person in persons:
+    trails, retraced_s = {trail.peer: trail for trail in trace.trails}, 0.0
+    for name, person in persons.items():
         ends_s = [*(time_s for time_s, _ in person.heeded[1:]), min(person.inside_s[1], trace.duration_s)]
         for (from_s, heeded), until_s in zip(person.heeded, ends_s, strict=True):
             seconds[heeded.what] += max(until_s - from_s, 0.0)
+            retraced_s += _walked_s(trails[name], from_s, until_s) if heeded.what == "back" else 0.0
     walking_s = sum(seconds[what] for what in PACES)
-    lost_s = sum((1.0 - pace) * seconds[what] for what, pace in PACES.items()) + seconds["back"]
+    lost_s = sum((1.0 - pace) * seconds[what] for what, pace in PACES.items()) + retraced_s
     return WaitingFigures(
-        waits=sum(heeded.what == "wait" for person in persons for _, heeded in person.heeded),
+        waits=sum(heeded.what == "wait" for person in persons.values() for _, heeded in person.heeded),
         waited_s=seconds["wait"], slowed_s=seconds["slow"], went_back_s=seconds["back"],
         lost_s=lost_s, pace=max(1.0 - lost_s / walking_s, 0.0) if walking_s else 1.0,
     )  # fmt: skip
+
+
+def _walked_s(trail: Trail, from_s: float, until_s: float) -> float:
+    """For how long a person did not stand between two mission times."""
+    rows = (from_s <= trail.times_s) & (trail.times_s <= until_s)
+    if rows.sum() < 2:
+        return 0.0
+    steps_s = np.diff(trail.times_s[rows])
+    return float(steps_s[trail.space.step_lengths_m(trail.positions[rows]) > WALKS_M_S * steps_s].sum())
 
 
 def list_messages(trace: MissionTrace) -> tuple[ArrivedMessage, ...]:
@@ -122,6 +139,8 @@ def describe_waiting(missions: list[WaitingFigures]) -> str:
     waits, lost_s = fmean(one.waits for one in missions), fmean(one.lost_s for one in missions)
     stops = counted(missions[0].waits, "time") if len(missions) == 1 else f"{waits:.1f} times a mission"
     pace = fmean(one.pace for one in missions)
+    if (back_s := fmean(one.went_back_s for one in missions)) >= 0.05:
+        stops += f", and was sent back for {back_s:.1f} s"
     return f"the person waited {stops}; advice cost {lost_s:.1f} s, and left {100.0 * pace:.0f} % of the pace"
 
 

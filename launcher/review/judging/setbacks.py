@@ -8,12 +8,15 @@ from typing import Final, Literal, TypeAlias, get_args
 
 import msgspec
 
+from agents.hardware.checked_scans import TOO_NARROW
 from agents.records import Track
 from agents.sensing.lying_watch import describe_lying
 from launcher.review.judging.bystander_contacts import BystanderContact
 from launcher.review.judging.chain_breaks import ChainBreak, describe_cause
+from launcher.review.judging.message_outages import MessageOutage, describe_outages
 from launcher.review.judging.report_crew import PersonFigures
 from launcher.review.judging.report_person import measure_reports
+from launcher.review.judging.sending_back import describe_sent_back, find_sent_back
 from launcher.review.trace.hold_ups import find_hold_ups
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.wording import counted, in_prose
@@ -47,6 +50,9 @@ SetbackKind: TypeAlias = Literal[
     "contact_lost",
     "low_tag",
     "peer_lost",
+    "messages_failed",
+    "narrow_scanner",
+    "sent_back",
     "person_stuck",
     "robot_gave_up",
     "no_range",
@@ -74,6 +80,7 @@ def find_setbacks(
     persons: dict[str, PersonFigures],
     breaks: dict[str, list[ChainBreak]],
     touches: Sequence[BystanderContact],
+    outages: Sequence[MessageOutage],
 ) -> tuple[Setback, ...]:
     """All setbacks of a mission.
 
@@ -82,12 +89,16 @@ def find_setbacks(
         persons: the figures of each person.
         breaks: those of each person's contact, by time.
         touches: of robots and bystanders.
+        outages: of all persons' messages.
     """
     inside = {name: one for name, one in persons.items() if trace.persons[name].inside_s[0] < trace.duration_s}
     return (
         *(lost for name, one in inside.items() for lost in _lost_contact(trace, name, one, breaks[name])),
         *_low_tags(trace),
         *_lost_peers(trace),
+        *(failed for name in inside for failed in _failed_messages(name, outages)),
+        *_narrow_scanners(trace),
+        *(sent for name in inside for sent in _sent_back(trace, name)),
         *(stuck for name in inside for stuck in _stuck(trace, name)),
         *_gave_up(trace),
         *(silence for name in inside for silence in _unranged(trace, name)),
@@ -147,6 +158,25 @@ def _lost_peers(trace: MissionTrace) -> Iterator[Setback]:
         else:
             continue
         yield Setback(kind="peer_lost", who=name, at_s=at_s, text=f"{what} at {at_s:.1f} s, and did not come back")
+
+
+def _failed_messages(name: str, outages: Sequence[MessageOutage]) -> Iterator[Setback]:
+    if own := [one for one in outages if one.agent == name]:
+        yield Setback(kind="messages_failed", who=name, at_s=own[0].at_s, text=describe_outages(own))
+
+
+def _narrow_scanners(trace: MissionTrace) -> Iterator[Setback]:
+    """The robots that stood because the team relies on their scanners, and these missed a part of the front."""
+    firsts: dict[str, Setback] = {}
+    for at_s, one in trace.leader_terms.mishaps:
+        if one.kind == "driver" and not one.over and one.text.endswith(TOO_NARROW):
+            firsts.setdefault(one.who[0], Setback(kind="narrow_scanner", who=one.who[0], at_s=at_s, text=one.text))
+    yield from firsts.values()
+
+
+def _sent_back(trace: MissionTrace, name: str) -> Iterator[Setback]:
+    if (sent := find_sent_back(trace, name)) is not None:
+        yield Setback(kind="sent_back", who=name, at_s=sent.at_s, text=describe_sent_back(trace, name, sent))
 
 
 def _stuck(trace: MissionTrace, name: str) -> Iterator[Setback]:

@@ -112,12 +112,23 @@ def _contact(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
         text = f"all persons, {text}"
     worst = min(held, key=held.__getitem__)
     if len(missions) == 1:
-        yield "Contact", f"{text} ({held[worst] * share.seconds:.1f} of {share.seconds:.1f} s)"
+        yield "Contact", f"{text} ({held[worst] * share.seconds:.1f} of {share.seconds:.1f} s){_outages(missions)}"
     else:
-        yield "Contact", f"{text} (mean of {len(missions)} missions)"
+        yield "Contact", f"{text} (mean of {len(missions)} missions){_outages(missions)}"
         yield "Worst", f"{100.0 * held[worst]:.1f} % with seed {worst}"
     yield "Start", _start(missions)
     yield from _breaks(missions)
+
+
+def _outages(missions: MeasuredMissions) -> str:
+    """What qualifies the share of contact, as the end of its line; empty if no messages failed."""
+    failed = [metrics.message_outages for metrics in missions.values() if metrics.message_outages]
+    if not failed:
+        return ""
+    if len(missions) > 1:
+        return f" by the simulated links, but messages failed in {counted(len(failed), 'mission')}"
+    total_s = max(sum(one.lasted_s for one in failed[0] if one.agent == whose.agent) for whose in failed[0])
+    return f" by the simulated links, but messages failed for {total_s:.1f} s"
 
 
 def _start(missions: MeasuredMissions) -> str:

@@ -1,0 +1,97 @@
+"""The times in which messages failed although the simulated links allowed contact.
+
+The shares of contact come from positions and walls. A deaf peer, a full channel or a stalled host does not change them,
+so the peers' own records are held against them here.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import groupby
+from typing import Final
+
+import msgspec
+import numpy as np
+
+from agents.situation.advice.advice_words import WITHOUT_CONTACT
+from launcher.review.judging.connection import ContactSeries
+from launcher.review.trace.intervals import TermInterval
+from launcher.review.trace.mission_trace import MissionTrace
+from launcher.wording import counted, in_prose
+from planning.arrays import Bools, Floats
+
+LEAST_S: Final = 1.0
+"""A shorter outage is a few lost messages."""
+
+JOINS_S: Final = 4.0
+"""The peers have so long to hear each other when the links begin to allow that, as at the start or after a break."""
+
+
+class MessageOutage(msgspec.Struct, frozen=True, kw_only=True):
+    """A time in which the simulated links joined a person to the base station, but messages did not get through."""
+
+    at_s: float
+    """Mission time at which a peer noticed it, which is about a second after the last message."""
+    lasted_s: float
+    agent: str
+    cause: str
+    """What the peers' records show, in words."""
+
+
+def find_outages(trace: MissionTrace, contact: ContactSeries) -> Iterator[MessageOutage]:
+    """The outages in the trace of one person, by time. There are none where the links are not simulated."""
+    if not contact.is_known or trace.has_hosts:
+        return
+    edges_s = contact.edges_s
+    signs = dict(_list_signs(trace, contact, 0.5 * (edges_s[1:] + edges_s[:-1])))
+    first = 0
+    for has_failed, periods in groupby((contact.chain & np.any([*signs.values()], axis=0)).tolist()):
+        end = first + sum(1 for _ in periods)
+        at_s, lasted_s = float(edges_s[first]), float(edges_s[end] - edges_s[first])
+        if has_failed and lasted_s >= (LEAST_S if first and contact.chain[first - 1] else JOINS_S):
+            counts = {cause: int(flags[first:end].sum()) for cause, flags in signs.items()}
+            cause = max(counts, key=counts.__getitem__)
+            yield MessageOutage(at_s=at_s, lasted_s=lasted_s, agent=trace.first_person, cause=cause)
+        first = end
+
+
+def describe_outages(outages: Sequence[MessageOutage]) -> str:
+    """How long the messages of one person failed, and the longest of these outages. There is at least one."""
+    longest, total_s = max(outages, key=lambda one: one.lasted_s), sum(one.lasted_s for one in outages)
+    text = f"messages failed for {total_s:.1f} s although the simulated links allowed contact"
+    which = f"{counted(len(outages), 'time')}, longest for {longest.lasted_s:.1f} s " * (len(outages) > 1)
+    return f"{text}, {which}from {longest.at_s:.1f} s on: {longest.cause}"
+
+
+def _list_signs(trace: MissionTrace, contact: ContactSeries, times_s: Floats) -> Iterator[tuple[str, Bools]]:
+    """Each sign of failed messages in words, and at which mission times (t,) it stood: (t,) bool."""
+    name = trace.first_person
+    base, person = next(trail.peer for trail in trace.trails if trail.role == "base_station"), in_prose(name)
+    if trace.radio.model != "ideal":
+        for end, other, words in (
+            (base, name, f"the base station did not hear {person}"),
+            (name, base, f"{person} did not hear the base station"),
+        ):
+            lacks = [(at_s, other not in one.last_hops) for at_s, peer, one in trace.hearings if peer == end]
+            # A peer records no routes before it has one. A trace without any routes says nothing.
+            yield words, _standing(lacks, times_s, at_first=bool(trace.hearings))
+        return
+    # With an ideal radio, peers record no routes.
+    alone = [(at_s, one.is_own and one.text in WITHOUT_CONTACT) for at_s, one in trace.persons[name].advised]
+    yield f"{person} did not hear the base station", _standing(alone, times_s, at_first=False)
+    others_lead = _during((one for one in trace.leader_terms.led if one.peer != base), times_s)
+    base_obeys = _during((one for one in trace.leader_terms.obeyed if one.peer == base), times_s)
+    yield "the base station did not hear the leader", contact.team & others_lead & ~base_obeys
+
+
+def _standing(changes: Sequence[tuple[float, bool]], times_s: Floats, *, at_first: bool) -> Bools:
+    """The value of a flag at some times (t,), given each of its changes with its time: (t,) bool."""
+    values = np.array([at_first, *(value for _, value in changes)])
+    return np.asarray(values[np.searchsorted([at_s for at_s, _ in changes], times_s, side="right")])
+
+
+def _during(intervals: Iterable[TermInterval], times_s: Floats) -> Bools:
+    inside = np.zeros(len(times_s), dtype=np.bool_)
+    for one in intervals:
+        inside |= (one.from_s <= times_s) & (times_s < one.until_s)
+    return inside
