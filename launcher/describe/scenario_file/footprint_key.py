@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import math
+import re
 from typing import Any, Final
 
 import msgspec
@@ -11,6 +13,11 @@ from planning.footprint import Footprint, enclosing_radius_m
 LEAST_M: Final = 0.01
 MOST_M: Final = 5.0
 """An outline lies between these distances from the turning centre. A larger one is not in metres."""
+
+MOST_CORNERS: Final = 1000
+"""The time that it takes to check an outline can grow with the square of its corners."""
+
+_CORNER: Final = re.compile(r"\[([^\[\]]*)\]")
 
 _EXAMPLE: Final = "[[0.3, 0.2], [-0.3, 0.2], [-0.3, -0.2], [0.3, -0.2]]"
 
@@ -31,7 +38,7 @@ def with_footprint(table: Any, name: str) -> Any:
     if not corners:
         return table | {"footprint": ()}
     radius_m, stated_m = enclosing_radius_m(corners), table.get("radius_m")
-    if isinstance(stated_m, int | float) and stated_m < radius_m:
+    if isinstance(stated_m, int | float) and 0.0 < stated_m < radius_m:
         raise BadFootprint(
             f"{name}.radius_m is {stated_m:g}, and the footprint reaches {radius_m:g} m; remove radius_m"
         )
@@ -40,16 +47,16 @@ def with_footprint(table: Any, name: str) -> Any:
 
 def _read_corners(given: object, key: str) -> Footprint:
     try:
-        corners: Footprint = msgspec.convert(
-            msgspec.json.decode(given or "[]") if isinstance(given, str) else given, Footprint
-        )
-    except msgspec.DecodeError as problem:
+        corners: Footprint = msgspec.convert(_parse(given) if isinstance(given, str) else given, Footprint)
+    except (ValueError, msgspec.ValidationError) as problem:
         raise BadFootprint(f"{key} is not a list of corners; write it like {_EXAMPLE}") from problem
     if not corners:
         return ()
+    if len(corners) > MOST_CORNERS:
+        raise BadFootprint(f"{key} has {len(corners):,} corners, and at most {MOST_CORNERS:,} are read; simplify it")
     if len(set(corners)) < 3:
         raise BadFootprint(f"{key} has fewer than three corners; write it like {_EXAMPLE}")
-    if not all(abs(complex(*corner)) <= MOST_M for corner in corners):
+    if not all(math.hypot(*corner) <= MOST_M for corner in corners):
         raise BadFootprint(f"{key} has a corner that is not within {MOST_M:g} m; give the corners in metres")
     import shapely  # commands that only print do not load it
 
@@ -58,3 +65,15 @@ def _read_corners(given: object, key: str) -> Footprint:
     if not outline.contains(shapely.Point(0.0, 0.0).buffer(LEAST_M)):
         raise BadFootprint(f"{key} does not surround [0, 0]; measure the corners from the robot's turning centre")
     return tuple(dict.fromkeys(corners))
+
+
+def _parse(text: str) -> list[list[float]]:
+    """The lists of numbers in a string of Nav2, whose parser takes commas and blanks alike, and any number of them.
+
+    Raises:
+        ValueError: the text is neither blank nor one list of lists of numbers.
+    """
+    text = text.replace(",", " ").strip() or "[]"
+    if (text[0], text[-1]) != ("[", "]") or _CORNER.sub("", text[1:-1]).strip():
+        raise ValueError("no list of lists")
+    return [[float(number) for number in corner.split()] for corner in _CORNER.findall(text[1:-1])]
