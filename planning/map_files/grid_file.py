@@ -31,6 +31,9 @@ SPECK_AREA_M2: Final = 0.01
 TURNED: Final = "turned by the yaw of 'origin'"
 """How the assumption about a grid with a yaw begins."""
 
+GRID_SOURCE: Final = "occupancy grid"
+"""How the source of a floor begins that was read from a grid."""
+
 _LOADER: Final = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 """The one that is compiled takes a fifth of the time; not every installation has it."""
 _DEEPEST: Final = 100
@@ -61,19 +64,25 @@ class ShadeRule:
 class GridFile:
     """The YAML file of a grid, checked.
 
+    Args:
+        path: the YAML file, or an image that has none.
+        given: for such an image, the keys that its YAML file would have.
+
     Attributes:
         path: the file itself.
         image: the file of its image.
+        yaml_name: what a remedy calls the file with the keys.
         resolution_m: length of a cell's side.
         rule: what the image's shades mean.
         speck_area_m2: groups of cells up to this area are noise. Our own key, which other readers of grids skip.
         assumptions: what was taken for granted, each in one line.
     """
 
-    def __init__(self, path: Path) -> None:
+    def __init__(self, path: Path, given: dict[str, Any] | None = None) -> None:
         self.path = path
+        self.yaml_name = "the .yaml" if given is None else "a .yaml for this image"
         self.assumptions: list[str] = []
-        keys = {str(key).lower(): value for key, value in read_yaml(path).items()}
+        keys = {str(key).lower(): value for key, value in (given or read_yaml(path)).items()}
         # A key without a value says nothing, but for the one that can say that no grey is unexplored.
         self._keys = {key: value for key, value in keys.items() if value is not None or key == "unexplored"}
         self.resolution_m = self._number("resolution", "metres per cell, e.g. 0.05")
@@ -87,6 +96,12 @@ class GridFile:
         if self.speck_area_m2 < 0:
             raise self._refusal("speck_area_m2", "0 or more square metres")
         self.image = self._find_image()
+
+    @classmethod
+    def of_image(cls, image: Path, resolution_m: float) -> GridFile:
+        """The grid of an image without a YAML file. Its origin is the lower left corner."""
+        usual = {"origin": [0, 0, 0], "negate": 0, "free_thresh": FREE_BELOW, "occupied_thresh": OCCUPIED_ABOVE}
+        return cls(image, {"image": image.name, "resolution": resolution_m, **usual})
 
     def to_map(self, lattice: NDArray[np.int64]) -> Floats:
         """Map coordinates (n, 2), metres, of lattice points (n, 2)."""

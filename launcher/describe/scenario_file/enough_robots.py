@@ -9,6 +9,7 @@ from typing import Final
 
 from agents.mission import Mission, brief
 from agents.policies.roadmap import Roadmap
+from launcher.describe.scenario_file.door_remedies import offer_door_margin
 from launcher.describe.scenario_file.ground import Ground, named
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.describe.scenario_file.team_reach import count_carried, describe_share
@@ -125,9 +126,10 @@ def name_barring_door(ground: Ground, mission: Mission, towards: Point | None = 
     space = ground.room("robots.radius_m", clear_m, team.base_position, "base.position", team.door_radii)
     for door in find_reach(ground.environment, space, clear_m, person_m, towards).doors:
         if least_m < door.width_m <= needed_m:
+            offer = offer_door_margin(team, clear_m, door.width_m)
             return (
                 f"the door at {ground.roughly(door.middle)} is too narrow: it is {door.width_m:.2f} m wide, and the "
-                f"robots need more than {needed_m:.2f} m"
+                f"robots need more than {needed_m:.2f} m{f' ({offer})' if offer else ''}"
             )
     return ""
 

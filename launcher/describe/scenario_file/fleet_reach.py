@@ -7,12 +7,15 @@ from typing import TYPE_CHECKING, Final
 
 from agents.mission import brief
 from agents.policies.loading import abilities_of
+from launcher.describe.scenario_file.door_remedies import offer_door_margin
 from launcher.describe.scenario_file.enough_robots import name_barring_door
 from launcher.wording import counted
 from planning.environment.narrow_doors import NarrowDoor, find_reach
+from planning.map_files.grid_file import GRID_SOURCE
 from planning.world.door_radii import OUTLINE_M
 
 if TYPE_CHECKING:
+    from agents.briefing import Team
     from launcher.describe.scenario_file.ground import Ground
     from launcher.describe.scenario_file.preparation import Preparation
 
@@ -26,13 +29,13 @@ def describe_reach(preparation: Preparation) -> list[str]:
     if preparation.scenario.map is None:
         return []
     sizes: dict[tuple[float, float, float], list[str]] = {}
-    for name, own in brief(mission).team.robots.items():
+    team = brief(mission).team
+    for name, own in team.robots.items():
         sizes.setdefault((own.radius_m, own.margin_m, own.box.side_m), []).append(name)
     base, radii = mission.base_station.start, mission.door_radii
     lines, person_m = [], min(person.radius_m for person in mission.person_traits.values())
     for (radius_m, margin_m, side_m), names in sorted(sizes.items(), key=lambda size: sum(size[0][:2])):
         space = ground.room("robots.radius_m", radius_m + margin_m, base, "base.position", radii)
-        door_m = radii.least_m(radius_m + margin_m)
         share, doors = find_reach(ground.environment, space, radius_m + margin_m, person_m)
         if not (doors or mission.fleet):
             continue
@@ -40,9 +43,7 @@ def describe_reach(preparation: Preparation) -> list[str]:
         body = f"width {2.0 * side_m:g} m" if side_m < radius_m else f"radius {radius_m:g} m"
         size = f"{body}, margin {round(margin_m, 3):g} m"
         lines.append(f"{who} ({size}) can reach {math.floor(100.0 * share)} % of the floor.")
-        lines += [
-            f"  {_describe_door(ground, door, side_m, radius_m + margin_m, door_m)}" for door in doors[:MOST_DOORS]
-        ]
+        lines += [f"  {_describe_door(ground, team, door, side_m, radius_m + margin_m)}" for door in doors[:MOST_DOORS]]
         if len(doors) > MOST_DOORS:
             lines.append(f"  The floor has {counted(len(doors) - MOST_DOORS, 'more such door')}.")
     if len(sizes) > 1 and not abilities_of(brief(mission).planning).fleets:
@@ -56,7 +57,8 @@ def warn_of_doors(preparation: Preparation) -> tuple[str, ...]:
     return (f"{door}; `sightline check` lists such doors",) if door else ()
 
 
-def _describe_door(ground: Ground, door: NarrowDoor, side_m: float, clear_m: float, door_m: float) -> str:
+def _describe_door(ground: Ground, team: Team, door: NarrowDoor, side_m: float, clear_m: float) -> str:
+    door_m = team.door_radii.least_m(clear_m)
     what = f"The door at {ground.roughly(door.middle)} to {door.behind_m2:.0f} m² is {door.width_m:.2f} m wide"
     if door.width_m <= 2.0 * side_m:
         return f"{what}. The size is to blame: the body is {2.0 * side_m:.2f} m wide."
@@ -65,6 +67,9 @@ def _describe_door(ground: Ground, door: NarrowDoor, side_m: float, clear_m: flo
         return f"{what}. A robot could crawl through, but the floor behind it has no room to turn."
     needs = f"the body fits, but needs {2.0 * door_m:.2f} m with its pose and tracking errors"
     blame = f"{what}. The margin is to blame: {needs}."
+    if offer := offer_door_margin(team, clear_m, door.width_m):
+        return f"{blame} At a crawl, {offer}."
     if crawls and door.width_m > 2.0 * (door_m - OUTLINE_M):
-        return f"{blame} A grid shows doors too narrow: measure this one, and widen it on the map if it is wider."
+        why = " A grid shows doors too narrow." * (GRID_SOURCE in ground.environment.source)
+        return f"{blame}{why} Measure this door, and widen it on the map if it is wider."
     return blame

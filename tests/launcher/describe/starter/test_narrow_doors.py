@@ -10,11 +10,12 @@ import shapely
 from typer.testing import CliRunner
 
 from launcher.cli import app
-from launcher.describe.scenario_file.fleet_reach import describe_reach
+from launcher.describe.scenario_file.fleet_reach import describe_reach, warn_of_doors
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.team_reach import describe_share
 from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
+from planning.map_files.grid_writer import write_grid
 from tests.launcher.describe.starter.test_places import floor_of
 from tests.launcher.describe.starter.test_profiles import read
 from tests.launcher.describe.starter.test_ros_profiles import with_one_line
@@ -22,6 +23,8 @@ from tests.launcher.describe.starter.test_ros_profiles import with_one_line
 pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")
 
 PUSHED_S = 0.25
+
+CART = [[0.45, 0.3], [-0.4, 0.3], [-0.4, -0.3], [0.45, -0.3]]
 
 SCENARIO = """
 map = "plan.json"
@@ -138,6 +141,29 @@ def test_a_jackal_passes_with_any_planner_and_beside_smaller_robots(tmp_path, mo
 def test_check_names_the_door_that_is_too_narrow_even_at_a_crawl(tmp_path):
     _, door = describe_reach(prepared(tmp_path, "jackal", rooms(0.61), goal=(2.45, 3.0)))
     assert "is 0.61 m wide" in door and "needs 0.63 m" in door and "widen it on the map" in door
+    assert "grid" not in door and "door_margin_m" not in door
+
+
+@pytest.mark.long
+def test_only_a_grid_is_said_to_show_doors_too_narrow(tmp_path):
+    write_grid(tmp_path / "scan.yaml", rooms(0.6), shapely.Polygon())
+    scenario = (
+        ALONE.replace("plan.json", "scan.yaml").replace("[4.6, 4.3]", "[4.6, 1.3]").replace("footprint = [], ", "")
+    )
+    _, door = describe_reach(prepared(tmp_path, "jackal", rooms(0.6), scenario=scenario))
+    assert "A grid shows doors too narrow" in door
+
+
+@pytest.mark.long
+def test_a_robot_without_a_profile_is_told_the_door_margin_that_lets_it_pass(tmp_path):
+    cart = ALONE.replace('profile = "{profile}", footprint = []', f"{{robots}}footprint = {CART}")
+    barred = prepared(tmp_path, "", rooms(0.9), scenario=cart)
+    for told in (describe_reach(barred)[1], *warn_of_doors(barred)):
+        assert "0.80 m are enough with door_margin_m = 0.1" in told and "grid" not in told
+    with pytest.raises(ValueError, match=r"is too narrow: .* door_margin_m = 0.1"):
+        prepared(tmp_path, "", rooms(0.9), scenario=cart.replace("[4.6, 4.3]", "[4.6, 6.5]"))
+    assert describe_reach(prepared(tmp_path, "", rooms(0.9), scenario=cart, robots="door_margin_m = 0.1, ")) == []
+    assert "door_margin_m" not in warn_of_doors(prepared(tmp_path, "", rooms(0.75), scenario=cart))[0]
 
 
 def test_a_goal_behind_a_narrow_door_is_refused_for_the_door_and_not_for_the_radio(tmp_path):

@@ -1,0 +1,29 @@
+"""Finds out whether ``door_margin_m`` would let robots through a door that stops them."""
+
+from __future__ import annotations
+
+import math
+
+from agents.briefing import MATCHED_M, RobotTraits, Team
+from agents.hardware.wheel_limits import OFF_M
+from planning.world.door_radii import DOOR_MARGIN_M, DoorRadii
+
+
+def offer_door_margin(team: Team, clear_m: float, width_m: float) -> str:
+    """Words on the door margin with which robots of a clear radius fit a door of a width; empty if there is none.
+
+    It is the margin that a profile would give. Robots without a scanner, and those that state a margin, keep theirs.
+    """
+    robots = [*team.robots.values()]
+    lacking = [one for one in robots if one.scanner and one.door_margin_m is None and one.clear_radius_m <= clear_m]
+    if not lacking:
+        return ""
+    offered_m = max(map(_least_margin_m, lacking))
+    radii = DoorRadii.of((one.box, one.margin_m, offered_m if one in lacking else one.door_margin_m) for one in robots)
+    needed_m = 2.0 * radii.least_m(clear_m)
+    return f"{needed_m:.2f} m are enough with door_margin_m = {offered_m:g}" if needed_m < width_m else ""
+
+
+def _least_margin_m(robot: RobotTraits) -> float:
+    """Rounded up to a centimetre."""
+    return math.ceil(100.0 * (DOOR_MARGIN_M + max(robot.margin_m - (MATCHED_M + OFF_M), 0.0)) - 1e-6) / 100.0
