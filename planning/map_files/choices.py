@@ -48,6 +48,10 @@ class Choices:
         self.name = ",".join(names) or None
         self.accepts_part = self.word("part", "largest") is not None
 
+    def has(self, key: str) -> bool:
+        """Whether a key is given."""
+        return key in self._values
+
     def word(self, key: str, *words: str) -> str | None:
         """The value of a key, which is one of some words; None if the key is not given.
 

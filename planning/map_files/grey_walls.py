@@ -27,7 +27,8 @@ def describe_grey_walls(grid: GridFile, free: Bools, unexplored: Bools) -> list[
     x, y = grid.to_map(np.array([max(strips)[1:]]))[0]
     return [
         f"grey strips that look like walls, as at [{x:.1f}, {y:.1f}], count as unexplored and weaken no radio signal; "
-        f"if they are walls, paint them black, or try 'occupied_thresh: {grid.rule.free_below + 0.001:g}' in the .yaml"
+        f"if they are walls, paint them black, or try 'occupied_thresh: {grid.rule.free_below + 0.001:g}' in "
+        f"{grid.yaml_name}"
     ]
 
 

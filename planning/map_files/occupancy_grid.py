@@ -38,13 +38,13 @@ from planning.environment.space_parts import find_part
 from planning.map_files.choices import Choices
 from planning.map_files.grey_walls import describe_grey_walls
 from planning.map_files.grid_corners import count_cell_corners, count_sure_corners
-from planning.map_files.grid_file import SPECK_AREA_M2, BadGrid, GridFile
+from planning.map_files.grid_file import GRID_SOURCE, SPECK_AREA_M2, BadGrid, GridFile
 from planning.map_files.grid_image import GridCells, count_values, read_cells
 
 if TYPE_CHECKING:
     from planning.environment import Environment
 
-__all__ = ["SPECK_AREA_M2", "BadGrid", "load_occupancy_grid"]
+__all__ = ["SPECK_AREA_M2", "BadGrid", "load_occupancy_grid", "outline_grid"]
 
 WHOLE_FLOOR = 0.9
 """What is less than this share of the free cells is said to be a part: scans always have some cells behind glass."""
@@ -100,13 +100,19 @@ def load_occupancy_grid(
     grid = GridFile(path)
     if tolerance_m is None:
         tolerance_m = TOLERANCE_CELLS * grid.resolution_m
-    tolerance = tolerance_m / grid.resolution_m + 1e-9
-    if not 1 <= tolerance < math.inf:
+    if not 1 <= _in_cells(grid, tolerance_m) < math.inf:
         raise BadGrid(
             f"{path}: the tolerance of {tolerance_m} m is not a length, or finer than the grid: "
             f"give at least its resolution, {grid.resolution_m} m"
         )
-    cells = read_cells(grid)
+    return outline_grid(grid, read_cells(grid), containing, tolerance_m, choices)
+
+
+def outline_grid(
+    grid: GridFile, cells: GridCells, containing: ArrayLike | None, tolerance_m: float, choices: Choices | None
+) -> Environment:
+    """As :func:`load_occupancy_grid`, for cells that have been read, and a tolerance of at least one cell."""
+    path, tolerance = grid.path, _in_cells(grid, tolerance_m)
     _check_corners(grid, cells.free, tolerance, containing)
     from planning.environment import Environment  # compiled code takes a second, and grids that are too large need none
     from planning.environment.original_plan import OriginalPlan
@@ -133,7 +139,7 @@ def load_occupancy_grid(
     if specks := scipy.ndimage.label(floor.cells & ~cells.free, structure=np.ones((3, 3)))[1]:
         grid.assumptions.append(
             f"taken for noise: {specks:,} speck{'s' * (specks > 1)} of at most {grid.speck_area_m2:g} m² on the floor; "
-            "to keep posts and legs, write 'speck_area_m2: 0' into the .yaml"
+            f"to keep posts and legs, write 'speck_area_m2: 0' into {grid.yaml_name}"
         )
     if share < WHOLE_FLOOR:
         grid.assumptions.append(
@@ -149,10 +155,14 @@ def load_occupancy_grid(
         rings[0],
         rings[1:],
         name=path.stem,
-        source=f"occupancy grid {path.name}, outline within {tolerance_m:g} m of its walls",
+        source=f"{GRID_SOURCE} {path.name}, outline within {tolerance_m:g} m of its walls",
         assumptions=grid.assumptions,
         unwalled=_bound_unwalled(grid, cells, floor, rings, tolerance),
     ).with_plan(OriginalPlan(path.absolute(), (west, south, east, north)))
+
+
+def _in_cells(grid: GridFile, length_m: float) -> float:
+    return length_m / grid.resolution_m + 1e-9
 
 
 def _question(grid: GridFile, choices: Choices, floor: Bools, free: Bools) -> None:

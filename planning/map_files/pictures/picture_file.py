@@ -1,4 +1,4 @@
-"""Reads a picture of a printed plan, or a page of a PDF or SVG, as a map.
+"""Reads a picture of a printed plan or of a laser map, or a page of a PDF or SVG, as a map.
 
 The map's origin is the lower left corner of the picture; x runs to the right and y up. A picture has no scale, so the
 user gives one behind its name: ``plan.png#resolution=0.025``, ``plan.jpg#length=30`` or ``plan.pdf#scale=1:100``.
@@ -20,9 +20,12 @@ from planning.environment.original_plan import OriginalPlan
 from planning.environment.space_parts import NoSpace, find_part
 from planning.map_files.choices import LEAST_SHARE, Choices
 from planning.map_files.floor_polygon import Label
+from planning.map_files.grid_file import GridFile
 from planning.map_files.names.naming import with_lettered_rooms
 from planning.map_files.names.pdf_labels import read_pdf_labels
+from planning.map_files.occupancy_grid import TOLERANCE_CELLS, outline_grid
 from planning.map_files.outer_walls import describe_openings, enclose
+from planning.map_files.pictures.laser_map import is_laser_map, measure_floor, read_laser_cells
 from planning.map_files.pictures.sheet import in_cells, open_page, open_picture
 from planning.map_files.pictures.svg_drawing import SvgDrawing
 from planning.map_files.text_file import COMPARE_WITH_PLAN, UnreadableMap, check_corners, is_page
@@ -38,7 +41,8 @@ if TYPE_CHECKING:
 SHEETS_M: Final = (3.0, 600.0)
 """Least and greatest length of what a sheet shows."""
 
-_KEYS: Final = ("resolution", "length", "scale", "page", "walls", "colour", "frame")
+_DRAWING_KEYS: Final = ("walls", "colour", "frame")
+_KEYS: Final = ("resolution", "length", "scale", "page", *_DRAWING_KEYS, "kind")
 _LEAST_OF_SHEET: Final = 0.1
 """Walls that enclose a smaller share of the sheet may be a legend, beside a building that is too faint."""
 _MOST_MISSED: Final = 0.5
@@ -89,7 +93,9 @@ def read_plan(path: Path, wanted: str | None, containing: Floats | None) -> Envi
 def read_picture(path: Path, wanted: str | None, containing: Floats | None = None) -> PictureReading:
     """As :func:`read_plan`, but a floor that is in grave doubt is a result, for a user who will correct it."""
     choices = Choices(path, wanted, *_KEYS)
-    picture, pixel_m, said = open_to_scale(path, wanted)
+    picture, pixel_m, said, is_laser = _open_to_scale(choices)
+    if is_laser:
+        return PictureReading(_read_laser_map(choices, picture, pixel_m, said, containing), "", "", ())
     from planning.environment.environment import Environment  # slow to import
     from planning.map_files.pictures.printed_floor import GAP_M, floor_within
     from planning.map_files.pictures.self_check import find_doubts
@@ -106,12 +112,33 @@ def read_picture(path: Path, wanted: str | None, containing: Floats | None = Non
     floor = Environment(
         part.outer, part.holes, path.stem, source=f"plan {path.name}", assumptions=assumptions, cut_off=part.rest
     ).with_doubts(find_doubts(walls, printed, area, part.rest))
+    plan = _place_plan(choices, picture, pixel_m)
+    sheet_m2 = plan.bounds[2] * plan.bounds[3]
+    floor = with_lettered_rooms(floor, _read_labels(plan), are_names=False).with_plan(plan)
+    grave = None if choices.accepts_part else _doubt_gravely(choices, walls, floor, containing, sheet_m2)
+    return PictureReading(floor, *(grave or ("", "")), walls.others)
+
+
+def _read_laser_map(
+    choices: Choices, picture: Image.Image, pixel_m: float, scale: str, containing: Floats | None
+) -> Environment:
+    """The floor that the picture would give as an occupancy grid."""
+    grid, (cells, greys) = GridFile.of_image(choices.path, pixel_m), read_laser_cells(picture)
+    if not cells.free.any():
+        raise _no_white(choices)
+    grid.assumptions += [
+        scale,
+        f"read as a laser map: {greys}; if it is a drawing, add kind=drawing behind #",
+        "the origin is the lower left corner; to keep the frame of the robot that made the map, name its .yaml file",
+    ]
+    floor = outline_grid(grid, cells, containing, TOLERANCE_CELLS * pixel_m, choices)
+    return floor.with_plan(_place_plan(choices, picture, pixel_m))
+
+
+def _place_plan(choices: Choices, picture: Image.Image, pixel_m: float) -> OriginalPlan:
     page = choices.number("page", "its number")
     bounds = (0.0, 0.0, picture.width * pixel_m, picture.height * pixel_m)
-    plan = OriginalPlan(path.absolute(), bounds, None if page is None else int(page))
-    floor = with_lettered_rooms(floor, _read_labels(plan), are_names=False).with_plan(plan)
-    grave = None if choices.accepts_part else _doubt_gravely(choices, walls, floor, containing, bounds[2] * bounds[3])
-    return PictureReading(floor, *(grave or ("", "")), walls.others)
+    return OriginalPlan(choices.path.absolute(), bounds, None if page is None else int(page))
 
 
 def _doubt_gravely(
@@ -156,10 +183,9 @@ def _is_beside(doubt: PlanDoubt, floor: Environment) -> bool:
     return not shapely.Polygon(floor.outer).contains(shapely.Point(doubt.position))
 
 
-@np.errstate(invalid="ignore", divide="ignore")
-def open_to_scale(path: Path, wanted: str | None) -> tuple[Image.Image, float, str]:
-    """The picture of a plan, the side of its pixels in metres, and that scale in words; see :func:`read_plan`."""
-    choices = Choices(path, wanted, *_KEYS)
+def _open_to_scale(choices: Choices) -> tuple[Image.Image, float, str, bool]:
+    """The picture of a plan, the side of its pixels in metres, that scale in words, and whether it is a laser map."""
+    path = choices.path
     if choices.name is not None:
         raise UnreadableMap(f"{path}: there is no choice '{choices.name}' for a picture: it has {'=, '.join(_KEYS)}=")
     on_paper = is_page(path)
@@ -183,10 +209,19 @@ def open_to_scale(path: Path, wanted: str | None) -> tuple[Image.Image, float, s
             f"{path}: at this scale it is {pixel_m * max(picture.size):,.1f} m long, and plans of {SHEETS_M[0]:g} to "
             f"{SHEETS_M[1]:g} m are read: correct the scale, or cut out the part that you need"
         )
-    if length_m is not None:  # a first reading at a guessed scale tells how much of the sheet the building takes
+    if kind := choices.word("kind", "drawing", "laser"):
+        is_laser = kind == "laser"
+    else:
+        is_laser = not (on_paper or any(map(choices.has, _DRAWING_KEYS))) and is_laser_map(picture)
+    if length_m is not None and is_laser:
+        if (hull := measure_floor(read_laser_cells(picture)[0])).is_empty:
+            raise _no_white(choices)
+        pixel_m = length_m / _length_of(hull)
+    elif length_m is not None:  # a first reading at a guessed scale tells how much of the sheet the building takes
         footprint, _ = enclose(_read_walls(choices, picture, pixel_m)[1])
         pixel_m *= length_m / _length_of(max(shapely.get_parts(footprint), key=shapely.area))
-    return picture, pixel_m, f"scale 1:{pixel_m / unit:.4g}" if on_paper else f"{pixel_m / unit:.4g} m per pixel"
+    said = f"scale 1:{pixel_m / unit:.4g}" if on_paper else f"{pixel_m / unit:.4g} m per pixel"
+    return picture, pixel_m, said, is_laser
 
 
 def _read_labels(plan: OriginalPlan) -> list[Label]:
@@ -223,6 +258,10 @@ def _length_of(shape: shapely.Geometry) -> float:
 
 def _no_building(choices: Choices) -> UnreadableMap:
     return UnreadableMap(f"{choices.path}: no walls in it enclose a floor: check the scale, and that it shows a plan")
+
+
+def _no_white(choices: Choices) -> UnreadableMap:
+    return UnreadableMap(f"{choices.path}: a laser map shows its floor in white, and this has none: leave kind= out")
 
 
 def _describe(walls: PrintedWalls, area_m2: float, share: float) -> list[str]:

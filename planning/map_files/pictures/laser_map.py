@@ -1,0 +1,127 @@
+"""Recognises a picture as a laser map, which is an occupancy grid without its YAML file, and gives its cells.
+
+A laser map shows white floor on a flat grey for unexplored space. A drawing may lie on a grey ground as well. So a
+picture counts as a laser map only if it has the very greys that ROS saves, if its ground meets the floor without a
+wall between them, or if the floor leads round a grey core.
+"""
+
+from __future__ import annotations
+
+from typing import Final
+
+import numpy as np
+import scipy  # loads ndimage when it is first used, and drawings on white paper need none
+import shapely
+from PIL import Image
+
+from planning.arrays import Bools, Bytes
+from planning.map_files.grid_image import SAVED_AS_UNEXPLORED, GridCells
+
+SAVED_AS_FREE: Final = 254
+"""What the map savers of ROS write."""
+
+GROUNDS: Final = range(90, 236)
+"""The greys that can stand for unexplored space."""
+
+WHITE: Final = 230
+"""A darker cell is never floor."""
+
+_ALIKE: Final = 6
+"""A flat grey wavers by so much in a picture that was saved with losses."""
+
+_DARKER: Final = 16
+"""A wall is darker than unexplored space by at least this."""
+
+_COLOURED: Final = 32
+"""The least difference between red, green and blue of a coloured pixel."""
+
+_STRAY: Final = 0.01
+"""This share of a picture may be of any colour, such as a robot's track."""
+
+_FLAT: Final = 0.7
+"""Unexplored space takes at least this share of a picture's border."""
+
+_JOINED: Final = 2 / 3
+"""A scanner has got to all of its floor, so at least this share of the white is in one piece."""
+
+_BROAD: Final = 7
+"""Pixels across an unexplored area. A thinner grey may be a line, or the blur beside one."""
+
+_CORE: Final = 21
+"""Pixels across a core of another grey than the ground. A thinner grey may be a drawn wall."""
+
+_PAGE: Final = 0.05
+"""The area of a sheet of paper differs from that within its corners by less than this share."""
+
+
+def is_laser_map(picture: Image.Image) -> bool:
+    """Whether a picture in RGB is a laser map rather than a drawing."""
+    grey = picture.convert("L")
+    shares = np.array(grey.histogram()) / (grey.width * grey.height)
+    saved = shares[[SAVED_AS_UNEXPLORED, SAVED_AS_FREE]]
+    if saved.min() > _STRAY and saved.sum() + shares[0] + shares[-1] > 1.0 - _STRAY:
+        return True
+    greys = np.asarray(grey)
+    ground, share = _find_ground(greys)
+    if ground not in GROUNDS or share < _FLAT:
+        return False
+    if np.mean(np.ptp(np.asarray(picture)[::3, ::3], axis=2) >= _COLOURED) > _STRAY:
+        return False
+    white = greys >= _darkest_floor(ground)
+    floor = _largest(white)
+    if not np.count_nonzero(floor) > max(_JOINED * np.count_nonzero(white), _CORE**2):
+        return False
+    unexplored = _broad((greys >= ground - _ALIKE) & (greys <= ground + _ALIKE), _BROAD)
+    frontier = floor & scipy.ndimage.binary_dilation(unexplored, iterations=2, mask=greys >= ground - _ALIKE)
+    if np.count_nonzero(frontier) >= _BROAD:
+        return not _is_page(frontier, np.count_nonzero(~unexplored))
+    cores = unexplored | _broad(~white & (greys >= GROUNDS.start), _CORE)
+    return bool((cores & scipy.ndimage.binary_fill_holes(floor)).any())
+
+
+def read_laser_cells(picture: Image.Image) -> tuple[GridCells, str]:
+    """The cells of a laser map, and what their greys were taken for, in words."""
+    greys = np.asarray(picture.convert("L"))[::-1]
+    ground, _ = _find_ground(greys)
+    if ground not in GROUNDS:
+        ground = SAVED_AS_UNEXPLORED
+    free = greys >= _darkest_floor(ground)
+    unexplored = ~free & (greys > ground - _DARKER)
+    return GridCells(free, unexplored), f"white is floor, grey {ground} is unexplored, and darker cells are walls"
+
+
+def measure_floor(cells: GridCells) -> shapely.Geometry:
+    """The convex hull of the largest piece of floor; in cells."""
+    floor = _largest(cells.free)
+    rows = np.flatnonzero(floor.any(axis=1))
+    firsts, ends = floor[rows].argmax(axis=1), floor.shape[1] - floor[rows, ::-1].argmax(axis=1)
+    corners = [np.column_stack([columns, rows + above]) for columns in (firsts, ends) for above in (0, 1)]
+    return shapely.multipoints(np.vstack(corners)).convex_hull
+
+
+def _find_ground(greys: Bytes) -> tuple[int, float]:
+    """The most frequent grey on the border of a picture (h, w), and the share of the border that is like it."""
+    counts = np.bincount(np.concatenate([greys[0], greys[-1], greys[:, 0], greys[:, -1]]))
+    ground = int(counts.argmax())
+    return ground, float(counts[max(ground - _ALIKE, 0) : ground + _ALIKE + 1].sum() / counts.sum())
+
+
+def _darkest_floor(ground: int) -> int:
+    return max(WHITE, (ground + 255) // 2)
+
+
+def _broad(cells: Bools, side: int) -> Bools:
+    """The cells (h, w) that lie in a full square of this side."""
+    return np.asarray(scipy.ndimage.maximum_filter(scipy.ndimage.minimum_filter(cells, side), side))
+
+
+def _largest(cells: Bools) -> Bools:
+    """The largest group of cells (h, w) that are connected by their sides."""
+    labels, _ = scipy.ndimage.label(cells)
+    return np.asarray(cells & (labels == np.bincount(labels[cells], minlength=1).argmax()))
+
+
+def _is_page(edge: Bools, pixels: int) -> bool:
+    """Whether the edge (h, w) at which white meets grey is that of a sheet of paper of so many pixels."""
+    hull = shapely.multipoints(np.argwhere(edge)).convex_hull
+    return bool(abs(hull.area - pixels) < _PAGE * pixels and np.count_nonzero(edge) > 0.5 * hull.length)
