@@ -1,8 +1,8 @@
 """Finds the doors of a floor from its walls alone. Robots keep out of them, and reports name them.
 
 A door has a *jamb*: the short end of a wall, with a gap of a door's width before it. A gap at the end of a shelf looks
-the same, and so does the only gap beside a box in a corridor. The door of a map whose walls have ragged ends is not
-found.
+the same, and so does the only gap beside a box in a corridor. A bump in a rough wall is no jamb. The door of a map
+whose walls have ragged ends is not found.
 """
 
 from __future__ import annotations
@@ -11,8 +11,9 @@ from functools import lru_cache
 from typing import Final, NamedTuple
 
 import numpy as np
+from scipy.spatial import KDTree
 
-from planning.arrays import Floats
+from planning.arrays import Bools, Floats
 from planning.environment.environment import Environment
 
 THICKEST_M: Final = 0.6
@@ -20,6 +21,15 @@ THICKEST_M: Final = 0.6
 
 LEAST_WALL: Final = 1.5
 """One side of the wall is at least so many times as long as its end. That leaves pillars out."""
+
+JUTS_M: Final = 0.3
+"""An end that juts out less is a bump in a rough wall, unless a second jamb faces it, as in a door frame."""
+
+FLANK_M: Final = 0.15
+"""How far an end juts out is measured at this distance beside it."""
+
+FACING_M: Final = 0.05
+"""Two jambs face each other if the middles of their gaps are so near."""
 
 BOX_M, BOX_GAP_M = 1.2, 1.0
 """A side of a box up to the first length is a jamb too, if the only way past is a gap up to the second width."""
@@ -76,7 +86,7 @@ def find_doors(floor: Environment) -> Doors:
     is_thin = lengths_m <= np.minimum(THICKEST_M, sides_m / LEAST_WALL)
     ends = floor.is_reflex & floor.is_reflex[after] & (is_thin | ((lengths_m > THICKEST_M) & (lengths_m <= BOX_M)))
     ends &= ~floor.space.are_on_steps(walls[:, 0])  # the wall between the two halves of a dog-leg ends likewise
-    rows = []
+    rows, juts = [], []
     for wall in np.flatnonzero(ends).tolist():
         jamb, outward = walls[wall].mean(axis=0), along[wall, ::-1] * (-1.0, 1.0) / lengths_m[wall]
         is_open = np.asarray(floor.line_of_sight(jamb + 0.01 * outward, jamb + np.outer(_WIDTHS_M, outward)))
@@ -84,8 +94,21 @@ def find_doors(floor: Environment) -> Doors:
             width_m = _WIDTHS_M[is_open.argmin()] - 0.025
             if is_thin[wall] or (width_m <= BOX_GAP_M and _is_only_gap(floor, wall)):
                 rows.append((*(jamb + 0.5 * width_m * outward), *outward, width_m, lengths_m[wall]))
+                juts.append(not is_thin[wall] or _juts_out(floor, jamb, outward, lengths_m[wall]))
     table = np.array(rows, dtype=np.float64).reshape(-1, 6)
+    table = table[np.array(juts, dtype=np.bool_) | _are_paired(table[:, :2])]
     return Doors(table[:, :2], table[:, 2:4], table[:, 4], table[:, 5])
+
+
+def _juts_out(floor: Environment, jamb: Floats, outward: Floats, thickness_m: float) -> bool:
+    """Whether the floor reaches back along at least one side of a wall's end, whose middle is ``jamb`` (2,)."""
+    aside = (0.5 * thickness_m + FLANK_M) * outward[::-1] * (-1.0, 1.0)
+    return any(floor.line_of_sight(flank, flank - JUTS_M * outward) for flank in (jamb + aside, jamb - aside))
+
+
+def _are_paired(middles: Floats) -> Bools:
+    """Which of the middles (d, 2) of gaps are listed twice."""
+    return np.asarray(KDTree(middles).query_ball_point(middles, FACING_M, return_length=True) > 1)
 
 
 def _is_only_gap(floor: Environment, wall: int) -> bool:
