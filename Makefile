@@ -83,21 +83,25 @@ gazebo: $(DEVELOPED)
 	@tests/campaigns/gazebo/run.sh .venv $(SCENARIO) $(if $(RUNS),--runs $(RUNS)) $(if $(PACE),--pace $(PACE)) \
 		$(if $(PAUSE_AT),--pause-at $(PAUSE_AT)) $(if $(DURATION),--duration $(DURATION))
 
-# Missions in virtual time in which much goes wrong. Most of the time goes to two to four robots of a profile with links
+# Missions in virtual time in which much goes wrong. The largest part has two to four robots of a profile with links
 # by radio; `python -m tests.campaigns.chaos --help` explains the other kinds.
-# Then teams of every size set off, each of some faults breaks a chain, a person turns round in a room, and pilots ram.
-# Last, persons fall and call mayday, and all views of the packaged scenarios are compared.
+# Then small and large teams set off, each of some faults breaks a chain, a person turns round in a room, and pilots ram.
+# Last, persons fall and call mayday, and all views of packaged scenarios are compared.
+# It takes an estimated 50 minutes on two cores. `make chaos FULL=1` takes the second value of each `size`: three hours.
+size = $(if $(FULL),$(2),$(1))
 chaos: $(DEVELOPED)
-	$(BIN)/python -m tests.campaigns.chaos --profiles 500 --missions 2000 --ranged 60 --real 40 --stuck 40 --walled 40 --changing 40 --steered 40 --storeys 30 --full 40 --split 40
-	$(BIN)/python -m tests.campaigns.starts
+	$(BIN)/python -m tests.campaigns.chaos --profiles $(call size,80,500) --missions $(call size,300,2000) \
+		--ranged $(call size,8,60) --storeys $(call size,8,30) \
+		$(foreach kind,real stuck walled changing steered full split,--$(kind) $(call size,8,40))
+	$(BIN)/python -m tests.campaigns.starts $(call size,--counts 2 4 12 40,)
 	$(BIN)/python -m tests.campaigns.healing
 	$(BIN)/python -m tests.campaigns.making_room scanners
-	$(BIN)/python -m tests.campaigns.hostile_pilot
-	$(BIN)/python -m tests.campaigns.hostile_pilot --scenes 500 --seed 1000000
-	$(BIN)/python -m tests.campaigns.hostile_pilot --scenes 500 --seed 4000000
-	$(BIN)/python -m tests.campaigns.hostile_pilot --scenes 500 --seed 5000000
-	$(BIN)/python -m tests.campaigns.maydays
-	$(BIN)/python -m tests.campaigns.views
+	$(BIN)/python -m tests.campaigns.hostile_pilot --scenes $(call size,300,3000)
+	$(BIN)/python -m tests.campaigns.hostile_pilot --scenes $(call size,50,500) --seed 1000000
+	$(BIN)/python -m tests.campaigns.hostile_pilot --scenes $(call size,50,500) --seed 4000000
+	$(BIN)/python -m tests.campaigns.hostile_pilot --scenes $(call size,50,500) --seed 5000000
+	$(BIN)/python -m tests.campaigns.maydays --tours $(call size,2,10)
+	$(BIN)/python -m tests.campaigns.views $(call size,crew demo explore lab_tour laptops office rescue room3 storeys walls,)
 
 chaos-short: $(DEVELOPED)
 	$(BIN)/python -m tests.campaigns.chaos --profiles 20 --missions 100 --ranged 5 --real 2 --stuck 2 --walled 2 --changing 2 --steered 2 --storeys 2 --full 2 --split 2

@@ -1,7 +1,7 @@
 """Campaign: teams of every size set off from their automatic starts, with each body and each profile.
 
     python -m tests.campaigns.starts
-    python -m tests.campaigns.starts disc jackal --most 14
+    python -m tests.campaigns.starts disc jackal --counts 3 14
 
 The command ends with status 1 if a team has jammed, or its mission has failed.
 """
@@ -50,13 +50,13 @@ count = {count}
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("kinds", nargs="*", help=f"some of {', '.join(KINDS)}")
-    parser.add_argument("--most", type=int, default=MOST_ROBOTS, help="the size of the largest team")
+    parser.add_argument("--counts", type=int, nargs="+", default=range(1, MOST_ROBOTS + 1), help="the teams' sizes")
     parser.add_argument("--duration", type=float, default=14.0, help="seconds; a deadlock takes ten to count")
     parser.add_argument("--processes", type=int, default=2)
     options = parser.parse_args()
     if unknown := set(options.kinds) - set(KINDS):
         parser.error(f"there is no kind {min(unknown)!r}")
-    teams = [*product(options.kinds or KINDS, range(1, options.most + 1), [options.duration])]
+    teams = [*product(options.kinds or KINDS, options.counts, [options.duration])]
     has_failed = False
     with ProcessPoolExecutor(options.processes) as pool:
         for (kind, count, _), wrong in zip(teams, pool.map(start_team, teams), strict=True):
