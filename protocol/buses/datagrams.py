@@ -11,7 +11,7 @@ session of its own. The reasons:
 - A full queue makes the sender wait, since a session that has dropped a datagram may drop all later ones. On a slow
   link that takes seconds, and zenoh sets no limit over UDP. So each peer on another host has its own sending thread.
 - A datagram that follows the end of its session can stop the other peer's listener (:mod:`protocol.buses.listener`).
-  So a session is closed only when no thread sends on it.
+  So a session ends with a single datagram, and only when no thread sends on it.
 
 Anybody can join these sessions, so they carry only what protects itself (:mod:`protocol.relaying.frames`). If UDP does
 not reach a peer and TCP does, datagrams go to that peer's TCP port.
@@ -33,10 +33,13 @@ import zenoh
 from protocol import keys
 from protocol.buses.listener import KEY, Listener
 from protocol.buses.send_queue import SendQueue
+from protocol.buses.udp_sockets import find_socket, hang_up, open_sockets
 from protocol.buses.zenoh_settings import dial_for_datagrams
 from protocol.credentials.holders import is_exposed
 
 if TYPE_CHECKING:
+    import socket
+
     from protocol.credentials.identity import Identity
 
 ANSWERS_MS: Final = (120, 120, 120, 120, 1000)
@@ -63,6 +66,8 @@ class _Line:
     endpoint: str
     session: Any = None
     key: str = KEY
+    udp_socket: socket.socket | None = None
+    """A second descriptor of the session's socket."""
     sending: threading.Lock = field(default_factory=threading.Lock)
     """Held to send on the session, and to replace it."""
     is_dialling: bool = False
@@ -195,10 +200,11 @@ class Datagrams:
             line.dialled_s, line.is_dialling = time.monotonic(), False
 
     def _dial_udp(self, line: _Line) -> bool:
+        earlier = set(open_sockets().values())
         session = dial_for_datagrams(line.endpoint, ANSWERS_MS[line.failures % len(ANSWERS_MS)])
         line.failures = line.failures + 1 if session is None else 0
         if session is not None:
-            self._replace(line, session, KEY)
+            self._replace(line, session, KEY, find_socket(line.endpoint, earlier, is_client=True))
         return session is not None
 
     def _dial_tcp(self, line: _Line) -> None:
@@ -208,9 +214,12 @@ class Datagrams:
         else:
             self._replace(line, session, keys.Address(self._team, self._name, keys.HOP, to=line.name).key)
 
-    def _replace(self, line: _Line, session: Any, key: str) -> None:
+    def _replace(self, line: _Line, session: Any, key: str, udp_socket: socket.socket | None = None) -> None:
         with line.sending:
             before, line.key, line.session = line.session, key, session
+        if line.udp_socket is not None:
+            hang_up(line.udp_socket)
+        line.udp_socket = udp_socket
         if before is not None:
             with suppress(zenoh.ZError):
                 before.close()

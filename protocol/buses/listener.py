@@ -5,15 +5,15 @@ datagram (``accept_read_task`` in ``zenoh-link-udp``). A session that ends stops
 task forgets that session. If two datagrams of that sender arrive in this moment, the task waits for ever. The listener
 then hears nobody, and keeps its port even after it is closed.
 
-Sightline's own senders avoid that (:mod:`protocol.buses.datagrams`), but a network can repeat or reorder datagrams, and
-anybody can send to the port. So a thread watches the queue of zenoh's socket, and takes the port from a listener that
-has stopped reading it.
+A client that closes its session sends zenoh's Close twice, and once more if the listener's own Close reaches it in
+time. Sightline's senders send it once (:func:`protocol.buses.udp_sockets.hang_up`). But a network can repeat or reorder
+datagrams, and anybody can send to the port. So a thread watches the queue of zenoh's socket, and takes the port from a
+listener that has stopped reading it.
 """
 
 from __future__ import annotations
 
 import atexit
-import os
 import socket
 import threading
 import time
@@ -23,6 +23,7 @@ from typing import Any, Final
 
 import zenoh
 
+from protocol.buses.udp_sockets import find_socket, free_port, open_sockets
 from protocol.buses.zenoh_settings import BusUnavailable, listen_for_datagrams
 
 KEY: Final = "f"
@@ -67,11 +68,11 @@ class Listener:
         self._watcher.join()
 
     def _open(self) -> None:
-        earlier = set(_open_sockets().values())
+        earlier = set(open_sockets().values())
         self._session = listen_for_datagrams(self._endpoint)
         arrives: Any = zenoh.handlers.Callback(self._arrive, indirect=False)
         self._subscriber = self._session.declare_subscriber(KEY, arrives)
-        if (found := _find_socket(self._endpoint, earlier)) is None:
+        if (found := find_socket(self._endpoint, earlier)) is None:
             _end(self._subscriber, self._session)
             raise BusUnavailable(f"the UDP socket of {self._endpoint} cannot be watched: raise the limit of open files")
         self._socket = found
@@ -112,7 +113,7 @@ class Listener:
 
     def _release(self) -> None:
         """Free the port at once. The session ends in the background, which takes 10 s if it has stopped."""
-        _close_everywhere(self._socket)
+        free_port(self._socket)
         closing = threading.Thread(
             target=_end, args=(self._subscriber, self._session), name="listener end", daemon=True
         )
@@ -129,37 +130,3 @@ def _end(subscriber: Any, session: Any) -> None:
     with suppress(zenoh.ZError):
         subscriber.undeclare()
         session.close()
-
-
-def _open_sockets() -> dict[int, str]:
-    """File descriptor → Linux's name of the socket, for each socket of this process."""
-    targets = {}
-    for descriptor in os.listdir("/proc/self/fd"):  # noqa: PTH208
-        with suppress(OSError):  # another thread has closed it
-            targets[int(descriptor)] = os.readlink(f"/proc/self/fd/{descriptor}")  # noqa: PTH115
-    return {descriptor: name for descriptor, name in targets.items() if name.startswith("socket:")}
-
-
-def _find_socket(endpoint: str, earlier: set[str]) -> socket.socket | None:
-    """A second descriptor of the UDP socket that zenoh has just bound for an endpoint. zenoh does not offer it."""
-    port = int(endpoint.partition("?")[0].partition("#")[0].rpartition(":")[2])
-    for descriptor, name in _open_sockets().items():
-        if name in earlier:
-            continue
-        with suppress(OSError):  # another thread has closed it
-            found = socket.socket(fileno=os.dup(descriptor))
-            is_udp = found.type == socket.SOCK_DGRAM and found.family in (socket.AF_INET, socket.AF_INET6)
-            if is_udp and found.getsockname()[1] == port:
-                found.setblocking(False)
-                return found
-            found.close()
-    return None
-
-
-def _close_everywhere(shared: socket.socket) -> None:
-    """Close a socket that zenoh holds too. zenoh's descriptor stays valid, and leads to an unbound socket."""
-    sockets = _open_sockets()
-    with shared, socket.socket(shared.family, socket.SOCK_DGRAM | socket.SOCK_NONBLOCK) as unbound:
-        for descriptor, name in sockets.items():
-            if name == sockets[shared.fileno()]:
-                os.dup2(unbound.fileno(), descriptor, inheritable=False)

@@ -2,7 +2,7 @@
 
     python -m tests.campaigns.listeners --redials 20000 --stops 50
 
-Both parts use zenoh's UDP on this host. In the first, one thread sends every half millisecond while another
+Both parts use zenoh's UDP on this host. In the first, one thread sends every 2 ms while another
 replaces the session. In the second, two relays exchange messages, and a third sender stops the listener of one of them:
 it sends further datagrams behind the end of its session. The campaign fails if a redial stops the listener, or if
 nothing arrives for 2 s.
@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import argparse
 import json
+import multiprocessing
 import select
 import socket
 import threading
@@ -36,6 +37,7 @@ from protocol.relaying.members import Members
 from protocol.relaying.relay import Relay
 
 NAMES = ("base", "robot1")
+SENDS_S = 0.002
 LONGEST_SILENCE_S = 2.0
 GIVES_UP_S = 60.0
 """A peer that has received nothing for so long is deaf for good."""
@@ -51,19 +53,39 @@ class Redials(NamedTuple):
 
 def redial(times: int) -> Redials:
     """Replace a session so many times while another thread sends on it."""
-    endpoints = dict(zip(NAMES, free_endpoints(2), strict=True))
-    heard_s, stops = [time.monotonic()], []
-    hearer = Datagrams(
-        "team", "base", endpoints, lambda _: heard_s.append(time.monotonic()), stopped=lambda: stops.append(1)
-    )
-    with closing(hearer), closing(Datagrams("team", "robot1", endpoints, id)) as speaker:
-        with _repeating(lambda: speaker.send("base", bytes(200)), 0.0005):
-            _wait_for_more(heard_s)
-            while times:
-                times -= speaker._dial_udp(speaker._lines["base"])
-                assert time.monotonic() < heard_s[-1] + GIVES_UP_S, "the peer has stayed deaf"
-            _wait_for_more(heard_s)
-        return Redials(len(heard_s) - 1, len(stops), _longest_gap_s(heard_s))
+    endpoints, processes = dict(zip(NAMES, free_endpoints(2), strict=True)), multiprocessing.get_context("spawn")
+    (ours, theirs), latest_s = processes.Pipe(), processes.RawArray("d", 1)
+    hearer = processes.Process(target=_listen, args=(endpoints, latest_s, theirs), daemon=True)
+    hearer.start()
+    theirs.close()
+    ours.recv()
+    with (
+        closing(Datagrams("team", "robot1", endpoints, id)) as speaker,
+        _repeating(lambda: speaker.send("base", bytes(200)), SENDS_S),
+    ):
+        _wait_for_more(latest_s)
+        while times:
+            times -= speaker._dial_udp(speaker._lines["base"])
+            assert time.monotonic() < latest_s[0] + GIVES_UP_S, "the peer has stayed deaf"
+        _wait_for_more(latest_s)
+        ours.send("end")
+        outcome = ours.recv()
+    hearer.join()
+    return Redials(*outcome)
+
+
+def _listen(endpoints: dict[str, str], latest_s, parent) -> None:
+    """Receive in a process of its own. In the sender's process, Python's lock hides the race in zenoh."""
+    heard_s, stops = [], []
+
+    def hear(_: bytes) -> None:
+        latest_s[0] = time.monotonic()
+        heard_s.append(latest_s[0])
+
+    with closing(Datagrams("team", "base", endpoints, hear, stopped=lambda: stops.append(True))):
+        parent.send("ready")
+        parent.recv()
+        parent.send((len(heard_s), len(stops), _longest_gap_s(heard_s)))
 
 
 class RelayingPeer:

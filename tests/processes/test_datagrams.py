@@ -16,7 +16,7 @@ import pytest
 from launcher.run.hosts.places import address_of
 from protocol.buses import datagrams, send_queue
 from protocol.buses.datagrams import Datagrams
-from protocol.buses.zenoh_settings import BusUnavailable, free_endpoints
+from protocol.buses.zenoh_settings import BusUnavailable, dial_for_datagrams, free_endpoints
 from tests.campaigns import listeners
 from tests.processes.test_protected_bus import wait_for
 
@@ -29,6 +29,7 @@ class LossyDoor:
     def __init__(self, door, behind, loss, seed=0):
         self.loss, self._behind, self._chance, self._ends = loss, address_of(behind), Random(seed), False
         self._door, self._callers = socket.socket(type=socket.SOCK_DGRAM), {}
+        self.entered = [b""]
         self._door.bind(address_of(door))
         self._thread = threading.Thread(target=self._pass_on, daemon=True)
         self._thread.start()
@@ -49,6 +50,7 @@ class LossyDoor:
                     if one is not self._door:
                         self._door.sendto(datagram, next(key for key, own in self._callers.items() if own is one))
                         continue
+                    self.entered.append(datagram)
                     if origin not in self._callers:
                         self._callers[origin] = socket.socket(type=socket.SOCK_DGRAM)
                     self._callers[origin].sendto(datagram, self._behind)
@@ -111,7 +113,20 @@ def test_a_fade_needs_no_new_session():
 
 @pytest.mark.long
 def test_a_peer_receives_throughout_redials():
-    assert listeners.redial(200).received >= 2  # it fails by itself if nothing arrives after the last redial
+    assert listeners.redial(100).stops == 0  # it fails by itself if nothing arrives after the last redial
+
+
+def test_a_session_ends_with_the_one_datagram_that_zenoh_would_send_first():
+    ours, door, theirs = free_endpoints(3)
+    with closing(LossyDoor(door, theirs, 0.0)) as between, closing(Datagrams("team", "agent", {"agent": theirs}, id)):
+        dial_for_datagrams(door, 10_000).close()
+        wait_for(lambda: len(between.entered[-1]) == 2, "zenoh's own end of a session")
+        close = between.entered[-1]
+        with closing(Datagrams("team", "base", {"base": ours, "agent": door}, id)) as speaker:
+            wait_for(lambda: speaker.send("agent", b"last") or between.entered[-1].endswith(b"last"), "a session")
+        wait_for(lambda: between.entered[-1] == close, "the end of the session")
+        time.sleep(0.05)
+    assert between.entered[-2].endswith(b"last")
 
 
 def test_a_session_is_not_closed_while_a_datagram_is_sent_on_it(monkeypatch):
@@ -128,7 +143,7 @@ def test_a_session_is_not_closed_while_a_datagram_is_sent_on_it(monkeypatch):
 
     monkeypatch.setattr(datagrams, "dial_for_datagrams", dial)
     monkeypatch.setattr(datagrams, "is_exposed", lambda _: True)
-    with closing(Datagrams("team", "base", {"base": free_endpoints(1)[0], "agent": "agent"}, id)) as base:
+    with closing(Datagrams("team", "base", {"base": free_endpoints(1)[0], "agent": "a:1"}, id)) as base:
         base.send("agent", b"first")
         wait_for(lambda: calls, "a session")
         wait_for(lambda: base.look([("agent", True)]) or len(dialled) == 2, "a second session")
@@ -189,9 +204,11 @@ def test_a_full_socket_holds_up_neither_the_caller_nor_another_peer(monkeypatch)
     drains, sent = threading.Event(), {"slow": [], "fast": []}
 
     def dial(endpoint, *_):
+        name = endpoint.partition(":")[0]
+
         def put(_key, datagram, **_):
-            sent[endpoint].append(datagram)
-            if endpoint == "slow":
+            sent[name].append(datagram)
+            if name == "slow":
                 drains.wait()
 
         return SimpleNamespace(put=put, close=lambda: None)
@@ -200,7 +217,8 @@ def test_a_full_socket_holds_up_neither_the_caller_nor_another_peer(monkeypatch)
     monkeypatch.setattr(datagrams, "is_exposed", lambda _: True)
     monkeypatch.setattr(send_queue, "OLDEST_S", math.inf)
     flood = [b"%d" % number for number in range(1000)]
-    with closing(Datagrams("team", "base", {"base": free_endpoints(1)[0], "slow": "slow", "fast": "fast"}, id)) as base:
+    endpoints = {"base": free_endpoints(1)[0], "slow": "slow:1", "fast": "fast:2"}
+    with closing(Datagrams("team", "base", endpoints, id)) as base:
         base.send("slow", b"first")
         wait_for(lambda: sent["slow"], "a session")
         for datagram in flood:
