@@ -92,7 +92,7 @@ def place(
             print_json(proposal, {"picture": str(picture)})
             return
         tell(headline, style="bold")
-        for remark in _explain(proposal, plan, opened, routers, aim):
+        for remark in _explain(proposal, plan, opened, routers, aim, has_sites=planner.has_sites):
             tell(f"  {remark}")
         tell(f"Picture  {picture}")
         if proposal.routers:
@@ -119,7 +119,13 @@ def _state_coverage(proposal: RouterProposal, whole: str) -> str:
 
 
 def _explain(
-    proposal: RouterProposal, plan: RouterPlan, opened: OpenedScenario, asked: int | None, aim: float
+    proposal: RouterProposal,
+    plan: RouterPlan,
+    opened: OpenedScenario,
+    asked: int | None,
+    aim: float,
+    *,
+    has_sites: bool,
 ) -> Iterator[str]:
     """What the coverage rests on, and where the proposal differs from what was asked."""
     from launcher.simulate.sizing.sentences import percent
@@ -134,8 +140,14 @@ def _explain(
             yield f"Without robots, it is {alone}. Floor that needs robots counts less, because they may be late."
         if building is not None and not scenario.robots.climbs:
             yield "The robots take no stairs, and are taken to stay on the storey of the base station."
-    if len(proposal.routers) < (asked or 0):
+    wanted = MOST_ROUTERS * (proposal.coverage < aim / 100.0) if asked is None else asked
+    if len(proposal.routers) < wanted and has_sites:
         yield "Further routers would add nothing, or find no position by a wall that has a link."
+    elif len(proposal.routers) < wanted:
+        yield (
+            "No position by a wall was found that is clear of doors and starts, and leaves room to pass. Choose "
+            "positions yourself, and try them with `sightline check`."
+        )
     if proposal.coverage < aim / 100.0:
         may_add = asked == plan.routers < MOST_ROUTERS
         step = "Leave out --routers to see how many it takes, or try" if may_add else "Try"

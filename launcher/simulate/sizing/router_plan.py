@@ -103,6 +103,11 @@ class RouterPlanner:
         paces = [scenario.robots.speed_m_s / one.speed_m_s for one in persons if not one.heeds]
         self._in_time = IN_TIME * min([1.0, *paces])
 
+    @property
+    def has_sites(self) -> bool:
+        """Whether the floor has any position at which a router may lie."""
+        return len(self._sites) > 1
+
     def place(self, robots: int, routers: int) -> RouterPlan:
         """The plan for so many routers, or for fewer if the others add nothing or cannot be joined."""
         plans = [*islice(self._grow(robots), routers + 1)]
@@ -154,6 +159,6 @@ class RouterPlanner:
         posts = graph.positions
         if (building := links.sight.building) is not None:
             on_storey = links.sight.space.are_on_storey(posts, building.storey_of(base))
-            posts = posts[are_reached(graph, [base]) & (on_storey | self._scenario.robots.climbs)]
+            posts = posts[are_reached(graph, [base]) & (on_storey | bool(self._scenario.robots.climbs))]
         last = links.between(posts, pulled_inside(links.sight, self._spots))
         return count_relays_between(links.between(self._sites, posts), links.matrix(posts), last, MOST_ROBOTS)

@@ -7,11 +7,13 @@ from typing import Final
 
 import numpy as np
 import shapely
+from scipy.spatial import KDTree
 
 from launcher.describe.starter.in_the_way import SWING_M, are_on_landing
-from planning.arrays import Floats
+from planning.arrays import Bools, Floats
 from planning.environment import Environment
 from planning.world.doorways import find_doors
+from planning.world.router_spots import PASSAGE_M
 
 OFF_WALL_M: Final = 0.2
 """From the wall to the middle of a router, and from there to whatever passes it."""
@@ -22,6 +24,12 @@ STEP_M: Final = 0.5
 ROUGH_M: Final = 0.15
 """A smaller bump in a scanned wall is no corner."""
 
+OFF_CORNER_M: Final = 0.15
+"""Where furniture leaves no site that is far from all corners, a router lies so far along its wall from them."""
+
+NEARBY_M: Final = 2.0
+"""A site that is far from all corners serves in place of those that it sees within this distance."""
+
 SQUARES: Final = 600
 """The floor is cut into about so many squares of at least 1 m². Each keeps one site for each way that walls face."""
 
@@ -29,7 +37,8 @@ SQUARES: Final = 600
 def find_router_sites(floor: Environment, clear_m: float, margin_m: float) -> Floats:
     """Sites (s, 2) along the walls, in whole centimetres.
 
-    None is on stairs or a landing, before a door, or near a jutting corner, round which the shortest paths lead.
+    None is on stairs or a landing, or before a door. The shortest paths lead round jutting corners, so a site is near
+    such a corner only where there is no other, and never in a narrow passage: between the cabinets of a room, say.
 
     Args:
         floor: on which robots and persons move.
@@ -39,17 +48,34 @@ def find_router_sites(floor: Environment, clear_m: float, margin_m: float) -> Fl
     off_m = max(OFF_WALL_M, margin_m + 0.05)
     area = shapely.union_all([layer.polygon for layer in floor.layers])
     sites, inward = _walk_along(area.buffer(-off_m))
-    passing = sites + (OFF_WALL_M + clear_m) * inward
-    fits = np.asarray(shapely.contains_xy(area.buffer(-clear_m), *passing.T))
-    posts = shapely.multipoints(np.vstack([_find_corners(area), find_doors(floor).middles]))
-    fits &= ~shapely.dwithin(posts, shapely.points(sites), SWING_M)
+    fits = _leave_room(area, sites, inward, clear_m)
+    off_corners_m = KDTree(_find_corners(area)).query(sites)[0]
+    fits &= off_corners_m > math.hypot(off_m, OFF_CORNER_M)
+    fits &= KDTree(find_doors(floor).middles).query(sites)[0] > SWING_M
     if floor.building is not None:
         fits &= ~floor.space.are_on_stairs(sites) & ~are_on_landing(floor.building, sites)
         fits &= (floor.space.settle_all(sites) == sites).all(axis=1)
-    sites, inward = sites[fits], inward[fits]
+    clear, cramped = (np.flatnonzero(fits & which) for which in (off_corners_m > SWING_M, off_corners_m <= SWING_M))
+    cramped = cramped[_leave_room(area, sites[cramped], inward[cramped], max(clear_m, 0.5 * PASSAGE_M))]
+    cramped = cramped[~_see_any_nearby(floor, sites[cramped], sites[clear])]
+    rows = np.concatenate([clear, cramped[np.argsort(-off_corners_m[cramped], kind="stable")]])
+    sites, inward = sites[rows], inward[rows]  # each square keeps its first
     side_m = max(1.0, math.sqrt(floor.area / SQUARES))
     squares = np.column_stack([sites // side_m, inward @ (1.0, 0.5) > 0.0])
     return sites[np.unique(squares, axis=0, return_index=True)[1]].round(2)
+
+
+def _leave_room(area: shapely.Geometry, sites: Floats, inward: Floats, radius_m: float) -> Bools:
+    """Before which sites (s, 2) a disc fits, in the directions (s, 2) away from their walls."""
+    passing = sites + (OFF_WALL_M + radius_m) * inward
+    return np.asarray(shapely.contains_xy(area.buffer(-radius_m), *passing.T))
+
+
+def _see_any_nearby(floor: Environment, sites: Floats, others: Floats) -> Bools:
+    """Which sites (s, 2) have one of the others (m, 2) in sight within :data:`NEARBY_M`."""
+    nearby = KDTree(others).query_ball_point(sites, NEARBY_M)
+    sees = [np.any(floor.line_of_sight(site, others[rows])) for site, rows in zip(sites, nearby, strict=True)]
+    return np.array(sees, dtype=np.bool_)
 
 
 def _rings_of(area: shapely.Geometry) -> list[shapely.LinearRing]:
@@ -58,14 +84,19 @@ def _rings_of(area: shapely.Geometry) -> list[shapely.LinearRing]:
 
 
 def _walk_along(area: shapely.Geometry) -> tuple[Floats, Floats]:
-    """Positions (m, 2) on the outlines of an area, and the unit vectors (m, 2) that point into it."""
-    positions, ahead = [np.empty((0, 2))], [np.empty((0, 2))]
+    """Positions (m, 2) on the outlines of an area, and the unit vectors (m, 2) that point into it.
+
+    The time is linear in the corners and the positions. Shapely would walk from the start of a ring to each position.
+    """
+    positions, ahead = [np.empty(0, np.complex128)], [np.empty(0, np.complex128)]
     for ring in _rings_of(area):
-        along_m = np.arange(0.5 * STEP_M, ring.length - 0.01, STEP_M)
-        positions.append(shapely.get_coordinates(shapely.line_interpolate_point(ring, along_m)))
-        ahead.append(shapely.get_coordinates(shapely.line_interpolate_point(ring, along_m + 0.01)) - positions[-1])
-    steps = np.vstack(ahead)
-    return np.vstack(positions), steps[:, ::-1] * (-1.0, 1.0) / np.hypot(*steps.T)[:, None]
+        corners = shapely.get_coordinates(ring) @ (1.0, 1.0j)
+        corners_m = np.concatenate([[0.0], np.abs(np.diff(corners)).cumsum()])
+        along_m = np.arange(0.5 * STEP_M, corners_m[-1] - 0.01, STEP_M)
+        positions.append(np.interp(along_m, corners_m, corners))
+        ahead.append(np.interp(along_m + 0.01, corners_m, corners) - positions[-1])
+    points, steps = np.concatenate(positions), np.concatenate(ahead)
+    return np.column_stack([points.real, points.imag]), np.column_stack([-steps.imag, steps.real]) / abs(steps)[:, None]
 
 
 def _find_corners(area: shapely.Geometry) -> Floats:

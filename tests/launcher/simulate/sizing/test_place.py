@@ -18,7 +18,7 @@ from launcher.describe.starter.first_scenario import open_scenario
 from launcher.simulate.sizing.reach import ChainReach
 from launcher.simulate.sizing.router_facts import state_proposal
 from launcher.simulate.sizing.router_plan import RouterPlan
-from launcher.simulate.sizing.router_sites import find_router_sites
+from launcher.simulate.sizing.router_sites import _walk_along, find_router_sites
 from planning.environment import Environment
 from tests.yardstick.without_robots import true_radio
 
@@ -63,6 +63,35 @@ def test_sites_lie_by_a_wall_and_neither_at_a_door_nor_in_a_narrow_passage():
     assert shapely.contains_xy(floor, *sites.T).all() and set(sites[:, 0] // 6) == set(range(6))
     assert shapely.distance(floor.boundary, shapely.points(sites)) == pytest.approx(0.2, abs=0.01)
     assert shapely.distance(shapely.MultiPoint(DOORS), shapely.points(sites)).min() > 1.0
+
+
+def test_the_walk_along_the_walls_agrees_with_shapely():
+    area = shapely.orient_polygons(ROOMS.buffer(-0.2) - shapely.Point(3, 3).buffer(1.0))
+    expected = [
+        ring.interpolate(m) for ring in shapely.get_rings(area) for m in np.arange(0.25, ring.length - 0.01, 0.5)
+    ]
+    positions, inward = _walk_along(area)
+    assert positions == pytest.approx(shapely.get_coordinates(expected))
+    assert shapely.contains_xy(area, *(positions + 1e-4 * inward).T).all()
+
+
+@pytest.mark.long
+def test_routers_lie_by_the_cabinets_that_line_all_walls():
+    cabinets = [shapely.box(x, y, x + 0.8, y + 0.4) for x in np.arange(0.5, 10.0, 1.5) for y in (0.0, 5.6)]
+    cabinets += [shapely.box(x, y, x + 0.4, y + 0.8) for x in (0.0, 11.5) for y in (1.1, 2.6, 4.1)]
+    floor = (ROOMS & shapely.box(0, 0, 11.9, 6)) - shapely.union_all(cabinets)
+    Path("rooms.json").write_text(json.dumps({"outer": floor.exterior.coords[:-1]}))
+    proposal = run("place rooms.json --base 2,1.5 --json")
+    routers = shapely.points([one["position"] for one in proposal["routers"]])
+    assert proposal["coverage"] >= 0.95 and len(routers) == 1
+    assert shapely.distance(floor.boundary, routers).max() < 0.3
+    assert shapely.distance(shapely.Point(DOORS[0]), routers).min() > 1.0
+
+
+@pytest.mark.long
+def test_place_says_that_a_tiny_room_has_no_position_for_a_router():
+    Path("rooms.json").write_text(json.dumps({"outer": shapely.box(0, 0, 2.4, 2.4).exterior.coords[:-1]}))
+    assert "No position by a wall was found" in run("place rooms.json --base 1.2,1.2 --routers 1")
 
 
 @pytest.mark.long
