@@ -160,7 +160,7 @@ class OdometryCheck:
         # At a steady speed all delays fit alike, and only a pose that stands still is evidence.
         frozen_m = ((due - shown) * (shown < LEAST_SHARE * due))[:, 0].max() - body.pose_error_m
         speed_m_s = self._log.fastest_m_s(now_s, body.dynamics.brake_m_s2, body.late_s)
-        return max(lacks_m, float(frozen_m)) + lacks_rad * (body.radius_m + body.stopping_m(speed_m_s))
+        return float(max(lacks_m, frozen_m) + lacks_rad * (body.radius_m + body.stopping_m(speed_m_s)))
 
     def _wait(self, now_s: float) -> None:
         due_s = self._moved_s + self._log.body.late_s + STILL_S
