@@ -1,4 +1,4 @@
-"""Campaign: a Unitree Go2 with its own lidar, and with an added one. It prints the table of docs/fleets.md.
+"""Campaign: a Unitree Go2 with its own lidar, and with an added one.
 
     python -m tests.campaigns.keeping_up go2
 
