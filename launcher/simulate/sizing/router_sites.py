@@ -49,7 +49,7 @@ def find_router_sites(floor: Environment, clear_m: float, margin_m: float) -> Fl
     area = shapely.union_all([layer.polygon for layer in floor.layers])
     sites, inward = _walk_along(area.buffer(-off_m))
     fits = _leave_room(area, sites, inward, clear_m)
-    off_corners_m = KDTree(_find_corners(area)).query(sites)[0]
+    off_corners_m = np.asarray(KDTree(_find_corners(area)).query(sites)[0])
     fits &= off_corners_m > math.hypot(off_m, OFF_CORNER_M)
     fits &= KDTree(find_doors(floor).middles).query(sites)[0] > SWING_M
     if floor.building is not None:
@@ -62,13 +62,13 @@ def find_router_sites(floor: Environment, clear_m: float, margin_m: float) -> Fl
     sites, inward = sites[rows], inward[rows]  # each square keeps its first
     side_m = max(1.0, math.sqrt(floor.area / SQUARES))
     squares = np.column_stack([sites // side_m, inward @ (1.0, 0.5) > 0.0])
-    return sites[np.unique(squares, axis=0, return_index=True)[1]].round(2)
+    return np.asarray(sites[np.unique(squares, axis=0, return_index=True)[1]].round(2))
 
 
 def _leave_room(area: shapely.Geometry, sites: Floats, inward: Floats, radius_m: float) -> Bools:
     """Before which sites (s, 2) a disc fits, in the directions (s, 2) away from their walls."""
     passing = sites + (OFF_WALL_M + radius_m) * inward
-    return np.asarray(shapely.contains_xy(area.buffer(-radius_m), *passing.T))
+    return np.asarray(shapely.contains_xy(shapely.buffer(area, -radius_m, quad_segs=16), *passing.T))
 
 
 def _see_any_nearby(floor: Environment, sites: Floats, others: Floats) -> Bools:

@@ -13,6 +13,7 @@ import numpy as np
 import scipy  # loads ndimage when it is first used, and drawings on white paper need none
 import shapely
 from PIL import Image
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Bools, Bytes
 from planning.map_files.grid_image import SAVED_AS_UNEXPLORED, GridCells
@@ -74,7 +75,7 @@ def is_laser_map(picture: Image.Image) -> bool:
     unexplored = _broad((greys >= ground - _ALIKE) & (greys <= ground + _ALIKE), _BROAD)
     frontier = floor & scipy.ndimage.binary_dilation(unexplored, iterations=2, mask=greys >= ground - _ALIKE)
     if np.count_nonzero(frontier) >= _BROAD:
-        return not _is_page(frontier, np.count_nonzero(~unexplored))
+        return not _is_page(frontier, int(np.count_nonzero(~unexplored)))
     cores = unexplored | _broad(~white & (greys >= GROUNDS.start), _CORE)
     return bool((cores & scipy.ndimage.binary_fill_holes(floor)).any())
 
@@ -90,13 +91,13 @@ def read_laser_cells(picture: Image.Image) -> tuple[GridCells, str]:
     return GridCells(free, unexplored), f"white is floor, grey {ground} is unexplored, and darker cells are walls"
 
 
-def measure_floor(cells: GridCells) -> shapely.Geometry:
+def measure_floor(cells: GridCells) -> BaseGeometry:
     """The convex hull of the largest piece of floor; in cells."""
     floor = _largest(cells.free)
     rows = np.flatnonzero(floor.any(axis=1))
     firsts, ends = floor[rows].argmax(axis=1), floor.shape[1] - floor[rows, ::-1].argmax(axis=1)
     corners = [np.column_stack([columns, rows + above]) for columns in (firsts, ends) for above in (0, 1)]
-    return shapely.multipoints(np.vstack(corners)).convex_hull
+    return shapely.MultiPoint(np.vstack(corners)).convex_hull
 
 
 def _find_ground(greys: Bytes) -> tuple[int, float]:
@@ -123,5 +124,5 @@ def _largest(cells: Bools) -> Bools:
 
 def _is_page(edge: Bools, pixels: int) -> bool:
     """Whether the edge (h, w) at which white meets grey is that of a sheet of paper of so many pixels."""
-    hull = shapely.multipoints(np.argwhere(edge)).convex_hull
+    hull = shapely.MultiPoint(np.argwhere(edge)).convex_hull
     return bool(abs(hull.area - pixels) < _PAGE * pixels and np.count_nonzero(edge) > 0.5 * hull.length)
