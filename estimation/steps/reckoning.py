@@ -1,0 +1,127 @@
+"""Dead reckoning: adds steps up to a path in the sensor's own frame.
+
+That frame begins at the first reading. With a compass its y axis points north, and else its direction is unknown. Each
+mark of the path holds totals, so any two marks tell what has happened between them, whatever is missing in between.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from estimation.steps.step import Step, Strides
+
+STEP_S: Final = 0.6
+"""The first step after a rest has taken so long."""
+
+RESTS_S: Final = 1.0
+"""A person who has made no step for so long stands."""
+
+MARKED_S: Final = 0.25
+"""A person who stands gets a mark so often, and for so long ago: they may have begun their next step since."""
+
+GAP_S: Final = 0.5
+"""A shorter gap in the readings hides no more than one step."""
+
+COMPASS_STEPS: Final = 40
+"""The compass corrects the gyroscope over so many steps. Steel disturbs it for some metres at a time."""
+
+COMPASS_RAD: Final = 0.5
+"""No single reading of the compass counts as farther off."""
+
+PACE_M_S: Final = 0.7
+"""When a path is thinned, a second without readings counts as so many metres."""
+
+
+class Mark(NamedTuple):
+    """A point of the reckoned path."""
+
+    time_s: float
+    x_m: float
+    y_m: float
+    grips: int = 0
+    """How often the direction of the frame has become uncertain: the sensor was tilted, or its readings paused."""
+    dark_s: float = 0.0
+    """For how long the sensor has given no readings, in all."""
+
+
+class DeadReckoning:
+    """Adds up the steps of one person from a time on."""
+
+    def __init__(self, begun_s: float) -> None:
+        self._last, self._read_s = Mark(begun_s, 0.0, 0.0), begun_s
+        self._north_rad, self._compassed = 0.0, 0
+        """What turns a heading by the gyroscope into one by the compass, and the number of steps that it rests on."""
+        self._stepped_s = -math.inf
+        self.count = 0
+        """The number of steps so far."""
+
+    @property
+    def has_north(self) -> bool:
+        """Whether a compass has set the direction of the frame."""
+        return self._compassed > 0
+
+    @property
+    def stands(self) -> bool:
+        """Whether the person has made no step for a good while."""
+        return self._read_s > self._stepped_s + 2.0 * RESTS_S
+
+    def add(self, strides: Strides) -> list[Mark]:
+        """The further marks that some steps give, the oldest first."""
+        marks = self.miss(strides.since_s) if strides.since_s > self._read_s + GAP_S else []
+        for step in strides.steps:
+            if step.time_s > self._last.time_s + RESTS_S:
+                marks.append(self._mark(time_s=step.time_s - STEP_S))
+            if step.time_s > self._last.time_s:
+                marks.append(self._take(step))
+        self._read_s = max(self._read_s, strides.until_s)
+        if self._read_s > max(self._stepped_s + RESTS_S, self._last.time_s + 2.0 * MARKED_S):
+            marks.append(self._mark(time_s=self._read_s - MARKED_S))
+        return marks
+
+    def miss(self, until_s: float) -> list[Mark]:
+        """The further marks if the sensor has given no readings up to a time."""
+        if until_s <= self._read_s:
+            return []
+        last, self._read_s, self._compassed = self._last, until_s, 0
+        return [self._mark(time_s=until_s, grips=last.grips + 1, dark_s=last.dark_s + until_s - last.time_s)]
+
+    def _take(self, step: Step) -> Mark:
+        finds_north = step.compass_rad is not None and self.count > 0 and not self._compassed
+        if step.compass_rad is not None:
+            off_rad = math.remainder(step.compass_rad - step.turned_rad - self._north_rad, math.tau)
+            off_rad = min(max(off_rad, -COMPASS_RAD), COMPASS_RAD) if self._compassed else off_rad
+            self._compassed += 1
+            self._north_rad += off_rad / min(self._compassed, COMPASS_STEPS)
+        self.count, self._stepped_s = self.count + 1, step.time_s
+        last, heading_rad = self._last, step.turned_rad + self._north_rad
+        x_m, y_m = last.x_m + step.length_m * math.cos(heading_rad), last.y_m + step.length_m * math.sin(heading_rad)
+        self._last = Mark(step.time_s, x_m, y_m, last.grips + (step.is_regripped or finds_north), last.dark_s)
+        return self._last
+
+    def _mark(self, time_s: float, grips: int | None = None, dark_s: float | None = None) -> Mark:
+        last = self._last
+        self._last = Mark(time_s, last.x_m, last.y_m, grips or last.grips, dark_s or last.dark_s)
+        return self._last
+
+
+def thin_marks(marks: Sequence[Mark], most: int, within_m: float) -> list[Mark]:
+    """The first and the last of some marks, and as few of the others as keep all within a distance of the path.
+
+    The mark that is farthest off is added first, until there are ``most``. O(n ``most``) for n marks.
+    """
+    if len(marks) <= 2:
+        return [*marks]
+    table = np.array(marks, dtype=np.float64)
+    times_s, values = table[:, 0], table[:, 1:] * (1.0, 1.0, 2.0 * within_m, PACE_M_S)
+    kept = [0, len(marks) - 1]
+    while len(kept) < most:
+        between = np.column_stack([np.interp(times_s, times_s[kept], column[kept]) for column in values.T])
+        off_m = np.linalg.norm(values - between, axis=1)
+        if off_m.max() <= within_m:
+            break
+        kept = sorted([*kept, int(off_m.argmax())])
+    return [marks[row] for row in kept]
