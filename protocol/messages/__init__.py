@@ -142,6 +142,7 @@ from protocol.messages.ranging import (
 )
 from protocol.messages.situation import (
     MOST_LIKELY,
+    MOST_WALKED,
     Alarm,
     AlarmReport,
     ChainLink,
@@ -158,6 +159,7 @@ from protocol.messages.situation import (
     NearestRadio,
     PersonContact,
     RouterStatus,
+    TrackReport,
     UnheardRobot,
 )
 from protocol.messages.tree import (
@@ -173,6 +175,7 @@ from protocol.messages.tree import (
     Topology,
     TreeProposal,
 )
+from protocol.messages.walking import MOST_MARKS, StepMark, Steps
 from protocol.messages.wire_types import (
     Connection,
     Coordinate,
@@ -206,12 +209,14 @@ __all__ = [
     "MOST_AREAS",
     "MOST_ENDED",
     "MOST_LIKELY",
+    "MOST_MARKS",
     "MOST_PART_AREAS",
     "MOST_RAYS",
     "MOST_SENT",
     "MOST_SIGNED_BYTES",
     "MOST_TAG_RANGES",
     "MOST_TILES",
+    "MOST_WALKED",
     "OPERATORS_KINDS",
     "PERIODIC_KINDS",
     "SCHEMA_VERSION",
@@ -357,12 +362,15 @@ __all__ = [
     "SilentRobot",
     "Slant",
     "State",
+    "StepMark",
+    "Steps",
     "TagRadios",
     "TagRange",
     "TagRanges",
     "Term",
     "Text",
     "Topology",
+    "TrackReport",
     "TreeMethod",
     "TreeNumber",
     "TreeProposal",

@@ -34,6 +34,7 @@ from protocol.messages import (
     ranging,
     situation,
     tree,
+    walking,
 )
 from protocol.messages.contact import Advice, LyingReport
 from protocol.messages.layers import NeedsDigits, NoLayer, in_layers, to_plane
@@ -59,7 +60,8 @@ MAXIMUM_PAYLOAD_BYTES = 1 << 20
 
 
 SUBJECTS: Final = (
-    moving, ground, acting, leading, tree, ranging, situation, operating, contact, coverage, batteries, mapping,
+    moving, ground, acting, leading, tree, ranging, walking, situation, operating, contact, coverage, batteries,
+    mapping,
 )  # fmt: skip
 """The files that define bodies, in the order of the manual."""
 

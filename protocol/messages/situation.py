@@ -33,6 +33,9 @@ from protocol.messages.wire_types import (
 MOST_LIKELY: Final = 4
 """An estimate gives the chances of so many rooms."""
 
+MOST_WALKED: Final = 24
+"""An estimate gives so many corners of the path that the person has walked."""
+
 
 class LikelyRoom(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """A room, a flight of stairs or unnamed floor where the person may be."""
@@ -60,6 +63,35 @@ class NearestRadio(msgspec.Struct, frozen=True, kw_only=True):
     """The name of the room in which that radio stands; empty if there is none."""
     age_s: Seconds = 0.0
     """How long the person has been out of contact since."""
+
+
+class TrackReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
+    """Where a person probably is, by their steps, the walls, and all that radios measure. Nothing is guaranteed."""
+
+    position: Point
+    """The likeliest position."""
+    radius_m: Extent
+    """The person is within this distance of ``position`` about 95 times in 100, as seen from above."""
+    likely: Annotated[tuple[LikelyRoom, ...], msgspec.Meta(max_length=MOST_LIKELY)] = ()
+    """The rooms or stairs where the person most probably is, the likeliest first. No chance is 1. The list is empty on
+    a single floor if no named room is likely."""
+    storey: Text = ""
+    """In a building, the name of the storey of ``position``."""
+    is_lost: bool = False
+    """True if the track is too uncertain to be of use. The order ``locate`` tells the team where the person is."""
+    age_s: Seconds = 0.0
+    """For how long the team has not known the person's steps, because they are out of contact or their phone is
+    dark."""
+    path: Annotated[tuple[Point, ...], msgspec.Meta(max_length=MOST_WALKED)] = ()
+    """The path that the person has probably walked, up to ``position``. Its oldest part is dropped in a long walk."""
+    heading_rad: Coordinate | None = None
+    """The direction in which the person last walked, counter-clockwise from the x axis; null: unknown."""
+    offset_rad: Coordinate | None = None
+    """The angle that turns a direction in the frame of the message ``steps`` into the map frame; null: unknown."""
+    stride: Annotated[float, msgspec.Meta(ge=0.1, le=10.0)] = 1.0
+    """The length of the person's steps, as a multiple of the length that the message ``steps`` assumes."""
+    stepped_s: Coordinate | None = None
+    """The time of the latest mark of ``steps`` that the team has received, by the person's clock; null: none."""
 
 
 class EstimateReport(MessageBody, frozen=True, kw_only=True, tag="estimate"):
@@ -102,6 +134,8 @@ class EstimateReport(MessageBody, frozen=True, kw_only=True, tag="estimate"):
     range 2 s ago." """
     nearest: NearestRadio | msgspec.UnsetType = msgspec.UNSET
     """The radio that hears the person best. Only a team without a ranging kit sends it, and ``center`` is then null."""
+    track: TrackReport | msgspec.UnsetType = msgspec.UNSET
+    """Where the person probably is. It is sent only for a person with ``steps``, with or without a ranging kit."""
 
 
 class ChainLink(msgspec.Struct, frozen=True, kw_only=True):
