@@ -132,6 +132,10 @@ class Person:
     """Mission times at which the person comes in, and sets off to leave."""
     tag_height_m: float | None = None
     """Of the tag that the built-in radio ranges, while the person stands. None: that radio measures along the floor."""
+    has_steps: bool = False
+    """Whether the person's device counts their steps. The team then tracks them even without a ranging kit."""
+    north_rad: float | None = None
+    """The direction of north, counter-clockwise from the map's x axis; None: unknown, so no compass tells a heading."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -34,6 +34,11 @@ class LatestRanges(NamedTuple):
     prove_sight: bool = True
     """Whether walls stop them, for all that is known."""
 
+    @property
+    def anchors(self) -> tuple[Point, ...]:
+        """Where each of the radios last was."""
+        return tuple({one.peer: one.anchor for one in self.ranges}.values())
+
 
 class Gap(NamedTuple):
     """How far, at least, the person at one time was from where a robot's body was at another."""

@@ -10,6 +10,7 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
+from agents.tracking.evidence import Walks
 from planning.arrays import Bools, Floats
 from planning.local_grid.blank_rays import BODY_M
 from planning.mapping.moved_hits import find_near
@@ -25,6 +26,11 @@ LEGS_M: Final = 0.6
 OFF_WALL_M: Final = 0.1
 """At least one leg of a walker is so far from all walls."""
 
+OVERLOOKED_S: Final = 0.12
+LEAST_WEIGHT: Final = 0.1
+"""A particle that walks over floor which a scan shows empty loses its weight to 1/e in this time, but keeps this much
+for one scan. A particle at rest keeps its weight, because a scanner may look over a person who has fallen."""
+
 
 class EmptyFloor(NamedTuple):
     """One level scan. Positions are metres in the map frame."""
@@ -35,6 +41,11 @@ class EmptyFloor(NamedTuple):
     """(h, 2)."""
     walls: Floats
     """(w, 5): those of the plan."""
+
+    def weigh(self, walks: Walks) -> Floats:
+        """As :meth:`~agents.tracking.evidence.Evidence.weigh`."""
+        is_overlooked = self.contains(walks.at(self.time_s)) & walks.velocities.any(axis=1)
+        return np.asarray(max(-walks.lasts_s / OVERLOOKED_S, math.log(LEAST_WEIGHT)) * is_overlooked)
 
     def contains(self, places: Floats) -> Bools:
         """Which positions (n, 2) have echoes from behind them close on both sides, and only walls nearby: (n,)."""

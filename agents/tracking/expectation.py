@@ -42,14 +42,14 @@ def ask_track(
     """At which corners (c, 2) a track expects the person; at all of them if it cannot tell. Metres, map frame.
 
     Args:
-        track: the latest one, if there is any.
+        track: the latest one, if there is any. One that steps have gone into cannot tell, because they may be false.
         corners: on the robot's level.
         within_m: a particle counts if it is so near to a corner.
         stairs: the building around the robot; None if no stairs are near.
         speed_m_s: the person's top speed.
         now_s: the mission time.
     """
-    if track is None or len(track.places) == 1 or now_s > track.time_s + TRACK_S:
+    if track is None or track.is_stepped or len(track.places) == 1 or now_s > track.time_s + TRACK_S:
         return np.ones(len(corners), np.bool_)
     places = track.places[::PARTICLE_STEP]
     if stairs is not None:

@@ -12,6 +12,7 @@ from typing import Final, NamedTuple
 import numpy as np
 
 from agents.team.link_margins import GOOD_DB
+from agents.tracking.evidence import Walks
 from planning.arrays import Floats
 from planning.links.link_model import LinkModel
 from planning.links.radio_links import NOTHING_DB
@@ -23,6 +24,11 @@ SPREAD_DB: Final = 10.0
 ALIKE_S: Final = 0.7
 """Readings within so short a time count as one."""
 
+ALIKE_M: Final = 6.0
+STANDING_S: Final = 20.0
+"""Where steps tell how far the person has walked, the readings of this distance count as one, or of this time. The
+error of the radio's model belongs to the place, so it repeats while the person stands."""
+
 
 class HeardSignals(NamedTuple):
     """The measured links to one person."""
@@ -31,6 +37,12 @@ class HeardSignals(NamedTuple):
     """By radio."""
     margins_db: Mapping[Point, float]
     """The position of a member, metres → the margin of its link (:mod:`agents.team.link_margins`)."""
+
+    def weigh(self, walks: Walks) -> Floats:
+        """As :meth:`~agents.tracking.evidence.Evidence.weigh`."""
+        if walks.walked_m is None:
+            return self.fit(walks.ends, walks.lasts_s)
+        return self.fit(walks.ends, ALIKE_S * (walks.walked_m / ALIKE_M + walks.lasts_s / STANDING_S))
 
     def fit(self, places: Floats, passed_s: float) -> Floats:
         """The log-likelihood (n,) of the readings of some seconds, for a person at each of some places (n, 2)."""

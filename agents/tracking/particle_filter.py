@@ -1,139 +1,56 @@
-"""A particle filter that tracks a person who announces nothing.
+"""The particle filter that tracks a person who announces nothing.
 
 The feasible set holds all that is possible. Where anchors stand in line, as they do in a corridor, it is long or has a
-mirror image, and its middle jumps. People keep their heading, and their radio answers the peers that see them. Most are
-on a shortest path to somewhere, so they turn sharply round a door post. That tells the likely positions from the
-possible ones, and goes on for some seconds when nobody ranges the person.
+mirror image, and its middle jumps. The filter tells the likely positions from the possible ones, and needs no set.
 
-A worn tag answers through walls, and then reads long. Each particle then learns the bias of each radio
-(:mod:`agents.tracking.range_bias`), and silence counts only while no radio at all gets an answer. A scan takes its
-place (:mod:`agents.tracking.empty_floor`).
+From one moment to the next it does four things. It moves the particles, by the person's steps if it knows them
+(:mod:`agents.tracking.stepped_motion`), and else as people walk (:mod:`agents.tracking.free_motion`). It adds fresh
+ones (:mod:`agents.tracking.renewal`). It weighs all by a list of evidence (:mod:`agents.tracking.evidence`). And it
+resamples them.
 """
 
 from __future__ import annotations
 
-import math
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import replace
-from typing import Final, NamedTuple
+from typing import Final
 
 import numpy as np
 
 from agents.briefing import Tag
 from agents.sensing.latest_ranges import LatestRanges
 from agents.sensing.target_set import TargetSet
+from agents.tracking import renewal
 from agents.tracking.empty_floor import EmptyFloor
+from agents.tracking.evidence import Allowed, Fix, Moment, Walks
+from agents.tracking.free_motion import FreeMotion
 from agents.tracking.heard_signals import HeardSignals
-from agents.tracking.range_bias import chance_of_answer, fit_range
-from agents.tracking.track import ParticleTrack, RadioBias
-from planning.arrays import Bools, Floats
-from planning.building_limits import STAIRS_M_S
+from agents.tracking.range_evidence import RangingModel
+from agents.tracking.renewal import FRESH, STALE_S, LostTag
+from agents.tracking.stepped_motion import SteppedMotion, Walked, draw_strides
+from agents.tracking.track import PARTICLES, Gait, ParticleTrack, RadioBias
+from agents.tracking.walked_path import extend_trails
+from planning.arrays import Bools, Floats, Ints
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
 from planning.links.link_model import LinkModel
 from planning.paths.geodesic_table import GeodesicTable
-from planning.paths.walking_on import walk_on
-from planning.space import Space
+from protocol.messages import Point
 
-PARTICLES: Final = 400
+STEPPED_PARTICLES: Final = 1500
+"""Of a track with a gait. Each has a stride and an offset besides its position, so more are needed."""
 
-FRESH: Final = 40
-"""Number of particles drawn afresh from the feasible set at each step, so that a wrong estimate does not last."""
+TEMPER: Final = 0.5
+"""These particles are drawn by their weights to this power, and keep the rest as their weight."""
 
-FRESH_WEIGHT: Final = 1e-3
-"""Weight of a fresh particle, relative to the other particles."""
-
-FRESH_M: Final = 3.0
-"""The weight of a fresh particle halves at this distance from the mean of the others. Otherwise a particle behind some
-far wall would explain any silence best."""
-
-LOST_WEIGHT: Final = 0.05
-"""Weight of a fresh particle, near or far, while a worn tag answers nobody. A lighter one would never be drawn."""
-
-FOUND_WEIGHT_PER_S: Final = 10.0
-"""The same for each second of a step, while a single radio has found a lost tag again. Its ring passes several rooms,
-and the particles would keep to the one that they happened to be in."""
-
-BASELINE_M: Final = 4.0
-"""A single radio that has moved so far since then has told as much as two."""
-
-STALE_S: Final = 3.0
-"""An estimate that is older than this is dropped."""
-
-VEERS_RAD: Final = 0.25
-"""Standard deviation of a particle's change of heading within a second."""
-
-SWAYS_M: Final = 0.1
-"""Standard deviation of the noise that is added to a particle's position within a second."""
-
-CHANGES_S: Final = 2.0
-"""Mean time until a particle stops, sets off or turns sharply. People do so less often, but some particle has to."""
-
-CHANGE_WEIGHT: Final = 0.4
-"""Weight of a particle that has just stopped, set off or turned sharply."""
-
-PURPOSEFUL: Final = 0.85
-"""Share of the particles that look for a goal ahead at each step. The others, and those that find none, go straight
-on."""
-
-GOALS: Final = 5
-"""Number of random goals that such a particle tries."""
-
-INSISTENCE: Final = 5.0
-"""A particle takes a goal straight ahead e to this power times as often as one at right angles."""
+WAITS_S: Final = 60.0
+"""Mean time for which a person stays at their start while their phone has yet to give readings."""
 
 MOMENTS: Final = 5
-"""Number of positions on the track of a particle during a step."""
+"""Number of positions on the walk of a particle that moves freely."""
 
 INSTANT_S: Final = 1e-3
-"""Shortest duration of a step."""
-
-UNLIKELY: Final = 0.01
-"""Likelihood of a range that is far off, and of an answer through a wall."""
-
-LOST: Final = 0.1
-"""Likelihood that a peer in sight gets no answer once. All that get none twice count as one: they may well have a
-common cause."""
-
-OVERDUE: Final = 1.3
-"""A peer's next range is missing after so many periods."""
-
-FAR_OFF: Final = 5.0
-"""The likelihood ``UNLIKELY`` halves for a range that is off by this many standard deviations. Otherwise no wrong
-estimate would be worse than another."""
-
-DOUBT_S: Final = 0.7
-"""A position from which a worn tag should answer loses its weight to 1/e in so long a silence. One missing answer says
-little, since what hides a tag lasts."""
-
-ANSWERED_S: Final = 2.0 * DOUBT_S
-"""The answers of so long a time count as one. That a far tag answers at all says that it is probably in sight."""
-
-OVERLOOKED_S: Final = 0.12
-"""A particle that walks over floor which a scan shows empty loses its weight to 1/e in this time, but keeps at least
-``LOST`` for one scan. A particle at rest keeps its weight, because a scanner may look over a person who has fallen."""
-
-LEAST_SCATTER_M: Final = 0.1
-"""Ranges count as no better than this: so few particles cannot follow them."""
-
-
-class _Tracks(NamedTuple):
-    """The tracks of n particles during a step."""
-
-    places: Floats
-    """(n, t, 2) float, metres, at even times."""
-    since_s: float
-    lasts_s: float
-    space: Space
-
-    def at(self, time_s: float) -> Floats:
-        """The positions (n, 2) at a time, or at the end of the step that is nearer to it."""
-        moment = min(max((time_s - self.since_s) / self.lasts_s, 0.0), 1.0) * (MOMENTS - 1)
-        first = min(int(moment), MOMENTS - 2)
-        before, after = self.places[:, first], self.places[:, first + 1]
-        if self.space.building is not None:
-            return self.space.between(before, after, moment - first)
-        return np.asarray((first + 1 - moment) * before + (moment - first) * after)
+"""Shortest time from one moment to the next."""
 
 
 class ParticleFilter:
@@ -155,9 +72,32 @@ class ParticleFilter:
         period_s: float,
         tag: Tag | None = None,
     ) -> None:
-        self._links, self._tag = LinkModel.of(links), tag
-        self._space = self._links.sight.space
-        self._environment, self._goals, self._speed_m_s, self._period_s = self._links.sight, goals, speed_m_s, period_s
+        self.ranging = RangingModel(LinkModel.of(links), period_s, tag)
+        """Makes evidence of ranges on this map."""
+        floor, self._room, self._anywhere = self.ranging.links.sight, goals.geodesics.environment, goals.places
+        self._space, self._speed_m_s = floor.space, speed_m_s
+        self._free, self._stepped = FreeMotion(floor, goals, speed_m_s), SteppedMotion(self._room)
+
+    def advance(self, before: ParticleTrack | None, moment: Moment, walked: Walked | None = None) -> ParticleTrack:
+        """The track at the next moment.
+
+        Args:
+            before: the last track; None: there is none, and the moment has a feasible set.
+            moment: what was measured since then.
+            walked: what the person's steps tell of that time. It is needed just if the track has a gait.
+
+        Complexity: O(n r) for n particles and r ranges, O(n) lines of sight for each peer, and O(n) shortest paths.
+        """
+        chance = _chance_at(moment.time_s)
+        if before is not None and before.gait is not None:
+            return self._advance_gait(before, before.gait, moment, walked or Walked(None), chance)
+        is_stepped = before is not None and before.is_stepped
+        if fix := next((one for one in moment.evidence if isinstance(one, Fix)), None):
+            return replace(self.on_floor(fix.seen), is_stepped=is_stepped)
+        if before is None or not (is_stepped or 0.0 <= moment.time_s - before.time_s <= STALE_S):
+            assert moment.region is not None
+            before = self._draw(moment.region, PARTICLES, chance)
+        return self._advance_freely(before, moment, chance)
 
     def follow(
         self,
@@ -169,7 +109,7 @@ class ParticleFilter:
         signals: HeardSignals | None = None,
         empty: EmptyFloor | None = None,
     ) -> ParticleTrack:
-        """The estimate at the time of a feasible set.
+        """:meth:`advance` to the time of a feasible set, for a person without steps.
 
         Args:
             before: the last estimate; None: there is none.
@@ -179,168 +119,131 @@ class ParticleFilter:
             allows: says which of some positions (n, 2) agree with a barometer, and with the feasible set.
             signals: how well the members hear the person's radio.
             empty: what a recent scan shows.
-
-        Complexity: O(n r) for n particles and r ranges, O(n) lines of sight for each peer, and O(n) shortest paths.
         """
-        now_s = target.time_s
-        chance = np.random.default_rng(abs(round(1e3 * now_s)))
-        if before is None or not 0.0 <= now_s - before.time_s <= STALE_S:
-            before = self._draw(target, PARTICLES, chance)
-        times_s = np.linspace(0.0, max(now_s - before.time_s, INSTANT_S), MOMENTS)
-        tracks, velocities, weights = self._move(before, times_s, chance)
-        fresh = self._draw(target, FRESH, chance)
-        came = fresh.places[:, None] - times_s[::-1, None] * fresh.velocities[:, None]
-        tracks, velocities = np.concatenate([tracks, came]), np.concatenate([velocities, fresh.velocities])
-        x, y = self._space.mean(before.places).tolist()
-        off_m = np.hypot(*(self._space.as_seen_from((x, y), fresh.places) - (x, y)).T)
-        fit = np.log(np.concatenate([weights, FRESH_WEIGHT / (1.0 + (off_m / FRESH_M) ** 4)]))
-        moved = _Tracks(tracks, before.time_s, times_s[-1], self._space)
-        biases = {peer: one.with_fresh(FRESH) for peer, one in before.biases.items()}
-        was_lost, found_from = before.was_lost, before.found_from
-        if self._tag is None:
-            fit += self._fit_ranges(moved, heard) + self._fit_silence(moved, heard, silent)
-        elif heard.ranges:
-            level = {one.peer: one.anchor for one in heard.ranges if self._space.share_level(one.anchor, (x, y))}
-            was_lost = was_lost and len(level) < 2  # a range through a ceiling tells no room
-            if was_lost and level:
-                (anchor,) = level.values()
-                found_from = found_from if found_from and self._space.share_level(found_from, anchor) else anchor
-                was_lost = math.dist(found_from, anchor) < BASELINE_M
-            if was_lost:
-                fit[-FRESH:] = math.log(FOUND_WEIGHT_PER_S * moved.lasts_s)
-            fit += self._fit_biased(self._tag, moved, velocities, heard, biases)
-        else:
-            fit[-FRESH:], was_lost = math.log(LOST_WEIGHT), was_lost or now_s > target.newest_s + STALE_S
-            fit += self._fit_silent_tag(moved, silent)
-        if signals is not None:
-            fit += signals.fit(tracks[:, -1], moved.lasts_s)
-        if empty is not None:
-            is_overlooked = empty.contains(moved.at(empty.time_s)) & velocities.any(axis=1)
-            fit += max(-moved.lasts_s / OVERLOOKED_S, math.log(LOST)) * is_overlooked
-        if allows is not None:
-            fit += math.log(UNLIKELY) * ~allows(tracks[:, -1])
-        total = np.cumsum(np.exp(fit - fit.max()))
-        kept = np.searchsorted(total, (np.arange(PARTICLES) + 0.5) * total[-1] / PARTICLES)
-        biases = {peer: one.of_rows(kept) for peer, one in biases.items() if one.time_s > now_s - STALE_S}
-        found_from = found_from if was_lost and now_s <= target.newest_s + STALE_S else None
-        return ParticleTrack(
-            now_s, tracks[kept, -1], velocities[kept], biases=biases, was_lost=was_lost, found_from=found_from
-        )
+        others = [one for one in (signals, empty, allows and Allowed(allows)) if one is not None]
+        evidence = [*self.ranging.list_evidence(heard, silent), *others]
+        return self.advance(before, Moment(target.time_s, evidence, target, heard.anchors))
 
     def begin(self, target: TargetSet) -> ParticleTrack:
         """The estimate at the time of a feasible set if nothing else is known."""
-        return self._draw(target, PARTICLES, np.random.default_rng(abs(round(1e3 * target.time_s))))
+        return self._draw(target, PARTICLES, _chance_at(target.time_s))
+
+    def begin_at(self, position: Point | None, spread_m: float, time_s: float) -> ParticleTrack:
+        """A track with a gait, of a person whose stride and heading are unknown.
+
+        Args:
+            position: where they are, metres; None: anywhere.
+            spread_m: the standard deviation of its error along each axis. The error leads through no wall.
+            time_s: the mission time.
+        """
+        number, chance = STEPPED_PARTICLES, _chance_at(time_s)
+        middles = self._anywhere[chance.integers(len(self._anywhere), size=number)]
+        middles = middles if position is None else pulled_inside(self._room, position).repeat(number, axis=0)
+        places = middles + chance.normal(0.0, spread_m, (number, 2))
+        for _ in range(4):
+            hidden = ~np.asarray(self._room.line_of_sight(middles, places))
+            places[hidden] = 0.5 * (places[hidden] + middles[hidden])
+        places = pulled_inside(self._room, places)
+        gait = Gait(
+            np.zeros(number), draw_strides(number, chance), np.zeros(number), places[:, None], is_regripped=True
+        )
+        return ParticleTrack(time_s, places, np.zeros((number, 2)), gait=gait, is_stepped=True)
+
+    def thin(self, track: ParticleTrack) -> ParticleTrack:
+        """Equally likely particles that stand for those of a track with a gait."""
+        assert track.gait is not None
+        rows = _resample(track.gait.weights, PARTICLES, 0.5)
+        velocities = track.velocities[rows]
+        velocities /= np.maximum(np.hypot(*velocities.T) / self._speed_m_s, 1.0)[:, None]
+        biases = _keep_biases(track.biases.items(), rows, track.time_s)
+        return ParticleTrack(track.time_s, track.places[rows], velocities, biases=biases, is_stepped=True)
 
     def on_floor(self, track: ParticleTrack) -> ParticleTrack:
         """A track with each particle at the nearest position from which the person can walk on."""
-        return replace(track, places=pulled_inside(self._goals.geodesics.environment, track.places))
+        return replace(track, places=pulled_inside(self._room, track.places))
 
     def _draw(self, target: TargetSet, number: int, chance: np.random.Generator) -> ParticleTrack:
         places = np.array(target.samples)[chance.integers(len(target.samples), size=number)]
-        return ParticleTrack(target.time_s, places, self._change(np.zeros((number, 2)), chance))
+        return ParticleTrack(target.time_s, places, self._free.change(np.zeros((number, 2)), chance))
 
-    def _change(self, velocities: Floats, chance: np.random.Generator) -> Floats:
-        """New velocities: a third stand, half are at full speed. A moving particle seldom turns right round."""
-        number, stood = len(velocities), ~velocities.any(axis=1)
-        speeds = self._speed_m_s * np.clip(chance.uniform(-2.0, 4.0, number), 0.0, 1.0)
-        turns = np.where(stood, chance.uniform(-np.pi, np.pi, number), chance.normal(0.0, 1.2, number))
-        return _turned(velocities, turns, speeds)
+    def _advance_freely(self, before: ParticleTrack, moment: Moment, chance: np.random.Generator) -> ParticleTrack:
+        times_s = np.linspace(0.0, max(moment.time_s - before.time_s, INSTANT_S), MOMENTS)
+        tracks, velocities, weights = self._free.move(before, times_s, chance)
+        lost = LostTag(was_lost=False, found_from=None)
+        # Without ranges, the set of a person with steps has grown far beyond what is likely.
+        if moment.region is not None and (moment.anchors or not before.is_stepped):
+            fresh, (x, y) = self._draw(moment.region, FRESH, chance), self._space.mean(before.places).tolist()
+            if self.ranging.tag is not None and not before.is_stepped:
+                lost = renewal.follow_tag(before, moment, (x, y), times_s[-1], self._space)
+            came = fresh.places[:, None] - times_s[::-1, None] * fresh.velocities[:, None]
+            tracks, velocities = np.concatenate([tracks, came]), np.concatenate([velocities, fresh.velocities])
+            usual = renewal.weigh_fresh(fresh.places, (x, y), self._space)
+            weights = np.concatenate([weights, usual if lost.weight is None else np.full(FRESH, lost.weight)])
+        walks = self._list_walks(before, tracks, velocities, times_s[-1])
+        fit = np.log(weights) + _weigh(walks, moment)
+        kept = _resample(np.exp(fit - fit.max()), PARTICLES, 0.5)
+        return ParticleTrack(
+            moment.time_s, walks.ends[kept], velocities[kept], was_lost=lost.was_lost, found_from=lost.found_from,
+            biases=_keep_biases(walks.biases.items(), kept, moment.time_s), is_stepped=before.is_stepped,
+        )  # fmt: skip
 
-    def _move(
-        self, before: ParticleTrack, times_s: Floats, chance: np.random.Generator
-    ) -> tuple[Floats, Floats, Floats]:
-        """The positions (n, t, 2) of the particles at these times, their final velocities, and their weights."""
-        passed_s, number, paths = times_s[-1], len(before.places), self._goals.geodesics
-        veers = chance.normal(0.0, VEERS_RAD * math.sqrt(passed_s), number)
-        velocities = _turned(before.velocities, veers, np.hypot(*before.velocities.T))
-        changes = chance.random(number) < -math.expm1(-passed_s / CHANGES_S)
-        velocities[changes] = self._change(velocities[changes], chance)
-        paces = self._find_paces(before.places)
-        velocities *= paces
-        tracks = before.places[:, None] + times_s[:, None] * velocities[:, None]
-        straight_on = self._environment.line_of_sight(before.places, tracks[:, -1])
+    def _advance_gait(
+        self, before: ParticleTrack, gait: Gait, moment: Moment, walked: Walked, chance: np.random.Generator
+    ) -> ParticleTrack:
+        lasts_s, weights, walked_m = max(moment.time_s - before.time_s, INSTANT_S), gait.weights, None
+        if walked.path_m is None:
+            tracks, velocities, changed = self._free.move(before, np.linspace(0.0, lasts_s, MOMENTS), chance)
+            by_walls = np.zeros(len(tracks))
+            if not gait.headings_rad:  # a person may well wait at their start until their phone is ready
+                waits = (gait.trails[:, 0] == before.places).all(axis=1) & (
+                    chance.random(len(tracks)) > lasts_s / WAITS_S
+                )
+                tracks[waits], velocities[waits], changed[waits] = before.places[waits, None], 0.0, 1.0
+            gait = replace(gait, log_weights=gait.log_weights + np.log(changed), is_regripped=True)
+        else:
+            tracks, velocities, by_walls, gait = self._stepped.move(before, gait, walked, lasts_s, chance)
+            walked_m = float(np.hypot(*np.diff(walked.path_m, axis=0).T).sum())
+        anywhere = np.array(moment.region.samples) if moment.region and moment.anchors else self._anywhere
+        fresh, doubters = renewal.draw_doubters(tracks[:, -1], gait, anywhere, self._room, walked.ahead_rad, chance)
+        tracks = np.concatenate([tracks, fresh[:, None].repeat(tracks.shape[1], axis=1)])
+        walks = self._list_walks(before, tracks, np.concatenate([velocities, np.zeros_like(fresh)]), lasts_s, walked_m)
+        by_evidence = _weigh(walks, moment)
+        doubt = renewal.update_doubt(gait.doubt, weights, by_walls, by_evidence, walked_m or 0.0, lasts_s)
+        fit = np.concatenate([gait.log_weights + by_walls, doubters.log_weights]) + by_evidence
+        fit -= fit.max()
+        gait = replace(
+            gait, offsets_rad=np.concatenate([gait.offsets_rad, doubters.offsets_rad]), doubt=doubt,
+            strides=np.concatenate([gait.strides, doubters.strides]), log_weights=(1.0 - TEMPER) * fit,
+            trails=np.concatenate([gait.trails, doubters.trails]),
+        )  # fmt: skip
+        kept = _resample(np.exp(TEMPER * fit), STEPPED_PARTICLES, chance.random())
+        places, trailed_m = walks.ends[kept], lasts_s * self._speed_m_s if walked_m is None else walked_m
+        return ParticleTrack(
+            moment.time_s, places, walks.velocities[kept], gait=extend_trails(gait.of_rows(kept), places, trailed_m),
+            biases=_keep_biases(walks.biases.items(), kept, moment.time_s), is_stepped=True,
+        )  # fmt: skip
 
-        goals = chance.integers(len(self._goals.places), size=(number, GOALS))
-        least = 1.0 - chance.exponential(1.0 / INSISTENCE, (number, GOALS))
-        tries = GOALS * (chance.random(number) < PURPOSEFUL)
-        found = walk_on(
-            tracks,
-            velocities,
-            goals,
-            least,
-            tries,
-            times_s,
-            self._goals.onward,
-            paths.environment.triangles,
-            paths.paths,
-        )
-        velocities /= paces
-        stopped = np.logical_not(found | straight_on)
-        tracks[stopped] = before.places[stopped, None]
-        velocities[stopped] = self._change(velocities[stopped], chance)
-
-        sways = chance.normal(0.0, SWAYS_M * math.sqrt(passed_s), (number, 2))
-        # Nearer to a wall than the person's radius, a particle would find no path any more.
-        sways[~paths.environment.line_of_sight(tracks[:, -1], tracks[:, -1] + sways)] = 0.0
-        tracks += times_s[:, None] / passed_s * sways[:, None]
-        tracks[:, -1] = self._space.settle_all(tracks[:, -1])
-        return tracks, velocities, np.where(changes | stopped, CHANGE_WEIGHT, 1.0)
-
-    def _find_paces(self, places: Floats) -> Floats:
-        """The share (n, 1) of its speed that each particle has where it is: on stairs, people are slower."""
-        return np.where(self._space.are_on_steps(places), min(STAIRS_M_S / self._speed_m_s, 1.0), 1.0)[:, None]
-
-    def _fit_ranges(self, tracks: _Tracks, heard: LatestRanges) -> Floats:
-        """The logarithm of how likely the ranges during a step are for each particle: (n,)."""
-        fit = np.zeros(len(tracks.places))
-        new = [one for one in heard.ranges if one.time_s > tracks.since_s]
-        last = {one.peer: one for one in new}
-        for one in new:
-            then = tracks.at(one.time_s)
-            lengths_m = np.hypot(*(self._space.as_seen_from(one.anchor, then) - one.anchor).T)
-            off = (lengths_m - one.range_m) / max(0.5 * one.bound_m, LEAST_SCATTER_M)
-            fit += np.log(np.exp(-0.5 * off**2) + UNLIKELY / (1.0 + (off / FAR_OFF) ** 2))
-            if heard.prove_sight and one is last[one.peer]:
-                fit += math.log(UNLIKELY) * ~self._environment.sees(np.array(one.anchor), then)
-        return fit
-
-    def _fit_biased(
-        self, tag: Tag, tracks: _Tracks, velocities: Floats, heard: LatestRanges, biases: dict[str, RadioBias]
-    ) -> Floats:
-        """The same for a worn tag. It brings the biases up to date."""
-        fit = np.zeros(len(tracks.places))
-        for one in heard.ranges:
-            if one.time_s > tracks.since_s:
-                then = tracks.at(one.time_s)
-                in_sight = np.asarray(self._environment.sees(np.array(one.anchor), then))
-                then = self._space.as_seen_from(one.anchor, then)
-                likelihood, biases[one.peer] = fit_range(tag, one, then, velocities, in_sight, biases.get(one.peer))
-                fit += likelihood
-                if self._space.building is None:  # that chance knows no ceilings or stairwells
-                    answers = chance_of_answer(np.hypot(*(then - one.anchor).T), in_sight)
-                    fit += np.log(answers) * self._period_s / ANSWERED_S
-        return fit
-
-    def _fit_silent_tag(self, tracks: _Tracks, silent: Floats) -> Floats:
-        """The log-likelihood (n,) that a worn tag answers nobody. Without it, a lost track stays beside the robots."""
-        places, answers = tracks.places[:, -1], np.zeros(len(tracks.places))
-        for eye in silent:
-            in_sight = np.asarray(self._environment.sees(eye, places))
-            answers = np.maximum(answers, chance_of_answer(np.hypot(*(places - eye).T), in_sight))
-        return -answers * tracks.lasts_s / DOUBT_S
-
-    def _fit_silence(self, tracks: _Tracks, heard: LatestRanges, silent: Floats) -> Floats:
-        """The log-likelihood (n,) of the missing ranges. A first miss shows early to which side the person turned."""
-        now_s, sees = tracks.since_s + tracks.lasts_s, self._links.direct
-        asked, lost = tracks.at(now_s - 0.5 * self._period_s), np.zeros(len(tracks.places))
-        for eye in silent:
-            lost[sees(eye, asked)] = 2.0
-        for one in {one.peer: one for one in heard.ranges}.values():
-            if OVERDUE < (now_s - one.time_s) / self._period_s <= 2.0:
-                lost += sees(np.array(one.anchor), tracks.at(one.time_s + self._period_s))
-        return math.log(LOST) * lost
+    def _list_walks(
+        self, before: ParticleTrack, tracks: Floats, velocities: Floats, lasts_s: float, walked_m: float | None = None
+    ) -> Walks:
+        """The walks (n, t, 2) of a track's particles, and of fresh ones after them."""
+        biases = {peer: one.with_fresh(len(tracks) - len(before.places)) for peer, one in before.biases.items()}
+        return Walks(tracks, velocities, before.time_s, lasts_s, self._space, walked_m, biases)
 
 
-def _turned(velocities: Floats, turns_rad: Floats, speeds_m_s: Floats) -> Floats:
-    angles = np.arctan2(velocities[:, 1], velocities[:, 0]) + turns_rad
-    return np.column_stack([speeds_m_s * np.cos(angles), speeds_m_s * np.sin(angles)])
+def _chance_at(time_s: float) -> np.random.Generator:
+    return np.random.default_rng(abs(round(1e3 * time_s)))
+
+
+def _weigh(walks: Walks, moment: Moment) -> Floats:
+    return sum((one.weigh(walks) for one in moment.evidence), np.zeros(len(walks.places)))
+
+
+def _resample(weights: Floats, number: int, phase: float) -> Ints:
+    """The rows of so many particles, drawn by their weights (n,) at even spacing."""
+    total = np.cumsum(weights)
+    return np.minimum(np.searchsorted(total, (np.arange(number) + phase) * total[-1] / number), len(weights) - 1)
+
+
+def _keep_biases(biases: Iterable[tuple[str, RadioBias]], rows: Ints, now_s: float) -> dict[str, RadioBias]:
+    return {peer: one.of_rows(rows) for peer, one in biases if one.time_s > now_s - STALE_S}

@@ -9,8 +9,7 @@ from typing import Final, Protocol
 import numpy as np
 
 from agents.tracking.empty_floor import EmptyFloor
-from agents.tracking.particle_filter import PARTICLES
-from agents.tracking.track import ParticleTrack
+from agents.tracking.track import PARTICLES, ParticleTrack
 from protocol.messages import Point
 
 WINDOW_S: Final = 0.7

@@ -72,9 +72,8 @@ class Target:
         """The likeliest position, and the distance within which nine in ten particles lie; None without either."""
         if self.track is None:
             return (self.announced_path[0], 0.0) if self.announced_path else None
-        places = self.track.places
-        x, y = places[np.hypot(*(places - np.median(places, axis=0)).T).argmin()].tolist()
-        return (x, y), float(np.quantile(np.hypot(*(places - (x, y)).T), 0.9))
+        middle = self.track.middle
+        return middle, float(np.quantile(np.hypot(*(self.track.places - middle).T), 0.9))
 
 
 class Glance(NamedTuple):

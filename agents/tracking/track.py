@@ -6,13 +6,16 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
-from typing import NamedTuple
+from dataclasses import dataclass, field, replace
+from typing import Final, NamedTuple
 
 import numpy as np
 
 from planning.arrays import Floats, Ints
 from protocol.messages import Point
+
+PARTICLES: Final = 400
+"""Of the track that planners and robots read."""
 
 
 class Footprint(NamedTuple):
@@ -44,8 +47,45 @@ class RadioBias(NamedTuple):
 
 
 @dataclass(frozen=True, eq=False)
+class Gait:
+    """What n particles believe of the person's steps (:mod:`agents.tracking.stepped_motion`)."""
+
+    offsets_rad: Floats
+    """(n,): what turns a direction of the phone's frame into the direction in which the person walks on the map."""
+    strides: Floats
+    """(n,): the length of the person's steps, as a multiple of the reported one."""
+    log_weights: Floats
+    """(n,). These particles are not equally likely, so that an unlikely explanation lasts until it is needed."""
+    trails: Floats
+    """(n, k, 2), metres: the last positions of each particle, a few steps apart, the oldest first."""
+    path: tuple[Point, ...] = ()
+    """The likeliest positions before those."""
+    trailed_m: float = 0.0
+    """The distance that the person has walked since the last of them."""
+    headings_rad: tuple[float, ...] = ()
+    """The directions of the last steps in the phone's frame, the oldest first."""
+    is_regripped: bool = False
+    """Whether the offsets have become uncertain since the last step."""
+    doubt: float = 0.0
+    """How much the walls and the evidence have lately contradicted all particles, as a log-likelihood."""
+
+    def of_rows(self, rows: Ints) -> Gait:
+        """What some of the particles believe."""
+        return replace(
+            self, offsets_rad=self.offsets_rad[rows], strides=self.strides[rows], log_weights=self.log_weights[rows],
+            trails=self.trails[rows],
+        )  # fmt: skip
+
+    @property
+    def weights(self) -> Floats:
+        """(n,): the chance of each particle. They add up to 1."""
+        weights = np.exp(self.log_weights - self.log_weights.max())
+        return np.asarray(weights / weights.sum())
+
+
+@dataclass(frozen=True, eq=False)
 class ParticleTrack:
-    """Particles that are equally likely."""
+    """Particles that are equally likely, unless they have a :attr:`gait`. Only the tracker itself sees such a track."""
 
     time_s: float
     places: Floats
@@ -62,3 +102,13 @@ class ParticleTrack:
     """Whether the tag has been silent for long, and has not been ranged from two places on its storey since."""
     found_from: Point | None = None
     """The first of these places, while it is the only one."""
+    gait: Gait | None = None
+    is_stepped: bool = False
+    """Whether the person's steps have gone into the track. A phone may be wrong or lie, so no robot's safety may rest
+    on such a track."""
+
+    @property
+    def middle(self) -> Point:
+        """The particle that is nearest to the median of all."""
+        x, y = self.places[np.hypot(*(self.places - np.median(self.places, axis=0)).T).argmin()].tolist()
+        return x, y

@@ -5,6 +5,10 @@ nothing. So a new leader knows the person's habit, and begins its track with the
 
 With a worn tag the set has parts behind walls, and its middle is often in the wrong room. Then every voter runs the
 filter, and reports the position that it finds likely.
+
+A person's steps go only into the track of the base station, and of a robot while it leads
+(:mod:`agents.tracking.late_steps`). The other robots track the person from ranges, so that their guards may read their
+tracks.
 """
 
 from __future__ import annotations
@@ -12,29 +16,34 @@ from __future__ import annotations
 import math
 from collections import deque
 from collections.abc import Callable, Iterable
-from functools import partial
 from typing import Final, Protocol
 
 import numpy as np
 import shapely
 
 from agents.briefing import Person, PlanningChoices, Ranging, Team
+from agents.rhythm import EARLY_S
 from agents.role import Compute, Effect, Event, Heard, JobDone, Woken
 from agents.sensing.height import HeightWatch
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.target_set import TargetSet
 from agents.team.latest_reports import LatestReports
+from agents.tracking.empty_floor import EmptyFloor
+from agents.tracking.evidence import Fix, Moment
 from agents.tracking.explored_part import explored_part
 from agents.tracking.habit import leave_footprint
 from agents.tracking.heard_signals import HeardSignals
+from agents.tracking.late_steps import LateSteps
+from agents.tracking.likely_place import LikelyPlace, find_likely_place
+from agents.tracking.observations import Observations
 from agents.tracking.particle_filter import ParticleFilter
 from agents.tracking.sightings import Sightings
 from agents.tracking.standing import WINDOW_S, StandingWatch
 from agents.tracking.target import Glance, Target
 from agents.tracking.track import ParticleTrack
-from planning.arrays import Bools, Floats
+from planning.arrays import Floats
 from planning.world.world import World
-from protocol.messages import Point, State
+from protocol.messages import Envelope, EstimateReport, Point, State, Steps
 
 PREPARING: Final = "preparing to track"
 """Name of the job beside the control loop."""
@@ -54,9 +63,8 @@ SHORT_SLACK_S: Final = 0.4
 COMPARED: Final = 100
 """About so many particles are compared to find the middle one."""
 
-ASTRAY_SHARE: Final = 0.15
-"""A track has gone astray if a smaller share of its particles lies in the feasible set. A sound track is not cut to the
-set: a person at top speed is at its edge, so the track would lag."""
+STEPPED_S: Final = 0.5
+"""A track with steps advances at least so often, and at most once in :data:`FRESH_S`."""
 
 STANDBY_S: Final = 2.4
 """A peer whose track is this old does not plan, and follows the middle of the set instead."""
@@ -118,7 +126,7 @@ class AnnouncedTracker:
 
 
 class RangedTracker:
-    """Follows a person who only answers ranging.
+    """Follows a person who announces nothing: by ranges, by their steps, or by both.
 
     Args:
         team: names the peers.
@@ -126,11 +134,12 @@ class RangedTracker:
         ranging: has the rate of ranges.
         name: of this peer.
         reports: tell where the other peers are.
-        estimate: the shared feasible set, and its ranges.
+        estimate: the shared feasible set, and its ranges; None without a ranging kit.
         tables: returns those of the present map.
         planning: says how many chains the person should have, and whether robots can take posts beside them.
         height: knows the barometers of a building.
         has_called: says whether the person has called for help, and does not walk.
+        leads: says whether this peer leads or acts.
     """
 
     next_s = math.inf
@@ -142,20 +151,24 @@ class RangedTracker:
         ranging: Ranging,
         name: str,
         reports: LatestReports,
-        estimate: SharedEstimate,
+        estimate: SharedEstimate | None,
         tables: Callable[[], TrackingTables],
         planning: PlanningChoices,
         height: HeightWatch | None = None,
         has_called: Callable[[], bool] = lambda: False,
+        leads: Callable[[], bool] = lambda: False,
     ) -> None:
         self.signals: Callable[[], HeardSignals | None] = lambda: None
         """Returns how well the members hear the person's radio. It counts while fewer than two range them."""
         self._height, self._has_called = height, has_called
-        self._person, self._name, self._reports, self._estimate = person, name, reports, estimate
-        self._voters, self._chains = team.voters.voters, planning.redundancy
-        self._period_s = 1.0 / ranging.rate_hz
+        self._person, self._name, self._estimate, self._chains = person, name, estimate, planning.redundancy
+        self._observations = Observations(team, ranging, name, reports, estimate, height, lambda: self.signals())
+        self.steps = LateSteps(person) if person.has_steps else None
+        """Has the track of a person with steps."""
+        self._reports_track = (lambda: True) if name == team.base else leads
         self._finds_standing = planning.motion == "steering"
         self.hears = frozenset({"state"} if team.envelope.scanner or team.envelope.has_driver else ())
+        self.hears |= {"steps", "estimate"} if person.has_steps else set()
         self._job = f"{PREPARING} {person.name}"
         # If there is only one person, the body that a scanner reports can be nobody else.
         self.sightings = Sightings(person.speed_m_s, self._may_be_at if len(team.persons) > 1 else lambda *_: True)
@@ -165,20 +178,21 @@ class RangedTracker:
         """The tables whose filter was last built. Only a peer that advances the track wants that of a later map."""
         self._is_building = False
         self._filter: ParticleFilter | None = None
-        self._position: Point | None = None
         self.track: ParticleTrack | None = None
-        """The latest track; None before the first range."""
+        """The latest track; None before the first range or step."""
         self._standby: TargetSet | None = None
         """The set in whose middle the track is; None while the filter makes the track."""
         self._sighted_s = -math.inf
         """The time of the last track that scanners alone have made."""
         self._has_tag = ranging.tag is not None
-        self._standing = StandingWatch(self._period_s, has_tag=self._has_tag)
+        self._standing = StandingWatch(1.0 / ranging.rate_hz, has_tag=self._has_tag)
         self._middles: deque[tuple[float, Point]] = deque()
         """Time and middle of the sets within the last :data:`DRIFT_OVER_S`, and of the one before; oldest first."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Note where this peer is, and follow the recorded set if no plan has advanced the track lately."""
+        """Take in sightings and steps. Follow the steps, or the recorded set, if no plan has advanced the track."""
+        if isinstance(event, Heard) and self.steps is not None:
+            self._hear_steps(self.steps, event.envelope, now_s)
         if self._wanted is not self._built and not self._is_building:
             self._built, self._is_building = self._wanted, True
             return (Compute(self._job, self._wanted.particle_filter, (self._person.name,)),)
@@ -187,10 +201,13 @@ class RangedTracker:
         elif isinstance(event, JobDone) and event.job == self._job:
             self._filter, self._is_building = event.result or self._filter, False
         elif isinstance(event, Woken):
-            self._position = None if event.lost else event.position
+            self._observations.own_position = None if event.lost else event.position
             self.sightings.look(now_s)
-            region = self._estimate.recorded
-            if region is not None and region is not self._standby:
+            region = None if self._estimate is None else self._estimate.recorded
+            if self._steps_in_use() is not None:
+                if self.track is None or now_s >= self.track.time_s + STEPPED_S - EARLY_S:
+                    self._update(now_s)
+            elif region is not None and region is not self._standby:
                 self._stand_by(region)
         return ()
 
@@ -199,17 +216,22 @@ class RangedTracker:
 
     def glance(self, now_s: float) -> Glance | None:
         """The middle of the set, who ranges the person, and whether they stand; None while nobody does."""
-        known, seen_by = self._estimate.where(now_s), self._estimate.seen_by(now_s)
+        known, seen_by = None if self._estimate is None else self._estimate.where(now_s), self._ranged_by(now_s)
         circle = None if known is None or not seen_by else known[0].circle
         return None if circle is None else Glance(circle[0], seen_by, self._find_standing(now_s) is not None)
 
     def recorded(self, now_s: float) -> tuple[TargetSet | None, frozenset[str]]:
         """The set as it was last recorded, at no cost, and the peers that range the person now."""
-        return self._estimate.recorded, self._estimate.seen_by(now_s)
+        return None if self._estimate is None else self._estimate.recorded, self._ranged_by(now_s)
 
-    def target(self, now_s: float) -> Target:
-        """The person now. Before the first range the target has neither region nor track."""
-        estimate, region = self._estimate, self._update(now_s)
+    def target(self, now_s: float) -> Target | None:
+        """The person now, for planning. Before the first range the target has neither region nor track.
+
+        None without a ranging kit, because such a team has no robots to plan for.
+        """
+        if (estimate := self._estimate) is None:
+            return None
+        region = self._update(now_s)
         return Target(
             name=self._person.name,
             region=region,
@@ -223,23 +245,38 @@ class RangedTracker:
         )
 
     def latest(self, now_s: float) -> Target | None:
-        """The person with the latest track, at no cost; None before the first range."""
+        """The person with the latest track, at no cost; None before the first range or step."""
         if self.track is None:
             return None
-        return Target(name=self._person.name, track=self.track, ranged_by=self._estimate.seen_by(now_s))
+        return Target(name=self._person.name, track=self.track, ranged_by=self._ranged_by(now_s))
 
     def fresh_track(self, time_s: float) -> ParticleTrack | None:
-        """The filter's track at a recent time, or a later one; None before the first range."""
+        """The filter's track at a recent time, or a later one; None before the first range or step."""
         if self.track is None or self._standby is not None or self.track.time_s < time_s - self._slack_s:
             self._update(time_s if self.track is None else max(time_s, self.track.time_s))
         return self.track
+
+    @property
+    def is_stepped(self) -> bool:
+        """Whether steps have gone into the present track, or will go into the next."""
+        return self._steps_in_use() is not None or (self.track is not None and self.track.is_stepped)
+
+    def likely_place(self, now_s: float) -> LikelyPlace | None:
+        """Where a person with steps probably is; None unless this peer follows their steps."""
+        if (steps := self._steps_in_use()) is None:
+            return None
+        self._update(now_s)
+        if self.track is None or steps.settled is None:
+            return None
+        age_s = max(now_s - max(steps.read_s, self._person.enters_s), 0.0)
+        return find_likely_place(self.track, steps.settled, self._space, age_s, steps.log.stepped_s)
 
     def likely_positions(self, region: TargetSet) -> Floats | None:
         """Some of the particles that lie in the present set: (n, 2), metres. None while no filter follows it."""
         time_s = region.time_s
         if self.track is None or self._standby is not None or self.track.time_s < time_s - FRESH_S - self._slack_s:
             self._update(time_s if self.track is None else max(time_s, self.track.time_s))
-        shape = self._estimate.state_at(time_s).region
+        shape = None if self._estimate is None else self._estimate.state_at(time_s).region
         if self.track is None or self._standby is not None or shape is None:
             return None
         places = self.track.places[:: len(self.track.places) // COMPARED or 1]
@@ -256,7 +293,21 @@ class RangedTracker:
 
     @property
     def _slack_s(self) -> float:
-        return SHORT_SLACK_S if self._estimate.is_short else 0.0
+        return SHORT_SLACK_S if self._estimate is not None and self._estimate.is_short else 0.0
+
+    def _ranged_by(self, now_s: float) -> frozenset[str]:
+        return frozenset() if self._estimate is None else self._estimate.seen_by(now_s)
+
+    def _hear_steps(self, steps: LateSteps, envelope: Envelope, now_s: float) -> None:
+        said, name = envelope.body, self._person.name
+        if isinstance(said, Steps) and envelope.sender == name:
+            steps.log.note(said, envelope.incarnation, envelope.sent_at_s, now_s)
+        elif isinstance(said, EstimateReport) and said.agent == name and said.track and envelope.sender != name:
+            steps.note_published(said.track, now_s)
+
+    def _steps_in_use(self) -> LateSteps | None:
+        steps = self.steps
+        return steps if steps is not None and steps.can_begin and self._reports_track() else None
 
     def _nearest_allowed(self, height: HeightWatch, region: TargetSet) -> Point:
         """The sample of a set in a building that agrees with the barometers, and is nearest to the track."""
@@ -267,81 +318,78 @@ class RangedTracker:
         return x, y
 
     def _update(self, now_s: float) -> TargetSet | None:
-        """Advance the track to the present set, and return that set."""
+        """Advance the track to the present, and return the present set."""
         self._wanted = self._tables()
+        region, steps = self._find_region(now_s), self._steps_in_use()
+        if self._filter is not None and steps is not None:
+            self._advance_by_steps(self._filter, steps, region, now_s)
+        elif self._filter is not None and region is not None:
+            self._advance(self._filter, region)
+        return region
+
+    def _find_region(self, now_s: float) -> TargetSet | None:
         estimate, explored = self._estimate, self._wanted.world.guessed
-        region = estimate.target(now_s)
-        if region is not None and explored is not None and (shape := estimate.state_at(now_s).region) is not None:
-            region = explored_part(region, shape, explored, estimate.latest(now_s))
-        if region is not None:
-            self._advance(region)
+        if estimate is None or (region := estimate.target(now_s)) is None:
+            return None
+        if explored is not None and (shape := estimate.state_at(now_s).region) is not None:
+            return explored_part(region, shape, explored, estimate.latest(now_s))
         return region
 
     def _find_standing(self, now_s: float) -> Floats | None:
-        if self.track is None or self._standby is not None or not self._finds_standing:
+        if self.track is None or self._standby is not None or self._estimate is None or not self._finds_standing:
             return None
         return self._standing.find(self.track.places, self._estimate.latest(now_s, WINDOW_S).ranges, now_s)
 
     def _may_be_at(self, position: Point, now_s: float) -> bool:
         """Whether a body that a scanner shows may be this person."""
-        known = self._estimate.where(now_s)
+        known = None if self._estimate is None else self._estimate.where(now_s)
         walked_m = 0.0 if known is None else self._person.speed_m_s * (now_s - known[1])
         return known is not None and known[0].is_near(BESIDE_M + walked_m, position)
 
     def _stand_by(self, region: TargetSet) -> None:
-        if self._standby is not None or self.track is None or region.time_s >= self.track.time_s + STANDBY_S:
+        track = self.track
+        if self._standby is not None or track is None or track.is_stepped or region.time_s >= track.time_s + STANDBY_S:
             self._standby = region
             self._follow(ParticleTrack(region.time_s, np.array([region.center]), np.zeros((1, 2))), region)
 
-    def _advance(self, region: TargetSet) -> None:
-        if self._filter is None:
-            return
-        estimate, time_s = self._estimate, region.time_s
+    def _scan(self, time_s: float) -> tuple[Fix | None, EmptyFloor | None]:
+        """Where scanners see the person, and where this peer's own shows that a person with a worn tag is not."""
         empty = self.sightings.empty_floor(time_s) if self._has_tag else None
-        if (seen := self.sightings.track(time_s)) is not None:
-            x, y = self._space.mean(seen.places).tolist()
-            has_turned = empty is not None and seen.velocities.any() and empty.contains(np.array([(x, y)]))[0]
-            if not has_turned and self._may_be_at((x, y), time_s):
-                self._standby, self._sighted_s = None, time_s
-                self._follow(self._filter.on_floor(seen), region)
-                return
-        excused = estimate.seen_by(time_s) | estimate.deaf
-        asking = [name for name in self._voters if name not in excused and self._has_asked(name)]
-        silent = [position for name in asking if (position := self._position_of(name)) is not None]
-        before = self.track if self._standby is None else self._filter.begin(self._standby)
+        if (seen := self.sightings.track(time_s)) is None:
+            return None, empty
+        x, y = self._space.mean(seen.places).tolist()
+        has_turned = empty is not None and seen.velocities.any() and empty.contains(np.array([(x, y)]))[0]
+        return (Fix(seen), None) if not has_turned and self._may_be_at((x, y), time_s) else (None, empty)
+
+    def _advance(self, follower: ParticleFilter, region: TargetSet) -> None:
+        before, (fix, empty) = self.track, self._scan(region.time_s)
+        if fix is not None:
+            before, moment, self._sighted_s = None, Moment(region.time_s, (fix,)), region.time_s
+        else:
+            moment = self._observations.gather(region.time_s, region, follower.ranging, empty)
+            if self._standby is not None or (before is not None and before.is_stepped):
+                before = follower.begin(self._standby or region)
+            if empty is not None and before is not None and before.time_s == self._sighted_s:
+                before = follower.on_floor(self.sightings.rewind(before))
         self._standby = None
-        # Silence alone would keep the particles behind the wrong wall. A worn tag's filter renews them instead.
-        shape = None if self._has_tag or estimate.seen_by(time_s) else estimate.state_at(time_s).region
-        allows = partial(self._allows, shape, time_s)
-        eyes = np.reshape(silent, (-1, 2))
-        signals = self.signals() if len(estimate.seen_by(time_s)) < 2 else None
-        if empty is not None and before is not None and before.time_s == self._sighted_s:
-            before = self._filter.on_floor(self.sightings.rewind(before))
-        self._follow(self._filter.follow(before, region, estimate.latest(time_s), eyes, allows, signals, empty), region)
+        self._follow(follower.advance(before, moment), region)
 
-    def _allows(self, shape: shapely.Geometry | None, time_s: float, places: Floats) -> Bools:
-        """Which positions (n, 2) agree with the barometers, and lie in a feasible set if most of them miss that."""
-        inside = np.ones(len(places), np.bool_) if shape is None else shapely.contains_xy(shape, *places.T)
-        inside |= inside.mean() >= ASTRAY_SHARE
-        return np.asarray(inside if self._height is None else inside & self._height.allows(places, time_s))
+    def _advance_by_steps(
+        self, follower: ParticleFilter, steps: LateSteps, region: TargetSet | None, now_s: float
+    ) -> None:
+        if self.track is not None and self.track.is_stepped and now_s < self.track.time_s + FRESH_S:
+            return
+        moment, self._standby = self._observations.gather(now_s, region, follower.ranging, *self._scan(now_s)), None
+        self._follow(steps.advance(follower, moment, self.track), region)
 
-    def _follow(self, track: ParticleTrack, region: TargetSet) -> None:
-        time_s = region.time_s
+    def _follow(self, track: ParticleTrack, region: TargetSet | None) -> None:
+        if self.steps is not None and not track.is_stepped:
+            self.steps.rest()
         self.track = leave_footprint(self.track, track)
-        self._middles.append((time_s, region.center))
-        while len(self._middles) > 1 and self._middles[1][0] <= time_s - DRIFT_OVER_S:
-            self._middles.popleft()
-
-    def _has_asked(self, name: str) -> bool:
-        """Whether a peer has been heard since its next range was due. An escort that has died has lost no sight."""
-        due_s = self._estimate.ranged_s(name) + self._period_s
-        return name == self._name or self._reports.reported_s(name) > due_s
-
-    def _position_of(self, name: str) -> Point | None:
-        if name == self._name:
-            return self._position
-        state = self._reports.state(name)
-        return None if state is None else state.position
+        if region is not None:
+            self._middles.append((region.time_s, region.center))
+            while len(self._middles) > 1 and self._middles[1][0] <= region.time_s - DRIFT_OVER_S:
+                self._middles.popleft()
 
     def _drift_m_s(self) -> Point:
         if not self._middles or (lasts_s := self._middles[-1][0] - self._middles[0][0]) < DRIFT_OVER_S / 2:

@@ -8,7 +8,8 @@ import pytest
 import shapely
 from msgspec import structs
 
-from agents.tracking.tracker import ASTRAY_SHARE, RangedTracker
+from agents.tracking.observations import ASTRAY_SHARE
+from agents.tracking.tracker import RangedTracker
 from launcher.simulate.rules.contact_rules import find_drive_s
 from tests.campaigns.healing import DOOR, RING
 from tests.faults.chaos import run_chaos

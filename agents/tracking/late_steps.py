@@ -1,0 +1,177 @@
+"""Runs the filter for a person whose steps arrive later than all other evidence: by half a second, or after a break.
+
+The *settled* track has a gait, and goes only as far as the steps are known. The moments since then are kept. The
+*present* track is the settled one, run through these moments without steps. When more steps arrive, the settled track
+is run through the moments that they cover, and the present one is made anew.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Final, NamedTuple
+
+import numpy as np
+
+from agents.briefing import Person
+from agents.tracking.evidence import Moment
+from agents.tracking.likely_place import LOST_M
+from agents.tracking.particle_filter import ParticleFilter
+from agents.tracking.step_log import KEPT_S, StepLog
+from agents.tracking.track import ParticleTrack
+from protocol.messages import Point, TrackReport
+
+START_M: Final = 0.5
+PLACED_M: Final = 1.0
+"""Standard deviations along each axis of the person's stated start, and of a position that an operator gives."""
+
+RADII: Final = 2.45
+"""A circle of so many standard deviations holds 95 in 100."""
+
+RESUMED_RAD: Final = 0.12
+"""The scale of the error of an offset that another voter has published. The error has heavy tails."""
+
+LONGEST_S: Final = 1.0
+"""The settled track advances by at most this time, because a moment has the ranges of so long."""
+
+BEHIND_S: Final = 3.0
+"""A settled track that is farther behind the steps skips moments to catch up."""
+
+MOST_MOMENTS: Final = 20
+"""It takes in so many at a time, so that it does not hold up the control loop."""
+
+
+class _Published(NamedTuple):
+    time_s: float
+    report: TrackReport
+
+
+class _Placed(NamedTuple):
+    time_s: float
+    position: Point
+
+
+class LateSteps:
+    """One voter's track of one person with steps. Positions are metres in the map frame, times are mission time."""
+
+    def __init__(self, person: Person) -> None:
+        self._start, self.log = person.start, StepLog(person.north_rad)
+        self.settled: ParticleTrack | None = None
+        self.read_s = -math.inf
+        """The time of the last settled track that has moved by steps."""
+        self._present: ParticleTrack | None = None
+        self._moments: deque[Moment] = deque()
+        """Those after the settled track."""
+        self._published: _Published | None = None
+        self._placed: _Placed | None = None
+        self._placed_s = -math.inf
+        self._is_stale = False
+        """Whether the settled track has changed since the present one was made of it."""
+
+    @property
+    def can_begin(self) -> bool:
+        """Whether any steps have arrived, or anything else that a track can begin from."""
+        return any(one is not None for one in (self.log.stepped_s, self._published, self._placed, self.settled))
+
+    def note_published(self, report: TrackReport, now_s: float) -> None:
+        """Note the track that another voter has published, to begin from it if this one cannot go on."""
+        self._published = _Published(now_s, report)
+
+    def place(self, position: Point, time_s: float) -> None:
+        """Begin anew from where an operator says that the person was at a time. Only a later time counts again."""
+        if time_s > self._placed_s:
+            self._placed, self._placed_s = _Placed(time_s, position), time_s
+
+    def rest(self) -> None:
+        """Drop the track, as this voter no longer plans or reports."""
+        self.settled = self._present = None
+        self._moments.clear()
+
+    def advance(self, follower: ParticleFilter, moment: Moment, guess: ParticleTrack | None) -> ParticleTrack:
+        """The present track at one more moment. ``guess`` is a track without steps to begin from, if there is one."""
+        if (begun := self._begin(follower, moment.time_s, guess)) is not None:
+            self.settled, self._present, self._is_stale = begun, None, True
+        self._moments.append(moment)
+        has_caught_up = self._settle(follower, moment.time_s)
+        assert self.settled is not None
+        if self._present is None or (self._is_stale and has_caught_up):
+            self._present, self._is_stale = follower.thin(self.settled), False
+        for one in _thin_moments(self._moments, self._present.time_s, moment.time_s):
+            self._present = follower.advance(self._present, one)
+        return self._present
+
+    def _begin(self, follower: ParticleFilter, now_s: float, guess: ParticleTrack | None) -> ParticleTrack | None:
+        """A new settled track; None if the one that there is goes on."""
+        settled, published, placed, self._placed = self.settled, self._published, self._placed, None
+        known_s = now_s - KEPT_S if settled is None else settled.time_s
+        has_gap = settled is None or known_s < self.log.since_s - LONGEST_S < math.inf
+        published = published if has_gap and published is not None and published.time_s > known_s else None
+        if placed is not None and placed.time_s > (
+            now_s - KEPT_S if published is None else published.time_s - BEHIND_S
+        ):
+            self.read_s = min(placed.time_s, now_s)
+            return _walk_as(follower.begin_at(placed.position, PLACED_M, self.read_s), settled)
+        if published is not None:
+            time_s, report = published
+            position, self.read_s = None if report.is_lost else report.position, time_s - report.age_s
+            return _resume(follower.begin_at(position, min(report.radius_m, LOST_M) / RADII, time_s), report)
+        if settled is not None:
+            return None
+        if self.log.is_whole:
+            self.read_s = self.log.since_s
+            return follower.begin_at(self._start, START_M, self.read_s)
+        return follower.begin_at(None if guess is None else guess.middle, PLACED_M, now_s)
+
+    def _settle(self, follower: ParticleFilter, now_s: float) -> bool:
+        """Run the settled track through the moments that steps cover; return whether it has been through all."""
+        moments, until_s = self._moments, max(self.log.until_s, now_s - KEPT_S)
+        for _ in range(MOST_MOMENTS):
+            settled = self.settled
+            assert settled is not None
+            reach_s = settled.time_s + LONGEST_S
+            while moments and moments[0].time_s <= settled.time_s:
+                moments.popleft()
+            while until_s > reach_s + BEHIND_S and len(moments) > 1 and moments[1].time_s <= reach_s + 0.01:
+                moments.popleft()
+            moment = moments[0] if moments and moments[0].time_s <= reach_s + 0.5 else Moment(reach_s)
+            if moment.time_s > until_s:
+                return True
+            walked = self.log.walked(settled.time_s, moment.time_s)
+            self.settled, self._is_stale = follower.advance(settled, moment, walked), True
+            self.read_s = self.read_s if walked.path_m is None else moment.time_s
+        return False
+
+
+def _thin_moments(moments: Sequence[Moment], since_s: float, until_s: float) -> list[Moment]:
+    """As few of some moments as take a track through a span of time without leaps. The last is among them."""
+    apart_s, kept = max(LONGEST_S, (until_s - since_s) / MOST_MOMENTS), list[Moment]()
+    for one in reversed(moments):
+        if one.time_s > since_s and (
+            not kept or since_s + 0.5 * apart_s < one.time_s < kept[-1].time_s - 0.9 * apart_s
+        ):
+            kept.append(one)
+    return kept[::-1]
+
+
+def _walk_as(track: ParticleTrack, before: ParticleTrack | None) -> ParticleTrack:
+    """A new track with the strides and offsets of another. The offsets count as uncertain, as that has gone wrong."""
+    if before is None or before.gait is None or track.gait is None:
+        return track
+    rows = np.random.default_rng(0).choice(len(before.places), len(track.places), p=before.gait.weights)
+    learned = before.gait.of_rows(rows)
+    gait = replace(
+        track.gait, offsets_rad=learned.offsets_rad, strides=learned.strides, headings_rad=learned.headings_rad
+    )
+    return replace(track, gait=gait)
+
+
+def _resume(track: ParticleTrack, report: TrackReport) -> ParticleTrack:
+    """A new track with the path, the stride and the offset that another voter has published."""
+    assert track.gait is not None
+    gait = replace(track.gait, path=report.path[:-1], strides=report.stride * np.sqrt(track.gait.strides))
+    if report.offset_rad is None:
+        return replace(track, gait=gait)
+    spreads_rad = np.random.default_rng(0).standard_t(2.0, len(track.places)) * RESUMED_RAD
+    return replace(track, gait=replace(gait, offsets_rad=report.offset_rad + spreads_rad, is_regripped=False))

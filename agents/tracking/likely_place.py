@@ -1,0 +1,79 @@
+"""Where a person with steps probably is, and how sure that is."""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass, field, replace
+from typing import Final
+
+import numpy as np
+
+from agents.tracking.track import ParticleTrack
+from agents.tracking.walked_path import trace_path
+from planning.arrays import Floats
+from planning.space import Space
+from protocol.messages import MOST_WALKED, Point
+
+COMPARED: Final = 100
+"""So many particles are compared to find the middle one."""
+
+WIDER: Final = 1.2
+LEAST_M: Final = 1.0
+"""A cloud of particles is surer than it should be. The stated radius is this multiple of the one that holds 95 in 100
+of them, and the distance is added in quadrature. Both are calibrated on real walks (docs/locating.md)."""
+
+LOST_M: Final = 15.0
+"""A track with a greater radius is lost."""
+
+AGREED: Final = 0.8
+"""The particles agree on an offset if the mean of its unit vectors is so long."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class LikelyPlace:
+    """The fields without a meaning here are those of :class:`~protocol.messages.TrackReport`. Metres, map frame."""
+
+    position: Point
+    radius_m: float
+    guesses: Floats = field(compare=False)
+    """(n, 2): equally likely positions."""
+    age_s: float = 0.0
+    path: tuple[Point, ...] = ()
+    heading_rad: float | None = None
+    offset_rad: float | None = None
+    stride: float = 1.0
+    stepped_s: float | None = None
+
+    def moved_to(self, position: Point, space: Space) -> LikelyPlace:
+        """The same around another position, with the radius that it has there."""
+        radius_m = _state_radius_m(position, self.guesses, space)
+        return replace(self, position=position, radius_m=radius_m, path=(*self.path[:-1], position))
+
+    @property
+    def is_lost(self) -> bool:
+        """Whether the position is too uncertain to be of use."""
+        return self.radius_m > LOST_M
+
+
+def find_likely_place(
+    present: ParticleTrack, settled: ParticleTrack, space: Space, age_s: float = 0.0, stepped_s: float | None = None
+) -> LikelyPlace:
+    """The likely place by the two tracks of :class:`~agents.tracking.late_steps.LateSteps`. O(n) for n particles."""
+    gait, guesses = settled.gait, present.places[:: len(present.places) // COMPARED]
+    assert gait is not None
+    # The square root keeps the middle within the heavier of two clouds.
+    x, y = guesses[np.sqrt(np.linalg.norm(guesses[:, None] - guesses, axis=2)).sum(axis=1).argmin()].tolist()
+    weights = gait.weights
+    turn = complex(weights @ np.exp(1j * gait.offsets_rad))
+    offset_rad = math.atan2(turn.imag, turn.real) if abs(turn) >= AGREED and not gait.is_regripped else None
+    has_heading = offset_rad is not None and bool(gait.headings_rad)
+    return LikelyPlace(
+        position=(x, y), radius_m=_state_radius_m((x, y), present.places, space), guesses=present.places, age_s=age_s,
+        path=trace_path(gait, settled.places, (x, y), MOST_WALKED, space), offset_rad=offset_rad,
+        heading_rad=math.remainder((offset_rad or 0.0) + gait.headings_rad[-1], math.tau) if has_heading else None,
+        stride=float(weights @ gait.strides), stepped_s=stepped_s,
+    )  # fmt: skip
+
+
+def _state_radius_m(position: Point, guesses: Floats, space: Space) -> float:
+    return math.hypot(WIDER * float(np.quantile(np.hypot(*space.offsets(position, guesses).T), 0.95)), LEAST_M)

@@ -1,0 +1,94 @@
+"""Gathers what one voter knows of a person at a moment into a list of evidence (:mod:`agents.tracking.evidence`)."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import Final
+
+import numpy as np
+import shapely
+
+from agents.briefing import Ranging, Team
+from agents.sensing.height import HeightWatch
+from agents.sensing.shared_estimate import SharedEstimate
+from agents.sensing.target_set import TargetSet
+from agents.team.latest_reports import LatestReports
+from agents.tracking.evidence import Allowed, Evidence, Moment
+from agents.tracking.heard_signals import HeardSignals
+from agents.tracking.range_evidence import RangingModel
+from planning.arrays import Bools, Floats
+from planning.building import Building
+from protocol.messages import Point
+
+ASTRAY_SHARE: Final = 0.15
+"""A track has gone astray if a smaller share of its particles lies in the feasible set. A sound track is not cut to the
+set: a person at top speed is at its edge, so the track would lag."""
+
+
+class Observations:
+    """One voter's sources of evidence about one person.
+
+    Args:
+        team: names the voters.
+        ranging: has the rate of ranges.
+        name: of this voter.
+        reports: tell where the other voters are.
+        estimate: the shared feasible set, and its ranges; None without a ranging kit.
+        height: knows the barometers of a building.
+        signals: returns how well the members hear the person's radio. It counts while fewer than two range them.
+    """
+
+    def __init__(
+        self, team: Team, ranging: Ranging, name: str, reports: LatestReports, estimate: SharedEstimate | None,
+        height: HeightWatch | None, signals: Callable[[], HeardSignals | None],
+    ) -> None:  # fmt: skip
+        self._voters, self._name, self._reports, self._estimate = team.voters.voters, name, reports, estimate
+        self._period_s, self._has_tag = 1.0 / ranging.rate_hz, ranging.tag is not None
+        self._height, self._signals = height, signals
+        self.own_position: Point | None = None
+        """Where this voter is; None while it is lost."""
+
+    def gather(self, time_s: float, region: TargetSet | None, model: RangingModel, *scanned: Evidence | None) -> Moment:
+        """The moment at a time, with the feasible set of that time if there is one, and with what scanners show."""
+        estimate, height, shape = self._estimate, self._height, None
+        evidence: list[Evidence | None] = []
+        anchors, ranged_by = tuple[Point, ...](), frozenset[str]()
+        if estimate is not None and region is not None:
+            heard, ranged_by = estimate.latest(time_s), estimate.seen_by(time_s)
+            evidence += model.list_evidence(heard, self._find_silent(estimate, ranged_by))
+            # Silence alone would keep the particles behind the wrong wall. A worn tag's track is renewed instead.
+            anchors, shape = heard.anchors, None if self._has_tag or ranged_by else estimate.state_at(time_s).region
+        evidence += [self._signals() if len(ranged_by) < 2 else None, *scanned]
+        if shape is not None or height is not None:
+            heights = None if height is None else (height.building, *height.bounds_m(time_s))
+            evidence.append(Allowed(partial(_allows, shape, heights)))
+        return Moment(time_s, [one for one in evidence if one is not None], region, anchors)
+
+    def _find_silent(self, estimate: SharedEstimate, ranged_by: frozenset[str]) -> Floats:
+        """The positions (k, 2) of the voters that have asked in vain twice."""
+        excused = ranged_by | estimate.deaf
+        asking = [name for name in self._voters if name not in excused and self._has_asked(estimate, name)]
+        return np.reshape([position for name in asking if (position := self._position_of(name)) is not None], (-1, 2))
+
+    def _has_asked(self, estimate: SharedEstimate, name: str) -> bool:
+        """Whether a peer has been heard since its next range was due. An escort that has died has lost no sight."""
+        return name == self._name or self._reports.reported_s(name) > estimate.ranged_s(name) + self._period_s
+
+    def _position_of(self, name: str) -> Point | None:
+        if name == self._name:
+            return self.own_position
+        state = self._reports.state(name)
+        return None if state is None else state.position
+
+
+def _allows(shape: shapely.Geometry | None, heights: tuple[Building, float, float] | None, places: Floats) -> Bools:
+    """Which positions (n, 2) lie in a feasible set if most miss that, and between two elevations unless none does."""
+    inside = np.ones(len(places), np.bool_) if shape is None else shapely.contains_xy(shape, *places.T)
+    inside |= inside.mean() >= ASTRAY_SHARE
+    if heights is None:
+        return np.asarray(inside)
+    building, low_m, high_m = heights
+    elevations_m = building.elevations_m(places)
+    agrees = (low_m <= elevations_m) & (elevations_m <= high_m)
+    return np.asarray(inside & agrees if agrees.any() else inside)

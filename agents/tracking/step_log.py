@@ -1,0 +1,94 @@
+"""What one voter has received of a person's steps.
+
+No clocks are compared. The person's clock counts as behind by the least time that any of their messages has taken.
+"""
+
+from __future__ import annotations
+
+import math
+from bisect import bisect_left, bisect_right
+from operator import attrgetter
+from typing import Final
+
+import numpy as np
+
+from agents.tracking.stepped_motion import PIECE_M, Walked
+from protocol.messages import StepMark, Steps
+
+KEPT_S: Final = 120.0
+"""Marks are kept for so long."""
+
+GAP_S: Final = 4.0
+"""Totals bridge lost messages for so long. After a longer gap, the straight line between them would cross walls."""
+
+FASTEST_M_S: Final = 5.0
+"""Nobody walks faster, so such steps count as no readings."""
+
+APART_S: Final = 0.1
+"""A mark that follows another sooner is dropped. So a device that lies cannot fill the memory."""
+
+_TIME: Final = attrgetter("time_s")
+
+
+class StepLog:
+    """The marks of one person's path.
+
+    Args:
+        north_rad: the direction of north, counter-clockwise from the map's x axis; None: unknown.
+    """
+
+    def __init__(self, north_rad: float | None = None) -> None:
+        self._north_rad, self._has_north = north_rad, False
+        self._marks: list[StepMark] = []
+        self._incarnation, self._behind_s = -1, math.inf
+
+    def note(self, said: Steps, incarnation: int, sent_s: float, now_s: float) -> None:
+        """Take a message that a process of the person has sent at a time by its clock."""
+        if incarnation < self._incarnation:
+            return
+        if incarnation > self._incarnation:  # its totals begin anew
+            self._incarnation, self._behind_s, self._marks = incarnation, math.inf, []
+        self._behind_s, marks = min(self._behind_s, now_s - sent_s), self._marks
+        if marks and sent_s >= said.marks[0].time_s > marks[-1].time_s + GAP_S:
+            marks.clear()
+        for mark in said.marks:
+            if mark.time_s <= sent_s + APART_S and (not marks or mark.time_s >= marks[-1].time_s + APART_S):
+                marks.append(mark)
+                self._has_north = said.has_north
+        del marks[: max(bisect_left(marks, now_s - self._behind_s - KEPT_S, key=_TIME) - 1, 0)]
+
+    @property
+    def stepped_s(self) -> float | None:
+        """The time of the last mark by the person's clock; None without any."""
+        return self._marks[-1].time_s if self._marks else None
+
+    @property
+    def since_s(self) -> float:
+        """From when on the path is known, by this peer's clock; infinite without any mark."""
+        return self._marks[0].time_s + self._behind_s if self._marks else math.inf
+
+    @property
+    def until_s(self) -> float:
+        """Up to when it is known; minus infinity without any mark."""
+        return self._marks[-1].time_s + self._behind_s if self._marks else -math.inf
+
+    @property
+    def is_whole(self) -> bool:
+        """Whether the known path begins before the person's first step."""
+        return bool(self._marks) and self._marks[0].x_m == self._marks[0].y_m == 0.0
+
+    def walked(self, since_s: float, until_s: float) -> Walked:
+        """What the steps tell of a span of time by this peer's clock."""
+        ahead_rad = self._north_rad - 0.5 * math.pi if self._has_north and self._north_rad is not None else None
+        if since_s < self.since_s - GAP_S / 4.0 or not since_s < until_s <= self.until_s:
+            return Walked(None, ahead_rad=ahead_rad)
+        since_s, until_s = since_s - self._behind_s, until_s - self._behind_s
+        first, last = bisect_right(self._marks, since_s, key=_TIME), bisect_right(self._marks, until_s, key=_TIME)
+        marks = self._marks[max(first - 1, 0) : last + 1]
+        times_s, *values = np.array([(one.time_s, one.x_m, one.y_m, one.dark_s) for one in marks]).T
+        x_m, y_m, dark_s = (float(np.ptp(np.interp((since_s, until_s), times_s, column))) for column in values)
+        if dark_s > 0.5 * (until_s - since_s) or math.hypot(x_m, y_m) > FASTEST_M_S * (until_s - since_s):
+            return Walked(None, ahead_rad=ahead_rad)
+        moments_s = np.linspace(since_s, until_s, 1 + max(math.ceil(math.hypot(x_m, y_m) / PIECE_M), 1))
+        path_m = np.column_stack([np.interp(moments_s, times_s, column) for column in values[:2]])
+        return Walked(path_m, last > 0 and self._marks[last - 1].grips != marks[0].grips, ahead_rad)

@@ -1,0 +1,184 @@
+"""How particles move by the person's steps.
+
+A particle turns the reported steps by its own offset, and stretches them by its own stride. Both wander slowly. The
+phone may turn while the person does not, so at each turn some particles walk straight on. A particle that meets a wall
+slides along it, and loses weight by the distance that it would have gone into the wall. So a cloud that is a little
+off still finds a narrow door.
+"""
+
+from __future__ import annotations
+
+import math
+from dataclasses import replace
+from typing import Final, NamedTuple
+
+import numpy as np
+import shapely
+
+from agents.tracking.track import Gait, ParticleTrack
+from planning.arrays import Floats
+from planning.environment import Environment
+from planning.environment.certain_sight import pulled_inside
+
+STRIDE_SPREAD: Final = 0.12
+"""Standard deviation of the stride between people, as a share."""
+
+STRIDE_WANDERS: Final = 0.012
+OFFSET_WANDERS_RAD: Final = 0.02
+"""Standard deviations of the changes of the stride and of the offset within a metre."""
+
+ALONG_M: Final = 0.15
+ACROSS_M: Final = 0.1
+"""Standard deviations of the error that a metre of steps adds, along them and across them."""
+
+SWAYS_M: Final = 0.07
+"""Standard deviation of how far a person shifts within a second, without a step."""
+
+FALSE_SHARE: Final = 0.03
+"""The chance that the steps of a moment are false."""
+
+TURN_RAD: Final = 0.4
+HEADINGS: Final = 4
+"""The phone has turned if its direction differs by this angle from one of so many before."""
+
+TURNED_IN_HAND: Final = 0.01
+"""The chance that only the phone has turned, at each moment of a turn."""
+
+TRIED_SHARE: Final = 0.08
+"""So many particles try that, each with a lesser weight. Fewer would not find their way afterwards."""
+
+NORTH_RAD: Final = 0.2
+"""Standard deviation of the direction of a walk by a compass, if the phone points ahead."""
+
+AHEAD_SHARE: Final = 0.7
+"""The chance that it does."""
+
+WALL_M: Final = 0.35
+"""A particle loses its weight to 1/e by walking so far straight into a wall. At an angle, that goes with the square of
+the sine. People steer along walls, and a greater loss for grazing would favour every hall over the right corridor."""
+
+PIECE_M: Final = 0.5
+"""Particles go straight for at most this distance, which is less than the overlap of two levels."""
+
+TREAD_SHARE: Final = 0.45
+"""As seen from above, a step on stairs has this share of its usual length: a tread is about 0.3 m deep."""
+
+RIDES_S: Final = 10.0
+"""Mean time until a particle in the cabin of a lift is on another storey."""
+
+_SLIDES_RAD: Final[Floats] = np.radians([10.0, -10.0, 25.0, -25.0, 45.0, -45.0, 70.0, -70.0])
+
+
+class Walked(NamedTuple):
+    """What the person's steps tell of the time from one moment to the next."""
+
+    path_m: Floats | None
+    """(t, 2): positions in the phone's frame, at even times; None if the phone has given no readings."""
+    is_regripped: bool = False
+    """Whether the direction of that frame has become uncertain."""
+    ahead_rad: float | None = None
+    """The offset of a phone that points ahead; None unless it has a compass and the map's north is known."""
+
+
+def draw_strides(number: int, chance: np.random.Generator) -> Floats:
+    """The strides (n,) of people of whom nothing is known."""
+    return np.asarray(np.exp(chance.normal(0.0, STRIDE_SPREAD, number)))
+
+
+def draw_offsets_rad(number: int, ahead_rad: float | None, chance: np.random.Generator) -> Floats:
+    """The offsets (n,) of phones of which nothing is known, but perhaps that of one which points ahead."""
+    anyhow_rad = chance.uniform(-np.pi, np.pi, number)
+    if ahead_rad is None:
+        return anyhow_rad
+    return np.where(chance.random(number) < AHEAD_SHARE, chance.normal(ahead_rad, NORTH_RAD, number), anyhow_rad)
+
+
+class SteppedMotion:
+    """Moves particles on one map.
+
+    Args:
+        room: where the centre of the person can be.
+    """
+
+    def __init__(self, room: Environment) -> None:
+        self._room, self._space = room, room.space
+        lifts = () if room.building is None else room.building.lifts
+        self._lifts = [room.building.cabins(lift) for lift in lifts if room.building is not None]
+
+    def move(
+        self, before: ParticleTrack, gait: Gait, walked: Walked, lasts_s: float, chance: np.random.Generator
+    ) -> tuple[Floats, Floats, Floats, Gait]:
+        """The particles' positions (n, t, 2), last velocities (n, 2), log-likelihood (n,) by the walls, and gait."""
+        assert walked.path_m is not None
+        number, legs = len(before.places), np.diff(walked.path_m @ (1.0, 1.0j))
+        places, fit = [pulled_inside(self._room, self._ride(before.places, lasts_s, chance))], np.zeros(number)
+        gait = replace(gait, is_regripped=gait.is_regripped or walked.is_regripped)
+        factors = np.zeros(number, np.complex128)
+        if (walked_m := float(np.abs(legs).sum())) > 0.0:
+            gait = _follow_phone(gait, float(np.angle(legs.sum())), walked_m, walked.ahead_rad, chance)
+            errors = chance.normal(size=(number, 2)) @ (ALONG_M, 1.0j * ACROSS_M) / math.sqrt(max(walked_m, PIECE_M))
+            factors = gait.strides * (1.0 + errors) * np.exp(1j * gait.offsets_rad)
+            factors *= chance.random(number) >= FALSE_SHARE
+        sways = chance.normal(size=(number, 2)) @ (1.0, 1.0j) * SWAYS_M * math.sqrt(lasts_s) / len(legs)
+        for leg in legs:
+            moves = leg * factors * np.where(self._space.are_on_steps(places[-1]), TREAD_SHARE, 1.0) + sways
+            ends, lost_m = self._slide(places[-1], moves)
+            places.append(self._space.settle_all(ends))
+            fit -= lost_m / WALL_M * (leg != 0.0)
+        velocities = legs[-1] * len(legs) / lasts_s * gait.strides * np.exp(1j * gait.offsets_rad)
+        return np.stack(places, axis=1), _pairs(velocities), fit, gait
+
+    def _slide(self, starts: Floats, moves: np.typing.NDArray[np.complex128]) -> tuple[Floats, Floats]:
+        """Where some moves (n,) from positions (n, 2) end, and how far (n,) they count as leading into a wall."""
+        ends, lost_m = starts + _pairs(moves), np.zeros(len(starts))
+        rows = np.flatnonzero(~np.asarray(self._room.line_of_sight(starts, ends)))
+        slides = moves[rows, None] * np.cos(_SLIDES_RAD) * np.exp(1j * _SLIDES_RAD)
+        tried = starts[rows, None] + _pairs(slides)
+        is_free = self._room.line_of_sight(starts[rows].repeat(len(_SLIDES_RAD), axis=0), tried.reshape(-1, 2))
+        is_free = np.reshape(is_free, slides.shape)
+        first, slid = is_free.argmax(axis=1), is_free.any(axis=1)
+        ends[rows] = np.where(slid[:, None], tried[np.arange(len(rows)), first], starts[rows])
+        lost_m[rows] = np.abs(moves[rows]) * np.where(slid, np.sin(_SLIDES_RAD[first]) ** 2, 1.0)
+        return ends, lost_m
+
+    def _ride(self, places: Floats, lasts_s: float, chance: np.random.Generator) -> Floats:
+        """Positions (n, 2) with some of those in a lift taken to another of its storeys."""
+        for cabins in self._lifts:
+            is_in = np.any([shapely.contains_xy(cabin, *places.T) for cabin in cabins], axis=0)
+            rides = is_in & (chance.random(len(places)) < lasts_s / RIDES_S)
+            corners = np.array([cabin.bounds[:2] for cabin in cabins])[chance.integers(len(cabins), size=len(places))]
+            places = np.where(rides[:, None], self._space.project_all(places, corners), places)
+        return places
+
+
+def _follow_phone(
+    gait: Gait, heading_rad: float, walked_m: float, ahead_rad: float | None, chance: np.random.Generator
+) -> Gait:
+    """The gait after some steps in a direction of the phone's frame."""
+    number, spread = len(gait.strides), math.sqrt(walked_m)
+    offsets_rad, log_weights = (
+        gait.offsets_rad + chance.normal(0.0, OFFSET_WANDERS_RAD * spread, number),
+        gait.log_weights,
+    )
+    before_rad = np.array(gait.headings_rad or (heading_rad,))
+    turns_rad = np.angle(np.exp(1j * (heading_rad - chance.choice(before_rad, number))))
+    if gait.is_regripped:
+        # The phone points as before, or the person walks on as before, or neither.
+        cases = [offsets_rad, offsets_rad - turns_rad, draw_offsets_rad(number, ahead_rad, chance)]
+        offsets_rad = np.choose(chance.integers(3, size=number) if gait.headings_rad else np.full(number, 2), cases)
+    else:
+        goes_on = (np.abs(turns_rad) > TURN_RAD) & (chance.random(number) < TRIED_SHARE)
+        offsets_rad = offsets_rad - goes_on * turns_rad
+        log_weights = log_weights + goes_on * math.log(TURNED_IN_HAND / TRIED_SHARE)
+    # A stride wanders, but stays that of a person.
+    kept = 1.0 - 0.5 * walked_m * (STRIDE_WANDERS / STRIDE_SPREAD) ** 2
+    strides = gait.strides**kept * np.exp(chance.normal(0.0, STRIDE_WANDERS * spread, number))
+    headings_rad = (heading_rad,) if gait.is_regripped else (*gait.headings_rad[1 - HEADINGS :], heading_rad)
+    return replace(
+        gait, offsets_rad=offsets_rad, strides=strides, log_weights=log_weights, headings_rad=headings_rad,
+        is_regripped=False,
+    )  # fmt: skip
+
+
+def _pairs(numbers: np.typing.NDArray[np.complex128]) -> Floats:
+    return np.stack([numbers.real, numbers.imag], axis=-1)
