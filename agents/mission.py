@@ -7,6 +7,7 @@ they get the small values of a briefing (:func:`brief`).
 
 from __future__ import annotations
 
+import math
 import os
 from collections.abc import Callable, Iterable
 from pathlib import Path
@@ -132,6 +133,8 @@ class PersonTraits(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
     heeds: bool = False
     barometer: bool = False
     """Whether the person and the base station have barometers, which tell the storey."""
+    steps: bool = False
+    """Whether the person's device counts their steps."""
     manners: Manners = Manners()
     says: tuple[Remark, ...] = ()
     talks: bool = False
@@ -348,12 +351,16 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Whether the simulated person follows the advice (:mod:`agents.simulated.person.heeding`)."""
     barometer: bool = False
     """Whether the person and the base station have barometers, which tell the storey."""
+    steps: bool = False
+    """Whether the person's device counts their steps."""
     manners: Manners = Manners()
     says: tuple[Remark, ...] = ()
     talks: bool = False
     """Whether the simulated person sends voice to the base station all the time; only in a simulation."""
     tag_height_m: float | None = None
     """As :attr:`agents.briefing.Person.tag_height_m`."""
+    north_deg: float | None = None
+    """The direction of north, counter-clockwise from the map's x axis; None: unknown."""
     anchor: GeographicAnchor | None = None
     channels: dict[str, ChannelKind] = {}
     """The channels for users' data besides the built-in ones (:mod:`protocol.carrying.channels`)."""
@@ -567,7 +574,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
             person.name: PersonTraits(
                 behaviour=self.behaviour, radius_m=self.agent_radius_m, speed_m_s=self.agent_speed_m_s,
                 announces=self.announces, simulated=self.agent_simulated, device=self.agent_device, heeds=self.heeds,
-                barometer=self.barometer,
+                barometer=self.barometer, steps=self.steps,
                 manners=self.manners, says=self.says, talks=self.talks, tag_height_m=self.tag_height_m,
             )
             for person in self.persons
@@ -592,6 +599,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
             agent_simulated=any(one.simulated for one in everybody),
             agent_device=any(one.device for one in everybody),
             barometer=any(one.barometer for one in everybody),
+            steps=any(one.steps for one in everybody),
             heeds=any(one.heeds for one in everybody),
             says=tuple(remark for one in everybody for remark in one.says),
             talks=any(one.talks for one in everybody),
@@ -665,6 +673,8 @@ def _person_of(mission: Mission, entry: RosterEntry) -> Person:
         name=entry.name,
         is_named=is_named,
         is_located=mission.ranging.kit,
+        has_steps=traits.steps,
+        north_rad=None if mission.north_deg is None else math.radians(mission.north_deg),
         start=entry.start,
         tag_height_m=traits.tag_height_m,
         range_bias_m=mission.ranging.bias_m.get(entry.name if is_named else "agent", 0.0),

@@ -47,6 +47,7 @@ MAY_USE = {
     "estimation/measurements": "estimation",
     "estimation/exact_sets": "estimation estimation/measurements",
     "estimation/ellipsoids": "estimation estimation/measurements",
+    "estimation/steps": "",
     "estimation/control": "estimation estimation/exact_sets estimation/ellipsoids",
     # Beside its folders, protocol has keys, the seam of its cores, and what publishes the messages.
     "protocol": "maps protocol/messages protocol/election",
@@ -67,7 +68,7 @@ MAY_USE = {
     " protocol/messages",
     "agents/ros2": "agents agents/hardware agents/situation planning/environment planning/map_files protocol/messages",
     "agents/uwb": "agents agents/hardware",
-    "agents/sensing": "agents estimation/exact_sets estimation/measurements planning/environment"
+    "agents/sensing": "agents estimation/exact_sets estimation/measurements estimation/steps planning/environment"
     " protocol protocol/messages",
     "agents/tracking": "agents agents/sensing agents/team planning/environment planning/links planning/paths"
     " planning/local_grid planning/mapping planning/readiness planning/world protocol/messages",
@@ -104,7 +105,7 @@ MAY_USE = {
     " protocol/relaying",
     "agents/simulated": "agents/uwb"
     " agents agents/hardware agents/sensing agents/situation agents/team planning/environment"
-    " planning/paths planning/radio planning/world protocol protocol/carrying protocol/messages",
+    " estimation/steps planning/paths planning/radio planning/world protocol protocol/carrying protocol/messages",
     "agents/thesis": "agents agents/hardware agents/leading agents/policies agents/steering agents/team"
     " agents/scene planning/guard estimation/exact_sets planning/cells planning/certificate planning/environment"
     " planning/links planning/motion planning/paths planning/placements planning/radio"

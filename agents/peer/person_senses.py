@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from copy import copy
 from typing import Final
 
@@ -26,6 +26,7 @@ from agents.situation.agent_in_view import AgentInView, AnnouncedInView, RangedI
 from agents.steering.driver_seat import WatchedPerson
 from agents.steering.lookout import PersonLookout
 from agents.team.latest_reports import LatestReports
+from agents.tracking.likely_place import LikelyPlace
 from agents.tracking.tracker import AnnouncedTracker, RangedTracker
 from protocol.messages import Point
 
@@ -36,7 +37,7 @@ FRESH_S: Final = 1.5
 class PersonSenses:
     """Holds the components with which one voter locates and tracks one person.
 
-    They listen to a person who announces, and range any other. Without a ranging kit they never get a position.
+    They listen to a person who announces, and range any other. Without a ranging kit, only steps give a position.
 
     Args:
         briefing: of the mission.
@@ -47,6 +48,7 @@ class PersonSenses:
         incarnation: of this process.
         now_s: the present time.
         is_calm: tells at a mission time whether messages have lately all arrived.
+        leads: says whether this voter leads or acts.
     """
 
     def __init__(
@@ -59,6 +61,7 @@ class PersonSenses:
         incarnation: int,
         now_s: float,
         is_calm: Callable[[float], bool],
+        leads: Callable[[], bool] = lambda: False,
     ) -> None:
         self.person, self._briefing, self._name, self._tables, self._reports = person, briefing, name, tables, reports
         team, ranging = briefing.team, briefing.ranging
@@ -72,40 +75,51 @@ class PersonSenses:
         self.height: HeightWatch | None = None
         self.lying = LyingWatch(person, team.robots.get(name), self._last_position, tables().world.free.space)
         building = tables().world.free.building
+        estimate: SharedEstimate | None = None
         if person.announces or not person.is_located:
             self.source = place = AnnouncedPlace(person.name, team.envelope.pose_error_m)
-            self.tracker = AnnouncedTracker(person.name, reports, briefing.planning.redundancy)
             self.in_view, self.parts = AnnouncedInView(lambda: tables().nominal_links, place), [place, self.lying]
-            return
-        self.source = self.estimate = estimate = SharedEstimate(
-            team, person, ranging, name, incarnation, self.sight, seed=briefing.seed,
-            begun_s=now_s, is_calm=is_calm, things=lambda: tables().obstacles, is_relayed=briefing.radio.is_relayed,
-        )  # fmt: skip
-        self._has_regions = ranging.tag is not None or building is not None
+            if person.announces or not person.has_steps:
+                self.tracker = AnnouncedTracker(person.name, reports, briefing.planning.redundancy)
+                return
+        else:
+            self.source = self.estimate = estimate = SharedEstimate(
+                team, person, ranging, name, incarnation, self.sight, seed=briefing.seed, begun_s=now_s,
+                is_calm=is_calm, things=lambda: tables().obstacles, is_relayed=briefing.radio.is_relayed,
+            )  # fmt: skip
         if building is not None:
-            self.height = HeightWatch(
-                building, person, team.base, lambda: estimate.recorded.rings if estimate.recorded else ()
-            )
-            estimate.storeys_of = self.height.storeys
+            self.height = HeightWatch(building, person, team.base, self._outlines)
+        self.tracker = tracker = RangedTracker(
+            team, person, ranging, name, reports, estimate, tables, briefing.planning, self.height,
+            lambda: self.lying.has_called, leads,
+        )  # fmt: skip
+        heights = [self.height] if self.height else []
+        if estimate is None:
+            self.parts += [tracker, *heights]
+            return
+        self._has_regions = ranging.tag is not None or building is not None
         self.ranger = self._build_ranger(estimate)
         self.ranger.note_slant = self.lying.note_slant
-        self.tracker = tracker = RangedTracker(
-            team,
-            person,
-            ranging,
-            name,
-            reports,
-            estimate,
-            tables,
-            briefing.planning,
-            self.height,
-            lambda: self.lying.has_called,
-        )
+        if self.height is not None:
+            estimate.storeys_of = self.height.storeys
         if self._has_regions:
             estimate.position_in = tracker.likely_position
         guesses_in = tracker.likely_positions if self._has_regions else lambda _: None
         self.in_view = RangedInView(ranging, lambda: tables().nominal_links, estimate, self.height, guesses_in)
-        self.parts = [estimate, self.ranger, tracker, self.lying, *([self.height] if self.height else [])]
+        self.parts = [estimate, self.ranger, tracker, self.lying, *heights]
+
+    def _outlines(self) -> Sequence[Sequence[Point]]:
+        """The rings of the feasible set as it was last recorded; none without a set."""
+        return self.estimate.recorded.rings if self.estimate and self.estimate.recorded else ()
+
+    def _is_swayed_by_steps(self) -> bool:
+        """Whether this voter is a robot, and the position that it finds likely in the set may rest on false steps."""
+        is_stepped = isinstance(self.tracker, RangedTracker) and self.tracker.is_stepped
+        return is_stepped and self._has_regions and self._name in self._briefing.team.robots
+
+    def likely_place(self, now_s: float) -> LikelyPlace | None:
+        """Where a person with steps probably is; None unless this voter follows their steps."""
+        return self.tracker.likely_place(now_s) if isinstance(self.tracker, RangedTracker) else None
 
     def _build_ranger(self, estimate: SharedEstimate) -> Ranger:
         team, ranging, name = self._briefing.team, self._briefing.ranging, self._name
@@ -122,7 +136,9 @@ class PersonSenses:
         if isinstance(self.source, AnnouncedPlace):
             return None if (said := self.source.latest) is None or now_s > said[1] + FRESH_S else said[0]
         target = self.source.recorded
-        return None if target is None or now_s > target.newest_s + FRESH_S else self.source.position_in(target)
+        if target is None or now_s > target.newest_s + FRESH_S or self._is_swayed_by_steps():
+            return None
+        return self.source.position_in(target)
 
     def sight(self) -> AgentSight:
         """Where the person's disc can be on the present map, and from where one sees it."""
@@ -161,6 +177,7 @@ class PersonSenses:
                 ranging, radio, self._name, lambda: self._tables().hidden[person.name], source,
                 self._reports.heard_at, is_led, self._tables().world.free.building,
                 None if self.height is None else self.height.trusted_bounds_m, self._reports.reported_s,
+                self._is_swayed_by_steps,
             )  # fmt: skip
             tracker = self.tracker
             assert isinstance(tracker, RangedTracker)

@@ -145,7 +145,9 @@ class VoterBuilder:
         self.routers = RouterContact(team, name, lambda: self.carried.names) if team.routers else None
         self.team_map = TeamMap(factory.atlas, allegiance, reports, orders.book)
         self.senses = senses = {
-            person: PersonSenses(briefing, one, name, self.tables, reports, incarnation, now_s, orders.is_calm)
+            person: PersonSenses(
+                briefing, one, name, self.tables, reports, incarnation, now_s, orders.is_calm, self.directs
+            )
             for person, one in team.persons.items()
         }
         self.estimates = {person: one.estimate for person, one in senses.items() if one.estimate is not None}
@@ -267,6 +269,10 @@ class VoterBuilder:
         if not self.estimates:
             return self.briefing.ranging.needs_sight
         return not any(estimate.radios.through_walls for estimate in self.estimates.values())
+
+    def directs(self) -> bool:
+        """Whether this peer leads, or acts for its partition."""
+        return self.direction.term is not None
 
     def is_led_by_base(self, now_s: float) -> bool:
         """Whether this peer obeys the base station."""
@@ -429,6 +435,7 @@ class VoterBuilder:
             gaps, self.now_s, self.team_links, attendance.is_inside, self.known_radio.inform, self.probes,
             self.calls.alarms, lambda: {person: one.at_limit_s for person, one in advisors.items()},
             lambda: any(estimate.is_short for estimate in self.estimates.values()), self.routers, health.faults,
+            lambda person, at_s: self.senses[person].likely_place(at_s),
         )  # fmt: skip
         self.margin_watch.holds = situation.holds
         advisors: dict[str, Advisor] = {

@@ -66,6 +66,7 @@ class SilentRadio:
         building: None on a single floor.
         heights_m: returns the lowest and the highest elevation that the barometers allow at a time; None without any.
         reported_s: returns when another peer has last reported.
+        is_swayed: says whether the person's likeliest position may rest on false steps. It then explains no silence.
     """
 
     def __init__(
@@ -80,8 +81,9 @@ class SilentRadio:
         building: Building | None = None,
         heights_m: Callable[[float], tuple[float, float]] | None = None,
         reported_s: Callable[[str], float] = lambda _: math.inf,
+        is_swayed: Callable[[], bool] = lambda: False,
     ) -> None:
-        self._reported_s = reported_s
+        self._reported_s, self._is_swayed = reported_s, is_swayed
         self._is_heard, self._building, self._heights_m = is_heard, building, heights_m
         self._name, self._estimate, self._place_of = name, estimate, place_of
         self._reach_m = radio.planned_reach_m
@@ -138,18 +140,22 @@ class SilentRadio:
 
     def _is_beyond_ceiling(self, anchor: Point, now_s: float) -> bool:
         """Whether the person is probably on another level than a position, and far from it on foot."""
-        if (building := self._building) is None or (target := self._estimate.target(now_s)) is None:
+        if (building := self._building) is None or (position := self._find_likeliest(now_s)) is None:
             return False
-        around, position = Unfolding(building, anchor), self._estimate.position_in(target)
+        around = Unfolding(building, anchor)
         return not Space.of(building).share_level(position, anchor) and bool(
             around.walks_m(np.array([position]))[0] > NEAR_M
         )
 
     def _find_turning_m(self, anchors: list[Point], now_s: float) -> tuple[float, float] | None:
         """The elevations of both ends of a turning flight that the person is probably on, first that of all anchors."""
-        if (building := self._building) is None or (target := self._estimate.target(now_s)) is None:
+        if (building := self._building) is None or (position := self._find_likeliest(now_s)) is None:
             return None
-        return building.turning_ends_m(self._estimate.position_in(target), anchors)
+        return building.turning_ends_m(position, anchors)
+
+    def _find_likeliest(self, now_s: float) -> Point | None:
+        target = None if self._is_swayed() else self._estimate.target(now_s)
+        return None if target is None else self._estimate.position_in(target)
 
     def _has_passed_turn(self, now_s: float) -> bool:
         """Whether the barometers allow the far end of the stairs on which the tag fell silent, and not the near one."""

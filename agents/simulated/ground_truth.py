@@ -20,6 +20,7 @@ from agents.mission import Mission, PersonTraits, Replay, brief
 from agents.scanner_limits import BUILT_IN_SCANNER
 from agents.sensing.height import Barometer
 from agents.sensing.ranging import Ranger
+from agents.sensing.step_reporter import StepReporter
 from agents.sensing.tag_side import TagSide
 from agents.simulated.barometers import SimulatedBarometer
 from agents.simulated.bystanders import Bystander, bystanders_of
@@ -32,6 +33,7 @@ from agents.simulated.legs import Legs
 from agents.simulated.person.behaviour import begin
 from agents.simulated.person.heeding import Heeding
 from agents.simulated.person.passing import Passing
+from agents.simulated.person.phone import SimulatedPhone
 from agents.simulated.person.postures import TrailingBody
 from agents.simulated.person.remarks import Remarks
 from agents.simulated.person.replayed_agent import ReplayedAgent
@@ -257,6 +259,7 @@ class GroundTruth:
         talker: list[Part] = [Remarks(person.says, 0.0 if is_first else now_s)] if person.says else []
         radio: list[Part] = [] if person.announces or has_kit or not mission.is_ranged else [self._tag(mission, name)]
         radio += self.barometer(mission, name) if person.barometer else []
+        radio += [self._phone(mission.seed, briefing.team.persons[name], now_s)] if person.steps else []
         team = briefing.team
         others = partial(self._places_of, team, [other for other in (*team.robots, *team.persons) if other != name])
         return [Visit(team, briefing.rates, name, walking, radio, others), *talker]
@@ -268,6 +271,11 @@ class GroundTruth:
         if (building := self.floor.building) is None:
             return []
         return [Barometer(SimulatedBarometer(building, f"{mission.seed}/{name}/barometer").read, tell)]
+
+    def _phone(self, seed: int, person: Person, now_s: float) -> Part:
+        """The component that publishes the steps of a simulated person."""
+        phone = SimulatedPhone(f"{seed}/{person.name}/phone", person.north_rad, self.floor.space)
+        return StepReporter(person.name, phone.read, now_s)
 
     def _tag(self, mission: Mission, name: str) -> Part:
         """The component that plays a person's tag: it answers the radios, or ranges them itself."""

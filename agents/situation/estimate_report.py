@@ -9,11 +9,12 @@ from typing import Final
 from msgspec import structs
 
 from agents.situation.agent_in_view import AgentRegion
-from agents.situation.likely_rooms import rank_rooms
+from agents.situation.likely_rooms import rank_likely_rooms, rank_rooms
 from agents.situation.whereabouts import disc_around, tell_where
-from agents.wording import building_of
+from agents.tracking.likely_place import LikelyPlace
+from agents.wording import building_of, space_of
 from planning.environment.named_rooms import Room
-from protocol.messages import EstimateReport, Point
+from protocol.messages import EstimateReport, Point, TrackReport
 
 MILLIMETRES: Final = 3
 """Decimals of coordinates; more would only make messages longer."""
@@ -37,6 +38,18 @@ def report_region(region: AgentRegion, rooms: Sequence[Room], epoch: int = 0, ag
     disc = disc_around(report, 0.0, 0.0, building_of(rooms))
     assert disc is not None
     return structs.replace(report, within_m=math.ceil(1e3 * disc.radius_m) / 1e3, text=tell_where(disc))
+
+
+def report_track(place: LikelyPlace, rooms: Sequence[Room]) -> TrackReport:
+    """The field ``track`` of an estimate, given the named rooms of the map, which know their building."""
+    place, likely = rank_likely_rooms(place, rooms)
+    heading_rad, offset_rad = (one and round(one, 2) for one in (place.heading_rad, place.offset_rad))
+    return TrackReport(
+        position=shortened(place.position), radius_m=math.ceil(10.0 * place.radius_m) / 10.0, likely=likely,
+        storey=space_of(rooms).name_storey(place.position), is_lost=place.is_lost, age_s=round(place.age_s, 1),
+        path=place.path, heading_rad=heading_rad, offset_rad=offset_rad, stride=round(place.stride, 2),
+        stepped_s=place.stepped_s,
+    )  # fmt: skip
 
 
 def shortened(place: Point) -> Point:

@@ -18,6 +18,7 @@ import shapely
 from shapely.geometry.base import BaseGeometry
 
 from agents.situation.agent_in_view import AgentRegion
+from agents.tracking.likely_place import COMPARED, LikelyPlace
 from agents.wording import space_of
 from planning.arrays import Floats
 from planning.environment.named_rooms import Room, room_at
@@ -36,6 +37,11 @@ have measured, and the particles have settled on one of several explanations."""
 
 FADES_S: Final = 10.0
 """Without ranges, that weight falls to 1/e in this time."""
+
+TRACK_TRUSTED: Final = 0.97
+VAGUE_M: Final = 40.0
+"""The chances by a track with steps add up to the first at most, and fall to 1/e with a radius of the second. The rest
+stands for the places that no particle has tried."""
 
 _Place: TypeAlias = tuple[str, str, bool]
 """The name of a room, which is empty outside named rooms, the name of its level, and whether that is a flight."""
@@ -87,6 +93,28 @@ def rank_rooms(region: AgentRegion, rooms: Sequence[Room]) -> RankedRooms:
         (*names, *([""] if names and not all(name for name, *_ in ranked) else [])),
         storeys,
     )
+
+
+def rank_likely_rooms(place: LikelyPlace, rooms: Sequence[Room]) -> tuple[LikelyPlace, tuple[LikelyRoom, ...]]:
+    """The rooms in which a person with steps probably is, and their likely place moved into the first of these.
+
+    Args:
+        place: by the track.
+        rooms: the named rooms of the map, which know their building.
+    """
+    space, guesses = space_of(rooms), place.guesses[:: len(place.guesses) // COMPARED or 1]
+    if not rooms and space.building is None:
+        return place, ()
+    distances_m = shapely.distance([room.polygon for room in rooms], shapely.multipoints(guesses)) if rooms else ()
+    near = [room for room, away_m in zip(rooms, distances_m, strict=True) if away_m <= DOORWAY_M]
+    near.sort(key=lambda room: room.polygon.area)
+    *places, own = _places_of(np.vstack([guesses, place.position]), near, space)
+    counts, trust = Counter(places).most_common(MOST_LIKELY), TRACK_TRUSTED * math.exp(-place.radius_m / VAGUE_M)
+    if own != (first := counts[0][0]):
+        place = place.moved_to(_middle_one(guesses[[one == first for one in places]]), space)
+    if space.building is None and not any(name for (name, *_), _ in counts):
+        return place, ()
+    return place, tuple(_to_wire(one, trust * count / len(places)) for one, count in counts)
 
 
 def _divide(

@@ -22,16 +22,26 @@ from agents.situation.concerns import (
     unlocated_concerns,
     way_concerns,
 )
-from agents.situation.estimate_report import report_region, shortened
+from agents.situation.estimate_report import report_region, report_track, shortened
 from agents.situation.nearest_radio import choose_nearest
 from agents.situation.situation_words import describe_chain
 from agents.situation.whereabouts import reach_m, tell_where
 from agents.team.link_watch import LinkWatch
 from agents.team.probes import Probes
 from agents.team.team_links import LinkFinding, TeamLinks
+from agents.tracking.likely_place import LikelyPlace
 from agents.wording import PERSON
 from planning.links.link_model import LinkModel
-from protocol.messages import DeploymentOrder, EstimateReport, Gap, Instruction, NearestRadio, PersonContact, Point
+from protocol.messages import (
+    DeploymentOrder,
+    EstimateReport,
+    Gap,
+    Instruction,
+    NearestRadio,
+    PersonContact,
+    Point,
+    TrackReport,
+)
 
 OF_THE_PERSON: Final = frozenset({"chain_broken", "agent_unheard", "out_of_reach", "at_limit"})
 """Causes of which each person of a crew can have an alarm."""
@@ -48,6 +58,7 @@ class PersonWatch:
         link_watch: takes what is measured of links.
         team_links: what the peers measure of their links; None: nothing.
         probes: tell from whom probes come back; None: the team sends none.
+        likely_place: returns where a person with steps probably is at a time.
     """
 
     def __init__(
@@ -59,7 +70,11 @@ class PersonWatch:
         link_watch: LinkWatch,
         team_links: TeamLinks | None,
         probes: Probes | None = None,
+        likely_place: Callable[[float], LikelyPlace | None] = lambda _: None,
     ) -> None:
+        self._likely_place = likely_place
+        self._track: TrackReport | None = None
+        """Where a person with steps probably was when they were last located."""
         self._probes, self._peers, self._routers = probes, team.peers, team.routers
         self.name, self._in_view, self._team_links = person.name, in_view, team_links
         self._base, self._voters = team.base, team.voters.voters
@@ -117,6 +132,7 @@ class PersonWatch:
 
     def locate(self, now_s: float) -> AgentRegion | None:
         """Where the person may be now. That is dear; it also notes where they were last."""
+        self._track = None if (place := self._likely_place(now_s)) is None else report_track(place, self._rooms)
         region, heard_s = self._in_view.region(now_s), self._in_view.heard_s
         if region is not None and heard_s > self._heard_s:
             self._last, self._heard_s = region, heard_s
@@ -161,7 +177,11 @@ class PersonWatch:
         return connection
 
     def report_estimate(self, epoch: int, region: AgentRegion | None) -> EstimateReport:
-        """The message of a region that :meth:`locate` has returned."""
+        """The message of a region that :meth:`locate` has returned, and of the track at that time."""
+        report = self._report_region(epoch, region)
+        return report if self._track is None else structs.replace(report, track=self._track)
+
+    def _report_region(self, epoch: int, region: AgentRegion | None) -> EstimateReport:
         if nearest := self._nearest:
             return EstimateReport(epoch=epoch, agent=self.name, nearest=nearest, text=tell_where(None, nearest))
         if region is None:

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from functools import partial
 from typing import Final, Protocol
 
 from msgspec import UNSET, structs
@@ -44,6 +45,7 @@ from agents.team.probes import Probes
 from agents.team.standing_orders import StandingOrders
 from agents.team.surroundings import OwnBody
 from agents.team.team_links import TeamLinks
+from agents.tracking.likely_place import LikelyPlace
 from agents.wording import LONGEST
 from planning.links.link_model import LinkModel
 from protocol.election.membership import Presence
@@ -137,6 +139,7 @@ class SituationReports:
         is_short: says whether this peer is short of processor time.
         routers: knows which routers this peer reaches; None: no router runs Sightline.
         sensor_faults: returns each peer's failed sensors at a time.
+        likely_place: returns where a person with steps probably is at a time.
     """
 
     hears = frozenset[str]()
@@ -165,6 +168,7 @@ class SituationReports:
         is_short: Callable[[], bool] = lambda: False,
         routers: RouterContact | None = None,
         sensor_faults: Callable[[float], Mapping[str, Sequence[SensorFault]]] = lambda _: {},
+        likely_place: Callable[[str, float], LikelyPlace | None] = lambda *_: None,
     ) -> None:
         self._routers, self._sensor_faults = routers, sensor_faults
         self._team, self._rates, self._radio, self._tables = team, rates, radio, tables
@@ -185,6 +189,7 @@ class SituationReports:
                 link_watch,
                 team_links,
                 probes,
+                partial(likely_place, name),
             )
             for name, one in in_view.items()
         }

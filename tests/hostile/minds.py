@@ -93,10 +93,10 @@ class RobotMind:
         self._tracker, self._hazards = senses.tracker, watched.hazards
         self._parts = [reports, held, *([self.ranger] if self.ranger else []), senses.source]
 
-    def mislead(self) -> None:
+    def mislead(self, *, by_steps: bool) -> None:
         """The robot has seen the person before, and its track, which never grows old, expects them far away."""
         self._hazards._scanned._is_visible = True
-        self._tracker.track = ParticleTrack(math.inf, np.full((16, 2), 100.0), np.zeros((16, 2)))
+        self._tracker.track = ParticleTrack(math.inf, np.full((16, 2), 100.0), np.zeros((16, 2)), is_stepped=by_steps)
 
     def handle(self, event: Event, now_s: float) -> list[AnyBody]:
         """Take a scan, a message or the time. Returns the messages for the other robots."""

@@ -118,7 +118,7 @@ class _Play:
                 has_person=scene.person is not None,
             )
             if scene.is_track_wrong:
-                mind.mislead()
+                mind.mislead(by_steps=scene.has_false_steps)
             layer = OwnLayer(floor.plan, robot.start, climbs=robot.build.climb_m_s is not None)
             peer = _Peer(robot, body, mind, self.chance.randrange(self.period), layer if robot.has_driver else None)
             if robot.build.scanner:

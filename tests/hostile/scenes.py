@@ -154,6 +154,8 @@ class HostileScene:
     """Whether each robot gets its ground from a book of its own, and from when on the robots hear each other."""
     is_track_wrong: bool = False
     """Whether the robots' tracks expect the person far away. Otherwise the robots have no tracks."""
+    has_false_steps: bool = False
+    """Whether steps have made those tracks, and not ranges."""
 
     @property
     def floor(self) -> Floor:

@@ -88,6 +88,9 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     barometer: bool = False
     """Whether the person and the base station have barometers, which tell the storey
     (docs/storeys.md#the-persons-storey)."""
+    steps: bool = False
+    """Whether the team also locates the person by their steps (docs/locating.md). A real person's ``device`` counts
+    them, from the phone's page or from a sensor."""
     manners: Manners = Manners()
     says: tuple[Remark, ...] = ()
     """Texts that the simulated person sends to the base station."""

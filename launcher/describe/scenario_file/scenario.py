@@ -131,6 +131,9 @@ class Scenario(_Table, frozen=True, kw_only=True):
     ranging: Ranging = Ranging()
     radio: Radio = Radio()
     network: Network = Network()
+    north_deg: Annotated[float, Meta(ge=-360, le=360)] | None = None
+    """The direction of north, counter-clockwise from the map's x axis: 90 if north is up. The compass of a person with
+    ``steps`` then tells their heading. Default: unknown."""
     anchor: GeographicAnchor | None = None
     """``[anchor]``: where the map lies on the globe."""
     channels: dict[str, Any] = {}
@@ -536,7 +539,8 @@ def _kitless(scenario: Scenario) -> str:
     if scenario.radio.links != "radio":
         return f'{said}, so only signals tell of the person; add model = "path-loss" and links = "radio" to [radio]'
     for table, person in scenario.person_tables.items():
-        if key := next((key for key in ("announces", "barometer", "leaves_s") if getattr(person, key)), ""):
+        keys = ["announces", "leaves_s", *["barometer"] * (not person.steps)]
+        if key := next((key for key in keys if getattr(person, key)), ""):
             return f"{said}, so the team does not locate anybody, which {table}.{key} is for; remove one of the two"
         if not (person.simulated or person.device):
             return f"{said} and {table}.device is false, so the person carries no radio at all; add device = true"

@@ -1,0 +1,78 @@
+"""The part of a person's peer that publishes their steps.
+
+Steps are late, but never lost. Each message repeats the path since the last mark that an ``estimate`` has confirmed.
+"""
+
+from __future__ import annotations
+
+import math
+from bisect import bisect_right
+from collections.abc import Callable, Iterable, Sequence
+from typing import Final
+
+from agents.rhythm import EARLY_S
+from agents.role import Effect, Event, Heard, Publish, Woken
+from estimation.steps.reckoning import DeadReckoning, Mark, thin_marks
+from estimation.steps.step import Strides
+from protocol.messages import MOST_MARKS, EstimateReport, Point, StepMark, Steps
+
+WALKING_S: Final = 0.5
+STANDING_S: Final = 1.0
+"""The time between two messages while the person walks, and while they stand."""
+
+DARK_S: Final = 2.0
+"""A sensor whose readings are older is dark."""
+
+HISTORY_S: Final = 120.0
+"""After a longer break, the team learns only the last part of the path."""
+
+WITHIN_M: Final = 0.2
+"""The marks of a message stay so near to the path, unless that takes too many."""
+
+
+class StepReporter:
+    """Adds one person's steps up, and publishes the path. It needs no wake-ups: every body wakes its mind often.
+
+    Args:
+        person: the name.
+        read: given the body's position and the mission time, returns what the sensor has found since the last call.
+            Its times are mission time.
+        now_s: the present time.
+    """
+
+    hears = frozenset({"estimate"})
+    next_s = math.inf
+
+    def __init__(self, person: str, read: Callable[[Point, float], Sequence[Strides]], now_s: float) -> None:
+        self._person, self._read, self._reckoning = person, read, DeadReckoning(now_s)
+        self._marks = [Mark(now_s, 0.0, 0.0)]
+        """From the last one that the team has confirmed."""
+        self._sent_s = -math.inf
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
+        """Note what the team has received; read the sensor, and publish when that is due."""
+        if isinstance(event, Heard):
+            said = event.envelope.body
+            if isinstance(said, EstimateReport) and said.agent == self._person and said.track:
+                self._forget_before(-math.inf if said.track.stepped_s is None else said.track.stepped_s)
+            return ()
+        if not isinstance(event, Woken):
+            return ()
+        reckoning = self._reckoning
+        for strides in self._read(event.position, now_s):
+            self._marks += reckoning.add(strides)
+        if now_s < self._sent_s + (STANDING_S if reckoning.stands else WALKING_S) - EARLY_S:
+            return ()
+        self._marks += reckoning.miss(now_s - DARK_S)
+        self._forget_before(now_s - HISTORY_S)
+        self._sent_s = now_s
+        marks = tuple(map(_to_wire, thin_marks(self._marks, MOST_MARKS, WITHIN_M)))
+        return (Publish(Steps(marks=marks, count=reckoning.count, has_north=reckoning.has_north)),)
+
+    def _forget_before(self, time_s: float) -> None:
+        """Keep the marks after a time, and the one before them."""
+        del self._marks[: max(bisect_right(self._marks, time_s + 0.01, key=lambda mark: mark.time_s) - 1, 0)]
+
+
+def _to_wire(mark: Mark) -> StepMark:
+    return StepMark(round(mark.time_s, 2), round(mark.x_m, 2), round(mark.y_m, 2), mark.grips, round(mark.dark_s, 1))

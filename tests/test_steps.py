@@ -1,0 +1,145 @@
+"""Whole teams that locate a person by their steps: without a kit, over stairs, under a new leader, with false ones."""
+
+import math
+
+import numpy as np
+import pytest
+
+from agents.peer.person_senses import PersonSenses
+from agents.simulated.person.phone import SimulatedPhone
+from agents.tracking.tracker import RangedTracker
+from estimation.steps.step import Step, Strides
+from launcher.describe.scenario_file.fault_timetable import Timetable
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.report import measure
+from launcher.simulate.virtual_team.simulation import simulate
+from tests.places import ROOT
+
+ROUTERS_ALONE = """
+map = "office"
+duration_s = 14
+base.position = [1.5, 14.6]
+routers.hall.position = [14.0, 14.6]
+radio = { model = "path-loss", links = "radio" }
+ranging.kit = false
+[agent]
+start = [3.0, 14.6]
+behaviour = "script"
+goals = [[16.0, 14.6]]
+speed_m_s = 1.3
+start_after_s = 1
+steps = true
+"""
+
+UPSTAIRS = f"""
+duration_s = 28
+storeys.ground.map = "{ROOT}/launcher/scenarios/townhouse/ground.json"
+storeys.first = {{ map = "{ROOT}/launcher/scenarios/townhouse/first.json", elevation_m = 3.5 }}
+base.position = [10.0, 5.5]
+routers.landing.position = [16.5, 4.9, "first"]
+radio = {{ model = "path-loss", links = "radio" }}
+ranging.kit = false
+[[stairs]]
+ends = [[17.7, 7.0, "ground"], [19.3, 7.0, "first"]]
+turns = [[17.7, 10.3], [19.3, 10.3]]
+width_m = 1.4
+landings = true
+[agent]
+start = [13.0, 5.5]
+behaviour = "script"
+goals = [[12.0, 5.5, "first"]]
+speed_m_s = 1.3
+start_after_s = 3
+steps = true
+"""
+
+ROBOTS = """
+map = "office"
+duration_s = 16
+base.position = [1.5, 14.6]
+robots = { count = 2, profile = "turtlebot4", scanner = true }
+radio = { model = "path-loss", links = "radio" }
+ranging = { tag = "helmet", simulated = { model = "building" } }
+faults = [{ at_s = 6, kind = "kill", who = "base" }]
+[agent]
+start = [4.0, 14.6]
+behaviour = "script"
+goals = [[22.0, 14.6]]
+speed_m_s = 1.3
+start_after_s = 1
+announces = false
+steps = true
+"""
+
+
+def run(tmp_path, text):
+    """The trace, its figures, and the time, the published estimate and the true position at each report."""
+    (file := tmp_path / "walk.toml").write_text(text)
+    ready = prepare(file, lambda _: None)
+    faults = Timetable(faults=ready.scenario.faults)
+    trace = simulate(ready.mission, ready.environment, casting=ready.casting, faults=faults)
+    (person,) = (trail for trail in trace.trails if trail.role == "tracked_agent")
+    told = [(time_s, one, person.position_at(time_s)) for time_s, one in trace.told_estimates if one.track]
+    return trace, measure(trace, ready.environment), told
+
+
+def test_a_team_without_robots_or_kit_locates_the_person_and_guarantees_nothing(tmp_path):
+    _, metrics, told = run(tmp_path, ROUTERS_ALONE)
+    assert not metrics.failures
+    assert len(told) > 20
+    assert all(one.center is None and not one.outline for _, one, _ in told)
+    _, last, truth = told[-1]
+    assert last.nearest.name == "hall"
+    assert last.track.likely[0].name == "North corridor"
+    assert last.track.likely[0].chance < 1.0
+    assert math.dist(last.track.position, truth) < last.track.radius_m < 6.0
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("barometer", ["true", "false"])
+def test_the_track_follows_the_person_upstairs(tmp_path, barometer):
+    trace, metrics, told = run(tmp_path, f"{UPSTAIRS}barometer = {barometer}")
+    assert not metrics.failures
+    assert (told[0][1].track.storey, told[-1][1].track.storey) == ("ground", "first")
+    assert any(one.track.likely[0].is_flight for _, one, _ in told)
+    assert trace.space.distance_m(told[-1][1].track.position, told[-1][2]) < told[-1][1].track.radius_m < 8.0
+
+
+@pytest.mark.long
+def test_a_robot_that_takes_the_lead_goes_on_with_the_track(tmp_path):
+    _, metrics, told = run(tmp_path, ROBOTS)
+    assert not metrics.failures
+    later = [(one.track, truth) for time_s, one, truth in told if time_s > 6.5]
+    assert len(later) > 8
+    assert np.mean([math.dist(track.position, truth) < track.radius_m for track, truth in later]) >= 0.9
+    assert math.dist(later[-1][0].position, later[-1][1]) < 2.5
+    assert math.dist(later[-1][0].path[0], (4.0, 14.6)) < 2.0, "the path walked under the first leader is kept"
+
+
+@pytest.mark.long
+def test_false_steps_neither_narrow_the_region_nor_lift_the_care_for_a_fallen_caller(tmp_path, monkeypatch):
+    """The person calls, and stays where they are. Their phone reports a brisk walk."""
+
+    def read(phone, _position, now_s):
+        since_s, phone.read_s = getattr(phone, "read_s", 0.0), now_s
+        return [Strides(since_s, now_s, (Step(now_s, 0.7, 0.0),) * (int(2 * now_s) - int(2 * since_s)))]
+
+    asked, last_position = [], PersonSenses._last_position
+
+    def note(senses, now_s):
+        position = last_position(senses, now_s)
+        assert isinstance(senses.tracker, RangedTracker)
+        asked.append((senses._name, senses.tracker.is_stepped, position))
+        return position
+
+    monkeypatch.setattr(SimulatedPhone, "read", read)
+    monkeypatch.setattr(PersonSenses, "_last_position", note)
+    text = ROBOTS.replace(
+        "start_after_s = 1", 'start_after_s = 60\nsays = [{ at_s = 3, text = "Help", mayday = true }]'
+    )
+    _, metrics, _ = run(tmp_path, text)
+    assert metrics.estimate.contained == 1.0
+    assert not metrics.failures
+    of_robots = [(is_stepped, position) for name, is_stepped, position in asked if name != "base"]
+    assert {position for is_stepped, position in of_robots if is_stepped} == {None}
+    assert any(position for is_stepped, position in of_robots if not is_stepped), "a follower goes by its ranges"
