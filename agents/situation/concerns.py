@@ -13,8 +13,10 @@ from agents.mapping.areas import shape_of
 from agents.situation.agent_in_view import AgentRegion
 from agents.situation.alarm_book import Concern
 from agents.situation.chain_watch import ChainWatch
+from agents.situation.likely_disc import LikelyDisc
 from agents.situation.nearest_radio import describe_nearest
 from agents.situation.situation_words import describe_region, describe_time
+from agents.situation.whereabouts import describe_likely
 from agents.wording import (
     PERSON,
     building_of,
@@ -72,6 +74,7 @@ def chain_concerns(
     rooms: Sequence[Room] = (),
     standing: Sequence[Instruction] = (),
     gap: Gap | None = None,
+    likely: LikelyDisc | None = None,
 ) -> list[Concern]:
     """What is wrong between base station and person.
 
@@ -85,6 +88,7 @@ def chain_concerns(
         rooms: the named rooms of the map.
         standing: the operators' instructions.
         gap: the gap that cuts the person off, if this peer plans for one.
+        likely: where a person with steps probably was when they were last in contact.
     """
     concerns = []
     if chain.dead:
@@ -103,8 +107,8 @@ def chain_concerns(
     elif not chain.joined:
         remedy = "check that the base station is on and within network range; the robots continue without it"
         concerns.append(Concern("chain_broken", f"the chain is {text}", remedy, patience_s=patience_s))
-    elif chain.holds is False and last is not None:
-        near = min(chain.joined & places.keys(), key=lambda name: _nearness(places[name], last.center, rooms))
+    elif chain.holds is False and (known_at := likely or last) is not None:
+        near = min(chain.joined & places.keys(), key=lambda name: _nearness(places[name], known_at.center, rooms))
         where = describe_position(places[near], rooms)
         remedy = f"ask {agent} to wait, or to go towards {near} {where}, which is in contact"
         broken = Concern("chain_broken", f"the chain is {text}", remedy, patience_s=patience_s)
@@ -115,6 +119,12 @@ def chain_concerns(
         where = "" if last is None else f"; last heard {describe_region(last, rooms)}"
         lacks = "position of" if chain.holds else "signal from"  # the person's device may still be heard
         remedy = f"reach {agent} by other means, ask for the position, and check that the ranging radio is on"
+        if likely is not None and chain.holds:
+            lacks, where = "range to", f"; by their steps, they are {describe_likely(likely)}"
+            remedy = "check that the ranging radio is on, or send a robot there"
+        elif likely is not None:
+            where = f"; {describe_time(likely.later_s)} ago, they were {describe_likely(likely)}"
+            lacks = "range to"
         if searches and Instruction(what="hold") not in instructions:
             remedy += "; robots are searching meanwhile"
         patience_s = UNHEARD_S if last is None else 0.0

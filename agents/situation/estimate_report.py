@@ -9,6 +9,7 @@ from typing import Final
 from msgspec import structs
 
 from agents.situation.agent_in_view import AgentRegion
+from agents.situation.likely_disc import likely_around
 from agents.situation.likely_rooms import rank_likely_rooms, rank_rooms
 from agents.situation.whereabouts import disc_around, tell_where
 from agents.tracking.likely_place import LikelyPlace
@@ -50,6 +51,13 @@ def report_track(place: LikelyPlace, rooms: Sequence[Room]) -> TrackReport:
         path=place.path, heading_rad=heading_rad, offset_rad=offset_rad, stride=round(place.stride, 2),
         stepped_s=place.stepped_s,
     )  # fmt: skip
+
+
+def with_track(report: EstimateReport, track: TrackReport, rooms: Sequence[Room]) -> EstimateReport:
+    """An estimate with a track, which then comes first in its words. The rooms know their building."""
+    building = building_of(rooms)
+    disc, likely = disc_around(report, 0.0, 0.0, building), likely_around(track, 0.0, 0.0, building)
+    return structs.replace(report, track=track, text=tell_where(disc, report.nearest or None, likely))
 
 
 def shortened(place: Point) -> Point:

@@ -22,7 +22,8 @@ from agents.situation.concerns import (
     unlocated_concerns,
     way_concerns,
 )
-from agents.situation.estimate_report import report_region, report_track, shortened
+from agents.situation.estimate_report import report_region, report_track, shortened, with_track
+from agents.situation.likely_disc import LikelyDisc, likely_around
 from agents.situation.nearest_radio import choose_nearest
 from agents.situation.situation_words import describe_chain
 from agents.situation.whereabouts import reach_m, tell_where
@@ -30,7 +31,7 @@ from agents.team.link_watch import LinkWatch
 from agents.team.probes import Probes
 from agents.team.team_links import LinkFinding, TeamLinks
 from agents.tracking.likely_place import LikelyPlace
-from agents.wording import PERSON
+from agents.wording import PERSON, building_of
 from planning.links.link_model import LinkModel
 from protocol.messages import (
     DeploymentOrder,
@@ -75,6 +76,8 @@ class PersonWatch:
         self._likely_place = likely_place
         self._track: TrackReport | None = None
         """Where a person with steps probably was when they were last located."""
+        self._last_track: tuple[float, TrackReport] | None = None
+        """The last track of a person in contact, with its time; None if it was lost."""
         self._probes, self._peers, self._routers = probes, team.peers, team.routers
         self.name, self._in_view, self._team_links = person.name, in_view, team_links
         self._base, self._voters = team.base, team.voters.voters
@@ -133,6 +136,8 @@ class PersonWatch:
     def locate(self, now_s: float) -> AgentRegion | None:
         """Where the person may be now. That is dear; it also notes where they were last."""
         self._track = None if (place := self._likely_place(now_s)) is None else report_track(place, self._rooms)
+        if self.chain.holds:
+            self._last_track = None if self._track is None or self._track.is_lost else (now_s, self._track)
         region, heard_s = self._in_view.region(now_s), self._in_view.heard_s
         if region is not None and heard_s > self._heard_s:
             self._last, self._heard_s = region, heard_s
@@ -156,7 +161,7 @@ class PersonWatch:
             text=describe_chain(
                 chain.holds, since_s, chain.links, self.name, last, silent=None if chain.joined else self._base,
                 dead=chain.dead, by_map=chain.by_map, called=self._called, rooms=self._rooms,
-                lacks_probe=chain.lacks_probe, is_only_ranged=self._is_only_ranged,
+                lacks_probe=chain.lacks_probe, is_only_ranged=self._is_only_ranged, likely=self._last_likely(now_s),
             ),
         )  # fmt: skip
 
@@ -179,7 +184,7 @@ class PersonWatch:
     def report_estimate(self, epoch: int, region: AgentRegion | None) -> EstimateReport:
         """The message of a region that :meth:`locate` has returned, and of the track at that time."""
         report = self._report_region(epoch, region)
-        return report if self._track is None else structs.replace(report, track=self._track)
+        return report if self._track is None else with_track(report, self._track, self._rooms)
 
     def _report_region(self, epoch: int, region: AgentRegion | None) -> EstimateReport:
         if nearest := self._nearest:
@@ -208,7 +213,10 @@ class PersonWatch:
         is_planned = order is not None and not scarce and (not order.branches or order.branch(self.name) is not None)
         plan = self._own if is_planned and not own_gap else None  # the robots that close a gap follow no deployment
         if self._is_located:
-            found = chain_concerns(self.chain, plan, self._called, last, places, text, rooms, instructions, own_gap)
+            found = chain_concerns(
+                self.chain, plan, self._called, last, places, text, rooms, instructions, own_gap,
+                self._last_likely(now_s),
+            )  # fmt: skip
         else:
             found = unlocated_concerns(self.chain, self._called, self._nearest, text)
         found += [*scarce, *self._in_view.concerns(now_s)]
@@ -226,6 +234,13 @@ class PersonWatch:
     def _last_place(self, now_s: float) -> AgentRegion | None:
         """Where the person was when they were last ranged or heard."""
         return None if self._last is None else replace(self._last, age_s=max(0.0, now_s - self._in_view.heard_s))
+
+    def _last_likely(self, now_s: float) -> LikelyDisc | None:
+        """Where a person with steps probably was when they were last in contact. Its ``later_s`` is the time since."""
+        if self._last_track is None:
+            return None
+        time_s, track = self._last_track
+        return likely_around(track, 0.0, now_s - time_s, building_of(self._rooms))
 
     def _measured(self, one: str, other: str, now_s: float) -> LinkFinding | None:
         """What the peers have measured of a link; for one to the person, else, what ranges tell."""

@@ -4,13 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
+from typing import Final
 
 from agents.situation.agent_in_view import AgentRegion
 from agents.situation.estimate_report import report_region
-from agents.situation.whereabouts import describe_disc, disc_around
+from agents.situation.likely_disc import LikelyDisc
+from agents.situation.whereabouts import describe_disc, describe_likely, disc_around
 from agents.wording import LONGEST, PERSON, building_of, describe_position
 from planning.environment.named_rooms import Room
 from protocol.messages import ChainLink, NamedEdge
+
+SPARED: Final = 120
+"""So many characters of a text are kept for the state of the chain, however long the names of rooms are."""
 
 
 def describe_chain(
@@ -27,6 +32,7 @@ def describe_chain(
     rooms: Sequence[Room] = (),
     lacks_probe: bool = False,
     is_only_ranged: bool = False,
+    likely: LikelyDisc | None = None,
 ) -> str:
     """Whether the chain holds, where it is broken, since when, and where the person was last.
 
@@ -43,10 +49,9 @@ def describe_chain(
         rooms: the named rooms of the map.
         lacks_probe: whether it is broken only because no probe comes back.
         is_only_ranged: whether no message crosses the last link.
+        likely: where a person with steps probably was when they were last in contact.
     """
-    where = ""
-    if last is not None and not holds:
-        where = f"; {describe_time(last.age_s)} ago, {called} was {describe_region(last, rooms)}"
+    where = "" if holds else _describe_last(called, last, likely, rooms)
     since = f"for {describe_time(since_s)}"
     if by_map and holds is not None and silent is None:
         since += ", by the map"
@@ -68,6 +73,15 @@ def describe_chain(
         return f"broken beyond {links[-1].ends[-1]} {since}{where}"
     between = f"between {', '.join(gaps)}"[: LONGEST - len(f"broken  {since}{where}")]
     return f"broken {between} {since}{where}" if gaps else f"broken {since}{where}"
+
+
+def _describe_last(called: str, last: AgentRegion | None, likely: LikelyDisc | None, rooms: Sequence[Room]) -> str:
+    """Clauses on where a person was last: first the likely place, and then the region. They leave room for the rest."""
+    text = "" if likely is None else f"; {describe_time(likely.later_s)} ago, {called} was {describe_likely(likely)}"
+    if last is not None:
+        text += f"; {describe_time(last.age_s)} ago, {called} was {'certainly ' * bool(text)}"
+        text += describe_region(last, rooms)
+    return text[: LONGEST - SPARED]
 
 
 def describe_region(region: AgentRegion, rooms: Sequence[Room]) -> str:

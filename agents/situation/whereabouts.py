@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import math
 from bisect import bisect_right
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
+from agents.situation.likely_disc import LikelyDisc
 from agents.situation.nearest_radio import describe_nearest
 from agents.wording import LONGEST
 from planning.building import Building
@@ -25,6 +26,14 @@ WORTH_NAMING: Final = 0.05
 
 A_GUESS: Final = 0.2
 """If no room has this chance, the words only list the rooms."""
+
+OLD_S: Final = 2.0
+"""The words say how old the person's steps are, or the estimate is, from this age on."""
+
+LOST: Final = "Track lost. Ask the person where they are, and tell the team with the order locate"
+
+_NAME_LENGTHS: Final = (40, 20, 8)
+"""Names are cut to the first of these numbers of characters with which a text fits."""
 
 _ORDINALS: Final = ("first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth", "tenth")
 _ADJECTIVES: Final = frozenset({"ground", "upper", "lower", "middle", "top", *_ORDINALS})
@@ -113,35 +122,98 @@ def disc_at(
     return best and replace(best, age_s=discs[0].age_s if after and discs[0] else None)
 
 
-def tell_where(disc: PersonDisc | None, nearest: NearestRadio | None = None) -> str:
-    """Where a person is, in sentences. Without a disc, they name the radio that hears the person best.
+def tell_where(disc: PersonDisc | None, nearest: NearestRadio | None = None, likely: LikelyDisc | None = None) -> str:
+    """Where a person is, in at most :data:`~agents.wording.LONGEST` characters.
 
     For example: "Second storey, Laboratory (80 %), or Library. Within 3.2 m of (10.0, 9.0). Last range 2 s ago."
+    With steps: "Laboratory (90 %). Within 2.1 m of (10.0, 9.0), 95 times in 100. Guaranteed: in Laboratory or Library,
+    within 7.4 m of (8.2, 9.0). Last range 5 s ago."
+
+    Args:
+        disc: where the person must be.
+        nearest: the radio that hears the person best. It is named if there is no such disc.
+        likely: where a person with steps probably is.
     """
-    if disc is None and nearest is not None:
-        how = "Heard by" if nearest.signal_dbm is None else "Nearest by signal:"
-        age = f" Last heard {nearest.age_s:.0f} s ago." if nearest.age_s >= 1.0 else ""
-        return f"Position unknown. {how} {describe_nearest(nearest)}.{age}"[:LONGEST]
     if disc is None:
-        return "Position unknown."
-    has_chances = bool(disc.likely) and disc.likely[0].chance >= A_GUESS and disc.walked_m <= NEAR_M
-    parts = [_tell_likely(disc) if has_chances else _capital(", ".join(_list_places(disc)))]
-    parts.append(_capital(_describe_bound(disc)))
-    if disc.age_s is not None:
-        age = f"{disc.age_s:.1f}" if disc.age_s < 0.95 else f"{disc.age_s:.0f}"
-        parts.append(f"Last {'heard' if disc.is_announced else 'range'} {age} s ago")
-    return f"{'. '.join(filter(None, parts))}."[:LONGEST]
+        parts = ["Position unknown"] if likely is None else [*_tell_track(likely), "Nothing is guaranteed"]
+        parts += _tell_nearest(nearest) if nearest else ()
+    elif likely is None:
+        places = _tell_likely(disc.likely, disc.storeys) if _has_chances(disc) else _capital(_list_places(disc))
+        parts = [places, _capital(_describe_bound(disc)), _tell_age(disc)]
+    else:
+        parts = [*_tell_track(likely), f"Guaranteed: {describe_disc(disc)}", _tell_age(disc)]
+    names = [*(_names_in(likely.likely) if likely else ()), *([nearest.room] if nearest else ())]
+    names += (*disc.rooms, *disc.storeys, disc.flight) if disc else ()
+    return _fit(f"{'. '.join(filter(None, parts))}.", names, LONGEST)
 
 
 def describe_disc(disc: PersonDisc | None) -> str:
     """The same within a sentence: "on storey first, in Office 3 or Lab, within 1.3 m of (12.1, 4.0)"."""
-    return "at an unknown position" if disc is None else ", ".join([*_list_places(disc), _describe_bound(disc)])
+    if disc is None:
+        return "at an unknown position"
+    return ", ".join(filter(None, (_list_places(disc), _describe_bound(disc))))
 
 
-def _tell_likely(disc: PersonDisc) -> str:
+def describe_likely(likely: LikelyDisc) -> str:
+    """A likely place within a sentence: "probably on storey first, in Lab, within 2.1 m of (12.1, 4.0)"."""
+    text = f"probably {', '.join(filter(None, (_list_likely(likely), _describe_bound(likely))))}"
+    return _fit(text, _names_in(likely.likely), LONGEST // 3)
+
+
+def _tell_track(likely: LikelyDisc) -> list[str]:
+    """The sentences on where a person with steps probably is. Some may be empty."""
+    bound = f"{_capital(_describe_bound(likely))}, 95 times in 100"
+    if likely.is_lost:
+        parts = [LOST, bound]
+    else:
+        parts = [_tell_likely(likely.likely) if _has_chances(likely) else _capital(_list_likely(likely)), bound]
+    if likely.age_s >= OLD_S:
+        parts.append(f"Steps unknown for {likely.age_s + max(likely.later_s, 0.0):.0f} s")
+    if likely.later_s >= OLD_S:
+        parts.append(f"Last estimate {likely.later_s:.0f} s ago")
+    return parts
+
+
+def _tell_nearest(nearest: NearestRadio) -> list[str]:
+    how = "Heard by" if nearest.signal_dbm is None else "Nearest by signal:"
+    return [f"{how} {describe_nearest(nearest)}", f"Last heard {nearest.age_s:.0f} s ago" * (nearest.age_s >= 1.0)]
+
+
+def _tell_age(disc: PersonDisc) -> str:
+    if disc.age_s is None:
+        return ""
+    age = f"{disc.age_s:.1f}" if disc.age_s < 0.95 else f"{disc.age_s:.0f}"
+    return f"Last {'heard' if disc.is_announced else 'range'} {age} s ago"
+
+
+def _has_chances(disc: PersonDisc | LikelyDisc) -> bool:
+    return bool(disc.likely) and disc.likely[0].chance >= A_GUESS and disc.walked_m <= NEAR_M
+
+
+def _worth_naming(likely: Sequence[LikelyRoom]) -> list[LikelyRoom]:
+    return [*likely[:1], *(one for one in likely[1:] if one.chance >= WORTH_NAMING)]
+
+
+def _names_in(likely: Sequence[LikelyRoom]) -> list[str]:
+    return [name for one in likely for name in (one.name, one.storey)]
+
+
+def _fit(text: str, names: Iterable[str], most: int) -> str:
+    """A text of at most so many characters. Long names are cut first, so that the figures after them stay."""
+    longest_first, fitted = sorted(set(names), key=lambda name: (-len(name), name)), text
+    for length in _NAME_LENGTHS:
+        if len(fitted) <= most:
+            break
+        fitted = text
+        for name in (name for name in longest_first if len(name) > length):
+            fitted = fitted.replace(name, f"{name[: length - 1]}…")
+    return fitted[:most]
+
+
+def _tell_likely(likely: Sequence[LikelyRoom], storeys: Sequence[str] = ()) -> str:
     """The likely places. The chance of the first is rounded down, and left out if it is certain."""
-    first, *others = [disc.likely[0], *(one for one in disc.likely[1:] if one.chance >= WORTH_NAMING)]
-    has_names = any(one.name and not one.is_flight for one in disc.likely)
+    first, *others = _worth_naming(likely)
+    has_names = any(one.name and not one.is_flight for one in likely)
 
     def name(one: LikelyRoom) -> str:
         return f"the {one.name}" if one.is_flight else one.name or "an unnamed area" * has_names
@@ -152,7 +224,7 @@ def _tell_likely(disc: PersonDisc) -> str:
     for one in others:
         storey = _name_storey(one.storey, "the ") if one.storey != first.storey else ""
         text += f", or {' on '.join(filter(None, (name(one), storey)))}"
-    unnamed = [storey for storey in disc.storeys if not any(_is_on(one, storey) for one in (first, *others))]
+    unnamed = [storey for storey in storeys if not any(_is_on(one, storey) for one in (first, *others))]
     if unnamed:
         text += f". Perhaps on {_either([_name_storey(storey, 'the ') for storey in unnamed], 'storeys')}"
     return text
@@ -173,7 +245,17 @@ def _name_storey(name: str, article: str = "") -> str:
     return f"{article}{name.lower()} storey" if name.lower() in _ADJECTIVES else name and f"storey {name}"
 
 
-def _list_places(disc: PersonDisc) -> list[str]:
+def _list_likely(disc: LikelyDisc) -> str:
+    """The likely storeys, flights and rooms, without their chances."""
+    places = _worth_naming(disc.likely)
+    rooms = tuple(dict.fromkeys(f"the {one.name}" if one.is_flight else one.name for one in places))
+    storeys = tuple(dict.fromkeys(filter(None, (disc.storey, *(one.storey for one in places)))))
+    flight = places[0].name if len(places) == 1 and places[0].is_flight else ""
+    rooms = rooms if any(rooms) and not flight else ()
+    return _list_places(PersonDisc(disc.center, disc.radius_m, rooms, disc.walked_m, storeys, flight))
+
+
+def _list_places(disc: PersonDisc) -> str:
     """All storeys and rooms that the region touches."""
     is_old, parts = disc.walked_m > NEAR_M, []
     if disc.storeys:
@@ -182,10 +264,10 @@ def _list_places(disc: PersonDisc) -> list[str]:
     if disc.rooms:
         rooms = _either([name or "an unnamed area" for name in disc.rooms], "rooms")
         parts.append(f"{'in or near' if is_old else 'in'} {rooms}")
-    return parts
+    return ", ".join(parts)
 
 
-def _describe_bound(disc: PersonDisc) -> str:
+def _describe_bound(disc: PersonDisc | LikelyDisc) -> str:
     """Rounding keeps the bound."""
     center = disc.in_frame
     x, y = (round(value, 1) + 0.0 for value in center)

@@ -131,7 +131,8 @@ class EstimateReport(MessageBody, frozen=True, kw_only=True, tag="estimate"):
     """The whole region in which the person may be is at most this far from ``center``, as seen from above."""
     text: Text = ""
     """The estimate in words, such as "Second storey, Laboratory (80 %), or Library. Within 3.2 m of (10.0, 9.0). Last
-    range 2 s ago." """
+    range 2 s ago." With a ``track``, that comes first: "Laboratory (90 %). Within 2.1 m of (10.0, 9.0), 95 times in
+    100. Guaranteed: in Laboratory or Library, within 7.4 m of (8.2, 9.0). Last range 5 s ago." """
     nearest: NearestRadio | msgspec.UnsetType = msgspec.UNSET
     """The radio that hears the person best. Only a team without a ranging kit sends it, and ``center`` is then null."""
     track: TrackReport | msgspec.UnsetType = msgspec.UNSET

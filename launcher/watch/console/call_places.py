@@ -7,8 +7,7 @@ from collections import deque
 from collections.abc import Iterable
 
 from agents.mission import Mission
-from agents.situation.nearest_radio import nearest_at
-from agents.situation.whereabouts import disc_at, tell_where
+from agents.situation.person_place import place_at
 from launcher.watch.console.frames import CallsFrame, TextLine
 from planning.building import Building
 from protocol.carrying.channels import MAYDAY
@@ -36,7 +35,7 @@ class CallPlaces:
             estimate, time_s = envelope.body, envelope.sent_at_s - self._mission.epoch_unix_s
             if (
                 isinstance(estimate, EstimateReport)
-                and (estimate.center or estimate.nearest)
+                and (estimate.center or estimate.nearest or estimate.track)
                 and estimate.agent in self._told
             ):
                 told = self._told[estimate.agent]
@@ -57,8 +56,7 @@ class CallPlaces:
             if is_forgotten:
                 where[line.id] = self.frame.where[line.id]
             else:
-                disc = disc_at(told, line.at_s, speed_m_s, building)
-                where[line.id] = tell_where(disc, None if disc else nearest_at(told, line.at_s))
+                where[line.id] = place_at(told, line.at_s, speed_m_s, building).text
         if where == self.frame.where:
             return []
         self.frame = CallsFrame(where=where)

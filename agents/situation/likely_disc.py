@@ -1,0 +1,54 @@
+"""Where a person with steps probably is at some time, by the ``track`` of an estimate. Nothing is guaranteed."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from planning.building import Building
+from planning.plane import beside
+from protocol.messages import LikelyRoom, Point, TrackReport
+
+
+@dataclass(frozen=True, slots=True)
+class LikelyDisc:
+    """A disc that holds the person about 95 times in 100, as seen from above. Metres, map frame.
+
+    The fields without a meaning here are those of :class:`~protocol.messages.TrackReport`.
+    """
+
+    center: Point
+    radius_m: float
+    likely: tuple[LikelyRoom, ...] = ()
+    storey: str = ""
+    is_lost: bool = False
+    path: tuple[Point, ...] = ()
+    age_s: float = 0.0
+    """For how long the person's steps had been unknown at the time of the estimate."""
+    later_s: float = 0.0
+    """Time since the estimate; negative for a moment before it."""
+    walked_m: float = 0.0
+    """The part of the radius that the person can have walked in that time."""
+    middle_x_m: float = 0.0
+    """Of the building, in its own frame. It tells the layer of the centre."""
+
+    @property
+    def in_frame(self) -> Point:
+        """The centre in the building's frame."""
+        return beside(self.center, (self.middle_x_m, 0.0)) if self.storey else self.center
+
+
+def likely_around(track: TrackReport, speed_m_s: float, later_s: float, building: Building | None = None) -> LikelyDisc:
+    """The disc some time after a track was reported. Until then, the team has let it grow while steps were missing.
+
+    Args:
+        track: of the team's estimate.
+        speed_m_s: the person's greatest speed.
+        later_s: time since the report; negative for a moment before it.
+        building: of a track that names a storey. Without it, the building is taken to lie within 500 m of the origin
+            of its frame.
+    """
+    walked_m = speed_m_s * abs(later_s)
+    return LikelyDisc(
+        track.position, track.radius_m + walked_m, track.likely, track.storey, track.is_lost, track.path, track.age_s,
+        later_s, walked_m, 0.0 if building is None else building.middle_x_m,
+    )  # fmt: skip

@@ -1,0 +1,54 @@
+"""All that a team's estimates say of where one person is at one time, as the views show it."""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from agents.situation.likely_disc import LikelyDisc, likely_around
+from agents.situation.nearest_radio import nearest_at
+from agents.situation.whereabouts import PersonDisc, disc_at, tell_where
+from planning.building import Building
+from protocol.messages import EstimateReport, NearestRadio
+
+
+@dataclass(frozen=True, slots=True)
+class PersonPlace:
+    """Where a person must be, which radio hears them best, and where they probably are. Each may be unknown."""
+
+    disc: PersonDisc | None = None
+    nearest: NearestRadio | None = None
+    likely: LikelyDisc | None = None
+
+    @property
+    def mark(self) -> LikelyDisc | PersonDisc | None:
+        """The disc for a view that has one mark for a person. A track that is lost counts only if nothing else does."""
+        if self.likely is None or (self.likely.is_lost and self.disc is not None):
+            return self.disc
+        return self.likely
+
+    @property
+    def text(self) -> str:
+        """The place in sentences."""
+        return tell_where(self.disc, self.nearest, self.likely)
+
+
+def place_at(
+    told: Sequence[tuple[float, EstimateReport]], at_s: float, speed_m_s: float, building: Building | None = None
+) -> PersonPlace:
+    """A person's place at a mission time. Each disc is the smaller by the estimates before and after that time.
+
+    Args:
+        told: the estimates of one person by mission time, seconds.
+        at_s: the time that is asked about.
+        speed_m_s: the person's greatest speed.
+        building: None on a single floor.
+    """
+    disc = disc_at([one for one in told if one[1].center is not None], at_s, speed_m_s, building)
+    tracks = [(time_s, one.track) for time_s, one in told if one.track]
+    after = bisect_right(tracks, at_s, key=lambda entry: entry[0])
+    around = tracks[max(after - 1, 0) : after + 1]
+    discs = (likely_around(track, speed_m_s, at_s - time_s, building) for time_s, track in around)
+    likely = min(discs, key=lambda one: one.radius_m, default=None)
+    return PersonPlace(disc, None if disc else nearest_at(told, at_s), likely)
