@@ -20,5 +20,7 @@ export function describeBasis(source, mission, moment, showsTruth) {
     hasTruth && showsTruth ? "small ring of the person" : "",
   ].filter((words) => words);
   const truth = truths.length ? ` Simulation’s truth: ${truths.join(", ")}.` : "";
-  return `Team’s belief.${truth}${hasTruth && !showsTruth ? " W adds the person’s true position." : ""}`;
+  const isUnranged = moment?.persons.some(({ track, estimate, outside }) => track && !estimate?.center && !outside);
+  const caution = isUnranged ? " Without ranges, no position of a person is guaranteed." : "";
+  return `Team’s belief.${caution}${truth}${hasTruth && !showsTruth ? " W adds the person’s true position." : ""}`;
 }

@@ -36,7 +36,7 @@ import { Strip } from "./strip.js";
 import { Talk } from "./talk/talk.js";
 import { Team } from "./team.js";
 import { judge, judgePast, judgeUnheard } from "./verdict.js";
-import { isSpread } from "./whereabouts.js";
+import { hasTrail } from "./whereabouts.js";
 import { called, clock, lasting } from "./words.js";
 
 /** @import {Choice} from "./choices.js" */
@@ -233,7 +233,7 @@ export class OperatorConsole {
     const trails = [...moment.peers.values()].map(({ name, role }) => {
       const own = role === "tracked_agent";
       const place = (/** @type {Moment} */ then) =>
-        then.persons.some((one) => one.name === name && isSpread(one)) ? null : placeOf(then, name);
+        then.persons.some((one) => one.name === name && !hasTrail(one)) ? null : placeOf(then, name);
       return {
         name,
         points: this.history.trail(place, time_s - (own ? PERSON_TRAIL_S : ROBOT_TRAIL_S), time_s, hasStoreys),

@@ -6,8 +6,10 @@ import { drawStub } from "./map/elsewhere.js";
 import { drawGapMark } from "./map/gap_marks.js";
 import { drawGround, drawIntention } from "./map/intentions.js";
 import { drawCabin, drawSteps } from "./map/joints.js";
+import { LIKELY_SIGNS } from "./map/likely_place.js";
 import { drawBase, drawLink, drawPerson, drawRobot, drawRouter } from "./map/marks.js";
 import { prepared } from "./map/palette.js";
+import { REGION } from "./map/persons.js";
 
 /** @import {Palette} from "./map/palette.js" */
 /** @import {Point} from "./types.js" */
@@ -31,6 +33,10 @@ const SIGNS = [
     "the same, but old, or the room is not certain",
     (context, colours) => drawPerson(context, [32, 16], colours, false),
   ],
+  ...[REGION, ...LIKELY_SIGNS].map(
+    ({ meaning, draw }) =>
+      /** @type {[string, Drawing]} */ ([meaning, (context, colours) => draw(context, [32, 16], colours)]),
+  ),
   ["relay, moving", (context, colours) => drawRobot(context, [32, 16], { ...robot, mode: "moving" }, colours)],
   [
     "robot that does not relay, arrived",

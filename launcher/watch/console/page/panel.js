@@ -7,7 +7,7 @@ import { fill, keep } from "./lists.js";
 import { isThere } from "./map/scene.js";
 import { countRouters, describeNearness, describeRouter, statusOf } from "./routers.js";
 import { whereIs } from "./whereabouts.js";
-import { ADVICE, counselOf, isWithheld, lasting, MODES, reasonOf, reasonOfAdvice, shortened } from "./words.js";
+import { ADVICE, counselOf, isWithheld, lasting, MODES, reasonOf, reasonOfAdvice, shortened, within } from "./words.js";
 
 /** @import {Rooms} from "./rooms.js" */
 /** @import {Mission, Moment, Peer, Person} from "./types.js" */
@@ -171,7 +171,9 @@ export function showPeers(list, moment, rooms, holdUps, selected, choose) {
 /** @param {HTMLElement} button @param {Moment} moment @param {Peer} router @param {Rooms} rooms */
 function showRouter(button, moment, { name, absence }, rooms) {
   const [status, position] = [statusOf(moment, name), moment.routers.get(name)];
-  const where = position ? rooms.describe(position) : status?.state === "put_down" ? "position unknown" : "";
+  const error_m = moment.routerErrors_m.get(name);
+  const error = error_m ? `, probably within ${within(error_m)}` : "";
+  const where = position ? rooms.describe(position) + error : status?.state === "put_down" ? "position unknown" : "";
   const needed = indispensableOf(moment.chain).includes(name) ? "indispensable" : "";
   fill(button, [
     ["b", shortened(name, 18)],

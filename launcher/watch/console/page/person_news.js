@@ -1,6 +1,8 @@
 /** What the team has said of one person: where they are, and what they are advised to do. */
 
-/** @import {Advice, Estimate, Person, Point} from "./types.js" */
+import { CURRENT_S } from "./whereabouts.js";
+
+/** @import {Advice, Estimate, Person, Point, Track} from "./types.js" */
 
 export class PersonNews {
   /** @type {{body: Estimate, time_s: number} | null} */
@@ -22,10 +24,10 @@ export class PersonNews {
     this.advice.clear();
   }
 
-  /** @param {number} now_s @returns {Pick<Person, "estimate" | "within_m" | "walked_m" | "untold_s" | "advice" | "truth">} */
+  /** @param {number} now_s @returns {Pick<Person, "estimate" | "track" | "within_m" | "walked_m" | "untold_s" | "advice" | "truth">} */
   at(now_s) {
-    const { truth } = this;
-    return { estimate: this.#aged(now_s), ...this.#bound(now_s), advice: this.#adviceInForce(now_s), truth };
+    const [estimate, track, { truth }] = [this.#aged(now_s), this.#agedTrack(now_s), this];
+    return { estimate, track, ...this.#bound(now_s), advice: this.#adviceInForce(now_s), truth };
   }
 
   /**
@@ -45,6 +47,15 @@ export class PersonNews {
     if (!this.estimate) return null;
     const { body, time_s } = this.estimate;
     return { ...body, age_s: body.age_s === null ? null : body.age_s + now_s - time_s };
+  }
+
+  /** The last track. When no newer one comes, it ages and widens. @param {number} now_s @returns {Track | null} */
+  #agedTrack(now_s) {
+    if (!this.estimate?.body.track) return null;
+    const track = { likely: [], storey: "", is_lost: false, age_s: 0, path: [], ...this.estimate.body.track };
+    const untold_s = now_s - this.estimate.time_s;
+    if (untold_s < CURRENT_S) return track;
+    return { ...track, age_s: track.age_s + untold_s, radius_m: track.radius_m + this.#speed_m_s * untold_s };
   }
 
   /** The team's bound, and what the person can have walked since. @param {number} now_s */

@@ -8,7 +8,7 @@ import { spans } from "./map/joints.js";
 import { linkColour } from "./map/marks.js";
 import { prepared } from "./map/palette.js";
 import { isThere, placeOf } from "./map/scene.js";
-import { isSpread } from "./whereabouts.js";
+import { isLocated, isSpread, isSure, storeysOf } from "./whereabouts.js";
 import { called, shortened } from "./words.js";
 
 /** @import {Building} from "./building.js" */
@@ -127,18 +127,13 @@ export class Stack {
       );
     }
     for (const person of moment.persons) {
-      const [place, storeys] = [placeOf(moment, person.name), storeysOf(building, person, moment)];
+      const [place, storeys] = [placeOf(moment, person.name), possibleStoreys(building, person, moment)];
       if (!place) continue;
+      const isFull = isLocated(person.track) ? isSure(person) : storeys.length === 1 && !isSpread(person);
       for (const storey of storeys) {
         const at =
           storey === building.storeyOf(place) ? screen(place) : on(partOn(building, person, storey) ?? place, storey);
-        drawDot(
-          context,
-          at,
-          { radius: 5.5, isSquare: false, isFull: storeys.length === 1 && !isSpread(person) },
-          colours.person,
-          colours,
-        );
+        drawDot(context, at, { radius: 5.5, isSquare: false, isFull }, colours.person, colours);
       }
     }
   }
@@ -156,12 +151,10 @@ export class Stack {
 }
 
 /** The storeys on which a person may be. @param {Building} building @param {Person} person @param {Moment} moment */
-function storeysOf(building, { name, estimate }, moment) {
-  const place = placeOf(moment, name);
+function possibleStoreys(building, person, moment) {
+  const [place, names] = [placeOf(moment, person.name), storeysOf(person)];
   if (!place) return [];
-  const named = [...building.storeys.keys()].filter((storey) =>
-    estimate?.storeys.includes(building.storeys[storey].name),
-  );
+  const named = [...building.storeys.keys()].filter((storey) => names.includes(building.storeys[storey].name));
   return named.length > 1 ? named : [building.storeyOf(place)];
 }
 
@@ -178,7 +171,7 @@ function partOn(building, { estimate }, storey) {
  */
 function whoIsOn(building, storey, moment) {
   const persons = moment.persons.flatMap((person) => {
-    const storeys = storeysOf(building, person, moment);
+    const storeys = possibleStoreys(building, person, moment);
     return storeys.includes(storey) ? [`${shortened(called(person.name), 12)}${storeys.length > 1 ? "?" : ""}`] : [];
   });
   const here = [...moment.peers.values()].filter(({ place }) => place && building.storeyOf(place) === storey);

@@ -1,6 +1,7 @@
 /** Which storey the map shows: that of whoever is followed, until the operator chooses one. */
 
 import { placeOf } from "./map/scene.js";
+import { storeysOf } from "./whereabouts.js";
 
 /** @import {Building} from "./building.js" */
 /** @import {Moment} from "./types.js" */
@@ -28,7 +29,7 @@ export class StoreyChoice {
       this.#there_s = moment.time_s;
       return shown;
     }
-    const possible = moment.persons.find((person) => person.name === name)?.estimate?.storeys ?? [];
+    const possible = storeysOf(moment.persons.find((person) => person.name === name));
     const away_s = moment.time_s - this.#there_s;
     const isNear = building.touches(place, shown) || possible.includes(building.storeys[shown].name);
     const stays = isNear && away_s >= 0 && away_s < STEADY_S;

@@ -122,6 +122,9 @@ export class Team {
         ...this.#routers,
         ...nodes.flatMap(({ name, position }) => (position ? [/** @type {const} */ ([name, position])] : [])),
       ]),
+      routerErrors_m: new Map(
+        this.#deployment?.nodes?.flatMap(({ name, error_m }) => (error_m ? [[name, error_m]] : [])),
+      ),
       contact: null,
       chain,
       untold_s,

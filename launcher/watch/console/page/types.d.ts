@@ -175,7 +175,21 @@ export interface Deployment {
   kind: "deployment";
   authority: { epoch: number; sequence: number };
   placements: { robot: string; spare: boolean }[];
-  nodes?: { name: string; position: Point }[];
+  nodes?: { name: string; position: Point; error_m?: number }[];
+}
+
+/** Where a person with steps probably is. */
+export interface Track {
+  position: Point;
+  /** The person is within this distance of the position 95 times in 100. */
+  radius_m: number;
+  /** The likeliest first. */
+  likely: { name: string; chance: number; storey?: string; is_flight?: boolean }[];
+  storey: string;
+  is_lost: boolean;
+  /** For how long the person's steps have not been known. */
+  age_s: number;
+  path: Point[];
 }
 
 export interface Estimate {
@@ -191,6 +205,8 @@ export interface Estimate {
   within_m: number | null;
   /** The radio that hears the person best; only without a ranging kit. */
   nearest?: { name: string; age_s: number };
+  /** Only of a person with steps. Empty fields are left out. */
+  track?: Pick<Track, "position" | "radius_m"> & Partial<Track>;
   /** Where the person is, in the words of all views. */
   text: string;
   /** Those on which the person may be, that of the centre first; empty on a single floor. */
@@ -426,7 +442,7 @@ export type Frame =
   | CapacityFrame
   | { kind: "texts"; lines: TextLine[]; is_whole: boolean }
   | { kind: "calls"; where: { [line: string]: string } }
-  | { kind: "owner"; mission: string }
+  | { kind: "owner"; mission: string; counts_steps: boolean }
   | MissionFrame
   | MessagesFrame
   | RevisionFrame
@@ -488,6 +504,8 @@ export interface Peer {
 export interface Person {
   name: string;
   estimate: Estimate | null;
+  /** The estimate's track, as old and as wide as it is by now; null without steps. */
+  track: Track | null;
   /** The person is at most this far from the estimate's centre; null: nothing is known. */
   within_m: number | null;
   /** The part of that distance that the person can have walked since the estimate. */
@@ -509,6 +527,8 @@ export interface Moment {
   peers: ReadonlyMap<string, Peer>;
   relays: ReadonlySet<string>;
   routers: ReadonlyMap<string, Point>;
+  /** Of each router whose position is only an estimate. */
+  routerErrors_m: ReadonlyMap<string, number>;
   /** Of the person, or of all persons of a crew; null before the team's first report. */
   contact: Contact | null;
   /** What was said last of the chain, with the server's judgement of contact; null: nothing lately. */

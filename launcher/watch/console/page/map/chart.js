@@ -2,12 +2,14 @@
 
 import { Building } from "../building.js";
 import { Rooms } from "../rooms.js";
+import { storeysOf } from "../whereabouts.js";
 import { distance_m } from "../words.js";
 import { drawBox } from "./corrections.js";
 import { Floor } from "./floor.js";
 import { Joints } from "./joints.js";
 import { showLegend } from "./legend.js";
 import { prepared, readPalette } from "./palette.js";
+import { signsOf } from "./persons.js";
 import { showScale } from "./scale.js";
 import { drawScene, whoIsAt } from "./scene.js";
 import { Gliding } from "./smooth.js";
@@ -173,6 +175,8 @@ export class Chart {
    */
   show(moment, trails, still) {
     const before = this.moment?.coverage ?? null;
+    const legend = (/** @type {Moment | null} */ one) => one && String(signsOf(one).map(({ name }) => name));
+    if (legend(moment) !== legend(this.moment)) this.#floorDirty = true;
     [this.moment, this.trails] = [moment, trails];
     if (moment.coverage !== before) this.#cover();
     this.#gliding.aim(moment, performance.now(), still);
@@ -231,13 +235,13 @@ export class Chart {
     if (this.#floorDirty) {
       const underlay = this.showsPlan ? this.underlays.get(this.shown.storey) : null;
       this.floor.draw(this.view, this.colours, this.#spaces, underlay, this.#joints);
-      showLegend(this.legend, this.floor.looks, this.colours);
+      showLegend(this.legend, [...(this.moment ? signsOf(this.moment) : []), ...this.floor.looks], this.colours);
       showScale(this.scaleBar, this.view.scale);
     }
     this.#floorDirty = false;
     const context = prepared(this.canvas);
     // The positions of a building mean nothing until its map has come.
-    if (this.moment && (this.#map || !this.moment.persons.some(({ estimate }) => estimate?.storeys.length))) {
+    if (this.moment && (this.#map || !this.moment.persons.some((person) => storeysOf(person).length))) {
       const { trails, selected, target, showsTruth: truth, radii_m, footprints } = this;
       const extras = { place, trails, selected, target, truth, radii_m, footprints, roomNames: this.floor.roomNames };
       this.#signs = drawScene(context, this.shown, this.colours, this.moment, extras);

@@ -168,6 +168,22 @@ export function drawPerson(context, [x, y], colours, fresh) {
 }
 
 /**
+ * @param {CanvasRenderingContext2D} context
+ * @param {Point} at
+ * @param {number} radius
+ * @param {string} colour
+ */
+export function drawRing(context, at, radius, colour) {
+  context.save();
+  context.beginPath();
+  context.arc(...at, radius, 0, 2 * Math.PI);
+  context.strokeStyle = colour;
+  context.lineWidth = 2.5;
+  context.stroke();
+  context.restore();
+}
+
+/**
  * Joins a sign that had to move aside to its place.
  * @param {Context} context
  * @param {Point | null} place

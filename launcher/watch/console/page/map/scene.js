@@ -1,28 +1,27 @@
 /** Draws the team on the map. In a building, that is whoever is on the storey that is shown, or on its flights. */
 
 import { dutyOf, LOW } from "../batteries.js";
-import { priorityOf, standingOf } from "../crew.js";
 import { escortOf } from "../driving.js";
 import { absenceOf, closingOf, indispensableOf } from "../gap.js";
 import { linesOf } from "../links.js";
 import { describeNearness, statusOf } from "../routers.js";
-import { isSpread } from "../whereabouts.js";
-import { called, distance_m, lasting, MODES, shortened, within } from "../words.js";
+import { hasTrail, isLocated, isSpread, storeysOf } from "../whereabouts.js";
+import { distance_m, MODES, shortened } from "../words.js";
 import { placeSigns } from "./apart.js";
 import { drawLinkAway } from "./elsewhere.js";
-import { outlined } from "./floor.js";
 import { drawFootprint } from "./footprint.js";
 import { drawGapMark } from "./gap_marks.js";
 import { drawGround, drawIntention } from "./intentions.js";
 import { drawLabels } from "./labels.js";
-import { drawBase, drawCharge, drawLink, drawPerson, drawRobot, drawRouter, drawTarget, drawTether } from "./marks.js";
-import { hatching } from "./palette.js";
+import { drawCircle } from "./likely_place.js";
+import { drawBase, drawCharge, drawLink, drawRing, drawRobot, drawRouter, drawTarget, drawTether } from "./marks.js";
+import { drawWhereabouts, markPerson, noteStorey } from "./persons.js";
 import { uncoverNames } from "./room_names.js";
 
 /** @import {GapMark} from "./gap_marks.js" */
 /** @import {Box, Label} from "./labels.js" */
 /** @import {Palette} from "./palette.js" */
-/** @import {Capsule, Estimate, Moment, Peer, Person, Point} from "../types.js" */
+/** @import {Capsule, Moment, Peer, Person, Point} from "../types.js" */
 /** @import {StoreyView} from "./storey_view.js" */
 
 /** However far the map is zoomed out, the smallest robot has the first radius, and larger ones up to the second. */
@@ -31,10 +30,6 @@ const LARGE_ROBOT_PX = 14;
 
 /** Opacity of what does not concern the selected person. */
 const FADED = 0.25;
-
-/** A region that is older, or larger, is not a place any more. */
-const FRESH_S = 2;
-const PLACE_M = 3;
 
 /**
  * What is drawn besides the moment.
@@ -63,10 +58,10 @@ export function drawScene(context, view, colours, moment, extras) {
   const shown = (/** @type {Point | null} */ point) => (point && view.shows(point) ? view.toScreen(point) : null);
   const screen = (/** @type {string} */ name) => shown(position(name));
   const chosen = inside.find(({ name }) => name === extras.selected);
-  const spread = new Set(inside.filter(isSpread).map(({ name }) => name));
+  const without = new Set(inside.filter((person) => !hasTrail(person)).map(({ name }) => name));
   const trails = extras.trails.map(({ name, points }) => ({
     name,
-    points: [...points, spread.has(name) ? null : extras.place(name)],
+    points: [...points, without.has(name) ? null : extras.place(name)],
   }));
   drawTrails(context, view, colours, trails, moment);
   for (const peer of moment.peers.values()) {
@@ -79,10 +74,14 @@ export function drawScene(context, view, colours, moment, extras) {
   context.globalCompositeOperation = "destination-over"; // regions lie below the lines, and stay whole
   for (const person of inside) {
     const share = person === chosen || !moment.isCrew ? 1 : chosen ? FADED : 0.6;
-    if (person.estimate) drawRegion(context, view, colours, person.estimate, share, isSpread(person));
+    drawWhereabouts(context, view, colours, person, extras.place(person.name), share);
+  }
+  for (const [name, error_m] of moment.routerErrors_m) {
+    const at = screen(name);
+    if (at) drawCircle(context, at, error_m * view.scale, colours.soft, false);
   }
   context.globalCompositeOperation = "source-over";
-  notes.unshift(...inside.flatMap((person) => (screen(person.name) ? [] : noteRegion(view, colours, person))));
+  notes.unshift(...inside.flatMap((person) => (screen(person.name) ? [] : noteStorey(view, colours, person))));
   for (const [name, router] of moment.routers) {
     const at = shown(router);
     if (at) notes.push(markRouter(context, colours, moment, name, at));
@@ -124,77 +123,14 @@ function markRouter(context, colours, moment, name, at) {
 }
 
 /**
- * Where a peer or a person is, as the team knows it; null: unknown, or the person is outside.
+ * Where a peer or a person is, or probably is; null: unknown, or the person is outside.
  * @param {Moment} moment
  * @param {string} name
  */
 export function placeOf({ peers, persons }, name) {
   const person = persons.find((one) => one.name === name);
-  return person?.outside ? null : (peers.get(name)?.place ?? person?.estimate?.center ?? null);
-}
-
-/**
- * @param {CanvasRenderingContext2D} context
- * @param {StoreyView} view
- * @param {Palette} colours
- * @param {Estimate} estimate
- * @param {number} share of the full opacity
- * @param {boolean} isAlone whether no sign stands for the person, so that the region has to catch the eye
- */
-function drawRegion(context, view, colours, { outline }, share, isAlone) {
-  const rings = outline.filter(([corner]) => view.shows(corner));
-  // Layers overlap at the end of a flight, and one path would make a hole of that.
-  for (const layer of new Set(rings.map(([corner]) => view.building.layerOf(corner)))) {
-    const own = rings.filter(([corner]) => view.building.layerOf(corner) === layer);
-    paintRegion(
-      context,
-      outlined(own.map((ring) => ring.map((point) => view.toScreen(point)))),
-      colours,
-      share,
-      isAlone,
-    );
-  }
-}
-
-/**
- * Words for the part of a region that is on this storey, if the person may be here and has their sign on another.
- * @param {StoreyView} view
- * @param {Palette} colours
- * @param {Person} person
- * @returns {Label[]}
- */
-function noteRegion(view, colours, { name, estimate }) {
-  const isPossible = estimate?.storeys.includes(view.building.storeys[view.storey]?.name);
-  const ring = estimate?.outline.find(([corner]) => view.shows(corner));
-  if (!isPossible || !ring) return [];
-  const corners = ring.map((corner) => view.toScreen(corner));
-  const at = /** @type {Point} */ (
-    [0, 1].map((axis) => corners.reduce((sum, one) => sum + one[axis], 0) / ring.length)
-  );
-  const text = `${shortened(called(name), 18)} · may be on this storey`;
-  return [{ text, at, gap: 8, colour: colours.person, weight: 700, needed: true }];
-}
-
-/**
- * @param {CanvasRenderingContext2D} context
- * @param {Path2D} path pixels
- * @param {Palette} colours
- * @param {number} share
- * @param {boolean} isAlone
- */
-function paintRegion(context, path, colours, share, isAlone) {
-  context.save();
-  context.globalAlpha = (isAlone ? 0.4 : 0.16) * share;
-  context.fillStyle = colours.person;
-  context.fill(path, "evenodd");
-  context.globalAlpha = 0.35 * share;
-  context.fillStyle = hatching(context, colours.person, 6);
-  context.fill(path, "evenodd");
-  context.globalAlpha = share;
-  context.strokeStyle = colours.person;
-  context.lineWidth = 2;
-  context.stroke(path);
-  context.restore();
+  const estimated = isLocated(person?.track) ? person.track.position : person?.estimate?.center;
+  return person?.outside ? null : (peers.get(name)?.place ?? estimated ?? null);
 }
 
 /**
@@ -284,7 +220,7 @@ function drawChain(context, view, colours, { chain, persons }, position, chosen)
   /** @type {Label[]} */
   const labels = [];
   const who = (/** @type {string} */ name) => {
-    return { name, storeys: persons.find((person) => person.name === name)?.estimate?.storeys ?? [] };
+    return { name, storeys: storeysOf(persons.find((person) => person.name === name)) };
   };
   context.save();
   for (const link of linesOf(chain)) {
@@ -372,56 +308,9 @@ function markOf({ chain }, { name, absence }) {
   return indispensableOf(chain).includes(name) ? "indispensable" : null;
 }
 
-/**
- * Draw a person's sign, unless the region is too spread for one. In a crew, a ring and a word mark those who need attention.
- * @param {CanvasRenderingContext2D} context
- * @param {Palette} colours
- * @param {Moment} moment
- * @param {Person} person
- * @param {Point} at pixels
- * @returns {Label}
- */
-function markPerson(context, colours, moment, person, at) {
-  const age_s = person.estimate?.age_s ?? 0;
-  const [spread, isInOneRoom] = [isSpread(person), (person.estimate?.rooms.length ?? 0) <= 1];
-  const isOnOneStorey = (person.estimate?.storeys.length ?? 0) <= 1;
-  const fresh = age_s < FRESH_S && (person.within_m ?? 0) < PLACE_M && isInOneRoom && isOnOneStorey;
-  if (!spread) drawPerson(context, at, colours, fresh);
-  const words = [shortened(called(person.name), 18), spread ? "somewhere in this region" : ""];
-  if (!isOnOneStorey) words.push("storey uncertain");
-  let colour = colours.person;
-  if (moment.isCrew) {
-    const [{ standing, note }, hasCalled] = [standingOf(person), priorityOf(moment, person.name) === "mayday"];
-    words.push(hasCalled ? "MAYDAY" : "", note);
-    if (hasCalled || standing === "broken" || standing === "shaky") {
-      colour = hasCalled || standing === "broken" ? colours.broken : colours.shaky;
-      if (!spread) drawRing(context, at, 18, colour);
-    }
-  } else if (!fresh || spread) {
-    words.push(spread ? "" : `within ${within(person.within_m ?? 0)}`, age_s >= FRESH_S ? `${lasting(age_s)} ago` : "");
-  }
-  return { text: words.filter((word) => word).join(" · "), at, gap: 18, colour, weight: 700, needed: true };
-}
-
 /** @param {Peer} peer */
 export function isThere(peer) {
   return peer.up && !peer.lost;
-}
-
-/**
- * @param {CanvasRenderingContext2D} context
- * @param {Point} at
- * @param {number} radius
- * @param {string} colour
- */
-function drawRing(context, at, radius, colour) {
-  context.save();
-  context.beginPath();
-  context.arc(...at, radius, 0, 2 * Math.PI);
-  context.strokeStyle = colour;
-  context.lineWidth = 2.5;
-  context.stroke();
-  context.restore();
 }
 
 /**
