@@ -44,3 +44,7 @@ from .measurements.range_log import TimedRange as TimedRange
 from .measurements.range_measurement import BadRange as BadRange
 from .measurements.range_measurement import NothingMeasured as NothingMeasured
 from .measurements.shared_ranges import SharedRanges as SharedRanges
+from .steps.detector import StepDetector as StepDetector
+from .steps.step import MotionReading as MotionReading
+from .steps.step import Step as Step
+from .steps.step import Strides as Strides

@@ -1,8 +1,7 @@
 """Finds steps and turns in the readings of an accelerometer and a gyroscope, however these are tilted.
 
-Each step is a peak in the magnitude of the force. Its length grows with the fourth root of that peak's height (H.
-Weinberg, Using the ADXL202 in Pedometer and Personal Navigation Applications, Analog Devices AN-602, 2002). The heading
-is the integral of the turning rate about gravity.
+:mod:`estimation.steps.peaks` finds the steps, and :mod:`estimation.steps.attitude` the turns. This module drops faulty
+readings, divides the others into spans without a gap, and gives each step its heading.
 """
 
 from __future__ import annotations
@@ -11,63 +10,140 @@ import math
 from collections.abc import Iterable
 from typing import Final
 
-import numpy as np
+from estimation.steps.attitude import Attitude
+from estimation.steps.peaks import StepPeaks
+from estimation.steps.step import GAP_S, MotionReading, Step, Strides
 
-from estimation.steps.step import MotionReading, Step, Strides
+MOST_M_S2: Final = 160.0
+MOST_RAD_S: Final = 35.0
+"""A reading beyond 16 g or 2000 degrees a second is faulty: these are the widest ranges of common sensors."""
 
-GAP_S: Final = 0.5
-SMOOTH_S: Final = 0.05
-LEVEL_S: Final = 0.6
-UP_S: Final = 1.0
-PEAK_M_S2: Final = 0.45
-APART_S: Final = 0.3
-CONFIRMS_S: Final = 0.3
+LEAST_M_S2: Final = 4.0
+"""Readings that stay weaker lack gravity, or have another unit. They must not pass for a person who stands."""
+
+MIRRORED_RAD2: Final = 0.5
+"""The turns are mirrored if their products with those of the compass add up to minus this."""
+
+TRUSTED_RAD2: Final = 5.0
+"""That sum grows no further."""
+
+AGREES_RAD: Final = 0.7
+"""The turn of one step counts as no greater in it."""
 
 
 class StepDetector:
-    """Takes the readings of one sensor in their order."""
+    """Finds the steps in the readings of one sensor, which may come in batches of any size.
+
+    It needs 15 readings a second or more, at any spacing. It reports a step about 0.3 s after the greatest force of
+    that step. The gyroscope must be calibrated, as a phone's is. The time and the memory for a reading are constant.
+
+    An accelerometer with the opposite sign gives the same steps with mirrored turns. Only a compass can reveal that.
+    With one, the detector corrects the turns after a few sharp corners, and marks that step as regripped.
+    """
 
     def __init__(self) -> None:
-        self._read_s = self._until_s = self._stepped_s = -math.inf
-        self._turned_rad = 0.0
-
-    def _begin(self, reading: MotionReading) -> None:
-        size = math.hypot(*reading.force_m_s2)
-        self._up = np.array(reading.force_m_s2) / max(size, 1e-6)
-        self._smooth, self._level, self._low = [size, size], size, 0.0
-        self._peak = None
-        self._until_s = reading.time_s
+        self._span: _Span | None = None
+        self._after_gap: MotionReading | None = None
+        """It begins a span only if another reading follows it, so that one wrong time does no harm."""
+        self._read_s, self._heading = -math.inf, _Heading()
 
     def feed(self, readings: Iterable[MotionReading]) -> list[Strides]:
-        """The steps that some further readings confirm."""
-        steps = []
-        for one in readings:
-            dt = one.time_s - self._read_s
-            if dt <= 0.0:
+        """The steps that some further readings confirm: one item for each span without a gap, the oldest first.
+
+        Times are those of the readings' clock. Each step lies within its span. Without a gap, a span begins where that
+        of the last call has ended. A reading is dropped if it is not later than the last one, if it is not finite, or
+        if it is beyond any sensor's range. Nothing is raised.
+        """
+        found: list[Strides] = []
+        for reading in readings:
+            if not (self._read_s < reading.time_s < math.inf and _is_plausible(reading)):
                 continue
-            self._read_s = one.time_s
-            if dt > GAP_S:
-                self._begin(one)
-                continue
-            force, turning = np.array(one.force_m_s2), np.array(one.turning_rad_s)
-            up = self._up - dt * np.cross(turning, self._up)
-            up += dt / UP_S * (force / 9.81 - up)
-            self._up = up / np.linalg.norm(up)
-            self._turned_rad += dt * float(turning @ self._up)
-            size, k = math.hypot(*one.force_m_s2), -math.expm1(-dt / SMOOTH_S)
-            self._smooth[0] += k * (size - self._smooth[0])
-            self._smooth[1] += k * (self._smooth[0] - self._smooth[1])
-            self._level += dt / LEVEL_S * (size - self._level)
-            shake = self._smooth[1] - self._level
-            self._low = min(self._low, shake)
-            if shake > PEAK_M_S2 and (self._peak is None or shake > self._peak[0]):
-                compass = None if one.compass_deg is None else math.radians(90.0 - one.compass_deg)
-                self._peak = shake, one.time_s, self._turned_rad, compass
-            elif self._peak is not None and shake < 0.0:
-                height, time_s, turned, compass = self._peak
-                if time_s > self._stepped_s + APART_S:
-                    steps.append(Step(time_s, 0.7 * ((height - self._low) / 4.5) ** 0.25, turned, compass))
-                    self._stepped_s, self._low = time_s, 0.0
-                self._peak = None
-        since_s, self._until_s = self._until_s, max(self._until_s, self._read_s - CONFIRMS_S, self._stepped_s)
-        return [Strides(since_s, self._until_s, tuple(steps))]
+            if self._span is None or reading.time_s > self._read_s + GAP_S:
+                first, self._after_gap = self._after_gap, reading
+                if first is None or not first.time_s < reading.time_s <= first.time_s + GAP_S:
+                    continue
+                found += self._span.report() if self._span else ()
+                self._span = _Span(first, self._heading)
+            self._read_s, self._after_gap = reading.time_s, None
+            if not self._span.advance(reading):
+                found += self._span.report()
+                self._span = None
+        return found + (self._span.report() if self._span else [])
+
+
+def _is_plausible(reading: MotionReading) -> bool:
+    return 0.0 < math.hypot(*reading.force_m_s2) <= MOST_M_S2 and math.hypot(*reading.turning_rad_s) <= MOST_RAD_S
+
+
+class _Heading:
+    """The sum of the sensor's turns, in the sense that its compass confirms."""
+
+    def __init__(self) -> None:
+        self.turned_rad = 0.0
+        self._sense, self._agreement_rad2 = 1.0, 0.0
+
+    def turn(self, angle_rad: float) -> None:
+        self.turned_rad += self._sense * angle_rad
+
+    def compare(self, before: Step, step: Step) -> bool:
+        """Compare the turn between two steps with that of the compass. Return whether that reverses the sense."""
+        if before.compass_rad is None or step.compass_rad is None or before.is_regripped or step.is_regripped:
+            return False
+        turns_rad = step.turned_rad - before.turned_rad, math.remainder(step.compass_rad - before.compass_rad, math.tau)
+        # The lesser turn counts twice, so a compass that jumps on a straight path says nothing.
+        both_rad = min(*map(abs, turns_rad), AGREES_RAD)
+        self._agreement_rad2 = min(
+            self._agreement_rad2 + math.copysign(both_rad**2, math.prod(turns_rad)), TRUSTED_RAD2
+        )
+        if self._agreement_rad2 > -MIRRORED_RAD2:
+            return False
+        self._sense, self._agreement_rad2 = -self._sense, -self._agreement_rad2
+        return True
+
+
+class _Span:
+    """The readings between two gaps."""
+
+    def __init__(self, first: MotionReading, heading: _Heading) -> None:
+        self._peaks = StepPeaks(math.hypot(*first.force_m_s2))
+        self._attitude, self._heading = Attitude(first.force_m_s2, first.turning_rad_s), heading
+        self._read_s = self._since_s = self._until_s = first.time_s
+        """The last reading's time, and the span that is complete but not reported."""
+        self._steps: list[Step] = []
+        self._at_peak = self._last = Step(first.time_s, 0.0, heading.turned_rad)
+        self._regrips = 0
+        """The number of changes of the grip up to the last step."""
+
+    def advance(self, reading: MotionReading) -> bool:
+        """Take the next reading. Return False if the readings do not show gravity."""
+        time_s, force_m_s2, turning_rad_s, compass_deg = reading
+        lasts_s, self._read_s = time_s - self._read_s, time_s
+        self._heading.turn(self._attitude.advance(lasts_s, force_m_s2, turning_rad_s))
+        length_m = self._peaks.advance(time_s, lasts_s, math.hypot(*force_m_s2))
+        if self._peaks.level_m_s2 < LEAST_M_S2:
+            return False
+        if length_m is not None:
+            self._confirm(length_m)
+        if (peak_s := self._peaks.peak_s) is None:
+            self._until_s = time_s
+        elif peak_s == time_s:
+            self._at_peak = Step(time_s, 0.0, self._heading.turned_rad, self._read_compass_rad(compass_deg))
+        return True
+
+    def report(self) -> list[Strides]:
+        """What is complete since the last report, if anything."""
+        strides = Strides(self._since_s, self._until_s, tuple(self._steps))
+        self._since_s, self._steps = self._until_s, []
+        return [strides] if strides.until_s > strides.since_s else []
+
+    def _confirm(self, length_m: float) -> None:
+        step = self._at_peak._replace(length_m=length_m, is_regripped=self._attitude.regrips > self._regrips)
+        if self._heading.compare(self._last, step):
+            step = step._replace(is_regripped=True)
+        self._last, self._regrips = step, self._attitude.regrips
+        self._steps.append(step)
+
+    def _read_compass_rad(self, compass_deg: float | None) -> float | None:
+        if compass_deg is None or not abs(compass_deg) <= 360.0 or self._attitude.is_upright:
+            return None
+        return math.remainder(math.radians(90.0 - compass_deg), math.tau)

@@ -12,7 +12,7 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
-from estimation.steps.step import Step, Strides
+from estimation.steps.step import GAP_S, Step, Strides
 
 STEP_S: Final = 0.6
 """The first step after a rest has taken so long."""
@@ -22,9 +22,6 @@ RESTS_S: Final = 1.0
 
 MARKED_S: Final = 0.25
 """A person who stands gets a mark so often, and for so long ago: they may have begun their next step since."""
-
-GAP_S: Final = 0.5
-"""A shorter gap in the readings hides no more than one step."""
 
 COMPASS_STEPS: Final = 40
 """The compass corrects the gyroscope over so many steps. Steel disturbs it for some metres at a time."""
@@ -90,6 +87,8 @@ class DeadReckoning:
         return [self._mark(time_s=until_s, grips=last.grips + 1, dark_s=last.dark_s + until_s - last.time_s)]
 
     def _take(self, step: Step) -> Mark:
+        if step.is_regripped:  # the compass follows an axis that points elsewhere now
+            self._compassed = 0
         finds_north = step.compass_rad is not None and self.count > 0 and not self._compassed
         if step.compass_rad is not None:
             off_rad = math.remainder(step.compass_rad - step.turned_rad - self._north_rad, math.tau)

@@ -1,0 +1,103 @@
+"""Follows the vertical in a sensor's own axes, and how fast the sensor turns about it.
+
+The gyroscope turns the vertical, and the accelerometer corrects it slowly: a complementary filter. The *grip* is the
+usual vertical, about which a leg or an arm swings the sensor.
+
+The turn is the twist that remains of the sensor's rotation without its swing away from the grip. For unit vectors
+``up`` and ``grip``, its rate is ``rate · (up + grip) / (1 + up · grip)``. The plain ``rate · up`` would drift with each
+swing that is not flat, by the solid angle that the swing encloses.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+from estimation.steps.step import Vector
+
+UP_S: Final = 1.5
+"""Time constant with which the accelerometer corrects the vertical."""
+
+MEAN_S: Final = 0.4
+"""Time constant of the mean vertical, which keeps less than half of a swing."""
+
+TILTED_COS: Final = math.cos(math.radians(40.0))
+TILTED_S: Final = 0.6
+"""The grip has changed if the mean vertical stays farther from it than that angle for this time."""
+
+SETTLES_S: Final = 2.0
+"""A new grip is the mean of the vertical over this time."""
+
+UPRIGHT_SIN: Final = math.sin(math.radians(60.0))
+"""An axis that is steeper has no bearing of any use."""
+
+
+class Attitude:
+    """Takes the readings within one span without a gap, beginning with a force that is not zero."""
+
+    def __init__(self, force_m_s2: Vector, turning_rad_s: Vector) -> None:
+        self._gravity_m_s2, self._turning_rad_s = force_m_s2, turning_rad_s
+        self._up = self._mean = self._grip = _unit(force_m_s2)
+        self._read_s = self._gripped_s = self._tilted_s = 0.0
+        """For how long there have been readings, the present grip, and a tilt away from it."""
+        self.regrips = 0
+        """How often the grip has changed."""
+
+    @property
+    def is_upright(self) -> bool:
+        """Whether the y axis is near the vertical, at present or usually."""
+        return max(abs(self._up[1]), abs(self._grip[1])) > UPRIGHT_SIN
+
+    def advance(self, lasts_s: float, force_m_s2: Vector, turning_rad_s: Vector) -> float:
+        """Take a reading ``lasts_s`` after the last. Return the turn between them: radians, counter-clockwise."""
+        rate, self._turning_rad_s = _mix(self._turning_rad_s, turning_rad_s, 0.5), turning_rad_s
+        self._read_s += lasts_s
+        share = lasts_s / (min(self._read_s, UP_S) + lasts_s)
+        self._gravity_m_s2 = _mix(_turn_back(self._gravity_m_s2, rate, lasts_s), force_m_s2, share)
+        before, self._up = self._up, _unit(self._gravity_m_s2)
+        self._follow_grip(lasts_s)
+        up = _unit(_mix(before, self._up, 0.5))
+        along = _dot(up, self._grip)
+        if along < 0.0:  # the twist is singular opposite the grip
+            return lasts_s * _dot(rate, up)
+        return lasts_s * (_dot(rate, up) + _dot(rate, self._grip)) / (1.0 + along)
+
+    def _follow_grip(self, lasts_s: float) -> None:
+        self._mean = _mix(self._mean, self._up, lasts_s / (MEAN_S + lasts_s))
+        self._gripped_s += lasts_s
+        if self._gripped_s < SETTLES_S:
+            self._grip = _unit(_mix(self._grip, self._up, lasts_s / self._gripped_s))
+        elif _dot(_unit(self._mean), self._grip) > TILTED_COS:
+            self._tilted_s = 0.0
+        elif self._tilted_s < TILTED_S:
+            self._tilted_s += lasts_s
+        else:
+            self._grip, self._gripped_s, self._tilted_s = self._up, 0.0, 0.0
+            self.regrips += 1
+
+
+def _dot(one: Vector, other: Vector) -> float:
+    return one[0] * other[0] + one[1] * other[1] + one[2] * other[2]
+
+
+def _mix(one: Vector, other: Vector, share: float) -> Vector:
+    x, y, z = one
+    return x + share * (other[0] - x), y + share * (other[1] - y), z + share * (other[2] - z)
+
+
+def _unit(vector: Vector) -> Vector:
+    x, y, z = vector
+    size = math.hypot(x, y, z) or 1.0
+    return x / size, y / size, z / size
+
+
+def _turn_back(vector: Vector, rate_rad_s: Vector, lasts_s: float) -> Vector:
+    """A vector that is fixed in the world, in the axes of a sensor that has turned for a time: Rodrigues' formula."""
+    (x, y, z), (u, v, w), angle_rad = vector, _unit(rate_rad_s), lasts_s * math.hypot(*rate_rad_s)
+    cos, sin = math.cos(angle_rad), math.sin(angle_rad)
+    along = (1.0 - cos) * (u * x + v * y + w * z)
+    return (
+        cos * x - sin * (v * z - w * y) + along * u,
+        cos * y - sin * (w * x - u * z) + along * v,
+        cos * z - sin * (u * y - v * x) + along * w,
+    )

@@ -1,0 +1,66 @@
+"""Finds steps in the magnitude of the force on a sensor, which does not depend on the sensor's tilt.
+
+The magnitude is filtered to the band of walking. Each peak of the result is a step. The step's length grows with the
+fourth root of the rise from the valley before it (H. Weinberg, Using the ADXL202 in Pedometer and Personal Navigation
+Applications, Analog Devices AN-602, 2002).
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+SMOOTH_S: Final = 0.07
+"""Time constant of each of two low-pass filters. They merge the jolts of one step into one peak."""
+
+LEVEL_S: Final = 0.3
+"""Time constant of the level from which peaks are measured."""
+
+PEAK_M_S2: Final = 0.3
+"""A lower peak is no step."""
+
+APART_S: Final = 0.3
+"""The shortest time between two steps."""
+
+CONFIRMS_S: Final = 0.15
+"""A peak is a step when the force has fallen below its level, or has not been higher for this time."""
+
+USUAL_M: Final = 0.7
+USUAL_RISE_M_S2: Final = 4.8
+"""The mean length of a step, and the rise that gives it with a phone in the hand."""
+
+LONGEST_M: Final = 0.85
+"""No step counts as longer. A phone in a pocket is jolted far more than the body."""
+
+
+class StepPeaks:
+    """Takes the magnitudes of the force within one span without a gap, beginning with ``first_m_s2``."""
+
+    def __init__(self, first_m_s2: float) -> None:
+        self._rough_m_s2 = self._smooth_m_s2 = self.level_m_s2 = first_m_s2
+        self._peak_m_s2 = self._valley_m_s2 = 0.0
+        """The extremes since the last step, from the level. The peak is 0 while there is none."""
+        self._peak_s = self._stepped_s = -math.inf
+        self._has_fallen = False
+        """Whether the force has been below its level since the last step."""
+
+    @property
+    def peak_s(self) -> float | None:
+        """The time of the peak that has yet to be confirmed; None if there is none. A higher one may replace it."""
+        return self._peak_s if self._peak_m_s2 else None
+
+    def advance(self, time_s: float, lasts_s: float, force_m_s2: float) -> float | None:
+        """Take a magnitude ``lasts_s`` after the last. If it confirms the peak, return that step's length in metres."""
+        share = -math.expm1(-lasts_s / SMOOTH_S)
+        self._rough_m_s2 += share * (force_m_s2 - self._rough_m_s2)
+        self._smooth_m_s2 += share * (self._rough_m_s2 - self._smooth_m_s2)
+        self.level_m_s2 += lasts_s / (LEVEL_S + lasts_s) * (self._smooth_m_s2 - self.level_m_s2)
+        above_m_s2, length_m = self._smooth_m_s2 - self.level_m_s2, None
+        if self._has_fallen and above_m_s2 > max(PEAK_M_S2, self._peak_m_s2) and time_s > self._stepped_s + APART_S:
+            self._peak_m_s2, self._peak_s = above_m_s2, time_s
+        elif self._peak_m_s2 and (above_m_s2 < 0.0 or time_s > self._peak_s + CONFIRMS_S):
+            length_m = min(USUAL_M * ((self._peak_m_s2 - self._valley_m_s2) / USUAL_RISE_M_S2) ** 0.25, LONGEST_M)
+            self._stepped_s, self._peak_m_s2, self._valley_m_s2, self._has_fallen = self._peak_s, 0.0, 0.0, False
+        if above_m_s2 <= 0.0:
+            self._valley_m_s2, self._has_fallen = min(self._valley_m_s2, above_m_s2), True
+        return length_m
