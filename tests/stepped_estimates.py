@@ -1,4 +1,6 @@
-"""An estimate of a person with steps, for the tests of all views."""
+"""Estimates of a person with steps, for the tests of all views."""
+
+from msgspec import structs
 
 from agents.situation.estimate_report import with_track
 from protocol.messages import EstimateReport, LikelyRoom, NearestRadio, TrackReport
@@ -11,3 +13,4 @@ TRACK = TrackReport(
 )
 HALL = NearestRadio(name="hall", signal_dbm=-61.0, position=(6.0, 1.0), room="Corridor")
 KITLESS = with_track(EstimateReport(epoch=1, agent="agent", nearest=HALL), TRACK, ())
+LOST = with_track(KITLESS, structs.replace(TRACK, radius_m=22.0, is_lost=True), ())

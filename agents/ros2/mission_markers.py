@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import pairwise
 from typing import Any, Final, TypeAlias
 
 from agents.ros2.messages import message
+from agents.situation.person_place import place_at
 from planning.building import Building
 from planning.footprint import Footprint, outline_at
 from planning.space import Space
-from protocol.messages import ChainReport, Envelope, EstimateReport, Intent, Point, State
+from protocol.messages import ChainReport, Envelope, EstimateReport, Intent, Point, State, TrackReport
 
 LINES: Final = 5
 SPHERES: Final = 7
@@ -27,7 +29,9 @@ SEES: Final[dict[bool | None, Color]] = {True: (0.1, 0.8, 0.2), False: (0.9, 0.1
 
 TEAM: Final[Color] = (0.2, 0.5, 1.0)
 AGENT: Final[Color] = (1.0, 0.4, 0.1)
+LIKELY: Final[Color] = (1.0, 1.0, 1.0)
 
+CIRCLE_SIDES: Final = 36
 
 _LABELS: Final = {"agent": "person"}
 
@@ -86,7 +90,10 @@ class MissionMarkers:
             rings = [pairwise(map(self._space.in_frame, (*ring, ring[0]))) for ring in outlines]
             sides = [(end, AGENT) for ring in rings for side in ring for end in side]
             markers.append(self._marker("estimate", LINES, sides, 0.05))
-            bodies = {one.agent: (one.center, AGENT) for one in estimates if one.center is not None} | bodies
+            if tracks := [one.track for one in estimates if one.track]:
+                markers.append(self._marker("track", LINES, self._track_ends(tracks), 0.05))
+            marks = {one.agent: place_at([(now_s, one)], now_s, 0.0).mark for one in estimates}
+            bodies = {person: (mark.center, AGENT) for person, mark in marks.items() if mark} | bodies
         bodies = {peer: (self._space.in_frame(at), color) for peer, (at, color) in bodies.items() if self._is_shown(at)}
         if self._chain is not None and self._chain[1] >= since_s:
             links = [link for link in self._chain[0].links if bodies.keys() >= {*link.ends}]
@@ -105,6 +112,18 @@ class MissionMarkers:
             self._name(number, _LABELS.get(peer, peer), bodies[peer][0]) for number, peer in enumerate(sorted(bodies))
         ]
         return message("visualization_msgs/MarkerArray", markers=markers)
+
+    def _track_ends(self, tracks: Sequence[TrackReport]) -> list[tuple[Point, Color]]:
+        """The ends of the lines that make the circle of each track, and its path unless the track is lost."""
+        sides: list[tuple[Point, Point]] = []
+        for track in tracks:
+            if self._is_shown(track.position):
+                (x, y), radius_m = self._space.in_frame(track.position), track.radius_m
+                angles_rad = (math.tau * side / CIRCLE_SIDES for side in range(CIRCLE_SIDES + 1))
+                sides += pairwise((x + radius_m * math.cos(one), y + radius_m * math.sin(one)) for one in angles_rad)
+            legs = (leg for leg in pairwise(() if track.is_lost else track.path) if all(map(self._is_shown, leg)))
+            sides += ((self._space.in_frame(start), self._space.in_frame(end)) for start, end in legs)
+        return [(end, LIKELY) for side in sides for end in side]
 
     def _is_shown(self, position: Point) -> bool:
         return bool(self._space.are_on_storey(position, self._storey, with_stairs=True))

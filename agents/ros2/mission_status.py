@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from typing import Any, Final, TypeVar
 
 import numpy as np
@@ -11,13 +11,15 @@ from agents.ros2.messages import message
 from agents.ros2.mission_markers import SILENT_S
 from planning.building import Building
 from planning.space import Space
-from protocol.messages import AlarmReport, ChainReport, Envelope, EstimateReport
+from protocol.messages import AlarmReport, ChainReport, Envelope, EstimateReport, Point
 
 CONTACT, PERSON, DIAGNOSTICS = "/sightline/contact", "/sightline/person", "/diagnostics"
+TRACK: Final = "/sightline/track"
 
 _KINDS: Final = {
     CONTACT: "std_msgs/Bool",
     PERSON: "geometry_msgs/PoseWithCovarianceStamped",
+    TRACK: "geometry_msgs/PoseWithCovarianceStamped",
     DIAGNOSTICS: "diagnostic_msgs/DiagnosticArray",
 }
 
@@ -26,6 +28,9 @@ OK, WARN, ERROR, STALE = range(4)
 
 UNKNOWN: Final = 1e6
 """The variance of what the team does not estimate: height and orientation."""
+
+RADII: Final = 2.45
+"""A circle of so many standard deviations holds 95 in 100 of a normal distribution in the plane."""
 
 _SILENT: Final = "The team does not report."
 
@@ -39,15 +44,19 @@ class MissionStatus:
         frame: that of the map.
         persons: their peer names. If there are several, each has topics that end with the name.
         building: None on a single floor.
+        with_steps: those of the persons whose steps are counted.
     """
 
-    def __init__(self, frame: str, persons: Sequence[str], building: Building | None = None) -> None:
+    def __init__(
+        self, frame: str, persons: Sequence[str], building: Building | None = None, with_steps: Collection[str] = ()
+    ) -> None:
         self._frame, self._space = frame, Space.of(building)
         self._endings = {person: f"/{person}" if len(persons) > 1 else "" for person in persons}
         self.topics = {
             topic + ending: _KINDS[topic] for ending in self._endings.values() for topic in (CONTACT, PERSON)
         }
         """Topic → the type of its messages."""
+        self.topics |= {TRACK + self._endings[person]: _KINDS[TRACK] for person in with_steps}
         self.topics[DIAGNOSTICS] = _KINDS[DIAGNOSTICS]
         self._reports: dict[tuple[type, str], tuple[Any, float]] = {}
         """Class and person → the report that counts, and when it came."""
@@ -68,8 +77,11 @@ class MissionStatus:
             own = None if chain is None else chain.for_person(person)
             estimate = self._fresh(EstimateReport, now_s, person)
             yield CONTACT + ending, message(_KINDS[CONTACT], data=own is not None and own.holds is True)
-            if estimate is not None and (pose := self._pose(estimate)):
-                yield PERSON + ending, message(_KINDS[PERSON], header=header, pose=pose)
+            if estimate is not None and estimate.center is not None and estimate.within_m is not None:
+                # No distribution within the region has a larger variance than the square of its radius.
+                yield PERSON + ending, self._pose(header, estimate.center, estimate.within_m)
+            if estimate is not None and (track := estimate.track) and TRACK + ending in self.topics:
+                yield TRACK + ending, self._pose(header, track.position, track.radius_m / RADII)
             whose = f" of {person}" if ending else ""
             statuses += [_contact(f"contact{whose}", own), _position(f"position{whose}", estimate)]
         statuses.append(_alarms(self._fresh(AlarmReport, now_s)))
@@ -79,13 +91,11 @@ class MissionStatus:
         report, at_s = self._reports.get((kind, person), (None, now_s))
         return report if now_s <= at_s + SILENT_S else None
 
-    def _pose(self, estimate: EstimateReport) -> dict[str, Any] | None:
-        """No distribution within the region has a larger variance than the square of its radius."""
-        if estimate.center is None or estimate.within_m is None:
-            return None
-        x, y = self._space.in_frame(estimate.center)
-        covariance = np.diag([estimate.within_m**2] * 2 + [UNKNOWN] * 4).ravel().tolist()
-        return {"pose": {"position": {"x": x, "y": y}, "orientation": {"w": 1.0}}, "covariance": covariance}
+    def _pose(self, header: dict[str, Any], position: Point, deviation_m: float) -> Any:
+        x, y = self._space.in_frame(position)
+        covariance = np.diag([deviation_m**2] * 2 + [UNKNOWN] * 4).ravel().tolist()
+        pose = {"pose": {"position": {"x": x, "y": y}, "orientation": {"w": 1.0}}, "covariance": covariance}
+        return message(_KINDS[PERSON], header=header, pose=pose)
 
 
 def _contact(name: str, chain: ChainReport | None) -> dict[str, Any]:
@@ -98,9 +108,13 @@ def _contact(name: str, chain: ChainReport | None) -> dict[str, Any]:
 def _position(name: str, estimate: EstimateReport | None) -> dict[str, Any]:
     if estimate is None:
         return _status(name, STALE, _SILENT)
-    level = OK if estimate.age_s is not None and estimate.age_s <= SILENT_S else WARN
+    is_fresh = estimate.age_s is not None and estimate.age_s <= SILENT_S
     storeys = ", ".join(estimate.storeys) or None
-    return _status(name, level, estimate.text, within_m=estimate.within_m, age_s=estimate.age_s, storeys=storeys)
+    values: dict[str, object] = {"within_m": estimate.within_m, "age_s": estimate.age_s, "storeys": storeys}
+    if track := estimate.track:
+        is_fresh |= track.age_s <= SILENT_S and not track.is_lost
+        values |= {"radius_m": track.radius_m, "is_lost": track.is_lost, "steps_age_s": track.age_s}
+    return _status(name, OK if is_fresh else WARN, estimate.text, **values)
 
 
 def _alarms(report: AlarmReport | None) -> dict[str, Any]:

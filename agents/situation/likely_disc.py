@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from planning.building import Building
-from planning.plane import beside
 from protocol.messages import LikelyRoom, Point, TrackReport
 
 
@@ -30,11 +29,6 @@ class LikelyDisc:
     """The part of the radius that the person can have walked in that time."""
     middle_x_m: float = 0.0
     """Of the building, in its own frame. It tells the layer of the centre."""
-
-    @property
-    def in_frame(self) -> Point:
-        """The centre in the building's frame."""
-        return beside(self.center, (self.middle_x_m, 0.0)) if self.storey else self.center
 
 
 def likely_around(track: TrackReport, speed_m_s: float, later_s: float, building: Building | None = None) -> LikelyDisc:

@@ -156,17 +156,14 @@ def describe_disc(disc: PersonDisc | None) -> str:
 
 def describe_likely(likely: LikelyDisc) -> str:
     """A likely place within a sentence: "probably on storey first, in Lab, within 2.1 m of (12.1, 4.0)"."""
-    text = f"probably {', '.join(filter(None, (_list_likely(likely), _describe_bound(likely))))}"
-    return _fit(text, _names_in(likely.likely), LONGEST // 3)
+    return _fit(f"probably {describe_disc(_without_chances(likely))}", _names_in(likely.likely), LONGEST // 3)
 
 
 def _tell_track(likely: LikelyDisc) -> list[str]:
     """The sentences on where a person with steps probably is. Some may be empty."""
-    bound = f"{_capital(_describe_bound(likely))}, 95 times in 100"
-    if likely.is_lost:
-        parts = [LOST, bound]
-    else:
-        parts = [_tell_likely(likely.likely) if _has_chances(likely) else _capital(_list_likely(likely)), bound]
+    listed = _without_chances(likely)
+    places = _tell_likely(likely.likely) if _has_chances(likely) else _capital(_list_places(listed))
+    parts = [LOST if likely.is_lost else places, f"{_capital(_describe_bound(listed))}, 95 times in 100"]
     if likely.age_s >= OLD_S:
         parts.append(f"Steps unknown for {likely.age_s + max(likely.later_s, 0.0):.0f} s")
     if likely.later_s >= OLD_S:
@@ -245,14 +242,14 @@ def _name_storey(name: str, article: str = "") -> str:
     return f"{article}{name.lower()} storey" if name.lower() in _ADJECTIVES else name and f"storey {name}"
 
 
-def _list_likely(disc: LikelyDisc) -> str:
-    """The likely storeys, flights and rooms, without their chances."""
+def _without_chances(disc: LikelyDisc) -> PersonDisc:
+    """A likely disc in the shape that lists of places are worded from. It is no guarantee, and stays in this module."""
     places = _worth_naming(disc.likely)
     rooms = tuple(dict.fromkeys(f"the {one.name}" if one.is_flight else one.name for one in places))
     storeys = tuple(dict.fromkeys(filter(None, (disc.storey, *(one.storey for one in places)))))
     flight = places[0].name if len(places) == 1 and places[0].is_flight else ""
     rooms = rooms if any(rooms) and not flight else ()
-    return _list_places(PersonDisc(disc.center, disc.radius_m, rooms, disc.walked_m, storeys, flight))
+    return PersonDisc(disc.center, disc.radius_m, rooms, disc.walked_m, storeys, flight, disc.middle_x_m)
 
 
 def _list_places(disc: PersonDisc) -> str:
@@ -267,7 +264,7 @@ def _list_places(disc: PersonDisc) -> str:
     return ", ".join(parts)
 
 
-def _describe_bound(disc: PersonDisc | LikelyDisc) -> str:
+def _describe_bound(disc: PersonDisc) -> str:
     """Rounding keeps the bound."""
     center = disc.in_frame
     x, y = (round(value, 1) + 0.0 for value in center)

@@ -77,7 +77,7 @@ def watch(file: Path, duration_s: float | None = None) -> Shown:
                 if (mark := marks.get(uid_of(mission, person.name))) is not None:
                     label = mark.find("detail/contact").get("callsign").partition(": ")[2]
                     shown[contact, "TAK"].append((now_s, HOLDS.get(label[:10].lower())))
-                if person.whereabouts is not None:
+                if person.place.mark is not None:
                     remarks = mark.findtext("detail/remarks")
                     said = panel[person.name if mission.crew else "Person"].splitlines()[-1]
                     shown[where, "terminal"].append((now_s, places_in(said)))
@@ -90,6 +90,8 @@ def watch(file: Path, duration_s: float | None = None) -> Shown:
         contacts = ContactLog(mission)
         for moment in RecordedFilm(recording).reel.moments:
             contacts.add(moment.time_s, moment.said, moment.up)
+            for said in (one.body for one in moment.said if isinstance(one.body, EstimateReport)):
+                shown[f"where {said.agent} is", "console"].append((moment.time_s, places_in(said.text or "Nothing")))
 
         def lane(entity, component="StateChange:state"):
             return [(at_s, row[0]) for at_s, row in rows(recording, entity, component) if at_s is not None and row]

@@ -5,6 +5,7 @@ import shutil
 import pytest
 
 from tests.campaigns.views import SCENARIOS, compare, watch
+from tests.test_steps import ROUTERS_ALONE
 
 FAULTS = """
 [[faults]]
@@ -25,6 +26,15 @@ def test_all_views_agree_in_a_building_while_the_base_station_dies_and_comes_bac
         assert {True, False} <= {holds for _, holds in shown["the contact with agent", view]}, view
     for view in ("terminal", "TAK", "messages", "recording"):
         assert any(words.startswith("Ground storey, Stair hall") for _, words in shown["where agent is", view]), view
+
+
+@pytest.mark.long
+def test_all_views_name_the_room_of_a_person_with_steps_in_a_team_without_a_kit(tmp_path):
+    (file := tmp_path / "walk.toml").write_text(ROUTERS_ALONE)
+    shown = watch(file)
+    assert [text for text, agree in compare(shown) if not agree] == []
+    for view in ("terminal", "TAK", "messages", "console", "recording"):
+        assert any(words.startswith("North corridor (") for _, words in shown["where agent is", view]), view
 
 
 def test_a_view_that_differs_for_longer_than_a_report_takes_is_found():

@@ -42,6 +42,8 @@ HATCHES: Final = 40
 
 LEAST_PITCH_M: Final = 0.05
 
+CIRCLE_SIDES: Final = 36
+
 
 class FlatSpace:
     """The drawing of a single floor. Drawings of a higher ``order`` cover the others; radii below 0 are in pixels."""
@@ -55,6 +57,12 @@ class FlatSpace:
     def ways(self, lines: Iterable[Sequence[Point]]) -> list[Sequence[Place]]:
         """How paths and links are drawn. Those with fewer than two points are left out."""
         return [line for line in lines if len(line) > 1]
+
+    def circle(self, position: Point, radius_m: float) -> Sequence[Place]:
+        """A level line around the place of a position."""
+        x, y, *elevation = self.point(position)
+        angles_rad = (math.tau * side / CIRCLE_SIDES for side in range(CIRCLE_SIDES + 1))
+        return [(x + radius_m * math.cos(one), y + radius_m * math.sin(one), *elevation) for one in angles_rad]
 
     def shapes(self, lines: Rings) -> Sequence[Line]:
         """How outlines are drawn, each of which lies in one layer."""

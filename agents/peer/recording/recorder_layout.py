@@ -158,6 +158,8 @@ class _Views:
                 axis_y=rrb.ScalarAxis(range=(-0.6, 1.1), zoom_lock=True),  # the legend needs room below the curves
             )
         ]
+        if mission.steps:
+            views.append(_curves(origin=f"/{PUBLISHED}/radius", name="Believed radius, 95 times in 100 [m]"))
         if mission.is_ranged:
             views.append(_curves(origin=f"/{PUBLISHED}/area", name="Believed region, as published [m²]"))
             views.append(_curves(origin=f"/{PUBLISHED}/age", name="Believed age of the last range [s]"))

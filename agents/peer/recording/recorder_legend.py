@@ -18,7 +18,7 @@ TEXT: Final = 0xD8DCE4FF
 class Entry(NamedTuple):
     """One row of the legend."""
 
-    mark: Literal["heading", "dot", "line", "area"]
+    mark: Literal["heading", "dot", "line", "area", "ring"]
     text: str
     colour: int = TEXT
     radius: float = 1.0
@@ -44,8 +44,14 @@ def list_entries(mission: Mission, *, has_storeys: bool, is_reviewed: bool) -> I
         yield Entry("line", "stairs", colours.STAIRS)
         yield Entry("line", "lift", colours.LIFT)
     yield Entry("heading", "THE TEAM'S BELIEF")
-    yield Entry("area", "person may be here", colours.AGENT)
+    if mission.ranging.kit:
+        yield Entry("area", "person may be here", colours.AGENT)
     yield Entry("dot", "likeliest position", colours.BEST, 3.0)
+    if mission.steps:
+        yield Entry("ring", "there 95 times in 100", colours.BEST, 0.75)
+        yield Entry("line", "likely path walked", colours.WALKED, 1.25)
+    if any(router.carried_by in mission.person_traits for router in mission.router_traits.values()):
+        yield Entry("ring", "router put down here", colours.BASE_STATION, 0.5)
     yield Entry("line", "robot's intention", colours.ROBOT, 2.0)
     if not is_reviewed:
         yield Entry("dot", "silent robot", colours.OUT_OF_SIGHT, 9.0)
@@ -67,5 +73,8 @@ def draw_legend(file: RecordingFile, mission: Mission, *, is_reviewed: bool) -> 
             file.log(entity, rr.Points2D([(0.7, y)], radii=-radius, colors=colour), static=True)
         elif mark == "line":
             file.log(entity, rr.LineStrips2D([[(0.2, y), (1.2, y)]], radii=-radius, colors=colour), static=True)
+        elif mark == "ring":
+            ring = rr.Ellipses2D(centers=[(0.7, y)], half_sizes=[(0.35, 0.35)], line_radii=-radius, colors=colour)
+            file.log(entity, ring, static=True)
         elif mark == "area":
             file.log(entity, rr.Boxes2D(centers=[(0.7, y)], half_sizes=[(0.45, 0.3)], colors=colour), static=True)

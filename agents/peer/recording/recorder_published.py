@@ -17,10 +17,11 @@ from agents.peer.recording.recorder_columns import as_markdown, journal_columns,
 from agents.peer.recording.recorder_crew import STATE_OF, STATES
 from agents.peer.recording.recorder_file import RecordingFile
 from agents.peer.recording.recorder_layout import PUBLISHED, STOREY, WHERE
-from agents.peer.recording.recorder_style import BEST, colours_of, style_lane
+from agents.peer.recording.recorder_style import BEST, WALKED, colours_of, style_lane
 from agents.records import Advised
 from agents.situation.advice.advice_words import denies_contact
-from protocol.messages import ChainReport, EstimateReport
+from agents.situation.person_place import place_at
+from protocol.messages import ChainReport, EstimateReport, TrackReport
 
 HOME: Final = f"world/{PUBLISHED}"
 
@@ -43,6 +44,7 @@ class PublishedDrawing:
         self._file, self._is_crew = file, bool(mission.crew)
         self._labels = {name: name if mission.crew else "person" for name in mission.person_traits}
         self._colours = colours_of(mission)
+        self._with_steps = {name for name, traits in mission.person_traits.items() if traits.steps}
         self._told: dict[str, tuple[float, EstimateReport]] = {}
         """Person → the latest estimate that is drawn, with its time."""
         self._words = dict.fromkeys(self._labels, "Nothing is known yet.")
@@ -62,15 +64,18 @@ class PublishedDrawing:
             name = person if self._is_crew else None  # no body bears the name of a real person
             file.log(f"{home}/center", space.points(colors=BEST, radii=-3.0, order=31.0, labels=name), static=True)
             style_lane(file, f"{PUBLISHED}/contact/{label}", STATES)
-            for curve in ("area", "age"):
+            if person in self._with_steps:
+                file.log(f"{home}/radius", space.lines(colors=BEST, radii=-0.75, order=30.0), static=True)
+                file.log(f"{home}/path", space.lines(colors=WALKED, radii=-1.25, order=8.0), static=True)
+            for curve in ("area", "age", *["radius"] * (person in self._with_steps)):
                 file.log(f"{PUBLISHED}/{curve}/{label}", rr.SeriesLines(colors=colour, names=label), static=True)
         self._write(0.0)
 
     def estimate(self, time_s: float, report: EstimateReport) -> None:
-        """Draw a person's region, its likeliest position, and its words."""
+        """Draw a person's region and track, their likeliest position, and the words."""
         if (
             report.agent not in self._labels
-            or not (report.center or report.nearest)
+            or not (report.center or report.nearest or report.track)
             or self._is_outranked(time_s, report)
         ):
             return
@@ -82,10 +87,15 @@ class PublishedDrawing:
             rings = space.shapes([(*ring, ring[0]) for ring in report.outline])
             file.gather(now_ns, f"{HOME}/{label}/outline", space.line_columns, rings)
             file.gather(now_ns, f"{HOME}/{label}/area", space.area_columns, report.outline)
+        if (mark := place_at([(time_s, report)], time_s, 0.0).mark) is not None:
+            file.gather(now_ns, f"{HOME}/{label}/center", space.point_columns, [space.point(mark.center)])
         if report.center is not None:
-            file.gather(now_ns, f"{HOME}/{label}/center", space.point_columns, [space.point(report.center)])
             self._draw_curves(now_ns, label, report.area_m2, report.age_s or 0.0)
-        if report.storeys:
+        if track := report.track:
+            self._draw_track(now_ns, label, track)
+        if track and track.storey and len(report.storeys) != 1:
+            file.enter(f"{STOREY}/shown/{label}", "unknown" if track.is_lost else f"probably {track.storey}")
+        elif report.storeys:
             file.enter(f"{STOREY}/shown/{label}", " or ".join(report.storeys))
         self._words[report.agent] = report.text
         self._write(time_s)
@@ -131,12 +141,24 @@ class PublishedDrawing:
                 self._words[person] = f"Nothing was published after {told_s:.1f} s. Then: {report.text}"
                 self._write(told_s + LASTS_S)
                 self._draw_curves(round((told_s + LASTS_S) * 1e9), self._labels[person], math.nan, math.nan)
+                if report.track:
+                    self._draw_radius(round((told_s + LASTS_S) * 1e9), self._labels[person], math.nan)
 
     def _age_chain(self, now_s: float) -> None:
         if -math.inf < (old_s := self._chain[0] + LASTS_S) < now_s:
             self._file.set_time(round(old_s * 1e9))
             for label in self._labels.values():
                 self._file.enter(f"{PUBLISHED}/contact/{label}", STATE_OF[None])
+
+    def _draw_track(self, now_ns: int, label: str, track: TrackReport) -> None:
+        """The circle that holds the person 95 times in 100, and their path unless the track is lost."""
+        file, space, home = self._file, self._file.space, f"{HOME}/{label}"
+        file.gather(now_ns, f"{home}/radius", space.line_columns, [space.circle(track.position, track.radius_m)])
+        file.gather(now_ns, f"{home}/path", space.line_columns, space.ways([() if track.is_lost else track.path]))
+        self._draw_radius(now_ns, label, track.radius_m)
+
+    def _draw_radius(self, now_ns: int, label: str, radius_m: float) -> None:
+        self._file.gather(now_ns, f"{PUBLISHED}/radius/{label}", scalar_columns, [radius_m])
 
     def _draw_curves(self, now_ns: int, label: str, area_m2: float, age_s: float) -> None:
         self._file.gather(now_ns, f"{PUBLISHED}/area/{label}", scalar_columns, [area_m2])

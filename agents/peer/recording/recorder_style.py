@@ -24,6 +24,8 @@ CUT_OFF, DOWN = 0xB48CFFFF, 0xA9B0BCFF
 """A peer that no links join to the base station, and one whose process does not run."""
 BEST, MAYDAY = 0xFFFFFFFF, 0xFFE600FF
 """The likeliest position of a person, and the true position of a call for help."""
+WALKED = 0xFFFFFF80
+"""The path that a person has probably walked."""
 TITLE, STAIRS, LIFT = 0xF2F2F2FF, 0xD9C9A8FF, 0x8FB4C8FF
 WALL, CELL, SIGHT = 0xB9C2D0FF, 0x8A94A638, 0xC8D2E070
 TRUE_WALL = 0xFFA040FF

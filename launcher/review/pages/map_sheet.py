@@ -91,6 +91,11 @@ class MapSheet:
         simpler = shapely.simplify(shapely.linestrings(places), FINEST / self._scale, preserve_topology=False)
         return self.line(shapely.get_coordinates(simpler))
 
+    def circle(self, place: Sequence[float] | Floats, radius_m: float) -> str:
+        """The attributes of an SVG's circle around a place."""
+        x, y = self.point(place)
+        return f'cx="{x:.1f}" cy="{y:.1f}" r="{self._scale * radius_m:.1f}"'
+
     def floor(self, environment: Environment) -> str:
         """The floor that is shown, and its walls: where it is cut off there is none."""
         shown = shapely.box(self._west, self._south, self._east, self._north)

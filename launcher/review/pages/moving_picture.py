@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import math
+from bisect import bisect_right
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from html import escape
@@ -22,9 +23,10 @@ from launcher.review.judging.chain_breaks import ChainBreak, describe_cause, des
 from launcher.review.pages.label_layout import BOLD, Box, LabelLayout
 from launcher.review.pages.map_sheet import MapSheet
 from launcher.review.pages.storey_sheet import sheets_of
+from launcher.review.trace.published_tracks import name_likeliest, tracks_of
 from launcher.wording import counted, in_prose, printable
 from planning.environment.room_labels import text_length
-from protocol.messages import Point
+from protocol.messages import Point, TrackReport
 
 if TYPE_CHECKING:
     from launcher.review.judging.conclusion import MeasuredRun
@@ -59,11 +61,14 @@ STARTING_S: Final = 1.0
 TRAIL_S: Final = 5.0
 """So much of a person's path is drawn behind them."""
 
+TRACK_LASTS_S: Final = 2.0
+"""A published track is drawn for at most so long."""
+
 ON_CHAIN_M: Final = 0.1
 """A robot that is so near to a joint of the chain is that joint."""
 
 _GREEN, _RED, _GREY, _BLUE, _PERSON, _INK = "#00775a", "#c0272d", "#5d6772", "#1f5fa8", "#a1217c", "#1d2329"
-_THING = "#96642a"
+_THING, _BELIEF = "#96642a", "#6547c2"
 
 _STYLE: Final = f"""
 text {{ font-family: 'DejaVu Sans'; fill: {_INK} }}
@@ -73,6 +78,7 @@ text {{ font-family: 'DejaVu Sans'; fill: {_INK} }}
 .thing {{ fill: {_THING}; stroke: {_THING}; stroke-width: 3 }}
 .chain {{ fill: none; stroke: {_GREEN}; stroke-width: 5; stroke-linecap: round }}
 .trail {{ fill: none; stroke: {_PERSON}; stroke-width: 3; stroke-opacity: .3; stroke-linecap: round }}
+.belief {{ fill: none; stroke: {_BELIEF}; stroke-width: 1.5; stroke-dasharray: 5 4; stroke-linejoin: round }}
 .label {{ font-size: {LETTER}px; font-weight: bold; stroke: #fff; stroke-width: 4; stroke-linejoin: round;
   paint-order: stroke }}
 """
@@ -90,7 +96,7 @@ class Moment(NamedTuple):
 
 
 class MovingPicture:
-    """Draws a mission whose persons were simulated. Passers-by and the team's beliefs are left out.
+    """Draws a mission whose persons were simulated, with the track of each who has steps. Passers-by are left out.
 
     Raises:
         ValueError: nobody knows where a person truly was, or the run has recorded nothing.
@@ -109,6 +115,7 @@ class MovingPicture:
         self._moments = [Moment(*one) for one in follow_team(run.trace, run.environment) if one[0] >= begun_s]
         if not self._moments:
             raise ValueError("the run has recorded no positions, so there is nothing to draw")
+        self._tracks = {name: tracks_of(run.trace, name) for name in run.trace.persons}
         floor, places = run.true_floor, np.concatenate([one.positions for one in self._trails])
         self._columns = 1 if floor.building is None else math.ceil(math.sqrt(len(floor.building.storeys)))
         side = WIDTH / self._columns
@@ -142,7 +149,8 @@ class MovingPicture:
 
         # All frames share one palette, so that the file holds only what changes.
         samples = [draw(one) for one in {self._headline(one)[0]: one for one in moments}.values()]
-        samples += [Image.new("RGB", (WIDTH, STRIP), colour) for colour in (_GREEN, _RED, _BLUE, _PERSON, _THING)]
+        colours = _GREEN, _RED, _BLUE, _PERSON, _THING, *[_BELIEF] * any(self._tracks.values())
+        samples += [Image.new("RGB", (WIDTH, STRIP), colour) for colour in colours]
         palette = Image.fromarray(np.concatenate([*map(np.asarray, samples)])).quantize(
             128, Image.Quantize.MAXCOVERAGE, kmeans=1
         )
@@ -209,6 +217,14 @@ class MovingPicture:
                     labels.append(("obstacle", _THING, Box(*sheet.point(corner), 3.0, 3.0)))
         for link in (link for chain in moment.chains for link in pairwise(chain) if any(map(sheet.has, link))):
             yield f'<path class="chain" d="{sheet.line(link)}"/>'
+        for track in self._tracks_at(moment):
+            if not track.is_lost:
+                yield f'<path class="belief" d="{sheet.way(np.array(track.path))}"/>'
+            if sheet.has(track.position):
+                yield f'<circle class="belief" {sheet.circle(track.position, track.radius_m)}/>'
+                room = name_likeliest(track)
+                text = "track lost" if track.is_lost else f"believed: {room}" if room else "believed"
+                labels.append((text, _BELIEF, Box(*sheet.point(track.position), SYMBOL, SYMBOL)))
         broken, symbols, chained = self._break_at(moment), [], [place for chain in moment.chains for place in chain]
         closers = broken.closed_by if broken is not None and describe_closers(broken) else ()
         for trail in sorted(self._trails, key=lambda one: one.role == "tracked_agent"):
@@ -232,6 +248,13 @@ class MovingPicture:
                 yield f'<path d="{at.leader}" stroke="{colour}"/>'
                 yield _text(text, at.x, at.y, f"fill:{colour};text-anchor:middle", "label")
         yield from symbols
+
+    def _tracks_at(self, moment: Moment) -> Iterator[TrackReport]:
+        """The latest track of each person with steps who is inside."""
+        for name, tracks in self._tracks.items():
+            after = bisect_right(tracks, moment.time_s, key=lambda entry: entry[0])
+            if after and name in moment.conditions and moment.time_s < tracks[after - 1][0] + TRACK_LASTS_S:
+                yield tracks[after - 1][1]
 
     def _draw_strip(self, until_s: float) -> Iterator[str]:
         """The timeline up to a moment, in the colours of the band. It also has the breaks between two frames."""

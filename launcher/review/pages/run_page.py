@@ -161,6 +161,7 @@ class RunPage:
     def _remarks(self) -> Iterator[str]:
         """What the strip shows, and what is missing in it and why."""
         who = "each person" if self._metrics.persons else "the person"
+        has_steps = self._run.mission.steps
         if self._metrics.persons:
             yield "Persons: a thin line while that person was in contact, and red during a break."
         elif self._metrics.chain_breaks is None:
@@ -172,10 +173,15 @@ class RunPage:
                 yield f"Storey: where {who} truly was; grey on stairs."
             if self._trace.estimates:
                 yield "Shown: the storey that the team named; grey while it could not rule out others."
+            elif has_steps:
+                yield "Shown: the likely storey; grey while the track was lost."
+        if has_steps:
+            yield f"Room: where the team believed {who} to be, by their steps; grey while the track was lost."
         if self._trace.estimates:
             yield f"Region: the area of the team's estimate of {who}'s position."
         elif not self._run.mission.ranging.kit:
-            yield f"Nearest: the radio that heard {who} best. The team had no ranging kit, and knew no position."
+            knew = "so nothing was guaranteed" if has_steps else "and knew no position"
+            yield f"Nearest: the radio that heard {who} best. The team had no ranging kit, {knew}."
         elif self._run.mission.announces:
             yield f"{who.capitalize()} announced their position, so the team needed no estimate."
         else:
@@ -204,7 +210,9 @@ class RunPage:
             yield "Squares and thick lines: persons."
         if self._breaks:
             yield "Crosses: where the person was when the chain broke."
-        if not self._trace.are_persons_known and self._run.mission.ranging.kit:
+        if picture.last_tracks:
+            yield "Dashed: the likely positions by steps. The circle around the last holds the person 95 times in 100."
+        elif not self._trace.are_persons_known and self._run.mission.ranging.kit:
             yield "Dashed: the person's estimated path."
         yield "</p></section>"
 

@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Final
 import numpy as np
 
 from launcher.review.judging.chain_breaks import ChainBreak, describe_break
+from launcher.review.trace.published_tracks import name_likeliest, tracks_of
 from launcher.wording import is_named
 
 if TYPE_CHECKING:
@@ -66,6 +67,9 @@ class Timeline:
         if self._trace.space.building is not None:
             for name, estimates in regions.items():
                 yield from self._storeys(name, estimates)
+        for name in self._trace.persons:
+            if boxes := "".join(self._rooms(name)):
+                yield _row("room", boxes, colour=self._colours[name] if is_named(name) else "")
         if regions := {name: estimates for name, estimates in regions.items() if estimates}:
             yield _row("region", self._region(regions), "tall")
         for name in self._trace.persons:
@@ -129,6 +133,7 @@ class Timeline:
         track, space = zip(trail.times_s[inside].tolist(), trail.positions[inside].tolist(), strict=True), trail.space
         truly = [(at_s, space.name_level(position), not space.is_on_stairs(position)) for at_s, position in track]
         shown = [(at_s, " or ".join(one.storeys), len(one.storeys) == 1) for at_s, one in estimates]
+        shown = shown or [(at_s, one.storey, not one.is_lost) for at_s, one in tracks_of(self._trace, name)]
         whose = f"{name}: " if is_named(name) else ""
         for title, states in (("storey", truly), ("shown", shown)):
             changes = [next(same) for _, same in groupby(states, lambda state: state[1])]
@@ -139,6 +144,16 @@ class Timeline:
             )
             if boxes:
                 yield _row(title, boxes, colour=self._colours[name] if whose else "")
+
+    def _rooms(self, name: str) -> Iterator[str]:
+        """The likeliest room of a person with steps, and when their track was lost."""
+        tracks = tracks_of(self._trace, name)
+        states = ((at_s, "lost" if one.is_lost else name_likeliest(one), one.is_lost) for at_s, one in tracks)
+        changes = [next(same) for _, same in groupby(states, lambda state: state[1:])]
+        last_s = min(self._trace.persons[name].inside_s[1], self._duration_s)
+        for (at_s, text, is_lost), (end_s, *_) in pairwise([*changes, (last_s, "", False)]):
+            if text:
+                yield self._box(f"storey{' unsure' * is_lost}", at_s, end_s, f"{text}, from {at_s:.1f} s", text)
 
     def _nearest(self, name: str) -> Iterator[str]:
         """The radio that heard a person best, while any did. Only a team without a ranging kit reports that."""

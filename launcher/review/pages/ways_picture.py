@@ -17,6 +17,7 @@ from launcher.review.pages.moment_picture import RADIUS, draw_peer
 from launcher.review.pages.page_style import HUES, PERSON_HUES
 from launcher.review.pages.storey_sheet import sheets_of
 from launcher.review.pages.timeline import estimates_of_one, ticks_of
+from launcher.review.trace.published_tracks import tracks_of
 from launcher.wording import in_prose, named_persons
 
 if TYPE_CHECKING:
@@ -62,7 +63,11 @@ class WaysPicture:
             for view in views
             if not view.are_persons_known and view.estimates
         }
-        """Where the team took each person to be whose position nobody knew."""
+        """Where the team took each person to be whose position nobody knew, or who had steps."""
+        tracks = {name: [one for _, one in tracks_of(trace, name) if not one.is_lost] for name in trace.persons}
+        self._believed |= {name: np.array([one.position for one in own]) for name, own in tracks.items() if own}
+        self.last_tracks = {name: own[-1] for name, own in tracks.items() if own}
+        """Of each person with steps, unless all were lost."""
         self._routers = [trail for trail in trace.routers if len(trail.times_s)]
         ways = [*(trail.positions for trail in (*self._trails, *self._routers)), *self._believed.values()]
         west, south, east, north = environment.bounds
@@ -90,7 +95,10 @@ class WaysPicture:
         ]
         for name, way in self._believed.items():
             parts.append(f'<path class="believed" style="--c:{self._colours[name]}" d="{sheet.way(way)}"/>')
-            if sheet.has(way[-1]):
+            if sheet.has(way[-1]) and (track := self.last_tracks.get(name)):
+                circle = sheet.circle(track.position, track.radius_m)
+                parts.append(f'<circle class="believed" style="--c:{self._colours[name]}" {circle}/>')
+            if sheet.has(way[-1]) and not self._trace.persons[name].is_known:
                 parts.append(draw_peer(name, sheet.point(way[-1]), "agent gone", self._colours[name]))
         routers = (one for one in self._routers if sheet.has(one.positions[-1]))
         parts += [draw_peer(one.peer, sheet.point(one.positions[-1]), "router", "grey") for one in routers]

@@ -7,22 +7,37 @@ from typing import Final
 
 import msgspec
 
-from agents.situation.nearest_radio import nearest_at
-from agents.situation.whereabouts import PersonDisc, disc_at, tell_where
+from agents.situation.likely_disc import LikelyDisc
+from agents.situation.person_place import PersonPlace, place_at
 from agents.wording import space_of
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.wording import in_prose
 from planning.building import Building
 from planning.environment.named_rooms import Room, room_at
+from planning.space import Space
 from protocol.carrying.channels import MAYDAY
 from protocol.carrying.mayday_answers import acknowledgement_of, ending_of, is_answer
-from protocol.messages import Point
+from protocol.messages import LikelyRoom, Point
 
 LATER_S: Final = 15.0
 """Robots have had time to close in so long after a call."""
 
 SAME_S: Final = 1e-3
 """A recording keeps times to better than this."""
+
+
+class CallerTrack(msgspec.Struct, frozen=True, kw_only=True):
+    """Where a caller with steps probably was at the time of the call."""
+
+    position: Point
+    """Metres, map frame."""
+    radius_m: float
+    """The caller was within this distance of that position about 95 times in 100."""
+    storey: str
+    """In a building, the name of the storey of that position."""
+    likely: tuple[LikelyRoom, ...]
+    """The likely rooms, the likeliest first."""
+    is_lost: bool
 
 
 class MaydayCall(msgspec.Struct, frozen=True, kw_only=True):
@@ -33,13 +48,15 @@ class MaydayCall(msgspec.Struct, frozen=True, kw_only=True):
     at_s: float
     text: str
     center: Point | None
-    """The centre of the team's estimate of the caller: metres, map frame. None: the team had no estimate."""
+    """The centre of the team's estimate of the caller: metres, map frame. None: the team had no region."""
     within_m: float | None
     """The caller was at most this far from that centre at the time of the call."""
     room: str | None
     """The named room that holds the centre. The caller may have been in another one."""
     storey: str = ""
     """In a building, the name of the storey or the flight that holds the centre. The same doubt applies."""
+    track: CallerTrack | None = None
+    """None for a caller without steps."""
     where: str = ""
     """What the team believed of the caller's position, in sentences: the likely rooms, the bound, and its age."""
     later_s: float | None = None
@@ -77,21 +94,19 @@ def list_maydays(trace: MissionTrace, rooms: Sequence[Room]) -> tuple[MaydayCall
     found, space = [], space_of(rooms)
     for at_s, caller, text, reached_s in sorted(calls, key=lambda call: call[0]):
         if not is_answer(text):
-            disc = _locate(trace, caller, at_s, space.building)
-            nearest = (
-                None if disc else nearest_at([one for one in trace.told_estimates if one[1].agent == caller], at_s)
-            )
+            place = _locate(trace, caller, at_s, space.building)
+            disc, likely = place.disc, place.likely
             room = disc and room_at(rooms, disc.center)
             later_s = min((reached_s or at_s) + LATER_S, trace.duration_s)
             later = _locate(trace, caller, later_s, space.building)
-            is_news = later is not None and _first_place(later) != (disc and _first_place(disc))
+            is_news = _first_place(later) not in (None, _first_place(place))
             found.append(
                 MaydayCall(
                     caller=caller, at_s=at_s, text=text, center=space.in_frame(disc.center) if disc else None,
                     storey=space.name_level(disc.center) if disc else "",
                     within_m=disc.radius_m if disc else None, room=room.name if room else None,
-                    where=tell_where(disc, nearest), arrived_s=reached_s,
-                    later_s=later_s if is_news else None, where_later=tell_where(later) if is_news else "",
+                    track=likely and _as_track(likely, space), where=place.text, arrived_s=reached_s,
+                    later_s=later_s if is_news else None, where_later=later.text if is_news else "",
                     acknowledged_s=answered_s(acknowledgement_of, caller, at_s),
                     ended_s=answered_s(ending_of, caller, at_s),
                 )
@@ -99,15 +114,25 @@ def list_maydays(trace: MissionTrace, rooms: Sequence[Room]) -> tuple[MaydayCall
     return tuple(found)
 
 
-def _first_place(disc: PersonDisc) -> tuple[str, ...]:
-    return *disc.storeys[:1], *disc.rooms[:1]
+def _as_track(likely: LikelyDisc, space: Space) -> CallerTrack:
+    return CallerTrack(
+        position=space.in_frame(likely.center), radius_m=likely.radius_m, storey=likely.storey, likely=likely.likely,
+        is_lost=likely.is_lost,
+    )  # fmt: skip
 
 
-def _locate(trace: MissionTrace, person: str, at_s: float, building: Building | None) -> PersonDisc | None:
+def _first_place(place: PersonPlace) -> tuple[str, ...] | None:
+    """The likeliest storey and room, as far as they have names; None if nothing is known."""
+    if (likely := place.likely) is not None and not likely.is_lost:
+        return tuple(filter(None, (likely.storey, *(one.name for one in likely.likely[:1]))))
+    return place.disc and (*place.disc.storeys[:1], *place.disc.rooms[:1])
+
+
+def _locate(trace: MissionTrace, person: str, at_s: float, building: Building | None) -> PersonPlace:
     """Where the team believed a person to be at a time."""
-    told = [(time_s, one) for time_s, one in trace.told_estimates if one.agent == person and one.center is not None]
+    told = [(time_s, one) for time_s, one in trace.told_estimates if one.agent == person]
     speed_m_s = next((trail.speed_m_s for trail in trace.trails if trail.peer == person), 0.0)
-    return disc_at(told, at_s, speed_m_s, building)
+    return place_at(told, at_s, speed_m_s, building)
 
 
 def describe_mayday(call: MaydayCall) -> str:

@@ -8,6 +8,8 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 from agents.mission import Mission
+from agents.situation.likely_disc import LikelyDisc
+from agents.situation.person_place import PersonPlace
 from agents.situation.whereabouts import PersonDisc
 from launcher.run.live.person_view import (
     REPORT_LASTS_S,
@@ -118,13 +120,15 @@ class Status:
     """Those that the team has lately reported."""
     nearest: NearestRadio | None = None
     """The radio that hears the person best, in a team without a ranging kit."""
+    likely: LikelyDisc | None = None
+    """Where a person with steps probably is."""
 
     @property
     def persons(self) -> tuple[PersonStatus, ...]:
         """Each person, with or without a crew."""
         route = self.chain.route if self.chain and self.contact and self.contact.holds else ()
         return self.crew or (
-            PersonStatus(AGENT, self.goal, self.whereabouts, self.contact, route=route, nearest=self.nearest),
+            PersonStatus(AGENT, self.goal, self.whereabouts, self.contact, "kept", route, self.nearest, self.likely),
         )
 
     @property
@@ -272,8 +276,12 @@ class TeamView:
         return self._latest_term[1] if now_s - self._led_at_s < LEASE_S else None
 
     def locate(self, person: str, now_s: float) -> PersonDisc | None:
-        """Where a person is now; None if the team has not found them, or has no person of this name."""
-        return self._persons[person].locate(now_s) if person in self._persons else None
+        """Where a person must be now; None if the team has not found them, or has no person of this name."""
+        return self.place(person, now_s).disc
+
+    def place(self, person: str, now_s: float) -> PersonPlace:
+        """All that is known of where a person is now; nothing if the team has no person of this name."""
+        return self._persons[person].place(now_s) if person in self._persons else PersonPlace()
 
     def status(self, now_s: float) -> Status:
         """The team now."""
@@ -290,7 +298,7 @@ class TeamView:
         return Status(
             peers, self.goal, self.deployment, self.leader(now_s), persons[0].whereabouts,
             self._contact.at(now_s, base_is_lost=is_lost, doubt=doubt), crew, relief, chain, self._calls, alarms,
-            persons[0].nearest,
+            persons[0].nearest, persons[0].likely,
         )  # fmt: skip
 
     def _note_leader(self, epoch: int, leader: str, now_s: float) -> None:

@@ -6,8 +6,9 @@ from collections.abc import Collection
 from dataclasses import dataclass, replace
 from typing import Final
 
-from agents.situation.nearest_radio import nearest_at
-from agents.situation.whereabouts import PersonDisc, disc_around
+from agents.situation.likely_disc import LikelyDisc
+from agents.situation.person_place import PersonPlace, place_at
+from agents.situation.whereabouts import PersonDisc
 from launcher.run.live.contact_doubts import ContactDoubts
 from planning.building import Building
 from protocol.messages import AlarmReport, ChainReport, EstimateReport, NearestRadio, Point, ReliefReport
@@ -54,6 +55,12 @@ class PersonStatus:
     route: tuple[str, ...] = ()
     """The names from the base station to the person; empty unless ``contact`` holds."""
     nearest: NearestRadio | None = None
+    likely: LikelyDisc | None = None
+
+    @property
+    def place(self) -> PersonPlace:
+        """All that the estimate says of where the person is."""
+        return PersonPlace(self.whereabouts, self.nearest, self.likely)
 
 
 class ContactView:
@@ -147,19 +154,17 @@ class PersonView:
         own = () if self._contact.chain is None else self._contact.chain[0].persons
         doubt = "" if self._contact.chain is None else self.doubts.about(self._contact.chain[0], gone, now_s)
         contact = self._contact.at(now_s, base_is_lost=base_is_lost, doubt=doubt)
-        whereabouts = None if self._announces else self.locate(now_s)
+        place = PersonPlace() if self._announces else self.place(now_s)
         route = self._contact.chain[0].route if self._contact.chain and contact and contact.holds else ()
-        nearest = nearest_at([(self._estimate[1], self._estimate[0])], now_s) if self._estimate else None
-        return PersonStatus(
-            self._name, self.goal, whereabouts, contact, own[0].state if own else "kept", route, nearest
-        )
+        state = own[0].state if own else "kept"
+        return PersonStatus(self._name, self.goal, place.disc, contact, state, route, place.nearest, place.likely)
 
-    def locate(self, now_s: float) -> PersonDisc | None:
-        """Where the person is now, also if they announce it; None: the team has not found them."""
+    def place(self, now_s: float) -> PersonPlace:
+        """Where the person is now, also if they announce it."""
         if self._estimate is None:
-            return None
+            return PersonPlace()
         estimate, heard_s = self._estimate
-        return disc_around(estimate, self._speed_m_s, now_s - heard_s, self._building)
+        return place_at([(heard_s, estimate)], now_s, self._speed_m_s, self._building)
 
 
 def replaces(report: Report, before: tuple[Report, float] | None, now_s: float) -> bool:

@@ -108,7 +108,8 @@ def show_in_rviz(
         shown.append(
             (grid, MissionMarkers(frame, mission.robot_radius_m, building, storey, mission.footprints), pictures)
         )
-    status = MissionStatus(frame, [person.name for person in mission.persons], building)
+    with_steps = [name for name, traits in mission.person_traits.items() if traits.steps]
+    status = MissionStatus(frame, [person.name for person in mission.persons], building, with_steps)
     outlets = {topic: node.publisher(topic, kind) for topic, kind in status.topics.items()}
     tell(f"Contact, positions and alarms are on {', '.join(outlets)}.")
     now_s, stamps_ns = time.monotonic if clock is None else clock.now_s, read_stamps_ns(node, clock)

@@ -10,7 +10,6 @@ from agents.gap_words import describe_closing
 from agents.mission import Mission
 from agents.situation.concerns import UNPROVEN_S
 from agents.situation.open_calls import alarm_of
-from agents.situation.whereabouts import tell_where
 from agents.wording import describe_place, list_robots, space_of
 from launcher.run.live.observer import PeerStatus, Status
 from launcher.run.live.person_view import STATES, Contact, PersonStatus
@@ -116,17 +115,19 @@ def _where(
         position, goal = peer.position, person.goal if peer.up else None
         text = "not heard yet" if position is None else "last heard: " * (not peer.up) + describe_place(position, rooms)
         text += "" if goal is None else f"; walks to {describe_place(goal, rooms)}"
-    elif person.whereabouts is not None:
-        position, goal, text = person.whereabouts.center, None, tell_where(person.whereabouts)
+    elif person.likely is not None and person.likely.is_lost:
+        return person.place.text, "lost"
+    elif (mark := person.place.mark) is not None:
+        position, goal, text = mark.center, None, person.place.text
     elif not mission.ranging.kit:
-        return tell_where(None, person.nearest), person.nearest and person.nearest.name
+        return person.place.text, person.nearest and person.nearest.name
     else:  # the first report of contact can arrive before the first estimate
         return "not located yet" if person.contact is not None and person.contact.holds else "not found yet", None
     if position is None:
         return text, goal
     room = room_at(rooms, position)
     area = (position[0] // MOVED_M, position[1] // MOVED_M) if room is None else room.name
-    likeliest = person.whereabouts and person.whereabouts.rooms[:1]
+    likeliest = None if person.likely or not person.whereabouts else person.whereabouts.rooms[:1]
     return text, (likeliest or area, space_of(rooms).describe_level(position), goal)
 
 

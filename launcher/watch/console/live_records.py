@@ -80,11 +80,13 @@ class LiveRecords:
                 yield speaker, Told(body=body)
                 yield from self._direct(speaker, envelope.sent_at_s, body)
             case EstimateReport(center=center, agent=agent) if center is not None and agent in self._persons:
-                self._places[agent] = center
+                self._places[agent] = body.track.position if body.track and not body.track.is_lost else center
                 yield speaker, Told(body=body)
                 if not self._persons[agent].announces:
                     yield self._mission.base_station.name, _estimate(body, center)
-            case EstimateReport() if body.nearest:
+            case EstimateReport(agent=agent) if body.nearest or body.track:
+                if body.track and agent in self._persons:
+                    self._places[agent] = body.track.position
                 yield speaker, Told(body=body)
             case BatteryReport():
                 yield speaker, Charge(charge=body.charge, endurance_s=body.endurance_s, charging=body.charging)

@@ -1,4 +1,4 @@
-"""The status of a team as Cursor on Target: an event for each person and their chain, and for each peer that is up.
+"""The status of a team as Cursor on Target: events for each person, their chain and path, and each peer that is up.
 
 Source: M. Kristan et al., "Cursor-on-Target message router user's guide", MITRE, 2009.
 """
@@ -14,7 +14,7 @@ from xml.etree.ElementTree import Element, SubElement, tostring
 from msgspec import structs
 
 from agents.mission import GeographicAnchor, Mission
-from agents.situation.whereabouts import tell_where
+from agents.situation.person_place import PersonPlace
 from launcher.run.live.observer import Status
 from launcher.run.live.person_view import STATES, PersonStatus
 from launcher.wording import in_prose, is_named
@@ -33,6 +33,8 @@ TYPES: Final = {"tracked_agent": "a-f-G-U-C", "base_station": "a-f-G-I", "robot"
 """Friendly, on the ground: a unit, an installation, a vehicle, equipment."""
 
 _CONTACT: Final = {True: ("IN CONTACT", 0x00A040), False: ("NO CONTACT", 0xE02020), None: ("CONTACT UNKNOWN", 0xE0A000)}
+
+_PATH_COLOUR: Final = 0xA1217C
 
 
 def to_degrees(anchor: GeographicAnchor, position: Point) -> tuple[float, float]:
@@ -82,28 +84,30 @@ def describe_status(
     }
     routers = (status.chain.routers or ()) if status.chain else ()
     places |= {one.name: one.position for one in routers if one.is_heard and one.position is not None}
-    errors_m |= {one.name: None for one in routers if one.state == "put_down"}
+    stated_m = {node.name: node.error_m for node in (status.deployment.nodes if status.deployment else ())}
+    errors_m |= {one.name: stated_m.get(one.name) or None for one in routers if one.state == "put_down"}
     labels = {name: name_of(mission, name) for name in places}
     for person in status.persons:
         if person.state == "outside":
             places.pop(person.name, None)
-        elif person.whereabouts is not None:
-            places[person.name], errors_m[person.name] = person.whereabouts.center, person.whereabouts.radius_m
+        elif (disc := person.place.mark) is not None:
+            places[person.name], errors_m[person.name] = disc.center, disc.radius_m
         mayday = "MAYDAY, " * (person.name in calling)
-        labels[person.name] = f"{name_of(mission, person.name)}: {mayday}{_in_words(person)}"
-        if person.nearest is not None and person.state != "outside":  # a mark of their own would claim a position
+        labels[person.name] = f"{name_of(mission, person.name)}: {mayday}{_in_words(person)}{warn_of(person.place)}"
+        # Without steps, a mark of their own would claim a position.
+        if person.nearest is not None and person.likely is None and person.state != "outside":
             radio = person.nearest.name
             if (mark := radio if radio in places else mission.base_station.name) in places:
                 verb = "is" if person.contact and person.contact.holds else "was"
                 labels[mark] += f"; {radio} {verb} nearest to {labels[person.name]}"
-    events, discs = [], {person.name: person.whereabouts for person in status.persons}
+    events, remarks = [], {person.name: person.place.text for person in status.persons if person.place.mark}
     for name, place in places.items():
         kind, error_m = TYPES[mission.entry(name).role], errors_m.get(name, 0.0)
         events.append(
             _labelled(uid_of(mission, name), kind, labels[name], on_globe(anchor, place, building), error_m, unix_s)
         )
-        if (disc := discs.get(name)) is not None:
-            SubElement(events[-1][-1], "remarks").text = tell_where(disc)
+        if name in remarks:
+            SubElement(events[-1][-1], "remarks").text = remarks[name]
         elif building is not None:
             SubElement(
                 events[-1][-1], "remarks"
@@ -120,7 +124,17 @@ def describe_status(
                 label = f"{mission.team} {chain}: {_in_words(person)}"
                 event = _labelled(uid_of(mission, uid), "u-d-f", label, line[0], None, unix_s)
                 events.append(_line(event, line, _CONTACT[None if person.contact is None else person.contact.holds][1]))
+    for person in status.persons:
+        if (likely := person.likely) and not likely.is_lost and len(likely.path) > 1 and person.state != "outside":
+            line = [on_globe(anchor, corner, building) for corner in likely.path]
+            uid, label = uid_of(mission, f"path.{person.name}"), f"{name_of(mission, person.name)}: likely path"
+            events.append(_line(_labelled(uid, "u-d-f", label, line[0], None, unix_s), line, _PATH_COLOUR))
     return [as_document(event) for event in events]
+
+
+def warn_of(place: PersonPlace) -> str:
+    """What the label of a person's mark ends with if that mark is only a lost track; else nothing."""
+    return ", track lost" if place.disc is None and place.likely is not None and place.likely.is_lost else ""
 
 
 def uid_of(mission: Mission, name: str) -> str:
@@ -148,7 +162,7 @@ def make_event(uid: str, kind: str, point: GlobePoint, error_m: float | None, un
         uid: its identifier.
         kind: its type in Cursor on Target.
         point: where it is.
-        error_m: a bound on the error of that position; None: unknown.
+        error_m: the radius around that position that holds the truth; None: unknown.
         unix_s: the present time.
         lasts_s: time until it goes stale.
     """

@@ -96,9 +96,8 @@ class _HeardTeam:
         """What TAK must be told now."""
         now_s, unix_s, lines, told = self._clock.now_s(), self._clock.wall_s(), self._talk.lines, self._talk_events
         status = self._view.status(now_s)
-        nearest = {person.name: person.nearest for person in status.persons}
         marks = describe_status(status, self._mission, self._anchor, unix_s, told.calling(lines), self._building)
-        return [*marks, *told.due(lines, lambda person: self._view.locate(person, now_s), unix_s, nearest)]
+        return [*marks, *told.due(lines, lambda person: self._view.place(person, now_s), unix_s)]
 
     def close(self) -> None:
         self._bus.close()

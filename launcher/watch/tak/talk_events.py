@@ -7,18 +7,17 @@ from __future__ import annotations
 
 import re
 import uuid
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Final
 from xml.etree.ElementTree import Element, SubElement
 
 from agents.mission import GeographicAnchor, Mission
-from agents.situation.whereabouts import PersonDisc, tell_where
+from agents.situation.person_place import PersonPlace
 from launcher.watch.console.frames import TextLine
-from launcher.watch.tak.events import TYPES, as_document, make_event, name_of, on_globe, time_text, uid_of
+from launcher.watch.tak.events import TYPES, as_document, make_event, name_of, on_globe, time_text, uid_of, warn_of
 from planning.building import Building
 from protocol.carrying.channels import MAYDAY
 from protocol.keys import AGENT
-from protocol.messages import NearestRadio
 
 LASTS_S: Final = 3600.0
 """An emergency or a text goes stale after so long. So an emergency stays on the map if this program dies."""
@@ -53,28 +52,19 @@ class TalkEvents:
         """Who has a mayday that no operator has ended."""
         return {caller for caller, calls in self._maydays(lines).items() if not all(call.ending for call in calls)}
 
-    def due(
-        self,
-        lines: Sequence[TextLine],
-        locate: Callable[[str], PersonDisc | None],
-        unix_s: float,
-        nearest: Mapping[str, NearestRadio | None] | None = None,
-    ) -> list[bytes]:
+    def due(self, lines: Sequence[TextLine], locate: Callable[[str], PersonPlace], unix_s: float) -> list[bytes]:
         """The events to be sent now, each an XML document: every emergency that stands, and what is new.
 
         Args:
             lines: the texts at the base station, the oldest first.
             locate: returns where a person is now.
             unix_s: the present time.
-            nearest: the radio that hears each person best, in a team without a ranging kit.
         """
         events = []
         for caller, calls in self._maydays(lines).items():
             if standing := [call for call in calls if not call.ending]:
                 self._cancels[caller] = 0
-                events.append(
-                    self._emergency(caller, standing[-1], locate(caller), (nearest or {}).get(caller), unix_s)
-                )
+                events.append(self._emergency(caller, standing[-1], locate(caller), unix_s))
             elif (sent := self._cancels.get(caller, 0)) < CANCELS:
                 self._cancels[caller] = sent + 1
                 events.append(self._cancel(caller, locate(caller), unix_s))
@@ -98,34 +88,34 @@ class TalkEvents:
     def _wall_s(self, time_s: float) -> float:
         return self._mission.epoch_unix_s + time_s / self._mission.real_time_factor
 
-    def _event(self, uid: str, kind: str, disc: PersonDisc | None, unix_s: float) -> tuple[Element, Element]:
+    def _event(self, uid: str, kind: str, place: PersonPlace, unix_s: float) -> tuple[Element, Element]:
         """An event and its detail. Without a position it stands at the base station, with an unknown error."""
+        disc = place.mark
         center, error_m = (self._mission.base_station.start, None) if disc is None else (disc.center, disc.radius_m)
         event = make_event(uid, kind, on_globe(self._anchor, center, self._building), error_m, unix_s, LASTS_S)
         return event, event[-1]
 
-    def _emergency(
-        self, caller: str, call: TextLine, disc: PersonDisc | None, nearest: NearestRadio | None, unix_s: float
-    ) -> Element:
+    def _emergency(self, caller: str, call: TextLine, place: PersonPlace, unix_s: float) -> Element:
         uid, name = uid_of(self._mission, caller), name_of(self._mission, caller)
-        event, detail = self._event(f"{uid}-9-1-1", "b-a-o-tbl", disc, unix_s)
+        event, detail = self._event(f"{uid}-9-1-1", "b-a-o-tbl", place, unix_s)
         SubElement(detail, "link", uid=uid, type=TYPES["tracked_agent"], relation="p-p")
-        SubElement(detail, "contact", callsign=f"{name}: MAYDAY{', position unknown' * (disc is None)}")
+        is_unknown = place.mark is None
+        SubElement(detail, "contact", callsign=f"{name}: MAYDAY{', position unknown' * is_unknown}{warn_of(place)}")
         SubElement(detail, "emergency", type="911 Alert").text = name
-        where = tell_where(disc, nearest) + " This mark is at the base station." * (disc is None)
+        where = place.text + " This mark is at the base station." * is_unknown
         called, now = (time_text(at_s)[11:19] for at_s in (self._wall_s(call.at_s), unix_s))
         answer = "acknowledged" if call.acknowledgement else "not acknowledged"
         remarks = f"Mayday at {called} UTC, {answer}. At {now} UTC: {where} {call.text}"
         SubElement(detail, "remarks").text = _NO_XML.sub("\ufffd", remarks)
         return event
 
-    def _cancel(self, caller: str, disc: PersonDisc | None, unix_s: float) -> Element:
-        event, detail = self._event(f"{uid_of(self._mission, caller)}-9-1-1", "b-a-o-can", disc, unix_s)
+    def _cancel(self, caller: str, place: PersonPlace, unix_s: float) -> Element:
+        event, detail = self._event(f"{uid_of(self._mission, caller)}-9-1-1", "b-a-o-can", place, unix_s)
         SubElement(detail, "emergency", cancel="true").text = name_of(self._mission, caller)
         return event
 
     def _chat(
-        self, lines: Sequence[TextLine], locate: Callable[[str], PersonDisc | None], unix_s: float
+        self, lines: Sequence[TextLine], locate: Callable[[str], PersonPlace], unix_s: float
     ) -> Iterator[Element]:
         for line in lines:
             if line.id in self._chatted or line.state in ("sending", "refused"):

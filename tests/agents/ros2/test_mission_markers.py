@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from typing import Any
 
 import pytest
@@ -11,6 +12,7 @@ pytest.importorskip("cyclonedds", reason="cyclonedds is not installed")
 
 from agents.ros2.mission_markers import SEES, MissionMarkers
 from protocol.messages import ChainLink, ChainReport, Envelope, EstimateReport, State
+from tests.stepped_estimates import KITLESS, LOST, TRACK
 
 
 def says(peer: str, body: Any) -> Envelope:
@@ -50,3 +52,14 @@ def test_the_chain_joins_those_whose_places_are_known() -> None:
     assert len(late["team"].points) == 2, "the base station has been silent for too long"
     assert [(point.x, point.y) for point in late["chain"].points] == [(4.0, 2.0), (7.7, 2.3)]
     assert [marker.ns for marker in markers.draw(9.0).markers] == ["team"]
+
+
+@pytest.mark.parametrize(("estimate", "legs"), [(KITLESS, 2), (LOST, 0)])
+def test_a_person_with_steps_stands_in_a_circle_at_the_end_of_their_path(estimate: EstimateReport, legs: int) -> None:
+    markers = MissionMarkers("map", 0.25)
+    markers.hear(says("base", estimate), 0.0)
+    drawn = {marker.ns: [(point.x, point.y) for point in marker.points] for marker in markers.draw(0.0).markers}
+    assert drawn["team"] == [TRACK.position]
+    off = [end for end in drawn["track"] if abs(math.dist(end, TRACK.position) - estimate.track.radius_m) > 1e-9]
+    assert len(drawn["track"]) > 20
+    assert off == [(1.0, 1.0), (8.0, 1.0), (8.0, 1.0), (8.0, 5.0)][: 2 * legs]

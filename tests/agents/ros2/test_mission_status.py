@@ -1,11 +1,14 @@
 """Contact, positions and alarms, as rosbags reads them from the bytes."""
 
+import math
+
 import pytest
 from rosbags.typesys import Stores, get_typestore
 
 from agents.ros2 import cdr
 from agents.ros2.mission_status import MissionStatus
 from protocol.messages import Alarm, AlarmReport, ChainReport, Envelope, EstimateReport, PersonContact
+from tests.stepped_estimates import KITLESS, LOST
 
 ROS = get_typestore(Stores.ROS2_JAZZY)
 
@@ -54,3 +57,15 @@ def test_each_person_of_a_crew_has_own_topics():
     crew = tuple(PersonContact(agent=name, state="kept", holds=holds[name], since_s=0.0, text="") for name in holds)
     said = published(MissionStatus("map", [*holds]), 0.0, chain(False, persons=crew))
     assert {name: said[f"/sightline/contact/{name}"].data for name in holds} == holds
+
+
+def test_a_track_has_a_topic_of_its_own_because_it_guarantees_nothing():
+    assert "/sightline/track" not in MissionStatus("map", ["agent"]).topics
+    status = MissionStatus("map", ["agent"], with_steps=["agent"])
+    said = published(status, 0.0, KITLESS)
+    pose, position = said["/sightline/track"].pose, said["/diagnostics"].status[1]
+    assert "/sightline/person" not in said
+    assert (pose.pose.position.x, position.level, position.message) == (8.0, position.OK, KITLESS.text)
+    within_radius = 1.0 - math.exp(-0.5 * 2.0**2 / pose.covariance[0])  # Rayleigh's distribution
+    assert within_radius == pytest.approx(0.95, abs=1e-3)
+    assert published(status, 0.5, LOST)["/diagnostics"].status[1].level == position.WARN

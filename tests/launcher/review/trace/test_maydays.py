@@ -24,6 +24,7 @@ from planning.environment.named_rooms import Room
 from protocol.messages import EstimateReport
 from tests.launcher.crew_messages import CREW
 from tests.missions import make_mission
+from tests.stepped_estimates import KITLESS, LOST
 
 
 def arrival(sender, text, took_s):
@@ -67,6 +68,19 @@ def test_a_call_from_beyond_a_gap_also_has_the_room_that_the_team_finds_afterwar
     assert describe_mayday(call).endswith(
         "In Hall. Within 1.0 m of (2.0, 6.0). At 20.0 s: In Lab. Within 1.0 m of (6.0, 6.0)."
     )
+
+
+def test_a_call_without_a_kit_has_the_track_in_fields_of_its_own():
+    def call_with(*estimates):
+        told = [(at_s, "base", Told(body=structs.replace(one, agent="anna"))) for at_s, one in estimates]
+        records = [*told, (10.0, "anna", MaydaySent(sender="anna", text="Help"))]
+        return list_maydays(MissionTrace.of(sorted(records, key=lambda one: one[0]), CREW), ())[0]
+
+    call = call_with((10.0, KITLESS), (20.0, KITLESS))
+    assert (call.center, call.within_m, call.room, call.where, call.where_later) == (None, None, None, KITLESS.text, "")
+    assert (call.track.position, call.track.radius_m, call.track.likely[0].name) == ((8.0, 5.0), 2.0, "Lab")
+    call = call_with((10.0, LOST), (10.5, LOST), (25.0, KITLESS))
+    assert (call.track.is_lost, call.where, call.where_later) == (True, LOST.text, KITLESS.text)
 
 
 def test_rounding_keeps_the_bound():

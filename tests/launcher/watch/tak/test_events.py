@@ -9,10 +9,12 @@ import numpy as np
 import pytest
 
 from agents.mission import GeographicAnchor
+from agents.situation.person_place import place_at
 from launcher.run.live.observer import Contact, PeerStatus, PersonDisc, Status
 from launcher.watch.tak.events import describe_status, to_degrees
 from tests.missions import make_mission
 from tests.small_building import HOUSE
+from tests.stepped_estimates import KITLESS, LOST
 
 
 def earth_centred_m(latitude_deg, longitude_deg):
@@ -69,3 +71,22 @@ def test_in_a_building_events_lie_above_each_other_and_name_the_storey():
         "team robot1 is on storey first.",
         "On storey first. Within 1.3 m of (5.0, 0.0).",
     ]
+
+
+def test_a_person_with_steps_has_a_mark_with_its_radius_and_a_path_unless_the_track_is_lost():
+    mission = make_mission((0.0, 0.0), (5.0, 0.0), [], announces=False)
+    anchor = GeographicAnchor(latitude_deg=0.0, longitude_deg=0.0)
+
+    def events(estimate):
+        place, peers = place_at([(0.0, estimate)], 0.0, 1.0), (PeerStatus("base", True, "", (0.0, 0.0), False),)
+        status = Status(peers, None, None, "base", None, Contact(True, 0.0), nearest=place.nearest, likely=place.likely)
+        return map(fromstring, describe_status(status, mission, anchor, 0.0))
+
+    base, person, path = events(KITLESS)
+    assert base.find("detail/contact").get("callsign") == "team base"
+    assert (person.find("point").get("lon"), person.find("point").get("ce")) == ("0.0000719", "2.0")
+    assert person.findtext("detail/remarks") == KITLESS.text
+    corners = [link.get("point") for link in path.findall("detail/link")]
+    assert corners == ["0.0000090,0.0000090", "0.0000090,0.0000719", "0.0000452,0.0000719"]
+    _, person = events(LOST)
+    assert person.find("detail/contact").get("callsign") == "team person: IN CONTACT, track lost"

@@ -7,13 +7,15 @@ from xml.etree.ElementTree import fromstring
 from msgspec import structs
 
 from agents.mission import GeographicAnchor
+from agents.situation.person_place import PersonPlace, place_at
 from agents.situation.whereabouts import PersonDisc
 from launcher.watch.console.frames import TextLine
 from launcher.watch.tak.talk_events import CANCELS, TalkEvents
 from tests.launcher.crew_messages import CREW
+from tests.stepped_estimates import KITLESS, LOST
 
 ANCHOR = GeographicAnchor(latitude_deg=0.0, longitude_deg=0.0)
-DISCS = {"anna": PersonDisc((5.0, 0.0), 1.21)}
+PLACES = {"anna": PersonPlace(PersonDisc((5.0, 0.0), 1.21))}
 
 
 def line(person, channel="mayday", text="Help", **fields):
@@ -21,8 +23,9 @@ def line(person, channel="mayday", text="Help", **fields):
     return TextLine(channel=channel, text=text, **usual | fields)
 
 
-def due(told, *lines, kinds=("b-a-o-tbl", "b-a-o-can")):
-    return [event for event in map(fromstring, told.due(lines, DISCS.get, 1e9)) if event.get("type") in kinds]
+def due(told, *lines, kinds=("b-a-o-tbl", "b-a-o-can"), places=PLACES):
+    events = map(fromstring, told.due(lines, lambda person: places.get(person, PersonPlace()), 1e9))
+    return [event for event in events if event.get("type") in kinds]
 
 
 def test_an_emergency_stands_until_all_calls_of_its_person_are_ended():
@@ -48,6 +51,15 @@ def test_a_caller_who_was_never_found_has_an_emergency_that_says_so():
     assert anna.get("uid") != ben.get("uid")
     assert ben.find("point").get("ce") == "9999999.0"
     assert ben.find("detail/contact").get("callsign") == "team ben: MAYDAY, position unknown"
+
+
+def test_without_a_kit_the_emergency_of_a_caller_with_steps_is_at_their_likely_position():
+    places = {"anna": place_at([(0.0, KITLESS)], 0.0, 1.0), "ben": place_at([(0.0, LOST)], 0.0, 1.0)}
+    anna, ben = due(TalkEvents(CREW, ANCHOR), line("anna"), line("ben"), places=places)
+    assert (anna.find("point").get("lon"), anna.find("point").get("ce")) == ("0.0000719", "2.0")
+    assert anna.findtext("detail/remarks").endswith(f"{KITLESS.text} Help")
+    assert ben.find("point").get("ce") == "22.0"
+    assert ben.find("detail/contact").get("callsign") == "team ben: MAYDAY, track lost"
 
 
 def test_each_text_is_one_chat_message_whatever_it_holds():
