@@ -160,7 +160,8 @@ class GeographicAnchor(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown
     position: Point = (0.0, 0.0)
     """A position on the map."""
     bearing_deg: Annotated[float, msgspec.Meta(ge=-360, le=360)] = 0.0
-    """Where the map's y axis points, clockwise from true north."""
+    """Where the map's y axis points, clockwise from true north. If the scenario has ``north_deg``, that gives the
+    default."""
     height_m: Annotated[float, msgspec.Meta(ge=-1e4, le=1e4)] | None = None
     """The floor's height above the WGS 84 ellipsoid, which differs from its height above the sea. In a building,
     each storey's ``elevation_m`` is added. Default: unknown."""

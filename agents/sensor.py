@@ -1,4 +1,4 @@
-"""The interface to a sensor: a ranging radio, a network card or a barometer beside a peer's body.
+"""The interface to a sensor: a ranging radio, a network card, a barometer or an IMU beside a peer's body.
 
 Implement :class:`Sensor` for a device of your own, and give it a line in a scenario (docs/sensors.md). Sightline's own
 sensors have the same interface. A peer believes nothing unchecked (:mod:`agents.hardware.checked_sensor`).
@@ -9,6 +9,8 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Protocol
+
+from estimation.steps.step import MotionReading as MotionReading
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,6 +80,13 @@ class Sensor(Protocol):
     def air_pressure(self) -> float | None:
         """The barometer's newest reading in pascals; None if there is no new one."""
         return None
+
+    def motion(self) -> Sequence[MotionReading]:
+        """The readings of a person's IMU since the last call, oldest first, and at least 15 for each second.
+
+        Sightline counts the person's steps in them. The calls may be a second apart, so buffer the readings.
+        """
+        return ()
 
     def trouble(self) -> str:
         """The sensor's current fault, in the form "problem; remedy". Empty if the sensor works."""

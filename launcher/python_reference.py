@@ -37,7 +37,9 @@ PUBLIC: Final = {
         **{f"agents.driver:{name}": ALL for name in ("Driver", "ClockedDriver", "Pose", "Ranged", "Scan", "Battery")},
         "agents.driver:WheelLimits": "gain_m_s2 turning_rad_s turn_gain_rad_s2 latency_s wheel_m_s axle_m reverses",
     },
-    "Connect a sensor": {f"agents.sensor:{name}": ALL for name in ("Sensor", "SlantRange", "SensorTeam")},
+    "Connect a sensor": {
+        f"agents.sensor:{name}": ALL for name in ("Sensor", "SlantRange", "MotionReading", "SensorTeam")
+    },
     "Work with a run": {
         "protocol.messages:decode": "",
         "agents.mission:read_mission": "",

@@ -62,10 +62,10 @@ MAY_USE = {
     # Beside its folders, agents has the seams and the values that all of them share: mission, role, driver, records.
     "agents": "agents/hardware agents/peer agents/simulated planning/environment planning/links"
     " planning/radio planning/world protocol protocol/buses protocol/carrying protocol/credentials"
-    " protocol/election protocol/messages protocol/tree",
+    " protocol/election protocol/messages protocol/tree estimation/steps",
     "agents/linux": "agents/hardware",
     "agents/hardware": "agents planning/environment planning/mapping protocol/buses protocol/credentials"
-    " protocol/messages",
+    " protocol/messages estimation/steps",
     "agents/ros2": "agents agents/hardware agents/situation planning/environment planning/map_files protocol/messages",
     "agents/uwb": "agents agents/hardware",
     "agents/sensing": "agents estimation/exact_sets estimation/measurements estimation/steps planning/environment"
@@ -102,7 +102,7 @@ MAY_USE = {
     " agents/sensing agents/scene agents/simulated agents/situation agents/steering agents/team agents/thesis"
     " agents/tracking planning/environment planning/links planning/world protocol"
     " protocol/buses protocol/carrying protocol/credentials protocol/election protocol/messages protocol/orders"
-    " protocol/relaying",
+    " protocol/relaying estimation/steps",
     "agents/simulated": "agents/uwb"
     " agents agents/hardware agents/sensing agents/situation agents/team planning/environment"
     " estimation/steps planning/paths planning/radio planning/world protocol protocol/carrying protocol/messages",
@@ -399,7 +399,7 @@ def test_a_team_loads_only_the_half_of_estimation_that_it_runs() -> None:
     code = "import agents.peer.composition, agents.leading.planner.team_planner, sys; print(*sys.modules)"
     loaded = subprocess.run([sys.executable, "-c", code], cwd=ROOT, capture_output=True, text=True, check=True)
     rooms = {name.split(".")[1] for name in loaded.stdout.split() if name.startswith("estimation.")}
-    assert rooms == {"arrays", "exact_sets", "kernel", "measurements"}
+    assert rooms == {"arrays", "exact_sets", "kernel", "measurements", "steps"}
 
 
 def test_pure_cores_know_no_clock_socket_or_thread() -> None:

@@ -13,13 +13,17 @@ from agents.hardware.call_thread import CallThread
 from agents.hardware.checked_answers import LONGEST_M, OLDEST_S, WEAKEST_DBM, Wrong, as_number, is_signal, said
 from agents.hardware.checked_pressure import checked_pressure
 from agents.hardware.failure_codes import is_failure_code
-from agents.sensor import Sensor, SlantRange
+from agents.sensor import MotionReading, Sensor, SlantRange
+from estimation.steps.detector import LEAST_M_S2, MOST_M_S2, MOST_RAD_S
 
 BUILDS_EVERY_S: Final = 2.0
 """Time until a sensor that could not be built is tried again."""
 
 HANGS_S: Final = 2.0
 """A look that takes longer counts as hanging."""
+
+MOST_READINGS: Final = 2000
+"""Only the latest so many readings of an IMU count in one look, so that they cannot hold up the peer."""
 
 MOST_ADDRESSES, LONGEST_ADDRESS = 8, 64
 """Limits for one sensor, which keep the message ``addresses`` short."""
@@ -39,6 +43,7 @@ class Readings:
     trouble: str = ""
     """What is wrong, as the sensor says it or as its answers show; empty if nothing is."""
     addresses: tuple[str, ...] = ()
+    motion: tuple[MotionReading, ...] = ()
 
 
 class CheckedSensor:
@@ -96,9 +101,11 @@ class CheckedSensor:
         neighbours = _checked_neighbours(self._try("neighbours"))
         addresses = _checked_addresses(self._try("addresses"))
         pressure = checked_pressure(self._try("air_pressure"))
+        motion = [*_checked_motion(self._try("motion"))]
         ranges, at_s = [*_checked_ranges(self._try("ranges"))], monotonic()
         own = self._try("trouble")
-        wrong = [one for one in (choice, *ranges, *signals, neighbours, addresses, pressure) if isinstance(one, Wrong)]
+        answers = choice, *ranges, *signals, neighbours, addresses, pressure, *motion
+        wrong = [one for one in answers if isinstance(one, Wrong)]
         trouble = own if isinstance(own, str) and own else f"{wrong[0]}; that answer is ignored" if wrong else ""
         return Readings(
             at_s,
@@ -108,6 +115,7 @@ class CheckedSensor:
             None if isinstance(pressure, Wrong) else pressure,
             " ".join(trouble.split())[:300],
             () if isinstance(addresses, Wrong) else addresses,
+            tuple(one for one in motion if isinstance(one, MotionReading)),
         )
 
     def _try(self, method: str, *arguments: Any) -> Any:
@@ -138,6 +146,36 @@ def _checked_ranges(answer: Any) -> Iterator[SlantRange | Wrong]:
             yield replace(one, to=str(one.to), range_m=range_m, bound_m=bound_m, age_s=age_s)
         else:
             yield _misfit("ranges", one, "a possible range")
+
+
+def _checked_motion(answer: Any) -> Iterator[MotionReading | Wrong]:
+    if not isinstance(answer, list | tuple | None) or isinstance(answer, MotionReading):
+        yield _misfit("motion", answer, "a list")
+        return
+    forces_m_s2 = []
+    for one in (answer or ())[-MOST_READINGS:]:
+        if not isinstance(one, MotionReading):
+            yield _misfit("motion", one, "a MotionReading")
+            continue
+        compass_deg = None if one.compass_deg is None else as_number(one.compass_deg)
+        plain = MotionReading(as_number(one.time_s), _as_axes(one.force_m_s2), _as_axes(one.turning_rad_s), compass_deg)
+        force_m_s2, turning_rad_s = math.hypot(*plain.force_m_s2), math.hypot(*plain.turning_rad_s)
+        is_sound = math.isfinite(plain.time_s) and abs(compass_deg or 0.0) <= 360.0
+        if is_sound and force_m_s2 <= MOST_M_S2 and turning_rad_s <= MOST_RAD_S:
+            forces_m_s2.append(force_m_s2)
+            yield plain
+        else:
+            yield _misfit("motion", one, "a possible reading in m/s², rad/s and degrees")
+    if max(forces_m_s2, default=math.inf) < LEAST_M_S2:
+        yield Wrong("motion() returned forces that lack gravity, or are not in m/s²")
+
+
+def _as_axes(values: Any) -> tuple[float, float, float]:
+    try:
+        x, y, z = map(as_number, values)
+    except (TypeError, ValueError):
+        return math.nan, math.nan, math.nan
+    return x, y, z
 
 
 def _checked_signals(answer: Any) -> Iterator[tuple[str, float] | Wrong]:

@@ -32,6 +32,8 @@ from agents.plug_ins import DriverChoice
 from agents.role import Role
 from agents.sensing.height import Barometer, HeightWatch
 from agents.sensing.sighted_set import AgentSight
+from agents.sensing.step_counter import LATE_S, OPENS_S
+from agents.sensing.step_reporter import StepReporter
 from agents.sensing.tag_side import TagSide
 from agents.simulated.ground_truth import GroundTruth
 from agents.simulated.physics import Physics
@@ -167,6 +169,9 @@ class Casting:
         if (person := team.persons.get(name)) is not None:
             carried = CarriedRouters(team)
             parts = self._person_parts(briefing, person, carried, incarnation, now_s, has_kit=has_kits)
+            if person.has_steps and not person.simulated and equipment is not None:
+                opens_s = OPENS_S if incarnation == 0 else 0.0
+                parts.append(StepReporter(name, equipment.read_steps, now_s, LATE_S, opens_s))
             parts += [Probes(team, name)] if radio.is_relayed else []
             parts.append(routes := DataRoutes(team, radio, briefing.channels, name))
             parts += [RouterTaps(name, carried, routes.past_texts)] if carried.next_of(name) else []

@@ -14,13 +14,17 @@ from typing import TYPE_CHECKING, Final
 from msgspec import structs
 
 from agents.mission import Mission
-from agents.peer.peer_sensors import PeerSensors, sensor_team
+from agents.peer.mission_clock import MissionClock
+from agents.peer.peer_sensors import PeerSensors, counts_by_phone, sensor_team
+from agents.peer.phone_inlet import PhoneInlet, inlet_address
 from agents.peer.stand_in import StandIn
 from agents.uwb.kit import Role
 from agents.uwb.kits import KITS, role_of
 
 if TYPE_CHECKING:
     from agents.simulated.kits.played_kit import PlayedKit
+    from estimation.steps.step import Strides
+    from protocol.messages import Point
 
 PORTS: Final = "ports"
 """The folder of a run that holds the ports of the stand-ins."""
@@ -61,10 +65,22 @@ class Equipment:
                 self._stand_ins.append(StandIn(port, kit.boot, kit.ranges_m, kit.is_plugged, f"{mission.seed}/{name}"))
                 choices[sensor] = structs.replace(choice, options={"port": str(port)})
         self.sensors = PeerSensors(mission, name, choices) if choices else None
+        self._phone: PhoneInlet | None = None
+        if name in mission.person_traits and counts_by_phone(mission, name):
+            clock = MissionClock(folder, mission.epoch_unix_s, mission.real_time_factor)
+            self._phone = PhoneInlet(inlet_address(mission, name), clock.now_s)
+
+    def read_steps(self, _position: Point, _now_s: float) -> list[Strides]:
+        """The steps of a real person since the last call, by their phone or their sensor."""
+        if self._phone is not None:
+            return self._phone.take()
+        return [] if self.sensors is None else self.sensors.steps.take()
 
     def close(self) -> None:
         """Release the devices, and end the stand-ins."""
         if self.sensors is not None:
             self.sensors.close()
+        if self._phone is not None:
+            self._phone.close()
         for stand_in in self._stand_ins:
             stand_in.close()

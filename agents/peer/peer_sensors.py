@@ -24,6 +24,7 @@ from agents.peer.sensor_loading import build_sensor, load_sensor, offers
 from agents.plug_ins import SensorChoice
 from agents.records import LogLine, Mishap
 from agents.role import Woken
+from agents.sensing.step_counter import StepCounter
 from agents.sensor import SensorTeam
 from agents.slant import horizontal
 from protocol.messages import Point
@@ -32,7 +33,7 @@ LOOKS_EVERY_S: Final = 0.05
 """The least time between two looks at the sensors."""
 
 WAITS_S: Final = 0.03
-"""A peer waits so long for a ranging radio. What comes later counts at its next look."""
+"""A peer waits so long for a ranging radio or an IMU. What comes later counts at its next look."""
 
 STALE_S: Final = 0.3
 """An older range is not used. The team's estimate allows for this age."""
@@ -44,7 +45,7 @@ FRESH_S: Final = 1.0
 """Older signals, neighbours and pressures are dropped."""
 
 SILENT_S: Final = 8.0
-"""A barometer without a reading for so long is reported."""
+"""A barometer or an IMU without a reading for so long is reported."""
 
 
 class Sensed(NamedTuple):
@@ -71,6 +72,12 @@ def sensor_team(mission: Mission, sensor: str) -> SensorTeam:
 def senses(mission: Mission, peer: str, method: str) -> bool:
     """Whether one of a peer's sensors has this method."""
     return any(offers(load_sensor(choice), method) for choice in mission.sensors.get(peer, {}).values())
+
+
+def counts_by_phone(mission: Mission, person: str) -> bool:
+    """Whether a person's steps come from the phone's page. A sensor's go first."""
+    traits = mission.person_traits[person]
+    return traits.steps and not traits.simulated and not senses(mission, person, "motion")
 
 
 def needs_pressure(mission: Mission, peer: str) -> bool:
@@ -132,6 +139,12 @@ class PeerSensors:
         """The newest pressure that nobody has taken, and its time."""
         self._pressure_s: dict[str, float] = {}
         """When each barometer has last given a reading."""
+        is_walker = name in briefing.team.persons and not briefing.team.persons[name].simulated
+        imus = [sensor for sensor, one in choices.items() if is_walker and offers(load_sensor(one), "motion")]
+        self._motion_s = dict.fromkeys(imus, monotonic())
+        """When each IMU of a real person has last given a reading."""
+        self.steps = StepCounter()
+        """Finds the steps in these readings."""
 
     def add_to(self, woken: Woken, ranges: Sequence[Ranged], now_s: float) -> Sensed:
         """Look at the sensors, and add their readings to those of the body. The body's own answers go first.
@@ -170,12 +183,12 @@ class PeerSensors:
         for sensor in self._sensors.values():
             sensor.ask(self.chosen())
         for name, sensor in self._sensors.items():
-            is_ranging = self._lines[self._name][name].height_m is not None
-            if (readings := sensor.take(WAITS_S if is_ranging else 0.0)) is not None:
+            is_urgent = self._lines[self._name][name].height_m is not None or name in self._motion_s
+            if (readings := sensor.take(WAITS_S if is_urgent else 0.0)) is not None:
                 self._latest[name] = readings
                 self.address_book.note_own(name, readings.addresses)
-                silence = self._take_pressure(name) or self._lateness(name)
-                self._troubles[name].judge("sensor", readings.trouble or silence, now_s)
+                silences = self._take_pressure(name), self._take_motion(name, now_s), self._lateness(name)
+                self._troubles[name].judge("sensor", next(filter(None, (readings.trouble, *silences)), ""), now_s)
                 yield name
 
     def _lateness(self, sensor: str) -> str:
@@ -195,6 +208,17 @@ class PeerSensors:
             self._pressure, self._pressure_s[sensor] = (readings.pressure_pa, readings.at_s), readings.at_s
         is_silent = readings.at_s > self._pressure_s.get(sensor, readings.at_s) + SILENT_S
         return "air_pressure() gives no more readings; check the barometer" if is_silent else ""
+
+    def _take_motion(self, sensor: str, now_s: float) -> str:
+        """Count the steps in an IMU's readings. Say what is wrong if it gives none."""
+        if sensor not in self._motion_s:
+            return ""
+        readings = self._latest[sensor]
+        if readings.motion:
+            self._motion_s[sensor], arrived_s = readings.at_s, now_s - (monotonic() - readings.at_s)
+            self.steps.feed(sensor, readings.motion[-1].time_s, readings.motion, arrived_s)
+        is_silent = readings.at_s > self._motion_s[sensor] + SILENT_S
+        return "motion() gives no readings, so no steps are counted; check the IMU" if is_silent else ""
 
     def _level(self, sensor: str, place: Point, now_s: float) -> Iterator[Ranged]:
         """The usable ranges of a sensor's last look, along the floor and from the body's present place."""

@@ -22,7 +22,7 @@ BUILT_IN: Final = (*KITS, *SENSORS)
 
 SOCKET: Final = Socket(SENSORS, "docs/sensors.md says what a sensor does", (*KITS,))
 
-MEASURES: Final = ("ranges", "signal_strengths", "neighbours", "air_pressure")
+MEASURES: Final = ("ranges", "signal_strengths", "neighbours", "air_pressure", "motion")
 """A sensor has at least one of these methods."""
 
 

@@ -38,16 +38,27 @@ class StepReporter:
         read: given the body's position and the mission time, returns what the sensor has found since the last call.
             Its times are mission time.
         now_s: the present time.
+        late_s: by how much the sensor's findings may be late. It counts as dark only after so long.
+        opens_s: for how long the person may wait at their start before the sensor's first reading. Nothing is
+            published meanwhile, so the team's track begins with that reading.
     """
 
     hears = frozenset({"estimate"})
     next_s = math.inf
 
-    def __init__(self, person: str, read: Callable[[Point, float], Sequence[Strides]], now_s: float) -> None:
+    def __init__(
+        self,
+        person: str,
+        read: Callable[[Point, float], Sequence[Strides]],
+        now_s: float,
+        late_s: float = DARK_S,
+        opens_s: float = 0.0,
+    ) -> None:
         self._person, self._read, self._reckoning = person, read, DeadReckoning(now_s)
         self._marks = [Mark(now_s, 0.0, 0.0)]
         """From the last one that the team has confirmed."""
-        self._sent_s = -math.inf
+        self._sent_s, self._read_s, self._late_s = -math.inf, now_s, late_s
+        self._opens_until_s = now_s + opens_s
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Note what the team has received; read the sensor, and publish when that is due."""
@@ -58,12 +69,20 @@ class StepReporter:
             return ()
         if not isinstance(event, Woken):
             return ()
+        found = self._read(event.position, now_s)
+        if now_s < self._opens_until_s:
+            if not found:
+                return ()
+            self._opens_until_s, begun_s = -math.inf, found[0].since_s
+            self._reckoning, self._marks = DeadReckoning(begun_s), [Mark(begun_s, 0.0, 0.0)]
         reckoning = self._reckoning
-        for strides in self._read(event.position, now_s):
+        for strides in found:
             self._marks += reckoning.add(strides)
+            self._read_s = max(self._read_s, strides.until_s)
         if now_s < self._sent_s + (STANDING_S if reckoning.stands else WALKING_S) - EARLY_S:
             return ()
-        self._marks += reckoning.miss(now_s - DARK_S)
+        if now_s > self._read_s + self._late_s:
+            self._marks += reckoning.miss(now_s - DARK_S)
         self._forget_before(now_s - HISTORY_S)
         self._sent_s = now_s
         marks = tuple(map(_to_wire, thin_marks(self._marks, MOST_MARKS, WITHIN_M)))

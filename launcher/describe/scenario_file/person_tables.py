@@ -68,7 +68,7 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """For ``"wander"``: the share of goals that lie just around a corner."""
     announces: bool | None = None
     """Whether the person publishes position and route. If not, the team locates the person by radio ranging. Default:
-    ``true`` for a simulated person, unless ``ranging.kit`` is ``false``."""
+    ``true`` for a simulated person, unless they have ``steps`` or ``ranging.kit`` is ``false``."""
     simulated: bool = True
     """With ``false``, the person is real, and drivers or sensors measure the ranges (docs/drivers.md#a-real-person)."""
     device: bool = False
@@ -122,7 +122,7 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     @property
     def is_announcing(self) -> bool:
         """Whether the person announces position and route."""
-        return self.simulated if self.announces is None else self.announces
+        return self.simulated and not self.steps if self.announces is None else self.announces
 
 
 def with_real_speed(table: object) -> object:
@@ -160,7 +160,7 @@ def misnamed(raw: Mapping[str, Any]) -> str:
 def miscast(crew: Mapping[str, Agent], agent: Agent, *, ranged_by_drivers: bool, at_tag: bool = False) -> str:
     """Say what contradicts itself in the tables of the persons, and what to do; empty if nothing does."""
     for table, person in tables_of(crew, agent).items():
-        fault = _misdriven(table, person, at_tag=at_tag)
+        fault = _misdriven(table, person, at_tag=at_tag) or _misstepped(table, person)
         if not fault and not person.simulated:
             fault = _misreal(table, person, ranged_by_drivers=ranged_by_drivers or at_tag)
         if fault := fault or _misbehaving(table, person) or _misplaced_in_crew(table, person, crew):
@@ -187,6 +187,18 @@ def _misdriven(table: str, person: Agent, *, at_tag: bool) -> str:
         return f"{table}.driver is given and ranging.at_tag is false; add at_tag = true to [ranging], or remove driver"
     if not person.device:
         return f"{table}.driver runs in the person's peer, and {table}.device is false; add device = true"
+    return ""
+
+
+def _misstepped(table: str, person: Agent) -> str:
+    """What contradicts a person's steps."""
+    if person.steps and person.announces:
+        return (
+            f"{table}.steps and {table}.announces are both true, and a person who announces their position needs no "
+            "locating; remove one of the two"
+        )
+    if person.steps and not (person.simulated or person.device):
+        return f"{table}.steps is true and {table}.device is false, so nothing counts the steps; add device = true"
     return ""
 
 

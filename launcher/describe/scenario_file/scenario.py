@@ -26,6 +26,7 @@ from launcher.describe.scenario_file.channels_table import misdeclared
 from launcher.describe.scenario_file.fault_timetable import Duration, Fault, FaultyTimetable, timetable_of
 from launcher.describe.scenario_file.footprint_key import BadFootprint, with_footprint
 from launcher.describe.scenario_file.network_table import Network, misplaced
+from launcher.describe.scenario_file.north import find_north_fault, with_north
 from launcher.describe.scenario_file.person_tables import Agent as Agent
 from launcher.describe.scenario_file.person_tables import miscast, misnamed, tables_of, with_real_speed
 from launcher.describe.scenario_file.planning_table import Planning, misplanned
@@ -133,7 +134,7 @@ class Scenario(_Table, frozen=True, kw_only=True):
     network: Network = Network()
     north_deg: Annotated[float, Meta(ge=-360, le=360)] | None = None
     """The direction of north, counter-clockwise from the map's x axis: 90 if north is up. The compass of a person with
-    ``steps`` then tells their heading. Default: unknown."""
+    ``steps`` then tells their heading. Default: what a stated ``anchor.bearing_deg`` says, and else unknown."""
     anchor: GeographicAnchor | None = None
     """``[anchor]``: where the map lies on the globe."""
     channels: dict[str, Any] = {}
@@ -399,6 +400,10 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
         # A misspelt table, such as [stories.ground], is the cause of what seems to be missing.
         unknown = [key for key in raw if key not in Scenario.__struct_fields__]
         raise ScenarioFault(f"{path}: {_unknown_key(unknown[0], '') if unknown else problem}") from problem
+    north_deg, anchor = with_north(
+        scenario.north_deg, scenario.anchor, has_bearing="bearing_deg" in raw.get("anchor", ())
+    )
+    scenario = msgspec.structs.replace(scenario, north_deg=north_deg, anchor=anchor)
     scenario = scenario if scenario.ranging.kit else _without_announcements(scenario)
     fault = find_contradiction(scenario)
     if fault:
@@ -471,7 +476,11 @@ def find_contradiction(scenario: Scenario) -> str:
         return fault
     if fault := misplaced(scenario.network, scenario.processes) or misdeclared(scenario.channels):
         return fault
-    if fault := misbuilt(scenario.world) or _missimulated(scenario):
+    if (
+        fault := misbuilt(scenario.world)
+        or _missimulated(scenario)
+        or find_north_fault(scenario.north_deg, scenario.anchor)
+    ):
         return fault
     planning, nodes = scenario.planning, robots.nodes
     if nodes and (planning.policy != FORESIGHT or planning.topology == "auction"):
@@ -539,9 +548,13 @@ def _kitless(scenario: Scenario) -> str:
     if scenario.radio.links != "radio":
         return f'{said}, so only signals tell of the person; add model = "path-loss" and links = "radio" to [radio]'
     for table, person in scenario.person_tables.items():
-        keys = ["announces", "leaves_s", *["barometer"] * (not person.steps)]
-        if key := next((key for key in keys if getattr(person, key)), ""):
-            return f"{said}, so the team does not locate anybody, which {table}.{key} is for; remove one of the two"
+        if key := next((key for key in ("announces", "leaves_s") if getattr(person, key)), ""):
+            return f"{said}, and {table}.{key} is for a team with a kit; remove one of the two"
+        if person.barometer and not person.steps:
+            return (
+                f"{said} and {table}.steps is false, so the team does not locate the person, which {table}.barometer "
+                "is for; add steps = true, or remove barometer"
+            )
         if not (person.simulated or person.device):
             return f"{said} and {table}.device is false, so the person carries no radio at all; add device = true"
     return ""

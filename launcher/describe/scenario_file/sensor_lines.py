@@ -14,7 +14,7 @@ from agents.driver import Driver
 from agents.hardware.loading import load
 from agents.mission import Mission, brief
 from agents.peer.peer_sensors import sensor_team
-from agents.peer.sensor_loading import BUILT_IN, check_sensor, load_sensor, offers
+from agents.peer.sensor_loading import BUILT_IN, MEASURES, check_sensor, load_sensor, offers
 from agents.plug_ins import SensorChoice, UnfitPlugIn
 from agents.sensor import Sensor
 from agents.uwb.kits import KITS
@@ -70,7 +70,7 @@ def sensors_of(file: Path, scenario: Scenario) -> dict[str, dict[str, SensorChoi
             raise ScenarioFault(f"{place} measures distances in space and lacks height_m; {_WANTED['height_m']}")
         for key in () if offers(made, "ranges") else sorted(line.keys() & {"height_m", "offset_m"}):
             raise ScenarioFault(f"{place}.{key} is given and that sensor measures no ranges; remove {key}")
-    for check in _unheard, _unpaired, _lone_barometer, _ambiguous:
+    for check in _unheard, _unpaired, _lone_barometer, _idle_imu, _ambiguous:
         if fault := check(scenario, sensors):
             raise ScenarioFault(f"{file}: {fault}")
     return sensors
@@ -205,6 +205,22 @@ def _lone_barometer(scenario: Scenario, sensors: Mapping[str, Mapping[str, Senso
                     f"{_place(scenario, person, name)} tells a height only against a barometer at the base station; "
                     f"add a line sensors.{name} to [{BASE}]"
                 )
+    return ""
+
+
+def _idle_imu(scenario: Scenario, sensors: Mapping[str, Mapping[str, SensorChoice]]) -> str:
+    """Which sensor's ``motion()`` no step detector would read."""
+    tables = dict(zip(scenario.persons, scenario.person_tables, strict=True))
+    for peer, lines in sensors.items():
+        imus = [name for name, line in lines.items() if offers(load_sensor(line), "motion")]
+        has_steps = peer in tables and scenario.persons[peer].steps
+        if has_steps and len(imus) > 1:
+            first, second = (_place(scenario, peer, name) for name in imus[:2])
+            return f"{first} and {second} both measure motion, and one sensor counts the steps; remove one of the two"
+        for name in () if has_steps else imus:
+            if not any(offers(load_sensor(lines[name]), method) for method in MEASURES if method != "motion"):
+                remedy = f"add steps = true to [{tables[peer]}]" if peer in tables else "move that line to a person"
+                return f"{_place(scenario, peer, name)} measures only motion, which is for a person's steps; {remedy}"
     return ""
 
 

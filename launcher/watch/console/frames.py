@@ -52,6 +52,8 @@ class OwnerFrame(_Frame, frozen=True, kw_only=True, tag="owner"):
 
     mission: str
     """Differs between missions and between persons, so that a phone keeps a mayday for this one alone."""
+    counts_steps: bool = False
+    """Whether the page is to send the readings of the phone's motion sensors."""
 
 
 class BuildingFrame(_Frame, frozen=True, kw_only=True, tag="building"):
@@ -315,6 +317,14 @@ class SpeakTo(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", tag="
 
     agent: Name | None = None
     """A person of a crew; None: all."""
+
+
+class Motion(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", tag="motion", forbid_unknown_fields=True):
+    """A person's page sends readings of the phone's motion sensors."""
+
+    id: int
+    batch: msgspec.Raw
+    """Only the person's peer reads it (:mod:`agents.peer.phone_inlet`)."""
 
 
 def describe_mission(mission: Mission) -> dict[str, Any]:

@@ -11,7 +11,7 @@ import math
 import socket
 import ssl
 from collections import deque
-from collections.abc import Callable, Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
@@ -29,6 +29,7 @@ from launcher.watch.console.frames import (
     ConsoleFrame,
     EndedFrame,
     MessagesFrame,
+    Motion,
     Play,
     SpeakTo,
     TextsFrame,
@@ -36,7 +37,7 @@ from launcher.watch.console.frames import (
 )
 from launcher.watch.console.page_polling import PageConnection, Polls
 from launcher.watch.console.site import open_site
-from launcher.watch.console.source import Source
+from launcher.watch.console.source import Reply, Source
 
 if TYPE_CHECKING:
     from launcher.watch.console.talk import Talk
@@ -59,6 +60,9 @@ PAGE: Final = Path(__file__).resolve().parent / "page"
 Texts: TypeAlias = Sequence[tuple[ConsoleFrame, bytes]]
 """Frames, each with its text."""
 
+TakeMotion: TypeAlias = Callable[[bytes], Awaitable[str]]
+"""Passes a batch of a phone's readings on, and returns why it was not taken; empty if it was."""
+
 Result = TypeVar("Result")
 
 
@@ -70,6 +74,8 @@ class OpenPage:
         """The person of a crew whom its voice is for; empty: all."""
         self.greeted = False
         """Whether it knows what it must know to begin with."""
+        self.handing: asyncio.Task[None] | None = None
+        """Passes its last batch of readings on. Its texts and voice do not wait for that."""
         self._connection = connection
         self._waiting: deque[tuple[ConsoleFrame, bytes]] = deque()
         self._voice: deque[bytes] = deque(maxlen=MOST_WAITING)
@@ -110,6 +116,7 @@ class ConsoleServer:
         protection: encrypts what is said; None: nobody else can listen.
         talk: joins the pages to an end of the chain; None: they cannot talk.
         folders: hold the page's files. The first folder that has a file counts.
+        take_motion: takes the readings of a phone; None: pages send none.
     """
 
     def __init__(
@@ -120,9 +127,10 @@ class ConsoleServer:
         *,
         talk: Talk | None = None,
         folders: Sequence[Path] = (PAGE,),
+        take_motion: TakeMotion | None = None,
     ) -> None:
         self._source, self._door, self._protection = source, door, protection
-        self._talk, self._folders = talk, folders
+        self._talk, self._folders, self._take_motion = talk, folders, take_motion
         self._shown: tuple[Source | Talk, ...] = (source,) if talk is None else (source, talk)
         self._worker = ThreadPoolExecutor(1, "console source")
         self._pages: list[OpenPage] = []
@@ -203,7 +211,7 @@ class ConsoleServer:
             loop.call_soon_threadsafe(page.put, _written([answer]))
 
         try:
-            wish = msgspec.json.decode(text, type=Ask | Play | Write | Acknowledge | SpeakTo)
+            wish = msgspec.json.decode(text, type=Ask | Play | Write | Acknowledge | SpeakTo | Motion)
         except msgspec.DecodeError as problem:
             reply(AnswerFrame(id=number_of(text), accepted=False, text=f"invalid request: {problem}"))
             return
@@ -213,11 +221,21 @@ class ConsoleServer:
             page.speaks_to = wish.agent or ""
         elif isinstance(wish, Ask):
             await self._with_source(lambda: self._source.ask(wish, reply))
+        elif isinstance(wish, Motion):
+            if self._take_motion is None or (page.handing is not None and not page.handing.done()):
+                reply(AnswerFrame(id=wish.id, accepted=False, text="this server takes no readings now"))
+            else:
+                page.handing = asyncio.create_task(_hand_over(wish, self._take_motion, reply))
         elif self._talk is None:
             reply(AnswerFrame(id=wish.id, accepted=False, text="this page is not linked to a running chain"))
         else:
             self._talk.write(wish)
             page.put(_written([*self._talk.greeting(), AnswerFrame(id=wish.id, accepted=True, text="")]))
+
+
+async def _hand_over(wish: Motion, take: TakeMotion, reply: Reply) -> None:
+    refusal = await take(bytes(wish.batch))
+    reply(AnswerFrame(id=wish.id, accepted=not refusal, text=refusal))
 
 
 class _Numbered(msgspec.Struct):

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from launcher.watch.console.door import Door
-from launcher.watch.console.server import PAGE, ConsoleServer
+from launcher.watch.console.server import PAGE, ConsoleServer, TakeMotion
 from launcher.watch.console.source import Source
 
 if TYPE_CHECKING:
@@ -28,6 +28,7 @@ def serve_until_told(
     farewell: str = "",
     talk: Talk | None = None,
     folders: Sequence[Path] = (PAGE,),
+    take_motion: TakeMotion | None = None,
 ) -> None:
     """Show a source until a signal ends this process.
 
@@ -40,6 +41,7 @@ def serve_until_told(
         farewell: tells the pages why it ended; empty: they try to connect again.
         talk: joins the pages to an end of the chain.
         folders: hold the page's files.
+        take_motion: takes the readings of a phone.
     """
 
     async def run() -> None:
@@ -51,7 +53,8 @@ def serve_until_told(
             ended.set()
 
         watching = asyncio.create_task(watch())
-        await ConsoleServer(source, door, protection, talk=talk, folders=folders).run(listener, ended, farewell)
+        server = ConsoleServer(source, door, protection, talk=talk, folders=folders, take_motion=take_motion)
+        await server.run(listener, ended, farewell)
         watching.cancel()
 
     asyncio.run(run())

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Final
 from msgspec import structs
 
 from agents.mission import Mission
+from agents.peer.peer_sensors import counts_by_phone
 from launcher.watch.console.feed import Feed
 from launcher.watch.console.frames import AnswerFrame, Ask, BuildingFrame, ConsoleFrame, MessagesFrame, OwnerFrame, Play
 from launcher.watch.console.source import Reply
@@ -44,7 +45,8 @@ class AdviceSource:
         identity: Identity | None,
         building: MapBuilding | None = None,
     ) -> None:
-        self._building, self._owner = building, OwnerFrame(mission=f"{mission.recording_id}/{name}")
+        self._building = building
+        self._owner = OwnerFrame(mission=f"{mission.recording_id}/{name}", counts_steps=counts_by_phone(mission, name))
         person = mission.entry(name)
         self._person, self._epoch_unix_s, self._now_s = person.name, mission.epoch_unix_s, now_s
         self._factor = mission.real_time_factor  # the page counts by the wall clock

@@ -5,12 +5,14 @@ from __future__ import annotations
 import contextlib
 import socket
 from collections.abc import Callable, Iterator
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 import msgspec
 
 from agents.peer.mission_clock import MissionClock
+from agents.peer.phone_inlet import hand_over, inlet_address
 from agents.peer.team_identity import identity_of
 from agents.situation.map_report import describe_building
 from launcher.describe.scenario_file.run_folder import RunFolder
@@ -89,5 +91,5 @@ def serve_phone(
     source = AdviceSource(mission, person, clock.now_s, identity_of(mission, person, clock.unix_s), building)
     serve_until_told(
         source, door, listener, protection=protection, enough=enough, farewell="Sightline has ended on your radio.",
-        talk=source.talk, folders=FOLDERS,
+        talk=source.talk, folders=FOLDERS, take_motion=partial(hand_over, inlet_address(mission, person)),
     )  # fmt: skip

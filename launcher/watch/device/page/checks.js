@@ -1,6 +1,7 @@
 /** Tries at the start what the person will rely on, and says what does not work. */
 
 import { fill, keep, part, setText } from "./lists.js";
+import { askForMotion } from "./motion_sensors.js";
 import { ScreenLock } from "./screen.js";
 import { canSpeak, say } from "./speech.js";
 import { audio, isMuted, signal } from "./talk/sound.js";
@@ -8,7 +9,7 @@ import { listed } from "./words.js";
 
 /** @import {Tune} from "./talk/sound.js" */
 /** @import {Talk} from "./talk/talk.js" */
-/** @import {Walking} from "./walking.js" */
+/** @import {StepReadings} from "./step_readings.js" */
 
 /** @typedef {{name: string, works: boolean | null, text: string}} Finding `works` is null while it is tried */
 
@@ -28,12 +29,12 @@ export class Checks {
   #deafness = null;
   #lines = 0;
   #talk;
-  #walking;
+  #steps;
 
-  /** @param {Talk} talk @param {Walking} walking */
-  constructor(talk, walking) {
+  /** @param {Talk} talk @param {StepReadings} steps */
+  constructor(talk, steps) {
     this.#talk = talk;
-    this.#walking = walking;
+    this.#steps = steps;
     canSpeak();
     part("check").onclick = () => this.#run();
     part("checked").onclick = () => {
@@ -51,7 +52,7 @@ export class Checks {
     const failed = findings.filter(({ works }) => works === false).map(({ name }) => name.toLowerCase());
     part("check").hidden = this.#isOpen || (this.#isBegun && !failed.length);
     const summary = `Not working: ${listed(failed)}. Tap to check again.`;
-    setText(part("check"), this.#isBegun ? summary : invitation());
+    setText(part("check"), this.#isBegun ? summary : invitation(this.#steps.isWanted));
     part("check").classList.toggle("begun", this.#isBegun);
     document.body.classList.toggle("checking", this.#isOpen);
     keep(
@@ -72,7 +73,7 @@ export class Checks {
   async #run() {
     [this.#isBegun, this.#isOpen, this.#played, this.#deafness] = [true, true, null, null];
     say("Sound check.");
-    const asked = Promise.all([this.#walking.ask(), this.#screen.keepAwake()]);
+    const asked = Promise.all([askForMotion(), this.#screen.keepAwake()]);
     this.show();
     this.#played = await plays();
     await asked; // one question at a time
@@ -97,16 +98,21 @@ export class Checks {
         text: canSpeak() ? "Advice is spoken." : "This browser has no voice. Advice comes as tones.",
       },
     ];
+    if (this.#steps.isWanted) {
+      const fault = this.#steps.fault;
+      const text = fault || "They are counted while this page is on the screen.";
+      findings.push({ name: "Steps", works: fault === null ? null : !fault, text });
+    }
     if (!("vibrate" in navigator)) findings.push({ name: "Vibration", works: false, text: "This browser has none." });
     return findings.sort((one, other) => Number(other.works === false) - Number(one.works === false));
   }
 }
 
-/** What the page says before the first touch, when it knows only what the browser lacks. */
-function invitation() {
+/** What the page says before the first touch, when it knows only what the browser lacks. @param {boolean} steps */
+function invitation(steps) {
   const lacks = [!navigator.wakeLock && "keep the screen on", !("AudioEncoder" in window) && "carry voice"];
   const known = lacks.some(Boolean) ? ` This browser cannot ${lacks.filter(Boolean).join(" or ")}.` : "";
-  return `Tap here to turn on and check sound, screen and microphone.${known}`;
+  return `Tap here to turn on and check ${steps ? "steps, " : ""}sound, screen and microphone.${known}`;
 }
 
 /** Play a tone; whether the loudspeaker's clock runs. A page cannot know the volume. */

@@ -8,8 +8,9 @@ import { part, setText } from "./lists.js";
 import { MaydayButton } from "./mayday_button.js";
 import { RouterButton } from "./router_button.js";
 import { Signals } from "./signals.js";
+import { StepReadings } from "./step_readings.js";
+import { Stillness } from "./stillness.js";
 import { Talk } from "./talk/talk.js";
-import { Walking } from "./walking.js";
 import { counselOf } from "./words.js";
 
 /** @import {Advice, Frame} from "./types.js" */
@@ -33,8 +34,9 @@ class Phone {
   });
   mayday = new MaydayButton(this.talk);
   router = new RouterButton(this.talk);
-  walking = new Walking();
-  checks = new Checks(this.talk, this.walking);
+  stillness = new Stillness();
+  steps = new StepReadings(this.feed);
+  checks = new Checks(this.talk, this.steps);
   signals = new Signals();
   building = new Building();
   /** @type {Advice | null} */
@@ -65,7 +67,10 @@ class Phone {
   /** @param {Frame} frame */
   take(frame) {
     this.heard_ms = performance.now();
-    if (frame.kind === "owner") this.mayday.open.begin(frame.mission);
+    if (frame.kind === "owner") {
+      this.mayday.open.begin(frame.mission);
+      this.steps.isWanted = frame.counts_steps;
+    }
     this.talk.take(frame);
     if (frame.kind === "building") this.building = new Building(frame.building);
     if (frame.kind === "ended") [this.ended, this.advice] = [frame.text, null];
@@ -96,7 +101,7 @@ class Phone {
     const talks = this.talk.microphone.isSending || this.talk.speaker.isHearing;
     this.signals.tell(
       asks ? "router" : advice ? counselOf(advice) : "none",
-      this.walking.stands,
+      this.stillness.isStill,
       talks,
       Boolean(progress),
     );

@@ -1,0 +1,134 @@
+"""Takes the phone's raw readings from the server of the person's page into the person's peer.
+
+Both run on one host, and talk over a Unix socket, so no reading can cross the chain. Each connection carries one batch
+as JSON, and then the peer's answer: nothing if it has taken the batch, and else a sentence for the person.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import hashlib
+import os
+import socket
+import struct
+import threading
+import traceback
+from collections.abc import Callable
+from typing import Annotated, Final
+
+import msgspec
+
+from agents.mission import Mission
+from agents.sensing.step_counter import StepCounter
+from estimation.steps.step import MotionReading, Strides
+
+MOST_READINGS: Final = 200
+"""Of one batch."""
+
+MOST_BYTES: Final = 1 << 16
+"""Of one batch. A longer one is cut off, and so is malformed."""
+
+PATIENCE_S: Final = 2.0
+"""Each side waits so long for the other."""
+
+NO_PEER: Final = "Your radio takes no readings: Sightline does not run where this page is served."
+OTHER_USER: Final = "Your radio takes no readings: this page is served by another user than Sightline runs as."
+OTHER_PHONE: Final = "Another phone counts your steps. Close the page there."
+
+_Seconds = Annotated[float, msgspec.Meta(ge=-1e10, le=1e10)]
+_Axes = tuple[float, float, float]
+
+
+class _Batch(msgspec.Struct, frozen=True):
+    """What the page sends (launcher/watch/device/page/step_readings.js)."""
+
+    page: Annotated[str, msgspec.Meta(max_length=40)]
+    """Differs between phones, and after a reload."""
+    sent_s: _Seconds
+    readings: Annotated[list[tuple[_Seconds, _Axes, _Axes, float | None]], msgspec.Meta(max_length=MOST_READINGS)]
+    """Each has the fields of a :class:`~estimation.steps.step.MotionReading`."""
+
+
+def inlet_address(mission: Mission, person: str) -> str:
+    """The socket of a person's peer. Its name is abstract, as the path of a run may be too long for a socket."""
+    whose = f"{mission.team}/{mission.recording_id}/{person}"
+    return f"\0sightline-steps-{hashlib.sha256(whose.encode()).hexdigest()[:32]}"
+
+
+async def hand_over(address: str, batch: bytes) -> str:
+    """Give a page's batch to a :class:`PhoneInlet`. Returns why it was not taken; empty if it was."""
+    try:
+        async with asyncio.timeout(PATIENCE_S):
+            reader, writer = await asyncio.open_unix_connection(address)
+            with contextlib.closing(writer):
+                writer.write(batch)
+                writer.write_eof()
+                answer = await reader.readline()
+    except OSError:  # a timeout too
+        return NO_PEER
+    return answer.decode(errors="replace").strip() if answer else NO_PEER
+
+
+class PhoneInlet:
+    """Counts the steps in the phone's readings, in a thread of its own. Call :meth:`close` at the end.
+
+    Args:
+        address: of :func:`inlet_address`. While an earlier process of the peer holds it, the inlet tries again.
+        now_s: mission time.
+    """
+
+    def __init__(self, address: str, now_s: Callable[[], float]) -> None:
+        self._now_s, self._counter, self._lock = now_s, StepCounter(), threading.Lock()
+        self._listener, self._closed = socket.socket(socket.AF_UNIX), threading.Event()
+        self._listener.settimeout(PATIENCE_S)
+        is_bound = self._bind(address)
+        threading.Thread(target=self._serve, args=(address, is_bound), name="phone", daemon=True).start()
+
+    def take(self) -> list[Strides]:
+        """What has been found since the last call, in mission time."""
+        with self._lock:
+            return self._counter.take()
+
+    def close(self) -> None:
+        """Stop listening."""
+        self._closed.set()
+        with contextlib.suppress(OSError):
+            self._listener.shutdown(socket.SHUT_RDWR)  # wakes the thread
+        self._listener.close()
+
+    def _bind(self, address: str) -> bool:
+        try:
+            self._listener.bind(address)
+            self._listener.listen()
+        except OSError:
+            return False
+        return True
+
+    def _serve(self, address: str, is_bound: bool) -> None:
+        while not (is_bound or self._closed.wait(PATIENCE_S)):
+            is_bound = self._bind(address)
+        while not self._closed.is_set():
+            try:
+                with self._listener.accept()[0] as caller:
+                    caller.sendall(f"{self._answer(caller)}\n".encode())
+            except OSError:  # nobody has called, or the caller is gone
+                self._closed.wait(0.01)
+            except Exception:  # only this batch is lost
+                traceback.print_exc()
+
+    def _answer(self, caller: socket.socket) -> str:
+        caller.settimeout(PATIENCE_S)
+        with caller.makefile("rb") as stream:
+            text = stream.read(MOST_BYTES)
+        # An abstract socket has no permissions of its own.
+        _, user, _ = struct.unpack("iII", caller.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12))
+        if user not in (0, os.getuid()):
+            return OTHER_USER
+        try:
+            batch = msgspec.json.decode(text, type=_Batch)
+        except (ValueError, RecursionError) as problem:
+            return f"The readings are malformed ({problem!s:.100}). Reload the page."
+        readings = [*map(MotionReading._make, batch.readings)]
+        with self._lock:
+            return "" if self._counter.feed(batch.page, batch.sent_s, readings, self._now_s()) else OTHER_PHONE
