@@ -15,6 +15,7 @@ from launcher.review.judging.report_faults import describe_role_fault
 from launcher.review.judging.report_hold_ups import describe_person_hold_up
 from launcher.review.judging.report_lateness import LatenessFigures
 from launcher.review.judging.report_storeys import tell_storeys
+from launcher.review.judging.report_track import describe_tracks
 from launcher.review.judging.report_trees import describe_trees
 from launcher.review.judging.reported_breaks import describe_reported_break
 from launcher.review.judging.wall_contacts import WallContact
@@ -118,6 +119,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         ("tree", describe_trees(metrics.trees)),
         *_describe_driving(metrics),
         *_describe_estimate(metrics.estimate, "persons" if metrics.persons else "person"),
+        *([("track by steps", describe_tracks([metrics.track]))] if metrics.track else []),
         *((title.lower(), text) for title, text in tell_storeys([metrics])),
         ("leaders", _describe_leaders(metrics.reigns)),
         *([("acting leaders", describe_acting(metrics.acting))] if metrics.acting else []),

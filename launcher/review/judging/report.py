@@ -47,6 +47,7 @@ from launcher.review.judging.report_person import (
     measure_reports,
     measure_waiting,
 )
+from launcher.review.judging.report_track import TrackFigures, measure_tracks
 from launcher.review.judging.report_trees import SettledProposal, settled_proposals
 from launcher.review.judging.reported_breaks import ReportedBreak, find_reported_breaks
 from launcher.review.judging.setbacks import Setback, find_setbacks
@@ -206,6 +207,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     maydays: tuple[MaydayCall, ...] = ()
     estimate: EstimateFigures | None
     """None if the person announces their position."""
+    track: TrackFigures | None = None
+    """None unless a person has ``steps``."""
     reigns: tuple[TermInterval, ...]
     """Intervals in which peers led, by time."""
     takeovers: tuple[Takeover, ...]
@@ -386,6 +389,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         channel=measure_channel(trace),
         maydays=list_maydays(trace, environment.rooms),
         estimate=measure_estimates(trace, environment),
+        track=measure_tracks(trace, environment),
         reigns=trace.leader_terms.led,
         takeovers=trace.leader_terms.takeovers,
         acting=trace.leader_terms.acted,
@@ -422,7 +426,10 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         errors=len(errors),
         first_errors=describe_first(errors, MOST_ERRORS),
         first_warnings=describe_first(warnings, MOST_ERRORS),
-        persons={name: persons[name] for name in named_persons(persons)},
+        persons={
+            name: structs.replace(persons[name], track=measure_tracks(views[name], environment))
+            for name in named_persons(persons)
+        },
         batteries=measure_batteries(trace),
         driving=measure_driving(trace, environment.rooms),
     )

@@ -19,6 +19,7 @@ from launcher.review.judging.report_person import (
     measure_reports,
     measure_waiting,
 )
+from launcher.review.judging.report_track import TrackFigures, describe_tracks
 from launcher.review.trace.hold_ups import find_hold_ups
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.wording import counted
@@ -51,6 +52,7 @@ class PersonFigures(msgspec.Struct, frozen=True, kw_only=True):
     reported: ReportedContact | None
     waiting: WaitingFigures | None
     estimate: EstimateFigures | None
+    track: TrackFigures | None = None
 
     @property
     def counted(self) -> Shares:
@@ -133,4 +135,6 @@ def tell_person(name: str, one: PersonFigures) -> list[tuple[str, str]]:
         rows.append(("", text))
         if storeys := describe_storeys([estimate]):
             rows.append(("", f"storey: {storeys}"))
+    if one.track is not None:
+        rows.append(("", f"track: {describe_tracks([one.track])}"))
     return rows

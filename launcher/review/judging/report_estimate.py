@@ -85,7 +85,7 @@ def measure_estimates(
     for time_s, peer, whole in trace.estimates:
         trail, estimate = trails[whole.agent], msgspec.structs.replace(whole, rings=())  # outlines take much memory
         counts.append((time_s, peer, estimate))
-        if truths := _places(trail, time_s, trace.control_hz):
+        if truths := true_positions(trail, time_s, trace.control_hz):
             held.append((time_s, (peer, whole.agent), _holds_any(whole, truths, trail, trace.control_hz)))
         if truths or not trace.persons[whole.agent].is_known:
             judged.append((time_s, peer, estimate, truths))
@@ -117,7 +117,7 @@ def measure_estimates(
         late=sum(estimate.late for _, estimate in last.values()),
         refused=sum(estimate.refused for _, estimate in last.values()),
         longest_miss_s=_longest_miss_s(held) if is_tagged else None,
-        right_room=_right_room(floor, placed) if is_tagged and floor is not None else None,
+        right_room=share_in_one_room(floor, placed) if is_tagged and floor is not None else None,
     )
     return figures if building is None else _with_storeys(figures, judged, building)
 
@@ -125,7 +125,7 @@ def measure_estimates(
 def _with_storeys(
     figures: EstimateFigures, judged: Sequence[tuple[float, str, Estimate, tuple[Point, ...]]], building: Building
 ) -> EstimateFigures:
-    """Add the figures on storeys, from (time, peer, estimate, the result of :func:`_places`), sorted by time."""
+    """Add the figures on storeys, from (time, peer, estimate, :func:`true_positions`), sorted by time."""
     right, sure, held = [], [], []
     for time_s, peer, estimate, truths in judged:
         layers = [building.layer_of(truth) for truth in truths]
@@ -172,7 +172,7 @@ def _longest_miss_s(held: Sequence[tuple[float, tuple[str, str], bool]]) -> floa
     return round(longest_s, 2)
 
 
-def _right_room(floor: Environment, placed: Sequence[tuple[Point, Point]]) -> float:
+def share_in_one_room(floor: Environment, placed: Sequence[tuple[Point, Point]]) -> float:
     """The share of pairs of positions that lie in one room."""
     number_at = cache(RoomOutlines(floor.polygon).number_at)
     ends = pulled_inside(floor, np.array(placed)).reshape(-1, 4).tolist()
@@ -181,7 +181,7 @@ def _right_room(floor: Environment, placed: Sequence[tuple[Point, Point]]) -> fl
 
 def held_agent(estimate: Estimate, time_s: float, agent: Trail, control_hz: float) -> bool | None:
     """Whether the set that was recorded at that time contained the person; None if their position is unknown."""
-    truths = _places(agent, time_s, control_hz)
+    truths = true_positions(agent, time_s, control_hz)
     return _holds_any(estimate, truths, agent, control_hz) if truths else None
 
 
@@ -194,7 +194,7 @@ def _tolerance_m(agent: Trail, control_hz: float) -> float:
     return SIMPLER_M + 0.5 * agent.speed_m_s / control_hz
 
 
-def _places(trail: Trail, time_s: float, control_hz: float) -> tuple[Point, ...]:
+def true_positions(trail: Trail, time_s: float, control_hz: float) -> tuple[Point, ...]:
     """The person's position, if it was recorded before and after that moment without a gap.
 
     If the person changed the level between these records, it is given on both levels, the likelier one first.

@@ -45,6 +45,8 @@ FULL: Final = 0.9
 FULL_SECONDS: Final = 3
 """Fewer full seconds are a burst."""
 
+_NEEDS_ROBOT: Final = "cannot locate them; that takes a robot nearby"
+
 
 SetbackKind: TypeAlias = Literal[
     "contact_lost",
@@ -216,7 +218,9 @@ def _unranged(trace: MissionTrace, name: str) -> Iterator[Setback]:
     if lasted_s >= UNRANGED_S:
         text = f"the base station knew no range to {in_prose(name)} for {lasted_s:.0f} s, from {at_s:.1f} s on"
         if router := _find_serving_router(trace, name, at_s, at_s + lasted_s):
-            text += f": their link was to {router}, which cannot locate them; that takes a robot nearby"
+            has_track = any(one.track for _, one in trace.told_estimates if one.agent == name)
+            remedy = "measures none, so the track rested on their steps" if has_track else _NEEDS_ROBOT
+            text += f": their link was to {router}, which {remedy}"
         yield Setback(kind="no_range", who=name, at_s=at_s, text=text)
 
 

@@ -13,7 +13,10 @@ _TROUBLES: Final = (
 _FIGURES: Final = ("Advice", "Storey", "Stairs", "Batteries", "Start", "Channel")
 """Headings by their weight. The persons of a crew stand between the two groups, and other headings are left out."""
 
-_ALWAYS: Final = _TROUBLES[:4]
+_LAST: Final = "Located"
+"""A verdict ends with where the team has located a person with steps."""
+
+_ALWAYS: Final = (*_TROUBLES[:4], _LAST)
 """The first line of each of these headings is never left out."""
 
 _MOST: Final = {"MAYDAY": 8, "INCIDENT": 2}
@@ -21,7 +24,7 @@ _MOST: Final = {"MAYDAY": 8, "INCIDENT": 2}
 
 
 def tell_short_verdict(missions: MeasuredMissions, most: int) -> list[tuple[str, str]]:
-    """At most ``most`` ≥ 4 lines, each a heading and a text, the worst first."""
+    """At most ``most`` ≥ 5 lines, each a heading and a text, the worst first."""
     every = missions.values()
     contact = {
         name: sum(metrics.persons[name].counted.chain_connected or 0.0 for metrics in every)
@@ -34,7 +37,7 @@ def tell_short_verdict(missions: MeasuredMissions, most: int) -> list[tuple[str,
         headings.sort(key=lambda heading: heading == "Failures")
     whole, lines = tell_verdict(missions), list[tuple[str, str]]()
     spare = most - len(dict(whole).keys() & _ALWAYS)
-    for heading in headings:
+    for heading in (*headings, _LAST):
         texts = [text for other, text in whole if other == heading]
         reserved = int(heading in _ALWAYS)
         if kept := texts[: min(_MOST.get(heading, 1), spare + reserved)]:

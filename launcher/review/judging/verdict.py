@@ -17,6 +17,7 @@ from launcher.review.judging.report_crew import describe_person
 from launcher.review.judging.report_faults import describe_role_fault
 from launcher.review.judging.report_person import describe_messages, describe_reports, describe_waiting
 from launcher.review.judging.report_storeys import tell_storeys
+from launcher.review.judging.report_track import describe_tracks
 from launcher.review.judging.reported_breaks import describe_reported_break
 from launcher.review.judging.setbacks import SETBACKS
 from launcher.review.trace.charges import describe_batteries
@@ -48,7 +49,7 @@ _UNKNOWN: Final = "unknown, because the true position of a real person is not kn
 def tell_verdict(missions: MeasuredMissions) -> list[tuple[str, str]]:
     """The lines, each a heading and a text. Maydays come first, then setbacks from the worst on, then contact."""
     worst, rest = (_maydays, _setbacks), (_storeys, _waiting, _person, _channel, _batteries, _faults, _leader)
-    return [line for tell in (*worst, _contact, *rest, _log, _troubles) for line in tell(missions)]
+    return [line for tell in (*worst, _contact, *rest, _log, _troubles, _located) for line in tell(missions)]
 
 
 def counted_shares(metrics: Metrics) -> tuple[Shares, str]:
@@ -303,6 +304,11 @@ def _troubles(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
     yield from (("Driver", f"first at {text}") for text in firsts.values())
     failures = sum(len(metrics.failures) for metrics in every)
     yield "Failures", str(failures or "none" + ", but see the incidents above" * any(one.setbacks for one in every))
+
+
+def _located(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    if tracks := [metrics.track for metrics in missions.values() if metrics.track is not None]:
+        yield "Located", describe_tracks(tracks, is_brief=True)
 
 
 def _with_seed(missions: MeasuredMissions, seed: int) -> str:
