@@ -4,19 +4,21 @@
     python -m tests.campaigns.demo_story --first 20 --seeds 3
 
 A relay of the route that the team shows dies, and a gap opens. The other robot closes it. The person then puts a router
-down, and ends the walk in contact over that robot and that router. The command ends with status 1 if fewer than nine
-seeds in ten tell all of that.
+down, and ends the walk in contact over that robot and that router. The last estimate names the room that the
+person is truly in. The command ends with status 1 if fewer than nine seeds in ten tell the story, or name that room.
 """
 
 from __future__ import annotations
 
 import argparse
 from functools import partial
+from typing import NamedTuple
 
 from launcher.api import simulate_prepared
 from launcher.commands.live import DEMO
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import find_scenario
+from launcher.review.judging.report_track import describe_tracks
 from launcher.simulate.virtual_team.listening import run_listening
 from protocol.messages import ChainReport, Envelope, RouterDown
 
@@ -26,8 +28,15 @@ NOTICED_S, CLOSED_S = 2.0, 15.0
 """The gap has to last long enough to be seen, and no longer than a viewer waits."""
 
 
-def follow_story(seed: int) -> tuple[list[str], str]:
-    """The parts of the story that a simulation of the demo lacks, and a line with its figures."""
+class Story(NamedTuple):
+    lacks: list[str]
+    """The parts that the mission has not told."""
+    names_room: bool
+    figures: str
+
+
+def follow_story(seed: int) -> Story:
+    """Simulate the demo."""
     routes: list[tuple[float, tuple[str, ...]]] = []
     down_s: dict[str, float] = {}
 
@@ -39,8 +48,10 @@ def follow_story(seed: int) -> tuple[list[str], str]:
 
     preparation = prepare(find_scenario(DEMO), lambda _: None)
     metrics = simulate_prepared(preparation, seed, conduct=partial(run_listening, listen))
+    last, located = metrics.track.last, describe_tracks([metrics.track])
+    names_room = last.is_right and not last.is_lost
     if not metrics.role_faults:
-        return ["a relay dies"], ""
+        return Story(["a relay dies"], names_room, located)
     (death,) = metrics.role_faults
     (other,) = {robot.name for robot in preparation.mission.robots} - {death.robot}
     shown = [route for time_s, route in routes if time_s < death.at_s][-1]
@@ -55,20 +66,20 @@ def follow_story(seed: int) -> tuple[list[str], str]:
     }
     breaks = ", ".join(f"{one.lasted_s:.1f} s from {one.at_s:.1f} s" for one in metrics.chain_breaks)
     figures = f"breaks: {breaks or 'none'}; put down at {down_s}; last route: {' '.join(routes[-1][1]) or 'none'}"
-    return [part for part, is_told in parts.items() if not is_told], figures
+    return Story([part for part, is_told in parts.items() if not is_told], names_room, f"{figures}; {located}")
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--first", type=int, default=11, help="the first seed")
     parser.add_argument("--seeds", type=int, default=10, help="how many seeds")
-    options, told = parser.parse_args(), 0
+    options, told, named = parser.parse_args(), 0, 0
     for seed in range(options.first, options.first + options.seeds):
-        lacks, figures = follow_story(seed)
-        told += not lacks
+        lacks, names_room, figures = follow_story(seed)
+        told, named = told + (not lacks), named + names_room
         print(f"seed {seed}: {f'lacks {lacks}' if lacks else 'whole'}; {figures}", flush=True)
-    print(f"{told} of {options.seeds} seeds tell the whole story.")
-    return int(told < AIM * options.seeds)
+    print(f"{told} of {options.seeds} seeds tell the whole story, and {named} end by naming the person's room.")
+    return int(min(told, named) < AIM * options.seeds)
 
 
 if __name__ == "__main__":

@@ -4,8 +4,9 @@
 
 A seed draws the floor, the base station's position, a profile or none, one to four robots, the kind of link, the loss
 of a wall, whether the plan lacks furniture, and whether the robots have scanners. Every seventh mission is in a
-building, where the seed also draws whether the robots climb, and whether the person has a barometer. The command ends
-with status 1 if a mission fails, or breaks a rule of :mod:`tests.campaigns.ordinary_rules`.
+building, where the seed also draws whether the robots climb, and whether the person has a barometer. In two missions
+of five, the person has steps. The command ends with status 1 if a mission fails, or breaks a rule of
+:mod:`tests.campaigns.ordinary_rules`.
 """
 
 from __future__ import annotations
@@ -123,6 +124,8 @@ def run_mission(
     with tempfile.TemporaryDirectory() as folder:
         for left in reversed(range(DRAWS)):
             text, what = draw_scenario(chance, floors, Path(folder))
+            if seed % 5 >= 3:
+                text, what = f"{text}agent.steps = true\n", f"{what}, steps"
             (file := Path(folder, "ordinary.toml")).write_text(text, encoding="utf-8")
             try:
                 ready = prepare(file, lambda _: None)

@@ -57,7 +57,7 @@ def draw_profile_case(seed: int, duration_s: tuple[int, int] = (40, 60)) -> Chao
 
 
 def cast_profile_team(case: ChaosCase) -> tuple[Mission, Casting]:
-    """The mission of such a case, and its peers. The walls' loss and the person's manner follow from the seed.
+    """The mission of such a case, and its peers. The walls' loss, the person's manner and steps follow from the seed.
 
     With an odd seed, each Go2 has an added lidar.
     """
@@ -80,6 +80,7 @@ behaviour = "tour"
 speed_m_s = 1.3
 announces = false
 heeds = {chance.choice(("true", "true", "false"))}
+steps = {chance.choice(("true", "false", "false"))}
 """)
         ready = prepare(file, lambda _: None)
     mission = structs.replace(ready.mission, epoch_unix_s=0.0)
