@@ -61,6 +61,7 @@ bench: $(DEVELOPED)
 yardstick: $(DEVELOPED)
 	OMP_NUM_THREADS=1 $(BIN)/python -m tests.yardstick $(ROWS) $(if $(AGAINST),--against $(AGAINST)) \
 		$(if $(SEEDS),--seeds $(SEEDS)) $(if $(PICTURES),--pictures $(PICTURES)) \
+		$(if $(FETCHED),--fetched) $(if $(NO_STEPS),--no-steps) \
 		$(if $(STORED),--stored $(STORED)) $(if $(RESULTS),--results $(RESULTS)) $(if $(WRITE),--write)
 
 # Measures and writes the tables of docs/measurements.md: about an hour and a quarter on two idle cores.

@@ -9,18 +9,18 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from launcher.kernels import warm_up
-from tests.figures.page import describe_commit
-from tests.places import ROOT
+from tests.figures.page import describe_commit, write_block
+from tests.places import ROOT, SHARED
 from tests.yardstick.comparing import compare
 from tests.yardstick.kept import RESULTS, read_results
 from tests.yardstick.measuring import measure_tours
-from tests.yardstick.rows import ROWS, list_tours
-from tests.yardstick.tables import list_failures, show_in_full, write_tables
+from tests.yardstick.rows import ROWS, STEP_ROWS, list_tours
+from tests.yardstick.tables import PAGES, list_failures, of_rows, show_headline, show_in_full, write_page
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
     options = _read_options(arguments)
-    rows, commit = dict.fromkeys(options.rows or ROWS), options.stored
+    rows, commit = options.rows, options.stored
     if commit:
         results = read_results(options.results, commit)
     else:
@@ -31,8 +31,9 @@ def main(arguments: Sequence[str] | None = None) -> int:
         else:
             print("The results will not be kept, because the tree is not that of a commit.", flush=True)
         warm_up(print)
-        results = measure_tours(list_tours(rows, options.seeds), options.results, commit, options.pictures)
-    results = {name: one for name, one in results.items() if name.partition("/")[0] in rows}
+        tours = list_tours(rows, options.seeds, adds_fetched=options.fetched, drops_steps=options.no_steps)
+        results = measure_tours(tours, options.results, commit, options.pictures)
+    results = of_rows(results, rows)
     print(f"\n{show_in_full(results)}")
     failures = list_failures(results)
     if options.against:
@@ -40,16 +41,25 @@ def main(arguments: Sequence[str] | None = None) -> int:
         print(f"\n{comparison.markdown()}")
         failures = comparison.failures
     if options.write:
-        kept = read_results(options.results, commit)
-        if lacking := [tour.name for tour in list_tours() if tour.name not in kept]:
-            sys.exit(f"No table is written, because {commit} lacks {lacking[0]}; run all rows at that commit.")
-        write_tables(kept, commit, ROOT)
+        _write(rows, options.results, commit)
     return int(bool(failures))
+
+
+def _write(rows: Sequence[str], folder: Path, commit: str) -> None:
+    """Write the pages that show any of these rows, and the README."""
+    kept, pages = read_results(folder, commit), {page: own for page, own in PAGES.items() if set(own) & set(rows)}
+    if lacking := [tour.name for own in pages.values() for tour in list_tours(own) if tour.name not in kept]:
+        sys.exit(f"No table is written, because {commit} lacks {lacking[0]}; run that row, or name only other rows.")
+    for page, own in pages.items():
+        write_page(ROOT / page, of_rows(kept, own), commit)
+    write_block(ROOT / "README.md", "yardstick", f"\n{show_headline(ROOT, folder)}\n")
 
 
 def _read_options(arguments: Sequence[str] | None) -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m tests.yardstick", description=__doc__)
-    parser.add_argument("rows", nargs="*", help=f"{', '.join(ROWS)}; default: all")
+    parser.add_argument("rows", nargs="*", help=f"{', '.join(ROWS)}; steps: all with steps; default: all")
+    parser.add_argument("--fetched", action="store_true", help="rows with steps also walk on floors in SIGHTLINE_DATA")
+    parser.add_argument("--no-steps", action="store_true", help="rows with steps run the same walks without them")
     parser.add_argument("--against", type=lambda commit: commit[:8], help="compare with this measured commit")
     parser.add_argument("--stored", type=lambda commit: commit[:8], help="take this commit's results, and run nothing")
     parser.add_argument("--write", action="store_true", help="write the tables of the README and the manual")
@@ -57,6 +67,10 @@ def _read_options(arguments: Sequence[str] | None) -> argparse.Namespace:
     parser.add_argument("--pictures", type=Path, help="a folder for the tracks of each tour")
     parser.add_argument("--results", type=Path, default=RESULTS, help="the folder of the kept results")
     options = parser.parse_args(arguments)
+    named = (row for name in options.rows or ROWS for row in (STEP_ROWS if name == "steps" else [name]))
+    options.rows = [*dict.fromkeys(named)]
+    if options.fetched and not (SHARED / "maps").is_dir():
+        parser.error(f"{SHARED} has no folder maps; name the folder of other people's data in SIGHTLINE_DATA")
     if unknown := [row for row in options.rows if row not in ROWS]:
         parser.error(f"there is no row '{unknown[0]}'; choose among {', '.join(ROWS)}")
     measured = sorted(file.stem for file in options.results.glob("*.jsonl"))

@@ -37,8 +37,14 @@ class Result(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     hold_up_s: float | None = None
     """The longest time for which robots kept the person from walking on."""
     right_room: float | None = None
+    """Like the next two: of all peers' estimates. In a row with steps, of the published track; or of the published
+    `center`, if the tour drops the steps."""
     error_median_m: float | None = None
     error_p95_m: float | None = None
+    within_radius: float | None = None
+    radius_median_m: float | None = None
+    lost: float | None = None
+    """These three are of the published track."""
     no_relays: float | None = None
     breadcrumbs: float | None = None
     """The contact on the same walk with the base station alone, and with as many dropped radios as the team has
@@ -48,6 +54,8 @@ class Result(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """Why `sightline check` refuses the team. Then the contact is that of the base station alone."""
     failures: tuple[str, ...] = ()
     processor_s: float = 0.0
+    simulation_s: float | None = None
+    """The part of it that the team took, without preparation, judging and baselines."""
     machine: str = ""
 
     @property

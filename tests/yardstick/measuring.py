@@ -41,6 +41,8 @@ def measure_tours(
         if commit and tour.name not in found:
             keep_result(folder, commit, tour.name, result)
         said = f"{tour.name} keeps {100 * result.contact:.1f} %, and took {result.processor_s:.0f} s"
+        if result.right_room is not None and result.error_p95_m is not None:
+            said += f"; right room {100 * result.right_room:.0f} %, 95 % within {result.error_p95_m:.1f} m"
         print(
             "; ".join(filter(None, (f"{number + 1} of {len(due)}: {said}", result.refusal, *result.all_failures))),
             flush=True,

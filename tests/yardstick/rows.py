@@ -4,14 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
 from msgspec import structs
 
 from launcher.describe.scenario_file.ground import Ground, read_with_map
+from launcher.describe.scenario_file.ranging_tables import Ranging
+from launcher.describe.scenario_file.robot_tables import Robots
 from launcher.describe.scenario_file.router_tables import RouterTable
 from launcher.describe.scenario_file.scenario import Scenario
 from tests.figures.scenarios import TOURS
+from tests.places import SHARED
 
 SCENARIOS = Path(__file__).resolve().with_name("scenarios")
 
@@ -37,7 +41,10 @@ class Row(NamedTuple):
     deaths_at: tuple[float, ...] = ()
     """The shares of a tour's duration at which the death of a relay branches off."""
     routers: int = 0
-    """The person carries so many."""
+    """The person carries so many. They replace the scenario's placed routers."""
+    has_steps: bool = False
+    has_robots: bool = True
+    """A team without robots has no ranging kit either."""
 
 
 def _find(*names: str, folder: Path = SCENARIOS) -> list[Path]:
@@ -45,6 +52,11 @@ def _find(*names: str, folder: Path = SCENARIOS) -> list[Path]:
 
 
 _HEEDS, _DEATHS_AT = "; the person follows advice", (0.4, 0.8)
+
+_WITH_STEPS = _find("steps_floor11"), _find("steps_floor12_as_it_is")
+
+FETCHED = {SCENARIOS / "steps_hospital.toml": False, SCENARIOS / "steps_hotel.toml": True}
+"""The scenarios on other people's floors, which each row with steps can add → whether the radio is traced."""
 
 ROWS = {
     "turtlebots": Row(
@@ -80,7 +92,22 @@ ROWS = {
         _find("floor11_501", "floor14_as_it_is_501", "floor15_501", folder=TOURS[0].parent), [],
         _DEATHS_AT,
     ),
+    "steps-alone": Row(
+        f"steps and 3 placed routers, no robot and no ranging kit{_HEEDS}", 120.0, *_WITH_STEPS,
+        has_steps=True, has_robots=False,
+    ),
+    "steps-carried": Row(
+        f"steps, 2 TurtleBot 4 and 2 routers that the person carries{_HEEDS}", 120.0, *_WITH_STEPS,
+        routers=2, has_steps=True,
+    ),
+    "steps-placed": Row(f"steps, 2 TurtleBot 4 and 3 placed routers{_HEEDS}", 120.0, *_WITH_STEPS, has_steps=True),
 }  # fmt: skip
+
+STEP_ROWS = [name for name, row in ROWS.items() if row.has_steps]
+PLAIN_ROWS = [name for name in ROWS if name not in STEP_ROWS]
+
+NO_STEPS = "-no-steps"
+"""In the name of a tour that a row with steps runs without them."""
 
 
 class Tour(NamedTuple):
@@ -88,14 +115,20 @@ class Tour(NamedTuple):
     file: Path
     added_seed: int
     is_traced: bool = False
+    drops_steps: bool = False
 
     @property
     def name(self) -> str:
-        return f"{self.row}/{self.file.stem}{'-traced' * self.is_traced}+{self.added_seed}"
+        variant = "-traced" * self.is_traced + NO_STEPS * self.drops_steps
+        return f"{self.row}/{self.file.stem}{variant}+{self.added_seed}"
 
     def read(self) -> tuple[Scenario, Ground]:
         """The scenario with this tour's seed, duration and radio, and its map."""
-        scenario, ground = read_with_map(self.file)
+        scenario, ground = _read_fetched(self.file) if self.file in FETCHED else read_with_map(self.file)
+        if self.drops_steps:
+            scenario = structs.replace(scenario, agent=structs.replace(scenario.agent, steps=False))
+        if not ROWS[self.row].has_robots:
+            scenario = structs.replace(scenario, robots=Robots(count=0), ranging=Ranging(kit=False))
         if count := ROWS[self.row].routers:
             routers = {f"radio{number + 1}": RouterTable(carried_by="agent") for number in range(count)}
             scenario = structs.replace(scenario, routers=routers)
@@ -108,14 +141,32 @@ class Tour(NamedTuple):
         ), ground
 
 
-def list_tours(rows: Iterable[str] = ROWS, more_seeds: int = 0) -> list[Tour]:
+def _read_fetched(file: Path) -> tuple[Scenario, Ground]:
+    with TemporaryDirectory() as folder:
+        Path(folder, "maps").symlink_to(SHARED.resolve() / "maps")
+        (copy := Path(folder, file.name)).write_bytes(file.read_bytes())
+        return read_with_map(copy)
+
+
+def list_tours(
+    rows: Iterable[str] = ROWS, more_seeds: int = 0, *, adds_fetched: bool = False, drops_steps: bool = False
+) -> list[Tour]:
+    """The tours of some rows. The last two arguments bear only on the rows with steps."""
     return [
-        Tour(row, file, seed, is_traced)
+        Tour(row, file, seed, is_traced, drops_steps and ROWS[row].has_steps)
         for row in rows
         for seed in (0, *range(FURTHER_SEEDS, FURTHER_SEEDS + more_seeds))
-        for is_traced, files in ((False, ROWS[row].files), (True, ROWS[row].traced))
-        for file in files
+        for file, is_traced in (
+            dict.fromkeys(ROWS[row].files, False)
+            | dict.fromkeys(ROWS[row].traced, True)
+            | (FETCHED if adds_fetched and ROWS[row].has_steps else {})
+        ).items()
     ]
+
+
+def is_fetched(name: str) -> bool:
+    """Whether the tour of this name is on one of the floors of `FETCHED`."""
+    return any(f"/{file.stem}" in name for file in FETCHED)
 
 
 def by_row(names: Iterable[str]) -> dict[str, list[str]]:

@@ -1,19 +1,25 @@
-"""The yardstick's tables: a short one for the README, and the full ones for the manual."""
+"""The yardstick's tables: a short one for the README, and the full ones for the manual.
+
+The rows with steps and the other rows each have a page of the manual, which names the commit of their results.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+import re
+from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from statistics import mean
 
-from tests.figures.page import write_block
+from tests.figures.page import blocks, write_block
 from tests.figures.table import Table
-from tests.yardstick.kept import DEATH_S, Result
-from tests.yardstick.rows import ROWS, by_row
+from tests.yardstick.kept import DEATH_S, Result, read_results
+from tests.yardstick.rows import NO_STEPS, PLAIN_ROWS, ROWS, STEP_ROWS, by_row, is_fetched
 
 Results = Mapping[str, Result]
 Column = Callable[[Results], str]
 """Makes a cell of the results of a row's tours."""
+
+PAGES = {"docs/measurements.md": PLAIN_ROWS, "docs/locating.md": STEP_ROWS}
 
 
 def column(field: str, combine: Callable = mean, form: str = ".1f") -> Column:
@@ -39,6 +45,7 @@ def _deaths(tours: Results) -> list:
 HEADLINE = {
     "time in contact, %": column("contact", form=".1%"),
     "with dropped radios instead of robots, %": column("breadcrumbs", form=".1%"),
+    "right room, % of the time": column("right_room", form=".0%"),
     "person's progress towards goals, m/min": column("progress_m_min", form=".0f"),
     "contact lost when a relay fails, s": column("lost_s", form=".0f"),
 }
@@ -68,37 +75,92 @@ DEATHS = {
     "after the worst failure, s": lambda tours: f"{max(one.lost_s for one in _deaths(tours)):.1f}",
     f"failures not healed in {DEATH_S:.0f} s": lambda tours: str(sum(not one.is_healed for one in _deaths(tours))),
 }
+LOCATED = {
+    "simulated walks": lambda tours: str(len(tours)),
+    "right room, % of the time": column("right_room", form=".1%"),
+    "on other people's floors, %": lambda tours: column("right_room", form=".1%")(_pick(tours, is_fetched)),
+    "median error, m": column("error_median_m"),
+    "95th percentile, m": column("error_p95_m"),
+    "person within the radius, %": column("within_radius", form=".1%"),
+    "median radius, m": column("radius_median_m"),
+    "track lost, %": column("lost", form=".1%"),
+    "time in contact, %": column("contact", form=".1%"),
+    "progress, m/min": column("progress_m_min", form=".0f"),
+    "processor time of a walk, s": column("simulation_s", form=".0f"),
+}
+
+
+def _pick(results: Results, is_wanted: Callable[[str], bool]) -> Results:
+    return {name: one for name, one in results.items() if is_wanted(name)}
+
+
+def of_rows(results: Results, rows: Sequence[str]) -> Results:
+    return _pick(results, lambda name: name.partition("/")[0] in rows)
 
 
 def list_failures(results: Results) -> list[str]:
     return [f"`{name}`: {failure}" for name in sorted(results) for failure in results[name].all_failures]
 
 
-def show_headline(results: Results) -> str:
+def show_headline(root: Path, folder: Path) -> str:
+    """The README's table: the walks on our own floors, at the commits that the pages below ``root`` name."""
+    results, commits = {}, {}
+    for page, rows in PAGES.items():
+        if commit := find_commit(root / page):
+            own = _pick(read_results(folder, commit), lambda name: not is_fetched(name) and NO_STEPS not in name)
+            results |= of_rows(own, rows)
+            commits["with" if rows is STEP_ROWS else "without"] = commit
     failed = sum(bool(one.all_failures) for one in results.values())
     failures = [f"{failed} of the {len(results)} walks; the full tables say why."] if failed else []
-    return _tabulate(HEADLINE, results, notes=_note_refusals(results), failures=failures)
+    notes = _note_refusals(results)
+    if len(set(commits.values())) > 1:
+        notes.append(
+            "The rows without steps are of commit {without}, and those with steps of {with}.".format(**commits)
+        )
+    return _tabulate(HEADLINE, results, notes=notes, failures=failures)
+
+
+def find_commit(page: Path) -> str | None:
+    """The commit of the yardstick's results on a page; None if it has none yet."""
+    found = re.search(r"at commit (\w+)", blocks(page.read_text(encoding="utf-8"))["yardstick"])
+    return found and found[1]
 
 
 def show_in_full(results: Results) -> str:
-    with_deaths = {name: one for name, one in results.items() if one.deaths}
-    tables = [
-        _tabulate(CONTACT, results, notes=_note_refusals(results), failures=list_failures(results)),
-        _tabulate(PERSON, results),
-        *([_tabulate(DEATHS, with_deaths)] if with_deaths else []),
-    ]
+    tables = []
+    if plain := of_rows(results, PLAIN_ROWS):
+        tables.append(_tabulate(CONTACT, plain, notes=_note_refusals(plain), failures=list_failures(plain)))
+        tables.append(_tabulate(PERSON, plain))
+    if with_deaths := {name: one for name, one in plain.items() if one.deaths}:
+        tables.append(_tabulate(DEATHS, with_deaths))
+    if located := of_rows(results, STEP_ROWS):
+        tables.append(_show_located(located))
     return "\n\n".join(tables)
 
 
-def write_tables(results: Results, commit: str, root: Path) -> None:
-    """Write the results of a commit into the README and the manual below ``root``."""
+def _show_located(results: Results) -> str:
+    """Each row with steps, and below it the same team without them."""
+    lines = []
+    for row, names in by_row(results).items():
+        without = {name: results[name] for name in names if NO_STEPS in name}
+        stepped = {name: results[name] for name in names if name not in without}
+        is_paired = {name.replace(NO_STEPS, "") for name in without} == stepped.keys()
+        other = "the same walks without steps" if is_paired else f"without steps: {ROWS[row].title}"
+        for title, tours in ((ROWS[row].title, stepped), (other, without)):
+            lines += [(title, *(cell(tours) for cell in LOCATED.values()))] if tours else []
+    refused = [f"`sightline check` refuses the team of `{name}`." for name, one in results.items() if one.refusal]
+    return Table(("team and conditions", *LOCATED), lines, refused, list_failures(results)).markdown()
+
+
+def write_page(page: Path, results: Results, commit: str) -> None:
+    """Write the full tables of some results of a commit into a page of the manual."""
     minutes = sum(one.processor_s for one in results.values()) / 60.0
     machines = " and ".join(sorted({one.machine for one in results.values()}))
-    origin = (
-        f"Measured by `make yardstick` at commit {commit}, in {minutes:.0f} minutes of processor time, on {machines}."
-    )
-    write_block(root / "docs" / "measurements.md", "yardstick", f"\n{show_in_full(results)}\n\n{origin}\n")
-    write_block(root / "README.md", "yardstick", f"\n{show_headline(results)}\n")
+    command = "make yardstick" + " ROWS=steps" * bool(of_rows(results, STEP_ROWS))
+    command += " FETCHED=1" * any(map(is_fetched, results))
+    again = ", with and without `NO_STEPS=1`" * any(NO_STEPS in name for name in results)
+    origin = f"Measured by `{command}` at commit {commit}{again}, in {minutes:.0f} minutes of processor time"
+    write_block(page, "yardstick", f"\n{show_in_full(results)}\n\n{origin}, on {machines}.\n")
 
 
 def _tabulate(columns: Mapping[str, Column], results: Results, **below: list[str]) -> str:

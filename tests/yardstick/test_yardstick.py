@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from statistics import mean
 
 import numpy as np
@@ -29,12 +28,12 @@ from tests.yardstick.deaths import BranchingTour
 from tests.yardstick.decisions import count_coverable, count_goal_jumps
 from tests.yardstick.kept import RESULTS, Death, Result, read_results
 from tests.yardstick.progress import WalkRecorder
-from tests.yardstick.rows import ROWS, Tour, list_tours
-from tests.yardstick.tables import show_headline, show_in_full
+from tests.yardstick.rows import PLAIN_ROWS, ROWS, STEP_ROWS, Tour, list_tours
+from tests.yardstick.tables import PAGES, find_commit, of_rows, show_headline, show_in_full
 from tests.yardstick.touring import run_tour
 from tests.yardstick.without_robots import contact_without_robots, walk_alone
 
-DOCUMENTS = ("docs/measurements.md", "README.md")
+DOCUMENTS = ("docs/measurements.md", "docs/locating.md", "README.md")
 REFUSED = Result(contact=0.1, refusal="the door is too narrow")
 
 
@@ -47,7 +46,9 @@ def test_half_of_the_radios_are_traced_and_half_of_the_jackals_meet_ordinary_doo
     traced, ordinary = [], []
     for tour in list_tours():
         (scenario, ground), title = tour.read(), ROWS[tour.row].title
-        assert scenario.robots.scanner and not scenario.agent.announces
+        assert scenario.robots.scanner == scenario.ranging.kit == ("no robot" not in title)
+        assert scenario.agent.steps == ("steps" in title) and not scenario.agent.announces
+        assert len(scenario.routers) == 3 or "placed" not in title
         assert scenario.agent.heeds == ("follows advice" in title)
         assert (tour.file.parent / scenario.map).resolve().is_relative_to(ROOT)
         traced += [scenario.world.radio.model == "traced"] * (scenario.radio.links == "radio")
@@ -147,20 +148,42 @@ def run(tmp_path, monkeypatch):
     return run
 
 
-def test_an_interrupted_run_goes_on_and_its_tables_are_written_from_what_is_kept(run, tmp_path):
+@pytest.fixture
+def read_documents(tmp_path):
     (tmp_path / "docs").mkdir()
     for name in DOCUMENTS:
         (tmp_path / name).write_text("<!-- figures: yardstick -->\n<!-- end -->\n")
+    return lambda: [(tmp_path / name).read_text() for name in DOCUMENTS]
+
+
+def test_an_interrupted_run_goes_on_and_its_tables_are_written_from_what_is_kept(run, read_documents):
     with pytest.raises(KeyboardInterrupt):
-        run("abc", [result(lost_s=[3.0]), REFUSED])
+        run("abc", [result(lost_s=[3.0]), REFUSED], *PLAIN_ROWS)
     run("abc with uncommitted changes", [result(0.0)] * len(list_tours()))
     with pytest.raises(SystemExit, match="No table is written"):
         run("def", [], "--stored", "abc", "--write")
     assert run("abc", [result()] * (len(list_tours()) - 2)) == 0
     assert run("def", [], "--stored", "abc", "--write") == 0
-    manual, readme = ((tmp_path / name).read_text() for name in DOCUMENTS)
-    assert "| 63.3 | – | 60 | 3 |" in readme and "refuses the team in 1 of the 3 walks of row 8" in readme
-    assert "at commit abc" in manual
+    manual, locating, readme = read_documents()
+    assert "| 63.3 | – | – | 60 | 3 |" in readme and "refuses the team in 1 of the 3 walks of row 8" in readme
+    assert "at commit abc" in manual and "at commit abc" in locating and "commit" not in readme
+
+
+def test_the_rows_with_steps_are_written_alone_and_each_table_names_its_commit(
+    run, read_documents, tmp_path, monkeypatch
+):
+    monkeypatch.setattr(command, "SHARED", tmp_path)
+    (tmp_path / "maps").mkdir()
+    run("old", [result(right_room=0.8)] * len(list_tours(PLAIN_ROWS)), *PLAIN_ROWS, "--write")
+    before = read_documents()[0]
+    run("new", [result(right_room=0.9)] * 6, "steps")
+    run("new", [result(right_room=0.5)] * 6, "steps", "--fetched")
+    run("new", [result(right_room=0.4)] * 12, "steps", "--fetched", "--no-steps", "--write")
+    manual, locating, readme = read_documents()
+    assert manual == before and "at commit new" in locating
+    assert locating.count("| 4 | 70.0 | 50.0 |") == locating.count("the same walks without steps | 4 | 40.0 |") == 3
+    assert (readme.count("| 80 |"), readme.count("| 90 |")) == (len(PLAIN_ROWS), len(STEP_ROWS))
+    assert "The rows without steps are of commit old, and those with steps of new." in readme
 
 
 def test_fresh_seeds_are_pooled_with_the_tours_that_missed(run):
@@ -170,13 +193,14 @@ def test_fresh_seeds_are_pooled_with_the_tours_that_missed(run):
     assert run("new", [], "jackals", "--against", "old") == 0
 
 
-def test_the_readme_and_the_manual_show_all_kept_tours_of_the_commit_that_they_name():
-    manual, readme = (blocks((ROOT / name).read_text(encoding="utf-8"))["yardstick"] for name in DOCUMENTS)
-    commit = re.search(r"at commit (\w+)", manual)
+@pytest.mark.parametrize("page", PAGES)
+def test_the_readme_and_the_manual_show_all_kept_tours_of_the_commit_that_they_name(page):
+    manual, readme = (blocks((ROOT / name).read_text(encoding="utf-8"))["yardstick"] for name in (page, "README.md"))
+    commit = find_commit(ROOT / page)
     assert commit, "run `make yardstick WRITE=1`"
-    results = read_results(RESULTS, commit[1])
-    assert results.keys() >= {tour.name for tour in list_tours()}
-    assert show_in_full(results) in manual and show_headline(results) == readme.strip()
+    results = of_rows(read_results(RESULTS, commit), PAGES[page])
+    assert results.keys() >= {tour.name for tour in list_tours(PAGES[page])}
+    assert show_in_full(results) in manual and show_headline(ROOT, RESULTS) == readme.strip()
 
 
 def staged(folder, shape, text):
@@ -236,3 +260,10 @@ def test_a_tour_is_the_mission_that_a_user_simulates(tmp_path):
     assert found.error_p95_m == pytest.approx(expected.estimate.error_p95_m, abs=0.005)
     assert 0.0 < found.progress_m_min <= 60.0 * 1.3 and found.no_relays <= found.breadcrumbs
     assert len([*tmp_path.glob("*.png")]) == 1
+
+
+@pytest.mark.long
+def test_a_team_without_robots_has_a_position_only_with_steps():
+    stepped, plain = (run_tour(list_tours(["steps-alone"], drops_steps=drops)[0], 8.0) for drops in (False, True))
+    assert stepped.error_median_m < stepped.radius_median_m and not stepped.failures
+    assert plain.right_room is None and plain.progress_m_min == stepped.progress_m_min > 0.0

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from dataclasses import replace
 from pathlib import Path
 
@@ -12,8 +13,10 @@ from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.review.judging.report import measure
 from launcher.review.judging.report_estimate import measure_estimates
+from launcher.review.judging.report_track import measure_tracks
 from launcher.review.judging.verdict import counted_shares
 from planning.paths.geodesic import GeodesicMap
+from protocol.messages import TrackReport
 from tests.yardstick.deaths import BranchingTour
 from tests.yardstick.decisions import count_coverable, count_goal_jumps
 from tests.yardstick.kept import Result
@@ -39,11 +42,14 @@ def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None 
         why = str(refusal).removeprefix(f"{tour.file}: ")
         return Result(contact=alone, no_relays=alone, breadcrumbs=dropped, refusal=why)
     branching = BranchingTour(ready, [share * scenario.duration_s for share in ROWS[tour.row].deaths_at])
+    began_s = time.process_time()
     trace = branching.run(walk := WalkRecorder())
+    simulation_s = round(time.process_time() - began_s, 1)
     metrics, alone, dropped, coverable = measure(trace, floor), None, None, None
     if trace.radio.links == "radio":
         (person,) = (one for one in trace.trails if one.role == "tracked_agent")
         alone, dropped = baselines(person.positions_at(np.arange(0.0, trace.duration_s, STEP_S)))
+    if trace.radio.links == "radio" and scenario.robot_count:
         base, given_up = scenario.base.position, [leg.goal for leg in walk.ended if not leg.is_reached]
         robot = next(one for one in trace.trails if one.role == "robot")
         half_width_m = max((abs(y) for _, y in robot.footprint), default=robot.radius_m)
@@ -52,8 +58,6 @@ def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None 
         coverable = count_coverable(air.margins_db, driven, base, given_up, scenario.robot_count)
     if pictures is not None:
         draw_tour(trace, metrics, floor, pictures / f"{tour.name.replace('/', '-')}.png")
-    # A report judges the room only for a worn tag.
-    estimate = metrics.estimate if trace.has_tags else measure_estimates(replace(trace, has_tags=True), floor)
     return Result(
         contact=round(counted_shares(metrics)[0].chain_connected, 4),
         longest_break_s=round(max((one.lasted_s for one in metrics.chain_breaks), default=0.0), 1),
@@ -63,11 +67,27 @@ def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None 
         goals_coverable=coverable,
         goal_jumps=count_goal_jumps(trace.obeyed),
         hold_up_s=round(float(metrics.longest_hold_up.lasted_s), 1) if metrics.longest_hold_up else 0.0,
-        right_room=round(estimate.right_room, 4),
-        error_median_m=round(estimate.error_median_m, 2),
-        error_p95_m=round(estimate.error_p95_m, 2),
+        **_judge_positions(tour, trace, metrics, floor),
         no_relays=alone,
         breadcrumbs=dropped,
         deaths=tuple(branching.deaths),
         failures=(*metrics.failures, *metrics.first_errors),
+        simulation_s=simulation_s,
     )
+
+
+def _judge_positions(tour: Tour, trace, metrics, floor) -> dict[str, float]:
+    """The fields of a result that say how well the team has located the person; none if it has named no position."""
+    decimals = {"right_room": 4, "error_median_m": 2, "error_p95_m": 2}
+    if tour.drops_steps:
+        centers = [
+            (time_s, structs.replace(one, track=TrackReport(position=one.center, radius_m=0.0)))
+            for time_s, one in trace.told_estimates
+            if one.center is not None
+        ]
+        figures = measure_tracks(replace(trace, told_estimates=centers), floor)
+    elif ROWS[tour.row].has_steps:
+        figures, decimals = metrics.track, decimals | {"within_radius": 4, "radius_median_m": 2, "lost": 4}
+    else:  # a report judges the room only for a worn tag
+        figures = metrics.estimate if trace.has_tags else measure_estimates(replace(trace, has_tags=True), floor)
+    return {name: round(getattr(figures, name), digits) for name, digits in decimals.items()} if figures else {}

@@ -1,0 +1,59 @@
+"""Campaign: what a person's steps add to the traffic on the modelled channel.
+
+    python -m tests.campaigns.step_traffic [--duration 120]
+
+A person who heeds no advice tours a floor with three placed routers, so the walk is the same in each mission. One
+mission has no steps. In the next, the team gets the steps, but leaves the path out of its estimates. The last is
+complete. The traffic is that of the verdict's line *Channel*: all frames on all hops, compressed, with their heads.
+"""
+
+from __future__ import annotations
+
+import argparse
+from unittest import mock
+
+from msgspec import structs
+
+from launcher.describe.scenario_file.preparation import prepare
+from launcher.review.judging.report_channel import ChannelFigures, measure_channel
+from launcher.simulate.virtual_team.simulation import simulate
+from tests.figures.table import Table, conclude, judged
+from tests.yardstick.rows import list_tours
+
+TITLES = ("mission", "frames a second", "kbit/s", "more than without steps, kbit/s", "airtime, %")
+
+AIM_BIT_S = 2000.0
+
+
+def measure_walk(duration_s: float, *, has_steps: bool) -> ChannelFigures:
+    tour = list_tours(["steps-alone"], drops_steps=not has_steps)[0]
+    scenario, ground = tour.read()
+    scenario = structs.replace(scenario, agent=structs.replace(scenario.agent, heeds=False), duration_s=duration_s)
+    ready = prepare(tour.file, lambda _: None, (scenario, ground))
+    return measure_channel(simulate(ready.mission, ready.environment, casting=ready.casting))
+
+
+def measure_traffic(duration_s: float) -> Table:
+    plain, whole = (measure_walk(duration_s, has_steps=has_steps) for has_steps in (False, True))
+    with mock.patch("agents.tracking.likely_place.trace_path", return_value=()):
+        pathless = measure_walk(duration_s, has_steps=True)
+    missions = {"without steps": plain, "with steps, and a track without its path": pathless, "with steps": whole}
+    rows = [
+        (
+            name, f"{one.frames_per_s:.1f}", f"{1e-3 * one.bit_s:.1f}", f"{1e-3 * (one.bit_s - plain.bit_s):.1f}",
+            f"{100.0 * one.load:.2f}",
+        )
+        for name, one in missions.items()
+    ]  # fmt: skip
+    aim = judged(f"At most {AIM_BIT_S:.0f} bit/s more", met=whole.bit_s - plain.bit_s <= AIM_BIT_S) + "."
+    return Table(TITLES, rows, [f"Each mission lasts {duration_s:g} s."], aims=[aim])
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--duration", type=float, default=120.0, help="seconds of each mission")
+    return conclude(measure_traffic(parser.parse_args().duration))
+
+
+if __name__ == "__main__":
+    raise SystemExit(main())
