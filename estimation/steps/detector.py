@@ -98,6 +98,7 @@ class _Heading:
         if self._agreement_rad2 > -MIRRORED_RAD2:
             return False
         self._sense, self._agreement_rad2 = -self._sense, -self._agreement_rad2
+        self.turned_rad = 2.0 * step.turned_rad - self.turned_rad
         return True
 
 

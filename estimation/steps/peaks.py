@@ -19,6 +19,9 @@ LEVEL_S: Final = 0.3
 PEAK_M_S2: Final = 0.3
 """A lower peak is no step."""
 
+REBOUND: Final = 0.3
+"""Neither is a peak below this share of the valley before it. The filter rebounds like that when a walk ends."""
+
 APART_S: Final = 0.3
 """The shortest time between two steps."""
 
@@ -39,10 +42,9 @@ class StepPeaks:
     def __init__(self, first_m_s2: float) -> None:
         self._rough_m_s2 = self._smooth_m_s2 = self.level_m_s2 = first_m_s2
         self._peak_m_s2 = self._valley_m_s2 = 0.0
-        """The extremes since the last step, from the level. The peak is 0 while there is none."""
+        """The peak that has yet to be confirmed and the valley before it, from the level; 0 while there is none."""
+        self._is_below = False
         self._peak_s = self._stepped_s = -math.inf
-        self._has_fallen = False
-        """Whether the force has been below its level since the last step."""
 
     @property
     def peak_s(self) -> float | None:
@@ -56,11 +58,13 @@ class StepPeaks:
         self._smooth_m_s2 += share * (self._rough_m_s2 - self._smooth_m_s2)
         self.level_m_s2 += lasts_s / (LEVEL_S + lasts_s) * (self._smooth_m_s2 - self.level_m_s2)
         above_m_s2, length_m = self._smooth_m_s2 - self.level_m_s2, None
-        if self._has_fallen and above_m_s2 > max(PEAK_M_S2, self._peak_m_s2) and time_s > self._stepped_s + APART_S:
+        least_m_s2 = max(PEAK_M_S2, self._peak_m_s2, -REBOUND * self._valley_m_s2)
+        if self._valley_m_s2 and above_m_s2 > least_m_s2 and time_s > self._stepped_s + APART_S:
             self._peak_m_s2, self._peak_s = above_m_s2, time_s
         elif self._peak_m_s2 and (above_m_s2 < 0.0 or time_s > self._peak_s + CONFIRMS_S):
             length_m = min(USUAL_M * ((self._peak_m_s2 - self._valley_m_s2) / USUAL_RISE_M_S2) ** 0.25, LONGEST_M)
-            self._stepped_s, self._peak_m_s2, self._valley_m_s2, self._has_fallen = self._peak_s, 0.0, 0.0, False
-        if above_m_s2 <= 0.0:
-            self._valley_m_s2, self._has_fallen = min(self._valley_m_s2, above_m_s2), True
+            self._stepped_s, self._peak_m_s2, self._valley_m_s2 = self._peak_s, 0.0, 0.0
+        was_below, self._is_below = self._is_below, above_m_s2 < 0.0
+        if self._is_below:
+            self._valley_m_s2 = min(self._valley_m_s2, above_m_s2) if was_below else above_m_s2
         return length_m

@@ -109,6 +109,50 @@ def scans(
 
 
 @app.command()
+def steps(
+    log: Annotated[
+        Path, typer.Argument(help="A CSV file with t,ax,ay,az,gx,gy,gz, or a folder from phyphox or Sensor Logger.")
+    ],
+    named_map: Annotated[str | None, typer.Option("--map", help="The map of the floor that you walked on.")] = None,
+    start: Annotated[
+        str | None, typer.Option(metavar="X,Y", help="Where you began in that map; the first mark if not given.")
+    ] = None,
+    marks: Annotated[Path | None, typer.Option(help="A CSV file with t,x,y: where you really were.")] = None,
+    north_deg: Annotated[
+        float | None,
+        typer.Option(
+            "--north", help="Degrees from the map's x axis to north, for a log with a compass: 90 if it is up."
+        ),
+    ] = None,
+    inverts: Annotated[
+        bool, typer.Option("--invert", help="The accelerometer reads -9.81 on z while the screen is up.")
+    ] = False,
+    output: Output = None,
+) -> None:
+    """Find the steps and turns in a log of your phone's motion sensors, and track the walk on a map."""
+    with plainly():
+        if named_map is None and (start, marks, north_deg) != (None, None, None):
+            raise ScenarioFault("--start, --marks and --north refer to a map; give --map, too")
+        if named_map is not None and start is None and marks is None:
+            raise ScenarioFault("--map: the track needs to know where the walk began; give --start or --marks")
+        if north_deg is not None and not abs(north_deg) <= 360.0:
+            raise ScenarioFault(f"--north: {north_deg:g} is not a direction; give degrees from -360 to 360")
+        first = None if start is None else _read_position(start)
+        map_file = None if named_map is None else find_map(named_map, Path(), "--map: ")
+        from launcher.simulate.studies.steps.log import read_marks, read_motion_log
+        from launcher.simulate.studies.steps.study import Setting, study_steps, track_walk
+
+        walk, name, mapped = read_motion_log(log, inverts=inverts), log.resolve().stem, None
+        marked = None if marks is None else read_marks(marks, walk)
+        folder = _made(output, f"steps-{name}", "planning.maps")
+        if map_file is not None:
+            north_rad = None if north_deg is None else math.radians(north_deg)
+            with progress_bar(f"Tracking {name}") as advance:
+                mapped = track_walk(walk, Setting(map_file, first, north_rad, marked), advance)
+        _conclude(study_steps(folder, walk, mapped), folder)
+
+
+@app.command()
 def complexity(
     quick: Annotated[
         bool, typer.Option("--quick", help="Only maps of at most 200 cells, which takes seconds.")
@@ -204,6 +248,17 @@ def _read_start(text: str, *, has_map: bool) -> tuple[float, float, float]:
     if not (math.hypot(x, y) <= FARTHEST_M and abs(heading_deg) <= 360.0):
         raise ScenarioFault(f"--start: '{text}' is not a pose; write it in metres and degrees, for example 3.5,-2,90")
     return x, y, math.radians(heading_deg)
+
+
+def _read_position(text: str) -> tuple[float, float]:
+    """The position of ``--start`` in metres. Raises ScenarioFault if it is none."""
+    try:
+        x, y = map(float, text.split(","))
+    except ValueError:
+        x = y = math.nan
+    if not math.hypot(x, y) <= FARTHEST_M:
+        raise ScenarioFault(f"--start: '{text}' is not a position; write it in metres, for example 3.5,-2")
+    return x, y
 
 
 def _made(output: Path | None, name: str, *parts: str, say: Callable[[str], None] = tell) -> Path:

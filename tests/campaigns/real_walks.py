@@ -1,0 +1,112 @@
+"""Campaign: the track of real walks with a phone, from their steps, the walls and one simulated radio.
+
+    SIGHTLINE_DATA=... python -m tests.campaigns.real_walks --seeds 5
+    python -m tests.campaigns.real_walks FLOOR... --no-north
+
+The walks are from github.com/location-competition/indoor-location-competition-20, folder `data`. The folder of a floor
+holds floor.json, and NAME_motion.csv and NAME_path.csv for each walk. North is +y. The errors are those at the
+surveyors' marks after the first, which is the start. The radio stands there, and ranges twice a second within 15 m.
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import math
+from collections.abc import Sequence
+from pathlib import Path
+
+import numpy as np
+import shapely
+
+from agents.sensing.latest_ranges import LatestRanges, ReadRange
+from agents.tracking.evidence import Moment
+from agents.tracking.likely_place import LOST_M
+from launcher.simulate.studies.steps.log import read_marks, read_motion_log
+from launcher.simulate.studies.steps.replay import Misses, WalkReplay, compare_with_marks
+from planning.arrays import Floats
+from planning.environment import Environment
+from planning.environment.certain_sight import pulled_inside
+from tests.places import SHARED
+
+WALKS = SHARED / "data" / "phone_walks"
+MISSING = f"no walks in {WALKS}: set SIGHTLINE_DATA to the folder that holds data/phone_walks"
+
+REACH_M = 15.0
+NOISE_M = 0.15
+STATED_M = 0.35
+"""The radio's reach, the standard deviation of its ranges, and the error that it states."""
+
+
+class OneRadio:
+    """Ranges a person who walks straight from mark to mark. Behind walls its ranges are too long, for a while alike."""
+
+    def __init__(self, replay: WalkReplay, marks: Floats, seed: int) -> None:
+        self._replay, self._marks, self._seed = replay, marks, seed
+        self._chance, self._excess_m = np.random.default_rng(seed), 0.0
+        self.position = tuple(marks[0, 1:].tolist())
+
+    def measure(self, time_s: float) -> Moment:
+        floor, chance = self._replay.floor, self._chance
+        person = [np.interp(time_s, self._marks[:, 0], column) for column in self._marks[:, 1:].T]
+        if chance.random() > 0.7:
+            is_hidden = not floor.line_of_sight(*pulled_inside(floor, [self.position, person]))
+            self._excess_m = chance.lognormal(math.log(0.68), 0.95) * is_hidden
+        apart_m = math.dist(person, self.position)
+        range_m = apart_m + self._excess_m + chance.normal(0.0, NOISE_M)
+        ranges = (ReadRange("base", time_s, self.position, range_m, STATED_M),) if apart_m < REACH_M else ()
+        heard = LatestRanges(ranges, False)
+        evidence = self._replay.follower.ranging.list_evidence(heard, np.array([self.position]))
+        # The filter draws its random numbers by the millisecond.
+        return Moment(time_s + 0.001 * self._seed, evidence, None, heard.anchors)
+
+
+def open_floor(folder: Path, *, has_north: bool = True) -> WalkReplay:
+    """The replay on a floor. Its walls move in by 2 cm, which parts rings that touch."""
+    rings = json.loads((folder / "floor.json").read_text(encoding="utf-8"))
+    shrunk = shapely.Polygon(rings["outer"], rings["holes"]).buffer(0.0).buffer(-0.02, join_style="mitre")
+    free = max(shapely.get_parts(shrunk), key=lambda part: part.area).simplify(0.01)
+    floor = Environment(free.exterior.coords[:-1], [hole.coords[:-1] for hole in free.interiors])
+    return WalkReplay(floor, 0.5 * math.pi if has_north else None, "helmet")
+
+
+def track_walks(replay: WalkReplay, files: Sequence[Path], seeds: Sequence[int]) -> Misses:
+    """The errors of some walks, pooled over the seeds."""
+    found = []
+    for file in files:
+        log = read_motion_log(file)
+        marks = read_marks(file.with_name(file.name.replace("_motion", "_path")), log)
+        for seed in seeds:
+            radio = OneRadio(replay, marks, seed)
+            track = [*replay.play(log.readings, radio.position, marks[0, 0], radio.measure)]
+            found.append(compare_with_marks(track, marks[1:]))
+    return Misses(*map(np.concatenate, zip(*found, strict=True)))
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument(
+        "floors", nargs="*", type=Path, default=sorted(one.parent for one in WALKS.glob("*/floor.json"))
+    )
+    parser.add_argument("--seeds", type=int, default=5)
+    parser.add_argument("--no-north", action="store_true", help="leave the direction of north unknown")
+    asked = parser.parse_args()
+    if not asked.floors:
+        print(f"Skipped: {MISSING}")
+        return
+    print("| floor | walks | marks | median, m | 95th percentile, m | held, % | median radius, m | lost, % |")
+    print("|---" * 8 + "|")
+    for folder in asked.floors:
+        files = sorted(folder.glob("*_motion.csv"))
+        misses = track_walks(open_floor(folder, has_north=not asked.no_north), files, range(asked.seeds))
+        (median_m, high_m), number = np.quantile(misses.errors_m, (0.5, 0.95)), len(misses.errors_m)
+        print(
+            f"| {folder.name} | {len(files)} | {number // asked.seeds} | {median_m:.1f} | {high_m:.1f} "
+            f"| {100 * misses.held / number:.0f} | {np.median(misses.radii_m):.1f} "
+            f"| {100 * np.mean(misses.radii_m > LOST_M):.0f} |",
+            flush=True,
+        )
+
+
+if __name__ == "__main__":
+    main()
