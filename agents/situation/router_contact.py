@@ -14,7 +14,7 @@ from agents.role import Effect, Event, Heard, PeerAppeared, PeerVanished
 from agents.situation.alarm_book import Concern
 from agents.wording import describe_place
 from planning.environment.named_rooms import Room
-from protocol.messages import LinkReport, Point, RouterStatus
+from protocol.messages import LinkReport, Point, Router, RouterStatus
 from protocol.relaying.reception import HOLDS_S
 
 
@@ -57,12 +57,14 @@ class RouterContact:
             self._silent_s[event.peer] = now_s - HOLDS_S
         return ()
 
-    def report(self, positions: Mapping[str, Point]) -> tuple[RouterStatus, ...]:
-        """The state of each router, given the known positions in metres."""
+    def report(self, positions: Mapping[str, Point], put_down: Sequence[Router] = ()) -> tuple[RouterStatus, ...]:
+        """The state of each router, given the known positions in metres, and the leader's list of those put down."""
+        errors_m = {router.name: router.error_m for router in put_down}
         return tuple(
             RouterStatus(
                 name=name, state="carried" if name in self._carried() else "put_down" if one.carried_by else "placed",
                 is_heard=name in self._reached, position=positions.get(name), carrier=one.carried_by,
+                error_m=errors_m.get(name, 0.0),
             )
             for name, one in self._team.routers.items()
         )  # fmt: skip

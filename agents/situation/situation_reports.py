@@ -321,6 +321,8 @@ class SituationReports:
         led: bool,
     ) -> ChainReport:
         whole = sum_up(persons) if self._team.named_persons else persons[0]
+        latest = self._orders.latest
+        known, put_down = self._radio.known_routers(latest), () if latest is None else latest.nodes
         return ChainReport(
             epoch=epoch,
             leader=self._allegiance.name if led else None,
@@ -341,7 +343,7 @@ class SituationReports:
             indispensable=indispensable_to_any(persons),
             is_only_ranged=whole.is_only_ranged,
             route=whole.route,
-            routers=self._routers.report(self._radio.known_routers(self._orders.latest)) if self._routers else UNSET,
+            routers=self._routers.report(known, put_down) if self._routers else UNSET,
         )
 
     def _watch_alarms(

@@ -182,6 +182,9 @@ class RouterStatus(msgspec.Struct, frozen=True, kw_only=True):
     """Where the router stands; null while it is carried, or if it was put down at an unknown position."""
     carrier: Name | None = None
     """The person or robot that carries the router, or has put it down."""
+    error_m: Extent = 0.0
+    """For a router that a person has put down, the distance from ``position`` within which it probably lies. Otherwise
+    it is 0."""
 
 
 class PersonContact(msgspec.Struct, frozen=True, kw_only=True):
@@ -308,8 +311,8 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
     """The kind of problem, for programs: ``chain_broken``, ``link_dead``, ``router_silent``, ``agent_unheard``,
     ``out_of_reach``, ``agent_in_way``, ``robot_silent``, ``robot_lost``, ``robot_stuck``, ``robot_slides``,
     ``robot_off_floor``, ``team_split``, ``nobody_leads``, ``few_voters``, ``wall_doubted``, ``too_few_robots``,
-    ``no_relief``, ``battery_low``, ``battery_empty``, ``barometer_faulty``, ``sensor_failed``, ``at_limit`` or
-    ``mayday``. Later versions may add more."""
+    ``no_relief``, ``battery_low``, ``battery_empty``, ``barometer_faulty``, ``sensor_failed``, ``at_limit``,
+    ``track_lost`` or ``mayday``. Later versions may add more."""
     who: Name | None = None
     """The robot, router, person or base station that has the problem; null if the problem concerns the whole team."""
     text: Text

@@ -49,7 +49,6 @@ from agents.peer.recording.recorder_map import (
 )
 from agents.peer.recording.recorder_published import PublishedDrawing
 from agents.peer.recording.recorder_radio import Hops, draw_hops, style_hops
-from agents.peer.recording.recorder_routers import draw_routers
 from agents.peer.recording.recorder_storeys import draw_found_areas, draw_storeys, raise_walls
 from agents.peer.recording.recorder_style import (
     CELL,
@@ -454,7 +453,6 @@ class RerunRecorder:
 
     def _draw_decision(self, now_ns: int, peer: str, decision: Decision) -> None:
         deployment = decision.deployment
-        draw_routers(self._file, deployment.nodes)
         robots = [placement.robot for placement in deployment.placements]
         root = next((name for name, role in self._roles.items() if role == "base_station"), peer)
         places = lay_out(deployment.edges, root, robots)

@@ -17,13 +17,14 @@ from agents.peer.recording.recorder_columns import as_markdown, journal_columns,
 from agents.peer.recording.recorder_crew import STATE_OF, STATES
 from agents.peer.recording.recorder_file import RecordingFile
 from agents.peer.recording.recorder_layout import PUBLISHED, STOREY, WHERE
-from agents.peer.recording.recorder_style import BEST, WALKED, colours_of, style_lane
+from agents.peer.recording.recorder_style import BASE_STATION, BEST, WALKED, colours_of, style_lane
 from agents.records import Advised
 from agents.situation.advice.advice_words import denies_contact
 from agents.situation.person_place import place_at
-from protocol.messages import ChainReport, EstimateReport, TrackReport
+from protocol.messages import ChainReport, EstimateReport, Point, TrackReport
 
 HOME: Final = f"world/{PUBLISHED}"
+PUT_DOWN: Final = "world/put_down"
 
 RIVALS_S: Final = 0.75
 """Messages that follow each other within this time may come from two parts of the team."""
@@ -52,6 +53,8 @@ class PublishedDrawing:
         """The time and the rank of the latest chain that is drawn: its epoch, and whether the base station led."""
         self._base = mission.base_station.name
         self._advised: dict[str, Advised] = {}
+        self._routers: dict[str, tuple[Point, float]] = {}
+        """Each router that is drawn with its error → its position and that error."""
 
     def style(self) -> None:
         """Set the style of the drawings, once."""
@@ -106,13 +109,14 @@ class PublishedDrawing:
         self._advised[person] = record
 
     def chain(self, time_s: float, report: ChainReport) -> None:
-        """Draw whether each person is in contact. Remove the region of a person who is outside."""
+        """Draw each contact, and the routers that were put down. Remove the region of a person who is outside."""
         rank = report.epoch, report.leader == self._base
         if time_s < self._chain[0] + RIVALS_S and rank < self._chain[1]:
             return
         self._age_chain(time_s)
         self._chain = time_s, rank
         self._file.set_time(round(time_s * 1e9))
+        self._draw_routers(report)
         outside = {one.agent for one in report.persons if one.state == "outside"}
         for person, label in self._labels.items():
             own, advice = report.for_person(person), self._advised.get(person)
@@ -149,6 +153,19 @@ class PublishedDrawing:
             self._file.set_time(round(old_s * 1e9))
             for label in self._labels.values():
                 self._file.enter(f"{PUBLISHED}/contact/{label}", STATE_OF[None])
+
+    def _draw_routers(self, report: ChainReport) -> None:
+        """The routers that persons have put down, where the team believes them to lie, each within its error."""
+        routers = {
+            one.name: (one.position, one.error_m) for one in report.routers or () if one.position and one.error_m
+        }
+        if routers and routers != self._routers:
+            self._routers, file, space = routers, self._file, self._file.space
+            places = [space.point(position) for position, _ in routers.values()]
+            labels = [f"{name} ± {error_m:.1f} m" for name, (_, error_m) in routers.items()]
+            circles = [space.circle(*one) for one in routers.values()]
+            file.log(PUT_DOWN, space.points(places, colors=BASE_STATION, radii=-1.5, labels=labels, show_labels=True))
+            file.log(f"{PUT_DOWN}/errors", space.lines(circles, colors=BASE_STATION, radii=-0.5, order=6.0))
 
     def _draw_track(self, now_ns: int, label: str, track: TrackReport) -> None:
         """The circle that holds the person 95 times in 100, and their path unless the track is lost."""

@@ -222,9 +222,10 @@ class MovingPicture:
                 yield f'<path class="belief" d="{sheet.way(np.array(track.path))}"/>'
             if sheet.has(track.position):
                 yield f'<circle class="belief" {sheet.circle(track.position, track.radius_m)}/>'
+                yield f'<circle fill="{_BELIEF}" {sheet.circle(track.position, 0.2)}/>'
                 room = name_likeliest(track)
                 text = "track lost" if track.is_lost else f"believed: {room}" if room else "believed"
-                labels.append((text, _BELIEF, Box(*sheet.point(track.position), SYMBOL, SYMBOL)))
+                labels.append((text, _BELIEF, Box(*sheet.point(track.position), 5.0, 5.0)))
         broken, symbols, chained = self._break_at(moment), [], [place for chain in moment.chains for place in chain]
         closers = broken.closed_by if broken is not None and describe_closers(broken) else ()
         for trail in sorted(self._trails, key=lambda one: one.role == "tracked_agent"):

@@ -210,8 +210,8 @@ class RunPage:
             yield "Squares and thick lines: persons."
         if self._breaks:
             yield "Crosses: where the person was when the chain broke."
-        if picture.last_tracks:
-            yield "Dashed: the likely positions by steps. The circle around the last holds the person 95 times in 100."
+        if picture.tracks:
+            yield "Dashed: the likely positions, by steps. Dashed circle: the last one's radius, 95 times in 100."
         elif not self._trace.are_persons_known and self._run.mission.ranging.kit:
             yield "Dashed: the person's estimated path."
         yield "</p></section>"

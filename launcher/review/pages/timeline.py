@@ -152,7 +152,7 @@ class Timeline:
         changes = [next(same) for _, same in groupby(states, lambda state: state[1:])]
         last_s = min(self._trace.persons[name].inside_s[1], self._duration_s)
         for (at_s, text, is_lost), (end_s, *_) in pairwise([*changes, (last_s, "", False)]):
-            if text:
+            if text and at_s < end_s:
                 yield self._box(f"storey{' unsure' * is_lost}", at_s, end_s, f"{text}, from {at_s:.1f} s", text)
 
     def _nearest(self, name: str) -> Iterator[str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Iterator, Mapping, Sequence
 from html import escape
-from itertools import cycle, product
+from itertools import cycle, groupby, product
 from typing import TYPE_CHECKING, Final
 
 import numpy as np
@@ -64,10 +64,10 @@ class WaysPicture:
             if not view.are_persons_known and view.estimates
         }
         """Where the team took each person to be whose position nobody knew, or who had steps."""
-        tracks = {name: [one for _, one in tracks_of(trace, name) if not one.is_lost] for name in trace.persons}
-        self._believed |= {name: np.array([one.position for one in own]) for name, own in tracks.items() if own}
-        self.last_tracks = {name: own[-1] for name, own in tracks.items() if own}
-        """Of each person with steps, unless all were lost."""
+        tracks = {name: [one for _, one in tracks_of(trace, name)] for name in trace.persons}
+        self.tracks = {name: own for name, own in tracks.items() if own}
+        """Those of each person with steps, by time."""
+        self._believed |= {name: np.array([one.position for one in own]) for name, own in self.tracks.items()}
         self._routers = [trail for trail in trace.routers if len(trail.times_s)]
         ways = [*(trail.positions for trail in (*self._trails, *self._routers)), *self._believed.values()]
         west, south, east, north = environment.bounds
@@ -93,13 +93,7 @@ class WaysPicture:
             sheet.names(self._environment),
             *(f'<g class="of{place}">{self._way(sheet, trail)}</g>' for place, trail in enumerate(self._trails)),
         ]
-        for name, way in self._believed.items():
-            parts.append(f'<path class="believed" style="--c:{self._colours[name]}" d="{sheet.way(way)}"/>')
-            if sheet.has(way[-1]) and (track := self.last_tracks.get(name)):
-                circle = sheet.circle(track.position, track.radius_m)
-                parts.append(f'<circle class="believed" style="--c:{self._colours[name]}" {circle}/>')
-            if sheet.has(way[-1]) and not self._trace.persons[name].is_known:
-                parts.append(draw_peer(name, sheet.point(way[-1]), "agent gone", self._colours[name]))
+        parts += (part for name in self._believed for part in self._belief(sheet, name))
         routers = (one for one in self._routers if sheet.has(one.positions[-1]))
         parts += [draw_peer(one.peer, sheet.point(one.positions[-1]), "router", "grey") for one in routers]
         broken = [self._persons[one.agent].position_at(one.at_s) for one in breaks]
@@ -128,6 +122,19 @@ class WaysPicture:
             f".map:has(#of{place}:not(:checked)) .of{place}{{display:none}}" for place in range(len(self._trails))
         )
         return f'<style>{rules}</style><div class="peers">{boxes}</div>'
+
+    def _belief(self, sheet: MapSheet, name: str) -> Iterator[str]:
+        """Where the team took a person to be. The line of a track has a gap wherever that was lost."""
+        way, tracks, colour = self._believed[name], self.tracks.get(name), self._colours[name]
+        pieces = [way]
+        if tracks:
+            spells = groupby(tracks, lambda track: track.is_lost)
+            pieces = [np.array([one.position for one in spell]) for is_lost, spell in spells if not is_lost]
+        yield f'<path class="believed" style="--c:{colour}" d="{"".join(map(sheet.way, pieces))}"/>'
+        if tracks and sheet.has(way[-1]):
+            yield f'<circle class="believed" style="--c:{colour}" {sheet.circle(way[-1], tracks[-1].radius_m)}/>'
+        if sheet.has(way[-1]) and not self._trace.persons[name].is_known:
+            yield draw_peer(name, sheet.point(way[-1]), "agent gone", colour)
 
     def _way(self, sheet: MapSheet, trail: Trail) -> str:
         """The way in pieces, as far as it is known, and where it began."""

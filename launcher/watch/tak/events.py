@@ -84,8 +84,7 @@ def describe_status(
     }
     routers = (status.chain.routers or ()) if status.chain else ()
     places |= {one.name: one.position for one in routers if one.is_heard and one.position is not None}
-    stated_m = {node.name: node.error_m for node in (status.deployment.nodes if status.deployment else ())}
-    errors_m |= {one.name: stated_m.get(one.name) or None for one in routers if one.state == "put_down"}
+    errors_m |= {one.name: one.error_m or None for one in routers if one.state == "put_down"}
     labels = {name: name_of(mission, name) for name in places}
     for person in status.persons:
         if person.state == "outside":

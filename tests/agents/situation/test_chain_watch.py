@@ -5,6 +5,7 @@ from __future__ import annotations
 from agents.situation.agent_in_view import AgentRegion
 from agents.situation.chain_watch import ChainWatch
 from agents.situation.concerns import chain_concerns
+from agents.situation.likely_disc import LikelyDisc
 from agents.situation.situation_words import describe_chain
 from agents.team.link_watch import LinkWatch
 from planning.environment import Environment
@@ -37,6 +38,16 @@ def test_a_dead_link_is_named_and_parts_the_chain() -> None:
     assert text == "broken between base and robot1 (no radio contact) for 1.5 s"
     concerns = chain_concerns(broken, None, "agent", AgentRegion(AGENT, 0.0), PLACES, text)
     assert {concern.cause for concern in concerns} == {"link_dead", "chain_broken"}
+
+
+def test_a_person_whom_steps_locate_lacks_only_ranges_and_is_sent_to_the_radio_near_their_track() -> None:
+    heard = {"base": frozenset({"robot1"}), "robot1": frozenset({"base", "agent"})}
+    last, likely = AgentRegion((2.0, 1.0), 20.0), LikelyDisc(AGENT, 2.0)
+    (unranged,) = chain_concerns(watch(heard, PLACES), None, "agent", last, PLACES, "", likely=likely)
+    assert unranged.text == "no range to agent for 20 s; by their steps, they are probably within 2.0 m of (17.0, 1.0)"
+    broken = watch({**heard, "robot1": frozenset({"base"})}, PLACES)
+    remedies = {one.cause: one.remedy for one in chain_concerns(broken, None, "agent", last, PLACES, "", likely=likely)}
+    assert "go towards robot1" in remedies["chain_broken"]
 
 
 def test_others_join_the_ends_of_a_dead_link() -> None:

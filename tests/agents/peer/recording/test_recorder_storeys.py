@@ -3,6 +3,7 @@
 import numpy as np
 import pytest
 import shapely
+from msgspec import structs
 from rerun.chunk import RrdReader
 
 from agents.peer.recording.drawn_space import space_of
@@ -10,10 +11,12 @@ from agents.peer.recording.located_records import with_locations
 from agents.peer.recording.recorder import RerunRecorder
 from agents.records import Connectivity, Told
 from launcher.review.judging.recordings import read_records
+from protocol.messages import ChainReport, RouterStatus
 from tests.agents.peer.recording.test_recorder import rows
 from tests.launcher.review.judging.two_storeys import FIRST, at, estimate, house, upwards, walks
 from tests.launcher.review.pages.test_storey_pages import CART
 from tests.missions import make_mission
+from tests.stepped_estimates import KITLESS, TRACK
 
 
 def test_everything_is_drawn_in_the_frame_of_the_building_at_the_height_of_its_floor(tmp_path):
@@ -53,6 +56,34 @@ def test_everything_is_drawn_in_the_frame_of_the_building_at_the_height_of_its_f
         assert np.abs(drawn(entity)).max() < 13.0
     in_map = (chunk for chunk in RrdReader(file).stream() if chunk.entity_path.startswith("/world"))
     assert not [name for chunk in in_map for name in chunk.to_record_batch().schema.names if "2D:" in name]
+
+
+def test_a_track_and_a_router_that_was_put_down_are_drawn_with_their_circles_on_their_storey(tmp_path):
+    mission, file = make_mission((2.5, 2.0), (3.0, 2.0), [], announces=False), tmp_path / "run.rrd"
+    path = (2.5, 2.0), at(9.0, 4.0, FIRST), at(10.0, 6.0, FIRST)
+    told = structs.replace(KITLESS, track=structs.replace(TRACK, position=path[-1], storey="first", path=path))
+    spare = RouterStatus(name="spare", state="put_down", is_heard=True, position=path[1], error_m=1.5)
+    chain = ChainReport(epoch=1, leader="base", holds=True, since_s=1.0, links=(), text="", routers=(spare,))
+    recorder = RerunRecorder(file, team="demo", recording_id="run", peer="base")
+    recorder.log_map(house())
+    recorder.log_blueprint(structs.replace(mission, steps=True), ["events"])
+    for body in (told, chain):
+        recorder.record(1.0, "base", Told(body=body))
+    recorder.close()
+
+    def drawn(entity, component="LineStrips3D:strips"):
+        return np.vstack([one for _, row in rows(file, f"/world/{entity}", component) for one in row])
+
+    assert read_records(file)[0][2] == Told(body=told)
+    assert np.allclose(drawn("published/person/center", "Points3D:positions"), [(10.0, 6.0, 3.3)])
+    assert np.allclose(drawn("published/person/path"), [(2.5, 2.0, 0.3), (9.0, 4.0, 3.3), (10.0, 6.0, 3.3)])
+    for entity, center, radius_m in (
+        ("published/person/radius", (10, 6, 3.3), 2.0),
+        ("put_down/errors", (9, 4, 3.3), 1.5),
+    ):
+        assert np.linalg.norm(drawn(entity) - center, axis=1) == pytest.approx(radius_m, abs=1e-4)
+    assert rows(file, "/storey/shown/person", "StateChange:state")[-1][1] == ["probably first"]
+    assert rows(file, "/world/put_down", "Points3D:labels")[-1][1] == ["spare ± 1.5 m"]
 
 
 def test_the_face_of_a_region_leaves_its_holes_open_and_takes_rings_without_an_area():

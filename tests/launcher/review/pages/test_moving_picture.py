@@ -23,7 +23,7 @@ from launcher.review.pages.moving_picture import BAND, WIDTH, MovingPicture
 from launcher.review.trace.mission_trace import MissionTrace
 from tests.launcher.review.judging.test_report import tracks
 from tests.launcher.review.judging.two_storeys import house
-from tests.launcher.review.pages.test_run_page import a_mission, a_run
+from tests.launcher.review.pages.test_run_page import a_mission, a_run, a_run_with_steps
 from tests.launcher.review.pages.test_storey_pages import way
 from tests.missions import make_mission
 from tests.promises.commits import FOLDERS
@@ -38,6 +38,15 @@ def test_a_break_is_red_and_slow_and_names_its_cause() -> None:
     for time_s, frame in frames.items():
         assert ("base station is down" in frame) == ("base was down" in frame) == (time_s in broken)
         assert ('class="chain"' in frame) == ("The person is in contact" in frame) == (time_s not in broken)
+
+
+def test_a_frame_has_the_circle_of_the_track_and_its_room_or_says_that_it_is_lost() -> None:
+    picture = MovingPicture(a_run_with_steps())
+    for moment in picture.shown_moments()[::5]:
+        frame, is_lost = picture.draw(moment), 4.0 <= moment.time_s < 8.0
+        assert frame.count('<circle class="belief"') == 1
+        assert ("believed: Lab" in frame) == ('<path class="belief"' in frame) == (not is_lost)
+        assert ("track lost" in frame) == is_lost
 
 
 @pytest.mark.long

@@ -10,7 +10,7 @@ from msgspec import structs
 from typer.testing import CliRunner
 
 from agents.mission import Mission
-from agents.records import LogLine, Mishap
+from agents.records import LogLine, Mishap, Told
 from launcher.cli import app
 from launcher.review.judging.conclusion import MeasuredRun
 from launcher.review.judging.report import measure
@@ -21,6 +21,7 @@ from tests.launcher.review.judging.test_report import CORNER, Records, decide, s
 from tests.launcher.review.judging.test_report_estimate import an_estimate
 from tests.launcher.review.pages.whole_page import WholePage
 from tests.launcher.review.trace.test_leader_terms import killed_leader
+from tests.stepped_estimates import KITLESS, LOST
 
 HOSTILE = "</style><script>alert(1)</script><img src=x onerror=alert(1)>"
 
@@ -40,6 +41,19 @@ def a_run(records: Records, mission: Mission | None = None) -> MeasuredRun:
     mission = mission or structs.replace(make_mission(), announces=False)
     trace = MissionTrace.of(records, mission, 12.0)
     return MeasuredRun(mission, CORNER, trace, measure(trace, CORNER))
+
+
+def a_run_with_steps() -> MeasuredRun:
+    """The track is lost from 4 s to 8 s."""
+    told = [(float(at_s), "base", Told(body=LOST if 4 <= at_s < 8 else KITLESS)) for at_s in range(12)]
+    return a_run([*a_mission(), *told], structs.replace(make_mission(), announces=False, steps=True))
+
+
+def test_the_page_has_the_likely_rooms_and_leaves_a_gap_where_the_track_was_lost() -> None:
+    page = RunPage("one", a_run_with_steps(), complete=True).write()
+    assert re.findall(r'title="(Lab|lost), from ([\d.]+) s"', page) == [("Lab", "0.0"), ("lost", "4.0"), ("Lab", "8.0")]
+    assert re.search(r'<path class="believed"[^>]* d="([^"]*)"', page)[1].count("M") == 2
+    assert page.count('<circle class="believed"') == 1
 
 
 def test_the_page_says_what_the_summary_says_and_takes_all_else_for_text() -> None:
