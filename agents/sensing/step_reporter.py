@@ -86,7 +86,8 @@ class StepReporter:
         self._forget_before(now_s - HISTORY_S)
         self._sent_s = now_s
         marks = tuple(map(_to_wire, thin_marks(self._marks, MOST_MARKS, WITHIN_M)))
-        return (Publish(Steps(marks=marks, count=reckoning.count, has_north=reckoning.has_north)),)
+        said = Steps(marks=marks, sent_s=round(now_s, 2), count=reckoning.count, has_north=reckoning.has_north)
+        return (Publish(said),)
 
     def _forget_before(self, time_s: float) -> None:
         """Keep the marks after a time, and the one before them."""

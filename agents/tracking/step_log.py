@@ -42,13 +42,14 @@ class StepLog:
         self._marks: list[StepMark] = []
         self._incarnation, self._behind_s = -1, math.inf
 
-    def note(self, said: Steps, incarnation: int, sent_s: float, now_s: float) -> None:
-        """Take a message that a process of the person has sent at a time by its clock."""
+    def note(self, said: Steps, incarnation: int, now_s: float) -> None:
+        """Take a message of a process of the person."""
         if incarnation < self._incarnation:
             return
         if incarnation > self._incarnation:  # its totals begin anew
             self._incarnation, self._behind_s, self._marks = incarnation, math.inf, []
-        self._behind_s, marks = min(self._behind_s, now_s - sent_s), self._marks
+        sent_s, marks = said.sent_s, self._marks
+        self._behind_s = min(self._behind_s, now_s - sent_s)
         if marks and sent_s >= said.marks[0].time_s > marks[-1].time_s + GAP_S:
             marks.clear()
         for mark in said.marks:

@@ -301,7 +301,7 @@ class RangedTracker:
     def _hear_steps(self, steps: LateSteps, envelope: Envelope, now_s: float) -> None:
         said, name = envelope.body, self._person.name
         if isinstance(said, Steps) and envelope.sender == name:
-            steps.log.note(said, envelope.incarnation, envelope.sent_at_s, now_s)
+            steps.log.note(said, envelope.incarnation, now_s)
         elif isinstance(said, EstimateReport) and said.agent == name and said.track and envelope.sender != name:
             steps.note_published(said.track, now_s)
 

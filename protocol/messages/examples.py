@@ -318,7 +318,7 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
     TagRanges(time_s=51.25, ranges=(TagRange(radio="robot1", range_m=5.13, bound_m=0.35),)),
     TagRadios(epoch=3, radios=("robot2", "robot1", "robot4", "base"), valid_for_s=1.5),
     AirPressure(pressure_pa=100912.4),
-    Steps(marks=(StepMark(49.8, 31.2, -4.7), StepMark(51.4, 33.1, -3.9)), count=83, has_north=True),
+    Steps(marks=(StepMark(49.8, 31.2, -4.7), StepMark(51.4, 33.1, -3.9)), sent_s=51.8, count=83, has_north=True),
     EstimateReport(
         epoch=3,
         agent="agent",

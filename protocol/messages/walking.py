@@ -40,6 +40,8 @@ class Steps(MessageBody, frozen=True, kw_only=True, tag="steps"):
     marks: Annotated[tuple[StepMark, ...], msgspec.Meta(min_length=1, max_length=MOST_MARKS)]
     """The corners and rests of the path since ``track.stepped_s`` of the last ``estimate``, the oldest first. So the
     first message after a break tells all that has happened meanwhile."""
+    sent_s: Coordinate
+    """When the message was sent, by the clock of the marks."""
     count: Count = 0
     """The number of steps so far."""
     has_north: bool = False

@@ -84,7 +84,7 @@ class SteppedWalk:
             for published in self.reporter.handle(Woken(self.truth(now_s)), now_s):
                 self.sent.append(published.body)
                 if self._arrives(now_s):
-                    self.voter.log.note(published.body, 0, now_s, now_s)
+                    self.voter.log.note(published.body, 0, now_s)
             if self._ticks % 5 == 0 and self.voter.can_begin:
                 self._track(now_s)
             self._ticks += 1

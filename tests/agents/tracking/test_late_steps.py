@@ -123,7 +123,7 @@ def test_a_device_that_lies_neither_fills_the_memory_nor_flies():
     for now_s in range(1, 400):
         marks = [StepMark(now_s + chance.uniform(-1.0, 1e3) ** 3 * 1e-9 - 1.0, chance.uniform(-1e7, 1e7), 0.0)] * 16
         marks += [StepMark(chance.uniform(-1e7, 1e7), 0.0, 0.0)] * 16
-        log.note(msgspec.convert(msgspec.to_builtins(Steps(marks=tuple(marks))), Steps), 0, now_s, now_s)
+        log.note(msgspec.convert(msgspec.to_builtins(Steps(marks=tuple(marks), sent_s=now_s)), Steps), 0, now_s)
         assert log.until_s <= now_s + 0.11
         path_m = log.walked(now_s - 3.0, now_s - 2.0).path_m
         assert path_m is None or len(path_m) < 20
@@ -132,6 +132,6 @@ def test_a_device_that_lies_neither_fills_the_memory_nor_flies():
 
 def test_steps_count_by_their_arrival_whatever_the_persons_clock_says():
     log = StepLog()
-    log.note(Steps(marks=(StepMark(508.0, 0.0, 0.0), StepMark(510.0, 2.0, 0.0))), 0, 510.0, 10.0)
+    log.note(Steps(marks=(StepMark(508.0, 0.0, 0.0), StepMark(510.0, 2.0, 0.0)), sent_s=510.0), 0, 10.0)
     assert np.allclose(log.walked(8.5, 9.5).path_m[[0, -1]], [(0.5, 0.0), (1.5, 0.0)])
     assert log.stepped_s == 510.0
