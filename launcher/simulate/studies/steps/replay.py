@@ -73,7 +73,7 @@ class WalkReplay:
             now_s = begun_s + tick * PERIOD_S
             for effect in reporter.handle(Woken(start), now_s):
                 if isinstance(effect, Publish) and isinstance(effect.body, Steps):
-                    voter.log.note(effect.body, 0, now_s, now_s)
+                    voter.log.note(effect.body, 0, now_s)
             present = voter.advance(self.follower, measure(now_s), None)
             assert voter.settled is not None
             age_s = max(now_s - voter.read_s, 0.0)
