@@ -58,6 +58,7 @@ PUBLIC: Final = {
         "planning:plan_motion": "",
         "planning:certify": "",
     },
+    "Find steps": {"estimation:StepDetector": "feed", "estimation:Strides": ALL, "estimation:Step": ALL},
     "Locate a person from ranges": {
         "estimation:RangeFilter": "measure predict feasible_set",
         "estimation:LearningSet": "measure held",
