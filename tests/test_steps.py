@@ -1,18 +1,25 @@
 """Whole teams that locate a person by their steps: without a kit, over stairs, under a new leader, with false ones."""
 
 import math
+import warnings
 
 import numpy as np
 import pytest
 
 from agents.peer.person_senses import PersonSenses
+from agents.simulated import ground_truth
 from agents.simulated.person.phone import SimulatedPhone
+from agents.simulated.person.router_errand import RouterErrand
+from agents.situation.advice.advice_words import REACTS_S
 from agents.tracking.tracker import RangedTracker
 from estimation.steps.step import Step, Strides
+from launcher.api import simulate_scenario
 from launcher.describe.scenario_file.fault_timetable import Timetable
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team.simulation import simulate
+from planning.world.router_spots import WALKS_M
+from tests.agents.tracking.stepped_walk import ExactPhone
 from tests.places import ROOT
 
 ROUTERS_ALONE = """
@@ -143,3 +150,55 @@ def test_false_steps_neither_narrow_the_region_nor_lift_the_care_for_a_fallen_ca
     of_robots = [(is_stepped, position) for name, is_stepped, position in asked if name != "base"]
     assert {position for is_stepped, position in of_robots if is_stepped} == {None}
     assert any(position for is_stepped, position in of_robots if not is_stepped), "a follower goes by its ranges"
+
+
+CORNER = f"""
+map = "{ROOT}/launcher/scenarios/basement/basement.json"
+duration_s = 14
+base.position = [1.3, 19.0]
+radio = {{ model = "path-loss", links = "radio", wall_db = 20 }}
+ranging.kit = false
+[agent]
+start = [1.3, 15.0]
+behaviour = "script"
+goals = [[25.0, 7.0]]
+speed_m_s = 1.3
+start_after_s = 1
+steps = true
+"""
+"""Concrete ends the link just behind the first corner."""
+
+
+@pytest.fixture
+def exact_phone(monkeypatch):
+    """Six metres are too few to learn a stride, so a phone's errors would decide when the warning comes."""
+    monkeypatch.setattr(ground_truth, "SimulatedPhone", lambda *_: ExactPhone())
+
+
+def listen(tmp_path, text, seed):
+    (file := tmp_path / "walk.toml").write_text(text)
+    said = []
+    with warnings.catch_warnings(action="ignore", category=UserWarning):  # that the radios do not cover the floor
+        return simulate_scenario(file, seed=seed, on_message=lambda *message: said.append(message)), said
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("exact_phone")
+@pytest.mark.parametrize("seed", range(2))
+def test_a_person_without_a_kit_is_warned_in_time_of_a_corner_that_breaks_the_link(tmp_path, seed):
+    metrics, said = listen(tmp_path, CORNER, seed)
+    warned_s = next(at_s for at_s, one in said if one.kind == "advice" and one.body.reason == "a break is foreseen")
+    assert REACTS_S < metrics.chain_breaks[0].at_s - warned_s < 5.0
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("exact_phone")
+@pytest.mark.parametrize("seed", range(2))
+def test_the_map_asks_for_a_router_and_its_error_holds_where_it_lies(tmp_path, monkeypatch, seed):
+    spots, set_out = [], RouterErrand._set_out
+    monkeypatch.setattr(RouterErrand, "_set_out", lambda *given: (set_out(*given), spots.append(given[0]._spot)))
+    _, said = listen(tmp_path, CORNER.replace("[agent]", 'routers.spare.carried_by = "agent"\n[agent]'), seed)
+    asked = next(one.body for _, one in said if one.kind == "advice" and one.body.put_down)
+    assert asked.reason.endswith("the person's link will end ahead")
+    (router,) = [one.body for _, one in said if one.kind == "deployment"][-1].nodes
+    assert math.dist(router.position, spots[0]) < router.error_m < WALKS_M

@@ -19,8 +19,10 @@ from agents.leading.request_maker import RequestMaker
 from agents.policies.covering.covering import is_left_behind
 from agents.policies.request import PlanRequest
 from agents.team.link_margins import AMPLE_DB, GOOD_DB
+from agents.tracking.likely_place import state_radius_m
+from agents.tracking.track import ParticleTrack
 from planning.environment.certain_sight import pulled_inside
-from planning.world.router_spots import ROUTER_RADIUS_M, WALKS_M, bars_path, choose_spots
+from planning.world.router_spots import ROUTER_RADIUS_M, WALKS_M, bars_path, choose_spots, list_wall_spots
 from protocol.messages import DeploymentOrder, Plan, Point, RobotTask, Router
 
 THERE_M: Final = 0.5
@@ -43,6 +45,9 @@ OBEYS_S: Final = 20.0
 
 EXACT_M, UNKNOWN_M = 0.3, 10.0
 """The least error of the position at which a person has put a router down, and the greatest that is of any use."""
+
+REACH_M: Final = 0.7
+"""A person puts a router down at most so far from where they stand."""
 
 
 class NodeDrops:
@@ -100,7 +105,10 @@ class NodeDrops:
         if person is None or (guess := person.best_guess) is None:
             return None
         (x, y), error_m = guess
-        error_m += abs((person.track.time_s if person.track else now_s) - down_s) * self._team.person_speed_m_s
+        walked_m = abs((person.track.time_s if person.track else now_s) - down_s) * self._team.person_speed_m_s
+        if person.track is not None and person.track.is_stepped:
+            return self._place_by_steps(name, person.track, walked_m)
+        error_m += walked_m
         is_sure = person.track is None or (len(person.ranged_by) >= 2 and error_m <= 2.0 * EXACT_M)
         error_m = error_m if is_sure else math.hypot(error_m, WALKS_M)
         if not is_sure and (asked := self._carried.asked.get(name)) and down_s < asked.time_s + OBEYS_S:
@@ -110,6 +118,17 @@ class NodeDrops:
         if error_m > UNKNOWN_M:
             return None
         return Router(name=name, position=(round(x, 2), round(y, 2)), error_m=round(max(error_m, EXACT_M), 1))
+
+    def _place_by_steps(self, name: str, track: ParticleTrack, walked_m: float) -> Router | None:
+        """The same for a person whose steps have shown their way to the wall, and who may have walked on since."""
+        floor, position = self._requests.world.likely, track.middle
+        error_m = math.hypot(state_radius_m(position, track.places, floor.space), REACH_M) + walked_m
+        spots = list_wall_spots(floor, position, error_m).positions
+        spots = spots[np.asarray(floor.line_of_sight(position, spots))] if len(spots) else spots
+        x, y = spots[np.hypot(*(spots - position).T).argmin()].tolist() if len(spots) else position
+        if error_m > UNKNOWN_M:
+            return None
+        return Router(name=name, position=(round(x, 2), round(y, 2)), error_m=round(error_m, 1))
 
     def consider(self, request: PlanRequest, plan: Plan, tasks: Sequence[RobotTask], now_s: float) -> None:
         """Have a robot drop a router if a new plan, made for a request, needs that robot elsewhere."""

@@ -46,7 +46,7 @@ class LikelyPlace:
 
     def moved_to(self, position: Point, space: Space) -> LikelyPlace:
         """The same around another position, with the radius that it has there."""
-        radius_m = _state_radius_m(position, self.guesses, space)
+        radius_m = state_radius_m(position, self.guesses, space)
         return replace(self, position=position, radius_m=radius_m, path=(*self.path[:-1], position))
 
     @property
@@ -68,12 +68,13 @@ def find_likely_place(
     offset_rad = math.atan2(turn.imag, turn.real) if abs(turn) >= AGREED and not gait.is_regripped else None
     has_heading = offset_rad is not None and bool(gait.headings_rad)
     return LikelyPlace(
-        position=(x, y), radius_m=_state_radius_m((x, y), present.places, space), guesses=present.places, age_s=age_s,
+        position=(x, y), radius_m=state_radius_m((x, y), present.places, space), guesses=present.places, age_s=age_s,
         path=trace_path(gait, settled.places, (x, y), MOST_WALKED, space), offset_rad=offset_rad,
         heading_rad=math.remainder((offset_rad or 0.0) + gait.headings_rad[-1], math.tau) if has_heading else None,
         stride=float(weights @ gait.strides), stepped_s=stepped_s,
     )  # fmt: skip
 
 
-def _state_radius_m(position: Point, guesses: Floats, space: Space) -> float:
+def state_radius_m(position: Point, guesses: Floats, space: Space) -> float:
+    """The radius around a position that holds the person 95 times in 100, given equally likely positions (n, 2)."""
     return math.hypot(WIDER * float(np.quantile(np.hypot(*space.offsets(position, guesses).T), 0.95)), LEAST_M)

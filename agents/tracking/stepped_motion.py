@@ -14,6 +14,7 @@ from typing import Final, NamedTuple
 
 import numpy as np
 import shapely
+from numpy.typing import NDArray
 
 from agents.tracking.track import Gait, ParticleTrack
 from planning.arrays import Floats
@@ -34,8 +35,8 @@ ACROSS_M: Final = 0.1
 SWAYS_M: Final = 0.07
 """Standard deviation of how far a person shifts within a second, without a step."""
 
-FALSE_SHARE: Final = 0.03
-"""The chance that the steps of a moment are false."""
+FALSE_SHARE: Final = 0.025
+"""The chance that the steps of a moment are false, and also that as many were missed."""
 
 TURN_RAD: Final = 0.4
 HEADINGS: Final = 4
@@ -118,17 +119,17 @@ class SteppedMotion:
             gait = _follow_phone(gait, float(np.angle(legs.sum())), walked_m, walked.ahead_rad, chance)
             errors = chance.normal(size=(number, 2)) @ (ALONG_M, 1.0j * ACROSS_M) / math.sqrt(max(walked_m, PIECE_M))
             factors = gait.strides * (1.0 + errors) * np.exp(1j * gait.offsets_rad)
-            factors *= chance.random(number) >= FALSE_SHARE
+            factors *= chance.choice(3, number, p=(FALSE_SHARE, 1.0 - 2.0 * FALSE_SHARE, FALSE_SHARE))
         sways = chance.normal(size=(number, 2)) @ (1.0, 1.0j) * SWAYS_M * math.sqrt(lasts_s) / len(legs)
         for leg in legs:
             moves = leg * factors * np.where(self._space.are_on_steps(places[-1]), TREAD_SHARE, 1.0) + sways
             ends, lost_m = self._slide(places[-1], moves)
             places.append(self._space.settle_all(ends))
-            fit -= lost_m / WALL_M * (leg != 0.0)
+            fit -= lost_m / (WALL_M * gait.strides) * (leg != 0.0)  # else walls would favour short strides
         velocities = legs[-1] * len(legs) / lasts_s * gait.strides * np.exp(1j * gait.offsets_rad)
         return np.stack(places, axis=1), _pairs(velocities), fit, gait
 
-    def _slide(self, starts: Floats, moves: np.typing.NDArray[np.complex128]) -> tuple[Floats, Floats]:
+    def _slide(self, starts: Floats, moves: NDArray[np.complex128]) -> tuple[Floats, Floats]:
         """Where some moves (n,) from positions (n, 2) end, and how far (n,) they count as leading into a wall."""
         ends, lost_m = starts + _pairs(moves), np.zeros(len(starts))
         rows = np.flatnonzero(~np.asarray(self._room.line_of_sight(starts, ends)))
@@ -180,5 +181,5 @@ def _follow_phone(
     )  # fmt: skip
 
 
-def _pairs(numbers: np.typing.NDArray[np.complex128]) -> Floats:
+def _pairs(numbers: NDArray[np.complex128]) -> Floats:
     return np.stack([numbers.real, numbers.imag], axis=-1)

@@ -40,6 +40,9 @@ STEP_M: Final = 0.1
 PLACED_M: Final = 2.5
 """A position with a greater error does not tell on which side of a corner the person is."""
 
+STEPPED_M: Final = 5.0
+"""With steps, so much error is still of use: the forecast weighs both sides of a corner, and knows the heading."""
+
 FRONTIER_M: Final = 1.5
 """Unexplored space that is so near to a person is where their next steps may lead."""
 
@@ -103,6 +106,12 @@ class AdviceRequest:
     def is_placed(self) -> bool:
         """Whether the person's position is known well."""
         return (guess := self.person.best_guess) is not None and guess[1] <= PLACED_M
+
+    @cached_property
+    def is_stepped(self) -> bool:
+        """Whether steps tell the person's position and heading well enough to foresee a corner."""
+        guess, track = self.person.best_guess, self.person.track
+        return track is not None and track.is_stepped and guess is not None and guess[1] <= STEPPED_M
 
     @property
     def position(self) -> Point:

@@ -39,6 +39,9 @@ nearest robot needs so much longer to come than it may."""
 LIKELY_S: Final = 0.4
 """By radio, a shorter expected break is put down to the doubts of model and track."""
 
+STEPPED_S: Final = 1.5
+"""A person whom only steps locate may be ahead of their track by so much walking. They are warned that much sooner."""
+
 ARRIVED_S: Final = 3600.0
 """After so long, every robot is at the end of its path."""
 
@@ -85,8 +88,10 @@ def choose_pace(breaks: BreaksAhead, request: AdviceRequest, before: Counsel, lo
 
 def choose_pace_by_radio(breaks: BreaksAhead, request: AdviceRequest, before: Counsel, margin_db: float) -> ChosenPace:
     """The advice for a person whose last link has this measured margin. They wait only for robots that will help."""
+    margin_s = STEPPED_S if request.is_stepped and not request.person.ranged_by else 0.0
     going, slow = (
-        Stride(pace, (GOES_ON_S if pace <= PACES[before] else SETS_OFF_S) / pace) for pace in (1.0, PACES["slow"])
+        Stride(pace, (margin_s + (GOES_ON_S if pace <= PACES[before] else SETS_OFF_S)) / pace)
+        for pace in (1.0, PACES["slow"])
     )
     going_s, slow_s = breaks.expect_s(request, (going, slow))
     if going_s <= LIKELY_S:

@@ -55,7 +55,7 @@ def ask_for_router(now: AdviceSnapshot) -> str:
     has_failed = now.before is not None and (now.before.source == "failed_link" or now.before.is_at_limit)
     if (margin_db < LOW_DB or has_failed) and not (request and is_placed and _will_robots_help(request)):
         return "the person's link reaches no farther"
-    if request and is_placed and _is_best_spot(now, request):
+    if request and (is_placed or request.is_stepped) and _is_best_spot(now, request):
         return "the person's link will end ahead"
     is_new = now.now_s < now.unasked_s + SHOWN_S
     return "the person has just been asked" if now.before and now.before.put_down and is_new else ""

@@ -168,7 +168,9 @@ def forecast(now: AdviceSnapshot) -> Iterator[Advice]:
     """A person walks at the fastest pace at which no break is foreseen, and waits only for robots that come."""
     if (request := now.request) is None or not now.in_contact:
         return
-    if now.put_down_s > -math.inf and now.margin_db is not None and not request.is_placed:
+    has_only_steps = not now.has_robots and request.person.track is not None and request.person.track.is_stepped
+    is_beyond_routers = (now.put_down_s > -math.inf or has_only_steps) and now.margin_db is not None
+    if is_beyond_routers and not (request.is_placed or request.is_stepped):
         return  # routers range nobody, so beyond them only the measured margin is known
     before = now.before.what if now.before else "go"
     if now.margin_db is None:
