@@ -2,7 +2,8 @@
 
 The errors are set so that legs of 5 m or more err as those of surveyors' walks with a phone in the hand do
 (location-competition/indoor-location-competition-20): their length by 5 to 7 % in the median, their turns by 5 to 12°,
-and their direction by the compass by 6 to 11°. Missed and false steps, and the turns in the hand, are chosen.
+and their direction by the compass by 6 to 11°. The 95th percentiles are 20 to 32 %, 26 to 30°, and 20 to 31°. These
+figures include the errors of the surveyors' marks. Missed and false steps, and the turns in the hand, are chosen.
 """
 
 from __future__ import annotations
@@ -29,12 +30,21 @@ FELT_SHORTENS: Final = 0.25
 
 TREAD_M: Final = 0.29
 
-LENGTH_SHARE: Final = 0.09
-COURSE_RAD: Final = math.radians(6.0)
-COMPASS_RAD: Final = math.radians(11.0)
-ALIKE_M: Final = 9.0
-"""The standard deviations of the errors that stay alike over this distance: of the length, of the direction in which
-the phone points, and of the compass."""
+LENGTH_SHARE: Final = 0.112
+COURSE_RAD: Final = math.radians(12.9)
+COMPASS_RAD: Final = math.radians(4.0)
+ALIKE_M: Final = 5.0
+"""The scales of the errors that stay alike over this distance: of the length, of the direction in which the phone
+points, and of the compass."""
+
+COURSE_TAIL: Final = 1.5
+"""The error of the direction is this power of a normal one: a phone mostly points ahead, and now and then far aside."""
+
+SWINGS_M: Final = 1.5
+"""The hand takes about this distance to follow that error."""
+
+BIAS_RAD: Final = math.radians(3.5)
+"""The standard deviation of the compass's error that lasts for a whole walk."""
 
 WOBBLES_RAD: Final = math.radians(5.0)
 """The standard deviation of the direction from one step to the next."""
@@ -77,10 +87,11 @@ class SimulatedPhone:
         self._space, self._step_m = space, chance.uniform(*STEPS_M)
         anywhere_rad = chance.uniform(-math.pi, math.pi)
         self._east_rad = anywhere_rad if north_rad is None else north_rad - 0.5 * math.pi
+        self._east_rad += chance.gauss(0.0, BIAS_RAD)
         self._gain, self._drift_rad_s = chance.gauss(1.0, GAIN_SHARE), chance.gauss(0.0, DRIFT_RAD_S)
         self._errors = [chance.gauss(0.0, 1.0) for _ in range(3)]
         """Of the length, the direction and the compass, in standard deviations."""
-        self._course_rad = self._held_rad = self._steel_rad = 0.0
+        self._course_rad = self._held_rad = self._aside_rad = self._steel_rad = 0.0
         """Where the person faces, and how the phone is turned against that. Neither is wrapped."""
         self._zero_rad, self._is_regripped = chance.uniform(-math.pi, math.pi), False
         self._last: tuple[Point, float] | None = None
@@ -124,13 +135,15 @@ class SimulatedPhone:
     def _wander(self, step_m: float) -> None:
         chance, kept = self._chance, math.exp(-step_m / ALIKE_M)
         self._errors = [kept * one + chance.gauss(0.0, math.sqrt(1.0 - kept**2)) for one in self._errors]
+        aside_rad = COURSE_RAD * math.copysign(abs(self._errors[1]) ** COURSE_TAIL, self._errors[1])
+        self._aside_rad = aside_rad + (self._aside_rad - aside_rad) * math.exp(-step_m / SWINGS_M)
         self._steel_rad *= math.exp(-step_m / PASSED_M)
         if chance.random() < step_m / STEEL_M:
             self._steel_rad += chance.gauss(0.0, STEEL_RAD)
 
     def _count(self, time_s: float, felt_m: float) -> None:
-        length, course, compass = self._errors
-        points_rad = self._course_rad + self._held_rad + COURSE_RAD * course + self._chance.gauss(0.0, WOBBLES_RAD)
+        length, _, compass = self._errors
+        points_rad = self._course_rad + self._held_rad + self._aside_rad + self._chance.gauss(0.0, WOBBLES_RAD)
         step = Step(
             time_s, felt_m * math.exp(LENGTH_SHARE * length),
             self._zero_rad + self._gain * points_rad + self._drift_rad_s * time_s,
