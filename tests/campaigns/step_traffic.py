@@ -2,9 +2,9 @@
 
     python -m tests.campaigns.step_traffic [--duration 120]
 
-A person who heeds no advice tours a floor with three placed routers, so the walk is the same in each mission. One
-mission has no steps. In the next, the team gets the steps, but leaves the path out of its estimates. The last is
-complete. The traffic is that of the verdict's line *Channel*: all frames on all hops, compressed, with their heads.
+A person tours a floor with three placed routers. No advice is sent, so the walk is the same in each mission. One
+mission has no steps. In the next, the team publishes a track, but the message ``steps`` is withheld. The last has both.
+The traffic is that of the verdict's line *Channel*: all frames on all hops, compressed, with their heads.
 """
 
 from __future__ import annotations
@@ -14,39 +14,48 @@ from unittest import mock
 
 from msgspec import structs
 
+from agents.peer.shell import PeerShell
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report_channel import ChannelFigures, measure_channel
 from launcher.simulate.virtual_team.simulation import simulate
+from protocol.messages import Advice, Steps
 from tests.figures.table import Table, conclude, judged
 from tests.yardstick.rows import list_tours
 
-TITLES = ("mission", "frames a second", "kbit/s", "more than without steps, kbit/s", "airtime, %")
+TITLES = ("mission", "frames a second", "kbit/s", "airtime, %")
 
 AIM_BIT_S = 2000.0
 
 
-def measure_walk(duration_s: float, *, has_steps: bool) -> ChannelFigures:
+def measure_walk(duration_s: float, *withheld: type, has_steps: bool) -> ChannelFigures:
+    """The traffic of a mission in which no advice, and no message of the given types, is sent."""
     tour = list_tours(["steps-alone"], drops_steps=not has_steps)[0]
     scenario, ground = tour.read()
     scenario = structs.replace(scenario, agent=structs.replace(scenario.agent, heeds=False), duration_s=duration_s)
     ready = prepare(tour.file, lambda _: None, (scenario, ground))
-    return measure_channel(simulate(ready.mission, ready.environment, casting=ready.casting))
+    publish = PeerShell._publish
+
+    def publish_others(shell, body, *arguments, **options):
+        if not isinstance(body, (Advice, *withheld)):
+            publish(shell, body, *arguments, **options)
+
+    with mock.patch.object(PeerShell, "_publish", publish_others):
+        return measure_channel(simulate(ready.mission, ready.environment, casting=ready.casting))
 
 
 def measure_traffic(duration_s: float) -> Table:
     plain, whole = (measure_walk(duration_s, has_steps=has_steps) for has_steps in (False, True))
-    with mock.patch("agents.tracking.likely_place.trace_path", return_value=()):
-        pathless = measure_walk(duration_s, has_steps=True)
-    missions = {"without steps": plain, "with steps, and a track without its path": pathless, "with steps": whole}
+    silent = measure_walk(duration_s, Steps, has_steps=True)
+    missions = {"without steps": plain, "with a track, but no message `steps`": silent, "with both": whole}
     rows = [
-        (
-            name, f"{one.frames_per_s:.1f}", f"{1e-3 * one.bit_s:.1f}", f"{1e-3 * (one.bit_s - plain.bit_s):.1f}",
-            f"{100.0 * one.load:.2f}",
-        )
+        (name, f"{one.frames_per_s:.1f}", f"{1e-3 * one.bit_s:.1f}", f"{100.0 * one.load:.2f}")
         for name, one in missions.items()
-    ]  # fmt: skip
-    aim = judged(f"At most {AIM_BIT_S:.0f} bit/s more", met=whole.bit_s - plain.bit_s <= AIM_BIT_S) + "."
-    return Table(TITLES, rows, [f"Each mission lasts {duration_s:g} s."], aims=[aim])
+    ]
+    added_bit_s = whole.bit_s - silent.bit_s
+    notes = [f"Each mission lasts {duration_s:g} s. The message `steps` adds {1e-3 * added_bit_s:.1f} kbit/s."]
+    return Table(
+        TITLES, rows, notes, aims=[judged(f"At most {AIM_BIT_S:.0f} bit/s", met=added_bit_s <= AIM_BIT_S) + "."]
+    )
 
 
 def main() -> int:
