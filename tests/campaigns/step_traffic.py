@@ -2,8 +2,8 @@
 
     python -m tests.campaigns.step_traffic [--duration 120]
 
-A person tours a floor with three placed routers. No advice is sent, so the walk is the same in each mission. One
-mission has no steps. In the next, the team publishes a track, but the message ``steps`` is withheld. The last has both.
+A person tours a floor with three placed routers. No advice is sent, so the walk is the same with and without steps.
+The difference is the cost of the message ``steps``, and of the field ``track`` in the estimates.
 The traffic is that of the verdict's line *Channel*: all frames on all hops, compressed, with their heads.
 """
 
@@ -18,7 +18,7 @@ from agents.peer.shell import PeerShell
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report_channel import ChannelFigures, measure_channel
 from launcher.simulate.virtual_team.simulation import simulate
-from protocol.messages import Advice, Steps
+from protocol.messages import Advice
 from tests.figures.table import Table, conclude, judged
 from tests.yardstick.rows import list_tours
 
@@ -27,8 +27,8 @@ TITLES = ("mission", "frames a second", "kbit/s", "airtime, %")
 AIM_BIT_S = 2000.0
 
 
-def measure_walk(duration_s: float, *withheld: type, has_steps: bool) -> ChannelFigures:
-    """The traffic of a mission in which no advice, and no message of the given types, is sent."""
+def measure_walk(duration_s: float, *, has_steps: bool) -> ChannelFigures:
+    """The traffic of a mission in which no advice is sent."""
     tour = list_tours(["steps-alone"], drops_steps=not has_steps)[0]
     scenario, ground = tour.read()
     scenario = structs.replace(scenario, agent=structs.replace(scenario.agent, heeds=False), duration_s=duration_s)
@@ -36,7 +36,7 @@ def measure_walk(duration_s: float, *withheld: type, has_steps: bool) -> Channel
     publish = PeerShell._publish
 
     def publish_others(shell, body, *arguments, **options):
-        if not isinstance(body, (Advice, *withheld)):
+        if not isinstance(body, Advice):
             publish(shell, body, *arguments, **options)
 
     with mock.patch.object(PeerShell, "_publish", publish_others):
@@ -45,14 +45,13 @@ def measure_walk(duration_s: float, *withheld: type, has_steps: bool) -> Channel
 
 def measure_traffic(duration_s: float) -> Table:
     plain, whole = (measure_walk(duration_s, has_steps=has_steps) for has_steps in (False, True))
-    silent = measure_walk(duration_s, Steps, has_steps=True)
-    missions = {"without steps": plain, "with a track, but no message `steps`": silent, "with both": whole}
+    missions = {"without steps": plain, "with steps": whole}
     rows = [
         (name, f"{one.frames_per_s:.1f}", f"{1e-3 * one.bit_s:.1f}", f"{100.0 * one.load:.2f}")
         for name, one in missions.items()
     ]
-    added_bit_s = whole.bit_s - silent.bit_s
-    notes = [f"Each mission lasts {duration_s:g} s. The message `steps` adds {1e-3 * added_bit_s:.1f} kbit/s."]
+    added_bit_s = whole.bit_s - plain.bit_s
+    notes = [f"Each mission lasts {duration_s:g} s. The steps and the track add {1e-3 * added_bit_s:.1f} kbit/s."]
     return Table(
         TITLES, rows, notes, aims=[judged(f"At most {AIM_BIT_S:.0f} bit/s", met=added_bit_s <= AIM_BIT_S) + "."]
     )
