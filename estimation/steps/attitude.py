@@ -11,9 +11,9 @@ swing that is not flat, by the solid angle that the swing encloses.
 from __future__ import annotations
 
 import math
-from typing import Final
+from typing import Final, TypeAlias
 
-from estimation.steps.step import Vector
+Vector: TypeAlias = tuple[float, float, float]
 
 UP_S: Final = 1.5
 """Time constant with which the accelerometer corrects the vertical."""

@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-from typing import Final, NamedTuple, TypeAlias
+from typing import Final, NamedTuple
 
 GAP_S: Final = 0.5
 """A shorter gap in the readings hides no more than one step."""
-
-Vector: TypeAlias = tuple[float, float, float]
 
 
 class MotionReading(NamedTuple):
@@ -15,9 +13,9 @@ class MotionReading(NamedTuple):
 
     time_s: float
     """By any clock that does not jump."""
-    force_m_s2: Vector
+    force_m_s2: tuple[float, float, float]
     """What the accelerometer reads, with gravity: 9.81 along the axis that points up while the sensor rests."""
-    turning_rad_s: Vector
+    turning_rad_s: tuple[float, float, float]
     """What the gyroscope reads: counter-clockwise about each axis."""
     compass_deg: float | None = None
     """The bearing of the y axis, which is a phone's top, clockwise from north; None without a compass."""
