@@ -49,6 +49,7 @@ from protocol.messages import (
     ProbeReply,
     RangeReply,
     ReliefReport,
+    Steps,
     TagRanges,
     Topology,
     VoteRequest,
@@ -263,7 +264,7 @@ def _speaker(body: MessageBody) -> str:
     match body:
         case Goal() | OperatorOrder():
             return "ada"
-        case Intent() | GoalReply() | RangeReply() | TagRanges() | ProbeReply():
+        case Intent() | GoalReply() | RangeReply() | TagRanges() | ProbeReply() | Steps():
             return "agent"
         case DeploymentOrder() | Advice() | ReliefReport() | CoverageReport() | ContactProbe():
             return "base"
@@ -280,7 +281,11 @@ def _schema(struct: type[msgspec.Struct]) -> str:
         part = _definitions()[name].value
         meanings = {field: meaning for field, _, meaning in _fields(part)}
         hints = get_type_hints(part, include_extras=True)
-        for field, content in definition["properties"].items():
+        if part.__struct_config__.array_like:
+            contents = dict(zip(part.__struct_fields__, definition["prefixItems"], strict=True))
+        else:
+            contents = definition["properties"]
+        for field, content in contents.items():
             _allow_layers(content, hints.get(field), Layer | str if name in ("OperatorOrder", "Goal") else Layer)
             if meanings.get(field):
                 content["description"] = meanings[field]

@@ -338,7 +338,8 @@ EXAMPLES: Final[tuple[AnyBody, ...]] = (
             stride=1.04,
             stepped_s=51.4,
         ),
-        text="Office 3 (80 %), or Corridor. Within 0.5 m of (9.1, 3.4). Last range 0.1 s ago.",
+        text="Office 3 (90 %). Within 0.8 m of (9.2, 3.4), 95 times in 100. Guaranteed: in Office 3 or Corridor, "
+        "within 0.5 m of (9.1, 3.4). Last range 0.1 s ago.",
     ),
     ChainReport(
         epoch=3,
