@@ -114,8 +114,9 @@ def test_the_track_follows_the_person_upstairs(tmp_path, barometer):
 
 @pytest.mark.long
 def test_a_robot_that_takes_the_lead_goes_on_with_the_track(tmp_path):
-    _, metrics, told = run(tmp_path, ROBOTS)
+    trace, metrics, told = run(tmp_path, ROBOTS)
     assert not metrics.failures
+    assert "the person was probably in North corridor" in trace.chains[-1][1].text
     later = [(one.track, truth) for time_s, one, truth in told if time_s > 6.5]
     assert len(later) > 8
     assert np.mean([math.dist(track.position, truth) < track.radius_m for track, truth in later]) >= 0.9

@@ -33,7 +33,18 @@ from agents.wording import (
 from planning.environment.named_rooms import Room
 from protocol.election.roster import Roster
 from protocol.keys import AGENT
-from protocol.messages import DeploymentOrder, Gap, Instruction, MapArea, NearestRadio, Plan, Point, SensorFault, State
+from protocol.messages import (
+    DeploymentOrder,
+    Gap,
+    Instruction,
+    MapArea,
+    NearestRadio,
+    Plan,
+    Point,
+    SensorFault,
+    State,
+    TrackReport,
+)
 from protocol.relaying.reception import HOLDS_S
 
 UNPROVEN_S: Final = 2.0
@@ -88,7 +99,7 @@ def chain_concerns(
         rooms: the named rooms of the map.
         standing: the operators' instructions.
         gap: the gap that cuts the person off, if this peer plans for one.
-        likely: where a person with steps probably was when they were last in contact.
+        likely: where a person with steps probably was when they were last heard.
     """
     concerns = []
     if chain.dead:
@@ -154,6 +165,15 @@ def unlocated_concerns(chain: ChainWatch, agent: str, nearest: NearestRadio | No
     text = f"the chain is {text}; {agent} was last heard by {describe_nearest(nearest)}"
     remedy = f"reach {agent} by other means unless they walk back into contact"
     return [Concern("chain_broken", text, remedy, patience_s=UNPROVEN_S - HOLDS_S)]
+
+
+def track_concerns(agent: str, track: TrackReport | None) -> list[Concern]:
+    """That the team has lost the track of a person with steps."""
+    if track is None or not track.is_lost:
+        return []
+    command = "sightline order locate X,Y" if agent == PERSON else f"sightline order locate {agent} X,Y"
+    remedy = f"ask {agent} where they are, and click there on the console's map, or run `{command}`"
+    return [Concern("track_lost", f"the team has lost the track of {agent}", remedy)]
 
 
 def _nearness(place: Point, person: Point, rooms: Sequence[Room]) -> tuple[float, float]:

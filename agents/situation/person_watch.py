@@ -19,6 +19,7 @@ from agents.situation.concerns import (
     chain_concerns,
     limit_concerns,
     priority_concerns,
+    track_concerns,
     unlocated_concerns,
     way_concerns,
 )
@@ -26,7 +27,7 @@ from agents.situation.estimate_report import report_region, report_track, shorte
 from agents.situation.likely_disc import LikelyDisc, likely_around
 from agents.situation.nearest_radio import choose_nearest
 from agents.situation.situation_words import describe_chain
-from agents.situation.whereabouts import reach_m, tell_where
+from agents.situation.whereabouts import OLD_S, reach_m, tell_where
 from agents.team.link_watch import LinkWatch
 from agents.team.probes import Probes
 from agents.team.team_links import LinkFinding, TeamLinks
@@ -44,7 +45,7 @@ from protocol.messages import (
     TrackReport,
 )
 
-OF_THE_PERSON: Final = frozenset({"chain_broken", "agent_unheard", "out_of_reach", "at_limit"})
+OF_THE_PERSON: Final = frozenset({"chain_broken", "agent_unheard", "out_of_reach", "at_limit", "track_lost"})
 """Causes of which each person of a crew can have an alarm."""
 
 
@@ -77,7 +78,7 @@ class PersonWatch:
         self._track: TrackReport | None = None
         """Where a person with steps probably was when they were last located."""
         self._last_track: tuple[float, TrackReport] | None = None
-        """The last track of a person in contact, with its time; None if it was lost."""
+        """The last track of a person whose steps arrived or who was in contact, with its time; None if it was lost."""
         self._probes, self._peers, self._routers = probes, team.peers, team.routers
         self.name, self._in_view, self._team_links = person.name, in_view, team_links
         self._base, self._voters = team.base, team.voters.voters
@@ -136,7 +137,7 @@ class PersonWatch:
     def locate(self, now_s: float) -> AgentRegion | None:
         """Where the person may be now. That is dear; it also notes where they were last."""
         self._track = None if (place := self._likely_place(now_s)) is None else report_track(place, self._rooms)
-        if self.chain.holds:
+        if self.chain.holds or (self._track is not None and self._track.age_s < OLD_S):
             self._last_track = None if self._track is None or self._track.is_lost else (now_s, self._track)
         region, heard_s = self._in_view.region(now_s), self._in_view.heard_s
         if region is not None and heard_s > self._heard_s:
@@ -219,7 +220,7 @@ class PersonWatch:
             )  # fmt: skip
         else:
             found = unlocated_concerns(self.chain, self._called, self._nearest, text)
-        found += [*scarce, *self._in_view.concerns(now_s)]
+        found += [*scarce, *self._in_view.concerns(now_s), *track_concerns(self._called, self._track)]
         if not scarce:
             found += limit_concerns(self._called, now_s - at_limit_s, instructions, has_robots=self._has_robots)
         if self._called != PERSON:
@@ -236,7 +237,7 @@ class PersonWatch:
         return None if self._last is None else replace(self._last, age_s=max(0.0, now_s - self._in_view.heard_s))
 
     def _last_likely(self, now_s: float) -> LikelyDisc | None:
-        """Where a person with steps probably was when they were last in contact. Its ``later_s`` is the time since."""
+        """Where a person with steps probably was when they were last heard. Its ``later_s`` is the time since."""
         if self._last_track is None:
             return None
         time_s, track = self._last_track
