@@ -76,8 +76,8 @@ MAY_USE = {
     " agents/scene agents/steering agents/team agents/tracking estimation/measurements planning/environment"
     " planning/links planning/mapping planning/paths planning/world protocol/election protocol/messages"
     " protocol/orders",
-    "agents/orders": "agents agents/mapping agents/team planning/environment protocol/election protocol/messages"
-    " protocol/orders",
+    "agents/orders": "agents agents/mapping agents/team agents/tracking planning/environment protocol/election"
+    " protocol/messages protocol/orders",
     "agents/team": "agents agents/sensing planning/certificate planning/environment planning/links"
     " planning/paths planning/radio planning/scheduling protocol protocol/buses protocol/carrying"
     " protocol/election protocol/messages protocol/orders protocol/tree",

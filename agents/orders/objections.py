@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Final
 
 import shapely
 
 from agents.briefing import PlanningChoices, Team
+from agents.tracking.step_log import KEPT_S
+from agents.wording import PERSON
 from planning.environment import Environment
 from protocol.messages import Instruction, OperatorOrder, Point, UnreadableOrder
 from protocol.orders.ledger import KEPT_AREAS, Ledger
@@ -19,6 +21,8 @@ LONGEST_M: Final = 200.0
 
 MOST_AREA_ORDERS: Final = {"close": KEPT_AREAS // 4, "open": KEPT_AREAS // 2}
 """These orders are refused once a run has had so many of both. The rest of the ledger is room for parts that meet."""
+
+NO_CREW: Final = "this mission has one person, and no crew: give an order that names no person"
 
 
 def object_to_form(order: OperatorOrder, team: Team, planning: PlanningChoices) -> str:
@@ -32,6 +36,8 @@ def object_to_form(order: OperatorOrder, team: Team, planning: PlanningChoices) 
         if steers:
             return _object_to_shape(order)
         return "robots that drive in stages keep to the map as drawn: change its file, or remove planning.motion"
+    if order.what == "locate":
+        return _object_to_locating(order, team)
     if order.robot is not None and order.robot not in team.robots:
         return f"{order.robot} is not a robot of this team: choose one of {', '.join(sorted(team.robots))}"
     if objection := _object_to_person(order, team):
@@ -61,6 +67,9 @@ def object_at_present(
     """
     if order.what == "free" and order.robot in positions:
         return f"{order.robot} still reports its position: take it off the floor and switch it off first"
+    if order.what == "locate" and order.place is not None:
+        is_on_floor = bool(possible.contains([order.place])[0])
+        return "" if is_on_floor else "that position is inside a wall or off the map: give one on the floor"
     if order.place is not None:
         return _object_to_place(order.place, order.robot, ledger.instructions, 2.0 * team.envelope.clear_radius_m)
     if order.area is None:
@@ -73,6 +82,35 @@ def object_at_present(
     inside = [name for name, place in positions.items() if shape.dwithin(shapely.Point(place), team.envelope.radius_m)]
     if order.what == "close" and inside:
         return f"the area holds {', '.join(inside)}: close another area, or send the robots out of it first"
+    return ""
+
+
+def object_to_age(age_s: float) -> str:
+    """Why a ``locate`` is of no use that was given so long ago by its operator's clock."""
+    if age_s < KEPT_S:
+        return ""
+    return f"the position is {age_s:.0f} s old by its operator's clock: set that clock, and give the order again"
+
+
+def _object_to_locating(order: OperatorOrder, team: Team) -> str:
+    if order.place is None or order.robot is not None or order.area is not None:
+        return "the order 'locate' needs a position, and takes neither a robot nor an area"
+    if objection := _object_to_name(order, team.named_persons):
+        return objection
+    person, called = team.persons[order.agent or team.first_person.name], order.agent or PERSON
+    if person.announces:
+        return f"{called} announces their own position, and has no track: correct the position on their device"
+    if not person.has_steps:
+        return f"{called} is not tracked by steps: set `steps = true` for them in the scenario, and begin a new run"
+    return ""
+
+
+def _object_to_name(order: OperatorOrder, crew: Sequence[str]) -> str:
+    """Why an order that is about a person names nobody of this mission."""
+    if not crew:
+        return "" if order.agent is None else NO_CREW
+    if order.agent not in crew:
+        return f"the order '{order.what}' needs a person of this crew: name one of {', '.join(crew)}"
     return ""
 
 
@@ -90,12 +128,10 @@ def _object_to_person(order: OperatorOrder, team: Team) -> str:
     is_personal, crew = order.what in ("prefer", "mayday"), team.named_persons
     if order.agent is None and not is_personal:
         return ""
-    if not crew:
-        return "this mission has one person, and no crew: give an order that names no person"
-    if order.agent not in crew:
-        return f"the order '{order.what}' needs a person of this crew: name one of {', '.join(crew)}"
+    if objection := _object_to_name(order, crew) if crew else NO_CREW:
+        return objection
     if order.robot is not None or not (is_personal or order.what in ("leave", "meet", "go_on")):
-        return "an order for a person is prefer, leave, meet or go_on, and names no robot"
+        return "an order for a person is prefer, leave, meet, locate or go_on, and names no robot"
     return ""
 
 

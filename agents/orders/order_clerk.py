@@ -20,7 +20,7 @@ from agents.briefing import Briefing
 from agents.mapping.closed_areas import is_blocked, object_to_closing, reopened_by
 from agents.mapping.team_map import TeamMap
 from agents.orders.dropped_orders import DroppedOrders
-from agents.orders.objections import object_at_present, object_to_form
+from agents.orders.objections import object_at_present, object_to_age, object_to_form
 from agents.records import OrderReceived
 from agents.role import Compute, Effect, Event, Heard, JobDone, Publish, Record
 from agents.team.allegiance import Allegiance
@@ -159,6 +159,8 @@ class OrderClerk:
         given = self._notary.date(order, heard.envelope.sent_at_s, proof, now_s)
         if isinstance(given, str):
             request.refusal = given
+        elif order.what == "locate":
+            request.refusal = self._locate(request, given, proof)
         elif order.place is not None:
             self._looking = request, given, proof
             yield Compute(LOOKING, tables.planner.object_to, (order.place, order.robot))
@@ -177,6 +179,13 @@ class OrderClerk:
         return object_to_form(order, team, self._planning) or object_at_present(
             order, team, self._book.ledger, positions, possible
         )
+
+    def _locate(self, request: _Request, given_ms: int, proof: OrderProof | None) -> str:
+        """As :meth:`_take` for ``locate``, whose time says when the person was at the position."""
+        arrived_s = self._notary.began_s + request.first_s
+        if not self._notary.has_keys and request.order.given_s is None:  # its envelope may have any time
+            given_ms = round(1e3 * arrived_s)
+        return object_to_age(arrived_s - given_ms / 1e3) or self._take(request, given_ms, proof)
 
     def _take(self, request: _Request, given_ms: int, proof: OrderProof | None) -> str:
         """Enter an order in the ledger. Return why that is impossible, or nothing."""

@@ -27,6 +27,7 @@ from agents.mapping.team_map import TeamMap
 from agents.mind import Part
 from agents.orders.ledger_keeper import LedgerKeeper
 from agents.orders.order_clerk import OrderClerk
+from agents.orders.person_locator import PersonLocator
 from agents.peer.person_senses import PersonSenses
 from agents.peer.planners import planner_for
 from agents.peer.robot_assembly import build_steered_robot
@@ -398,9 +399,15 @@ class VoterBuilder:
     def taking_orders(self, notary: Notary) -> list[Part]:
         """The components that take the operators' orders and pass them on, whoever leads."""
         briefing, allegiance, team_map = self.briefing, self.allegiance, self.team_map
+        tracks = {
+            name if one.person.is_named else None: one.tracker.steps
+            for name, one in self.senses.items()
+            if isinstance(one.tracker, RangedTracker) and one.tracker.steps is not None
+        }
         return [
             LedgerKeeper(briefing, allegiance, self.orders.book, notary, team_map.has_closed_areas),
             OrderClerk(briefing, allegiance, self.orders, notary, team_map, self.position_of),
+            *([PersonLocator(self.orders.book, tracks, notary.began_s)] if tracks else []),
         ]
 
     def _choosing_radios(self) -> list[Part]:

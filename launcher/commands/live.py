@@ -76,8 +76,8 @@ def run(
 
 def order(
     what: Annotated[
-        Literal["hold", "go_on", "go", "leave", "free", "prefer", "meet", "close", "open"],
-        typer.Argument(metavar="ORDER", help="hold, go_on, go, leave, free, prefer, meet, close or open."),
+        Literal["hold", "go_on", "go", "leave", "free", "prefer", "meet", "locate", "close", "open"],
+        typer.Argument(metavar="ORDER", help="hold, go_on, go, leave, free, prefer, meet, locate, close or open."),
     ],
     words: Annotated[
         list[str] | None,
@@ -86,6 +86,7 @@ def order(
             help="hold and go_on take a robot, or none for all. leave takes a robot, go a robot and a position, meet a "
             "position. close and open take two opposite corners of a rectangle, or the corners of a polygon. Metres. "
             "free takes a silent robot that you have taken off the floor, so that others may drive where it was. "
+            "locate takes the position at which a person with steps is now, in a crew after their name. "
             "The name of a room can stand for a position or an area. In a building, write X,Y,STOREY or ROOM,STOREY. "
             "In a crew, prefer and leave take a person, and go_on with that person takes both back.",
         ),
@@ -105,7 +106,9 @@ def order(
 
     with plainly():
         floor = cache(lambda: floor_of(RunFolder.find(run)))
-        instruction, area, room = read_room_order(what, words or (), floor)
+        instruction, area, room = read_room_order(
+            what, words or (), floor, lambda: RunFolder.find(run).read_mission().person_traits
+        )
         building = floor().building if floor.cache_info().currsize else None  # plain coordinates need no map
         folder = RunFolder.find(run)
         mission = folder.read_mission()

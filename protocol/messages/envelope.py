@@ -231,7 +231,7 @@ def decode_order(payload: bytes, layers: Sequence[str] | None = None) -> Envelop
             asked = msgspec.json.decode(payload, type=_AskingEnvelope)
         except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
             raise problem from None
-        orders = "hold, go, leave, free, meet, prefer, go_on, close or open"
+        orders = "hold, go, leave, free, meet, prefer, locate, go_on, close or open"
         fault = f"{problem}; an order is {orders}, with 'robot', 'agent', 'place' and 'area' where needed"
         fault = str(problem) if isinstance(problem.__cause__, NoLayer) else fault
         fault = find_unknown_fields(payload, Envelope.__struct_fields__).fault or fault

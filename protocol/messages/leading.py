@@ -78,9 +78,9 @@ class VoteRequest(MessageBody, frozen=True, kw_only=True, tag="vote_request"):
 
 
 class Instruction(msgspec.Struct, frozen=True, kw_only=True):
-    """An operator's order. It stays in force until it is taken back."""
+    """An operator's order. It stays in force until it is taken back, except for ``locate``, which acts once."""
 
-    what: Literal["hold", "go", "leave", "meet", "go_on", "close", "open", "prefer", "mayday", "free"]
+    what: Literal["hold", "go", "leave", "meet", "go_on", "close", "open", "prefer", "mayday", "free", "locate"]
     """The kind of order. ``hold``: the robot or the team stops, and stays where it is. ``go``: the robot drives to
     ``place`` and stays there. ``leave``: the robot leaves the team, for example for repair; it stops, and the team
     plans without it and raises no alarm about it. ``meet``: the team builds its chain to ``place`` and waits there for
@@ -92,13 +92,14 @@ class Instruction(msgspec.Struct, frozen=True, kw_only=True):
     gives this order by itself when the person calls for help. ``leave``: the person has left, and the team neither
     follows nor searches. ``go_on``: take back ``prefer``, ``mayday`` and ``leave``. Lastly, ``free`` reports that an
     unreachable robot has been carried away, so that others may drive in the area that was reserved for it. ``free``
-    turns into ``leave`` when a message from the robot arrives again."""
+    turns into ``leave`` when a message from the robot arrives again. ``locate`` says that a person with ``steps`` is at
+    ``place`` at the time of the order, and their track begins anew there. In a crew, ``agent`` names the person."""
     robot: Name | None = None
     """The robot that the order is for; null: the whole team."""
     place: Point | None = None
-    """The goal position, for ``go`` and ``meet``."""
+    """The goal position, for ``go`` and ``meet``; the person's position, for ``locate``."""
     agent: Name | None = None
-    """The person that the order is for; null: it is for robots."""
+    """The person that the order is for; null: it is for robots, or the mission has no crew."""
 
 
 class Instructed(msgspec.Struct, frozen=True, kw_only=True):

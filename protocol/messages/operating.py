@@ -138,7 +138,8 @@ class LedgerEntry(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
 
     order: OperatorOrder
     subject: Annotated[str, msgspec.Meta(max_length=48)]
-    """``hold``, ``meet``, ``areas``, ``robot/<name>``, or a kind of order and a person, as in ``prefer/<name>``."""
+    """``hold``, ``meet``, ``locate``, ``areas``, ``robot/<name>``, or a kind of order and a person, as in
+    ``prefer/<name>``."""
     given_ms: Count
     """When the order was given, in milliseconds since 1970. It can end only earlier orders."""
     ends: OrderIds = ()

@@ -117,12 +117,22 @@ class Ledger:
 
     @cached_property
     def standing(self) -> tuple[Standing, ...]:
-        """What stands, the oldest first, without the closed areas."""
-        live = {subject: found for subject in self._subjects if subject != AREAS and (found := self.live(subject))}
-        chosen = [max(found, key=lambda one: (stops_robots(one.order), _key(one))) for found in live.values()]
+        """What stands, the oldest first, without the closed areas and the :attr:`locations`."""
+        chosen = [one for one in self._chosen if one.order.what != "locate"]
         calling = {one.order.agent for one in chosen if one.order.what == "mayday"}
         chosen = [one for one in chosen if not (one.order.what == "leave" and one.order.agent in calling)]
         return tuple(Standing(_instruction(entry), entry) for entry in sorted(chosen, key=_key))
+
+    @cached_property
+    def locations(self) -> tuple[LedgerEntry, ...]:
+        """The latest ``locate`` for each person."""
+        return tuple(one for one in self._chosen if one.order.what == "locate")
+
+    @cached_property
+    def _chosen(self) -> list[LedgerEntry]:
+        """The entry that counts for each subject but the areas."""
+        live = [found for subject in self._subjects if subject != AREAS and (found := self.live(subject))]
+        return [max(found, key=lambda one: (stops_robots(one.order), _key(one))) for found in live]
 
     @cached_property
     def instructions(self) -> tuple[Instruction, ...]:

@@ -24,6 +24,7 @@ _TAKES: Final = {
     "prefer": ((1,), (0,), "one person", "anna"),
     "go": ((1,), (1,), "one robot and one position", "robot3 12.5,4"),
     "meet": ((0,), (1,), "one position", "12.5,4"),
+    "locate": ((0, 1), (1,), "one position, and in a crew the person's name before it", "12.5,4"),
     "close": _AREA,
     "open": _AREA,
 }
@@ -67,7 +68,7 @@ def read_order(what: str, words: Sequence[str]) -> tuple[Instruction, tuple[Poin
         return msgspec.convert(fields, Instruction), tuple(points) if len(points) > 1 else None
     except msgspec.ValidationError:
         raise ScenarioFault(
-            f"{what}: '{robots[0]}' is not the name of a {'person' if what == 'prefer' else 'robot'}"
+            f"{what}: '{robots[0]}' is not the name of a {'person' if what in ('prefer', 'locate') else 'robot'}"
         ) from None
 
 
@@ -78,6 +79,8 @@ def addressed(order: Instruction, mission: Mission) -> Instruction:
         ScenarioFault: the order is for robots and names a person, or the other way round.
     """
     crew = named_persons(mission.person_traits)
+    if order.what == "locate":
+        return Instruction(what="locate", place=order.place, agent=_person_to_locate(mission, order.robot))
     if order.robot in crew:
         if order.what not in _PERSONS_EFFECTS:
             raise ScenarioFault(f"{order.what} is for robots, and {order.robot} is a person; name a robot")
@@ -87,6 +90,19 @@ def addressed(order: Instruction, mission: Mission) -> Instruction:
             raise ScenarioFault(f"prefer is for a crew, and team '{mission.team}' follows one person; leave it out")
         raise ScenarioFault(_no_person(mission, str(order.robot)))
     return order
+
+
+def _person_to_locate(mission: Mission, name: str | None) -> str | None:
+    """The name by which the order ``locate`` calls a person; None without a crew. Raises ScenarioFault."""
+    persons = [*mission.person_traits]
+    if name is not None and name not in persons:
+        raise ScenarioFault(_no_person(mission, name))
+    if name is None and len(persons) > 1:
+        raise ScenarioFault(
+            f"locate needs one of {', '.join(persons)}, as in `sightline order locate {persons[0]} 12.5,4`"
+        )
+    name = name or persons[0]
+    return name if is_named(name) else None
 
 
 def why_no_goal(mission: Mission, agent: str | None) -> str:
@@ -120,6 +136,8 @@ def _no_person(mission: Mission, name: str) -> str:
 
 def describe_order(order: Instruction, room: str = "", building: Building | None = None) -> str:
     """What an order that was accepted leads to; ``room`` names its position or area, if the operator did."""
+    if order.what == "locate" and order.place is not None:
+        return f"the team tracks {order.agent or 'the person'} from {describe_place(order.place, room, building)}"
     if order.agent is not None:
         return _PERSONS_EFFECTS.get(order.what, "the team keeps {} first").format(order.agent)
     who = order.robot or "the team"

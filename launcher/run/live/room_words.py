@@ -5,7 +5,7 @@ from __future__ import annotations
 import difflib
 import re
 import unicodedata
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from typing import TYPE_CHECKING, Final
 
 import shapely
@@ -32,7 +32,7 @@ _ON_STOREY: Final = re.compile(r"( *[-+.\d][-+.\de ]*, *[-+.\d][-+.\de ]*),([^,]
 
 
 def read_room_order(
-    what: str, words: Sequence[str], floor: Callable[[], Environment]
+    what: str, words: Sequence[str], floor: Callable[[], Environment], persons: Callable[[], Collection[str]] = tuple
 ) -> tuple[Instruction, tuple[Point, ...] | None, str]:
     """As :func:`~launcher.run.live.order_words.read_order`, with the name of the room that the words give, or "".
 
@@ -40,6 +40,7 @@ def read_room_order(
         what: the kind of order.
         words: what follows it. The name of a room may be several words.
         floor: loads the map; it is called only if the words may name a room or a storey.
+        persons: returns the names of the persons, one of which may stand before the room of a ``locate``.
 
     Raises:
         ScenarioFault: the words do not fit the order, or name no single room or storey.
@@ -48,14 +49,15 @@ def read_room_order(
         placed = _read_on_storey([word for word in words if "," in word], what, floor())
         names = [word for word in words if "," not in word]
         return *read_order(what, [*names, *(f"{x!r},{y!r}" for x, y in placed)]), ""
-    robot, rest = (words[:1], words[1:]) if what == "go" else ((), words)
-    if what not in ("go", "meet", "close", "open") or not rest or any(map(_is_position, words)):
+    if what not in ("go", "meet", "locate", "close", "open") or any(map(_is_position, words)):
         return *read_order(what, words), ""
-    if not (environment := floor()).rooms:
+    has_name = what == "go" or (what == "locate" and len(words) > 1 and words[0] in persons())
+    name, rest = (words[:1], words[1:]) if has_name else ((), words)
+    if not rest or not (environment := floor()).rooms:
         return *read_order(what, words), ""
     room = find_room(environment, " ".join(rest))
-    points = [middle_of(environment, room)] if what in ("go", "meet") else area_of_room(room)
-    return *read_order(what, [*robot, *(f"{x!r},{y!r}" for x, y in points)]), room.name
+    points = [middle_of(environment, room)] if what in ("go", "meet", "locate") else area_of_room(room)
+    return *read_order(what, [*name, *(f"{x!r},{y!r}" for x, y in points)]), room.name
 
 
 def read_goal(word: str, floor: Callable[[], Environment]) -> tuple[Point, str]:

@@ -14,6 +14,7 @@ const ENDED = {
   chain_broken: (who) => `Contact with ${who} is back`,
   out_of_reach: (who) => `The chain reaches ${who} again`,
   agent_unheard: (who) => `The team has located ${who}`,
+  track_lost: (who) => `The team tracks ${who} again`,
   agent_in_way: (who) => `The person no longer blocks ${who}`,
   robot_silent: (who) => `${who} is heard again`,
   router_silent: (who) => `${who === "the person" ? "The router" : who} is heard again`,

@@ -21,6 +21,6 @@ export function describeBasis(source, mission, moment, showsTruth) {
   ].filter((words) => words);
   const truth = truths.length ? ` Simulation’s truth: ${truths.join(", ")}.` : "";
   const isUnranged = moment?.persons.some(({ track, estimate, outside }) => track && !estimate?.center && !outside);
-  const caution = isUnranged ? " Without ranges, no position of a person is guaranteed." : "";
+  const caution = isUnranged ? " Nothing is guaranteed." : "";
   return `Team’s belief.${caution}${truth}${hasTruth && !showsTruth ? " W adds the person’s true position." : ""}`;
 }

@@ -1,6 +1,8 @@
 /** What an operator can ask, by what they point at. */
 
-/** @import {Askable, Instruction, Mission, OrderInForce, Peer, Point, Wish} from "./types.js" */
+import { called } from "./words.js";
+
+/** @import {Askable, Instruction, Mission, Moment, OrderInForce, Peer, Point, Wish} from "./types.js" */
 
 /** How long a fault lasts: as long as those of the keys on the launcher's terminal. */
 const FAULT_S = 5;
@@ -24,9 +26,10 @@ const AREA_ORDERS = /** @type {const} */ ([
 /**
  * A choice has either a `wish` to send, or `sends`: the robot or person whose goal the operator points at next.
  * Or it has `addresses`: the person whom the operator writes or talks to next.
+ * Or it has `locates`: the person at whose position the operator points next.
  * With a live team, the operator has to confirm its `question` first.
- * @typedef {{key: string, label: string, wish?: Wish, sends?: string, addresses?: string, fault?: boolean,
- *   question?: Question}} Choice
+ * @typedef {{key: string, label: string, wish?: Wish, sends?: string, addresses?: string, locates?: string,
+ *   fault?: boolean, question?: Question}} Choice
  * @typedef {{title: string, detail: string, yes: string}} Question
  */
 
@@ -76,6 +79,34 @@ export function sending({ name, role }, place, there) {
   return role === "robot"
     ? { key: "r", label, wish: { order: { what: "go", robot: name, place: position } } }
     : { key: "p", label, wish: { goal: { position, agent: name } } };
+}
+
+/**
+ * Says that a person with steps is at a place.
+ * @param {string} name
+ * @param {boolean} isCrew
+ * @param {Point} place
+ * @param {string} there the place in words
+ * @returns {Choice}
+ */
+export function locating(name, isCrew, place, there) {
+  /** @type {Wish["order"]} */
+  const order = { what: "locate", place: toCentimetres(place), agent: isCrew ? name : null };
+  return { key: "i", label: `${called(name, "The")} is at ${there}`, wish: { order } };
+}
+
+/**
+ * The same for each person with a track, or for the selected one. Only a single choice has a key.
+ * @param {Moment} moment
+ * @param {string | null} selected
+ * @param {Point} place
+ * @param {string} there the place in words
+ * @returns {Choice[]}
+ */
+export function choicesToLocate({ persons, isCrew }, selected, place, there) {
+  const tracked = persons.filter(({ track, outside }) => track && !outside).map(({ name }) => name);
+  const names = selected && tracked.includes(selected) ? [selected] : tracked;
+  return names.map((name) => ({ ...locating(name, isCrew, place, there), ...(names[1] ? { key: "" } : {}) }));
 }
 
 /** @param {Instruction} order that is in force @returns {Choice} */

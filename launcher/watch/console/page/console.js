@@ -7,9 +7,11 @@ import {
   choicesFor,
   choicesForArea,
   choicesForPerson,
+  choicesToLocate,
   ending,
   GO_ON,
   HOLD_ALL,
+  locating,
   sending,
 } from "./choices.js";
 import { askFirst } from "./confirmation.js";
@@ -106,6 +108,8 @@ export class OperatorConsole {
   past = null;
   /** @type {string | null} robot or person whose goal the operator points at next */
   sends = null;
+  /** @type {string | null} person at whose position the operator points next */
+  locates = null;
   connected = false;
   ended = "";
   simulatorStands = false;
@@ -202,6 +206,7 @@ export class OperatorConsole {
     if (!this.latest || source !== "live") this.talk.reset();
     const hasRobots = mission.roster.some(({ role }) => role === "robot");
     const may = orders.filter((kind) => hasRobots || kind !== "order");
+    if (orders.includes("order")) may.push("locate");
     [this.mission, this.source, this.may, this.playing] = [mission, source, may, null];
     [this.team, this.past, this.ended] = [new Team(mission), null, ""];
     [this.revisions, this.reach, this.simulatorStands] = [new Revisions(), null, false];
@@ -255,7 +260,8 @@ export class OperatorConsole {
    */
   followStorey() {
     const { chart, shown } = this;
-    if (!shown || !chart.building.hasStoreys || chart.marking || chart.target || this.sends || this.menu.isOpen) return;
+    const isOrdering = chart.marking || chart.target || this.sends || this.locates || this.menu.isOpen;
+    if (!shown || !chart.building.hasStoreys || isOrdering) return;
     const inside = shown.persons.filter(({ outside }) => !outside).map(({ name }) => name);
     const person = [chart.selected, ...this.mayday.callers, ...inside].find((name) => name && inside.includes(name));
     const name = (chart.following && chart.selected) || person;
@@ -306,6 +312,7 @@ export class OperatorConsole {
     part("plan").hidden = !this.chart.underlays.has(storey);
     part("plan").ariaPressed = String(this.chart.showsPlan);
     part("area").ariaPressed = String(this.chart.marking);
+    this.offerLocating();
     this.hint(this.hintText());
     setText(part("basis"), describeBasis(source, this.mission, shown, this.chart.showsTruth));
     if (!latest || !shown || !this.team) return;
@@ -327,6 +334,23 @@ export class OperatorConsole {
       ? { from_s: 0, to_s: playing.duration_s }
       : { from_s: Math.max(this.history.span?.from_s ?? 0, latest.time_s - STRIP_S), to_s: latest.time_s };
     this.strip.draw(this.history, this.team.contacts, span, shown.time_s, this.chart.colours);
+  }
+
+  /** While a person's track is lost, a button lets the next click on the map say where they are. */
+  offerLocating() {
+    const persons = this.may.includes("locate") && !this.past && this.isHeard ? (this.latest?.persons ?? []) : [];
+    const lost = persons.filter(({ track, outside }) => track?.is_lost && !outside).map(({ name }) => name);
+    const name = this.locates ?? lost.find((one) => one === this.chart.selected) ?? lost[0];
+    part("lost-tools").hidden = !name;
+    if (!name) return;
+    const label = `Say where ${called(name, "the")} is`;
+    setText(part("locate"), label);
+    part("locate").ariaPressed = String(this.locates !== null);
+    part("locate").onclick = () => {
+      const locates = this.locates ? undefined : name;
+      this.setMarking(false);
+      this.choose({ key: "", label, locates });
+    };
   }
 
   /** Simulations and recordings have messages to read, and no way to answer. */
@@ -362,6 +386,7 @@ export class OperatorConsole {
   hintText() {
     const { chart, sends, past, shown } = this;
     if (chart.marking) return chart.box ? "Click on the opposite corner" : "Drag over the area to close or open";
+    if (this.locates) return `Click where ${called(this.locates, "the")} is now, or press T`;
     if (sends) return `Click on the goal for ${sends}, or press T`;
     return shown && (past || !this.isHeard) ? `The map and the lists as they were at ${clock(shown.time_s)}` : "";
   }
@@ -389,6 +414,9 @@ export class OperatorConsole {
    */
   tap(place, peer, at) {
     if (this.chart.marking && place) return this.markCorner(place);
+    if (this.locates && place && this.latest) {
+      return this.choose(locating(this.locates, this.latest.isCrew, place, this.chart.rooms.describe(place)));
+    }
     const sent = this.latest?.peers.get(this.sends ?? "");
     if (sent && place) return this.choose(sending(sent, place, this.chart.rooms.describe(place)));
     if (peer) this.select(peer.name);
@@ -405,7 +433,8 @@ export class OperatorConsole {
    * @param {Point | null} place
    * @param {Peer | null} peer
    */
-  choices({ chain, peers, persons, isCrew }, place, peer) {
+  choices(moment, place, peer) {
+    const { chain, peers, persons, isCrew } = moment;
     const [standing, crew] = [chain?.instructions ?? [], this.mission?.crew ?? {}];
     if (peer?.role === "tracked_agent") {
       return choicesForPerson(peer, crew[peer.name], standing, this.may, Boolean(this.talk.chain));
@@ -413,19 +442,17 @@ export class OperatorConsole {
     if (peer || !place) return peer ? choicesFor(peer, standing, this.may) : [];
     const walkers = isCrew ? persons.filter(({ name, outside }) => crew[name].simulated && !outside) : null;
     const chosen = peers.get(this.chart.selected ?? "") ?? null;
-    return choicesAt(
-      place,
-      this.chart.rooms.describe(place),
-      chosen,
-      this.may,
-      walkers?.map(({ name }) => name) ?? null,
-    );
+    const there = this.chart.rooms.describe(place);
+    return [
+      ...choicesAt(place, there, chosen, this.may, walkers?.map(({ name }) => name) ?? null),
+      ...(this.may.includes("locate") ? choicesToLocate(moment, this.chart.selected, place, there) : []),
+    ];
   }
 
   /** Let the operator mark an area next, or not. Orders are about the present map. @param {boolean} on */
   setMarking(on) {
     this.chart.marking = on && this.may.includes("order");
-    [this.chart.box, this.sends] = [null, null];
+    [this.chart.box, this.sends, this.locates] = [null, null, null];
     if (this.chart.marking && this.past) this.backToNow();
     this.chart.touch();
     this.write();
@@ -468,13 +495,13 @@ export class OperatorConsole {
   }
 
   /** @param {Choice} choice */
-  carryOut({ label, wish, sends, addresses }) {
+  carryOut({ label, wish, sends, addresses, locates }) {
     if (addresses) {
       /** @type {HTMLSelectElement} */ (part("to")).value = addresses;
       this.talk.address(addresses);
       part("text").focus();
     }
-    this.sends = sends ?? null;
+    [this.sends, this.locates] = [sends ?? null, locates ?? null];
     if (wish) note(part("notes"), label, (waits) => this.feed.ask(wish, waits));
     this.write();
   }

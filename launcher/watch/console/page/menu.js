@@ -45,7 +45,7 @@ export class Menu {
     button.role = "menuitem";
     button.classList.toggle("fault", Boolean(choice.fault));
     key.textContent = choice.key.toUpperCase();
-    button.append(choice.label, key);
+    button.append(choice.label, choice.key && key);
     button.onclick = () => this.#choose(choice);
     return button;
   }

@@ -122,9 +122,7 @@ export class Team {
         ...this.#routers,
         ...nodes.flatMap(({ name, position }) => (position ? [/** @type {const} */ ([name, position])] : [])),
       ]),
-      routerErrors_m: new Map(
-        this.#deployment?.nodes?.flatMap(({ name, error_m }) => (error_m ? [[name, error_m]] : [])),
-      ),
+      routerErrors_m: new Map(nodes.flatMap(({ name, error_m }) => (error_m ? [[name, error_m]] : []))),
       contact: null,
       chain,
       untold_s,

@@ -282,6 +282,8 @@ export interface RouterStatus {
   is_heard: boolean;
   position: Point | null;
   carrier: string | null;
+  /** Of a position that is only an estimate. */
+  error_m?: number;
 }
 
 export interface Alarm {
@@ -361,7 +363,8 @@ export interface Envelope {
 }
 
 export type Source = "live" | "simulation" | "recording";
-export type Askable = "order" | "goal" | "fault";
+/** The server counts `locate` as an `order`. It is the only one that a team without robots is offered. */
+export type Askable = "order" | "locate" | "goal" | "fault";
 
 export interface MissionFrame {
   kind: "mission";
@@ -467,7 +470,7 @@ export interface Fault {
 
 /** One of the three. */
 export interface Wish {
-  order?: Instruction | { what: "close" | "open" };
+  order?: Instruction | { what: "close" | "open" } | { what: "locate"; place: Point; agent: string | null };
   /** The polygon that the order closes or opens. */
   area?: Point[];
   /** Whether the order opens only the plan's walls that scanners see through. */

@@ -35,7 +35,7 @@ export function judge(moment) {
       : { standing: holds ? "held" : "unsure", title: holds ? "In contact" : "Contact is uncertain", detail, remedy };
   }
   if (moment.isCrew) return judgeCrew(moment, chain, since);
-  const unheard = moment.alarms.find((alarm) => alarm.cause === "agent_unheard");
+  const unheard = alarmOfPosition(moment, holds === true);
   const unlocated = unheard && {
     detail: `${sentence(unheard.text)}${aboutGap(chain)}`,
     remedy: sentence(unheard.remedy),
@@ -60,6 +60,16 @@ export function judge(moment) {
   return alarm
     ? { standing: "broken", title: `Contact is broken${basis}`, detail, remedy: sentence(alarm.remedy) }
     : { standing: "shaky", title: `Contact is interrupted${basis}`, detail };
+}
+
+/**
+ * The alarm that says that a person is not located. A broken contact goes before a lost track.
+ * @param {Moment} moment
+ * @param {boolean} isInContact
+ */
+function alarmOfPosition({ alarms }, isInContact) {
+  const lost = isInContact ? alarms.find(({ cause }) => cause === "track_lost") : undefined;
+  return lost ?? alarms.find(({ cause }) => cause === "agent_unheard");
 }
 
 /**
@@ -106,7 +116,7 @@ function judgeCrew(moment, chain, since) {
   }
   const all = inside.length > 2 ? `All ${inside.length} persons are` : are(inside);
   const title = `${all} in contact${basis(inside)}`;
-  const unheard = moment.alarms.find(({ cause }) => cause === "agent_unheard");
+  const unheard = alarmOfPosition(moment, true);
   if (unheard) {
     const detail = [sentence(unheard.text), ...wants].join(" ");
     return { standing: "shaky", title, detail, remedy: sentence(unheard.remedy) };

@@ -48,6 +48,15 @@ def test_no_message_about_one_person_replaces_that_about_another() -> None:
     assert feed.take() == tuple(map(worded, SAID))
 
 
+def test_locate_names_a_person_of_a_crew() -> None:
+    order = addressed(read_order("locate", ["ben", "1,2"])[0], CREW)
+    assert order == Instruction(what="locate", agent="ben", place=(1.0, 2.0))
+    with pytest.raises(ScenarioFault, match="locate needs one of anna, ben, carl"):
+        addressed(read_order("locate", ["1,2"])[0], CREW)
+    with pytest.raises(ScenarioFault, match="no person 'robot1'"):
+        addressed(read_order("locate", ["robot1", "1,2"])[0], CREW)
+
+
 def test_an_order_is_about_a_person_if_it_names_one() -> None:
     for what in ("prefer", "leave", "go_on"):
         assert addressed(read_order(what, ["ben"])[0], CREW) == Instruction(what=what, agent="ben")

@@ -24,6 +24,8 @@ def test_two_corners_are_a_rectangle_and_more_are_a_polygon() -> None:
         ("close 1,1 nan,4", "is not a position"),
         ("go 1,1", "go takes one robot and one position"),
         ("leave a/b", "is not the name of a robot"),
+        ("locate", "locate takes one position"),
+        ("locate a/b 1,1", "is not the name of a person"),
     ],
 )
 def test_words_that_do_not_fit_are_refused_before_a_run_is_looked_for(words: str, says: str) -> None:

@@ -27,6 +27,12 @@ def test_a_room_stands_for_its_middle_or_its_outline() -> None:
     assert read_goal("corridor", floor) == ((6.0, 1.0), "Corridor")
 
 
+@pytest.mark.parametrize("name", [None, "anna"])
+def test_a_person_is_located_in_a_room_with_or_without_their_name(name: str | None) -> None:
+    order, _, room = read_room_order("locate", [*filter(None, [name]), "Office", "3"], floor, lambda: ["anna"])
+    assert (order.robot, order.place, room) == (name, (3.0, 5.1), "Office 3")
+
+
 def test_nobody_is_sent_onto_the_table_in_a_room() -> None:
     table = shapely.box(2, 4, 4, 6)
     furnished = Environment(floor().outer, [table.exterior.coords]).with_rooms(floor().rooms)

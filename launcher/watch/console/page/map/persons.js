@@ -161,8 +161,8 @@ function describePlace(person, isCrew) {
   const storey = storeysOf(person).length > 1 ? "storey uncertain" : "";
   const ago = (/** @type {number} */ age_s) => (age_s >= FRESH_S ? `${lasting(age_s)} ago` : "");
   if (isLocated(track)) {
-    const steps = track.age_s >= FRESH_S ? `no steps known for ${lasting(track.age_s)}` : "";
-    return [describeTrack(track, isCrew), storey, steps];
+    const steps = track.age_s >= FRESH_S ? `steps ${lasting(track.age_s)} old` : "";
+    return [describeTrack(track, isCrew || steps !== ""), storey, steps];
   }
   const spread = isSpread(person);
   const words = [track ? "track lost" : "", spread ? "somewhere in this region" : "", storey];
@@ -173,7 +173,7 @@ function describePlace(person, isCrew) {
 /** Such as "probably in Laboratory, within 2.1 m". @param {Track} track @param {boolean} isShort */
 function describeTrack({ likely: [first], radius_m, age_s }, isShort) {
   const isNamed = first?.name && first.chance >= A_GUESS;
-  const near = age_s < FRESH_S ? "in" : "in or near";
+  const near = age_s < FRESH_S ? "in" : "near";
   const room = !isNamed ? "" : first.is_flight ? "on the stairs" : `${near} ${shortened(first.name, 24)}`;
   return `probably ${[room, isShort && room ? "" : `within ${within(radius_m)}`].filter(Boolean).join(", ")}`;
 }

@@ -12,8 +12,13 @@ import pytest
 from msgspec import structs
 from playwright.sync_api import Page, expect
 
+from agents.tracking.late_steps import LateSteps
+from agents.tracking.likely_place import LikelyPlace
 from launcher.describe.scenario_file.preparation import prepare
+from launcher.simulate.virtual_team.simulation import SimulatedTeam
 from launcher.watch.console.frames import MessagesFrame
+from launcher.watch.console.player import Player
+from launcher.watch.console.simulated_film import SimulatedFilm
 from protocol.messages import (
     AnyBody,
     ChainReport,
@@ -21,6 +26,7 @@ from protocol.messages import (
     Envelope,
     EstimateReport,
     LikelyRoom,
+    Point,
     Router,
     State,
     TrackReport,
@@ -28,7 +34,7 @@ from protocol.messages import (
 from protocol.messages.examples import EXAMPLES
 from tests.launcher.watch.console.page.conftest import serving
 from tests.launcher.watch.console.page.test_crew import Repeating
-from tests.test_steps import ROUTERS_ALONE
+from tests.test_steps import ROUTERS_ALONE, UPSTAIRS
 
 pytestmark = pytest.mark.long
 
@@ -72,10 +78,14 @@ def estimate(track: TrackReport = TRACK, **fields: object) -> EstimateReport:
     return structs.replace(EstimateReport(epoch=1, agent="agent", track=track, text="In the Lab."), **fields)
 
 
+def ready_for(folder: Path, scenario: str):
+    (file := folder / "walk.toml").write_text(scenario)
+    return prepare(file, lambda _: None)
+
+
 @contextmanager
 def showing(page: Page, folder: Path, *bodies: AnyBody) -> Iterator[Telling]:
-    (file := folder / "walk.toml").write_text(ROUTERS_ALONE)
-    team = Telling(prepare(file, lambda _: None).mission, ())
+    team = Telling(ready_for(folder, ROUTERS_ALONE).mission, ())
     team.tell(*bodies)
     page.add_init_script(WATCH_CANVAS)
     with serving(team, folder / "address") as door:
@@ -89,7 +99,7 @@ def drawn_with(page: Page, label: str) -> dict[str, list[list]]:
     return page.wait_for_function(check, arg=label).json_value()
 
 
-def test_the_map_shows_room_radius_and_path_and_then_the_region(page: Page, tmp_path: Path) -> None:
+def test_the_map_shows_room_radius_path_region_and_a_routers_error(page: Page, tmp_path: Path) -> None:
     with showing(page, tmp_path, estimate()) as team:
         expect(page.locator("#legend li")).to_have_text(["probably here", "path walked"])
         drawn = drawn_with(page, "person · probably in Lab, within 2.0 m")
@@ -98,21 +108,31 @@ def test_the_map_shows_room_radius_and_path_and_then_the_region(page: Page, tmp_
             corner = (x + east_m * radius_px / 2.0, y - north_m * radius_px / 2.0)
             assert min(math.dist(corner, point) for point in drawn["lineTo"]) < 0.5
         expect(page.locator("#facts")).to_contain_text("In the Lab.")
-        expect(page.locator("#basis")).to_contain_text("no position of a person is guaranteed")
+        expect(page.locator("#basis")).to_contain_text("Nothing is guaranteed")
 
         team.tell(estimate(center=(7.5, 4.0), outline=(REGION,), within_m=5.0, age_s=0.1))
         expect(page.locator("#legend li")).to_have_text(["probably here", "path walked", "guaranteed region"])
         expect(page.locator("#basis")).not_to_contain_text("guaranteed")
         drawn_with(page, "person · probably in Lab, within 2.0 m")
 
+        example = next(one for one in EXAMPLES if isinstance(one, DeploymentOrder))
+        team.tell(estimate(), structs.replace(example, nodes=(Router(name="hall", position=(3.0, 5.0), error_m=1.0),)))
+        expect(page.locator("#peers .router small")).to_contain_text("probably within 1.0 m")
+        expect(page.locator("#legend")).to_contain_text("router\u2019s error")
+        *_, router, person = sorted(drawn_with(page, "hall")["arc"], key=lambda arc: arc[2])
+        assert router[:3] == pytest.approx([person[0] - 2.5 * person[2], person[1], person[2] / 2.0])
+
 
 def test_a_track_that_is_old_or_lost_does_not_look_sure(page: Page, tmp_path: Path) -> None:
     with showing(page, tmp_path, estimate(structs.replace(TRACK, age_s=7.0))) as team:
-        drawn_with(page, "person · probably in or near Lab, within 2.0 m · no steps known for 7 s")
+        drawn_with(page, "person · probably near Lab · steps 7 s old")
         team.tell()
         page.wait_for_timeout(300)  # until the last estimate has gone out
         team.time_s += 3.0
-        drawn_with(page, "person · probably in or near Lab, within 5.9 m · no steps known for 10 s")
+        after = drawn_with(page, "person · probably near Lab · steps 10 s old")
+        x, y, radius_px, *_ = max(after["arc"], key=lambda arc: arc[2])
+        corner = (x, y + 3.0 * radius_px / (2.0 + 3.0 * 1.3))  # the circle has grown by 3 s at top speed
+        assert min(math.dist(corner, point) for point in after["lineTo"]) < 0.5
         expect(page.locator("#facts")).to_contain_text("No news for 3 s. Then: In the Lab.")
 
         team.tell(estimate(structs.replace(TRACK, radius_m=20.0, is_lost=True), text="Lost."))
@@ -123,11 +143,23 @@ def test_a_track_that_is_old_or_lost_does_not_look_sure(page: Page, tmp_path: Pa
         assert max(radius_px for _, _, radius_px, *_ in drawn["arc"]) < 10.0
 
 
-def test_a_router_that_was_put_down_is_drawn_with_its_error(page: Page, tmp_path: Path) -> None:
-    example = next(one for one in EXAMPLES if isinstance(one, DeploymentOrder))
-    deployment = structs.replace(example, nodes=(Router(name="hall", position=(3.0, 5.0), error_m=1.0),))
-    with showing(page, tmp_path, estimate(), deployment):
-        expect(page.locator("#peers .router small")).to_contain_text("probably within 1.0 m")
-        expect(page.locator("#legend")).to_contain_text("router’s error")
-        *_, router, person = sorted(drawn_with(page, "hall")["arc"], key=lambda arc: arc[2])
-        assert router[:3] == pytest.approx([person[0] - 2.5 * person[2], person[1], person[2] / 2.0])
+def test_an_operator_says_where_a_lost_person_is_with_one_click(page: Page, tmp_path: Path, monkeypatch) -> None:
+    """The track counts as lost until the order reaches it, because a real loss takes long."""
+    placed: list[Point] = []
+    monkeypatch.setattr(LateSteps, "place", lambda _steps, position, _time_s: placed.append(position))
+    monkeypatch.setattr(LikelyPlace, "is_lost", property(lambda _: not placed))
+    ready = ready_for(tmp_path, UPSTAIRS.replace("start_after_s = 3", "start_after_s = 600"))
+    team = SimulatedTeam(ready.mission, ready.casting, lambda *_: None)
+    film = SimulatedFilm(ready.mission, ready.environment, team, 600.0)
+    with serving(Player(film), tmp_path / "address") as door:
+        page.goto(door.address)
+        expect(page.locator("#alarms")).to_contain_text("The team has lost the track of the person.")
+        expect(page.locator("#title")).to_have_text("The person is in contact, but not located")
+        page.locator("#storeys").get_by_text("first").click()
+        page.get_by_role("button", name="Say where the person is").click()
+        page.locator("#team").click()
+        expect(page.locator("#notes")).to_contain_text(re.compile("team tracks the person from .* on storey first"))
+        expect(page.locator("#locate")).to_be_hidden()
+        assert ready.environment.space.name_storey(placed[0]) == "first"
+        expect(page.locator("#storeys li").last).to_contain_text("person")
+        expect(page.locator("#standing")).to_be_hidden()

@@ -1,0 +1,33 @@
+"""The part of a voter that begins a person's track anew where an operator says that the person is."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable, Mapping
+
+from agents.role import Effect, Event
+from agents.team.order_book import OrderBook
+from agents.tracking.late_steps import LateSteps
+
+
+class PersonLocator:
+    """Hands the latest ``locate`` for each person to their track. The feasible set never learns of it.
+
+    Args:
+        book: has this voter's ledger.
+        tracks: those of the persons with steps, by the name that orders use: None for a person without one.
+        began_s: when the run began, seconds since 1970.
+    """
+
+    hears = frozenset({"order", "ledger"})
+    next_s = math.inf
+
+    def __init__(self, book: OrderBook, tracks: Mapping[str | None, LateSteps], began_s: float) -> None:
+        self._book, self._tracks, self._began_s = book, tracks, began_s
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - it reads only the ledger
+        """Pass the orders on. A track takes each of them once."""
+        for entry in self._book.ledger.locations:
+            if (track := self._tracks.get(entry.order.agent)) is not None and entry.order.place is not None:
+                track.place(entry.order.place, max(entry.given_ms / 1e3 - self._began_s, 0.0))
+        return ()
