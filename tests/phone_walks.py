@@ -1,17 +1,22 @@
-"""Readings of a phone that is held flat: a made-up walk, and a real one if ``SIGHTLINE_PHONE_WALK`` names its file."""
+"""Readings of a phone that is held flat: a made-up walk, and a real one if the shared data are there."""
 
 from __future__ import annotations
 
 import math
-import os
-from pathlib import Path
+from typing import NamedTuple
 
 import numpy as np
 
 from agents.sensor import MotionReading
 from estimation.steps.detector import StepDetector
+from planning.environment import Environment
+from protocol.messages import Point
+from tests.places import SHARED
 
 STEPS_HZ = 1.8
+
+FLOOR = SHARED / "data" / "phone_walks" / "site1_F4"
+"""Holds real walks, as tests/campaigns/real_walks.py describes them."""
 
 
 def made_up_walk(since_s: float, until_s: float, turns_s: float = math.inf) -> list[MotionReading]:
@@ -32,17 +37,24 @@ def step_times_s(readings: list[MotionReading]) -> list[float]:
     return [step.time_s for strides in StepDetector().feed(readings) for step in strides.steps]
 
 
-def walk_with_a_corner(lasts_s: float) -> tuple[list[MotionReading], tuple[float, float]]:
-    """The readings of a walk's beginning, and how far east and north of its start it ends, metres.
+class Walk(NamedTuple):
+    """A walk on a floor whose y axis points north. Positions are in metres."""
 
-    The real walk is a file NAME_motion.csv with the columns t, ax, ay, az, gx, gy, gz and compass. NAME_path.csv beside
-    it has the surveyor's marks: t, x to the east, and y to the north.
-    """
-    if not (file := os.environ.get("SIGHTLINE_PHONE_WALK")):
+    floor: Environment
+    start: Point
+    end: Point
+    readings: list[MotionReading]
+
+
+def walk_with_a_corner(lasts_s: float) -> Walk:
+    """The first seconds of the first real walk, or else of a made-up one."""
+    if (file := min(FLOOR.glob("*_motion.csv"), default=None)) is None:
         leg_m = 0.7 * STEPS_HZ * lasts_s / 2.0
-        return made_up_walk(0.0, lasts_s, lasts_s / 2.0 - 0.5), (leg_m, leg_m)
+        west_m, east_m = leg_m - 1.5, leg_m + 1.5
+        floor = Environment([(-2, -1.5), (east_m, -1.5), (east_m, 30), (west_m, 30), (west_m, 1.5), (-2, 1.5)])
+        return Walk(floor, (0.0, 0.0), (leg_m, leg_m), made_up_walk(0.0, lasts_s, lasts_s / 2.0 - 0.5))
     rows = np.loadtxt(file, delimiter=",", skiprows=1).tolist()
-    times_s, *marks_m = np.loadtxt(Path(file.replace("_motion.", "_path.")), delimiter=",", skiprows=1).T
-    east_m, north_m = (float(np.interp(lasts_s, times_s, column) - column[0]) for column in marks_m)
+    times_s, *marks_m = np.loadtxt(str(file).replace("_motion.", "_path."), delimiter=",", skiprows=1).T
+    start, end = (tuple(float(np.interp(at_s, times_s, column)) for column in marks_m) for at_s in (0.0, lasts_s))
     readings = [MotionReading(row[0], tuple(row[1:4]), tuple(row[4:7]), row[7]) for row in rows if row[0] <= lasts_s]
-    return readings, (east_m, north_m)
+    return Walk(Environment.load(FLOOR / "floor.json"), start, end, readings)
