@@ -50,7 +50,7 @@ class Walks:
     lasts_s: float
     space: Space
     walked_m: float | None = None
-    """How far the person has walked by their steps; None if the particles do not move by steps."""
+    """How far a person with steps has walked, or can have walked while these are unknown; None for any other."""
     biases: dict[str, RadioBias] = field(default_factory=dict)
 
     @property

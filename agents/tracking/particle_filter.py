@@ -43,8 +43,9 @@ STEPPED_PARTICLES: Final = 1500
 TEMPER: Final = 0.5
 """These particles are drawn by their weights to this power, and keep the rest as their weight."""
 
-WAITS_S: Final = 60.0
-"""Mean time for which a person stays at their start while their phone has yet to give readings."""
+STEADIER: Final = 2.5
+"""While a person's steps are unknown, a particle that stops or turns has its usual weight to this power. Ranges may
+not correct such a track, so it has to keep up with a person who walks on and on."""
 
 MOMENTS: Final = 5
 """Number of positions on the walk of a particle that moves freely."""
@@ -169,7 +170,9 @@ class ParticleFilter:
     def _advance_freely(self, before: ParticleTrack, moment: Moment, chance: np.random.Generator) -> ParticleTrack:
         times_s = np.linspace(0.0, max(moment.time_s - before.time_s, INSTANT_S), MOMENTS)
         tracks, velocities, weights = self._free.move(before, times_s, chance)
-        lost = LostTag(was_lost=False, found_from=None)
+        lost, walked_m = LostTag(was_lost=False, found_from=None), None
+        if before.is_stepped:
+            weights, walked_m = _steadied(weights, before), times_s[-1] * self._speed_m_s
         # Without ranges, the set of a person with steps has grown far beyond what is likely.
         if moment.region is not None and (moment.anchors or not before.is_stepped):
             fresh, (x, y) = self._draw(moment.region, FRESH, chance), self._space.mean(before.places).tolist()
@@ -179,7 +182,7 @@ class ParticleFilter:
             tracks, velocities = np.concatenate([tracks, came]), np.concatenate([velocities, fresh.velocities])
             usual = renewal.weigh_fresh(fresh.places, (x, y), self._space)
             weights = np.concatenate([weights, usual if lost.weight is None else np.full(FRESH, lost.weight)])
-        walks = self._list_walks(before, tracks, velocities, times_s[-1])
+        walks = self._list_walks(before, tracks, velocities, times_s[-1], walked_m)
         fit = np.log(weights) + _weigh(walks, moment)
         kept = _resample(np.exp(fit - fit.max()), PARTICLES, 0.5)
         return ParticleTrack(
@@ -190,16 +193,11 @@ class ParticleFilter:
     def _advance_gait(
         self, before: ParticleTrack, gait: Gait, moment: Moment, walked: Walked, chance: np.random.Generator
     ) -> ParticleTrack:
-        lasts_s, weights, walked_m = max(moment.time_s - before.time_s, INSTANT_S), gait.weights, None
+        lasts_s, weights = max(moment.time_s - before.time_s, INSTANT_S), gait.weights
         if walked.path_m is None:
             tracks, velocities, changed = self._free.move(before, np.linspace(0.0, lasts_s, MOMENTS), chance)
-            by_walls = np.zeros(len(tracks))
-            if not gait.headings_rad:  # a person may well wait at their start until their phone is ready
-                waits = (gait.trails[:, 0] == before.places).all(axis=1) & (
-                    chance.random(len(tracks)) > lasts_s / WAITS_S
-                )
-                tracks[waits], velocities[waits], changed[waits] = before.places[waits, None], 0.0, 1.0
-            gait = replace(gait, log_weights=gait.log_weights + np.log(changed), is_regripped=True)
+            by_walls, walked_m = np.zeros(len(tracks)), lasts_s * self._speed_m_s
+            gait = replace(gait, log_weights=gait.log_weights + np.log(_steadied(changed, before)), is_regripped=True)
         else:
             tracks, velocities, by_walls, gait = self._stepped.move(before, gait, walked, lasts_s, chance)
             walked_m = float(np.hypot(*np.diff(walked.path_m, axis=0).T).sum())
@@ -208,7 +206,7 @@ class ParticleFilter:
         tracks = np.concatenate([tracks, fresh[:, None].repeat(tracks.shape[1], axis=1)])
         walks = self._list_walks(before, tracks, np.concatenate([velocities, np.zeros_like(fresh)]), lasts_s, walked_m)
         by_evidence = _weigh(walks, moment)
-        doubt = renewal.update_doubt(gait.doubt, weights, by_walls, by_evidence, walked_m or 0.0, lasts_s)
+        doubt = renewal.update_doubt(gait.doubt, weights, by_walls, by_evidence, walked_m, lasts_s)
         fit = np.concatenate([gait.log_weights + by_walls, doubters.log_weights]) + by_evidence
         fit -= fit.max()
         gait = replace(
@@ -217,18 +215,22 @@ class ParticleFilter:
             trails=np.concatenate([gait.trails, doubters.trails]),
         )  # fmt: skip
         kept = _resample(np.exp(TEMPER * fit), STEPPED_PARTICLES, chance.random())
-        places, trailed_m = walks.ends[kept], lasts_s * self._speed_m_s if walked_m is None else walked_m
+        places = walks.ends[kept]
         return ParticleTrack(
-            moment.time_s, places, walks.velocities[kept], gait=extend_trails(gait.of_rows(kept), places, trailed_m),
+            moment.time_s, places, walks.velocities[kept], gait=extend_trails(gait.of_rows(kept), places, walked_m),
             biases=_keep_biases(walks.biases.items(), kept, moment.time_s), is_stepped=True,
         )  # fmt: skip
 
     def _list_walks(
-        self, before: ParticleTrack, tracks: Floats, velocities: Floats, lasts_s: float, walked_m: float | None = None
+        self, before: ParticleTrack, tracks: Floats, velocities: Floats, lasts_s: float, walked_m: float | None
     ) -> Walks:
         """The walks (n, t, 2) of a track's particles, and of fresh ones after them."""
         biases = {peer: one.with_fresh(len(tracks) - len(before.places)) for peer, one in before.biases.items()}
         return Walks(tracks, velocities, before.time_s, lasts_s, self._space, walked_m, biases)
+
+
+def _steadied(weights: Floats, before: ParticleTrack) -> Floats:
+    return np.where(before.velocities.any(axis=1), weights**STEADIER, weights)
 
 
 def _chance_at(time_s: float) -> np.random.Generator:

@@ -66,6 +66,9 @@ COMPARED: Final = 100
 STEPPED_S: Final = 0.5
 """A track with steps advances at least so often, and at most once in :data:`FRESH_S`."""
 
+ON_TIME_S: Final = 3.0
+"""Steps are known up to a second or two ago while all is well. Only older ones count as unknown."""
+
 STANDBY_S: Final = 2.4
 """A peer whose track is this old does not plan, and follows the middle of the set instead."""
 
@@ -268,7 +271,8 @@ class RangedTracker:
         self._update(now_s)
         if self.track is None or steps.settled is None:
             return None
-        age_s = max(now_s - max(steps.read_s, self._person.enters_s), 0.0)
+        late_s = now_s - max(steps.read_s, self._person.enters_s)
+        age_s = late_s if late_s > ON_TIME_S else 0.0
         return find_likely_place(self.track, steps.settled, self._space, age_s, steps.log.stepped_s)
 
     def likely_positions(self, region: TargetSet) -> Floats | None:

@@ -9,6 +9,8 @@ import pytest
 import shapely
 
 from agents.sensing.latest_ranges import LatestRanges, ReadRange
+from agents.sensing.step_counter import OPENS_S
+from agents.sensing.step_reporter import StepReporter
 from agents.tracking.late_steps import LateSteps
 from agents.tracking.step_log import StepLog
 from protocol.messages import MOST_MARKS, StepMark, Steps
@@ -71,15 +73,21 @@ def test_the_track_finds_its_heading_again(phone):
     assert walk.until(37.0) < min(3.0, walk.report.radius_m)
 
 
-def test_no_readings_is_not_standing():
-    walk = SteppedWalk(ROUND_THE_CORNER, ExactPhone(is_dark=lambda now_s: now_s > 4.0))
-    assert 3.0 < walk.until(14.0) < walk.report.radius_m or walk.report.radius_m > 8.0
-    assert walk.report.age_s > 9.0
+@pytest.mark.long
+@pytest.mark.parametrize("dark_s", [0.3, 4.0])
+@pytest.mark.parametrize("walks_on", [True, False])
+def test_the_radius_holds_a_person_whose_phone_has_gone_dark(dark_s, walks_on):
+    path = ROUND_THE_CORNER if walks_on else [(1.0, 1.0), (7.0, 1.0)]
+    walk = SteppedWalk(path, ExactPhone(is_dark=lambda now_s: now_s > dark_s))
+    for now_s in (8.0, 12.0, 16.0):
+        assert walk.until(now_s) < walk.report.radius_m
+    assert walk.report.age_s > 11.0
 
 
 @pytest.mark.long
 def test_a_person_who_waits_at_the_start_for_their_phone_is_tracked_from_there():
-    walk = SteppedWalk(INTO_A_ROOM, ExactPhone(is_dark=lambda now_s: now_s < 15.0))
+    walk = SteppedWalk(INTO_A_ROOM)
+    walk.reporter = StepReporter("agent", ExactPhone(is_dark=lambda now_s: now_s < 15.0).read, 0.0, opens_s=OPENS_S)
     walked = walk.truth
     walk.truth = lambda now_s: walked(max(now_s - 16.0, 0.0))
     assert walk.until(31.0) < 1.5
