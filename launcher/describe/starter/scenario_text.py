@@ -93,6 +93,7 @@ def write_scenario(
         _line("behaviour", "tour", "visits far rooms at random"),
         _line("speed_m_s", WALKING_M_S),
         _line("announces", False, "tells no route, so the team relies on ranges"),
+        _line("steps", True, "and on the steps that the person's phone counts"),
         _line("heeds", heeds or kind.is_slow, why),
         *[_line("barometer", True, "tells the storey, with another one at the base station")] * (building is not None),
         "",
