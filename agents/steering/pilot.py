@@ -29,7 +29,7 @@ from agents.steering.stairs import in_mouth_m
 from agents.steering.terms import PERSON, PROGRESS_MOMENTS, TERM_NAMES, VERY_NEAR_M, Rollouts, add_up, price
 from planning.arrays import Floats
 from planning.guard import limits
-from planning.guard.body import Dynamics
+from planning.guard.body import Body, Dynamics
 from planning.guard.stopping import SPEEDS, STANDS_M_S, track_velocities
 from planning.paths.polyline import length, walk_points
 from planning.segments import NO_CAPSULES
@@ -103,6 +103,10 @@ RESTS_S: Final = 0.3
 
 SEARCH_S, ALERT_M = 0.25, 2.5
 """A robot follows its wish for so long without a new search, unless somebody is so near."""
+
+CREEPS_M_S2: Final = 0.1
+"""A robot with corners counts as stopped below this speed for each second of its base's timeout. The guard lets it
+creep up to a jamb for as long as a command may outlast its peer, and creeping hides that it has to turn or go back."""
 
 BEARINGS: Final = 4
 """So many places of a hazard stand for all of them, from the leftmost to the rightmost."""
@@ -241,9 +245,8 @@ class Pilot:
         is_barred = (
             command.limit in ("walls", "scan") and command.because_of is None and self.body.takes == "velocities"
         )
-        self._is_hemmed_in = (
-            (is_barred or self._is_hemmed_in) and math.hypot(*drive.velocity) <= STANDS_M_S and left_m > 0.0
-        )
+        is_stopped = math.hypot(*drive.velocity) <= _creep_m_s(self.body)
+        self._is_hemmed_in = (is_barred or self._is_hemmed_in) and is_stopped and left_m > 0.0
         self._searched = _DUE if command.limit or command.row else self._searched
         path, figures = measure_rollout(wish, *snapshot.position, STEPS // 3, _FAR_STEPS)
         length_m, far_m, first_m_s, fastest_m_s, farthest_m = figures.tolist()
@@ -336,6 +339,11 @@ class Pilot:
         return walk_points(path, np.arange(pieces + 1, dtype=np.float64) * (wanted_m / max(pieces, 1)))
 
 
+def _creep_m_s(body: Body) -> float:
+    """The greatest speed at which a robot that walls slow does not count as getting on."""
+    return STANDS_M_S if body.outline is None else max(STANDS_M_S, CREEPS_M_S2 * body.timeout_s)
+
+
 def _end_refused(snapshot: Snapshot, tracks: Floats, commands: Floats, crashes: Floats) -> None:
     """End at once the rollouts whose first command the guard refuses for walls or things.
 
@@ -346,7 +354,7 @@ def _end_refused(snapshot: Snapshot, tracks: Floats, commands: Floats, crashes: 
         scene if scene.scan is None else replace(scene, scan=scene.scan._replace(passers_by=(), fringes=NO_CAPSULES))
     )
     stops = track_velocities(scene.body, scene.motion, commands[:, 0].copy(), commands[:, 1].copy())
-    permitted = (stops.told_m_s != 0.0) | (stops.told_m_s[:, :1] == 0.0)
+    permitted = (np.abs(stops.told_m_s) > _creep_m_s(scene.body)) | (stops.told_m_s[:, :1] == 0.0)
     for permit in (*limits.walls(scene, stops), *limits.scan(scene, stops)):
         permitted &= True if permit.speeds is None else permit.speeds
     is_refused = ~permitted.reshape(-1, len(commands), SPEEDS).all(axis=0).any(axis=1)

@@ -205,14 +205,15 @@ def swerving(rollouts: Rollouts) -> Floats | None:
 def facing(rollouts: Rollouts) -> Floats | None:
     """For an escort on wheels: facing away from its way. So it turns while it waits, and not when it should go.
 
-    A robot whose wheels limit it in curves hardly gets on while it turns round. It pays for the turn that is left at
-    the end of a rollout, or it would rather reverse all the way.
+    A robot that only crawls, or whose wheels limit it in curves, hardly gets on in a rollout that turns round. It pays
+    for the turn that is left at the end of a rollout, or it would rather reverse all the way.
     """
     body = rollouts.body
     if body.takes != "velocities":
         return None
     if rollouts.snapshot.task.escorts is None:
-        if body.dynamics.wheel_m_s == math.inf or length(rollouts.course.path) < body.top_m_s * MOMENTS * MOMENT_S:
+        is_brisk = body.top_m_s > CRAWL_M_S and body.dynamics.wheel_m_s == math.inf
+        if is_brisk or length(rollouts.course.path) < body.top_m_s * MOMENTS * MOMENT_S:
             return None
         quarter_s = 0.5 * math.pi / body.dynamics.turning_rad_s
         turns = measure_facing(rollouts.tracks, rollouts.course.ways, MOMENTS - 1)

@@ -37,10 +37,7 @@ def test_ending_a_turn_is_free_and_turning_back_is_not():
 @pytest.mark.parametrize(("profile", "reach_m"), [*((name, None) for name in PROFILES), ("go2", 20.0)])
 def test_a_robot_passes_a_narrow_door_in_one_go(profile, reach_m):
     passages = pass_door(profile, seed=1, reach_m=reach_m)  # 0.02 m wider than it has to be
-    assert [one.took_s < GIVEN_UP_S and not one.breaches for one in passages] == [True] * PASSAGES
-    if profile == "go2" and any(one.is_slow for one in passages):
-        pytest.xfail("a walking Go2 needs up to four free drives for a door that is barely wide enough")
-    assert not any(one.is_slow for one in passages)
+    assert [one.is_slow or bool(one.breaches) for one in passages] == [False] * PASSAGES
     assert sum(one.reversals for one in passages) <= 3 * PASSAGES  # it turns at each end, and at each side of the door
 
 

@@ -15,7 +15,6 @@ import json
 import math
 import tempfile
 from collections.abc import Sequence
-from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from random import Random
@@ -87,7 +86,8 @@ class Errand:
 def pass_door(profile: str, seed: int, rough_m: float | None = None, reach_m: float | None = None) -> list[Passage]:
     """The passages of one door between a corridor and a room. The person stands far down the corridor.
 
-    ``reach_m`` is that of an added lidar.
+    ``reach_m`` is that of an added lidar. The free drive keeps the profile's speed, because a Go2 holds each command
+    for a second, and so crawls through a narrow door with any lidar.
     """
     chance, robot = Random(seed), PROFILES[profile]
     lidar = f", scan_reach_m = {reach_m}" if reach_m else ""
@@ -121,7 +121,7 @@ planning = {{ policy = "{__name__}:Errand" }}
 """)
         ready = prepare(file, lambda _: None)
     assert ready.mission.robot_radius_m == robot.radius_m, ready.warnings
-    passages, robot = [], replace(robot, speed_m_s=ready.mission.robot_speed_m_s)
+    passages = []
 
     def conduct(team, _ends_s):
         team.time.run_until(now_s := 3.0)
