@@ -4,26 +4,22 @@ from __future__ import annotations
 
 import math
 
-from agents.briefing import MATCHED_M, RobotTraits, Team
-from agents.hardware.wheel_limits import OFF_M
-from planning.world.door_radii import DOOR_MARGIN_M, DoorRadii
+from agents.briefing import Team
+from launcher.describe.scenario_file.robot_tables import least_door_margin_m
+from planning.world.door_radii import DoorRadii
 
 
 def offer_door_margin(team: Team, clear_m: float, width_m: float) -> str:
     """Words on the door margin with which robots of a clear radius fit a door of a width; empty if there is none.
 
-    It is the margin that a profile would give. Robots without a scanner, and those that state a margin, keep theirs.
+    It is the margin that a profile would give, rounded up to a centimetre. Robots without a scanner, and those that
+    state a margin, keep theirs.
     """
     robots = [*team.robots.values()]
     lacking = [one for one in robots if one.scanner and one.door_margin_m is None and one.clear_radius_m <= clear_m]
     if not lacking:
         return ""
-    offered_m = max(map(_least_margin_m, lacking))
+    offered_m = math.ceil(100.0 * least_door_margin_m(max(one.margin_m for one in lacking)) - 1e-6) / 100.0
     radii = DoorRadii.of((one.box, one.margin_m, offered_m if one in lacking else one.door_margin_m) for one in robots)
     needed_m = 2.0 * radii.least_m(clear_m)
     return f"{needed_m:.2f} m are enough with door_margin_m = {offered_m:g}" if needed_m < width_m else ""
-
-
-def _least_margin_m(robot: RobotTraits) -> float:
-    """Rounded up to a centimetre."""
-    return math.ceil(100.0 * (DOOR_MARGIN_M + max(robot.margin_m - (MATCHED_M + OFF_M), 0.0)) - 1e-6) / 100.0

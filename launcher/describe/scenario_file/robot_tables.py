@@ -376,7 +376,7 @@ def braking(robots: Robots, *, inert: bool) -> tuple[float, float]:
 def door_margin(robots: Robots, margin_m: float) -> float | None:
     """A robot's margin in narrow doors, metres; None without a scanner, or with neither that key nor a profile.
 
-    A profile gives the least. What its robot's errors add to the usual margin, they add to this one, too.
+    A profile gives :func:`least_door_margin_m`.
 
     Args:
         robots: the table.
@@ -386,6 +386,11 @@ def door_margin(robots: Robots, margin_m: float) -> float | None:
         return None
     if robots.door_margin_m is not None or robots.profile is None:
         return robots.door_margin_m
+    return least_door_margin_m(margin_m)
+
+
+def least_door_margin_m(margin_m: float) -> float:
+    """The door margin for a whole margin, metres. What a robot's errors add to the usual margin, they add here, too."""
     return DOOR_MARGIN_M + max(margin_m - (MATCHED_M + OFF_M), 0.0)
 
 
