@@ -17,13 +17,15 @@ from protocol.messages import MOST_WALKED, Point
 COMPARED: Final = 100
 """So many particles are compared to find the middle one."""
 
-WIDER: Final = 1.2
+WIDER: Final = 1.25
 LEAST_M: Final = 1.0
 """A cloud of particles is surer than it should be. The stated radius is this multiple of the one that holds 95 in 100
 of them, and the distance is added in quadrature. Both are calibrated on real walks (docs/locating.md)."""
 
-LOST_M: Final = 15.0
-"""A track with a greater radius is lost."""
+LOST_M: Final = 10.0
+LOST_SHARE: Final = 0.3
+"""A track is lost if this share of its particles is farther from its position. A small second cloud in another corridor
+makes the radius large, but leaves the position of use."""
 
 AGREED: Final = 0.8
 """The particles agree on an offset if the mean of its unit vectors is so long."""
@@ -37,6 +39,7 @@ class LikelyPlace:
     radius_m: float
     guesses: Floats = field(compare=False)
     """(n, 2): equally likely positions."""
+    is_lost: bool = False
     age_s: float = 0.0
     path: tuple[Point, ...] = ()
     heading_rad: float | None = None
@@ -48,11 +51,6 @@ class LikelyPlace:
         """The same around another position, with the radius that it has there."""
         radius_m = state_radius_m(position, self.guesses, space)
         return replace(self, position=position, radius_m=radius_m, path=(*self.path[:-1], position))
-
-    @property
-    def is_lost(self) -> bool:
-        """Whether the position is too uncertain to be of use."""
-        return self.radius_m > LOST_M
 
 
 def find_likely_place(
@@ -67,11 +65,12 @@ def find_likely_place(
     turn = complex(weights @ np.exp(1j * gait.offsets_rad))
     offset_rad = math.atan2(turn.imag, turn.real) if abs(turn) >= AGREED and not gait.is_regripped else None
     has_heading = offset_rad is not None and bool(gait.headings_rad)
+    is_lost = bool(np.mean(np.hypot(*space.offsets((x, y), guesses).T) > LOST_M) >= LOST_SHARE)
     return LikelyPlace(
         position=(x, y), radius_m=state_radius_m((x, y), present.places, space), guesses=present.places, age_s=age_s,
         path=trace_path(gait, settled.places, (x, y), MOST_WALKED, space), offset_rad=offset_rad,
         heading_rad=math.remainder((offset_rad or 0.0) + gait.headings_rad[-1], math.tau) if has_heading else None,
-        stride=float(weights @ gait.strides), stepped_s=stepped_s,
+        stride=float(weights @ gait.strides), stepped_s=stepped_s, is_lost=is_lost,
     )  # fmt: skip
 
 

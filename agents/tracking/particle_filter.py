@@ -44,8 +44,8 @@ TEMPER: Final = 0.5
 """These particles are drawn by their weights to this power, and keep the rest as their weight."""
 
 STEADIER: Final = 2.5
-"""While a person's steps are unknown, a particle that stops or turns has its usual weight to this power. Ranges may
-not correct such a track, so it has to keep up with a person who walks on and on."""
+"""While a person's steps are unknown, a particle that stops or turns has its usual weight to this power, and one that
+sets off loses none. No range may correct such a track, so it has to keep up with a person who walks on and on."""
 
 MOMENTS: Final = 5
 """Number of positions on the walk of a particle that moves freely."""
@@ -230,7 +230,7 @@ class ParticleFilter:
 
 
 def _steadied(weights: Floats, before: ParticleTrack) -> Floats:
-    return np.where(before.velocities.any(axis=1), weights**STEADIER, weights)
+    return np.where(before.velocities.any(axis=1), weights**STEADIER, 1.0)
 
 
 def _chance_at(time_s: float) -> np.random.Generator:

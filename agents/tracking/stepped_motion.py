@@ -17,7 +17,7 @@ import shapely
 from numpy.typing import NDArray
 
 from agents.tracking.track import Gait, ParticleTrack
-from planning.arrays import Floats
+from planning.arrays import Bools, Floats
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
 
@@ -28,8 +28,8 @@ STRIDE_WANDERS: Final = 0.012
 OFFSET_WANDERS_RAD: Final = 0.02
 """Standard deviations of the changes of the stride and of the offset within a metre."""
 
-ALONG_M: Final = 0.15
-ACROSS_M: Final = 0.1
+ALONG_M: Final = 0.17
+ACROSS_M: Final = 0.15
 """Standard deviations of the error that a metre of steps adds, along them and across them."""
 
 SWAYS_M: Final = 0.07
@@ -51,12 +51,17 @@ TRIED_SHARE: Final = 0.08
 NORTH_RAD: Final = 0.2
 """Standard deviation of the direction of a walk by a compass, if the phone points ahead."""
 
-AHEAD_SHARE: Final = 0.7
-"""The chance that it does."""
+AHEAD_SHARE: Final = 0.9
+"""The chance that it does. The person reads the advice on it."""
 
 WALL_M: Final = 0.35
 """A particle loses its weight to 1/e by walking so far straight into a wall. At an angle, that goes with the square of
 the sine. People steer along walls, and a greater loss for grazing would favour every hall over the right corridor."""
+
+CORRIDOR_M: Final = 2.0
+CORRIDOR_PER_M: Final = 0.15
+"""A particle that has walls within this distance on both sides gains so much log-likelihood for each metre. A corridor
+explains why a person keeps their heading, and a hall does not. Otherwise walls would drive all weight into halls."""
 
 PIECE_M: Final = 0.5
 """Particles go straight for at most this distance, which is less than the overlap of two levels."""
@@ -126,6 +131,10 @@ class SteppedMotion:
             ends, lost_m = self._slide(places[-1], moves)
             places.append(self._space.settle_all(ends))
             fit -= lost_m / (WALL_M * gait.strides) * (leg != 0.0)  # else walls would favour short strides
+        if walked_m > 0.0:
+            fit += (
+                CORRIDOR_PER_M * walked_m * self._are_in_corridor(places[-1], np.angle(legs.sum()) + gait.offsets_rad)
+            )
         velocities = legs[-1] * len(legs) / lasts_s * gait.strides * np.exp(1j * gait.offsets_rad)
         return np.stack(places, axis=1), _pairs(velocities), fit, gait
 
@@ -141,6 +150,11 @@ class SteppedMotion:
         ends[rows] = np.where(slid[:, None], tried[np.arange(len(rows)), first], starts[rows])
         lost_m[rows] = np.abs(moves[rows]) * np.where(slid, np.sin(_SLIDES_RAD[first]) ** 2, 1.0)
         return ends, lost_m
+
+    def _are_in_corridor(self, places: Floats, headings_rad: Floats) -> Bools:
+        aside = _pairs(CORRIDOR_M * 1.0j * np.exp(1j * headings_rad))
+        left, right = (np.asarray(self._room.line_of_sight(places, end)) for end in (places + aside, places - aside))
+        return np.asarray(~left & ~right)
 
     def _ride(self, places: Floats, lasts_s: float, chance: np.random.Generator) -> Floats:
         """Positions (n, 2) with some of those in a lift taken to another of its storeys."""

@@ -10,7 +10,6 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
-from agents.tracking.likely_place import LOST_M
 from estimation.steps.detector import StepDetector
 from estimation.steps.step import Step, Strides
 from launcher.describe.scenario_file.scenario import ScenarioFault
@@ -122,7 +121,7 @@ def _describe_track(mapped: MappedWalk) -> Iterator[str]:
         room = f", most likely in {printable(last.likely[0].name)}" if last.likely and last.likely[0].name else ""
         yield f"The track ends within {last.radius_m:.1f} m of [{x:.1f}, {y:.1f}]{room}. Nothing is guaranteed."
     if lost := sum(one.report.is_lost for one in mapped.track):
-        yield f"The track was lost for {lost * PERIOD_S:g} s in all: its radius was above {LOST_M:g} m."
+        yield f"The track was lost for {lost * PERIOD_S:g} s in all."
     if number := len(mapped.marks):
         errors = "median {:.1f} m, 95th percentile {:.1f} m, greatest {:.1f} m"
         yield f"Error at {counted(number, 'mark')}: {errors.format(*np.quantile(misses.errors_m, (0.5, 0.95, 1.0)))}."
