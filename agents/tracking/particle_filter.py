@@ -244,7 +244,8 @@ def _weigh(walks: Walks, moment: Moment) -> Floats:
 def _resample(weights: Floats, number: int, phase: float) -> Ints:
     """The rows of so many particles, drawn by their weights (n,) at even spacing."""
     total = np.cumsum(weights)
-    return np.minimum(np.searchsorted(total, (np.arange(number) + phase) * total[-1] / number), len(weights) - 1)
+    rows: Ints = np.searchsorted(total, (np.arange(number) + phase) * total[-1] / number)
+    return rows.clip(max=len(weights) - 1)
 
 
 def _keep_biases(biases: Iterable[tuple[str, RadioBias]], rows: Ints, now_s: float) -> dict[str, RadioBias]:

@@ -145,8 +145,8 @@ class SteppedMotion:
         slides = moves[rows, None] * np.cos(_SLIDES_RAD) * np.exp(1j * _SLIDES_RAD)
         tried = starts[rows, None] + _pairs(slides)
         is_free = self._room.line_of_sight(starts[rows].repeat(len(_SLIDES_RAD), axis=0), tried.reshape(-1, 2))
-        is_free = np.reshape(is_free, slides.shape)
-        first, slid = is_free.argmax(axis=1), is_free.any(axis=1)
+        by_slide: Bools = np.reshape(is_free, slides.shape)
+        first, slid = by_slide.argmax(axis=1), np.asarray(by_slide.any(axis=1))
         ends[rows] = np.where(slid[:, None], tried[np.arange(len(rows)), first], starts[rows])
         lost_m[rows] = np.abs(moves[rows]) * np.where(slid, np.sin(_SLIDES_RAD[first]) ** 2, 1.0)
         return ends, lost_m

@@ -168,7 +168,7 @@ class RangedTracker:
         self._observations = Observations(team, ranging, name, reports, estimate, height, lambda: self.signals())
         self.steps = LateSteps(person) if person.has_steps else None
         """Has the track of a person with steps."""
-        self._reports_track = (lambda: True) if name == team.base else leads
+        self._reports_track: Callable[[], bool] = (lambda: True) if name == team.base else leads
         self._finds_standing = planning.motion == "steering"
         self.hears = frozenset({"state"} if team.envelope.scanner or team.envelope.has_driver else ())
         self.hears |= {"steps", "estimate"} if person.has_steps else set()

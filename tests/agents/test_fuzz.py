@@ -58,7 +58,7 @@ def test_messages_that_make_no_sense_are_survived() -> None:
     """A short piece of the campaign: a life of each kind of peer in each kind of team, and no kind is left out."""
     heard: Counter[str] = Counter()
     assert fuzz(7500, 12, castings(), life=500, heard=heard) == []
-    for_outsiders = {"goal_reply", "order_reply", "estimate", "chain", "alarm", "map", "map_corrections", "mayday"}
+    for_outsiders = {"goal_reply", "order_reply", "chain", "alarm", "map", "map_corrections", "mayday"}
     assert BODIES.keys() - heard.keys() == for_outsiders
     assert frozenset().union(*(Life(one, name).hears for one in castings() for name in NAMES)) == heard.keys()
 

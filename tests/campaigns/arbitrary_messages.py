@@ -249,6 +249,8 @@ class Mischief:
     def _value(self, kind: Any) -> Any:
         chance = self.chance
         match kind:
+            case types.StructType(fields=fields, array_like=True):
+                return [self._value(field.type) for field in fields]
             case types.StructType(fields=fields):
                 content = {
                     field.encode_name: self._value(field.type)

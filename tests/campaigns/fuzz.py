@@ -169,7 +169,7 @@ def make_castings() -> tuple[Casting, ...]:
 
     One agent announces its way, and its robots steer themselves. The second is measured, its trees are auctioned, and
     its robots drive in stages. The third team is the first with links by radio, on hosts with Wi-Fi cards. In the
-    fourth, the person's tag measures the ranges. The fifth is the fourth in a building, with links by radio.
+    fourth, the person's tag measures the ranges. The fifth is the fourth in a building, with links by radio and steps.
     """
     steering = msgspec.structs.replace(make_team(), motion="steering")
     cards = {name: {CARD: SensorChoice(driver=CARD)} for name in NAMES}
@@ -182,7 +182,7 @@ def make_castings() -> tuple[Casting, ...]:
     building = stack(
         DrawnBuilding("house", storeys, (DrawnStairs(ends=((16.0, 1.5, "ground"), (16.0, 4.5, "first"))),))
     )
-    climbing = msgspec.structs.replace(tagged, radio=radio, climb_m_s=0.5, barometer=True)
+    climbing = msgspec.structs.replace(tagged, radio=radio, climb_m_s=0.5, barometer=True, steps=True)
     castings = (*(Casting(mission, ROOMS) for mission in missions), Casting(climbing, building))
     for casting in castings:
         casting.team_planner()

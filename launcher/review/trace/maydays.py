@@ -105,7 +105,7 @@ def list_maydays(trace: MissionTrace, rooms: Sequence[Room]) -> tuple[MaydayCall
                     caller=caller, at_s=at_s, text=text, center=space.in_frame(disc.center) if disc else None,
                     storey=space.name_level(disc.center) if disc else "",
                     within_m=disc.radius_m if disc else None, room=room.name if room else None,
-                    track=likely and _as_track(likely, space), where=place.text, arrived_s=reached_s,
+                    track=_as_track(likely, space) if likely else None, where=place.text, arrived_s=reached_s,
                     later_s=later_s if is_news else None, where_later=later.text if is_news else "",
                     acknowledged_s=answered_s(acknowledgement_of, caller, at_s),
                     ended_s=answered_s(ending_of, caller, at_s),
@@ -125,7 +125,7 @@ def _first_place(place: PersonPlace) -> tuple[str, ...] | None:
     """The likeliest storey and room, as far as they have names; None if nothing is known."""
     if (likely := place.likely) is not None and not likely.is_lost:
         return tuple(filter(None, (likely.storey, *(one.name for one in likely.likely[:1]))))
-    return place.disc and (*place.disc.storeys[:1], *place.disc.rooms[:1])
+    return None if place.disc is None else (*place.disc.storeys[:1], *place.disc.rooms[:1])
 
 
 def _locate(trace: MissionTrace, person: str, at_s: float, building: Building | None) -> PersonPlace:
