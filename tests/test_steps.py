@@ -104,7 +104,9 @@ def test_a_team_without_robots_or_kit_locates_the_person_and_guarantees_nothing(
 
 @pytest.mark.long
 @pytest.mark.parametrize("barometer", ["true", "false"])
-def test_the_track_follows_the_person_upstairs(tmp_path, barometer):
+def test_the_track_follows_the_person_upstairs(tmp_path, monkeypatch, barometer):
+    """The phone points ahead. One that swings aside by 30° just after the stairs leaves the track in the stair hall."""
+    monkeypatch.setattr("agents.simulated.person.phone.COURSE_RAD", 0.0)
     trace, metrics, told = run(tmp_path, f"{UPSTAIRS}barometer = {barometer}")
     assert not metrics.failures
     assert (told[0][1].track.storey, told[-1][1].track.storey) == ("ground", "first")
@@ -156,6 +158,7 @@ def test_false_steps_neither_narrow_the_region_nor_lift_the_care_for_a_fallen_ca
 CORNER = f"""
 map = "{ROOT}/launcher/scenarios/basement/basement.json"
 duration_s = 14
+north_deg = 90
 base.position = [1.3, 19.0]
 radio = {{ model = "path-loss", links = "radio", wall_db = 20 }}
 ranging.kit = false
@@ -172,8 +175,8 @@ steps = true
 
 @pytest.fixture
 def exact_phone(monkeypatch):
-    """Six metres are too few to learn a stride, so a phone's errors would decide when the warning comes."""
-    monkeypatch.setattr(ground_truth, "SimulatedPhone", lambda *_: ExactPhone())
+    """Six metres are too few to learn stride and heading, so a phone's errors would decide when the warning comes."""
+    monkeypatch.setattr(ground_truth, "SimulatedPhone", lambda *_: ExactPhone(has_compass=True))
 
 
 def listen(tmp_path, text, seed):

@@ -230,7 +230,9 @@ class ParticleFilter:
 
 
 def _steadied(weights: Floats, before: ParticleTrack) -> Floats:
-    return np.where(before.velocities.any(axis=1), weights**STEADIER, 1.0)
+    """The weights (n,) of particles that have moved freely. Those that walked keep their weight as a group."""
+    walked, steadied = before.velocities.any(axis=1), weights**STEADIER
+    return np.where(walked, steadied / (steadied[walked].mean() if walked.any() else 1.0), 1.0)
 
 
 def _chance_at(time_s: float) -> np.random.Generator:

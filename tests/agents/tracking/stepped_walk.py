@@ -52,7 +52,8 @@ def person_at(start, north_rad=None):
 class ExactPhone:
     """Counts a step each 0.65 m and reports 0.7 m, in a frame that is turned by 2 rad. It errs only as it is told."""
 
-    def __init__(self, held_rad=lambda _: 0.0, is_dark=lambda _: False, regrips_s=math.inf):
+    def __init__(self, held_rad=lambda _: 0.0, is_dark=lambda _: False, regrips_s=math.inf, *, has_compass=False):
+        self._has_compass = has_compass
         self._held_rad, self._is_dark, self._regrips_s = held_rad, is_dark, regrips_s
         self._stepped, self._read_s = None, 0.0
 
@@ -63,7 +64,8 @@ class ExactPhone:
             heading_rad, self._stepped = math.atan2(position[1] - y, position[0] - x), position
             is_regripped = now_s >= self._regrips_s
             self._regrips_s = math.inf if is_regripped else self._regrips_s
-            steps = (Step(now_s, 0.7, heading_rad + 2.0 + self._held_rad(now_s), None, is_regripped),)
+            points_rad = heading_rad + self._held_rad(now_s)
+            steps = (Step(now_s, 0.7, points_rad + 2.0, points_rad if self._has_compass else None, is_regripped),)
         return [] if self._is_dark(now_s) else [Strides(since_s, now_s, steps)]
 
 

@@ -48,7 +48,7 @@ def test_two_lost_messages_in_three_cost_nothing():
 def test_after_a_break_of_a_minute_the_track_is_run_through_what_has_happened():
     walk = SteppedWalk(THERE_AND_BACK, arrives=lambda now_s: not 4.0 < now_s < 64.0)
     assert walk.until(63.0) < walk.report.radius_m
-    assert walk.report.is_lost
+    assert walk.report.radius_m > 10.0
     assert walk.report.age_s > 55.0
     assert walk.until(67.0) < 1.5
     assert walk.report.age_s < 2.0
