@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
-from agents.sensor import SensorTeam
 from agents.uwb.dwm1001 import Dwm1001
 from agents.uwb.dwm3001 import Dwm3001
 from agents.uwb.kit import Kit, Role
 from agents.uwb.linktrack import LinkTrack
 from agents.uwb.mauwb import MaUwb
+
+if TYPE_CHECKING:  # every command loads this module
+    from agents.sensor import SensorTeam
 
 KITS: Final[Mapping[str, type[Kit]]] = {kit.name: kit for kit in (Dwm3001, Dwm1001, LinkTrack, MaUwb)}
 """By their names in scenarios. Each is a sensor, and the command ``uwb`` reads it."""

@@ -12,7 +12,6 @@ from agents.mission import brief
 from agents.orders.objections import object_to_form
 from agents.peer.composition import Casting
 from agents.simulated.person.phone import SimulatedPhone
-from agents.tracking.likely_place import LikelyPlace
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.simulate.virtual_team.simulation import SimulatedTeam
 from protocol.buses.bus import BusEvent, Received
@@ -31,6 +30,7 @@ from protocol.messages import (
 )
 from protocol.orders.entering import with_instruction
 from protocol.orders.ledger import Ledger
+from tests.agents.tracking.stepped_walk import force_loss
 from tests.launcher.crew_messages import CREW
 from tests.missions import make_mission
 from tests.test_steps import ROBOTS, ROUTERS_ALONE, UPSTAIRS
@@ -92,7 +92,7 @@ def darken_phone(monkeypatch: pytest.MonkeyPatch, since_s: float, until_s: float
 @pytest.mark.long
 def test_a_lost_track_raises_an_alarm_and_goes_on_from_where_the_operator_says(tmp_path, monkeypatch):
     darken_phone(monkeypatch, 1.5, 9.0)
-    monkeypatch.setattr(LikelyPlace, "is_lost", property(lambda place: place.age_s > 2.5))  # a real loss takes long
+    force_loss(monkeypatch, lambda place: place.age_s > 2.5)
     scene = Operated(tmp_path, ROUTERS_ALONE.replace("[[16.0,", "[[22.0,"))
     person = scene.team.peers["agent"]
     scene.run(8.5)

@@ -1,6 +1,7 @@
 """A person walks a known path, and their steps go through the reporter, a lossy channel and the track."""
 
 import math
+from dataclasses import replace
 from functools import cache
 
 import numpy as np
@@ -102,3 +103,13 @@ class SteppedWalk:
             body = EstimateReport(epoch=1, agent="agent", track=self.report)
             envelope = Envelope(schema=1, sender="base", incarnation=0, sequence=1, sent_at_s=now_s, body=body)
             self.reporter.handle(Heard(Address("team", "base", "estimate"), envelope), now_s)
+
+
+def force_loss(monkeypatch, is_lost):
+    """Let a function of the likely place say whether the track is lost. A real loss takes a long walk."""
+
+    def find(*arguments):
+        place = find_likely_place(*arguments)
+        return replace(place, is_lost=is_lost(place))
+
+    monkeypatch.setattr("agents.tracking.tracker.find_likely_place", find)

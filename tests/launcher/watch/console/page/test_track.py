@@ -13,7 +13,6 @@ from msgspec import structs
 from playwright.sync_api import Page, expect
 
 from agents.tracking.late_steps import LateSteps
-from agents.tracking.likely_place import LikelyPlace
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.simulate.virtual_team.simulation import SimulatedTeam
 from launcher.watch.console.frames import MessagesFrame
@@ -32,6 +31,7 @@ from protocol.messages import (
     TrackReport,
 )
 from protocol.messages.examples import EXAMPLES
+from tests.agents.tracking.stepped_walk import force_loss
 from tests.launcher.watch.console.page.conftest import serving
 from tests.launcher.watch.console.page.test_crew import Repeating
 from tests.test_steps import ROUTERS_ALONE, UPSTAIRS
@@ -147,7 +147,7 @@ def test_an_operator_says_where_a_lost_person_is_with_one_click(page: Page, tmp_
     """The track counts as lost until the order reaches it, because a real loss takes long."""
     placed: list[Point] = []
     monkeypatch.setattr(LateSteps, "place", lambda _steps, position, _time_s: placed.append(position))
-    monkeypatch.setattr(LikelyPlace, "is_lost", property(lambda _: not placed))
+    force_loss(monkeypatch, lambda _: not placed)
     ready = ready_for(tmp_path, UPSTAIRS.replace("start_after_s = 3", "start_after_s = 600"))
     team = SimulatedTeam(ready.mission, ready.casting, lambda *_: None)
     film = SimulatedFilm(ready.mission, ready.environment, team, 600.0)
