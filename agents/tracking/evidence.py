@@ -35,7 +35,7 @@ UNLIKELY: Final = 0.01
 """Likelihood of a measurement that is plainly wrong, such as a range that is far off, or an answer through a wall."""
 
 FIX_M: Final = 0.3
-"""A fix counts as no better than this for particles that move by steps, because steps say only roughly when."""
+"""A fix or a range counts as no better than this for a track with steps, because steps say only roughly when."""
 
 
 @dataclass(eq=False)

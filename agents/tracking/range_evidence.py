@@ -14,7 +14,7 @@ import numpy as np
 
 from agents.briefing import Tag
 from agents.sensing.latest_ranges import LatestRanges
-from agents.tracking.evidence import UNLIKELY, Evidence, Walks
+from agents.tracking.evidence import FIX_M, UNLIKELY, Evidence, Walks
 from agents.tracking.range_bias import chance_of_answer, fit_range
 from planning.arrays import Floats
 from planning.links.link_model import LinkModel
@@ -36,6 +36,10 @@ little, since what hides a tag lasts."""
 
 ANSWERED_S: Final = 2.0 * DOUBT_S
 """The answers of so long a time count as one. That a far tag answers at all says that it is probably in sight."""
+
+HIDDEN_S: Final = 2.0
+"""For a track with steps, the silence of so long a time counts as one. Its cloud is narrow and may be a metre off, so
+it would else lose its heading at each corner that hides the person a moment sooner than expected."""
 
 LEAST_SCATTER_M: Final = 0.1
 """Ranges count as no better than this: so few particles cannot follow them."""
@@ -69,10 +73,11 @@ class Ranges(NamedTuple):
         fit = np.zeros(len(walks.places))
         new = [one for one in self.heard.ranges if one.time_s > walks.since_s]
         last = {one.peer: one for one in new}
+        least_m = LEAST_SCATTER_M if walks.walked_m is None else FIX_M
         for one in new:
             then = walks.at(one.time_s)
             lengths_m = np.hypot(*(walks.space.as_seen_from(one.anchor, then) - one.anchor).T)
-            off = (lengths_m - one.range_m) / max(0.5 * one.bound_m, LEAST_SCATTER_M)
+            off = (lengths_m - one.range_m) / max(0.5 * one.bound_m, least_m)
             fit += np.log(np.exp(-0.5 * off**2) + UNLIKELY / (1.0 + (off / FAR_OFF) ** 2))
             if self.heard.prove_sight and one is last[one.peer]:
                 fit += math.log(UNLIKELY) * ~self.model.links.sight.sees(np.array(one.anchor), then)
@@ -96,7 +101,7 @@ class Silence(NamedTuple):
         for one in {one.peer: one for one in self.heard.ranges}.values():
             if OVERDUE < (now_s - one.time_s) / period_s <= 2.0:
                 lost += sees(np.array(one.anchor), walks.at(one.time_s + period_s))
-        return math.log(LOST) * lost
+        return math.log(LOST) * lost * (1.0 if walks.walked_m is None else min(walks.lasts_s / HIDDEN_S, 1.0))
 
 
 class TagRanges(NamedTuple):
