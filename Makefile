@@ -67,7 +67,7 @@ yardstick: $(DEVELOPED)
 		$(if $(FETCHED),--fetched) $(if $(NO_STEPS),--no-steps) \
 		$(if $(STORED),--stored $(STORED)) $(if $(RESULTS),--results $(RESULTS)) $(if $(WRITE),--write)
 
-# Measures and writes the tables of docs/measurements.md: about an hour and a quarter on two idle cores.
+# Measures and writes the tables of docs/reference/measurements.md: about an hour and a quarter on two idle cores.
 # `make figures ONLY=tags SCALE=3` makes one table, with three times as many missions.
 figures: $(DEVELOPED)
 	-@$(INSTALL_REFERENCES)
@@ -118,10 +118,10 @@ fuzz: $(DEVELOPED)
 		else echo "atheris is not installed: no guided inputs"; fi
 
 docs: $(READY)
-	$(BIN)/python -m protocol.schemas docs/messages
+	$(BIN)/python -m protocol.schemas docs/reference/messages
 	$(BIN)/python -m protocol.state_diagrams
-	$(BIN)/python -m launcher.describe.scenario_file.reference docs/scenario_keys.md
-	$(BIN)/python -m launcher.python_reference docs/python.md
+	$(BIN)/python -m launcher.describe.scenario_file.reference docs/reference/scenario_keys.md
+	$(BIN)/python -m launcher.python_reference docs/reference/python.md
 
 # Needs uv (`pip install uv`); the locks hold hashes for every platform and Python >= 3.11.
 lock:

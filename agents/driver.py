@@ -1,7 +1,7 @@
 """The interface to a body: its position, its ranges, and commands to move.
 
-Implement :class:`Driver` for a robot of your own, and name it in a scenario (docs/drivers.md). :class:`RobotDriver` is
-how a peer sees any body: the built-in :class:`DiscDriver`, or yours behind
+Implement :class:`Driver` for a robot of your own, and name it in a scenario (docs/reference/drivers.md).
+:class:`RobotDriver` is how a peer sees any body: the built-in :class:`DiscDriver`, or yours behind
 :class:`agents.hardware.checked_driver.CheckedDriver`, which believes nothing unchecked.
 """
 
@@ -123,7 +123,7 @@ class Driver(Protocol):
 
     Subclass it, or write its methods. It is built as ``YourClass(name, **options)``, with the robot's name and the
     ``options`` of the scenario. An exception, an impossible result, and a call that does not return are recorded;
-    the team then goes on without this robot (docs/drivers.md).
+    the team then goes on without this robot (docs/reference/drivers.md).
     """
 
     @abstractmethod

@@ -148,7 +148,7 @@ class PersonTraits(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
 
 
 class GeographicAnchor(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """``[anchor]`` places the map on the globe, for TAK (docs/contact.md#tak).
+    """``[anchor]`` places the map on the globe, for TAK (docs/reference/contact.md#tak).
 
     For a map file in degrees, ``sightline map`` prints where (0, 0) lies.
     """
@@ -370,7 +370,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     sensors: dict[str, dict[str, SensorChoice]] = {}
     """Peer or person → name → each of its sensors. Only live peers open them."""
     keys: str = ""
-    """Folder of the keys that protect the team (docs/keys.md); empty: nobody is authenticated."""
+    """Folder of the keys that protect the team (docs/reference/keys.md); empty: nobody is authenticated."""
     meeting: str = ""
     """Endpoint at which the launcher of the run hears those of other hosts; empty: all peers run on one machine."""
     network_kind: Literal["auto", "ad-hoc", "routed"] = "auto"

@@ -11,7 +11,7 @@ from typing import Any, Final
 
 import msgspec
 
-_NO_DDS_WHEEL: Final = "no wheel fits this machine, so build it (docs/hosts.md#a-robots-computer)"
+_NO_DDS_WHEEL: Final = "no wheel fits this machine, so build it (docs/reference/hosts.md#a-robots-computer)"
 _HAS_DDS_WHEEL: Final = platform.machine() == "x86_64" and sys.version_info < (3, 14)
 
 EXTRAS: Final[Mapping[str, str]] = {

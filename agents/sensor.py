@@ -1,7 +1,8 @@
 """The interface to a sensor: a ranging radio, a network card, a barometer or an IMU beside a peer's body.
 
-Implement :class:`Sensor` for a device of your own, and give it a line in a scenario (docs/sensors.md). Sightline's own
-sensors have the same interface. A peer believes nothing unchecked (:mod:`agents.hardware.checked_sensor`).
+Implement :class:`Sensor` for a device of your own, and give it a line in a scenario (docs/reference/sensors.md).
+Sightline's own sensors have the same interface. A peer believes nothing unchecked
+(:mod:`agents.hardware.checked_sensor`).
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""The seam by which somebody else's simulator is the world of a mission in virtual time (docs/simulation.md).
+"""The seam by which somebody else's simulator is the world of a mission in virtual time (docs/reference/simulation.md).
 
 The simulator moves the robots, and says what they touch and what their rays meet. Sightline plays the team, the robots'
 controllers, the errors of their sensors, and the people. Positions are metres in the map frame, and angles are
@@ -28,7 +28,7 @@ THING: Final = "thing"
 
 SIMULATORS: Final = Socket(
     {"mujoco": "launcher.simulate.virtual_team.mujoco_simulator:MujocoSimulator"},
-    "docs/simulation.md says what a simulator does",
+    "docs/reference/simulation.md says what a simulator does",
 )
 
 METHODS: Final = ("step", "pose", "scan", "sees", "contacts")

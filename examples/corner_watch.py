@@ -3,7 +3,7 @@
     sightline simulate examples/corner_watch.toml
 
 The relays are those of the cheapest chain for where the agent is now. Each spare goes to a place in sight of the last
-relay, from where it sees most of what that one does not see near the agent. docs/policies.md tells more.
+relay, from where it sees most of what that one does not see near the agent. docs/reference/policies.md tells more.
 """
 
 import numpy as np

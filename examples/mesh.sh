@@ -1,5 +1,5 @@
 #!/bin/sh
-# Joins a Wi-Fi adapter to the team's 802.11s mesh: now, at each boot, and whenever it is plugged in (docs/hosts.md).
+# Joins a Wi-Fi adapter to the team's 802.11s mesh: now, at each boot, and whenever it is plugged in (docs/reference/hosts.md).
 #
 #     sh mesh.sh wlan1 10.0.0.11
 set -eu

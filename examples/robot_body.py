@@ -2,7 +2,7 @@
 
     python examples/robot_body.py robot2 --at 3,4
 
-The scenario says `driver = "zenoh"` for this robot. docs/drivers.md tells more.
+The scenario says `driver = "zenoh"` for this robot. docs/reference/drivers.md tells more.
 """
 
 import argparse

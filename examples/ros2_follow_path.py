@@ -1,6 +1,6 @@
 """Has Nav2's controller follow the path that Sightline has given, at its speed, and stop when the order runs out.
 
-Run it beside Nav2, in Nav2's namespace. The scenario says `command = "path"` for this robot (docs/ros2.md).
+Run it beside Nav2, in Nav2's namespace. The scenario says `command = "path"` for this robot (docs/reference/ros2.md).
 
     python3 ros2_follow_path.py robot2 --ros-args -r __ns:=/robot2 -p controller_id:=FollowPath
 

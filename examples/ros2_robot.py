@@ -3,7 +3,8 @@
     python examples/ros2_robot.py robot2 --at 3,4
     python examples/ros2_robot.py robot2 --at 3,4 --amcl 0.5    # with AMCL's pose, but without a scanner
 
-The scenario says `driver = "ros2"` for this robot. docs/ros2.md tells more. ros2_turtlebot.py is a whole robot.
+The scenario says `driver = "ros2"` for this robot. docs/reference/ros2.md tells more. ros2_turtlebot.py is a whole
+robot.
 """
 
 import argparse

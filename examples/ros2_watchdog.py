@@ -3,7 +3,8 @@
     python3 ros2_watchdog.py --ros-args -r __ns:=/robot2
 
 It listens on `cmd_vel` beside the base, and publishes a velocity of zero there whenever the topic has been silent for
-`timeout_s`. Commands do not pass through it, so nothing has to be remapped. It needs only rclpy (docs/ros2.md).
+`timeout_s`. Commands do not pass through it, so nothing has to be remapped. It needs only rclpy
+(docs/reference/ros2.md).
 """
 
 import contextlib

@@ -1,4 +1,4 @@
-"""A robot with two driven wheels, as a driver for Sightline: docs/drivers.md explains its methods."""
+"""A robot with two driven wheels, as a driver for Sightline: docs/reference/drivers.md explains its methods."""
 
 import math
 

@@ -3,8 +3,8 @@
     python examples/watch_and_send_goal.py --mission runs/latest/mission.json --goal 12.5,4 --seconds 20
     python examples/watch_and_send_goal.py --team office --connect tcp/127.0.0.1:17447 --connect tcp/127.0.0.1:17448
 
-docs/messages/README.md describes the messages. This program connects to every peer to see which are up, so it may get
-a message several times. Its exit status is 0, or 1 if the agent refused the goal or nobody answered.
+docs/reference/messages/README.md describes the messages. This program connects to every peer to see which are up, so it
+may get a message several times. Its exit status is 0, or 1 if the agent refused the goal or nobody answered.
 """
 
 import argparse

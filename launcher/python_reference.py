@@ -1,4 +1,4 @@
-"""Writes docs/python.md: the Python names that programs should use, with their docstrings."""
+"""Writes docs/reference/python.md: the Python names that programs should use, with their docstrings."""
 
 from __future__ import annotations
 
@@ -119,7 +119,7 @@ def _describe(name: str, listed: str) -> Iterator[str]:
         yield f"`{_signature(node)}`"
     yield _markdown(ast.get_docstring(node) or "")
     if node.name in _ABRIDGED:
-        yield f"[The source of `{node.name}`](../{public.__module__.replace('.', '/')}.py) has its other fields."
+        yield f"[The source of `{node.name}`](../../{public.__module__.replace('.', '/')}.py) has its other fields."
     if listed:
         members = {member: (signature, text) for member, signature, text in _members(node)}
         for member in [one for one in members if not one.startswith("_")] if listed == ALL else listed.split():
@@ -157,7 +157,7 @@ def _signature(function: ast.FunctionDef) -> str:
 def _markdown(docstring: str) -> str:
     """Turn cross-references into code, and sections such as ``Args:`` into lists. End before ``Complexity:``."""
     text = re.sub(r":\w+:`~?", "`", docstring.partition("\n\nComplexity:")[0]).replace("``", "`")
-    text = re.sub(r"\bdocs/(\w+)\.md", r"[\1](\1.md)", text)
+    text = re.sub(r"\bdocs/(\w+)/(\w+)\.md", r"[\2](../\1/\2.md)", text).replace("(../reference/", "(")
     return re.sub(r"^(\w+):\n((?: {4}.*\n?)+)", _section, text, flags=re.MULTILINE)
 
 

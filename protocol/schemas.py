@@ -1,4 +1,4 @@
-"""The messages as a reader of any language wants them: ``python -m protocol.schemas docs/messages``.
+"""The messages as a reader of any language wants them: ``python -m protocol.schemas docs/reference/messages``.
 
 Writes a JSON Schema of the envelope and of each body, and a page with keys, fields and a checked example of each. All
 of it comes from :mod:`protocol.messages` and the files that it joins, the text included; a test keeps the committed
@@ -93,7 +93,7 @@ all. Each leader's term has a number, the *epoch*. In a network partition withou
 as the *acting leader*.
 
 All that a peer publishes under `<team>/{version}` is JSON (encoding `application/json`).
-To listen or to give an order you need zenoh and a JSON reader; [examples](../../examples/README.md) do both.
+To listen or to give an order you need zenoh and a JSON reader; [examples](../../../examples/README.md) do both.
 
 A team with [credentials](../keys.md) accepts only signed messages. The signature travels as a zenoh attachment.
 

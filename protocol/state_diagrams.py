@@ -1,4 +1,4 @@
-"""Makes the state diagrams in ``docs/`` from the tables of transitions: ``python -m protocol.state_diagrams``."""
+"""Makes the state diagrams in ``docs/design/`` from the tables of transitions: ``python -m protocol.state_diagrams``."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from typing import Any, Final
 
 from protocol.election import election_states
 
-_DOCS: Final = Path(__file__).resolve().parent.parent / "docs"
+_DOCS: Final = Path(__file__).resolve().parent.parent / "docs" / "design"
 
 END: Final = "<!-- end -->\n"
 
@@ -21,7 +21,7 @@ class Page:
     """A page that shows a table of transitions."""
 
     name: str
-    """Of the file in ``docs/``."""
+    """Of the file in ``docs/design/``."""
     source: str
     """The file that defines the table."""
     transitions: Mapping[Any, Mapping[Any, Any]]

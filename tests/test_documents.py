@@ -296,7 +296,7 @@ def test_what_a_document_names_exists(document: Path) -> None:
 
 @pytest.mark.long
 def test_the_policy_of_the_manual_runs_as_it_is_printed(tmp_path: Path) -> None:
-    page = (ROOT / "docs" / "policies.md").read_text(encoding="utf-8")
+    page = (ROOT / "docs" / "reference" / "policies.md").read_text(encoding="utf-8")
     blocks = {block[1]: block[2] for block in CODE.finditer(page)}
     (tmp_path / "escort.py").write_text(blocks["python"], encoding="utf-8")
     (tmp_path / "escort.toml").write_text(blocks["toml"], encoding="utf-8")

@@ -1,4 +1,4 @@
-"""docs/lab.md holds: its scenario tells its story, and its changes for real hardware give a sound team."""
+"""docs/guides/robots.md holds: its scenario tells its story, and its changes for real hardware give a sound team."""
 
 import math
 import re
@@ -19,7 +19,7 @@ from tests.places import ROOT
 
 pytestmark = pytest.mark.long
 
-PAGE = (ROOT / "docs" / "lab.md").read_text(encoding="utf-8")
+PAGE = (ROOT / "docs" / "guides" / "robots.md").read_text(encoding="utf-8")
 MAP = "image: map.pgm\nresolution: 0.1\norigin: [0, 10, 0]\nnegate: 0\noccupied_thresh: 0.65\nfree_thresh: 0.25\n"
 
 

@@ -16,7 +16,7 @@ BUILT_IN: Final[Mapping[str, str]] = {
 }
 """Drivers that come with Sightline, by their short names."""
 
-SOCKET: Final = Socket(BUILT_IN, "docs/drivers.md says what a driver does")
+SOCKET: Final = Socket(BUILT_IN, "docs/reference/drivers.md says what a driver does")
 
 NEEDED: Final = ("pose", "drive", "stop")
 """Methods that each driver of a robot must have; ``ranges`` and ``blocked`` may be missing."""

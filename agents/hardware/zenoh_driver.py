@@ -58,7 +58,7 @@ class ZenohDriver(Driver):
         listen: endpoint for the program to dial, such as ``tcp/0.0.0.0:17502``; if not given, 127.0.0.1 at port 17500
             plus the robot's number.
         keys: folder of the team's keys, by which a program on another machine proves that it may move this body
-            (docs/keys.md).
+            (docs/reference/keys.md).
         wheels: the fields of :class:`WheelLimits`, if the program takes ``velocity`` instead of ``waypoints``.
 
     Raises:

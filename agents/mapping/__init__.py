@@ -1,1 +1,1 @@
-"""How does the team correct its map? Start with :mod:`agents.mapping.team_map` (docs/mapping.md)."""
+"""How does the team correct its map? Start with :mod:`agents.mapping.team_map` (docs/reference/mapping.md)."""

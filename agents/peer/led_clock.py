@@ -17,7 +17,7 @@ LED_CLOCK: Final = "clock"
 """Name of the file in the folder of a run."""
 
 HASTE: Final = 0.01
-"""The most by which corrections make time faster or slower; elections allow for 0.05 (docs/election.md)."""
+"""The most by which corrections make time faster or slower; elections allow for 0.05 (docs/design/election.md)."""
 
 SOFTLY_S: Final = 2.0
 """Corrections take at least so long."""

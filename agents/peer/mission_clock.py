@@ -7,8 +7,8 @@ after the wall clock was set, by NTP or by hand, have the same mission time as t
 A machine that takes part in another one's run follows that one's clock instead (:mod:`agents.peer.led_clock`). So all
 times that peers send are comparable as they are, and nobody converts any.
 
-The clock goes on while the machine is suspended, as leases require (docs/election.md). That of a simulated team may
-run more slowly than real time, or follow a simulator (:mod:`agents.hardware.simulator_clock`).
+The clock goes on while the machine is suspended, as leases require (docs/design/election.md). That of a simulated team
+may run more slowly than real time, or follow a simulator (:mod:`agents.hardware.simulator_clock`).
 """
 
 from __future__ import annotations

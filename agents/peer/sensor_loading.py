@@ -20,7 +20,7 @@ SENSORS: Final[Mapping[str, str]] = {
 
 BUILT_IN: Final = (*KITS, *SENSORS)
 
-SOCKET: Final = Socket(SENSORS, "docs/sensors.md says what a sensor does", (*KITS,))
+SOCKET: Final = Socket(SENSORS, "docs/reference/sensors.md says what a sensor does", (*KITS,))
 
 MEASURES: Final = ("ranges", "signal_strengths", "neighbours", "air_pressure", "motion")
 """A sensor has at least one of these methods."""

@@ -12,7 +12,7 @@ from agents.policies.abilities import Abilities
 
 SOCKET: Final = Socket(
     {"convoy": "agents.policies.convoy:Convoy", "thesis": "agents.thesis.policy:ThesisPolicy"},
-    "docs/policies.md says what a policy does",
+    "docs/reference/policies.md says what a policy does",
     (FORESIGHT,),
 )
 

@@ -33,10 +33,10 @@ _ENDPOINT: Final = re.compile(r"[a-z]+/[^/?#\s]+:[0-9]{1,5}([?#].*)?")
 
 @dataclass(frozen=True)
 class Ros2Options:
-    """These are the ``options`` of ``driver = "ros2"`` (docs/ros2.md).
+    """These are the ``options`` of ``driver = "ros2"`` (docs/reference/ros2.md).
 
     A topic without a leading slash is in the robot's namespace, as ``/robot2/odom``. A profile changes some defaults
-    (docs/ros2.md#options).
+    (docs/reference/ros2.md#options).
 
     Raises:
         ValueError: a value cannot be, or DDS is needed and not installed. The text has a remedy.
@@ -60,7 +60,7 @@ class Ros2Options:
     command: str = "auto"
     """With ``"auto"``, the driver sends ``Twist`` or ``TwistStamped``, whichever the robot subscribes to.
     ``"twist"`` and ``"twist_stamped"`` fix the type. ``"path"`` sends ``nav_msgs/Path``
-    (docs/ros2.md#with-nav2s-controller)."""
+    (docs/reference/ros2.md#with-nav2s-controller)."""
     command_topic: str = ""
     """The topic of the commands, whose stamp and frame come from the odometry. If you name a topic, the driver
     publishes there, and does not look for Nav2's collision monitor. Default: ``cmd_vel`` or the input of Nav2's
@@ -77,9 +77,11 @@ class Ros2Options:
     """The robot's ROS domain. Default: ``ROS_DOMAIN_ID``, or 0."""
     interface: str = ""
     """For DDS: this machine's address on the robot's network. It is the same for all robots of a domain.
-    Default: the cable to a TurtleBot 4's base, else ``CYCLONEDDS_URI``, else 127.0.0.1 (docs/ros2.md#the-network)."""
+    Default: the cable to a TurtleBot 4's base, else ``CYCLONEDDS_URI``, else 127.0.0.1
+    (docs/reference/ros2.md#the-network)."""
     zenoh_router: str = ""
-    """For rmw_zenoh: the endpoint of the robot's router (docs/ros2.md#rmw_zenoh). Without it, the driver uses DDS."""
+    """For rmw_zenoh: the endpoint of the robot's router (docs/reference/ros2.md#rmw_zenoh). Without it, the driver uses
+    DDS."""
     scan: str = ""
     """The topic of ``sensor_msgs/LaserScan``. Scans must be stamped by the same clock as the poses."""
     scanner_at: tuple[float, float, float] | None = None
@@ -98,9 +100,11 @@ class Ros2Options:
     base_frame: str = ""
     """The frame of the robot's body. Default: the odometry's child frame."""
     use_sim_time: bool = False
-    """Whether stamps, timeouts and mission time follow the ``/clock`` of a simulator (docs/ros2.md#simulators)."""
+    """Whether stamps, timeouts and mission time follow the ``/clock`` of a simulator
+    (docs/reference/ros2.md#simulators)."""
     turn_to_localise: bool = True
-    """Whether the robot may turn on the spot while its pose is too uncertain (docs/drivers.md#an-uncertain-pose)."""
+    """Whether the robot may turn on the spot while its pose is too uncertain
+    (docs/reference/drivers.md#an-uncertain-pose)."""
     ranges: str | Mapping[str, object] | Sequence[str | Mapping[str, object]] = ()
     """The topic of ``sensor_msgs/Range`` to the person, or tables with the keys of the section "Ranges from ROS 2".
 
@@ -121,13 +125,13 @@ class Ros2Options:
     """Whether the robot may be told to drive backwards. Default: ``robots.reverses``."""
     hazards: str = ""
     """The topic of bumper and cliff sensors, ``irobot_create_msgs/HazardDetectionVector``
-    (docs/ros2.md#manual-control-and-the-robots-safeguards)."""
+    (docs/reference/ros2.md#manual-control-and-the-robots-safeguards)."""
     start_heading_deg: float = 0.0
     """The direction that the robot faces at its start, counter-clockwise from the map's x axis. The localiser that
-    ``sightline prepare`` sets up begins with this heading (docs/hosts.md#the-localiser)."""
+    ``sightline prepare`` sets up begins with this heading (docs/reference/hosts.md#the-localiser)."""
     no_echo: str = "inf"
     """How the scanner reports a ray without an echo. ``"inf"``: as infinity, and the ray may have failed. ``"zero"``:
-    also as 0 or NaN. ``"free"``: as infinity, and only if nothing is within reach (docs/ros2.md#scans)."""
+    also as 0 or NaN. ``"free"``: as infinity, and only if nothing is within reach (docs/reference/ros2.md#scans)."""
     body_sectors_deg: Sequence[Sequence[float]] = ()
     """The sectors in which the scanner sees the robot's own body, such as ``[[170, -170]]``. Each runs
     counter-clockwise from its first angle to its second, and 0 is the robot's forward direction."""
@@ -135,7 +139,7 @@ class Ros2Options:
     """How long the base keeps a velocity that is not repeated. Default: ``robots.command_timeout_s``."""
     cloud: str = ""
     """The topic of a 3D lidar's ``sensor_msgs/PointCloud2``. ``sightline prepare`` then sets up a service that turns it
-    into the topic ``scan`` (docs/ros2.md#a-3d-lidar)."""
+    into the topic ``scan`` (docs/reference/ros2.md#a-3d-lidar)."""
     cloud_heights_m: tuple[float, float] = (0.05, 0.5)
     """The lowest and the highest points of that cloud that count as obstacles, above the origin of the body's frame."""
     cloud_least_m: float = 0.1

@@ -20,7 +20,7 @@ COMPARED: Final = 100
 WIDER: Final = 1.25
 LEAST_M: Final = 1.0
 """A cloud of particles is surer than it should be. The stated radius is this multiple of the one that holds 95 in 100
-of them, and the distance is added in quadrature. Both are calibrated on real walks (docs/locating.md)."""
+of them, and the distance is added in quadrature. Both are calibrated on real walks (docs/design/locating.md)."""
 
 LOST_M: Final = 10.0
 LOST_SHARE: Final = 0.3

@@ -31,7 +31,7 @@ class MaUwb(TextKit):
 
     name = "mauwb"
     greeting = b"AT?\r\n"
-    needs = "load Makerfabs' sketch serial_test with the pins of your board (docs/kits.md#firmware)"
+    needs = "load Makerfabs' sketch serial_test with the pins of your board (docs/reference/kits.md#firmware)"
     most_tags = TAG_SLOTS
     anchors_at_once = 8
     relays_ranges = True

@@ -57,7 +57,7 @@ def console(
             team.close()
             raise ScenarioFault(
                 f"--listen {listen}: anybody on that network could steer this team; "
-                "make credentials first (docs/keys.md)"
+                "make credentials first (docs/reference/keys.md)"
             )
         show(team, host=listen, port=port, note=note, browser=browser, talk=team.talk)
 

@@ -51,7 +51,7 @@ def device(
         if exposed and not mission.keys:
             raise ScenarioFault(
                 f"--listen {listen}: anybody on that network could speak as the person; "
-                "make credentials first (docs/keys.md)"
+                "make credentials first (docs/reference/keys.md)"
             )
         identity_of(mission, name, time.time)  # no address is printed if the key is missing
         own, ended = read_certificate(certificate, key), threading.Event()

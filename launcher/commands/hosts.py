@@ -34,7 +34,8 @@ def prepare(
         network = read[0].network
         if not network.hosts:
             raise ScenarioFault(
-                f'{file} names no other host: add them as [network.hosts], like robot1 = "10.0.0.11" (docs/hosts.md)'
+                f'{file} names no other host: add them as [network.hosts], like robot1 = "10.0.0.11" '
+                "(docs/reference/hosts.md)"
             )
         from launcher.describe.scenario_file.drivers import check_real_time
         from launcher.describe.scenario_file.fleet_reach import warn_of_doors

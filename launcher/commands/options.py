@@ -43,16 +43,22 @@ DurationOption = Annotated[
 ]
 FaultFile = Annotated[
     Path | None,
-    typer.Option(help="TOML file with a timetable of faults, added to those of the scenario; see docs/faults.md."),
+    typer.Option(
+        help="TOML file with a timetable of faults, added to those of the scenario; see docs/reference/faults.md."
+    ),
 ]
 WithConsole = Annotated[
     bool,
-    typer.Option("--console", help="Show the mission in a browser, where you can give orders; see docs/console.md."),
+    typer.Option(
+        "--console", help="Show the mission in a browser, where you can give orders; see docs/reference/console.md."
+    ),
 ]
 ClusterOption = Annotated[
     str | None,
     typer.Option(
-        "--cluster", metavar="ADDRESS", help="Simulate on the workers of this Dask scheduler; see docs/planning.md."
+        "--cluster",
+        metavar="ADDRESS",
+        help="Simulate on the workers of this Dask scheduler; see docs/reference/planning.md.",
     ),
 ]
 Quick = Annotated[bool, typer.Option("--quick", hidden=True, help="Has no effect.")]

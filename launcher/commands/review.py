@@ -38,7 +38,7 @@ def review(
         ),
     ] = None,
     console: Annotated[
-        bool, typer.Option("--console", help="Play the recording in a browser instead; see docs/console.md.")
+        bool, typer.Option("--console", help="Play the recording in a browser instead; see docs/reference/console.md.")
     ] = False,
     map_file: Annotated[
         Path | None,
@@ -54,7 +54,8 @@ def review(
         typer.Option(
             "--learned",
             metavar="FILE.toml",
-            help="Save what the team has learned of radio in the building, for the next mission; see docs/radio.md.",
+            help="Save what the team has learned of radio in the building, for the next mission; "
+            "see docs/reference/radio.md.",
         ),
     ] = None,
     picture: GifOption = None,

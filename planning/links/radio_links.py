@@ -41,7 +41,8 @@ class Caution(NamedTuple):
 
 
 PLANNED: Final = Caution(PLANNED_SHARE, 1.645)
-"""Of the links that a plan makes. Real links fall short more often than a normal error would (docs/radio.md)."""
+"""Of the links that a plan makes. Real links fall short more often than a normal error would
+(docs/reference/radio.md)."""
 
 KEPT: Final = Caution(LIVE_SHARE, 1.0)
 """Of the links that the team still counts on. The gap to :data:`PLANNED` is the time that robots have to move."""

@@ -1,4 +1,7 @@
-"""A program's link to one end of the chain, for users' data. Any zenoh program can do the same (docs/data.md)."""
+"""A program's link to one end of the chain, for users' data. Any zenoh program can do the same.
+
+See docs/reference/data.md.
+"""
 
 from __future__ import annotations
 

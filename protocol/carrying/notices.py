@@ -1,4 +1,4 @@
-"""What a peer tells the programs that send data through it. All of it is published as JSON (docs/data.md)."""
+"""What a peer tells the programs that send data through it. All of it is published as JSON (docs/reference/data.md)."""
 
 from __future__ import annotations
 

@@ -1,5 +1,5 @@
 """Who speaks, and may they say that?
 
 :mod:`protocol.credentials.identity` seals and judges messages for a bus; :mod:`protocol.credentials.key_folder` makes
-and revokes the keys. docs/keys.md says what they protect.
+and revokes the keys. docs/reference/keys.md says what they protect.
 """

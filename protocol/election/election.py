@@ -3,7 +3,7 @@
 A voter promises its vote for one lease (:mod:`protocol.election.voter`). A candidate derives its lease from the votes
 (:mod:`protocol.election.ballot`). Every peer decides by its own clock whom to obey
 (:mod:`protocol.election.obedience`). This module joins them and implements the states of
-:mod:`protocol.election.election_states`. ``docs/election.md`` says why it is safe, and
+:mod:`protocol.election.election_states`. ``docs/design/election.md`` says why it is safe, and
 tests/protocol/election/election_exploration.py searches every history of three voters for a counterexample.
 
 Sources: leases after C. Gray and D. Cheriton, "Leases", SOSP 1989, doi:10.1145/74850.74870, and for a majority of

@@ -2,7 +2,7 @@
 
 :mod:`protocol.election.election` derives *occurrences* from the time, the votes and the disk. It changes the state
 through :data:`TRANSITIONS` only; an occurrence that the table does not list for a state cannot happen in it. The
-diagram in ``docs/election.md`` is made from this table.
+diagram in ``docs/design/election.md`` is made from this table.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""Messages of an acting leader: a voter that directs a part of the team which has no leader (docs/healing.md)."""
+"""Messages of an acting leader: a voter that directs a part of the team which has no leader.
+
+See docs/design/healing.md.
+"""
 
 from __future__ import annotations
 

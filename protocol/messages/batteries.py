@@ -1,4 +1,4 @@
-"""Messages on batteries: what each robot has left, and what the leader does about it (docs/batteries.md).
+"""Messages on batteries: what each robot has left, and what the leader does about it (docs/reference/batteries.md).
 
 A team without batteries sends neither.
 """

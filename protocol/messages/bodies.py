@@ -1,4 +1,4 @@
-"""Messages between a robot's peer and the program that drives the robot (docs/drivers.md).
+"""Messages between a robot's peer and the program that drives the robot (docs/reference/drivers.md).
 
 They are never sent to the team, and have no envelope: the key names the robot and the kind.
 """

@@ -1,4 +1,7 @@
-"""Messages on contact: what each peer measures of its links, and what the person is advised to do (docs/contact.md)."""
+"""Messages on contact: what each peer measures of its links, and what the person is advised to do.
+
+See docs/reference/contact.md.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a leader says about a gap in the chain (docs/healing.md)."""
+"""What a leader says about a gap in the chain (docs/design/healing.md)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Messages about reserved areas: what robots hold and claim, and what the leader grants them (docs/motion.md)."""
+"""Messages about reserved areas: what robots hold and claim, and what the leader grants them.
+
+See docs/design/motion.md.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Messages of the leader election: votes, and the fencing token that every order carries (docs/election.md)."""
+"""Messages of the leader election: votes, and the fencing token that every order carries (docs/design/election.md)."""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Messages that correct the map: what robots observe, and the revisions that the leader makes (docs/mapping.md)."""
+"""Messages that correct the map: what robots observe, and the revisions that the leader makes.
+
+See docs/reference/mapping.md.
+"""
 
 from __future__ import annotations
 

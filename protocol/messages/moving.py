@@ -1,4 +1,7 @@
-"""Messages about motion: the positions and paths of all members, and the leader's deployment (docs/motion.md)."""
+"""Messages about motion: the positions and paths of all members, and the leader's deployment.
+
+See docs/design/motion.md.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Messages that locate a person by ranges, and that share those ranges in the team (docs/estimation.md)."""
+"""Messages that locate a person by ranges, and that share those ranges in the team (docs/design/estimation.md)."""
 
 from __future__ import annotations
 

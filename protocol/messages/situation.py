@@ -1,4 +1,4 @@
-"""Status messages for programs outside the team, which need no map to read them (docs/messages/README.md).
+"""Status messages for programs outside the team, which need no map to read them (docs/reference/messages/README.md).
 
 The leader publishes them from its own observations. While the base station hears no leader, the acting leader of its
 partition does, or else the base station itself.

@@ -1,4 +1,4 @@
-"""Messages about the tree of links: proposals, confirmations, auctions and bids (docs/election.md)."""
+"""Messages about the tree of links: proposals, confirmations, auctions and bids (docs/design/election.md)."""
 
 from __future__ import annotations
 

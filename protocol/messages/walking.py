@@ -1,4 +1,4 @@
-"""Messages on how a person walks: their steps, and the track that the team makes of them (docs/locating.md)."""
+"""Messages on how a person walks: their steps, and the track that the team makes of them (docs/design/locating.md)."""
 
 from __future__ import annotations
 

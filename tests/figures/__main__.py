@@ -1,4 +1,4 @@
-"""`make figures`: measures the tables of docs/measurements.md, and writes them.
+"""`make figures`: measures the tables of docs/reference/measurements.md, and writes them.
 
     make figures                                 # all tables of the manual
     make figures ONLY=tags SCALE=3               # one table, with three times as many missions

@@ -75,4 +75,6 @@ def _publish(name: str, table: Table, size: Size, when: str, root: Path | None) 
     origin = f"Measured by `{command}` {when}, on {describe_machine()}.{trial}"
     print(f"\n{table.markdown()}\n\n{origin}\n", flush=True)
     if root is not None:
-        write_block(root / "docs" / "measurements.md", name, f"\n{table.for_manual().markdown()}\n\n{origin}\n")
+        write_block(
+            root / "docs" / "reference" / "measurements.md", name, f"\n{table.for_manual().markdown()}\n\n{origin}\n"
+        )

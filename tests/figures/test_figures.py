@@ -37,8 +37,8 @@ def test_a_table_that_crashes_or_lacks_its_input_stays_and_the_others_are_writte
     for step, code in steps.items():
         (tmp_path / f"{step}.py").write_text(TABLE_MODULE.format(code))
     monkeypatch.syspath_prepend(tmp_path)
-    (tmp_path / "docs").mkdir()
-    page = tmp_path / "docs" / "measurements.md"
+    (tmp_path / "docs" / "reference").mkdir(parents=True)
+    page = tmp_path / "docs" / "reference" / "measurements.md"
     page.write_text("".join(f"On {step}.\n<!-- figures: {step} -->\nold\n<!-- end -->\n" for step in steps))
 
     assert make_tables({step: f"{step}:measure" for step in steps}, Size(0.5), tmp_path) == ["crash", "fail"]
@@ -53,7 +53,7 @@ def test_a_table_that_crashes_or_lacks_its_input_stays_and_the_others_are_writte
 
 
 def test_the_page_has_every_table_and_no_other_table_seed_or_campaign():
-    page = (ROOT / "docs" / "measurements.md").read_text(encoding="utf-8")
+    page = (ROOT / "docs" / "reference" / "measurements.md").read_text(encoding="utf-8")
     assert set(blocks(page)) == {"yardstick", *TABLES}
     assert not re.search(r"seeds? \d|tests\.campaigns", page)
     prose = re.sub(r"<!-- figures.*?<!-- end -->", "", page, flags=re.DOTALL)
@@ -61,7 +61,7 @@ def test_the_page_has_every_table_and_no_other_table_seed_or_campaign():
 
 
 def test_all_tables_of_the_page_are_measured_in_full_at_one_commit():
-    written = blocks((ROOT / "docs" / "measurements.md").read_text(encoding="utf-8"))
+    written = blocks((ROOT / "docs" / "reference" / "measurements.md").read_text(encoding="utf-8"))
     commits = {}
     for name, text in written.items():
         origin = re.search(rf"Measured by `make (?:figures ONLY=)?{name}[^`]*` at commit (\w+),", text)
@@ -85,7 +85,7 @@ def test_aims_are_printed_but_stay_out_of_the_manual():
     table = Table(["missions", "aim"], [["4", "99 %: met"]], ["A note."], aims=["No ghosts: met."])
     assert table.markdown().count(": met") == 2
     assert table.for_manual().markdown() == "| missions |\n|---|\n| 4 |\n\nA note."
-    page = (ROOT / "docs" / "measurements.md").read_text(encoding="utf-8")
+    page = (ROOT / "docs" / "reference" / "measurements.md").read_text(encoding="utf-8")
     assert not re.search(r"\b(aims?|met|missed)\b", page)
 
 

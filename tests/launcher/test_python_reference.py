@@ -5,7 +5,7 @@ import re
 from launcher.python_reference import page
 from tests.places import ROOT
 
-PAGE = ROOT / "docs" / "python.md"
+PAGE = ROOT / "docs" / "reference" / "python.md"
 
 
 def test_the_page_is_fresh():
@@ -13,7 +13,7 @@ def test_the_page_is_fresh():
 
 
 def test_the_page_has_all_that_the_manual_tells_a_policy_to_use():
-    manual = (ROOT / "docs" / "policies.md").read_text(encoding="utf-8")
+    manual = (ROOT / "docs" / "reference" / "policies.md").read_text(encoding="utf-8")
     sections = dict(re.findall(r"^### `([\w.]+)`\n(.*?)(?=^#)", PAGE.read_text(encoding="utf-8"), re.M | re.S))
     for owner, member in [("site", "base"), *re.findall(r"\b(site|situation)\.(?!py\b)(\w+)", manual)]:
         assert re.search(rf"^- `{member}\b", sections[f"agents.policies.{owner.title()}"], re.M), f"{owner}.{member}"

@@ -44,7 +44,9 @@ def install(tmp_path, monkeypatch):
 def test_the_remedy_for_a_missing_gazebo_is_what_the_manual_and_the_campaign_install(install):
     with pytest.raises(ScenarioFault, match=f"has no Gazebo 10; run .*{PACKAGES}"):
         check_installation()
-    assert all(PACKAGES in (ROOT / file).read_text() for file in ("docs/gazebo.md", "tests/campaigns/gazebo/run.sh"))
+    assert all(
+        PACKAGES in (ROOT / file).read_text() for file in ("docs/reference/gazebo.md", "tests/campaigns/gazebo/run.sh")
+    )
 
 
 def test_the_bridge_passes_messages_both_ways_and_reports_touches_and_its_end(install, tmp_path):

@@ -14,7 +14,7 @@ from protocol.keys import parse
 from protocol.messages import BODIES, Envelope, decode
 from tests.places import ROOT
 
-PUBLISHED = ROOT / "docs" / "messages"
+PUBLISHED = ROOT / "docs" / "reference" / "messages"
 
 
 @pytest.mark.long

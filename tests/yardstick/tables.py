@@ -19,7 +19,7 @@ Results = Mapping[str, Result]
 Column = Callable[[Results], str]
 """Makes a cell of the results of a row's tours."""
 
-PAGES = {"docs/measurements.md": PLAIN_ROWS, "docs/locating.md": STEP_ROWS}
+PAGES = {"docs/reference/measurements.md": PLAIN_ROWS, "docs/design/locating.md": STEP_ROWS}
 
 
 def column(field: str, combine: Callable = mean, form: str = ".1f") -> Column:

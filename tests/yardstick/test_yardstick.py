@@ -33,7 +33,7 @@ from tests.yardstick.tables import PAGES, find_commit, of_rows, show_headline, s
 from tests.yardstick.touring import run_tour
 from tests.yardstick.without_robots import contact_without_robots, walk_alone
 
-DOCUMENTS = ("docs/measurements.md", "docs/locating.md", "README.md")
+DOCUMENTS = ("docs/reference/measurements.md", "docs/design/locating.md", "README.md")
 REFUSED = Result(contact=0.1, refusal="the door is too narrow")
 
 
@@ -150,8 +150,8 @@ def run(tmp_path, monkeypatch):
 
 @pytest.fixture
 def read_documents(tmp_path):
-    (tmp_path / "docs").mkdir()
     for name in DOCUMENTS:
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text("<!-- figures: yardstick -->\n<!-- end -->\n")
     return lambda: [(tmp_path / name).read_text() for name in DOCUMENTS]
 

@@ -1,4 +1,4 @@
-"""The one place that says who plans. ``docs/policies.md`` has the diagram."""
+"""The one place that says who plans. ``docs/reference/policies.md`` has the diagram."""
 
 from __future__ import annotations
 

@@ -1,8 +1,8 @@
 """Writes the recording: one rerun file for each process, merged by ``launcher.review`` after the run.
 
 Every record goes into the file twice: as exact JSON under ``journal/<peer>``, for the review and other programs, and as
-a drawing. ``docs/recording.md`` lists the entities. :mod:`agents.peer.recording.drawn_space` says where positions are
-drawn.
+a drawing. ``docs/reference/recording.md`` lists the entities. :mod:`agents.peer.recording.drawn_space` says where
+positions are drawn.
 
 No peer knows which links truly held, or which of several peers' messages counts. So the review draws that afterwards
 (:mod:`launcher.review.judging.account`). Only a recorder that streams a running mission draws what the team reports

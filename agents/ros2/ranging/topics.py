@@ -26,7 +26,7 @@ _Height = Annotated[float, msgspec.Meta(ge=-100.0, le=100.0)]
 
 
 class RangeTable(msgspec.Struct, forbid_unknown_fields=True):
-    """Each table of the ROS 2 option ``ranges`` describes one topic with ranges (docs/ros2.md#ranges)."""
+    """Each table of the ROS 2 option ``ranges`` describes one topic with ranges (docs/reference/ros2.md#ranges)."""
 
     topic: str
     """The topic's name."""
@@ -49,7 +49,7 @@ class RangeTable(msgspec.Struct, forbid_unknown_fields=True):
     """The greatest error of a range."""
     height_m: _Height | dict[str, _Height] = 0.0
     """The target's height above the robot's radio, for all targets or by name. With it, ranges are 3D distances
-    (docs/estimation.md#heights)."""
+    (docs/design/estimation.md#heights)."""
     at: tuple[_Offset, _Offset] = (0.0, 0.0)
     """The radio's position on the robot: metres ahead and to the left."""
     antenna_m: Annotated[float, msgspec.Meta(ge=0.0, le=30.0)] = USUAL_ANTENNA_M

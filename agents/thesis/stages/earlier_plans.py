@@ -1,8 +1,8 @@
 """Where robots may be that a new leader does not hear: on the way that an earlier leader gave them, or back.
 
-When a peer leads, the lease of the leader before has ended (docs/election.md). So whoever still followed that one has
-stopped by then. It drove on from where it was last heard, along its way, for no longer than from the order that it
-named then until this term began. All peers hear all orders. So the new leader knows the latest revision of that way,
+When a peer leads, the lease of the leader before has ended (docs/design/election.md). So whoever still followed that
+one has stopped by then. It drove on from where it was last heard, along its way, for no longer than from the order that
+it named then until this term began. All peers hear all orders. So the new leader knows the latest revision of that way,
 even if the robot had not yet said that it accepts it.
 """
 

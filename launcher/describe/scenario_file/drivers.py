@@ -60,7 +60,7 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
         if carries and peer != BASE and not can_drop(made):
             raise ScenarioFault(
                 f"{file}: {peer} carries routers, and {place} '{driver}' has no method drop_router; add that method "
-                "(docs/routers.md), or let the person carry them"
+                "(docs/reference/routers.md), or let the person carry them"
             )
         targets = range_targets(made, choice, peer)
         if targets is None:
@@ -139,7 +139,8 @@ def check_virtual(file: Path, mission: Mission) -> None:
         if not follows_clock(load(choice, ())):
             raise ScenarioFault(
                 f"{file}: the driver of {robot}, '{choice.driver}', cannot run in virtual time, and `sightline "
-                "simulate` needs that; give it begin() and advance() (docs/drivers.md), or use `sightline run`"
+                "simulate` needs that; give it begin() and advance() (docs/reference/drivers.md), or use "
+                "`sightline run`"
             )
 
 

@@ -12,7 +12,7 @@ with that peer. Without ``speakers`` or ``hearers``, a fault of links concerns a
 or peer do not add up: the latest counts.
 
 Simulated teams (:mod:`launcher.simulate.virtual_team`) know all kinds; live teams know all but delay, duplicate,
-corrupt, disk and clock. ``docs/scenario_keys.md`` lists the keys of each kind.
+corrupt, disk and clock. ``docs/reference/scenario_keys.md`` lists the keys of each kind.
 """
 
 from __future__ import annotations
@@ -73,7 +73,7 @@ class _Fault(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
 class _PeerFault(_Fault, frozen=True, kw_only=True):
     who: Name
     """The affected team member, by name or by role: ``"leader"``, ``"relay"``, or ``"escort"`` for a robot that follows
-    the person (docs/faults.md#faults-by-role)."""
+    the person (docs/reference/faults.md#faults-by-role)."""
     person: Name | None = None
     """With several persons, and a role such as ``"relay"`` in ``who``: the person whom the affected robot serves.
     Default: the first person."""
@@ -109,7 +109,7 @@ class Pause(_PeerFault, frozen=True, kw_only=True, tag="pause"):
 class DeadRadio(_PeerFault, frozen=True, kw_only=True, tag="radio"):
     """The peer can neither send nor receive, but its process runs.
 
-    Its ranging radio is another device, and goes on working (docs/faults.md#a-dead-radio).
+    Its ranging radio is another device, and goes on working (docs/reference/faults.md#a-dead-radio).
     """
 
 
@@ -398,4 +398,4 @@ def _explain(message: str, raw: dict[str, Any]) -> str:
         return f"{place} is empty; name at least one peer"
     if what.startswith("Expected `str` matching regex"):
         return f"{place} cannot be a peer's name; use one on the roster, such as base, agent, robot1"
-    return f"{place} is invalid: {what[:1].lower()}{what[1:]}; docs/scenario_keys.md shows every kind"
+    return f"{place} is invalid: {what[:1].lower()}{what[1:]}; docs/reference/scenario_keys.md shows every kind"

@@ -1,4 +1,7 @@
-"""Where a scenario asks more of a Unitree Go2 than the robot gives as it is sold (docs/ros2.md#a-unitree-go2)."""
+"""Where a scenario asks more of a Unitree Go2 than the robot gives as it is sold.
+
+See docs/reference/ros2.md#a-unitree-go2.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""The file in which what a team has learned of radio in its building is kept for the next mission (docs/radio.md)."""
+"""The file in which what a team has learned of radio in its building is kept for the next mission.
+
+See docs/reference/radio.md.
+"""
 
 from __future__ import annotations
 

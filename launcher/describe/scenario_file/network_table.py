@@ -14,7 +14,7 @@ HOSTS_PORT: Final = 17447
 
 
 class Network(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """``[network]`` says where the peers of a live run are (docs/hosts.md). Simulations ignore it."""
+    """``[network]`` says where the peers of a live run are (docs/reference/hosts.md). Simulations ignore it."""
 
     base_port: Annotated[int, Meta(ge=1024, le=65000)] | None = None
     """Peer number i listens on the port ``base_port`` + i. Default: free ports, or 17447 with ``hosts``."""
@@ -23,10 +23,10 @@ class Network(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     hosts: Mapping[str, str] = {}
     """The addresses of the peers that run on other hosts: ``robot1 = "10.0.0.11"``."""
     keys: str = ""
-    """The folder of the team's credentials, relative to the scenario (docs/keys.md). It is required if other machines
-    can reach a peer or a driver."""
+    """The folder of the team's credentials, relative to the scenario (docs/reference/keys.md). It is required if other
+    machines can reach a peer or a driver."""
     kind: Literal["auto", "ad-hoc", "routed"] = "auto"
-    """The kind of network between the hosts (docs/hosts.md#the-network)."""
+    """The kind of network between the hosts (docs/reference/hosts.md#the-network)."""
 
 
 def misplaced(network: Network, peers: Collection[str]) -> str:

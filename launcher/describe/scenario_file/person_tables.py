@@ -44,8 +44,8 @@ _SIMULATED_KEYS: Final = (
 class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """``[agent]`` describes the person whom the team follows.
 
-    A crew (docs/crews.md) has one table ``[agents.NAME]`` for each person instead, with the same keys. A person's name
-    follows the rules for the team's ``name``.
+    A crew (docs/reference/crews.md) has one table ``[agents.NAME]`` for each person instead, with the same keys. A
+    person's name follows the rules for the team's ``name``.
     """
 
     start: Point
@@ -70,37 +70,38 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """Whether the person publishes position and route. If not, the team locates the person by radio ranging. Default:
     ``true`` for a simulated person, unless they have ``steps`` or ``ranging.kit`` is ``false``."""
     simulated: bool = True
-    """With ``false``, the person is real, and drivers or sensors measure the ranges (docs/drivers.md#a-real-person)."""
+    """With ``false``, the person is real, and drivers or sensors measure the ranges
+    (docs/reference/drivers.md#a-real-person)."""
     device: bool = False
     """Whether a real person carries a device that exchanges data with the team, and tells them when to wait or turn
-    back (docs/contact.md#the-persons-device). A simulated person always has one."""
+    back (docs/reference/contact.md#the-persons-device). A simulated person always has one."""
     driver: str | None = None
-    """The driver of a real person's tag, as ``"package.module:Class"`` (docs/drivers.md#a-tag-that-measures). It
-    needs ``device``, and ``ranging.at_tag`` or ``barometer``."""
+    """The driver of a real person's tag, as ``"package.module:Class"`` (docs/reference/drivers.md#a-tag-that-measures).
+    It needs ``device``, and ``ranging.at_tag`` or ``barometer``."""
     options: dict[str, Any] = {}
     """The options of the driver that ``driver`` names."""
     sensors: dict[str, Any] = {}
     """The ranging tag and the other sensors that the person carries, each as ``sensors.NAME = { ... }``
-    (docs/sensors.md)."""
+    (docs/reference/sensors.md)."""
     heeds: bool = False
     """Whether the simulated person waits or turns back when the team tells them to. They react 0.7 s late,
     and give up a goal after 30 s without progress."""
     barometer: bool = False
     """Whether the person and the base station have barometers, which tell the storey
-    (docs/storeys.md#the-persons-storey)."""
+    (docs/reference/storeys.md#the-persons-storey)."""
     steps: bool = False
-    """Whether the team also locates the person by their steps (docs/locating.md). A real person's ``device`` counts
-    them, from the phone's page or from a sensor."""
+    """Whether the team also locates the person by their steps (docs/design/locating.md). A real person's ``device``
+    counts them, from the phone's page or from a sensor."""
     manners: Manners = Manners()
     says: tuple[Remark, ...] = ()
     """Texts that the simulated person sends to the base station."""
     talks: bool = False
-    """Whether the simulated person sends voice to the base station all the time (docs/radio.md#airtime). A live run
-    ignores this key."""
+    """Whether the simulated person sends voice to the base station all the time (docs/reference/radio.md#airtime). A
+    live run ignores this key."""
     tag_height_m: Annotated[float, Meta(gt=0, le=3)] | None = None
     """The height of the simulated person's tag. If it is given, simulated ranges are 3D distances between the tag and
-    antennas 0.3 m above the floor (docs/estimation.md#heights). Default: that of the person's ranging sensor, or 1.7
-    with ``postures``."""
+    antennas 0.3 m above the floor (docs/design/estimation.md#heights). Default: that of the person's ranging sensor, or
+    1.7 with ``postures``."""
     speed_m_s: Speed = 0.5
     """The person's top speed. The estimate of the person's position and the robots' safety distance rely on this limit.
     Default: ``0.5``, and **1.5 for a real person**.

@@ -31,28 +31,30 @@ class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     ``model = "path-loss"``, a link costs its expected number of transmissions (ETX). A spare robot then moves into the
     middle of a poor link."""
     redundancy: Annotated[int, Meta(ge=1, le=2)] = 1
-    """With 2, the robots that the chain does not need form a backup chain (docs/policies.md#a-second-chain)."""
+    """With 2, the robots that the chain does not need form a backup chain
+    (docs/reference/policies.md#a-second-chain)."""
     search: Literal["chain", "exact", "one-edge", "fixed"] = "chain"
     """How the leader finds chains. The thesis' searches are ``"exact"`` (all trees; slow above 10 robots),
     ``"one-edge"`` (one edge changes, §3.6) and ``"fixed"`` (no edge changes, §3.5.1)."""
     topology: Literal["optimum", "auction"] = "optimum"
     """With ``"optimum"``, the leader plans the next tree of links. With ``"auction"``, the robots bid for it
-    (docs/election.md#the-tree-of-links); leave out ``search`` then."""
+    (docs/design/election.md#the-tree-of-links); leave out ``search`` then."""
     policy: str = FORESIGHT
     """The policy that positions the robots: ``"foresight"``, ``"convoy"``, ``"thesis"`` or
-    ``"package.module:Class"`` (docs/policies.md)."""
+    ``"package.module:Class"`` (docs/reference/policies.md)."""
     motion: Literal["steering", "stages"] = "steering"
     """With ``"steering"``, each robot steers itself. With ``"stages"``, the leader plans one certified motion for
-    all robots (docs/motion.md#the-staged-motion-of-the-thesis)."""
+    all robots (docs/design/motion.md#the-staged-motion-of-the-thesis)."""
     retreat_after_s: Annotated[float, Meta(ge=5, le=86400)] = 10.0
     """After this time without orders from any leader, robots drive back to regain contact
-    (docs/motion.md#robots-without-a-leader). With ``motion = "steering"``, in a team whose peers relay messages, the
-    robots wait only a tenth of this time."""
+    (docs/design/motion.md#robots-without-a-leader). With ``motion = "steering"``, in a team whose peers relay messages,
+    the robots wait only a tenth of this time."""
     leave_chain_to_find: bool = True
-    """Whether relays may leave the chain to search for a lost person (docs/policies.md#searching-for-the-person)."""
+    """Whether relays may leave the chain to search for a lost person
+    (docs/reference/policies.md#searching-for-the-person)."""
     needs_majority: bool = False
     """With ``true``, robots that are cut off from the majority of the team do not go on under a leader of their own,
-    even if all robots have scanners (docs/scenario.md#when-the-team-splits)."""
+    even if all robots have scanners (docs/reference/scenario.md#when-the-team-splits)."""
     period_s: Annotated[float, Meta(ge=0.05, le=86400)] = 0.5
     """The time between two planning cycles of the leader. The default policy skips periods in which nothing has
     changed."""

@@ -31,7 +31,7 @@ LOSS_KEYS: Final = ("frequency_ghz", "power_dbm", "sensitivity_dbm", "wall_db", 
 
 
 class Radio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """``[radio]`` describes the radios that carry messages (docs/radio.md).
+    """``[radio]`` describes the radios that carry messages (docs/reference/radio.md).
 
     ``links``, ``learned`` and the keys in GHz, dBm and dB apply only to ``"path-loss"``.
     """
@@ -41,7 +41,7 @@ class Radio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     between them. With ``"path-loss"``, packets are lost by distance, walls and shadowing."""
     links: Literal["sight", "radio"] = USUAL.links
     """With ``"sight"``, two peers count as linked only if they have a line of sight. With ``"radio"``, they count as
-    linked if enough packets get through, even through walls (docs/radio.md#the-link-model)."""
+    linked if enough packets get through, even through walls (docs/reference/radio.md#the-link-model)."""
     frequency_ghz: Gigahertz = USUAL.frequency_ghz
     """The carrier frequency."""
     power_dbm: Power = USUAL.power_dbm
@@ -55,13 +55,13 @@ class Radio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     shadowing_db: Shadowing = USUAL.shadowing_db
     """The standard deviation of the losses that the map does not explain. The default is an assumption."""
     routers: tuple[Point, ...] = ()
-    """The positions of up to 20 fixed routers (docs/radio.md#routers)."""
+    """The positions of up to 20 fixed routers (docs/reference/radio.md#routers)."""
     max_link_m: Annotated[float, Meta(ge=0.5, le=1e5)] | None = None
     """The greatest length of a link, and of a simulated range. With ``"path-loss"``, the radio's own reach limits a
     link, too."""
     learned: LearnedRadio | None = None
     """A file with the signal losses that an earlier mission has learned in this building
-    (docs/radio.md#the-team-learns-its-building). It needs ``links = "radio"``.
+    (docs/reference/radio.md#the-team-learns-its-building). It needs ``links = "radio"``.
 
     The scenario has the file's path, and this field has its content, a :class:`LearnedRadio`.
     """

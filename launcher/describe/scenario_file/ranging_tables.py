@@ -21,8 +21,9 @@ class SimulatedRanging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown
     """``[ranging.simulated]`` sets the true errors of the simulated radios. The team is not told of them."""
 
     model: Literal["uniform", "building"] = "uniform"
-    """With ``"building"``, ranges behave like published ultra-wideband ranges (docs/simulation.md#simulated-ranges).
-    Of the other keys, only ``bias_m``, ``scale`` and ``unplugged_s`` may be given then."""
+    """With ``"building"``, ranges behave like published ultra-wideband ranges
+    (docs/reference/simulation.md#simulated-ranges). Of the other keys, only ``bias_m``, ``scale`` and ``unplugged_s``
+    may be given then."""
     noise_m: Annotated[float, Meta(ge=0, le=100)] | None = None
     """The largest error of a range, besides bias, scale, walls and outliers. It may exceed ``ranging.bound_m``.
     Default: as in ``[ranging]``."""
@@ -40,19 +41,19 @@ class SimulatedRanging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown
     """By how much an outlier reads too long."""
     unplugged_s: dict[str, tuple[float, float]] = {}
     """The interval in which a simulated ranging kit is unplugged, such as ``{ robot1 = [20, 24] }``
-    (docs/kits.md#without-hardware)."""
+    (docs/reference/kits.md#without-hardware)."""
 
 
 class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """``[ranging]`` tells the team about its ranging radios.
 
     Unless the key ``tag`` is set, the team notices from its measurements if these values are wrong, and corrects most
-    of them (docs/estimation.md#when-the-bound-is-wrong).
+    of them (docs/design/estimation.md#when-the-bound-is-wrong).
     """
 
     kit: bool = True
     """With ``false``, the team has no ranging radios and no robots. It reports the router that hears the person best,
-    and a position only for a person with ``steps`` (docs/lab.md#begin-with-three-laptops)."""
+    and a position only for a person with ``steps`` (docs/guides/robots.md#begin-with-three-laptops)."""
     rate_hz: Annotated[float, Meta(ge=0.1, le=20)] = 4.0
     """How often each radio measures its distance to the person."""
     bound_m: Annotated[float, Meta(ge=0, le=100)] = 0.2
@@ -76,11 +77,11 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Measured metres per true metre, from 0.5 to 2: one number, or a table as for ``bias_m``."""
     tag: Tag | None = None
     """Where the persons wear their tags. Ranges then pass walls, and may read far too long
-    (docs/estimation.md#a-worn-tag). This key cannot be combined with ``needs_sight`` and ``outliers``. ``sightline
-    check`` warns if a real person has no ``tag``."""
+    (docs/design/estimation.md#a-worn-tag). This key cannot be combined with ``needs_sight`` and ``outliers``.
+    ``sightline check`` warns if a real person has no ``tag``."""
     at_tag: bool = False
     """Whether the tag measures the ranges, and the person's peer passes them on
-    (docs/estimation.md#ranges-at-the-tag). It needs ``tag``."""
+    (docs/design/estimation.md#ranges-at-the-tag). It needs ``tag``."""
     radios_at_once: Annotated[int, Meta(ge=2, le=64)] | None = None
     """With ``at_tag``: how many radios the tag ranges at a time. The leader chooses these radios, if the tag supports
     that. Default: all."""

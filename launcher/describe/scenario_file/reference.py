@@ -4,13 +4,14 @@ Types, limits and defaults come from the classes that read a scenario, and the t
 
 - A paragraph that refers to code, as with ``:func:`` or ``Raises:``, is for developers, and is left out.
 - A last sentence that begins with ``Default:`` replaces the default of the field.
-- A path such as ``docs/motion.md#reserved-areas`` becomes a link.
+- A path such as ``docs/design/motion.md#reserved-areas`` becomes a link.
 """
 
 from __future__ import annotations
 
 import inspect
 import json
+import posixpath
 import re
 import sys
 from collections.abc import Iterator
@@ -131,16 +132,16 @@ def _docstrings(table: type) -> dict[str, str]:
 def _published(docstring: str) -> str:
     paragraphs = (one for one in docstring.split("\n\n") if not re.search(r":\w+:`|^Raises:", one))
     text = as_markdown(" ".join(paragraphs))
-    return re.sub(r"\b(docs|maps)/(\w+)\.md(?:#([\w-]+))?", _link, text)
+    return re.sub(r"\b(docs/\w+|maps)/(\w+)\.md(?:#([\w-]+))?", _link, text)
 
 
 def _link(path: re.Match[str]) -> str:
     folder, name, anchor = path.groups()
-    target = path[0].removeprefix("docs/") if folder == "docs" else f"../{path[0]}"
+    target = posixpath.relpath(path[0], "docs/reference")
     lines = (ROOT / folder / f"{name}.md").read_text(encoding="utf-8").splitlines()
     headings = (line.lstrip("# ") for line in lines if line.startswith("#"))
     title = next((one for one in headings if re.sub(r"[^\w\- ]", "", one.lower()).replace(" ", "-") == anchor), None)
-    return f"see [{title or (name if folder == 'docs' else folder)}]({target})"
+    return f"see [{title or (folder if folder == 'maps' else name)}]({target})"
 
 
 def _has_section(kind: types.Type) -> bool:

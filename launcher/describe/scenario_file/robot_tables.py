@@ -60,7 +60,7 @@ _NEED_SCANNER = ("scan_hz", "scan_reach_m", "scan_field_deg", "scan_model")
 
 
 class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """A table with the name of a robot says how that robot differs from the others (docs/fleets.md).
+    """A table with the name of a robot says how that robot differs from the others (docs/reference/fleets.md).
 
     It takes all keys of ``[robots]`` except ``count``, ``starts`` and ``nodes``.
 
@@ -123,7 +123,7 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     """``[robots]`` describes the robots.
 
     Give either ``count`` or ``starts``. The pose error and the tracking error add up to the safety margin that a robot
-    keeps from walls (docs/motion.md#narrow-doors). The base station must also stand that far from walls.
+    keeps from walls (docs/design/motion.md#narrow-doors). The base station must also stand that far from walls.
     """
 
     count: Annotated[int, Meta(ge=0, le=MOST_ROBOTS)] | None = None
@@ -131,7 +131,8 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     starts: tuple[Point, ...] = ()
     """A start position for each robot."""
     profile: ProfileName | None = None
-    """A model of robot, which sets the defaults for size, motion, scanner and errors (docs/fleets.md#profiles).
+    """A model of robot, which sets the defaults for size, motion, scanner and errors
+    (docs/reference/fleets.md#profiles).
 
     Reading a file fills in its keys (:func:`with_profile`).
     """
@@ -142,7 +143,7 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     0.2, or the disc around the footprint."""
     footprint: Footprint = ()
     """A robot's outline, as in Nav2: its corners in metres ahead of its turning centre and to the left
-    (docs/fleets.md#footprints). Default: the disc of ``radius_m``."""
+    (docs/reference/fleets.md#footprints). Default: the disc of ``radius_m``."""
     pose_error_m: Error | None = None
     """An upper bound on the localisation error of robots and base station. Default: ``pose_jump_m`` + 3 ×
     ``pose_noise_m``."""
@@ -156,7 +157,7 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     discs, and 0.1 + ``slip`` for wheels and drivers."""
     door_margin_m: DoorMargin | None = None
     """The distance that a robot with a scanner keeps from the jambs of a door that is too narrow for its usual safety
-    margin (docs/motion.md#narrow-doors). Default: none, or 0.1 with a profile and a scanner.
+    margin (docs/design/motion.md#narrow-doors). Default: none, or 0.1 with a profile and a scanner.
 
     :func:`door_margin` finds the value that counts.
     """
@@ -167,7 +168,7 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     slip: Slip = 0.0
     """The largest slip ratio of simulated wheels."""
     scanner: bool = False
-    """Whether the robots have laser scanners (docs/drivers.md#scanners)."""
+    """Whether the robots have laser scanners (docs/reference/drivers.md#scanners)."""
     scan_hz: ScanRate | None = None
     """How many scans the scanner makes in a second. Default: 5."""
     scan_reach_m: ScanReach | None = None
@@ -177,16 +178,17 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     """The scanner's field of view, centred on the heading. With less than 360, a robot reverses only to back out
     of a door. Default: 360."""
     scan_model: ScanModel | None = None
-    """The real scanner whose flaws a simulated one has (docs/simulation.md#models-of-scanners). Default:
+    """The real scanner whose flaws a simulated one has (docs/reference/simulation.md#models-of-scanners). Default:
     ``"ideal"``."""
     nodes: Annotated[int, Meta(ge=0, le=9)] = 0
-    """How many radio routers each robot carries, and can drop as fixed relays (docs/radio.md#routers)."""
+    """How many radio routers each robot carries, and can drop as fixed relays (docs/reference/radio.md#routers)."""
     driver: str | None = None
-    """The driver that moves your robots: ``"ros2"``, ``"zenoh"`` or ``"package.module:Class"`` (docs/drivers.md)."""
+    """The driver that moves your robots: ``"ros2"``, ``"zenoh"`` or ``"package.module:Class"``
+    (docs/reference/drivers.md)."""
     options: dict[str, Any] = {}
     """The options of the driver that ``driver`` names."""
     sensors: dict[str, Any] = {}
-    """The sensors of each robot, each as ``sensors.NAME = { ... }`` (docs/sensors.md)."""
+    """The sensors of each robot, each as ``sensors.NAME = { ... }`` (docs/reference/sensors.md)."""
     latency_s: Latency | None = None
     """The longest time until a robot reacts to a command. Default: 0.14."""
     usual_latency_s: Latency | None = None
@@ -194,9 +196,9 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     ``latency_s``."""
     command_timeout_s: Latency | None = None
     """How long a robot's base keeps its last velocity when Sightline's process or computer dies
-    (docs/ros2.md#the-robot-must-stop-by-itself). 0 means that the base itself ends each command in time, which no ROS 2
-    base does. Default: 0.5 with a profile or the ROS 2 driver, but 1 for a Go2, and 0.2 for a simulated Jackal;
-    else 0."""
+    (docs/reference/ros2.md#the-robot-must-stop-by-itself). 0 means that the base itself ends each command in time,
+    which no ROS 2 base does. Default: 0.5 with a profile or the ROS 2 driver, but 1 for a Go2, and 0.2 for a simulated
+    Jackal; else 0."""
     deceleration_m_s2: Deceleration | None = None
     """How hard a robot brakes and accelerates. Default: 3."""
     turning_rad_s: Turning | None = None
@@ -210,13 +212,14 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     reverses: bool = True
     """Whether robots on wheels may drive backwards. Otherwise they turn round first."""
     climbs: bool | None = None
-    """Whether the robots take stairs (docs/storeys.md#robots). Default: false."""
+    """Whether the robots take stairs (docs/reference/storeys.md#robots). Default: false."""
     climb_m_s: Speed = CLIMB_M_S
     """A robot's horizontal speed on stairs."""
     ranges: bool = True
     """Whether the robots have ranging radios."""
     battery_s: BatterySeconds | None = None
-    """How long a robot drives on a full battery (docs/batteries.md). Default: for ever, if the robot is simulated."""
+    """How long a robot drives on a full battery (docs/reference/batteries.md). Default: for ever, if the robot is
+    simulated."""
     charge_s: BatterySeconds = CHARGE_S
     """How long an empty battery takes to charge."""
     charge: ChargeShare = 1.0

@@ -15,7 +15,7 @@ from protocol.messages import Point
 
 
 class RouterTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """Each router that runs Sightline has a table, such as ``[routers.hall]`` (docs/routers.md).
+    """Each router that runs Sightline has a table, such as ``[routers.hall]`` (docs/reference/routers.md).
 
     The table has either ``position`` or ``carried_by``.
     """
@@ -25,7 +25,7 @@ class RouterTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fiel
     carried_by: str | None = None
     """The name of the person or robot that carries the router at the start, such as ``"agent"`` or ``"robot1"``."""
     sensors: dict[str, Any] = {}
-    """The sensors that measure the router's links, each as ``sensors.NAME = { ... }`` (docs/sensors.md)."""
+    """The sensors that measure the router's links, each as ``sensors.NAME = { ... }`` (docs/reference/sensors.md)."""
 
 
 def find_form_fault(routers: object) -> str:

@@ -81,11 +81,11 @@ class Base(_Table, frozen=True, kw_only=True):
     """The position that Sightline suggested. As long as you leave ``position`` at this value, ``sightline size`` also
     tries other positions for the base station."""
     driver: str | None = None
-    """The driver of the base station's ranging radio (docs/drivers.md#a-real-person)."""
+    """The driver of the base station's ranging radio (docs/reference/drivers.md#a-real-person)."""
     options: dict[str, Any] = {}
     """The options of the driver that ``driver`` names."""
     sensors: dict[str, Any] = {}
-    """The sensors of the base station, each as ``sensors.NAME = { ... }`` (docs/sensors.md)."""
+    """The sensors of the base station, each as ``sensors.NAME = { ... }`` (docs/reference/sensors.md)."""
 
     @property
     def is_suggested(self) -> bool:
@@ -107,7 +107,7 @@ class Scenario(_Table, frozen=True, kw_only=True):
 
     map: str | None = None
     """The name of a packaged map, or a map file (maps/README.md) relative to the scenario. Robots with scanners can
-    do without a map (docs/scenario.md#without-a-map)."""
+    do without a map (docs/reference/scenario.md#without-a-map)."""
     base: Base
     agent: Agent
     """With ``[agents.NAME]``: the first of them."""
@@ -138,8 +138,8 @@ class Scenario(_Table, frozen=True, kw_only=True):
     anchor: GeographicAnchor | None = None
     """``[anchor]``: where the map lies on the globe."""
     channels: dict[str, Any] = {}
-    """The table ``[channels]`` names up to 16 further channels for your data (docs/data.md#channels). Each value is
-    ``"text"``, ``"voice"`` or ``"bulk"``."""
+    """The table ``[channels]`` names up to 16 further channels for your data (docs/reference/data.md#channels). Each
+    value is ``"text"``, ``"voice"`` or ``"bulk"``."""
     faults: tuple[Fault, ...] = ()
     """``[[faults]]``: what goes wrong on purpose, see :mod:`launcher.describe.scenario_file.fault_timetable`."""
     own: dict[str, OwnTable] = {}

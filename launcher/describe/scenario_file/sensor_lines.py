@@ -24,16 +24,16 @@ from launcher.describe.scenario_file.scenario import BASE, Scenario, ScenarioFau
 class SensorLine(msgspec.Struct, frozen=True):
     """Each sensor has a line ``sensors.NAME = { ...
 
-    }`` (docs/sensors.md). Sightline reads these keys of the line itself, and hands all others to the sensor as its
-    options.
+    }`` (docs/reference/sensors.md). Sightline reads these keys of the line itself, and hands all others to the sensor
+    as its options.
     """
 
     driver: str = ""
-    """``"package.module:Class"``, or a built-in sensor such as a ranging kit (docs/kits.md). Default: the line's
-    name."""
+    """``"package.module:Class"``, or a built-in sensor such as a ranging kit (docs/reference/kits.md). Default: the
+    line's name."""
     height_m: Annotated[float, Meta(ge=0, le=30)] | None = None
     """The antenna's height above the floor. For a tag, it is the height while the wearer stands
-    (docs/estimation.md#heights). Every sensor that measures ranges needs this key."""
+    (docs/design/estimation.md#heights). Every sensor that measures ranges needs this key."""
     offset_m: Annotated[float, Meta(ge=-10, le=10)] = 0.0
     """By how much the sensor's ranges read too long. The offsets of both ends add up."""
     address: str | int = ""

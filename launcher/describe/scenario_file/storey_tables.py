@@ -15,7 +15,7 @@ _WITHOUT_POSITIONS = frozenset({"storeys", "stairs", "lifts", "options", "channe
 
 
 class StoreyTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """In a building, one such table for each storey takes the place of ``map`` (docs/storeys.md)."""
+    """In a building, one such table for each storey takes the place of ``map`` (docs/reference/storeys.md)."""
 
     map: str
     """The map of this storey, in the frame that all storeys share."""

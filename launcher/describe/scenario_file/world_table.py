@@ -74,7 +74,7 @@ class TrueRadio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
 
     model: Literal["path-loss", "traced"] = "path-loss"
     """With ``"traced"``, signals are found by ray tracing, and not by the planner's formula
-    (docs/radio.md#a-traced-radio). It needs a single floor, and ``"path-loss"`` in ``[radio]``."""
+    (docs/reference/radio.md#a-traced-radio). It needs a single floor, and ``"path-loss"`` in ``[radio]``."""
     frequency_ghz: Gigahertz | None = None
     power_dbm: Power | None = None
     sensitivity_dbm: Sensitivity | None = None
@@ -91,7 +91,7 @@ class TrueRadio(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
 
 
 class TrueWorld(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """``[world]`` describes the true world of simulated robots and people (docs/simulation.md).
+    """``[world]`` describes the true world of simulated robots and people (docs/reference/simulation.md).
 
     The team learns of it only through its sensors.
     """
@@ -107,7 +107,8 @@ class TrueWorld(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
     """The speed at which the bystanders walk."""
     radio: TrueRadio = TrueRadio()
     simulator: str | None = None
-    """An external simulator: ``"mujoco"`` or ``"package.module:Class"`` (docs/simulation.md#another-simulator)."""
+    """An external simulator: ``"mujoco"`` or ``"package.module:Class"``
+    (docs/reference/simulation.md#another-simulator)."""
     options: dict[str, Any] = {}
     """The options of the external simulator."""
 

@@ -78,7 +78,7 @@ def write_scenario(
     links = "lines of sight" if radio is BY_SIGHT else "radio links"
     lines = [
         f"# A person walks from room to room, and robots keep a chain of {links} to the base station.",
-        f"# Positions are {form}. docs/scenario_keys.md lists all scenario keys.",
+        f"# Positions are {form}. docs/reference/scenario_keys.md lists all scenario keys.",
         *([_line("map", map_name)] if isinstance(map_name, str) else []),
         _line("duration_s", SLOW_DURATION_S if kind.is_slow else DURATION_S),
         *([] if building is None or isinstance(map_name, str) else _building_lines(building, map_name)),

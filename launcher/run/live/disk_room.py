@@ -1,6 +1,6 @@
 """Checks that the disk has room for a run, and warns when it fills up.
 
-A mission goes on with a full disk: recordings end, and voters that cannot write do not vote (docs/faults.md).
+A mission goes on with a full disk: recordings end, and voters that cannot write do not vote (docs/reference/faults.md).
 """
 
 from __future__ import annotations

@@ -22,7 +22,7 @@ OPTIONS: Final = {
     "odometry": "odom",  # the true pose, in the map's frame
     "tf": "",
     "no_echo": "free",  # no ray of Gazebo fails
-    "latency_s": 0.06,  # a driver that expects a real robot's latency steers too early (docs/gazebo.md)
+    "latency_s": 0.06,  # a driver that expects a real robot's latency steers too early (docs/reference/gazebo.md)
     "battery": "",
     "hazards": "",
 }

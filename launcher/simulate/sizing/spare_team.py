@@ -13,7 +13,7 @@ from msgspec import structs
 from launcher.simulate.sizing.answer import SpareTeam, TourResult
 
 VICTIMS: Final = ("relay", "escort", "relay", "escort")
-"""Who dies in each tour of a team (docs/faults.md#faults-by-role)."""
+"""Who dies in each tour of a team (docs/reference/faults.md#faults-by-role)."""
 
 MOST_SPARES: Final = 3
 

@@ -11,7 +11,7 @@ from typer.testing import CliRunner
 from launcher.cli import app
 from tests.places import ROOT
 
-PAGE = (ROOT / "docs" / "planning.md").read_text(encoding="utf-8")
+PAGE = (ROOT / "docs" / "reference" / "planning.md").read_text(encoding="utf-8")
 
 
 def test_the_command_of_the_page_answers_as_it_says(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -201,7 +201,7 @@ def test_votes_with_orders_are_checked_once_and_a_revocation_counts_at_once(monk
 
 
 def test_the_seal_is_what_the_documentation_says(verifier: MessageVerifier) -> None:
-    """A program in another language: only the words of docs/keys.md, and none of our code."""
+    """A program in another language: only the words of docs/reference/keys.md, and none of our code."""
     own = credential("ada")
     key, payload, time_us = "office/v1/operator/ada/goal", b"{}", int(1e6 * NOW_S)
     head = b"sightline/1\0" + time_us.to_bytes(8, "big") + len(key).to_bytes(2, "big")

@@ -72,7 +72,7 @@ def _judge_device(starts: Starts, device: Device, heard: Mapping[Device, DeviceS
 
 def _explain_trouble(device: Device, survey: DeviceSurvey) -> Finding:
     fault, _, remedy = survey.trouble.removesuffix(IGNORED).partition("; ")
-    page = "docs/drivers.md" if device.name == DRIVER else "docs/sensors.md"
+    page = "docs/reference/drivers.md" if device.name == DRIVER else "docs/reference/sensors.md"
     remedy = remedy or f"check that the device is plugged in, its options in the scenario, and its class ({page})"
     if survey.is_silent or (survey.troubled >= LASTING and not survey.trouble.endswith(IGNORED)):
         return Finding("kit", f"{device}: {fault}", remedy)

@@ -64,7 +64,7 @@ def lacking_signals(
     able = {device.peer for device, one in surveys.items() if device.has_signals or one.signals_dbm}
     if mission.meeting and mission.radio.links == "radio" and (lacking := {*peers} - able):
         text = f"no signal strengths come from {_listed(lacking)}, so the team learns the loss of walls poorly"
-        yield Finding(WHAT, f"{text}; add a sensor that gives them (docs/sensors.md)", careful=True)
+        yield Finding(WHAT, f"{text}; add a sensor that gives them (docs/reference/sensors.md)", careful=True)
 
 
 def _judge_strengths(starts: Starts, device: Device, signals_dbm: Mapping[str, float]) -> Iterator[Finding]:

@@ -117,7 +117,7 @@ def _find_publisher(options: Ros2Options, wanted: _Input, survey: RobotSurvey) -
         remedy = offer or f"name a topic of that type as {wanted.option}"
         return Finding(name, f"{wanted.topic} has the type {listed(kinds)}, not {wanted.kind}", remedy)
     if wanted.option == "scan" and options.cloud:  # another scan may lack the heights that matter
-        remedy = f"make it from {options.resolve(options.cloud)}, as docs/ros2.md#a-3d-lidar says"
+        remedy = f"make it from {options.resolve(options.cloud)}, as docs/reference/ros2.md#a-3d-lidar says"
         return Finding(name, f"no node publishes {wanted.topic} ({wanted.kind})", remedy)
     without = (
         f'set {wanted.option} = "" to do without' if wanted.option != "scan" else 'set scanner = false and scan = ""'

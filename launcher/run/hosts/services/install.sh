@@ -1,6 +1,6 @@
 #!/bin/sh
 # Installs the systemd services of this folder for the calling user, and starts them. Call it in a shell in which
-# `sightline` and ROS work: a service reads no .bashrc, so it gets that shell's settings. docs/hosts.md tells more.
+# `sightline` and ROS work: a service reads no .bashrc, so it gets that shell's settings. docs/reference/hosts.md tells more.
 set -eu
 
 fail() {

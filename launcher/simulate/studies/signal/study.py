@@ -122,7 +122,8 @@ def _sum_up(radio: RadioModel, ranges_m: Floats, losses_db: Floats, sees: Bools)
         [
             "# Study of signal strength\n",
             f"A receiver moves away from the base station on the map {MAP}, at {radio.frequency_ghz:g} GHz. Walls, "
-            "distance and shadowing are those of the radio model (docs/radio.md), not of the thesis' building.\n",
+            "distance and shadowing are those of the radio model (docs/reference/radio.md), "
+            "not of the thesis' building.\n",
             "| | places | range | loss |",
             "|---|---|---|---|",
             *(

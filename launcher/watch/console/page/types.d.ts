@@ -1,4 +1,4 @@
-/** What server and page say to each other. The messages' bodies are those of docs/messages. Metres, seconds, radians. */
+/** What server and page say to each other. The messages' bodies are those of docs/reference/messages. Metres, seconds, radians. */
 
 /** In a building, a position is a point of the plane of building.js. */
 export type Point = [number, number];

@@ -1,4 +1,4 @@
-"""docs/scenario_keys.md is up to date and describes every key, and the example of docs/scenario.md can be run."""
+"""The page of scenario keys is up to date and describes every key, and the example of a scenario file can be run."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from launcher.describe.scenario_file.radio_table import Radio
 from launcher.describe.scenario_file.scenario import Scenario
 from tests.places import ROOT
 
-PAGE = (ROOT / "docs" / "scenario_keys.md").read_text(encoding="utf-8")
+PAGE = (ROOT / "docs" / "reference" / "scenario_keys.md").read_text(encoding="utf-8")
 ROWS = {
     heading: {key: cells.split(" | ") for key, cells in re.findall(r"^\| `(\w+)` \| (.*) \|$", text, re.MULTILINE)}
     for heading, text in re.findall(r"^## (.*?)\n(.*?)(?=^## |\Z)", PAGE, re.MULTILINE | re.DOTALL)
@@ -75,7 +75,9 @@ def test_a_key_without_a_description_is_refused(monkeypatch: pytest.MonkeyPatch)
 
 
 def test_the_example_of_the_manual_can_be_run(tmp_path: Path) -> None:
-    example = re.search(r"```toml\n(.*?)```", (ROOT / "docs" / "scenario.md").read_text(encoding="utf-8"), re.DOTALL)
+    example = re.search(
+        r"```toml\n(.*?)```", (ROOT / "docs" / "reference" / "scenario.md").read_text(encoding="utf-8"), re.DOTALL
+    )
     assert example is not None
     file = tmp_path / "reference.toml"
     file.write_text(example.group(1), encoding="utf-8")

@@ -34,7 +34,7 @@ def allowed_m_s(keys: str) -> float:
 
 def test_the_profile_and_the_manual_have_the_speeds_that_the_guard_allows() -> None:
     assert allowed_m_s("speed_m_s = 2.5") == read('profile = "go2"').robots.speed_m_s
-    page = (ROOT / "docs" / "fleets.md").read_text(encoding="utf-8")
+    page = (ROOT / "docs" / "reference" / "fleets.md").read_text(encoding="utf-8")
     reaches, speeds = (
         re.search(rf"^\| {title} \|(.*)\|$", page, re.M) for title in ("`scan_reach_m`", "top speed, m/s")
     )

@@ -74,7 +74,7 @@ def test_faults_are_named(robots: str, said: str) -> None:
 
 
 def test_robots_pass_the_doors_that_the_manual_names_and_no_narrower_ones() -> None:
-    page = (ROOT / "docs" / "fleets.md").read_text(encoding="utf-8")
+    page = (ROOT / "docs" / "reference" / "fleets.md").read_text(encoding="utf-8")
     rows = re.findall(r'^\| `"(\w+)"` \|.* \| ([\d.]+) m \| ([\d.]+) m \|$', page, re.MULTILINE)
     assert len(rows) == 4
     for profile, *doors_m in rows:

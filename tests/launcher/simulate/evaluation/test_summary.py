@@ -168,7 +168,7 @@ def test_the_interval_of_a_share_is_one_of_shares(tmp_path: Path) -> None:
     with (tmp_path / "cells.csv").open() as stream:
         cells = [(row["chain_low"], row["chain_high"], row["failed"]) for row in csv.DictReader(stream)]
     assert cells == [("0", "1", "0"), ("", "", "1")]
-    manual = (Path(__file__).parents[4] / "docs" / "evaluation.md").read_text()
+    manual = (Path(__file__).parents[4] / "docs" / "reference" / "evaluation.md").read_text()
     for file in ("cells.csv", "missions.csv"):
         assert all(f"`{name}`" in manual for name in (tmp_path / file).read_text().splitlines()[0].split(","))
 

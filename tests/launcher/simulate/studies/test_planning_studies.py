@@ -309,8 +309,8 @@ def test_the_commands(tmp_path, monkeypatch, name, options, target, expected):
 
 
 def test_the_example_of_the_page_says_what_comes_out():
-    """Every line of docs/planning.md's example that promises a number in its comment; a class is run as a whole."""
-    page = (ROOT / "docs" / "planning.md").read_text(encoding="utf-8")
+    """Every line of the page's example that promises a number in its comment; a class is run as a whole."""
+    page = (ROOT / "docs" / "reference" / "planning.md").read_text(encoding="utf-8")
     names: dict[str, object] = {}
     promised = 0
     for example in re.findall(r"```python\n(.*?)```", page, re.DOTALL):

@@ -239,8 +239,8 @@ def test_the_study_in_short(tmp_path, monkeypatch):
 
 
 def test_the_example_of_the_page_says_what_comes_out():
-    """Every line of docs/estimation.md's example that promises a number or True in its comment."""
-    page = (ROOT / "docs" / "estimation.md").read_text(encoding="utf-8")
+    """Every line of docs/design/estimation.md's example that promises a number or True in its comment."""
+    page = (ROOT / "docs" / "design" / "estimation.md").read_text(encoding="utf-8")
     example, of_learning = re.findall(r"```python\n(.*?)```", page, re.DOTALL)
     exec(of_learning, {})
     names: dict[str, object] = {}

@@ -12,7 +12,7 @@ from launcher.simulate.studies.topology.study import METHODS, MissionOutcome, li
 from tests.launcher.simulate.virtual_team.test_simulation import CORNER, around_the_corner
 from tests.places import ROOT
 
-PAGE = ROOT / "docs" / "election.md"
+PAGE = ROOT / "docs" / "design" / "election.md"
 
 
 def test_a_mission_is_lived_through_and_counted() -> None:
