@@ -195,9 +195,7 @@ class HeightWatch:
 
     def allows(self, positions: Floats, now_s: float) -> Bools:
         """Which positions (n, 2), metres, agree with the barometers; all of them if none does."""
-        (low_m, high_m), elevations_m = self.bounds_m(now_s), self.building.elevations_m(positions)
-        agrees = (low_m <= elevations_m) & (elevations_m <= high_m)
-        return agrees if agrees.any() else ~agrees
+        return lie_between(self.building, *self.bounds_m(now_s), positions)
 
     def narrow(self, rings: Sequence[Sequence[Point]], now_s: float) -> list[tuple[Sequence[Point], float, float]]:
         """The rings of a set in the layers that agree with the barometers, each with the elevations left to it."""
@@ -247,3 +245,10 @@ class HeightWatch:
     def _span_m(self, ring: Sequence[Point]) -> tuple[float, float]:
         elevations_m = self.building.elevations_m(np.array(ring))
         return float(elevations_m.min()), float(elevations_m.max())
+
+
+def lie_between(building: Building, low_m: float, high_m: float, positions: Floats) -> Bools:
+    """Which positions (n, 2), metres, lie between two elevations; all of them if none does."""
+    elevations_m = building.elevations_m(positions)
+    agrees = (low_m <= elevations_m) & (elevations_m <= high_m)
+    return agrees if agrees.any() else ~agrees

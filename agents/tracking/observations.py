@@ -10,7 +10,7 @@ import numpy as np
 import shapely
 
 from agents.briefing import Ranging, Team
-from agents.sensing.height import HeightWatch
+from agents.sensing.height import HeightWatch, lie_between
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.target_set import TargetSet
 from agents.team.latest_reports import LatestReports
@@ -86,9 +86,4 @@ def _allows(shape: shapely.Geometry | None, heights: tuple[Building, float, floa
     """Which positions (n, 2) lie in a feasible set if most miss that, and between two elevations unless none does."""
     inside = np.ones(len(places), np.bool_) if shape is None else shapely.contains_xy(shape, *places.T)
     inside |= inside.mean() >= ASTRAY_SHARE
-    if heights is None:
-        return np.asarray(inside)
-    building, low_m, high_m = heights
-    elevations_m = building.elevations_m(places)
-    agrees = (low_m <= elevations_m) & (elevations_m <= high_m)
-    return np.asarray(inside & agrees if agrees.any() else inside)
+    return np.asarray(inside if heights is None else inside & lie_between(*heights, places))
