@@ -4,6 +4,17 @@ This is what the finders of both kinds of person have in common: :mod:`agents.sc
 :mod:`agents.scene.ranged_hazards`. Some hazards let a robot *creep*, which is no guarantee: without that, no robot
 could follow round a corner, or search. No guarantee rests on particles. They tell at which corners to creep, and how
 slowly.
+
+At the default rate of ranges, a robot creeps past a corner at about these speeds:
+
+- 0.3 m/s where it expects a lost person. A robot with a scanner does so only within about 3 m of the expected
+  position, and otherwise slows to 0.8 m/s.
+- 0.8 m/s at other corners that a lost person can have reached, if it has no scanner, or has lost them for over 20 s.
+- 0.3 m/s at each corner that the person can reach in time, while it ranges a worn tag within 6 m, unless its scanner
+  has just shown them walking away. Near stairs, these corners allow 0.8 m/s, except where it expects the person.
+
+After a mayday, a robot without a scanner that ranges a worn tag within 6 m keeps a body's length from each corner
+behind which the person may lie.
 """
 
 from __future__ import annotations

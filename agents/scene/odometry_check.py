@@ -13,6 +13,9 @@ does not arrive            is blocked. It makes a trial step, and waits again
 
 Wheels that slip also show less than was commanded. So each possible delay is fitted with a gain of its own, by least
 squares, and missing travel counts only if a long delay explains the poses much better than any permitted one.
+
+A missing turn counts by how far it moves the end of the stopping track. A base whose delay varies can lose short
+commands, so a robot that inches along may also be stopped for a moment.
 """
 
 from __future__ import annotations

@@ -6,6 +6,10 @@
 4. A mover that has travelled is a walker, and leaves no trace in the grid. Any other ends when its hits are fixed.
 
 Positions are metres in the map frame.
+
+A walker who stops keeps the right of way for 10 s. One who leaves the field of view may stop behind the robot. If their
+next second of walking leads within 0.5 m of its disc, a robot with a footprint neither turns on the spot nor backs
+towards them for 10 s, or until it has driven away.
 """
 
 from __future__ import annotations

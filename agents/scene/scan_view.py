@@ -1,4 +1,13 @@
-"""What a robot's guard asks of its local grid: where obstacles are, who moves, and which floor is unseen."""
+"""What a robot's guard asks of its local grid: where obstacles are, who moves, and which floor is unseen.
+
+- A scan that is older than 0.35 s shows no free floor, and after 0.6 s the robot stops. Both times are longer if the
+  scanner runs below 4 Hz, or the control loop below 5 Hz. A scan without any echo shows no free floor either.
+- On a single floor, rays without an echo hide nobody on floor that walls and scanned space have enclosed since it was
+  last seen empty.
+- Rays that return no echo even while the robot turns past walls are *dead*.
+- Anything that stands more than 5 cm in front of a mapped wall, such as a radiator, gets the margin of an obstacle.
+- An unmapped obstacle that is 0.05 to 0.5 m wide may be legs, so the robot keeps at least 0.18 m from it.
+"""
 
 from __future__ import annotations
 

@@ -18,6 +18,9 @@ Two robots that do not hear each other are passers-by to each other, and cannot 
 that heads roughly north-east leaves the door in the same way, and the other only if that has not helped.
 
 These are preferences: the guard keeps the robot safe.
+
+A Jackal that the person stops about 0.2 to 0.7 m beyond the middle of a door cannot back out far enough. So it follows
+through a narrow door only when a person who walks straight on is about 4 m ahead.
 """
 
 from __future__ import annotations

@@ -2,6 +2,10 @@
 
 The limit that allows the lowest speed wins, and the robot's ``state`` names it. A new one goes into :data:`LIMITS`,
 and its words into :mod:`agents.hold_ups`.
+
+The box of a robot with a footprint turns along its stopping track, with 2° of error in its heading. It turns on the
+spot only where its corners keep their margin, and if the turn ends before anybody that it knows of can step into its
+disc.
 """
 
 from __future__ import annotations

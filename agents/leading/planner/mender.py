@@ -16,6 +16,10 @@ the base station                from there to a robot that was joined to the per
 neither                         nowhere: each robot drives to a link with the base station's side
 too few robots                  as far as it can, once the other side has had its time
 ==============================  ===========================================================================
+
+By radio, a link that is measured or in sight is preferred to a nearer one through walls. A robot that is cut off alone
+drives a little beyond the nearest link if it then also reaches the person. If it may lose them, they are told to
+follow.
 """
 
 from __future__ import annotations

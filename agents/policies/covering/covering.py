@@ -7,6 +7,9 @@ robot follows as far as its own link allows. A slow robot goes ahead, and stays.
 When a person loses contact, their path back stays covered for 10 s. While their link is weak, the robots move up as far
 as their own links allow. In a crew, covering a person has half the value of covering the one with the next higher
 priority. A robot that has to charge gets no post, and the leash holds it until the others have taken over.
+
+A person whom a failed link has sent back still wants to go on, so the robots keep to that direction. For 10 s after a
+robot has set off for a distant post, it turns back only if that would cover much more.
 """
 
 from __future__ import annotations

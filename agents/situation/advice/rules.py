@@ -1,4 +1,9 @@
-"""The rules of advice. Each is a pure function of one snapshot. The strictest wins, and the advice names it."""
+"""The rules of advice. Each is a pure function of one snapshot. The strictest wins, and the advice names it.
+
+Two breaks count as being at one place if the uncertainty of the person's position can explain the distance between
+them. After a break, the person waits until the robots gain no more there, or have gained 12 dB and cover the floor
+around.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""What a person is told who has to wait for the robots: for how long, where, and whether that is of any use."""
+"""What a person is told who has to wait for the robots: for how long, where, and whether that is of any use.
+
+The team is *at its limit* only if the person's link, where it is measured, has failed there. If it is only weak, a team
+with robots lets the person go on slowly. A line of sight to an escort has no margin, so a foreseen break is enough if
+no robot is spare. A robot that is late or held up is no limit, and a robot that sets off ends one. An escort that waits
+beside a door for the person to pass does not count as late.
+"""
 
 from __future__ import annotations
 
