@@ -1,4 +1,4 @@
-"""docs/guides/robots.md holds: its scenario tells its story, and its changes for real hardware give a sound team."""
+"""The guides to routers and robots hold: the lab tells its story, and the changes for hardware give a sound team."""
 
 import math
 import re
@@ -19,7 +19,7 @@ from tests.places import ROOT
 
 pytestmark = pytest.mark.long
 
-PAGE = (ROOT / "docs" / "guides" / "robots.md").read_text(encoding="utf-8")
+GUIDES = "".join((ROOT / "docs" / "guides" / name).read_text(encoding="utf-8") for name in ("routers.md", "robots.md"))
 MAP = "image: map.pgm\nresolution: 0.1\norigin: [0, 10, 0]\nnegate: 0\noccupied_thresh: 0.65\nfree_thresh: 0.25\n"
 
 
@@ -59,9 +59,9 @@ def test_a_robot_notices_a_fall_a_metre_away(tmp_path):
 
 
 def real_scenario(name="lab"):
-    """The packaged scenario with the page's changes."""
+    """The packaged scenario with the guide's changes."""
     lines, place = find_scenario(name).read_text(encoding="utf-8").splitlines(), 0
-    for change in re.search(rf"as `{name}.toml`.*?```diff\n(.*?)```", PAGE, re.DOTALL)[1].splitlines():
+    for change in re.search(rf"as `{name}.toml`.*?```diff\n(.*?)```", GUIDES, re.DOTALL)[1].splitlines():
         sign, line = change[0], change[1:]
         if sign != "+":
             place = lines.index(line, place)

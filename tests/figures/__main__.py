@@ -1,4 +1,4 @@
-"""`make figures`: measures the tables of docs/reference/measurements.md, and writes them.
+"""`make figures`: measures the tables of the manual, and writes them.
 
     make figures                                 # all tables of the manual
     make figures ONLY=tags SCALE=3               # one table, with three times as many missions
@@ -14,10 +14,12 @@ import os
 import subprocess
 import sys
 
-from tests.figures.making import MEASUREMENTS, RATIOS, TABLES, make_tables
+from tests.figures.making import MEASUREMENTS, RATIOS, WRITTEN, make_tables
 from tests.figures.table import Size
 from tests.figures.trees import ONE_THREAD
 from tests.places import ROOT
+from tests.yardstick.kept import RESULTS
+from tests.yardstick.tables import write_headline
 
 
 def main() -> int:
@@ -30,11 +32,11 @@ def main() -> int:
     parser.add_argument("--scale", type=float, default=1.0, help="factor on the numbers of missions and trials")
     parser.add_argument("--print", action="store_true", help="leave the documents as they are")
     options = parser.parse_args()
-    asked = options.tables or ["yardstick", *TABLES]
+    asked = options.tables or ["yardstick", *WRITTEN]
     names = [name for one in asked if one != "yardstick" for name in (RATIOS if one == "ratios" else [one])]
     if unknown := [name for name in names if name not in MEASUREMENTS]:
         parser.error(f"there is no table '{unknown[0]}'; choose among yardstick, {', '.join(MEASUREMENTS)} and ratios")
-    if not options.print and (unwritten := [name for name in names if name not in TABLES]):
+    if not options.print and (unwritten := [name for name in names if name not in WRITTEN]):
         parser.error(f"the manual has no table '{unwritten[0]}'; `make bench ONLY={unwritten[0]}` prints it")
     if not 0.0 < options.scale <= 1000.0:
         parser.error(f"the scale is {options.scale:g}; give more than 0 and at most 1000")
@@ -42,6 +44,8 @@ def main() -> int:
     failed = make_tables(
         {name: MEASUREMENTS[name] for name in names}, Size(options.scale), None if options.print else ROOT
     )
+    if "thesis" in names and not options.print:
+        write_headline(ROOT, RESULTS)
     yardstick = [sys.executable, "-m", "tests.yardstick", *([] if options.print else ["--write"])]
     if "yardstick" in asked and subprocess.run(yardstick, cwd=ROOT, check=False).returncode:
         failed.append("yardstick")

@@ -11,7 +11,7 @@ from multiprocessing import get_context
 from pathlib import Path
 from pkgutil import resolve_name
 
-from tests.figures.page import describe_commit, describe_machine, write_block
+from tests.figures.page import THESIS_PAGE, describe_commit, describe_machine, write_block
 from tests.figures.table import MissingInput, Size, Table
 
 OF_CAMPAIGNS = (
@@ -20,20 +20,23 @@ OF_CAMPAIGNS = (
 """The tables that campaigns return, at the sizes of :mod:`tests.figures.campaigns`."""
 
 TABLES = ("tags", "ranges", "signals", "wifi", "scans", *OF_CAMPAIGNS, "air")
-"""The tables of the manual, but for the yardstick's. They are printed with their aims, and written without them."""
+"""The tables of the page of measurements, but for the yardstick's."""
+
+WRITTEN = (*TABLES, "thesis")
+"""These tables are printed with their aims, and written into the manual without them."""
 
 RATIOS = ("simulation-cost", "live-cost", "growth", "start")
 """The tables that compare costs: with an earlier commit, or with a smaller mission."""
 
 ONLY_PRINTED = (
-    "references", "thesis", "evidence", "building", "crews", "storeys", "fleet", "batteries",
+    "references", "evidence", "building", "crews", "storeys", "fleet", "batteries",
     "faults", "data", "traffic", "demo", "speed", *RATIOS,
 )  # fmt: skip
 """The tables for developers, which `make bench` prints."""
 
 MEASUREMENTS = {
     name: "tests.figures." + (f"campaigns:{name}" if name in OF_CAMPAIGNS else f"{name}:measure").replace("-", "_")
-    for name in (*TABLES, *ONLY_PRINTED)
+    for name in (*WRITTEN, *ONLY_PRINTED)
 }
 """The function of each table. It takes a `Size` and an empty folder, and returns a `Table`."""
 
@@ -75,6 +78,5 @@ def _publish(name: str, table: Table, size: Size, when: str, root: Path | None) 
     origin = f"Measured by `{command}` {when}, on {describe_machine()}.{trial}"
     print(f"\n{table.markdown()}\n\n{origin}\n", flush=True)
     if root is not None:
-        write_block(
-            root / "docs" / "reference" / "measurements.md", name, f"\n{table.for_manual().markdown()}\n\n{origin}\n"
-        )
+        page = THESIS_PAGE if name == "thesis" else "docs/reference/measurements.md"
+        write_block(root / page, name, f"\n{table.for_manual().markdown()}\n\n{origin}\n")

@@ -10,6 +10,9 @@ from pathlib import Path
 
 from tests.places import ROOT
 
+THESIS_PAGE = "docs/guides/thesis.md"
+"""It has the table of the thesis' maps, which the README repeats."""
+
 
 def blocks(text: str) -> dict[str, str]:
     """What stands between each pair of markers, by their name."""

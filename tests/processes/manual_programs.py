@@ -1,10 +1,20 @@
-"""The programs on the manual's page about messages."""
+"""The programs and commands that the README and the manual print."""
 
 import re
+import shlex
 
 from tests.places import ROOT
 
-SUBSCRIBING, _QUERY = re.findall(
-    r"```python\n(.*?)```", (ROOT / "docs/reference/messages/README.md").read_text(), re.DOTALL
-)
+
+def read_programs(page: str) -> list[str]:
+    return re.findall(r"```python\n(.*?)```", (ROOT / page).read_text(encoding="utf-8"), re.DOTALL)
+
+
+def read_commands(page: str) -> list[list[str]]:
+    """The arguments of each call of ``sightline`` in an indented block."""
+    lines = re.findall(r"^ {4}sightline (.*)", (ROOT / page).read_text(encoding="utf-8"), re.MULTILINE)
+    return [shlex.split(line, comments=True) for line in lines]
+
+
+SUBSCRIBING, _QUERY = read_programs("docs/reference/messages/README.md")
 QUERYING = SUBSCRIBING.partition("with zenoh.open")[0] + _QUERY

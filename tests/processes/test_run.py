@@ -14,6 +14,7 @@ from collections.abc import Callable, Iterator
 from contextlib import chdir, closing
 from dataclasses import dataclass
 from pathlib import Path
+from statistics import fmean
 from typing import Any
 
 import pytest
@@ -25,6 +26,7 @@ from launcher.run.live.fork_server import NAME as FORKS
 from launcher.run.live.radio_process import NAME as RADIO
 from launcher.run.live.supervisor import TERMINATE_S
 from tests.places import ROOT
+from tests.processes.manual_programs import read_commands, read_programs
 
 pytestmark = [pytest.mark.processes, pytest.mark.skipif(sys.platform != "linux", reason="looks for processes in /proc")]
 
@@ -32,6 +34,9 @@ SIGHTLINE = Path(sys.executable).with_name("sightline")
 EXAMPLE = ROOT / "examples" / "watch_and_send_goal.py"
 PATIENCE_S = 45.0
 """How long a test waits for what has to come; generous, since nothing is measured by it."""
+
+LAUNCH, KILL, REVIEW, REPORT = read_commands("README.md")
+"""The run follows the README, but with a small scenario in place of ``office``."""
 
 ROOMS = """{"name": "two rooms", "units": "metres", "holes": [], "outer": [
     [0, 0], [8, 0], [8, 2.5], [9, 2.5], [9, 0], [17, 0], [17, 6], [9, 6], [9, 3.5], [8, 3.5], [8, 6], [0, 6]]}"""
@@ -128,7 +133,7 @@ def start(tmp_path: Path) -> Iterator[Callable[[], Run]]:
         shutil.copy(EXAMPLE.with_name("two_wheels.py"), tmp_path)
         with (tmp_path / "output.txt").open("wb") as output:
             launcher = subprocess.Popen(
-                [SIGHTLINE, "run", "trial.toml", "--name", "trial", "--console"],
+                [SIGHTLINE, *("trial.toml" if word == "office" else word for word in LAUNCH)],
                 cwd=tmp_path,
                 env={name: value for name, value in os.environ.items() if name not in ("DISPLAY", "WAYLAND_DISPLAY")},
                 stdout=output,
@@ -174,6 +179,31 @@ class Page:
         self._connection.__exit__(None, None, None)
 
 
+def subscribe_as_printed(run: Run, page: str, expected: str) -> None:
+    """Let the first program of a page run until it has printed a text."""
+    printed, command = run.folder / "printed.txt", [sys.executable, "-c", read_programs(page)[0]]
+    with printed.open("wb") as output, subprocess.Popen(command, cwd=run.folder, stdout=output) as program:
+        try:
+            wait_for(lambda: expected in printed.read_text(), f"the program of {page} to print '{expected}'")
+        finally:
+            program.kill()
+
+
+def review_as_printed(run: Run, in_contact: float) -> None:
+    """Call the README's reviews, and the guide's program that plots contact."""
+    names: dict[str, Any] = {}
+    with chdir(run.folder):
+        viewed = CliRunner().invoke(app, REVIEW, env={"DISPLAY": None, "WAYLAND_DISPLAY": None})
+        reported = CliRunner().invoke(app, REPORT)
+        exec(read_programs("docs/guides/review.md")[0], names)
+    names["plt"].close()
+    assert (viewed.exit_code, reported.exit_code) == (0, 0), viewed.output + reported.output
+    assert "`rerun runs/trial/run.rrd` shows the recording" in " ".join(viewed.stdout.split())
+    assert "one leader at a time" in (run.folder / "trial.html").read_text()
+    assert (run.folder / "contact.png").is_file()
+    assert fmean(names["contact"].values()) == pytest.approx(in_contact, abs=0.02)
+
+
 def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest.FixtureRequest) -> None:
     run = start()
     run.says("First deployment obeyed")  # by all robots, so all know where they are
@@ -190,6 +220,8 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
         shown = subprocess.Popen(state, stdout=output, stderr=subprocess.STDOUT)
     request.addfinalizer(shown.wait)
     request.addfinalizer(shown.kill)
+    subscribe_as_printed(run, "README.md", "True ['base', ")
+    subscribe_as_printed(run, "docs/guides/program.md", "person within ")
     refused = run.sightline("goal", "8.5,5")
     assert refused.returncode == 2
     assert refused.stderr.startswith("sightline: the person cannot go to (8.5, 5.0)")
@@ -230,7 +262,7 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
         assert page.ask(fault={"action": "heal"}) == (True, "0 link faults ended")
 
     # The leader, mostly the base station, is killed for good from another terminal; another one leads; it is replaced.
-    killed = run.sightline("fault", "runs/trial", "kill", "leader")
+    killed = run.sightline(*KILL)
     leader = killed.stdout.partition(" ")[0]
     assert leader in ("base", "robot1", "robot2"), killed.stderr
     assert (killed.returncode, killed.stdout) == (0, f"{leader} is killed.\n")
@@ -279,6 +311,7 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
     reviewed = run.sightline_here("review", "--json")
     assert reviewed.exit_code == 0, reviewed.output
     assert json.loads(reviewed.stdout)["whole_run"] == metrics["whole_run"]
+    review_as_printed(run, metrics["whole_run"]["chain_connected"])
     nobody = run.sightline_here("goal", "1,1")
     assert nobody.exit_code == 2
     assert "does not run" in nobody.stderr

@@ -9,13 +9,13 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from launcher.kernels import warm_up
-from tests.figures.page import describe_commit, write_block
+from tests.figures.page import describe_commit
 from tests.places import ROOT, SHARED
 from tests.yardstick.comparing import compare
 from tests.yardstick.kept import RESULTS, read_results
 from tests.yardstick.measuring import measure_tours
 from tests.yardstick.rows import ROWS, STEP_ROWS, list_tours
-from tests.yardstick.tables import PAGES, list_failures, of_rows, show_headline, show_in_full, write_page
+from tests.yardstick.tables import PAGES, list_failures, of_rows, show_in_full, write_headline, write_page
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
@@ -52,7 +52,7 @@ def _write(rows: Sequence[str], folder: Path, commit: str) -> None:
         sys.exit(f"No table is written, because {commit} lacks {lacking[0]}; run that row, or name only other rows.")
     for page, own in pages.items():
         write_page(ROOT / page, of_rows(kept, own), commit)
-    write_block(ROOT / "README.md", "yardstick", f"\n{show_headline(ROOT, folder)}\n")
+    write_headline(ROOT, folder)
 
 
 def _read_options(arguments: Sequence[str] | None) -> argparse.Namespace:

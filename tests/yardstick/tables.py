@@ -10,7 +10,8 @@ from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from statistics import mean
 
-from tests.figures.page import blocks, write_block
+from launcher.wording import counted
+from tests.figures.page import THESIS_PAGE, blocks, write_block
 from tests.figures.table import Table
 from tests.yardstick.kept import DEATH_S, Result, read_results
 from tests.yardstick.rows import NO_STEPS, PLAIN_ROWS, ROWS, STEP_ROWS, by_row, is_fetched
@@ -103,7 +104,7 @@ def list_failures(results: Results) -> list[str]:
 
 
 def show_headline(root: Path, folder: Path) -> str:
-    """The README's table: the walks on our own floors, at the commits that the pages below ``root`` name."""
+    """The README's table: walks on our floors and the thesis' maps, at the commits that pages below ``root`` name."""
     results, commits = {}, {}
     for page, rows in PAGES.items():
         if commit := find_commit(root / page):
@@ -117,7 +118,23 @@ def show_headline(root: Path, folder: Path) -> str:
         notes.append(
             "The rows without steps are of commit {without}, and those with steps of {with}.".format(**commits)
         )
-    return _tabulate(HEADLINE, results, notes=notes, failures=failures)
+    thesis = blocks((root / THESIS_PAGE).read_text(encoding="utf-8")).get("thesis", "")
+    if measured := re.search(r"at commit (\w+)", thesis):
+        notes.append(f"The rows of the thesis' maps are of commit {measured[1]}.")
+    return _tabulate(HEADLINE, results, _list_thesis_rows(thesis), notes=notes, failures=failures)
+
+
+def _list_thesis_rows(table: str) -> list[tuple[str, ...]]:
+    """The README's rows for the manual's table of the thesis' maps, whose last column is the time in contact."""
+    return [
+        (f"{counted(int(robots), 'robot')} on the thesis' map {name}, line-of-sight links", contact)
+        + ("–",) * (len(HEADLINE) - 1)
+        for name, robots, contact in re.findall(r"^\| (`\w+`) \| \d+ \| (\d+) \|.* (\S+) \|$", table, re.MULTILINE)
+    ]
+
+
+def write_headline(root: Path, folder: Path) -> None:
+    write_block(root / "README.md", "yardstick", f"\n{show_headline(root, folder)}\n")
 
 
 def find_commit(page: Path) -> str | None:
@@ -163,12 +180,14 @@ def write_page(page: Path, results: Results, commit: str) -> None:
     write_block(page, "yardstick", f"\n{show_in_full(results)}\n\n{origin}, on {machines}.\n")
 
 
-def _tabulate(columns: Mapping[str, Column], results: Results, **below: list[str]) -> str:
+def _tabulate(
+    columns: Mapping[str, Column], results: Results, more: Sequence[Sequence[str]] = (), **below: list[str]
+) -> str:
     rows = [
         (ROWS[row].title, *(cell({name: results[name] for name in names}) for cell in columns.values()))
         for row, names in by_row(results).items()
     ]
-    return Table(("team and conditions", *columns), rows, **below).markdown()
+    return Table(("team and conditions", *columns), [*rows, *more], **below).markdown()
 
 
 def _note_refusals(results: Results) -> list[str]:
@@ -177,5 +196,5 @@ def _note_refusals(results: Results) -> list[str]:
         for number, names in enumerate(by_row(results).values(), 1)
         if (refused := sum(bool(results[name].refusal) for name in names))
     ]
-    counted = "Those walks count with the contact of the base station alone."
-    return [f"`sightline check` refuses the team {', and '.join(counts)}.", counted] if counts else []
+    remark = "Those walks count with the contact of the base station alone."
+    return [f"`sightline check` refuses the team {', and '.join(counts)}.", remark] if counts else []

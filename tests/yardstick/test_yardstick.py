@@ -18,7 +18,9 @@ from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 from protocol.messages import RobotTask
 from tests.figures.furnishing import walled
-from tests.figures.page import blocks
+from tests.figures.page import THESIS_PAGE, blocks
+from tests.figures.table import Table
+from tests.figures.thesis import TITLES as THESIS_TITLES
 from tests.places import ROOT
 from tests.yardstick import __main__ as command
 from tests.yardstick import measuring
@@ -150,7 +152,7 @@ def run(tmp_path, monkeypatch):
 
 @pytest.fixture
 def read_documents(tmp_path):
-    for name in DOCUMENTS:
+    for name in (*DOCUMENTS, THESIS_PAGE):
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text("<!-- figures: yardstick -->\n<!-- end -->\n")
     return lambda: [(tmp_path / name).read_text() for name in DOCUMENTS]
@@ -201,6 +203,15 @@ def test_the_readme_and_the_manual_show_all_kept_tours_of_the_commit_that_they_n
     results = of_rows(read_results(RESULTS, commit), PAGES[page])
     assert results.keys() >= {tour.name for tour in list_tours(PAGES[page])}
     assert show_in_full(results) in manual and show_headline(ROOT, RESULTS) == readme.strip()
+
+
+def test_the_readme_repeats_the_contact_on_the_maps_of_the_thesis(run, read_documents, tmp_path):
+    table = Table(THESIS_TITLES, [("`maze`", "74", "2", "79", "93.7", "92.3")]).markdown()
+    (tmp_path / THESIS_PAGE).write_text(f"<!-- figures: thesis -->\n{table}\nMeasured at commit abc.\n<!-- end -->")
+    run("def", [result()] * len(list_tours(PLAIN_ROWS)), *PLAIN_ROWS, "--write")
+    readme = read_documents()[2]
+    assert "| 2 robots on the thesis' map `maze`, line-of-sight links | 92.3 | – | – | – | – |" in readme
+    assert "The rows of the thesis' maps are of commit abc." in readme
 
 
 def staged(folder, shape, text):

@@ -53,7 +53,7 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 
     kit: bool = True
     """With ``false``, the team has no ranging radios and no robots. It reports the router that hears the person best,
-    and a position only for a person with ``steps`` (docs/guides/robots.md#begin-with-three-laptops)."""
+    and a position only for a person with ``steps`` (docs/guides/routers.md#begin-with-three-laptops)."""
     rate_hz: Annotated[float, Meta(ge=0.1, le=20)] = 4.0
     """How often each radio measures its distance to the person."""
     bound_m: Annotated[float, Meta(ge=0, le=100)] = 0.2
