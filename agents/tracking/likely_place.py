@@ -17,7 +17,7 @@ from protocol.messages import MOST_WALKED, Point
 COMPARED: Final = 100
 """So many particles are compared to find the middle one."""
 
-WIDER: Final = 1.25
+WIDER: Final = 1.1
 LEAST_M: Final = 1.0
 """A cloud of particles is surer than it should be. The stated radius is this multiple of the one that holds 95 in 100
 of them, and the distance is added in quadrature. Both are calibrated on real walks (docs/design/locating.md)."""

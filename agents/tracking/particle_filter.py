@@ -146,8 +146,9 @@ class ParticleFilter:
             places[hidden] = 0.5 * (places[hidden] + middles[hidden])
         places = pulled_inside(self._room, places)
         gait = Gait(
-            np.zeros(number), draw_strides(number, chance), np.zeros(number), places[:, None], is_regripped=True
-        )
+            np.zeros(number), draw_strides(number, chance), np.zeros((number, 2)), np.zeros(number), places[:, None],
+            is_regripped=True,
+        )  # fmt: skip
         return ParticleTrack(time_s, places, np.zeros((number, 2)), gait=gait, is_stepped=True)
 
     def thin(self, track: ParticleTrack) -> ParticleTrack:
@@ -209,11 +210,7 @@ class ParticleFilter:
         doubt = renewal.update_doubt(gait.doubt, weights, by_walls, by_evidence, walked_m, lasts_s)
         fit = np.concatenate([gait.log_weights + by_walls, doubters.log_weights]) + by_evidence
         fit -= fit.max()
-        gait = replace(
-            gait, offsets_rad=np.concatenate([gait.offsets_rad, doubters.offsets_rad]), doubt=doubt,
-            strides=np.concatenate([gait.strides, doubters.strides]), log_weights=(1.0 - TEMPER) * fit,
-            trails=np.concatenate([gait.trails, doubters.trails]),
-        )  # fmt: skip
+        gait = replace(gait.joined(doubters), doubt=doubt, log_weights=(1.0 - TEMPER) * fit)
         kept = _resample(np.exp(TEMPER * fit), STEPPED_PARTICLES, chance.random())
         places = walks.ends[kept]
         return ParticleTrack(

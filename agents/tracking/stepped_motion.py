@@ -1,9 +1,9 @@
 """How particles move by the person's steps.
 
-A particle turns the reported steps by its own offset, and stretches them by its own stride. Both wander slowly. The
-phone may turn while the person does not, so at each turn some particles walk straight on. A particle that meets a wall
-slides along it, and loses weight by the distance that it would have gone into the wall. So a cloud that is a little
-off still finds a narrow door.
+A particle turns the reported steps by its own offset, and stretches them by its own stride. Both wander slowly, and
+slip for a few steps at a time. The phone may turn while the person does not, so at each turn some particles walk
+straight on. A particle that meets a wall steps aside into a door, or slides along the wall, and loses weight for
+either. So a cloud that is a little off still finds a narrow door.
 """
 
 from __future__ import annotations
@@ -32,6 +32,11 @@ ALONG_M: Final = 0.17
 ACROSS_M: Final = 0.15
 """Standard deviations of the error that a metre of steps adds, along them and across them."""
 
+SLIPS: Final = (0.12, 0.17)
+SLIPS_M: Final = 4.0
+"""Standard deviations of the errors that stay alike over this distance: of the steps' length as a share, and of their
+direction in radians. A hand that swings aside for some steps has not turned the phone for good."""
+
 SWAYS_M: Final = 0.07
 """Standard deviation of how far a person shifts within a second, without a step."""
 
@@ -58,6 +63,15 @@ WALL_M: Final = 0.35
 """A particle loses its weight to 1/e by walking so far straight into a wall. At an angle, that goes with the square of
 the sine. People steer along walls, and a greater loss for grazing would favour every hall over the right corridor."""
 
+DOOR_M: Final = 0.65
+"""A particle loses its weight to 1/e by stepping so far aside to an opening. People aim at doors; particles do not."""
+
+OPENING_M: Final = 1.0
+"""An opening lets a particle walk on for so far."""
+
+STEEP_RAD: Final = math.radians(35.0)
+"""A particle looks for an opening if it would have to slide off by more than this angle."""
+
 CORRIDOR_M: Final = 2.0
 CORRIDOR_PER_M: Final = 0.15
 """A particle that has walls within this distance on both sides gains so much log-likelihood for each metre. A corridor
@@ -73,6 +87,7 @@ RIDES_S: Final = 10.0
 """Mean time until a particle in the cabin of a lift is on another storey."""
 
 _SLIDES_RAD: Final[Floats] = np.radians([10.0, -10.0, 25.0, -25.0, 45.0, -45.0, 70.0, -70.0])
+_ASIDE_M: Final[Floats] = np.array([0.3, -0.3, 0.6, -0.6, 0.9, -0.9, 1.25, -1.25])
 
 
 class Walked(NamedTuple):
@@ -123,7 +138,7 @@ class SteppedMotion:
         if (walked_m := float(np.abs(legs).sum())) > 0.0:
             gait = _follow_phone(gait, float(np.angle(legs.sum())), walked_m, walked.ahead_rad, chance)
             errors = chance.normal(size=(number, 2)) @ (ALONG_M, 1.0j * ACROSS_M) / math.sqrt(max(walked_m, PIECE_M))
-            factors = gait.strides * (1.0 + errors) * np.exp(1j * gait.offsets_rad)
+            factors = gait.strides * (1.0 + errors) * np.exp(1j * gait.offsets_rad + gait.slips @ (1.0, 1.0j))
             factors *= chance.choice(3, number, p=(FALSE_SHARE, 1.0 - 2.0 * FALSE_SHARE, FALSE_SHARE))
         sways = chance.normal(size=(number, 2)) @ (1.0, 1.0j) * SWAYS_M * math.sqrt(lasts_s) / len(legs)
         for leg in legs:
@@ -149,7 +164,21 @@ class SteppedMotion:
         first, slid = by_slide.argmax(axis=1), np.asarray(by_slide.any(axis=1))
         ends[rows] = np.where(slid[:, None], tried[np.arange(len(rows)), first], starts[rows])
         lost_m[rows] = np.abs(moves[rows]) * np.where(slid, np.sin(_SLIDES_RAD[first]) ** 2, 1.0)
+        rows = rows[(~slid | (np.abs(_SLIDES_RAD[first]) > STEEP_RAD)) & (np.abs(moves[rows]) > SWAYS_M)]
+        aside = self._find_openings(starts[rows], moves[rows] / np.abs(moves[rows]))
+        rows, aside = rows[aside != 0.0], aside[aside != 0.0]
+        ends[rows], lost_m[rows] = starts[rows] + _pairs(aside + moves[rows]), np.abs(aside) * WALL_M / DOOR_M
         return ends, lost_m
+
+    def _find_openings(self, starts: Floats, aheads: NDArray[np.complex128]) -> NDArray[np.complex128]:
+        """The shortest steps aside (n,) from positions (n, 2) after which some directions (n,) are free; 0: none."""
+        asides = 1.0j * aheads[:, None] * _ASIDE_M
+        besides = (starts[:, None] + _pairs(asides)).reshape(-1, 2)
+        beyonds = besides + _pairs(OPENING_M * aheads.repeat(len(_ASIDE_M)))
+        is_free = np.asarray(self._room.line_of_sight(starts.repeat(len(_ASIDE_M), axis=0), besides))
+        is_free[is_free] = self._room.line_of_sight(besides[is_free], beyonds[is_free])
+        is_free = is_free.reshape(asides.shape)
+        return np.where(is_free.any(axis=1), asides[np.arange(len(starts)), is_free.argmax(axis=1)], 0.0)
 
     def _are_in_corridor(self, places: Floats, headings_rad: Floats) -> Bools:
         aside = _pairs(CORRIDOR_M * 1.0j * np.exp(1j * headings_rad))
@@ -188,10 +217,12 @@ def _follow_phone(
     # A stride wanders, but stays that of a person.
     kept = 1.0 - 0.5 * walked_m * (STRIDE_WANDERS / STRIDE_SPREAD) ** 2
     strides = gait.strides**kept * np.exp(chance.normal(0.0, STRIDE_WANDERS * spread, number))
+    lasting = math.exp(-walked_m / SLIPS_M)
+    slips = lasting * gait.slips + math.sqrt(1.0 - lasting**2) * chance.normal(0.0, SLIPS, (number, 2))
     headings_rad = (heading_rad,) if gait.is_regripped else (*gait.headings_rad[1 - HEADINGS :], heading_rad)
     return replace(
         gait, offsets_rad=offsets_rad, strides=strides, log_weights=log_weights, headings_rad=headings_rad,
-        is_regripped=False,
+        slips=slips, is_regripped=False,
     )  # fmt: skip
 
 

@@ -54,6 +54,8 @@ class Gait:
     """(n,): what turns a direction of the phone's frame into the direction in which the person walks on the map."""
     strides: Floats
     """(n,): the length of the person's steps, as a multiple of the reported one."""
+    slips: Floats
+    """(n, 2): passing errors of the last steps: the logarithm of their length's, and their direction's in radians."""
     log_weights: Floats
     """(n,). These particles are not equally likely, so that an unlikely explanation lasts until it is needed."""
     trails: Floats
@@ -73,8 +75,13 @@ class Gait:
         """What some of the particles believe."""
         return replace(
             self, offsets_rad=self.offsets_rad[rows], strides=self.strides[rows], log_weights=self.log_weights[rows],
-            trails=self.trails[rows],
+            slips=self.slips[rows], trails=self.trails[rows],
         )  # fmt: skip
+
+    def joined(self, others: Gait) -> Gait:
+        """The same with further particles."""
+        names = "offsets_rad", "strides", "slips", "log_weights", "trails"
+        return replace(self, **{name: np.concatenate([getattr(self, name), getattr(others, name)]) for name in names})
 
     @property
     def weights(self) -> Floats:
