@@ -29,6 +29,10 @@ AHEAD_M: Final = np.arange(0.0, 8.1, 1.0)
 HERE_M: Final = 3.0
 """The person is asked when a good spot is so near. They still find it if their position is a little off."""
 
+WALKS_M_S: Final = 0.5
+"""A slower track with steps does not tell where the person is going, and its forecast leads into every room around. The
+map then chooses no spot."""
+
 LIKELY: Final = 0.6
 """A router is spent on a break that has this chance if the person walks on."""
 
@@ -78,7 +82,9 @@ def _will_robots_help(request: AdviceRequest) -> bool:
 
 def _is_best_spot(now: AdviceSnapshot, request: AdviceRequest) -> bool:
     """Whether the link will probably end ahead, and no later spot on the likeliest such path is better."""
-    speed_m_s = math.hypot(*now.velocity)
+    speed_m_s, track = math.hypot(*now.velocity), request.person.track
+    if track is not None and track.is_stepped and math.hypot(*track.velocities.mean(axis=0)) < WALKS_M_S:
+        return False
     paths, chances = now.breaks.forecast_paths(
         request.person, request.walked_m + speed_m_s * request.reacts_s + AHEAD_M
     )

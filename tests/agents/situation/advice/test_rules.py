@@ -14,7 +14,9 @@ from agents.situation.advice.rules import choose_advice
 from agents.situation.advice.snapshot import AdviceSnapshot
 from agents.team.link_failure import follow_failure, locate_particles
 from agents.tracking.target import Target
+from agents.tracking.track import ParticleTrack
 from planning.environment import Environment
+from planning.paths.polyline import walk
 from planning.radio.radio_model import RadioModel
 from protocol.messages import Gap
 from tests.missions import make_mission
@@ -245,3 +247,20 @@ def test_a_router_frees_a_person_who_waits_and_the_next_one_is_kept(advise):
     assert advise(0.0, 5.0, ROBOT, router="first").what == "wait"
     assert advise(3.0, 5.0, ROBOT, router="second", put_down_s=2.9).put_down is None, "its link is not measured yet"
     assert advise(3.5, 50.0, ROBOT).what == "go"
+
+
+@pytest.mark.parametrize(("speed_m_s", "router"), [(0.0, None), (0.5, "spare")])
+def test_the_map_spends_no_router_before_steps_tell_where_the_person_is_going(roadmap, speed_m_s, router):
+    """The corner is 2 m ahead, and the link ends behind it."""
+    track = ParticleTrack(0.0, np.tile((20.5, 1.5), (40, 1)), np.tile((speed_m_s, 0.0), (40, 1)), is_stepped=True)
+    request = AdviceRequest(
+        person=Target(name="agent", track=track), walked_m=0.0, pace=1.0, reacts_s=0.9, robot_speed_m_s=0.3,
+        members=[MemberCourse((BASE,))], links=roadmap.briefing.radio.nominal_links(CORNER),
+    )  # fmt: skip
+    breaks = BreaksAhead(roadmap, roadmap.team.first_person)
+    breaks.forecast_paths = lambda _, along_m: (
+        walk(np.array([(20.5, 1.5), POST, (22.5, 19.0)]), along_m)[None],
+        np.ones(1),
+    )
+    now = AdviceSnapshot(now_s=0.0, breaks=breaks, request=request, margin_db=30.0, router="spare")
+    assert choose_advice(now).put_down == router
