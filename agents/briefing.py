@@ -118,7 +118,7 @@ class Person:
     speed_m_s: float
     """Greatest speed."""
     announces: bool
-    """Whether the person announces position and path. Otherwise the team has only ranges."""
+    """Whether the agent announces its position, and its path if it has one. Otherwise the team has only ranges."""
     simulated: bool
     """Whether a process answers the built-in ranging radios in the person's place."""
     is_located: bool = True
@@ -136,6 +136,10 @@ class Person:
     """Whether the person's device counts their steps. The team then tracks them even without a ranging kit."""
     north_rad: float | None = None
     """The direction of north, counter-clockwise from the map's x axis; None: unknown, so no compass tells a heading."""
+    is_robot: bool = False
+    """Whether the agent is a robot that reports its own pose. It then :attr:`announces`, perhaps with an empty path."""
+    pose_error_m: float = 0.0
+    """Greatest distance between an announced position and where the agent is when it sends that message."""
 
 
 @dataclass(frozen=True, kw_only=True)

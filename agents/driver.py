@@ -18,7 +18,7 @@ from agents.hardware.localisation import Localisation
 from agents.hardware.scanned import Scanned
 from agents.hardware.wheel_limits import WheelLimits as WheelLimits
 from agents.records import LogLine, Mishap
-from protocol.messages import Point, Slant
+from protocol.messages import Advice, Point, Slant
 
 if TYPE_CHECKING:
     from agents.hardware.simulated_scanner import SimulatedScanner
@@ -224,6 +224,29 @@ class ClockedDriver(Driver, Protocol):
     @abstractmethod
     def advance(self, now_s: float) -> None:
         """Simulate up to this time, which never decreases. It is called before each call of :meth:`pose`."""
+
+
+class AgentDriver(Protocol):
+    """The interface to a robot that is the tracked agent. Somebody else drives it, and Sightline only reads it.
+
+    It is built as ``YourClass(name, **pose_options)``, and called like a :class:`Driver`. Only :meth:`pose` is needed.
+    It may also have ``link_qualities``, ``signal_strengths`` and ``set_storey`` of a :class:`Driver`, and ``begin`` and
+    ``advance`` of a :class:`ClockedDriver`. Sightline never calls ``drive``, ``stop`` or ``set_velocity``.
+    """
+
+    @abstractmethod
+    def pose(self) -> Pose | None:
+        """The robot's current pose; None while it is not localised."""
+
+    def planned_path(self) -> Sequence[tuple[float, float]]:
+        """The path that the robot is following to its goal, x and y in metres; empty if it has none.
+
+        The part that the robot has already driven may be included.
+        """
+        return ()
+
+    def advise(self, advice: Advice) -> None:
+        """Tells the driver the advice that is in force, before each call of :meth:`pose`."""
 
 
 class RobotDriver(Protocol):

@@ -145,6 +145,13 @@ class PersonTraits(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
     enters_s: float = 0.0
     leaves_s: float | None = None
     """Mission times at which the person comes in, and sets off to leave (:mod:`agents.tracking.attendance`)."""
+    is_robot: bool = False
+    """Whether the agent is a robot that reports its own pose. It then ``announces``. A real one has a ``device``, and
+    :attr:`Mission.drivers` has the driver that reads it."""
+    pose_error_m: float = 0.0
+    """Greatest error of the position that such a robot reports."""
+    tells_route: bool = True
+    """Whether a simulated agent that announces its position adds its goal and path."""
 
 
 class GeographicAnchor(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -366,7 +373,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     channels: dict[str, ChannelKind] = {}
     """The channels for users' data besides the built-in ones (:mod:`protocol.carrying.channels`)."""
     drivers: dict[str, DriverChoice] = {}
-    """Robot → its driver. The others have built-in bodies."""
+    """Peer → its driver. Robots without one have built-in bodies. An agent's driver reads its pose if the agent is a
+    robot, and else its tag."""
     sensors: dict[str, dict[str, SensorChoice]] = {}
     """Peer or person → name → each of its sensors. Only live peers open them."""
     keys: str = ""
@@ -410,6 +418,10 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Router on the roster → the person or robot that carries it at the start. Any other router stays at its start."""
     rules: int = RULES
     """The edition of the rules that its robots were built to keep. A file without this field has the first."""
+    agent_is_robot: bool = False
+    agent_pose_error_m: float = 0.0
+    agent_tells_route: bool = True
+    """Of the one agent of a mission without a crew, as in :class:`PersonTraits`."""
 
     def entry(self, name: str) -> RosterEntry:
         """Roster entry of a peer. Raises KeyError if there is none."""
@@ -577,6 +589,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
                 announces=self.announces, simulated=self.agent_simulated, device=self.agent_device, heeds=self.heeds,
                 barometer=self.barometer, steps=self.steps,
                 manners=self.manners, says=self.says, talks=self.talks, tag_height_m=self.tag_height_m,
+                is_robot=self.agent_is_robot, pose_error_m=self.agent_pose_error_m, tells_route=self.agent_tells_route,
             )
             for person in self.persons
         }  # fmt: skip
@@ -673,7 +686,9 @@ def _person_of(mission: Mission, entry: RosterEntry) -> Person:
     return Person(
         name=entry.name,
         is_named=is_named,
-        is_located=mission.ranging.kit,
+        is_located=mission.ranging.kit or traits.is_robot,
+        is_robot=traits.is_robot,
+        pose_error_m=traits.pose_error_m,
         has_steps=traits.steps,
         north_rad=None if mission.north_deg is None else math.radians(mission.north_deg),
         start=entry.start,

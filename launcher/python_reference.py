@@ -34,7 +34,10 @@ PUBLIC: Final = {
         "agents.policies:Abilities": ALL,
     },
     "Connect a robot": {
-        **{f"agents.driver:{name}": ALL for name in ("Driver", "ClockedDriver", "Pose", "Ranged", "Scan", "Battery")},
+        **{
+            f"agents.driver:{name}": ALL
+            for name in ("Driver", "ClockedDriver", "AgentDriver", "Pose", "Ranged", "Scan", "Battery")
+        },
         "agents.driver:WheelLimits": "gain_m_s2 turning_rad_s turn_gain_rad_s2 latency_s wheel_m_s axle_m reverses",
     },
     "Connect a sensor": {

@@ -31,7 +31,7 @@ from agents.simulated.hull_bumper import HullBumper
 from agents.simulated.kits.played_kit import PlayedKit
 from agents.simulated.legs import Legs
 from agents.simulated.person.behaviour import begin
-from agents.simulated.person.heeding import Heeding
+from agents.simulated.person.heeding import ROBOT_REACTS_S, Heeding
 from agents.simulated.person.passing import Passing
 from agents.simulated.person.phone import SimulatedPhone
 from agents.simulated.person.postures import TrailingBody
@@ -52,7 +52,7 @@ from agents.simulated.thing_bumper import ThingBumper
 from agents.simulated.transponder import Transponder
 from agents.simulated.visit import Visit, is_there
 from agents.simulator import SimulatedDisc, SimulatorSetup
-from agents.situation.advice.advice_words import Counsel
+from agents.situation.advice.advice_words import REACTS_S, Counsel
 from agents.team.link_meter import LinkMeter
 from agents.uwb.kit import Role
 from planning.arrays import Floats
@@ -248,7 +248,8 @@ class GroundTruth:
         """
         briefing, person = brief(mission), mission.person_traits[name]
         walking: list[Part]
-        heeding = Heeding(advised, waits_at, shown) if person.heeds else None
+        reacts_s = ROBOT_REACTS_S if person.is_robot else REACTS_S
+        heeding = Heeding(advised, waits_at, shown, reacts_s) if person.heeds else None
         if isinstance(person.behaviour, Replay):
             walking = [ReplayedAgent(person, briefing.rates, person.behaviour, now_s, heeding)]
         else:

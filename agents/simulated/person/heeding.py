@@ -5,12 +5,16 @@ from __future__ import annotations
 import math
 from collections import deque
 from collections.abc import Callable
+from typing import Final
 
 from agents.records import Heeded
 from agents.rhythm import EARLY_S
 from agents.role import Effect, Record
 from agents.situation.advice.advice_words import LATE, PACES, REACTS_S, STEP_BACK, WAY_OUT, Counsel
 from protocol.messages import Advice, Point
+
+ROBOT_REACTS_S: Final = 0.1
+"""A simulated robot follows the advice so much later: one cycle of its controller."""
 
 
 class Heeding:
@@ -20,6 +24,7 @@ class Heeding:
         advised: returns what the person's device says now.
         waits_at: returns the place where the advice says to wait, metres; None: where the person is.
         shown: returns the whole advice on the device.
+        reacts_s: the delay.
     """
 
     def __init__(
@@ -27,8 +32,9 @@ class Heeding:
         advised: Callable[[], Counsel],
         waits_at: Callable[[], Point | None] = lambda: None,
         shown: Callable[[], Advice | None] = lambda: None,
+        reacts_s: float = REACTS_S,
     ) -> None:
-        self._waits_at, self._shown = waits_at, shown
+        self._waits_at, self._shown, self._reacts_s = waits_at, shown, reacts_s
         self.steps_back = False
         """Whether the last advice to go back was to let a robot out of a door, and not to retrace their steps."""
         self.leaves = False
@@ -91,7 +97,7 @@ class Heeding:
             self.leaves = False
         if advised != self._latest:
             self._latest = advised
-            self._coming.append((now_s + REACTS_S, advised))
+            self._coming.append((now_s + self._reacts_s, advised))
         while self._coming and now_s >= self._coming[0][0] - EARLY_S:
             self.counsel = self._coming.popleft()[1]
 

@@ -3,8 +3,8 @@
 The team does not direct the person, but they may heed advice (:mod:`agents.simulated.person.heeding`). They walk round
 robots that they see (:mod:`agents.simulated.person.passing`), and their manners may have them stop, turn round
 (:mod:`agents.simulated.person.whims`) and stray (:mod:`agents.simulated.person.straying`). A person who *announces*
-publishes position, goal and path. An *independent* one publishes only heartbeats and answers ranging
-(:mod:`agents.sensing.ranging`); their position goes into the recording alone.
+publishes position, goal and path; a simulated robot may publish its position alone. An *independent* person publishes
+only heartbeats and answers ranging (:mod:`agents.sensing.ranging`); their position goes into the recording alone.
 
 =======  ====================================================
 waiting  has had no goal yet
@@ -232,8 +232,8 @@ class TrackedAgent:
             position=position,
             velocity=self._leg.velocity,
             mode=self._mode,
-            goal=self._follower.target,
-            path=self._follower.remaining(position),
+            goal=self._follower.target if self._person.tells_route else None,
+            path=self._follower.remaining(position) if self._person.tells_route else (),
         )
         self._leg_ends_s = now_s + self._leg.lasts_s if self._leg != STANDING else math.inf
         effects += self._report.due(now_s, intent, silent=not self._announces)

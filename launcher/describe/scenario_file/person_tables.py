@@ -11,7 +11,7 @@ from msgspec import Meta
 
 from agents.mission import Remark
 from agents.simulated.person.manners import Manners
-from launcher.describe.scenario_file.robot_tables import Metres, Speed
+from launcher.describe.scenario_file.robot_tables import Error, Metres, Speed
 from protocol.keys import is_name
 from protocol.messages import Point
 
@@ -29,6 +29,9 @@ WALKING_M_S: Final = 1.3
 REAL_SPEED_M_S: Final = 1.5
 """The top speed of a real person, unless a scenario gives another."""
 
+REAL_POSE_ERROR_M: Final = 0.3
+"""The bound on the error of a pose that a driver reports, unless a scenario gives another."""
+
 RESERVED_NAMES: Final = re.compile(
     r"(base|referee|leader|authority|console|streaming|radio|live_viewer|agent_in_the_way|(launcher|device)(_.*)?"
     r"|(robot|router|bystander)[0-9].*|.*_driver)\Z"
@@ -40,9 +43,15 @@ _SIMULATED_KEYS: Final = (
     "stays_with", "talks", "tag_height_m",
 )  # fmt: skip
 
+_PERSONAL_KEYS: Final = ("driver", "options", "sensors", "barometer", "steps", "tag_height_m", "track")
+
+_PERSONAL_MANNERS: Final = ("postures", "strays_m")
+
+_POSE_DRIVERS: Final = 'pose_driver = "zenoh", "ros2" or "package.module:Class"'
+
 
 class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """``[agent]`` describes the person whom the team follows.
+    """``[agent]`` describes the person or robot that the team follows.
 
     A crew (docs/reference/crews.md) has one table ``[agents.NAME]`` for each person instead, with the same keys. A
     person's name follows the rules for the team's ``name``.
@@ -50,6 +59,17 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
 
     start: Point
     """Where the person starts."""
+    kind: Literal["person", "robot"] = "person"
+    """A ``"robot"`` reports its own pose, so nobody ranges it. Somebody else drives it, and never Sightline
+    (docs/reference/drivers.md#your-robot-as-the-agent)."""
+    pose_driver: str | None = None
+    """The driver that reads the pose of a real robot, and its planned path: ``"zenoh"``, ``"ros2"`` or
+    ``"package.module:Class"``. It implies ``kind = "robot"``, ``simulated = false`` and ``device = true``."""
+    pose_options: dict[str, Any] = {}
+    """The options of the driver that ``pose_driver`` names."""
+    pose_error_m: Error = 0.0
+    """For a robot: an upper bound on the error of the position that it reports. The team's robots keep so much more
+    distance. Default: ``0``, and **0.3 with** ``pose_driver``."""
     behaviour: Literal["script", "wander", "goals", "replay", "tour", "evade"] = "wander"
     """What the simulated person does. ``"wander"`` explores, ``"tour"`` visits far rooms at random, ``"evade"``
     hides from the team, ``"script"`` visits ``goals`` in order, ``"goals"`` waits for ``sightline goal``, and
@@ -68,7 +88,8 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """For ``"wander"``: the share of goals that lie just around a corner."""
     announces: bool | None = None
     """Whether the person publishes position and route. If not, the team locates the person by radio ranging. Default:
-    ``true`` for a simulated person, unless they have ``steps`` or ``ranging.kit`` is ``false``."""
+    ``true`` for a simulated person, unless they have ``steps`` or ``ranging.kit`` is ``false``. A simulated
+    robot always publishes its position, and its route only with ``true``."""
     simulated: bool = True
     """With ``false``, the person is real, and drivers or sensors measure the ranges
     (docs/reference/drivers.md#a-real-person)."""
@@ -85,7 +106,7 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     (docs/reference/sensors.md)."""
     heeds: bool = False
     """Whether the simulated person waits or turns back when the team tells them to. They react 0.7 s late,
-    and give up a goal after 30 s without progress."""
+    and give up a goal after 30 s without progress. A simulated robot reacts after 0.1 s."""
     barometer: bool = False
     """Whether the person and the base station have barometers, which tell the storey
     (docs/reference/storeys.md#the-persons-storey)."""
@@ -106,7 +127,7 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     """The person's top speed. The estimate of the person's position and the robots' safety distance rely on this limit.
     Default: ``0.5``, and **1.5 for a real person**.
 
-    :func:`with_real_speed` sets the default of a real person.
+    :func:`with_implied_keys` sets the default of a real person.
     """
     radius_m: Metres = PERSON_RADIUS_M
     """The person's radius."""
@@ -122,12 +143,26 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
 
     @property
     def is_announcing(self) -> bool:
-        """Whether the person announces position and route."""
+        """Whether the agent announces its position, so that nobody ranges it."""
+        if self.is_robot:
+            return True
         return self.simulated and not self.steps if self.announces is None else self.announces
 
+    @property
+    def is_robot(self) -> bool:
+        """Whether the agent is a robot that reports its own pose."""
+        return self.kind == "robot"
 
-def with_real_speed(table: object) -> object:
-    """A person's parsed table, with the default speed of a real person filled in if it describes one."""
+    @property
+    def tells_route(self) -> bool:
+        """Whether an agent that announces its position adds its route. A real robot does whenever it has one."""
+        return not (self.is_robot and self.simulated) or bool(self.announces)
+
+
+def with_implied_keys(table: object) -> object:
+    """An agent's parsed table, with the defaults of a real person or a real robot filled in if it describes one."""
+    if isinstance(table, dict) and "pose_driver" in table:
+        table = {"kind": "robot", "simulated": False, "device": True, "pose_error_m": REAL_POSE_ERROR_M} | table
     if isinstance(table, dict) and table.get("simulated") is False:
         return {"speed_m_s": REAL_SPEED_M_S} | table
     return table
@@ -161,9 +196,13 @@ def misnamed(raw: Mapping[str, Any]) -> str:
 def miscast(crew: Mapping[str, Agent], agent: Agent, *, ranged_by_drivers: bool, at_tag: bool = False) -> str:
     """Say what contradicts itself in the tables of the persons, and what to do; empty if nothing does."""
     for table, person in tables_of(crew, agent).items():
-        fault = _misdriven(table, person, at_tag=at_tag) or _misstepped(table, person)
-        if not fault and not person.simulated:
-            fault = _misreal(table, person, ranged_by_drivers=ranged_by_drivers or at_tag)
+        if person.is_robot:
+            fault = _find_robot_fault(table, person)
+        else:
+            fault = _find_pose_key(table, person) or _misdriven(table, person, at_tag=at_tag)
+            fault = fault or _misstepped(table, person)
+            if not fault and not person.simulated:
+                fault = _misreal(table, person, ranged_by_drivers=ranged_by_drivers or at_tag)
         if fault := fault or _misbehaving(table, person) or _misplaced_in_crew(table, person, crew):
             return fault
     return ""
@@ -171,6 +210,37 @@ def miscast(crew: Mapping[str, Agent], agent: Agent, *, ranged_by_drivers: bool,
 
 def _differs(person: Agent, key: str) -> bool:
     return bool(getattr(person, key) != getattr(Agent(start=person.start), key))
+
+
+def _find_pose_key(table: str, person: Agent) -> str:
+    """Name a key in a person's table that only a robot has."""
+    key = next((key for key in ("pose_driver", "pose_options", "pose_error_m") if _differs(person, key)), "")
+    return key and f'{table}.{key} is for a robot that reports its pose; set kind = "robot", or remove {key}'
+
+
+def _find_robot_fault(table: str, robot: Agent) -> str:
+    """What contradicts itself about an agent that is a robot."""
+    if robot.driver is not None:
+        return f"{table}.driver is for a person's tag, and {table} is a robot; name its driver by pose_driver"
+    if robot.options:
+        return f"{table}.options are for a person's tag, and {table} is a robot; write pose_options"
+    keys = [key for key in _PERSONAL_KEYS if _differs(robot, key)]
+    keys += [f"manners.{key}" for key in _PERSONAL_MANNERS if getattr(robot.manners, key)]
+    if keys:
+        return f"{table}.{keys[0]} is for a person, and {table} is a robot that reports its pose; remove {keys[0]}"
+    if robot.pose_driver is None:
+        if robot.pose_options:
+            return f"{table}.pose_options are given and {table}.pose_driver is not; add pose_driver, or remove them"
+        if not robot.simulated:
+            return f"{table} is a real robot, and nothing reads its pose; add {_POSE_DRIVERS}"
+        return ""
+    if robot.simulated or not robot.device:
+        said = "simulated is true" if robot.simulated else "device is false"
+        return f"{table}.pose_driver reads a real robot in that robot's peer, and {table}.{said}; remove one of the two"
+    if robot.announces is False:
+        return f"{table}.announces is false, and the team gets every route that pose_driver reports; remove announces"
+    key = next((key for key in (*_SIMULATED_KEYS, "leaves_s") if _differs(robot, key)), "")
+    return key and f"{table}.{key} is for a simulated agent, and {table}.pose_driver reads a real one; remove {key}"
 
 
 def _misdriven(table: str, person: Agent, *, at_tag: bool) -> str:
@@ -206,7 +276,10 @@ def _misstepped(table: str, person: Agent) -> str:
 def _misreal(table: str, person: Agent, *, ranged_by_drivers: bool) -> str:
     """What contradicts itself about a person without a program."""
     if person.announces:
-        return f"{table}.announces is true and {table}.simulated is false; a real person announces no route, remove one"
+        return (
+            f"{table}.announces is true and {table}.simulated is false, and a real person announces no route; for a "
+            f"robot that knows its own position add {_POSE_DRIVERS}, and for a person remove announces"
+        )
     for key in _SIMULATED_KEYS:
         if _differs(person, key):
             return (

@@ -329,6 +329,9 @@ def make_mission(
         announces=scenario.announces,
         agent_simulated=agent.simulated,
         agent_device=agent.device,
+        agent_is_robot=agent.is_robot,
+        agent_pose_error_m=agent.pose_error_m,
+        agent_tells_route=agent.tells_route,
         heeds=agent.heeds,
         barometer=agent.barometer,
         steps=agent.steps,
@@ -423,6 +426,9 @@ def _traits_of(person: Agent, replay: Replay | None) -> PersonTraits:
         priority=person.priority,
         enters_s=person.enters_s,
         leaves_s=person.leaves_s,
+        is_robot=person.is_robot,
+        pose_error_m=person.pose_error_m,
+        tells_route=person.tells_route,
     )
 
 

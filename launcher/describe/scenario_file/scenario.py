@@ -28,7 +28,7 @@ from launcher.describe.scenario_file.footprint_key import BadFootprint, with_foo
 from launcher.describe.scenario_file.network_table import Network, misplaced
 from launcher.describe.scenario_file.north import find_north_fault, with_north
 from launcher.describe.scenario_file.person_tables import Agent as Agent
-from launcher.describe.scenario_file.person_tables import miscast, misnamed, tables_of, with_real_speed
+from launcher.describe.scenario_file.person_tables import miscast, misnamed, tables_of, with_implied_keys
 from launcher.describe.scenario_file.planning_table import Planning, misplanned
 from launcher.describe.scenario_file.radio_table import Radio, misheard, mislinked, with_learned
 from launcher.describe.scenario_file.ranging_tables import Ranging, denies_walls, misread, with_tag_bound
@@ -379,7 +379,7 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
                 raise ScenarioFault(f"{path}: {fault}")
             for name, table in raw.pop("agents").items():
                 place = f"agents.{name}"
-                agents[name] = msgspec.convert(with_real_speed(table), Agent)
+                agents[name] = msgspec.convert(with_implied_keys(table), Agent)
                 raw.setdefault("agent", table)
         if fault := find_form_fault(raw.get("routers", {})):
             raise ScenarioFault(f"{path}: {fault}")
@@ -387,7 +387,7 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
             place = f"routers.{name}"
             msgspec.convert(table, RouterTable)  # converted with the whole file, a fault would not name its router
         if "agent" in raw:
-            raw["agent"] = with_real_speed(raw["agent"])
+            raw["agent"] = with_implied_keys(raw["agent"])
         if "ranging" in raw:
             if fault := denies_walls(raw["ranging"]):
                 raise ScenarioFault(f"{path}: {fault}")
