@@ -157,8 +157,7 @@ class WayCommands:
 
     def _replace(self, way: tuple[Point, ...]) -> None:
         self._way, self._ticks = way, 0
-        poses = [{"header": {"frame_id": self._frame}, "pose": pose} for pose in _poses(way)]
-        self._message = message("nav_msgs/Path", header={"frame_id": self._frame}, poses=poses)
+        self._message = path_message(way, self._frame)
 
     def _repeat(self) -> None:
         if self._ticks % SAID_AGAIN == 0:
@@ -166,6 +165,12 @@ class WayCommands:
                 self._speeds.write(message("std_msgs/Float64", data=self._speed_m_s))
             self._paths.write(self._message)
         self._ticks += 1
+
+
+def path_message(way: Sequence[Point], frame: str) -> Any:
+    """A ``nav_msgs/Path`` through these waypoints, with a pose each :data:`SPACING_M`. Its stamps are zero."""
+    poses = [{"header": {"frame_id": frame}, "pose": pose} for pose in _poses(way)]
+    return message("nav_msgs/Path", header={"frame_id": frame}, poses=poses)
 
 
 def _poses(way: Sequence[Point]) -> list[dict[str, Any]]:

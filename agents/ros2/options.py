@@ -147,18 +147,14 @@ class Ros2Options:
 
     def __post_init__(self) -> None:
         topics = "odometry", "localisation", "command_topic", "scan", "battery", "tf", "pressure", "hazards", "cloud"
-        for key in (*topics, "command", "frame", "base_frame", "interface", "zenoh_router"):
-            if not isinstance(value := getattr(self, key), str):
-                raise ValueError(f"{key} = {value!r} is not a string; write it in quotes")
-            if not value.isprintable():
-                raise ValueError(f"{key} = {value!r} has a line break or another invisible character; remove that")
+        for key in topics:
+            check_topic(key, getattr(self, key))
+        for key in ("command", "frame", "base_frame", "interface", "zenoh_router"):
+            _check_text(key, getattr(self, key))
         if self.command not in self.TOPICS:
             raise ValueError(f"command = '{self.command}' is not one of {', '.join(self.TOPICS)}; choose one of them")
         if not (self.odometry or self.localisation or self.tf):
             raise ValueError("neither odometry nor localisation has a topic, and tf has none; name one")
-        for key in topics:
-            if (topic := getattr(self, key)) and not _TOPIC.fullmatch(topic):
-                raise ValueError(f"{key} = '{topic}' is not a ROS topic; write it as `ros2 topic list` shows it")
         self._check_namespace()
         self._check_values()
         range_topics(self.ranges, self.resolve)
@@ -271,6 +267,20 @@ class Ros2Options:
             raise ValueError(f"zenoh_router = '{self.zenoh_router}' is not an endpoint; write it as tcp/127.0.0.1:7447")
         elif self.interface not in ("", LOOPBACK):
             raise ValueError("interface is for DDS, and zenoh_router is for rmw_zenoh; remove one of the two")
+
+
+def check_topic(key: str, topic: str) -> None:
+    """Raise ValueError unless the value of an option is the name of a topic, or empty."""
+    _check_text(key, topic)
+    if topic and not _TOPIC.fullmatch(topic):
+        raise ValueError(f"{key} = '{topic}' is not a ROS topic; write it as `ros2 topic list` shows it")
+
+
+def _check_text(key: str, value: object) -> None:
+    if not isinstance(value, str):
+        raise ValueError(f"{key} = {value!r} is not a string; write it in quotes")
+    if not value.isprintable():
+        raise ValueError(f"{key} = {value!r} has a line break or another invisible character; remove that")
 
 
 def _is_sector(given: object) -> bool:

@@ -18,11 +18,10 @@ from agents.ros2.bumpers import Bumpers
 from agents.ros2.commands import TICK_S, Commands, VelocityCommands, WayCommands
 from agents.ros2.laser import LaserReader
 from agents.ros2.locating.locator import Locator
-from agents.ros2.messages import message
-from agents.ros2.middleware import Publisher
 from agents.ros2.options import Ros2Options
 from agents.ros2.ranging.radio import RangeRadio
 from agents.ros2.ranging.topics import range_topics
+from agents.ros2.storey_topic import StoreyTopic
 from agents.ros2.transport import open_node
 from protocol.messages import Point
 
@@ -74,8 +73,7 @@ class Ros2Driver(Driver):
         air = options.resolve(options.pressure)
         self._pressures = node.subscription(air, "sensor_msgs/FluidPressure") if air else None
         self._bumpers = Bumpers(node, options.resolve(options.hazards))
-        self._storey_topic = options.resolve("storey")
-        self._storeys: Publisher | None = None
+        self._storeys = StoreyTopic(node, options.resolve("storey"))
         self._commands: Commands
         topic = options.commands_to
         if options.command == "path":
@@ -212,10 +210,7 @@ class Ros2Driver(Driver):
         """Publish the name of the storey, or ``stairs from ground to first``, on the latched topic ``storey``."""
         with self._lock:
             if not self._ended.is_set():
-                if self._storeys is None:
-                    self._storeys = self._node.publisher(self._storey_topic, "std_msgs/String", latched=True)
-                text = f"stairs from {name} to {stairs_to}" if stairs_to else name
-                self._storeys.write(message("std_msgs/String", data=text))
+                self._storeys.publish(name, stairs_to)
 
     def blocked(self) -> str:
         """What the base has felt, or why no node receives the commands; else empty."""

@@ -1,0 +1,145 @@
+"""The driver for a ROS 2 robot that is the tracked agent. It reads pose and plan, and never publishes a velocity."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Sequence
+from typing import Any, Final, cast
+
+from agents.driver import AgentDriver, Pose
+from agents.hardware.simulator_clock import SimulatorClock
+from agents.ros2.agent.options import Ros2PoseOptions
+from agents.ros2.agent.plan import PATH, Plan, read_plan
+from agents.ros2.agent.speed_limit import SpeedLimiter
+from agents.ros2.agent.way_back import WayBack
+from agents.ros2.commands import path_message
+from agents.ros2.graph import GraphNode
+from agents.ros2.locating.locator import SILENT_S, Locator
+from agents.ros2.messages import message
+from agents.ros2.storey_topic import StoreyTopic
+from agents.ros2.transport import open_node
+from agents.situation.advice.advice_words import PACES
+from protocol.messages import Advice, Point
+
+LOCK: Final = "std_msgs/Bool"
+
+
+def pace_for(advice: Advice) -> float:
+    """The share of its speed that advice leaves a robot. It is 0 only for waiting where the robot is.
+
+    A robot that has to go back, or to a place where it is to wait, must be able to drive there.
+    """
+    return PACES["slow" if advice.what == "back" or (advice.what == "wait" and advice.way) else advice.what]
+
+
+class Ros2PoseDriver(AgentDriver):
+    """Reads a ROS 2 robot, and passes advice on to it. It takes the arguments of :class:`Ros2PoseOptions`.
+
+    It has no thread. So the lock's messages cease when the agent's peer hangs, and twist_mux can notice that.
+
+    Raises:
+        ValueError: an option cannot be.
+        NoRosDomain: there is no such network interface, or no zenoh router answers.
+    """
+
+    check_options = staticmethod(Ros2PoseOptions)
+
+    def __init__(self, name: str, *values: Any, **named: Any) -> None:
+        self._options = options = Ros2PoseOptions(name, *values, **named)
+        resolve = options.locating.resolve
+        self._node = node = open_node(options.domain, options.interface, options.zenoh_router, f"sightline_{name}")
+        self._locator, self._plan, self._way_back = Locator(node, options.locating), Plan(), WayBack()
+        self._plans = node.subscription(resolve(options.plan), PATH) if options.plan else None
+        self._locks = node.publisher(resolve(options.lock), LOCK) if options.lock else None
+        self._ways = node.publisher(resolve(options.way_back), PATH, latched=True) if options.way_back else None
+        self._limiter: SpeedLimiter | None = None
+        if options.speed_limit:
+            self._limiter = SpeedLimiter(cast(GraphNode, node), resolve(options.speed_limit), time.monotonic())
+        self._storeys = StoreyTopic(node, resolve("storey"))
+        self._simulator: SimulatorClock | None = None
+        self._position: Point | None = None
+        """Where the robot was at its last pose."""
+        self._published: tuple[Point, ...] | None = None
+        """The last path back that was published."""
+        self._is_held = False
+        self._shares_clock = False
+        """Whether the robot's stamps have agreed with this machine's clock, so that they show a delay."""
+        self._plan_fault = ""
+
+    def follow_simulator(self, clock: SimulatorClock) -> None:
+        """Go by the time of a team that follows the simulator. Then neither its pace nor a pause is a fault."""
+        self._simulator = clock
+        self._locator.clock.trust_pace()
+
+    def pose(self) -> Pose:
+        """Where the robot is.
+
+        Raises:
+            LookupError: there is no fresh pose, or poses come late.
+            ValueError: poses are in another frame than the map, or cannot be read.
+        """
+        now_s = self._now_s()
+        self._locator.listen(now_s)
+        pose = self._locator.pose(now_s)
+        robot_s = 1e-9 * self._locator.header.stamp_ns(now_s) if self._options.use_sim_time else time.time()
+        late_s = robot_s - self._locator.place.newest_stamp_s
+        self._shares_clock |= abs(late_s) <= SILENT_S
+        if self._shares_clock and late_s > SILENT_S:
+            remedy = "check the robot's load, its network and its clock"
+            raise LookupError(f"the poses on {self._locator.source} come more than {SILENT_S:g} s late; {remedy}")
+        self._position = pose.x_m, pose.y_m
+        self._way_back.follow(self._position)
+        return pose
+
+    def planned_path(self) -> Sequence[Point]:
+        """The waypoints of the robot's plan that lie ahead of it; empty if it follows none."""
+        try:
+            if self._plans is not None and (said := self._plans.take()) is not None:
+                topic = self._options.locating.resolve(self._options.plan)
+                self._plan.replace(read_plan(said, topic, self._options.frame), self._now_s())
+                self._plan_fault = ""
+        except Exception as problem:  # a decoder raises whatever the wrong bytes lead to; the pose is still good
+            self._plan.replace([], self._now_s())
+            self._plan_fault = f"the robot's plan is ignored, because {problem}"
+        if self._position is None:
+            return ()
+        return self._plan.remaining(self._position, self._now_s(), is_held=self._is_held)
+
+    def advise(self, advice: Advice) -> None:
+        """Publish the advice as a lock, a speed limit and a path, as far as the options name their topics."""
+        pace = pace_for(advice)
+        self._is_held = pace == 0.0
+        self._restrict(pace)
+        if self._position is not None:
+            self._way_back.advise(advice, self._position)
+        self._show(self._way_back.path)
+
+    def caveat(self) -> str:
+        """What is wrong with the clock or a topic, although the robot may have a pose; empty if nothing is."""
+        of_limit = "" if self._limiter is None else self._limiter.caveat
+        return self._locator.caveat(self._now_s()) or self._plan_fault or of_limit
+
+    def set_storey(self, name: str, stairs_to: str) -> None:
+        """Publish the name of the storey on the latched topic ``storey``."""
+        self._storeys.publish(name, stairs_to)
+
+    def close(self) -> None:
+        """Withdraw the lock, the limit and the path, and leave the ROS domain."""
+        self._restrict(1.0)
+        self._show(())
+        self._node.close()
+
+    def _restrict(self, pace: float) -> None:
+        if self._locks is not None:  # each time, because twist_mux takes silence for a lock
+            self._locks.write(message(LOCK, data=pace == 0.0))
+        if self._limiter is not None:
+            self._limiter.limit(pace, time.monotonic())
+
+    def _show(self, path: tuple[Point, ...]) -> None:
+        if self._ways is not None and path != self._published:
+            self._ways.write(path_message(path, self._options.frame))
+            self._published = path
+
+    def _now_s(self) -> float:
+        """The time of a team that follows a simulator; else this machine's."""
+        return time.monotonic() if self._simulator is None else self._simulator.now_s()

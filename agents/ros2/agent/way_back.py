@@ -1,0 +1,44 @@
+"""The path along which advice sends a robot: the leader's, or else the robot's own track in reverse."""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+from protocol.messages import Advice, Point
+
+SPACING_M: Final = 0.3
+"""Distance between two positions of the track. No wall fits between two positions of a robot that are nearer."""
+
+JUMP_M: Final = 1.5
+"""The track begins anew after a longer step, because nobody knows what lies between its ends."""
+
+MOST_POSITIONS: Final = 300
+"""The track reaches so many positions back, which is at least 90 m."""
+
+
+class WayBack:
+    """Remembers where a robot has driven, without loops. Positions are in metres, in the frame of the map."""
+
+    def __init__(self) -> None:
+        self.path: tuple[Point, ...] = ()
+        """Where the advice sends the robot, from where the robot was when it was sent; empty: nowhere."""
+        self._track: list[Point] = []
+        self._sent: tuple[bool, tuple[Point, ...]] = (False, ())
+        """Whether the advice behind :attr:`path` was to go back, and its waypoints."""
+
+    def follow(self, position: Point) -> None:
+        """Take in the robot's position."""
+        step_m = math.dist(position, self._track[-1]) if self._track else math.inf
+        if step_m > JUMP_M:
+            self._track = [position]
+        elif step_m >= SPACING_M:
+            met = (number for number, earlier in enumerate(self._track) if math.dist(position, earlier) < SPACING_M)
+            self._track = [*self._track[: next(met, len(self._track))], position][-MOST_POSITIONS:]
+
+    def advise(self, advice: Advice, position: Point) -> None:
+        """Set :attr:`path`. It stays the same while the advice does, because each new path may be a new goal."""
+        sent = advice.what == "back", advice.way[1:] or advice.way  # the first waypoint moves with the robot
+        if sent != self._sent:
+            waypoints = advice.way or (self._track[::-1] if advice.what == "back" else ())
+            self._sent, self.path = sent, (position, *waypoints) if waypoints else ()
