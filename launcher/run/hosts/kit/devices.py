@@ -33,6 +33,8 @@ class Device:
     has_signals: bool = False
     """Whether its class is made for signal strengths or neighbours."""
     has_pressure: bool = False
+    counts_steps: bool = False
+    """Whether it is the IMU of a real person with steps."""
 
     def __str__(self) -> str:
         return f"the {'driver' if self.name == DRIVER else self.name} of {in_prose(self.peer)}"
@@ -72,6 +74,7 @@ def _sensor(mission: Mission, peer: str, name: str) -> Device:
     line = mission.sensors[peer][name]
     made, at_once = load_sensor(line), mission.ranging.radios_at_once
     ends = [end for end in _far_ends(mission, peer) if name in mission.sensors.get(end, {})]
+    person = mission.person_traits.get(peer)
     return Device(
         peer=peer,
         name=name,
@@ -80,6 +83,7 @@ def _sensor(mission: Mission, peer: str, name: str) -> Device:
         at_once=KITS[line.driver].anchors_at_once if line.driver in KITS else at_once,
         has_signals=offers(made, "signal_strengths") or offers(made, "neighbours"),
         has_pressure=offers(made, "air_pressure"),
+        counts_steps=person is not None and person.steps and not person.simulated and offers(made, "motion"),
     )
 
 

@@ -8,6 +8,7 @@ from typing import Final
 from agents.peer.peer_sensors import needs_pressure
 from launcher.run.hosts.finding import Finding
 from launcher.run.hosts.kit.devices import Device, devices_of, played_kits
+from launcher.run.hosts.kit.motion_findings import judge_motion
 from launcher.run.hosts.kit.pressure_findings import judge_pressure, lacking_barometer
 from launcher.run.hosts.kit.processor_findings import judge_processor
 from launcher.run.hosts.kit.range_findings import judge_ranges
@@ -68,6 +69,8 @@ def _judge_device(starts: Starts, device: Device, heard: Mapping[Device, DeviceS
     yield from judge_signals(starts, device, heard)
     if device.has_pressure:
         yield judge_pressure(starts, device, heard)
+    if device.counts_steps:
+        yield judge_motion(device, survey)
 
 
 def _explain_trouble(device: Device, survey: DeviceSurvey) -> Finding:

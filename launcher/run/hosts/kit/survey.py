@@ -39,6 +39,8 @@ class DeviceSurvey(Struct, frozen=True, kw_only=True, omit_defaults=True):
     addresses: tuple[str, ...] = ()
     """By which the other peers' sensors know this one."""
     pressure_pa: Series | None = None
+    force_m_s2: Series | None = None
+    """The size of the force on an IMU."""
     trouble: str = ""
     """The last thing that was wrong, and perhaps after a semicolon what to do."""
     troubled: float = 0.0
@@ -47,7 +49,7 @@ class DeviceSurvey(Struct, frozen=True, kw_only=True, omit_defaults=True):
     @property
     def is_silent(self) -> bool:
         """Whether it has measured nothing."""
-        return not (self.ranges_m or self.signals_dbm or self.neighbours or self.pressure_pa)
+        return not (self.ranges_m or self.signals_dbm or self.neighbours or self.pressure_pa or self.force_m_s2)
 
 
 class ProcessorSurvey(Struct, frozen=True, kw_only=True):

@@ -50,6 +50,7 @@ class Tally:
             for other, signal_dbm in look.signals_dbm.items():
                 signals_dbm[other.lower()].append(signal_dbm)
         pressures_pa = [look.pressure_pa for look in looks if look.pressure_pa is not None]
+        forces_m_s2 = [math.hypot(*one.force_m_s2) for look in looks for one in look.motion]
         told = [look.neighbours for look in looks if look.neighbours is not None]
         neighbours = Counter(other.lower() for near in told for other in near)
         span_s = sum(for_s for _, for_s, _ in self._looks)
@@ -61,6 +62,7 @@ class Tally:
             neighbours=tuple(_plain(other) for other, _ in neighbours.most_common(MOST_ENDS)) if told else None,
             addresses=tuple(map(_plain, next((look.addresses for look in reversed(looks) if look.addresses), ()))),
             pressure_pa=series(pressures_pa, span_s) if pressures_pa else None,
+            force_m_s2=series(forces_m_s2, span_s) if forces_m_s2 else None,
             trouble=_plain(trouble, 300),
             troubled=sum(for_s for look, for_s, _ in self._looks if look.trouble) / span_s if span_s else 0.0,
         )

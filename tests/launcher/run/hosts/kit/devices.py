@@ -9,7 +9,7 @@ import threading
 from pathlib import Path
 
 from agents.driver import Pose, Ranged
-from agents.sensor import SlantRange
+from agents.sensor import MotionReading, SlantRange
 
 
 def lock(port: str) -> int:
@@ -59,6 +59,13 @@ class Barometer:
 
     def air_pressure(self) -> float | None:
         return None
+
+
+class Imu:
+    def __init__(self, name: str) -> None: ...
+
+    def motion(self) -> list[MotionReading]:
+        return []
 
 
 class Body:

@@ -12,7 +12,7 @@ import pytest
 from msgspec import json, structs
 
 from agents.hardware.checked_sensor import Readings
-from agents.sensor import SlantRange
+from agents.sensor import MotionReading, SlantRange
 from launcher.describe.scenario_file.drivers import checked_drivers
 from launcher.describe.scenario_file.preparation import make_mission
 from launcher.describe.scenario_file.scenario import parse_scenario
@@ -188,6 +188,27 @@ def test_each_fault_of_a_card_has_its_line(answers: dict[str, Any], grade: str, 
 )
 def test_each_fault_of_a_barometer_has_its_remedy(look: Look, said: str) -> None:
     (found,) = judged(starts_of(), base={"air": look})
+    assert bool(found.remedy) == bool(said)
+    assert said in found.remedy
+
+
+@pytest.mark.parametrize(
+    ("each_look", "force_m_s2", "noise_m_s2", "said"),
+    [
+        (5, 9.8, 0.05, ""),
+        (0, 9.8, 0.05, "connect its IMU"),
+        (1, 9.8, 0.05, "15 readings a second"),
+        (5, 32.2, 0.05, "in m/s²"),
+        (5, 9.8, 0.0, "wiring"),
+    ],
+)
+def test_each_fault_of_an_imu_has_its_remedy(each_look: int, force_m_s2: float, noise_m_s2: float, said: str) -> None:
+    def look(number: int, chance: Random) -> dict[str, Any]:
+        forces = ((0.0, 0.0, chance.gauss(force_m_s2, noise_m_s2)) for _ in range(each_look))
+        return {"motion": tuple(MotionReading(number / 10, force, (0.0, 0.0, 0.0)) for force in forces)}
+
+    lines = f'steps = true\ndevice = true\nsensors.imu.driver = "{devices.__name__}:Imu"\n[ranging]'
+    (found,) = judged(starts_of(SCENARIO.replace("[ranging]", lines)), agent={"imu": look})
     assert bool(found.remedy) == bool(said)
     assert said in found.remedy
 
