@@ -250,9 +250,9 @@ def read_table(file: Path, remedy: str = DATA_SET, unnamed: Sequence[tuple[str, 
     numbers = tuple(number for number, _ in lines[1:])
     for number, row in zip(numbers, cells[1:], strict=False):  # a cell may have several lines
         if len(row) != len(head):
-            raise BadData(
-                f"{file}, line {number}: {len(row)} columns where {len(head)} belong; write {','.join(cells[0])}"
-            )
+            is_cut_off = number == numbers[-1] and len(row) < len(head)
+            remedy = f"write {','.join(cells[0])}{', or drop the line if it is cut off' * is_cut_off}"
+            raise BadData(f"{file}, line {number}: {len(row)} columns where {len(head)} belong; {remedy}")
     return Table(file, head, fields, tuple(cells[1:]), numbers[: len(cells) - 1], has_header)
 
 

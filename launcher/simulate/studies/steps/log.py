@@ -59,6 +59,8 @@ def read_motion_log(named: Path, *, inverts: bool = False) -> MotionLog:
     """
     force, turning, compass = _read_folder(named) if named.is_dir() else _read_file(named)
     times_s, notes = force[:, 0], []
+    if turning is not None and not turning[:, 1:].any():  # a logger's filling for a sensor that the phone lacks
+        turning = None
     if np.ptp(times_s) > LONGEST_S:
         raise BadData(f"{named}: its times span more than {LONGEST_S / 3600:g} hours; cut out one walk")
     if (rate_hz := 1.0 / np.median(np.diff(times_s))) < LEAST_HZ:
@@ -187,6 +189,8 @@ def _read_columns(table: Table, columns: list[int]) -> Floats:
     times_s, firsts = np.unique(written, return_index=True)
     if len(times_s) < 2:
         raise BadData(f"{table.file}: it has fewer than two readings of {table.head[columns[0]]}; record a walk")
+    if len(written) >= LEAST_HZ * len(times_s) and np.median(np.diff(times_s)) == 1.0:  # these would pass for ms
+        raise BadData(f"{table.file}: its times are whole seconds; save them with at least two decimals")
     if (back := np.flatnonzero(np.diff(written) < -LATE_READINGS * np.median(np.diff(times_s)))).size:
         place = table.place(filled[back[0] + 1])
         raise BadData(f"{place}: here the clock goes back; give each recording a file of its own")

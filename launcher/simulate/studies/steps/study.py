@@ -46,10 +46,13 @@ def track_walk(log: MotionLog, setting: Setting, advance: Callable[[float], None
     """The track of a log on its map. ``advance`` is told the share that is done.
 
     Raises:
-        ValueError: the log has no gyroscope, the map cannot be read or has several storeys, or the start is off it.
+        ValueError: the log has no gyroscope, or no compass although north is given; the map cannot be read or has
+            several storeys; or the start is off it.
     """
     if not log.has_gyroscope:
         raise ScenarioFault("--map: the log has no gyroscope, so its turns are unknown; record gx, gy and gz too")
+    if setting.north_rad is not None and all(one.compass_deg is None for one in log.readings):
+        raise ScenarioFault("--north: the log has no compass; leave the option out, or record the column compass")
     marks = np.empty((0, 3)) if setting.marks is None else setting.marks
     begun_s, x, y = marks[0].tolist() if setting.start is None else (0.0, *setting.start)
     floor, named = Environment.load(setting.map_file, (x, y)), f"--map {setting.map_file}"

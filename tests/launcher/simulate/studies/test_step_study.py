@@ -9,6 +9,7 @@ from typer.testing import CliRunner
 from launcher.commands.study import app
 from launcher.describe.logs.csv_columns import BadData
 from launcher.simulate.studies.steps.log import read_marks, read_motion_log
+from launcher.simulate.studies.steps.study import Setting, track_walk
 from planning.environment import Environment
 from tests.campaigns import real_walks
 from tests.estimation.steps.made_walks import make_readings, ramp
@@ -83,6 +84,7 @@ def test_each_form_gives_the_same_readings(tmp_path, form):
         ("t,ax,ay,az", (T, FORCE - (0.0, 0.0, 9.81)), "record it with gravity"),
         ("t,ax,ay,az", (T, 0.5 * (FORCE - (0.0, 0.0, 9.81))), "record it with gravity"),
         ("t,ax,ay,az", (T[::5], FORCE[::5]), "readings a second; record at least 15"),
+        ("t,ax,ay,az", (T.round(), FORCE), "its times are whole seconds"),
         ("t,ax,ay,az", (T[:1], FORCE[:1]), "fewer than two readings"),
         ("t,ax,ay,az", (T + 1e6 * (T > 9.0), FORCE), "more than 2 hours"),
         ("t,ax,ay,az", (np.r_[T[:200], T[:-200]], FORCE), "line 202: here the clock goes back"),
@@ -91,6 +93,20 @@ def test_each_form_gives_the_same_readings(tmp_path, form):
 def test_a_log_that_cannot_be_used_is_refused_with_a_remedy(tmp_path, head, columns, said):
     with pytest.raises(BadData, match=said):
         read_motion_log(write(tmp_path / "a.csv", head, *columns))
+
+
+def test_a_last_line_that_is_cut_off_may_be_dropped(tmp_path):
+    file = write(tmp_path / "a.csv", PLAIN, WALK)
+    file.write_text(file.read_text()[:-30])
+    with pytest.raises(BadData, match=f"line {len(WALK) + 1}: .* drop the line"):
+        read_motion_log(file)
+
+
+@pytest.mark.parametrize(("rate", "said"), [(0.0 * RATE, "has no gyroscope"), (RATE, "has no compass")])
+def test_a_track_is_refused_if_the_gyroscope_is_all_zeros_or_north_has_no_compass(tmp_path, rate, said):
+    log = read_motion_log(write(tmp_path / "a.csv", PLAIN[:-8], T, FORCE, rate))
+    with pytest.raises(ValueError, match=said):
+        track_walk(log, Setting(tmp_path / "floor.json", (0.0, 0.0), 0.0, None), print)
 
 
 def test_inverted_gravity_is_noted_and_can_be_undone(tmp_path):
