@@ -43,6 +43,11 @@ def new(
 ) -> None:
     """Make a map and a short scenario of a floor plan. No file is overwritten unasked."""
     with plainly():
+        if robots == 0:
+            raise ScenarioFault(
+                "--robots 0: for a team without robots, give --radio 2.4ghz instead, and then remove [robots] from the "
+                "scenario (docs/reference/routers.md#a-team-without-robots)"
+            )
         check_option("--robots", robots, 1, MOST_ROBOTS)
         if plan is None and (browser is False or resolution_m is not None):
             option = "--no-browser" if browser is False else "--resolution"
