@@ -15,6 +15,7 @@ from typing import Annotated, Any, Final, Literal, TypeAlias
 
 import msgspec
 
+from agents.agent_wording import AgentWording
 from agents.briefing import (
     CHARGE_S,
     MATCHED_M,
@@ -579,6 +580,11 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     def persons(self) -> tuple[RosterEntry, ...]:
         """The persons, in roster order: one, or a crew."""
         return tuple(entry for entry in self.roster if entry.role == "tracked_agent")
+
+    @property
+    def wording(self) -> AgentWording:
+        """How texts speak of the agents."""
+        return AgentWording.of(self.person_traits)
 
     @property
     def person_traits(self) -> dict[str, PersonTraits]:

@@ -273,6 +273,7 @@ def live(
             battery=battery,
             building=None if casting is None else casting.environment.building,
             sensors=equipment.sensors,
+            wording=mission.wording,
         )
         shell.start()
         loop = PeerLoop(

@@ -7,12 +7,14 @@ import math
 import reprlib
 import textwrap
 from collections.abc import Callable, Iterator
+from contextvars import ContextVar
 from typing import Any
 
 import typer
 from rich.console import Console, RenderableType
 from rich.text import Text
 
+from agents.agent_wording import PERSONS, AgentWording
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.wording import printable
 from protocol.messages import Point
@@ -36,6 +38,9 @@ _PIPE_WIDTH = 10_000
 
 _OURS = {"agents", "estimation", "launcher", "maps", "planning", "protocol"}
 
+_WORDING: ContextVar[AgentWording | None] = ContextVar("wording", default=None)
+"""That of the running command; None outside of commands."""
+
 
 @contextlib.contextmanager
 def plainly() -> Iterator[None]:
@@ -44,6 +49,7 @@ def plainly() -> Iterator[None]:
     Every ``ValueError`` subclass of our own packages is such a fault. Any other exception is a defect and is not
     caught.
     """
+    before = _WORDING.set(PERSONS)
     try:
         yield
     except ValueError as problem:
@@ -59,6 +65,19 @@ def plainly() -> Iterator[None]:
     except KeyboardInterrupt as problem:
         complain("interrupted")
         raise typer.Exit(130) from problem
+    finally:
+        _WORDING.reset(before)
+
+
+def use_wording(wording: AgentWording) -> None:
+    """Call the agents of a mission by the right words in all that is told until the block of :func:`plainly` ends."""
+    if _WORDING.get() is not None:
+        _WORDING.set(wording)
+
+
+def reword(text: str) -> str:
+    """A text in that wording. :func:`tell` does this by itself."""
+    return (_WORDING.get() or PERSONS).reword(text)
 
 
 def tell(text: str, console: Console = out, style: str = "") -> None:
@@ -66,7 +85,8 @@ def tell(text: str, console: Console = out, style: str = "") -> None:
 
     Names in users' files cannot steer the terminal, nor add lines: characters that do not print are escaped.
     """
-    console.print(printable(text), style=style, markup=False, emoji=False, highlight=False, soft_wrap=True)
+    text = printable(reword(text))
+    console.print(text, style=style, markup=False, emoji=False, highlight=False, soft_wrap=True)
 
 
 def tell_event(now_s: float, heading: str, text: str, console: Console) -> None:

@@ -9,10 +9,11 @@ from typing import Annotated
 
 import typer
 
+from agents.agent_wording import AgentWording
 from launcher.commands.device import CertificateFile, KeyFile
 from launcher.commands.options import ScenarioName
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
-from launcher.terminal import busy, out, plainly, tell
+from launcher.terminal import busy, out, plainly, tell, use_wording
 
 
 def prepare(
@@ -31,6 +32,7 @@ def prepare(
         file = find_scenario(scenario)
         with busy("Checking ..."):
             read = read_with_map(file)
+        use_wording(AgentWording.of(read[0].persons))
         network = read[0].network
         if not network.hosts:
             raise ScenarioFault(

@@ -17,7 +17,7 @@ from typer.core import TyperCommand
 from launcher.commands.ending import REPORT, conclude_with_report, print_failures, print_verdict
 from launcher.commands.options import DurationOption, FaultFile, ScenarioOrMap, Verbose, WithConsole, open_and_tell
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
-from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, print_table, tell
+from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, print_table, tell, use_wording
 from launcher.wording import in_prose
 
 if TYPE_CHECKING:
@@ -112,6 +112,7 @@ def order(
         building = floor().building if floor.cache_info().currsize else None  # plain coordinates need no map
         folder = RunFolder.find(run)
         mission = folder.read_mission()
+        use_wording(mission.wording)
         instruction = addressed(instruction, mission)
         clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
         reply = send_order(
@@ -153,6 +154,7 @@ def goal(
         there = f"{room}{' at ' * bool(room)}{tell_position(point, Space.of(building), unit='')}"
         folder = RunFolder.find(run)
         mission = folder.read_mission()
+        use_wording(mission.wording)
         name = choose_person(mission, person, [name for name, one in mission.person_traits.items() if one.simulated])
         clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
         reply = send_goal(mission, point, clock.unix_s, name, building)
@@ -215,7 +217,9 @@ def fault(
         folder = RunFolder.find(run)
         place = None if at is None else read_position(at, "--at", lambda: floor_of(folder))
         order = FaultOrder(action=action, who=tuple(who or ()), person=person, for_s=for_s, at=place)
-        tell(give_order(folder, folder.read_mission(), order) + ".")
+        mission = folder.read_mission()
+        use_wording(mission.wording)
+        tell(give_order(folder, mission, order) + ".")
 
 
 def _run(
@@ -249,7 +253,7 @@ def _run(
                 from launcher.watch.console.beside import show_beside
 
                 stack.enter_context(show_beside(folder, console=console, live=live))
-            if any(person.device for person in opened.scenario.persons.values()):
+            if any(person.device and not person.is_robot for person in opened.scenario.persons.values()):
                 from launcher.watch.device.beside import serve_device
 
                 stack.enter_context(serve_device(folder))

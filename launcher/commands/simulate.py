@@ -29,7 +29,7 @@ from launcher.commands.options import (
     open_and_tell,
 )
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.terminal import LONGEST_S, busy, check_option, err, plainly, print_json, print_table, tell
+from launcher.terminal import LONGEST_S, busy, check_option, err, plainly, print_json, print_table, reword, tell
 from launcher.wording import counted
 
 if TYPE_CHECKING:
@@ -211,7 +211,7 @@ def _compare(results: dict[int, Metrics]) -> Any:
 
     table = Table(
         *("seed", "seen", "contact", "team", "relays", "swaps", "driven", "per\nmetre"),
-        *("robots\noverlap", "robot\ndrove", "person\nwalked"),
+        *("robots\noverlap", "robot\ndrove", reword("person\nwalked")),
         box=None,
         pad_edge=False,
     )
@@ -238,7 +238,7 @@ def _compare(results: dict[int, Metrics]) -> Any:
     table.add_row("mean", *_cells(mean))
     searched = any(one.since_found is not None for one in results.values())
     who = "everybody" if any(one.persons for one in results.values()) else "the person"
-    table.caption = (
+    table.caption = reword(
         f"seen ({who}), contact, team (all connected): % of the time since "
         f"{f'{who} was found' if searched else 'the first deployment'}; swaps: relays replaced by another robot; "
         "driven: by all robots, in total and per metre that the person walked; robot drove, person walked: "

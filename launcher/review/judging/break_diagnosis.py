@@ -12,6 +12,7 @@ from typing import Final, TypeVar
 
 import msgspec
 
+from agents.agent_wording import AgentWording
 from agents.records import Advised, Obeyed
 from agents.team.link_margins import AMPLE_DB, margin_db
 from agents.wording import describe_reason
@@ -96,7 +97,8 @@ def diagnose(
         margin_db=last_db, margin_age_s=age_s, robots=tuple(robots[:MOST_ROBOTS]), advice=advice, advised_s=advised_s
     )
     where = _locate_router(trace, at_s, ends, person_at)
-    return msgspec.structs.replace(found, remedy=next(_list_remedies(trace, found, ends, failed, where)))
+    remedy = next(_list_remedies(trace, found, ends, failed, where))
+    return msgspec.structs.replace(found, remedy=AgentWording.of(trace.persons).reword(remedy))
 
 
 def recent_readings(trace: MissionTrace, link: NamedEdge, at_s: float) -> Iterator[tuple[float, MeasuredLink]]:

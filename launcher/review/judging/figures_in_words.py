@@ -70,7 +70,10 @@ def tell_shares(metrics: Metrics) -> list[tuple[str, str, str]]:
     ]
     if metrics.whole_run.chain_in_sight is not None:
         rows.insert(2, ("in contact by lines of sight alone", metrics, "chain_in_sight"))
-    return [(title, _percent(of.whole_run, key), _percent(of.since_first_deployment, key)) for title, of, key in rows]
+    return [
+        (metrics.wording.reword(title), _percent(of.whole_run, key), _percent(of.since_first_deployment, key))
+        for title, of, key in rows
+    ]
 
 
 def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]]:
@@ -90,7 +93,11 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
             "none" if metrics.first_deployment_s is None else f"at {metrics.first_deployment_s:.2f} s of mission time",
         ),
         *_describe_search(metrics),
-        *(row for name, one in metrics.persons.items() for row in tell_person(name, one)),
+        *(
+            row
+            for name, one in metrics.persons.items()
+            for row in tell_person(name, one, is_robot=name in metrics.robot_agents)
+        ),
         *_describe_breaks(metrics.chain_made_s, metrics.chain_breaks),
         *_describe_reported_breaks(metrics),
         *(
@@ -140,7 +147,8 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         *(("error", text) for text in metrics.first_errors),
         *(("warning", describe_kind(kind)) for kind in metrics.warning_kinds),
     ]
-    return [(title, text) for title, text in rows if metrics.robots or not ("robots" in title or title in OF_ROBOTS)]
+    rows = [(title, text) for title, text in rows if metrics.robots or not ("robots" in title or title in OF_ROBOTS)]
+    return [(metrics.wording.reword(title), metrics.wording.reword(text)) for title, text in rows]
 
 
 def tell_changes(metrics: Metrics) -> list[tuple[str, str, str, str, str]]:

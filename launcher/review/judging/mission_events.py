@@ -25,7 +25,8 @@ def list_events(trace: MissionTrace, environment: Environment, metrics: Metrics)
     events = [*_summary(trace, environment, metrics), *_faults(trace), *_contact(trace, metrics), *_leaders(metrics)]
     events += (event for call in metrics.maydays for event in _mayday(trace, environment, call))
     events += (MissionEvent(one.at_s or 0.0, "setback", "error", f"Incident: {one.text}.") for one in metrics.setbacks)
-    return sorted(events, key=lambda event: event.at_s)
+    events.sort(key=lambda event: event.at_s)
+    return [event._replace(text=metrics.wording.reword(event.text)) for event in events]
 
 
 def true_position(trace: MissionTrace, call: MaydayCall) -> Point | None:

@@ -14,6 +14,7 @@ import msgspec
 import numpy as np
 from msgspec import structs
 
+from agents.agent_wording import AgentWording
 from agents.mission import FIRST_RULES, SECOND_RULES
 from agents.team.motion_level import AGENT, CHAIN, TEAM, certified_level
 from agents.team.self_report import silence_s
@@ -249,6 +250,13 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """None unless real peers relayed, or a simulation had ``path-loss`` or a voice."""
     quick: bool = False
     """Always false. Programs read this key."""
+    robot_agents: tuple[str, ...] = ()
+    """The names of the tracked agents that are robots."""
+
+    @property
+    def wording(self) -> AgentWording:
+        """How texts about this mission speak of its agents."""
+        return AgentWording(self.robot_agents, len(self.robot_agents) < max(len(self.persons), 1))
 
 
 def measure(trace: MissionTrace, environment: Environment) -> Metrics:
@@ -328,7 +336,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     failed = [text for rules, texts in allowed_until.items() if trace.rules > rules for text in texts]
     noted = tuple(text for rules, texts in allowed_until.items() if trace.rules <= rules for text in texts)
     stairs = building and judge_stairs(trace, building)
-    return Metrics(
+    metrics = Metrics(
         duration_s=trace.duration_s,
         first_deployment_s=first_s,
         whole_run=connection.shares(),
@@ -432,6 +440,18 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         },
         batteries=measure_batteries(trace),
         driving=measure_driving(trace, environment.rooms),
+        robot_agents=AgentWording.of(trace.persons).robots,
+    )
+    return _reworded(metrics)
+
+
+def _reworded(metrics: Metrics) -> Metrics:
+    """The figures with sentences that call an agent that is a robot by its name."""
+    reword = metrics.wording.reword
+    return structs.replace(
+        metrics,
+        failures=tuple(map(reword, metrics.failures)),
+        setbacks=tuple(structs.replace(one, text=reword(one.text, one.who)) for one in metrics.setbacks),
     )
 
 

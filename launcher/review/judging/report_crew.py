@@ -112,7 +112,7 @@ def describe_person(missions: Sequence[PersonFigures]) -> str:
     return "; ".join(parts)
 
 
-def tell_person(name: str, one: PersonFigures) -> list[tuple[str, str]]:
+def tell_person(name: str, one: PersonFigures, *, is_robot: bool = False) -> list[tuple[str, str]]:
     """Rows with the figures of one person, each with what it is."""
     rows = [(name, describe_person([one]))]
     if one.entered_s is None:
@@ -121,7 +121,7 @@ def tell_person(name: str, one: PersonFigures) -> list[tuple[str, str]]:
     if one.since_found is not None:
         stay += f"; found at {one.found_s:.1f} s"
     if one.agent_distance_m is not None:
-        stay += f"; walked {one.agent_distance_m:.1f} m"
+        stay += f"; {'drove' if is_robot else 'walked'} {one.agent_distance_m:.1f} m"
     if one.hold_ups:
         stay += f"; held up by robots {counted(one.hold_ups, 'time')}, for up to {one.longest_hold_up_s:.1f} s"
     rows.append(("", stay))

@@ -49,7 +49,9 @@ _UNKNOWN: Final = "unknown, because the true position of a real person is not kn
 def tell_verdict(missions: MeasuredMissions) -> list[tuple[str, str]]:
     """The lines, each a heading and a text. Maydays come first, then setbacks from the worst on, then contact."""
     worst, rest = (_maydays, _setbacks), (_storeys, _waiting, _person, _channel, _batteries, _faults, _leader)
-    return [line for tell in (*worst, _contact, *rest, _log, _troubles, _located) for line in tell(missions)]
+    lines = (line for tell in (*worst, _contact, *rest, _log, _troubles, _located) for line in tell(missions))
+    wording = next(iter(missions.values())).wording
+    return [(heading, wording.reword(text)) for heading, text in lines]
 
 
 def counted_shares(metrics: Metrics) -> tuple[Shares, str]:

@@ -167,7 +167,8 @@ class MovingPicture:
 
     def draw(self, moment: Moment) -> str:
         """All that moves, as elements of an SVG."""
-        colour, title, detail = self._headline(moment)
+        colour, *lines = self._headline(moment)
+        title, detail = map(self._run.metrics.wording.reword, lines)
         minutes, seconds = divmod(int(moment.time_s), 60)
         return (
             self._place(["".join(self._draw_sheet(sheet, moment)) for sheet in self._sheets])
@@ -242,7 +243,7 @@ class MovingPicture:
             symbols.append(f'<g transform="translate({x:.1f} {y:.1f})">{symbol}</g>')
             taken.append(Box(x, y, SYMBOL, SYMBOL))
             if label := _label_of(trail, condition == "down", trail.peer in closers):
-                labels.append((*label, taken[-1]))
+                labels.append((self._run.metrics.wording.reword(label[0]), label[1], taken[-1]))
         layout = LabelLayout(sheet.width, sheet.height, taken)
         for text, colour, beside in reversed(labels):  # the persons choose first
             if at := layout.place(text, LETTER, beside):

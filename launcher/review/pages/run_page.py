@@ -61,10 +61,12 @@ class RunPage:
 
     def write(self) -> str:
         """The whole page."""
-        parts = [
+        head = [
             f'<!doctype html><html lang="en"><head><meta charset="utf-8"><title>{escape(self._name)}</title>',
             '<meta name="viewport" content="width=device-width, initial-scale=1">',
             f"<style>{STYLE}{RUN_STYLE}</style></head><body><main>",
+        ]
+        body = [
             *self._summary(),
             *self._strip(),
             *self._map(),
@@ -75,7 +77,7 @@ class RunPage:
             *self._figures(),
             "</main></body></html>",
         ]
-        return "\n".join(parts)
+        return "\n".join((*head, *map(self._metrics.wording.reword, body)))
 
     # --- What came of it
 

@@ -29,6 +29,7 @@ class PersonTrace:
     postures: tuple[Posture, ...] = ()
     is_ranged: bool = False
     """Whether the team locates the person by ranges alone."""
+    is_robot: bool = False
 
     def is_inside(self, times_s: Floats) -> Bools:
         """Whether the person was in the building at mission times (t,): (t,) bool."""
@@ -52,4 +53,5 @@ class PersonTrace:
             hindered=tuple((time_s, record) for time_s, record in own if isinstance(record, Hindered)),
             postures=traits.manners.postures,
             is_ranged=has_kit and not traits.announces,
+            is_robot=traits.is_robot,
         )

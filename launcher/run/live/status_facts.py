@@ -76,7 +76,8 @@ def list_facts(status: Status, mission: Mission, now_s: float, rooms: Sequence[R
     if status.relief is not None:
         duties = tuple(robot.duty for robot in status.relief.robots)
         facts.append(Fact(("batteries", None), "Batteries", status.relief.text, duties))
-    return facts + _troubles(status, now_s, rooms)
+    reword = mission.wording.reword
+    return [replace(one, text=reword(one.text, one.subject[1])) for one in (*facts, *_troubles(status, now_s, rooms))]
 
 
 def _tell_contact(contact: Contact | None) -> tuple[str, str]:
@@ -104,7 +105,8 @@ def _of_person(
         text = "none" if person.contact is None or person.contact.holds is False else "unknown"
     text += f" ({STATES[person.state]})" if person.state in STATES else ""
     yield Fact(("route", name), name if is_named(name) else "Route", text, text, style, is_urgent=not stops)
-    yield Fact(("where", name), name if is_named(name) else "Person", *_where(person, peer, mission, rooms))
+    unnamed = "Agent" if mission.person_traits[name].is_robot else "Person"
+    yield Fact(("where", name), name if is_named(name) else unnamed, *_where(person, peer, mission, rooms))
 
 
 def _where(

@@ -22,9 +22,9 @@ from protocol.credentials.holders import KeyFault, is_exposed
 def serve_device(folder: RunFolder, certificate: CertificateBundle | None = None) -> Iterator[None]:
     """Print the address of each person's page, and serve each page in a companion process until the block ends.
 
-    A person gets a page if they carry a device and their peer runs on this host. The page listens on that peer's
-    address if other machines can reach it and the team has keys, and else on 127.0.0.1. If it cannot listen, a warning
-    is printed and the run goes on.
+    A person gets a page if they carry a device and their peer runs on this host. A robot gets none. The page listens
+    on that peer's address if other machines can reach it and the team has keys, and else on 127.0.0.1. If it cannot
+    listen, a warning is printed and the run goes on.
 
     Args:
         folder: of the run on this host.
@@ -35,7 +35,8 @@ def serve_device(folder: RunFolder, certificate: CertificateBundle | None = None
     mission = folder.read_mission()
     with contextlib.ExitStack() as stack:
         for person in mission.persons:
-            if not (mission.person_traits[person.name].device and _runs_here(mission, person, folder)):
+            traits = mission.person_traits[person.name]
+            if traits.is_robot or not (traits.device and _runs_here(mission, person, folder)):
                 continue
             name = person.name
             host = address_of(person.endpoint)[0] if mission.keys and is_exposed(person.endpoint) else LOOPBACK
