@@ -11,6 +11,7 @@ from typing import Annotated, Any, Final, Literal, TypeAlias
 
 import msgspec
 
+from agents.agent_wording import pattern_of
 from agents.hold_ups import HOLD_UPS
 from agents.mission import Mission
 from launcher.run.live.fault_order import Action
@@ -336,6 +337,9 @@ def describe_mission(mission: Mission) -> dict[str, Any]:
     told["radii_m"] = {robot.name: mission.build_of(robot.name).robot_radius_m for robot in mission.robots}
     told["built_in"] = [robot.name for robot in mission.robots if robot.name not in mission.drivers]
     told["hold_ups"] = {cause: words._asdict() for cause, words in HOLD_UPS.items()}
+    phrases = mission.wording.phrases()
+    told["wording"] = {"pattern": pattern_of(phrases), "phrases": phrases} if phrases else None
+    told["has_persons"] = mission.wording.has_persons
     peers = {entry.name for entry in mission.processes}
     told["crew"] = {
         name: {"speed_m_s": one.speed_m_s, "simulated": one.simulated, "has_peer": name in peers}

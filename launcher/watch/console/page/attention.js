@@ -2,6 +2,7 @@
 
 import { fill, keep } from "./lists.js";
 import { isGone } from "./one_state.js";
+import { reword } from "./wording.js";
 import { called, lasting, sentence } from "./words.js";
 
 /** @import {Alarm, Moment} from "./types.js" */
@@ -57,7 +58,7 @@ export function showAttention(list, moment, verdict, calls) {
     const words =
       ENDED[alarm.cause]?.(alarm.who ?? "the person") ??
       `The alarm “${alarm.cause.replaceAll("_", " ")}”${about} is over`;
-    entries.push(entry(subject(alarm), "over", ["span", `${words}.`]));
+    entries.push(entry(subject(alarm), "over", ["span", reword(`${words}.`)]));
   }
   keep(
     list,
@@ -78,7 +79,7 @@ export function showAttention(list, moment, verdict, calls) {
 function withoutAlarm({ peers }, { standing, title }) {
   const robots = [...peers.values()].filter(({ role }) => role === "robot");
   const away = robots.find(({ up, lost }) => !up || lost);
-  if (standing !== "held") return entry("", "quiet", ["span", `${title}.`]);
+  if (standing !== "held") return entry("", "quiet", ["span", reword(`${title}.`)]);
   if (away) return entry("", "quiet", ["span", `${away.name} is not available.`]);
   return entry("", "none", ["span", "The team has no alarm."]);
 }

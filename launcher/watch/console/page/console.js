@@ -39,6 +39,7 @@ import { Talk } from "./talk/talk.js";
 import { Team } from "./team.js";
 import { judge, judgePast, judgeUnheard } from "./verdict.js";
 import { hasTrail } from "./whereabouts.js";
+import { reword, setWording } from "./wording.js";
 import { called, clock, lasting } from "./words.js";
 
 /** @import {Choice} from "./choices.js" */
@@ -196,6 +197,7 @@ export class OperatorConsole {
   /** @param {MissionFrame} frame the first one of a connection */
   start({ mission, source, orders }) {
     const before = this.mission;
+    setWording(mission.wording);
     if (before?.team !== mission.team || before.epoch_unix_s !== mission.epoch_unix_s) {
       this.history = new History();
       // All simulations start at the same time, so that time identifies only a live run.
@@ -226,7 +228,7 @@ export class OperatorConsole {
     this.talk.isCrew = document.body.classList.toggle("crew", names.length > 0);
     const reached = names.filter((name) => crew[name].has_peer);
     const to = /** @type {HTMLSelectElement} */ (part("to"));
-    to.replaceChildren(new Option("all persons", ""), ...reached.map((name) => new Option(name)));
+    to.replaceChildren(new Option(reword("all persons"), ""), ...reached.map((name) => new Option(name)));
     if (this.talk.to && !reached.includes(this.talk.to)) this.talk.address(null);
     to.value = this.talk.to ?? "";
     this.strip.setPersons(names);
@@ -287,13 +289,13 @@ export class OperatorConsole {
     const { latest, shown, past, playing, source } = this;
     const now = this.verdict();
     const { standing, title, detail, remedy = "" } = past ? judgePast(past, now) : now;
-    const headline = this.mayday.show() ? "MAYDAY" : now.title;
+    const headline = this.mayday.show() ? "MAYDAY" : reword(now.title);
     document.title = `${headline} · ${this.mission?.team ?? "Sightline"}`; // is seen while another page is in front
     if (document.hidden) return;
     this.writeTalk();
     document.body.dataset.standing = standing;
-    part("title").textContent = title;
-    part("detail").textContent = detail;
+    part("title").textContent = reword(title);
+    part("detail").textContent = reword(detail);
     part("remedy").textContent = remedy;
     const known = past || this.isHeard ? shown : null;
     document.body.classList.toggle("outdated", !known);
@@ -314,7 +316,7 @@ export class OperatorConsole {
     part("area").ariaPressed = String(this.chart.marking);
     this.offerLocating();
     this.hint(this.hintText());
-    setText(part("basis"), describeBasis(source, this.mission, shown, this.chart.showsTruth));
+    setText(part("basis"), reword(describeBasis(source, this.mission, shown, this.chart.showsTruth)));
     if (!latest || !shown || !this.team) return;
     const isFree = latest.chain?.instructions.every((order) => order.robot || order.agent); // unknown without a report
     /** @type {HTMLButtonElement} */ (part("go-on")).disabled = isFree ?? false;

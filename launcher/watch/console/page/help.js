@@ -10,6 +10,7 @@ import { LIKELY_SIGNS } from "./map/likely_place.js";
 import { drawBase, drawLink, drawPerson, drawRobot, drawRouter } from "./map/marks.js";
 import { prepared } from "./map/palette.js";
 import { REGION } from "./map/persons.js";
+import { reword } from "./wording.js";
 
 /** @import {Palette} from "./map/palette.js" */
 /** @import {Point} from "./types.js" */
@@ -25,6 +26,12 @@ const marked = (mark, there) => (context, colours) => {
   drawRobot(context, [32, 16], { ...robot, radius: 7, heading_rad: null, there, mode: "arrived" }, colours);
 };
 
+/** @type {[string, Drawing][]} of ranges and steps, which only persons have */
+const ESTIMATE_SIGNS = [REGION, ...LIKELY_SIGNS].map(({ meaning, draw }) => [
+  meaning,
+  (context, colours) => draw(context, [32, 16], colours),
+]);
+
 /** @type {[string, Drawing][]} */
 const SIGNS = [
   ["base station", (context, colours) => drawBase(context, [32, 16], colours)],
@@ -33,10 +40,7 @@ const SIGNS = [
     "the same, but old, or the room is not certain",
     (context, colours) => drawPerson(context, [32, 16], colours, false),
   ],
-  ...[REGION, ...LIKELY_SIGNS].map(
-    ({ meaning, draw }) =>
-      /** @type {[string, Drawing]} */ ([meaning, (context, colours) => draw(context, [32, 16], colours)]),
-  ),
+  ...ESTIMATE_SIGNS,
   ["relay, moving", (context, colours) => drawRobot(context, [32, 16], { ...robot, mode: "moving" }, colours)],
   [
     "robot that does not relay, arrived",
@@ -101,14 +105,16 @@ const BUILDING_SIGNS = [
  * @param {Key[]} keys
  * @param {Palette} colours
  * @param {boolean} hasStoreys
+ * @param {boolean} hasPersons whether any agent is a person
  */
-export function showHelp(dialog, keys, colours, hasStoreys) {
+export function showHelp(dialog, keys, colours, hasStoreys, hasPersons) {
   const close = document.createElement("button");
   close.textContent = "Close";
   close.onclick = () => dialog.close();
   /** @type {[HTMLCanvasElement, Drawing][]} */
   const drawings = [];
-  const signs = [...SIGNS, ...(hasStoreys ? BUILDING_SIGNS : [])].map(([does, draw]) => {
+  const possible = SIGNS.filter((sign) => hasPersons || !ESTIMATE_SIGNS.includes(sign));
+  const signs = [...possible, ...(hasStoreys ? BUILDING_SIGNS : [])].map(([does, draw]) => {
     const canvas = document.createElement("canvas");
     drawings.push([canvas, draw]);
     return row(canvas, does);
@@ -143,7 +149,7 @@ function list(rows) {
 function row(sign, does) {
   const [pair, term, words] = ["div", "dt", "dd"].map((tag) => document.createElement(tag));
   term.append(sign);
-  words.textContent = does;
+  words.textContent = reword(does);
   pair.append(term, words);
   return pair;
 }

@@ -7,6 +7,7 @@ import { fill, keep } from "./lists.js";
 import { isThere } from "./map/scene.js";
 import { countRouters, describeNearness, describeRouter, statusOf } from "./routers.js";
 import { whereIs } from "./whereabouts.js";
+import { reword } from "./wording.js";
 import { ADVICE, counselOf, isWithheld, lasting, MODES, reasonOf, reasonOfAdvice, shortened, within } from "./words.js";
 
 /** @import {Rooms} from "./rooms.js" */
@@ -105,14 +106,14 @@ export function showFacts(list, moment, led_s, calling) {
     const entry = /** @type {HTMLElement} */ (list.children[i]);
     if (!entry.children.length) {
       const [title, words] = [document.createElement("dt"), document.createElement("dd")];
-      title.textContent = name;
+      title.textContent = reword(name);
       entry.dataset.fact = name;
       words.append(document.createElement("span"), document.createElement("small"));
       entry.append(title, words);
     }
     fill(/** @type {HTMLElement} */ (entry.children[1]), [
       ["span", value],
-      ["small", more],
+      ["small", reword(more)],
     ]);
   });
 }

@@ -1,5 +1,7 @@
 /** Numbers, places and names in words. */
 
+import { reword } from "./wording.js";
+
 /** @import {Advice, Duty, Instruction, Mode, Point} from "./types.js" */
 
 /** @type {Record<Mode, string>} */
@@ -79,7 +81,7 @@ export function shortened(name, most) {
 
 /** What operators read for a peer: its name, or "person" for the peer `agent`. @param {string} name */
 export function called(name, article = "") {
-  return name === "agent" ? `${article} person`.trim() : name;
+  return name === "agent" ? reword(`${article} person`.trim()) : name;
 }
 
 /** @param {string} text */
@@ -104,7 +106,7 @@ export function instruction({ what, robot, agent }, there) {
     free: `${who}: out of the team, and off the floor`,
     prefer: `${who}: is kept first`,
     mayday: `${who}: is kept first, after a mayday`,
-    meet: `meet the person at ${there}`,
+    meet: `meet ${called("agent", "the")} at ${there}`,
     close: `closed: the area at ${there}`,
     go_on: `${who}: go on`,
   }[what];
