@@ -25,6 +25,9 @@ from protocol.messages import Point, TreeMethod
 if TYPE_CHECKING:
     from agents.radio import Radio
 
+POSE_AGE_S: Final = 0.25
+"""The peer of a robot agent passes on no older pose."""
+
 MATCHED_M: Final = 0.1
 """Greatest error of a pose across the walls nearby, when a scan has been laid onto them."""
 

@@ -75,6 +75,9 @@ class Pose:
     """The wheel odometry (x, y, heading), in its own frame. Give it if ``error_m`` is no true bound, but three standard
     deviations of a particle filter such as AMCL. If the robot has scans, Sightline then bounds the position error by
     scan matching."""
+    age_s: float = field(default=0.0, compare=False, repr=False)
+    """The time since the pose was measured. It counts only for an :class:`AgentDriver`, whose poses are dropped after
+    0.25 s."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -231,7 +234,8 @@ class AgentDriver(Protocol):
 
     It is built as ``YourClass(name, **pose_options)``, and called like a :class:`Driver`. Only :meth:`pose` is needed.
     It may also have ``link_qualities``, ``signal_strengths`` and ``set_storey`` of a :class:`Driver`, and ``begin`` and
-    ``advance`` of a :class:`ClockedDriver`. Sightline never calls ``drive``, ``stop`` or ``set_velocity``.
+    ``advance`` of a :class:`ClockedDriver`. If it has ``close``, that is called when its peer ends. Sightline never
+    calls ``drive``, ``stop`` or ``set_velocity``.
     """
 
     @abstractmethod

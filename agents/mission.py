@@ -19,6 +19,7 @@ from agents.agent_wording import AgentWording
 from agents.briefing import (
     CHARGE_S,
     MATCHED_M,
+    POSE_AGE_S,
     Briefing,
     Person,
     PlanningChoices,
@@ -689,12 +690,13 @@ def _traits_of(mission: Mission, robot: str) -> RobotTraits:
 
 def _person_of(mission: Mission, entry: RosterEntry) -> Person:
     is_named, traits = entry.name in mission.crew, mission.person_traits[entry.name]
+    late_m = POSE_AGE_S * traits.speed_m_s if traits.is_robot and not traits.simulated else 0.0
     return Person(
         name=entry.name,
         is_named=is_named,
         is_located=mission.ranging.kit or traits.is_robot,
         is_robot=traits.is_robot,
-        pose_error_m=traits.pose_error_m,
+        pose_error_m=traits.pose_error_m + late_m,
         has_steps=traits.steps,
         north_rad=None if mission.north_deg is None else math.radians(mission.north_deg),
         start=entry.start,

@@ -149,7 +149,7 @@ The zenoh keys under `<team>/@peers1/` are internal to the team. A subscription 
 Where peers [relay messages](../radio.md#relaying), each kind goes only to the peers that need it. The table lists the
 kinds by priority, so an overloaded link stops sending those of the last rows first. A person's calls for help have
 the priority `emergency`, and their speech has the priority `voice`. Users' texts are sent before the messages of the
-priority `reports`, and their bulk data is sent last.
+priority `reports`. Their channels of the kinds `latest` and `bulk` are sent last, in this order.
 
 {audiences}
 
@@ -224,6 +224,8 @@ BODIES_PAGE: Final = """\
 
 To move a robot with a program of your own, give the robot the driver `zenoh`, and exchange these messages with that
 driver ([example](../drivers.md#a-program-in-any-language)).
+A robot that is [the agent](../drivers.md#your-robot-as-the-agent) sends `pose`, `path` and `link`,
+and gets `advice` and `storey`.
 The program and the driver have their own connection. They publish plain JSON, without an envelope, under `{key}`.
 
 {messages}

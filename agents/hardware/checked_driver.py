@@ -185,7 +185,7 @@ class CheckedDriver:
         self._thread = CallThread(f"driver of {name}")
         self._does = "__init__"
         """The method that is being called."""
-        self._look: Future[_Look | None] | None = None
+        self._look: Future[Any] | None = None
         self._looked_s = self._now_s = -math.inf
         self._began_s = math.inf
         self._command: _Command | None = None
@@ -306,7 +306,7 @@ class CheckedDriver:
         self._command = None
         wait([self._thread.call(self._obey)], self._patience_s)
 
-    def _see(self, now_s: float) -> _Look | None:
+    def _see(self, now_s: float) -> Any:
         """Ask the driver everything, in its thread; None if there is none, as building it has failed a moment ago."""
         if self._driver is None:
             if now_s < self._built_s + BUILDS_EVERY_S:
@@ -322,6 +322,10 @@ class CheckedDriver:
             self._does = "advance"
             self._clocked.advance(now_s)
         self._tell_storey()
+        return self._ask()
+
+    def _ask(self) -> Any:
+        """The answers that :meth:`_take_answers` judges; in the driver's thread."""
         return _Look(*(self._try(method.name) for method in fields(_Look)))
 
     def _tell_storey(self) -> None:
@@ -374,10 +378,14 @@ class CheckedDriver:
             self._failed = f"{self._does}() raised {said(problem)}"
             self._lose(self._failed)
             return
-        seen, at_s, now_s = look.result(), self._looked_s, self._now_s
-        if seen is None:
+        if (seen := look.result()) is None:
             self._lose(self._failed)
-            return
+        else:
+            self._take_answers(seen, self._looked_s)
+
+    def _take_answers(self, seen: Any, at_s: float) -> None:
+        """Judge the answers of a look that began at a time."""
+        now_s = self._now_s
         pose, scan = self._judged(seen, at_s)
         self._turn.see(pose, scan, now_s, has_scanner=not isinstance(seen.laser_scan, tuple | None))
         if not self._turn.settles:
@@ -394,11 +402,16 @@ class CheckedDriver:
         self._troubles.judge("blocked", obstacle, now_s)
         self.has_bumped = not isinstance(seen.bumped, Wrong) and bool(seen.bumped)
         self._troubles.judge("bumped", seen.bumped if isinstance(seen.bumped, Wrong) else "", now_s)
+        self._take_battery(seen.battery)
+        self._take_asides(seen)
+
+    def _take_asides(self, seen: Any) -> None:
+        """Judge what any driver may say besides its pose."""
+        now_s = self._now_s
         self.link_qualities, wrong = checked_qualities(seen.link_qualities, self._others)
         self._troubles.judge("links", f"{wrong}; that answer is ignored" if wrong else "", now_s)
         self.signal_strengths, wrong = checked_signals(seen.signal_strengths, self._others)
         self._troubles.judge("signals", f"{wrong}; that answer is ignored" if wrong else "", now_s)
-        self._take_battery(seen.battery)
         self._troubles.judge("storey", self._storey_fault, now_s)
         self._troubles.judge("caveat", _sentence(seen.caveat), now_s)
 

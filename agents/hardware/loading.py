@@ -21,6 +21,11 @@ SOCKET: Final = Socket(BUILT_IN, "docs/reference/drivers.md says what a driver d
 NEEDED: Final = ("pose", "drive", "stop")
 """Methods that each driver of a robot must have; ``ranges`` and ``blocked`` may be missing."""
 
+POSE: Final = ("pose",)
+"""What the driver of a robot agent must have: Sightline only reads it."""
+
+ROS_2_POSE_DRIVER: Final = "agents.ros2.agent.pose_driver:Ros2PoseDriver"
+"""What ``pose_driver = "ros2"`` stands for. A mission has this full name."""
 
 RANGES: Final = ("ranges",)
 """What the driver of a base station must have: it is a radio, and moves nothing."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from itertools import groupby
+from itertools import groupby, pairwise, takewhile
 from typing import cast
 
 from agents.hardware.frames import Place
@@ -61,6 +61,14 @@ class OwnLayer:
             return way
         points = map(self.out_of_plane, way)
         return [next(same) for _, same in groupby(points, lambda point: (round(point[0], 4), round(point[1], 4)))]
+
+    def way_into_plane(self, way: Sequence[Point]) -> Sequence[Point]:
+        """A way from the body, in the plane. It ends before it leaves the body's layer: the driver names no other."""
+        if (building := self._building) is None:
+            return way
+        points = [self.into_plane(point) for point in way]
+        legs = takewhile(lambda leg: building.layer_of(building.follow(*leg)) == self._layer, pairwise(points))
+        return [*points[:1], *(end for _, end in legs)]
 
     def reach(self, point: Point) -> Point:
         """The position of the body in the plane, now that it is at a point of the driver's frame."""

@@ -67,10 +67,10 @@ class Troubles:
             self._informed.add(text)
             self._mishaps.append(LogLine(level=level, text=f"{self._subject}: {text}"))
 
-    def lasting(self, subject: str) -> str:
-        """What has been wrong with a task for some time, and is not over; empty if nothing is."""
+    def lasting(self, subject: str, for_s: float = LASTS_S) -> str:
+        """What has been wrong with a task for so long, and is not over; empty if nothing is."""
         trouble = self._present.get(subject)
-        return trouble.what if trouble is not None and trouble.last_s >= trouble.since_s + LASTS_S else ""
+        return trouble.what if trouble is not None and trouble.last_s >= trouble.since_s + for_s else ""
 
     def take(self) -> Sequence[Mishap | LogLine]:
         """What is new since the last call."""

@@ -2,7 +2,8 @@
 
 The program dials the driver and says ``pose``, ``range``, ``link``, ``scan``, ``battery`` and ``pressure``; the driver
 says ``waypoints`` or ``velocity``, ``stop`` and ``storey`` (:mod:`protocol.messages.bodies`). While the program is
-silent, nobody knows where the body is.
+silent, nobody knows where the body is. A robot that is the agent also says ``path``, and gets ``advice`` instead of
+commands.
 """
 
 from __future__ import annotations
@@ -22,9 +23,12 @@ from agents.hardware.checked_limits import OPTIONAL, RANGES
 from protocol.buses.zenoh_settings import open_session
 from protocol.credentials.holders import is_exposed
 from protocol.messages import (
+    Advice,
+    BodyAdvice,
     BodyBattery,
     BodyLink,
     BodyMessage,
+    BodyPath,
     BodyPose,
     BodyPressure,
     BodyRange,
@@ -42,6 +46,15 @@ SILENT_S: Final = 0.5
 
 FIRST_PORT: Final = 17500
 """The driver of robot 1 listens at the next port, and so on."""
+
+AGENT_PORT: Final = FIRST_PORT - 1
+"""The driver of the first robot agent listens here, that of the second at the port below, and so on."""
+
+PATH_S: Final = 3.0
+"""A planned path counts for so long, unless it is repeated."""
+
+AHEAD_S: Final = 0.05
+"""A pose that seems to be measured longer after its arrival than this shows that the program's clock is wrong."""
 
 MOST_RANGES: Final = 64
 """Most ranges that wait to be read."""
@@ -71,6 +84,7 @@ class ZenohDriver(Driver):
         number = int((re.search(r"\d+\Z", name) or ["0"])[0])
         self._name, self._number = name, time.time_ns() // 1_000_000  # greater than all of the process before
         self._pose: tuple[BodyPose, float] | None = None
+        self._path: tuple[BodyPath, float] | None = None
         self._ranges: deque[BodyRange] = deque(maxlen=MOST_RANGES)
         self._scans: deque[tuple[BodyScan, float]] = deque(maxlen=1)
         self._batteries: deque[BodyBattery] = deque(maxlen=1)
@@ -90,6 +104,7 @@ class ZenohDriver(Driver):
         self._session = open_session(listen, [], self._identity)
         self._listening = [
             self._session.declare_subscriber(body_key(name, "pose"), self._hear_pose),
+            self._session.declare_subscriber(body_key(name, "path"), self._hear_path),
             self._session.declare_subscriber(body_key(name, "range"), self._hear_range),
             self._session.declare_subscriber(body_key(name, "link"), self._hear_link),
             self._session.declare_subscriber(body_key(name, "scan"), self._hear_scan),
@@ -108,7 +123,7 @@ class ZenohDriver(Driver):
         return self._wheels
 
     def pose(self) -> Pose:
-        """The last pose.
+        """The last pose. Its age is below 0 if the program's clock is ahead.
 
         Raises:
             LookupError: the program has said none for half a second, or none that can be read.
@@ -120,8 +135,28 @@ class ZenohDriver(Driver):
                 f"nothing arrives on {body_key(self._name, 'pose')}; connect the robot's program to {self._listen}"
             )
             raise LookupError(self._wrong.get("pose", silence))
-        said = self._pose[0]
-        return Pose(said.x_m, said.y_m, said.heading_rad, said.error_m)
+        said, heard_s = self._pose
+        age_s = time.monotonic() - heard_s
+        if said.measured_unix_s is not None:
+            travelled_s = time.time() - age_s - said.measured_unix_s
+            age_s = travelled_s if travelled_s < -AHEAD_S else age_s + max(travelled_s, 0.0)
+        return Pose(said.x_m, said.y_m, said.heading_rad, said.error_m, age_s=age_s)
+
+    def planned_path(self) -> Sequence[Point]:
+        """The last path, unless it is too old.
+
+        Raises:
+            ValueError: the program has said a path that is none.
+        """
+        if wrong := self._wrong.pop("path", ""):
+            self._path = None
+            raise ValueError(wrong)
+        path = self._path
+        return path[0].way if path is not None and time.monotonic() <= path[1] + PATH_S else ()
+
+    def advise(self, advice: Advice) -> None:
+        """Say ``advice``."""
+        self._say("advice", BodyAdvice(**{field: getattr(advice, field) for field in BodyAdvice.__struct_fields__}))
 
     def ranges(self) -> Sequence[Ranged]:
         """Ranges that have been said since the last call, from where the body is.
@@ -221,6 +256,10 @@ class ZenohDriver(Driver):
         """What the program says with the pose."""
         return "" if self._pose is None else self._pose[0].blocked
 
+    def caveat(self) -> str:
+        """Why a pose has been refused since the last call, although others arrive; empty if none has."""
+        return "" if self._pose is None else self._wrong.pop("pose", "")
+
     def close(self) -> None:
         """Leave the program alone."""
         self._session.close()
@@ -240,6 +279,10 @@ class ZenohDriver(Driver):
             if self._pose is None:
                 self._wrong.pop("pose", None)  # it has found out
             self._pose = pose, time.monotonic()
+
+    def _hear_path(self, sample: Any) -> None:
+        if (path := self._read(sample, "path", BodyPath)) is not None:
+            self._path = path, time.monotonic()
 
     def _hear_range(self, sample: Any) -> None:
         measured = self._read(sample, "range", BodyRange)

@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, TypeAlias, cast
 from agents.briefing import Briefing, Person
 from agents.driver import DiscDriver, Driver
 from agents.hardware.base_radio import BaseRadio
+from agents.hardware.checked_agent import CheckedAgent
 from agents.hardware.checked_driver import CheckedDriver
 from agents.hardware.differential import DifferentialDriver
 from agents.hardware.loading import build
@@ -44,6 +45,7 @@ from agents.situation.advice.router_taps import RouterTaps
 from agents.team.allegiance import Allegiance
 from agents.team.carried_routers import CarriedRouters
 from agents.team.data_routes import DataRoutes
+from agents.team.pose_reporter import PoseReporter
 from agents.team.probes import Probes
 from agents.team.router import router_parts
 from agents.team.sensor_health import SensorHealth
@@ -200,6 +202,10 @@ class Casting:
             parts = self._with_radios(briefing, name, voter, has_kit=has_kits)
         parts += () if equipment is None else equipment.played
         body = body or self._make_body(briefing, name, incarnation, parts)
+        if isinstance(body, CheckedAgent):
+            device = next(part for part in parts if isinstance(part, Device))
+            body.advised = lambda: device.advice
+            parts.append(PoseReporter(team.persons[name], briefing.rates, body.intent, now_s))
         parts += [] if sensors is None else [sensors.address_book]
         if sources := [one.failed_sensors for one in (body, sensors) if isinstance(one, CheckedDriver | PeerSensors)]:
             if (health := next((part for part in parts if isinstance(part, SensorHealth)), None)) is None:
@@ -233,9 +239,12 @@ class Casting:
         driver, building = partial(self._build_driver, choice, name), None if plan.building is None else plan
         if side := next((part for part in parts if isinstance(part, TagSide)), None):
             return TagRadio(briefing, name, driver, lambda: side.radios, building)
+        drawn = plan if building or has_plan(plan) else None
+        if (agent := mission.person_traits.get(name)) is not None and agent.is_robot:
+            return CheckedAgent(briefing, name, driver, drawn, agent.pose_error_m)
         if name not in briefing.team.robots:
             return BaseRadio(briefing, name, driver, building)
-        return CheckedDriver(briefing, name, driver, plan if building or has_plan(plan) else None)
+        return CheckedDriver(briefing, name, driver, drawn)
 
     def _build_driver(self, choice: DriverChoice, name: str) -> Driver:
         driver = build(choice, name, self._mission.keys)
@@ -270,7 +279,7 @@ class Casting:
         )
         parts: list[Part] = [device]
         has_radio = person.name in self._mission.drivers or senses(self._mission, person.name, "ranges")
-        if has_radio and self._mission.ranging.at_tag and (has_kit or not person.simulated):
+        if has_radio and self._mission.ranging.at_tag and not person.is_robot and (has_kit or not person.simulated):
             parts.append(TagSide(briefing.team, briefing.ranging, person.name, 1.0 / briefing.rates.control_hz))
         if not person.simulated:
             return parts

@@ -202,8 +202,10 @@ class GroundTruth:
             number: (one.place(now_s), BYSTANDER_RADIUS_M) for number, one in enumerate(self.bystanders(briefing.seed))
         }
         for person, one in team.persons.items():
-            if one.simulated and (place := self._place_of(team, person)) is not None:
-                if person in trailing and (trail := trailing[person].follow(place, now_s)):
+            if (one.simulated or one.is_robot) and (place := self._place_of(team, person)) is not None:
+                if one.is_robot:
+                    discs.append((*place, one.radius_m))
+                elif person in trailing and (trail := trailing[person].follow(place, now_s)):
                     discs += [(*point, one.radius_m) for point in (place, *trail)]
                 else:
                     upright[person] = place, one.radius_m

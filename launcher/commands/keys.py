@@ -59,7 +59,7 @@ def add(name: HolderName, place: KeysPlace = KEYS) -> None:
 
     with plainly():
         folder = KeyFolder(_folder(place))
-        folder.add(name, office=_offices(place).get(name))
+        folder.add(name, office=_offices(place, with_drivers=True).get(name))
         tell(f"{folder.path / name}.key is for {folder.office(name)} {name}, until {as_day(folder.ends_s(name))}.")
         if folder.office(name) in ON_THE_ROSTER:
             tell("If this peer runs on another host, run `sightline prepare` again, and copy its folder there.")
@@ -107,8 +107,11 @@ def _folder(place: str) -> Path:
     return file.parent / (read_scenario(file).network.keys or KEYS)
 
 
-def _offices(place: str) -> dict[str, Office]:
-    """Each peer of a scenario → its office; empty if a folder is given."""
-    from launcher.describe.scenario_file.keys import offices_of
+def _offices(place: str, *, with_drivers: bool = False) -> dict[str, Office]:
+    """Each peer of a scenario, and perhaps each program of its agents → its office; empty if a folder is given."""
+    from launcher.describe.scenario_file.keys import driver_offices_of, offices_of
 
-    return offices_of(read_scenario(find_scenario(place))) if _is_scenario(place) else {}
+    if not _is_scenario(place):
+        return {}
+    scenario = read_scenario(find_scenario(place))
+    return offices_of(scenario) | (driver_offices_of(scenario) if with_drivers else {})

@@ -29,11 +29,11 @@ LAUNCHER: Final = "launcher"
 
 _PEER: Final = re.compile(r"base|agent|robot[0-9]{1,3}")
 _ROUTER: Final = re.compile(r"router[0-9]{1,3}")
-_DRIVER: Final = re.compile(r"(base|robot[0-9]{1,3})_driver")
+_DRIVER: Final = re.compile(r"(base|agent|robot[0-9]{1,3})_driver")
 _SOCKET_SETTINGS: Final = frozenset({"iface", "bind", "dscp", "so_sndbuf", "so_rcvbuf"})
 """Settings behind the ``#`` of an endpoint that leave TLS alone. Others, such as ``enable_mtls``, replace ours."""
 
-_BODY_SAYS: Final = frozenset({"pose", "range", "link", "scan", "battery", "pressure"})
+_BODY_SAYS: Final = frozenset({"pose", "path", "range", "link", "scan", "battery", "pressure"})
 
 _ROUTER_SAYS: Final = frozenset(
     {"heartbeat", "links", "addresses", "sensor_faults", "probe_reply", "neighbours", keys.HOP}
@@ -92,7 +92,8 @@ def holder_named(name: str) -> Holder:
     """The holder of a name.
 
     Base station, agent and robots are peers, ``router1`` is a router, ``robot1_driver`` is the program that moves the
-    body of robot1, ``base_driver`` the one that ranges for the base station, and any other name is an operator's.
+    body of robot1, ``base_driver`` the one that ranges for the base station, ``agent_driver`` the one that reports the
+    agent's pose, and any other name is an operator's.
 
     Raises:
         KeyFault: the text cannot be a name.

@@ -5,7 +5,7 @@ They are never sent to the team, and have no envelope: the key names the robot a
 
 from __future__ import annotations
 
-from typing import Annotated, Final, TypeAlias
+from typing import Annotated, Final, Literal, TypeAlias
 
 import msgspec
 
@@ -13,6 +13,9 @@ from protocol.messages.wire_types import Coordinate, Count, Extent, Name, Second
 
 MOST_RAYS: Final = 10000
 """Of one scan."""
+
+MOST_PATH_POINTS: Final = 10000
+"""Of one planned path."""
 
 Waypoint: TypeAlias = tuple[Coordinate, Coordinate]
 """A position (x, y) in metres, in the map frame. In a building, it is on the robot's own storey or stairs."""
@@ -31,6 +34,19 @@ class BodyPose(msgspec.Struct, frozen=True, kw_only=True):
     """Upper bound on the distance between this position and the true one."""
     blocked: Text = ""
     """What blocks the robot, in words; empty if nothing does."""
+    measured_unix_s: float | None = None
+    """When the pose was measured, in seconds since 1970 by the clock of the peer's machine; null: just now. It counts
+    only for a robot that is the agent, whose poses are dropped after 0.25 s."""
+
+
+class BodyPath(msgspec.Struct, frozen=True, kw_only=True):
+    """The path that a robot which is the agent has planned.
+
+    This message is optional. Repeat it once a second: after 3 s without it, the robot has no path.
+    """
+
+    way: Annotated[tuple[Waypoint, ...], msgspec.Meta(max_length=MOST_PATH_POINTS)]
+    """The path to the robot's goal, with or without the part that it has driven; empty if it has none."""
 
 
 class BodyRange(msgspec.Struct, frozen=True, kw_only=True):
@@ -115,6 +131,22 @@ class BodyStorey(msgspec.Struct, frozen=True, kw_only=True):
     """On stairs, the name of the storey at their upper end; otherwise empty."""
 
 
+class BodyAdvice(msgspec.Struct, frozen=True, kw_only=True):
+    """What a robot that is the agent should do to stay in contact. Its program gets it about ten times a second."""
+
+    what: Literal["go", "slow", "wait", "back"]
+    """``go``: go on. ``slow``: drive at half the speed. ``wait``: stop. ``back``: go back."""
+    way: tuple[Waypoint, ...] = ()
+    """With ``back``, the path to take; empty: the robot retraces its own. With ``wait``, the path to the place where it
+    is to wait; empty: here."""
+    for_s: Seconds | None = None
+    """About how long the robot has to wait; null: unknown, or the advice is not ``wait``."""
+    is_at_limit: bool = False
+    """True if the advice is ``wait`` because the team reaches no farther. Only turning back will then help."""
+    valid_for_s: Seconds
+    """The advice is void after this time, unless it has been repeated."""
+
+
 class BodyWaypoints(msgspec.Struct, frozen=True, kw_only=True):
     """A path to follow, which replaces the previous one. Sent about ten times a second while the robot is to drive."""
 
@@ -157,12 +189,14 @@ class BodyStop(msgspec.Struct, frozen=True, kw_only=True):
 
 BodyMessage: TypeAlias = (
     BodyPose
+    | BodyPath
     | BodyRange
     | BodyLink
     | BodyScan
     | BodyBattery
     | BodyPressure
     | BodyStorey
+    | BodyAdvice
     | BodyWaypoints
     | BodyVelocity
     | BodyStop
@@ -170,12 +204,14 @@ BodyMessage: TypeAlias = (
 
 BODY_MESSAGES: dict[str, type[BodyMessage]] = {
     "pose": BodyPose,
+    "path": BodyPath,
     "range": BodyRange,
     "link": BodyLink,
     "scan": BodyScan,
     "battery": BodyBattery,
     "pressure": BodyPressure,
     "storey": BodyStorey,
+    "advice": BodyAdvice,
     "waypoints": BodyWaypoints,
     "velocity": BodyVelocity,
     "stop": BodyStop,

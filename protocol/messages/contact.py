@@ -65,7 +65,7 @@ class SensorAddresses(MessageBody, frozen=True, kw_only=True, tag="addresses"):
 
 
 class SensorFault(msgspec.Struct, frozen=True, kw_only=True):
-    """A sensor that has been failing for 2 s or more."""
+    """A sensor that has been failing for 2 s or more, or the pose of a robot agent after half a second."""
 
     sensor: Text
     """The name of the sensor's line in the scenario, or the method of the driver that reads it."""

@@ -86,8 +86,8 @@ class Device:
         """Whether links are by radio, and whether the best one that this device measures loses most of its frames."""
         self._is_leaving = False
         """Whether the person has been sent towards the entrance. A link that flickers must not turn them round."""
-        self._beats = not person.simulated
-        """Whether it shows that this peer is alive. A simulated person does so itself."""
+        self._beats = not (person.simulated or person.is_robot)
+        """Whether it shows that this peer is alive. An agent that reports its body does so itself."""
         self._name, self._voters = person.name, frozenset(team.voters.voters)
         self._base, self._base_s = team.base, now_s
         """The base station, and when it was last heard."""

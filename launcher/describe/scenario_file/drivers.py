@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager
+from itertools import count
 from pathlib import Path
 
 from msgspec import json
@@ -11,7 +12,9 @@ from msgspec import json
 from agents.hardware.loading import (
     BUILT_IN,
     NEEDED,
+    POSE,
     RANGES,
+    ROS_2_POSE_DRIVER,
     SOCKET,
     can_drop,
     can_range,
@@ -20,6 +23,7 @@ from agents.hardware.loading import (
     load,
     range_targets,
 )
+from agents.hardware.zenoh_driver import AGENT_PORT
 from agents.mission import Mission
 from agents.plug_ins import FORESIGHT, DriverChoice, PolicyChoice, UnfitPlugIn
 from agents.policies.blame import FailedPolicy, locate
@@ -43,7 +47,7 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
         drivers[BASE] = radio.driver, radio.options
     elif radio.options:
         raise ScenarioFault(f"{file}: base.options are given and base.driver is not; add driver, or remove them")
-    real = [table for table, person in scenario.person_tables.items() if not person.simulated]
+    real = [table for table, person in scenario.person_tables.items() if not (person.simulated or person.is_robot)]
     somebody_ranges = not (real and scenario.ranging.kit)
     lack, remedy = "no driver has ranges()", "add it to a driver"
     for peer, (driver, options) in drivers.items():
@@ -74,7 +78,27 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
             f"{file}: {real[0]}.simulated is false and {lack}, so nothing measures ranges to the person; "
             f"{remedy}, or name a radio by base.driver"
         )
-    return choices | tags
+    return choices | tags | _checked_pose_drivers(file, scenario)
+
+
+def _checked_pose_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
+    """Robot agent → the driver that reads it. Raises ScenarioFault if one cannot."""
+    choices, ports = {}, count(AGENT_PORT, -1)
+    for (name, agent), table in zip(scenario.persons.items(), scenario.person_tables, strict=True):
+        if (driver := agent.pose_driver) is None:
+            continue
+        place, options = f"{file}: {table}.pose_driver '{driver}'", json.decode(json.encode(agent.pose_options))
+        if driver in ("zenoh", BUILT_IN["zenoh"]):
+            if unknown := sorted(options.keys() - {"listen", "keys"}):
+                raise ScenarioFault(f"{place} does not take the option {unknown[0][:40]!r}; it takes listen")
+            options["listen"] = options.get("listen") or f"tcp/127.0.0.1:{next(ports)}"
+        driver = ROS_2_POSE_DRIVER if driver == "ros2" else driver
+        choices[name] = DriverChoice(driver=driver, options=options, folder=str(file.parent.absolute()))
+        try:
+            check(choices[name], name, POSE)
+        except UnfitPlugIn as problem:
+            raise ScenarioFault(f"{place} {problem}") from problem
+    return choices
 
 
 def _checked_tags(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
@@ -130,7 +154,7 @@ def checked_policy(file: Path, scenario: Scenario) -> PolicyChoice | None:
 
 def check_virtual(file: Path, mission: Mission) -> None:
     """Raise ScenarioFault if a driver cannot live in virtual time, or a real person needs sensors."""
-    if mission.sensors and not all(person.simulated for person in mission.person_traits.values()):
+    if mission.sensors and not all(one.simulated or one.is_robot for one in mission.person_traits.values()):
         raise ScenarioFault(
             f"{file}: sensors follow a real person, and `sightline simulate` opens no sensor; let the person be "
             "simulated, or use `sightline run`"

@@ -20,7 +20,8 @@ def with_heights(mission: Mission) -> Mission:
     """
     persons, lines = mission.person_traits, mission.sensors.items()
     stated_m = {peer: [one.height_m for one in own.values() if one.height_m is not None] for peer, own in lines}
-    usual_m = {name: USUAL_TAG_M for name, one in persons.items() if one.manners.postures or not one.simulated}
+    tagged = (name for name, one in persons.items() if one.manners.postures or not (one.simulated or one.is_robot))
+    usual_m = dict.fromkeys(tagged, USUAL_TAG_M)
     tags_m = {
         name: one.tag_height_m or max(stated_m.get(name, ()), default=usual_m.get(name))
         for name, one in persons.items()

@@ -17,6 +17,11 @@ def offices_of(scenario: Scenario) -> dict[str, Office]:
     return {name: "router" if name in scenario.routers else "peer" for name in scenario.processes}
 
 
+def driver_offices_of(scenario: Scenario) -> dict[str, Office]:
+    """The program of each real robot agent → its office. The name alone does not tell it in a crew."""
+    return {f"{name}_driver": "driver" for name, one in scenario.persons.items() if one.pose_driver is not None}
+
+
 def key_folder(file: Path, scenario: Scenario) -> str:
     """Folder of the keys that a scenario names; empty if it names none. Call it before anything that takes long.
 

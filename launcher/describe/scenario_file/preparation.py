@@ -523,7 +523,7 @@ def _check_speeds(scenario: Scenario) -> Iterator[str]:
 def _check_real_speeds(scenario: Scenario) -> Iterator[str]:
     """Warn of each real person who is said to be slower than a walk. Nothing holds a real person to that."""
     for table, person in scenario.person_tables.items():
-        if scenario.ranging.kit and not person.simulated and person.speed_m_s < WALKING_M_S:
+        if scenario.ranging.kit and not (person.simulated or person.is_robot) and person.speed_m_s < WALKING_M_S:
             yield (
                 f"{table}.speed_m_s is {person.speed_m_s:g}, and people walk at {WALKING_M_S:g} m/s: if this real "
                 "person is faster than stated, the estimate can miss them and the robots' safety distance is too "
@@ -533,7 +533,7 @@ def _check_real_speeds(scenario: Scenario) -> Iterator[str]:
 
 def _check_real_tags(scenario: Scenario) -> Iterator[str]:
     """Warn if a real person's ranges are taken to err evenly. Those of most radios on a person do not."""
-    real = [table for table, person in scenario.person_tables.items() if not person.simulated]
+    real = [table for table, person in scenario.person_tables.items() if not (person.simulated or person.is_robot)]
     if real and scenario.ranging.kit and scenario.ranging.tag is None:
         yield (
             f"{real[0]}.simulated is false and ranging.tag is missing: ranges through a wall or the person's body read "

@@ -139,7 +139,7 @@ class Scenario(_Table, frozen=True, kw_only=True):
     """``[anchor]``: where the map lies on the globe."""
     channels: dict[str, Any] = {}
     """The table ``[channels]`` names up to 16 further channels for your data (docs/reference/data.md#channels). Each
-    value is ``"text"``, ``"voice"`` or ``"bulk"``."""
+    value is ``"text"``, ``"voice"``, ``"latest"`` or ``"bulk"``."""
     faults: tuple[Fault, ...] = ()
     """``[[faults]]``: what goes wrong on purpose, see :mod:`launcher.describe.scenario_file.fault_timetable`."""
     own: dict[str, OwnTable] = {}
@@ -416,7 +416,10 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
 def _without_announcements(scenario: Scenario) -> Scenario:
     """The same with persons who announce nothing unless their tables say so."""
     replace = msgspec.structs.replace
-    persons = {name: replace(one, announces=bool(one.announces)) for name, one in scenario.persons.items()}
+    persons = {
+        name: one if one.is_robot else replace(one, announces=bool(one.announces))
+        for name, one in scenario.persons.items()
+    }
     return replace(scenario, agent=next(iter(persons.values())), agents=persons if scenario.agents else {})
 
 
@@ -471,6 +474,12 @@ def find_contradiction(scenario: Scenario) -> str:
         return fault
     if fault := mislinked(scenario.radio, scenario.planning) or mistuned(scenario.world, scenario.radio):
         return fault
+    for name, router in scenario.routers.items():
+        if (carrier := scenario.persons.get(router.carried_by or "")) is not None and carrier.is_robot:
+            return (
+                f"routers.{name}.carried_by is '{router.carried_by}', a robot that Sightline only reads, so nothing "
+                "would put the router down; let a robot of the team carry it, or give its position"
+            )
     carriers = (*scenario.persons, *scenario.radios[1:])
     if fault := find_router_fault(scenario.routers, carriers, len(scenario.radio.routers)):
         return fault
@@ -543,11 +552,14 @@ def _kitless(scenario: Scenario) -> str:
     usual = Ranging(kit=False, clock_bound_s=ranging.clock_bound_s)
     if keys := [key for key in Ranging.__struct_fields__ if getattr(ranging, key) != getattr(usual, key)]:
         return f"{said} and ranging.{keys[-1]} describes a kit; remove one of the two"
+    persons = {table: one for table, one in scenario.person_tables.items() if not one.is_robot}
+    if not persons:
+        return ""
     if scenario.robot_count:
         return f"{said}, and robots need the person's position to follow and avoid them; remove [robots], or kit"
     if scenario.radio.links != "radio":
         return f'{said}, so only signals tell of the person; add model = "path-loss" and links = "radio" to [radio]'
-    for table, person in scenario.person_tables.items():
+    for table, person in persons.items():
         if key := next((key for key in ("announces", "leaves_s") if getattr(person, key)), ""):
             return f"{said}, and {table}.{key} is for a team with a kit; remove one of the two"
         if person.barometer and not person.steps:
@@ -594,7 +606,8 @@ def _missimulated(scenario: Scenario) -> str:
 def _misled(scenario: Scenario) -> str:
     """What contradicts the device of a real person."""
     for table, person in scenario.person_tables.items():
-        if not person.simulated and person.device and scenario.radio.model != "ideal" and not scenario.network.hosts:
+        is_unknown = not (person.simulated or person.is_robot)
+        if is_unknown and person.device and scenario.radio.model != "ideal" and not scenario.network.hosts:
             return (
                 f"{table}.device is true and radio.model is '{scenario.radio.model}', but the radio of a real person "
                 "cannot be modelled, as their true position is unknown; name the device's host in network.hosts, or "

@@ -99,7 +99,7 @@ def check_choosing_tags(scenario: Scenario, mission: Mission) -> Iterator[str]:
             at_once = KITS[line.driver].anchors_at_once if line.driver in KITS else scenario.ranging.radios_at_once
             radios = sum(name in mission.sensors.get(radio, {}) for radio in scenario.radios)
             tags += [(load_sensor(line), at_once, radios)] if line.height_m is not None else []
-        if person in mission.drivers:
+        if scenario.persons[person].driver is not None:
             made = cast(type[Any], load(mission.drivers[person], ()))
             tags.append((made, scenario.ranging.radios_at_once, len(brief(mission).team.radios)))
         for made, at_once, radios in tags:
@@ -173,7 +173,7 @@ def _unheard(scenario: Scenario, sensors: Mapping[str, Mapping[str, SensorChoice
             if at_tag or line.height_m is None:
                 return f"{table}.sensors.{sensor} runs in the person's peer, and {table}.device is false; set it true"
         has_tag = person.simulated or person.driver or any(line.height_m is not None for line in lines.values())
-        if at_tag and not has_tag:
+        if at_tag and not (has_tag or person.is_robot):
             return f"ranging.at_tag is true and no sensor of [{table}] measures ranges; add the tag to its sensors"
     return ""
 

@@ -17,7 +17,7 @@ class PersonTrace:
     """The records of one person, each kind by mission time."""
 
     is_known: bool
-    """Whether the person was simulated, so that their true track is known."""
+    """Whether the agent's track is known: the true one of a simulated agent, or the one that a real robot reports."""
     inside_s: tuple[float, float]
     """From when until when the person was in the building, in mission time; inf for what did not happen."""
     advised: tuple[tuple[float, Advised], ...]
@@ -46,7 +46,7 @@ class PersonTrace:
         if traits.simulated and enters_s:
             enters_s = min((time_s for time_s, inside in passages if inside), default=math.inf)
         return cls(
-            is_known=traits.simulated,
+            is_known=traits.simulated or traits.is_robot,
             inside_s=(enters_s, min((time_s for time_s, inside in passages if not inside), default=math.inf)),
             advised=tuple((time_s, record) for time_s, record in own if isinstance(record, Advised)),
             heeded=tuple((time_s, record) for time_s, record in own if isinstance(record, Heeded)),

@@ -195,7 +195,7 @@ def _take_plug_ins(mission: Mission, names: Sequence[str], folder: Path) -> Miss
     here, policy = str(folder.absolute()), mission.policy
     for robot, choice in mission.drivers.items():
         if robot in names:
-            load(choice)  # imports all that it needs
+            load(choice, ())  # imports all that it needs
             _copy_imported(Path(choice.folder), folder)
     for sensor in (one for name in names for one in mission.sensors.get(name, {}).values()):
         load_sensor(sensor)

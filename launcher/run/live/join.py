@@ -22,7 +22,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 import msgspec
 from rich.console import Console
 
-from agents.hardware.loading import NEEDED, RANGES, check
+from agents.hardware.loading import NEEDED, POSE, RANGES, check
 from agents.mission import Mission
 from agents.peer.floor_files import load_floors
 from agents.peer.mission_clock import since_start_s
@@ -109,8 +109,9 @@ def _check_plug_ins(home: Path, mission: Mission, names: Sequence[str]) -> None:
     """Raise ScenarioFault if a driver or a sensor of these peers cannot be used on this host."""
     for name in names:
         if (choice := mission.drivers.get(name)) is not None:
+            is_read = name in mission.person_traits and mission.person_traits[name].is_robot
             try:
-                check(choice, name, RANGES if name == mission.base_station.name else NEEDED)
+                check(choice, name, POSE if is_read else NEEDED if mission.entry(name).role == "robot" else RANGES)
             except UnfitPlugIn as problem:
                 raise ScenarioFault(f"{home}: the driver of {name}, '{choice.driver}', {problem}") from problem
         for sensor, line in mission.sensors.get(name, {}).items():

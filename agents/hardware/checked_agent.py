@@ -1,0 +1,169 @@
+"""A robot that is the tracked agent, behind a driver that somebody else has written. It is read, and never driven.
+
+The team's guards date a position by the message that carries it. So no pose is passed on that is older than
+:data:`agents.briefing.POSE_AGE_S`, and the team's bound on the agent's position includes its travel in that time.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Sequence
+from concurrent.futures import wait
+from dataclasses import replace
+from typing import Any, Final, NamedTuple
+
+from msgspec import structs
+
+from agents.briefing import POSE_AGE_S, Briefing
+from agents.hardware.checked_answers import Wrong, as_number, checked_pose
+from agents.hardware.checked_driver import CheckedDriver
+from agents.hardware.checked_route import CheckedRoute, cut_at_walls
+from agents.hardware.own_layer import OwnLayer
+from agents.hardware.pose_checkpoint import PoseCheckpoint
+from agents.hardware.pose_velocity import PoseVelocity
+from agents.wording import describe_point
+from planning.environment import Environment
+from protocol.messages import Advice, Intent, Point
+
+START_M: Final = 1.0
+"""A first pose that is farther from the agent's start, besides its error, may be in another frame than the map."""
+
+STANDS_M_S: Final = 0.05
+"""A robot that is slower counts as standing."""
+
+TOO_FAST: Final = 1.25
+"""A robot that keeps up this multiple of its stated speed is faster than noise can explain."""
+
+
+class _Answers(NamedTuple):
+    """What a driver said, by the names of its methods; a :class:`Wrong` where it failed."""
+
+    advise: Any
+    pose: Any
+    planned_path: Any
+    link_qualities: Any
+    signal_strengths: Any
+    caveat: Any
+
+
+class CheckedAgent(CheckedDriver):
+    """Checks the poses and paths of an :class:`agents.driver.AgentDriver`, and tells it the advice.
+
+    Args:
+        briefing: has the agent's speed, the names of the team, and the rates.
+        name: of the agent.
+        build: makes the driver, which happens in its own thread.
+        plan: the map, which may be a building's; None if there is none.
+        error_m: the greatest error of a pose at the time of its measurement.
+    """
+
+    def __init__(
+        self, briefing: Briefing, name: str, build: Callable[[], Any], plan: Environment | None, error_m: float
+    ) -> None:
+        super().__init__(briefing, name, build, plan)
+        team, agent = briefing.team, briefing.team.persons[name]
+        self.advised: Callable[[], Advice | None] = lambda: None
+        """Returns the advice on the agent's device."""
+        self._advice: Advice | None = None
+        self._table = f"agents.{name}" if agent.is_named else "agent"
+        self._error_m, self._speed_m_s = error_m, agent.speed_m_s
+        self._poses = PoseCheckpoint(structs.replace(team.envelope, speed_m_s=agent.speed_m_s, pose_error_m=error_m))
+        self._layer = OwnLayer(plan, self.place, climbs=True)
+        self._velocity, self._route = PoseVelocity(), CheckedRoute(error_m)
+        self._intent: Intent | None = None
+
+    def intent(self) -> Intent | None:
+        """The robot's position, velocity and route at the last :meth:`advance`; None without a trusted, fresh pose."""
+        return self._intent if self._now_s <= self._poses.known_s + POSE_AGE_S else None
+
+    def advance(self, now_s: float) -> None:
+        """Tell the driver the advice, and look at the robot."""
+        if (advice := self.advised()) is not None:
+            way = tuple(self._layer.way_out_of_plane(advice.way))
+            self._advice = structs.replace(advice, agent=self._name, way=way)
+        super().advance(now_s)
+
+    def failed_sensors(self) -> dict[str, str]:
+        """As for any driver. The pose counts as soon as the robot is lost, because the team then cannot see it."""
+        text = self._troubles.lasting("pose", self._patience_s)
+        return ({"pose": text} if text else {}) | super().failed_sensors()
+
+    def close(self) -> None:
+        """Let the driver withdraw what it has told the robot, as the peer ends."""
+        wait([self._thread.call(self._try, "close")], self._patience_s)
+
+    def _pass_on(self, command: Any) -> None:
+        """Nothing: somebody else drives."""
+
+    def _ask(self) -> _Answers:
+        advice = self._advice
+        return _Answers(None if advice is None else self._try("advise", advice), *map(self._try, _Answers._fields[1:]))
+
+    def _take_answers(self, seen: _Answers, at_s: float) -> None:
+        now_s, troubles = self._now_s, self._troubles
+        if (point := self._take_position(seen.pose, at_s)) is not None:
+            velocity, route = self._take_velocity(point), self._take_route(seen.planned_path, point)
+            self._intent = Intent(
+                position=self.place, velocity=velocity, mode="moving" if route or any(velocity) else "waiting",
+                goal=route[-1] if route else None, path=route,
+            )  # fmt: skip
+        troubles.judge("advice", seen.advise if isinstance(seen.advise, Wrong) else "", now_s)
+        self._take_asides(seen)
+
+    def _take_position(self, answer: Any, at_s: float) -> Point | None:
+        """The position of a pose that can be trusted, in the driver's frame."""
+        begins, pose = self._poses.known_s == -math.inf, checked_pose(answer, math.inf)
+        if not isinstance(pose, Wrong):
+            age_s = as_number(answer.age_s)
+            fault = self._find_fault(pose.error_m, age_s, self._now_s - at_s)
+            pose = Wrong(fault) if fault else self._poses.check(replace(pose, odometry=None), at_s - age_s)
+        if isinstance(pose, Wrong):
+            self._lose(pose)
+            return None
+        point = pose.x_m, pose.y_m
+        if begins and (off_m := math.dist(self._layer.out_of_plane(self.place), point)) > START_M + self._error_m:
+            begun = f"the robot is {off_m:.1f} m from its start position {describe_point(self.place, self._rooms)}"
+            self._troubles.inform(f"{begun}; if it has not driven off, its poses are not in the map's frame", "warning")
+        self.place, self.heading_rad, self.lost = self._layer.reach(point), pose.heading_rad, False
+        for subject in ("pose", "place"):
+            self._troubles.judge(subject, "", self._now_s)
+        return point
+
+    def _find_fault(self, error_m: float, age_s: float, waited_s: float) -> str:
+        """Why a pose is too uncertain or too old, given for how long its answer has taken; empty if it is neither."""
+        if error_m > self._error_m:
+            return f"the pose error of {error_m:.2f} m exceeds {self._table}.pose_error_m = {self._error_m:g}"
+        if not age_s >= 0.0:
+            return f"the pose has an age of {age_s:.2f} s; check the clock that dates it"
+        if age_s + waited_s > POSE_AGE_S:
+            return f"the newest pose is {age_s + waited_s:.2f} s old, and none counts after {POSE_AGE_S:g} s"
+        return ""
+
+    def _take_velocity(self, point: Point) -> Point:
+        self._velocity.add(point, self._poses.known_s)
+        (u, v), kept_m_s, wrong = self._velocity.estimate, self._velocity.least_m_s, ""
+        if kept_m_s > TOO_FAST * self._speed_m_s + STANDS_M_S:
+            stated = f"{self._table}.speed_m_s = {self._speed_m_s:g}"
+            wrong = f"the robot drives at {kept_m_s:.1f} m/s, and the team's safety distance is for {stated}; raise it"
+        self._troubles.judge("speed", wrong, self._now_s)
+        if (speed_m_s := math.hypot(u, v)) < STANDS_M_S:
+            return 0.0, 0.0
+        share = min(1.0, self._speed_m_s / speed_m_s)
+        return share * u, share * v
+
+    def _take_route(self, answer: Any, point: Point) -> tuple[Point, ...]:
+        """The route from the robot on, as far as the team's map has it free and in the robot's layer."""
+        ahead = self._route.check(answer, point)
+        wrong = f"{ahead}; the team follows the robot without a route" if isinstance(ahead, Wrong) else ""
+        self._troubles.judge("route", wrong, self._now_s)
+        if isinstance(ahead, Wrong):
+            return ()
+        route: Sequence[Point] = (point, *ahead)
+        if ahead and (plan := self._layer.plan) is not None:
+            route = cut_at_walls(route, plan.unwalled or plan)
+        route = self._layer.way_into_plane(route)
+        return tuple(route) if len(route) > 1 else ()
+
+    def _lose(self, why: str) -> None:
+        self._intent = None
+        super()._lose(why)
