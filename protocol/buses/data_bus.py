@@ -53,7 +53,7 @@ class DataBus:
         now: mission time, seconds.
         identity: signs packets, and judges packets and messages; None: the team has no keys.
         keep: puts the texts on the disk.
-        note: is told of each arrival that is no voice, and of each text that this peer takes on ``mayday``.
+        note: is told of each text and bulk message that arrives, and of each text that this peer takes on ``mayday``.
         passes: says whether a packet of this neighbour gets through the faults that are simulated.
         relay: takes a packet for a peer in a lane, where peers relay; None: packets go over the session.
         has_restarted: whether programs have yet to find this process. Messages and receipts wait for them then.
@@ -170,10 +170,10 @@ class DataBus:
             case Handover(neighbour, payload, lane):
                 key = keys.Address(self._team, self._name, keys.CARRY, to=neighbour).key
                 seal = None if self._identity is None else self._identity.seal(key, payload)
-                self._put_now(key, payload, "", seal, is_bulk=lane == "bulk")
+                self._put_now(key, payload, "", seal, is_bulk=lane in ("latest", "bulk"))
             case Arrival(datum, kind):
                 key = keys.data_key(self._team, datum.sender, datum.channel)
-                if kind == "voice":
+                if kind in ("voice", "latest"):  # a slow program misses them, so they wait in no queue
                     self._put_now(key, datum.payload, datum.encoding, CARRIED)
                 else:
                     self._note(effect)

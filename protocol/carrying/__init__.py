@@ -2,6 +2,6 @@
 
 :mod:`protocol.carrying.carrier` is one peer's part. It takes data into :mod:`~protocol.carrying.channels`, sends it in
 :mod:`~protocol.carrying.packets` along :mod:`~protocol.carrying.routes`, repeats what must arrive
-(:mod:`~protocol.carrying.streams`), and keeps bulk from filling queues (:mod:`~protocol.carrying.pacing`).
-Programs get :mod:`~protocol.carrying.notices`.
+(:mod:`~protocol.carrying.streams`) or is the newest of its channel (:mod:`~protocol.carrying.latest`), and keeps long
+messages from filling queues (:mod:`~protocol.carrying.pacing`). Programs get :mod:`~protocol.carrying.notices`.
 """

@@ -17,6 +17,7 @@ from msgspec import structs
 
 from protocol.carrying import channels
 from protocol.carrying.channels import BUILT_IN, LONGEST_BYTES, ChannelKind, Lane
+from protocol.carrying.latest import LatestInflow, LatestOutflow
 from protocol.carrying.notices import Capacity, PastText, Receipt, digest_of
 from protocol.carrying.pacing import Pacer
 from protocol.carrying.packets import (
@@ -26,6 +27,8 @@ from protocol.carrying.packets import (
     Cargo,
     Datum,
     Echo,
+    LatestAnswer,
+    LatestPiece,
     Packet,
     Probe,
     Sound,
@@ -34,7 +37,7 @@ from protocol.carrying.packets import (
     encode_packet,
 )
 from protocol.carrying.routes import KnownLinks, next_hop
-from protocol.carrying.streams import Inflow, Outflow
+from protocol.carrying.streams import HEAD_BYTES, Inflow, Outflow
 from protocol.keys import AGENT, is_name
 
 LOOK_S: Final = 0.05
@@ -116,6 +119,8 @@ class _FarEnd:
     """When the next probe is due."""
     outflows: dict[str, Outflow] = field(default_factory=dict)
     """By channel."""
+    latest: dict[str, LatestOutflow] = field(default_factory=dict)
+    """The same for the channels of the kind ``latest``."""
     pacer: Pacer = field(default_factory=Pacer)
     sends_s: float = math.inf
     echo: tuple[Echo, float] | None = None
@@ -168,6 +173,8 @@ class Carrier:
                     end.outflows[channel], end.sends_s = outflow, -math.inf
         self._inflows = {source: Inflow(*reached) for source, reached in self._texts.arrived.items()}
         """By ``origin/channel``."""
+        self._latest: dict[tuple[str, str], LatestInflow] = {}
+        """By origin and channel."""
         self._sounded_s: dict[tuple[str, str], float] = {}
         """Origin and channel → when the latest sound was taken that has been delivered."""
 
@@ -194,6 +201,10 @@ class Carrier:
         ends = [self._ends[agent]] if agent else list(self._ends.values())
         if kind == "voice":
             return [effect for end in ends for effect in self._sound(end, datum, now_s)]
+        if kind == "latest":
+            for end in ends:
+                end.latest.setdefault(channel, LatestOutflow(self._incarnation)).put(datum)
+            return [effect for end in ends for effect in self._send(end, now_s)]
         effects: list[CarrierEffect] = []
         takers = []
         for end in ends:
@@ -236,6 +247,13 @@ class Carrier:
                 return list(self._take_piece(packet, cargo, agent, now_s))
             case Acknowledgement() if end is not None:
                 return [*self._take_answer(end, cargo, len(packet.passed), now_s), *self._send(end, now_s)]
+            case LatestPiece() if self._kinds.get(cargo.datum.channel) == "latest":
+                return list(self._take_latest(packet, cargo, agent, now_s))
+            case LatestAnswer() if end is not None and cargo.channel in end.latest and cargo.answers_s <= now_s:
+                confirmed_bytes = end.latest[cargo.channel].acknowledge(cargo, now_s)
+                end.confirmed_bytes += confirmed_bytes
+                end.pacer.answered(now_s - cargo.answers_s, confirmed_bytes, len(packet.passed), now_s)
+                return list(self._send(end, now_s))
             case Probe():
                 return list(self._start(origin, Echo(packet.sent_s, (*packet.passed, self._name)), now_s))
             case Echo() if end is not None and cargo.answers_s < now_s:
@@ -283,10 +301,19 @@ class Carrier:
             yield _receipt(datum, end.agent, "refused", reason)
 
     def _send(self, end: _FarEnd, now_s: float) -> Iterator[CarrierEffect]:
-        """Send the pieces that windows and rate allow: texts first, and bulk by turns of its channels."""
+        """Send the pieces that windows and rate allow: texts first, then the newest messages, and bulk last."""
         busy = {channel: outflow for channel, outflow in end.outflows.items() if outflow.waiting}
-        end.sends_s = now_s + LOOK_S if busy else math.inf
-        if not busy or next_hop(self._links(), end.name) is None:
+        latest = [outflow for outflow in end.latest.values() if outflow.is_busy]
+        end.sends_s = now_s + LOOK_S if busy or latest else math.inf
+        if not (busy or latest):
+            return
+        has_route = next_hop(self._links(), end.name) is not None
+        for newest in latest:
+            if (stale := newest.drop_stale(now_s)) is not None:
+                yield _receipt(stale, end.agent, "refused", _explain_stale(end.name, has_route=has_route))
+            if newest.give_up(max(now_s - newest.patience_s, newest.answered_s - OVERTAKEN_S)):
+                end.pacer.lost(now_s)
+        if not has_route:
             return
         pacer, bulk = end.pacer, [channel for channel in busy if self._kinds.get(channel) == "bulk"]
         for channel, outflow in busy.items():
@@ -297,8 +324,10 @@ class Carrier:
                 continue
             while outflow.flying_bytes < TEXT_WINDOW_BYTES and (piece := outflow.next_piece(now_s)):
                 yield from self._start(end.name, piece, now_s)
+        yield from self._send_latest(end, now_s)
         flying_bytes = sum(busy[channel].flying_bytes for channel in bulk)
-        while bulk and (not flying_bytes or flying_bytes + PIECE_BYTES <= pacer.window_bytes):
+        room_bytes = pacer.window_bytes - sum(newest.flying_bytes for newest in latest)
+        while bulk and (not flying_bytes or flying_bytes + PIECE_BYTES <= room_bytes):
             if now_s < pacer.next_s:
                 end.sends_s = min(end.sends_s, pacer.next_s)
                 break
@@ -311,11 +340,37 @@ class Carrier:
                 end.outflows[channel] = end.outflows.pop(channel)  # the others come first next time
                 yield from self._start(end.name, piece, now_s, is_bulk=True)
 
+    def _send_latest(self, end: _FarEnd, now_s: float) -> Iterator[Handover]:
+        """Send by turns of the channels. Each may have one piece under way, so a command waits for no picture."""
+        pacer, turns = end.pacer, [channel for channel, outflow in end.latest.items() if outflow.is_busy]
+        while turns:
+            if now_s < pacer.next_s:
+                end.sends_s = min(end.sends_s, pacer.next_s)
+                break
+            outflow = end.latest[channel := turns.pop(0)]
+            shared_bytes = pacer.window_bytes - sum(one.flying_bytes for one in end.latest.values())
+            own_bytes = PIECE_BYTES + HEAD_BYTES - outflow.flying_bytes
+            if (piece := outflow.next_piece(max(shared_bytes, own_bytes), now_s)) is not None:
+                pacer.sent(len(piece.datum.payload) + HEAD_BYTES, now_s)
+                turns.append(channel)
+                end.latest[channel] = end.latest.pop(channel)  # the others come first next time
+                yield from self._start(end.name, piece, now_s)
+
+    def _take_latest(self, packet: Packet, piece: LatestPiece, agent: str, now_s: float) -> Iterator[CarrierEffect]:
+        origin = packet.passed[0]
+        inflow = self._latest.get((origin, piece.datum.channel))
+        if inflow is None or piece.stream > inflow.stream:
+            inflow = self._latest[origin, piece.datum.channel] = LatestInflow(piece.stream)
+        if piece.stream == inflow.stream:
+            if (datum := inflow.take(piece, now_s)) is not None:
+                yield Arrival(datum, "latest", len(packet.passed), agent)
+            yield from self._start(origin, inflow.answer(piece, packet.sent_s), now_s)
+
     def _take_piece(self, packet: Packet, piece: StreamPiece, agent: str, now_s: float) -> Iterator[CarrierEffect]:
         origin, channel = packet.passed[0], piece.datum.channel
         kind, source = self._kinds.get(channel), f"{origin}/{channel}"
         inflow = self._inflows.get(source)
-        if kind is None or kind == "voice" or (inflow is not None and piece.stream < inflow.stream):
+        if kind is None or kind in ("voice", "latest") or (inflow is not None and piece.stream < inflow.stream):
             return
         if inflow is None or piece.stream > inflow.stream or piece.first > inflow.below:
             inflow = self._inflows[source] = Inflow(piece.stream, piece.first)
@@ -376,6 +431,8 @@ def _lane(packet: Packet) -> Lane:
             return "voice"
         case StreamPiece(datum=Datum(channel=channels.MAYDAY)) | Acknowledgement(channel=channels.MAYDAY):
             return "mayday"
+        case LatestPiece() | LatestAnswer():
+            return "latest"
     return "bulk" if packet.is_bulk else "text"
 
 
@@ -387,8 +444,16 @@ def _lack_of_room(outflow: Outflow, kind: ChannelKind, length: int) -> str:
     return f"{waits}; send it again after the next receipt that says 'delivered'"
 
 
+def _explain_stale(to: str, *, has_route: bool) -> str:
+    """Why a message of the kind ``latest`` has not been confirmed, and what to do."""
+    if not has_route:
+        return f"there is no route to {to}, and a message is kept for {channels.STALE_S:g} s only; go on sending"
+    return f"{to} has confirmed neither it nor a newer one within {channels.STALE_S:g} s; send shorter messages"
+
+
 def _capacity(end: _FarEnd, now_s: float) -> Capacity:
     waiting = {channel: outflow.waiting_bytes for channel, outflow in end.outflows.items() if outflow.waiting}
+    waiting |= {channel: length for channel, outflow in end.latest.items() if (length := outflow.waiting_bytes)}
     if end.echo is None or now_s > end.echo[1] + 2.0 * PROBE_S:
         return Capacity(route=(), round_trip_s=None, at_least_bit_s=0, waiting_bytes=waiting, agent=end.agent)
     echo, round_trip_s = end.echo[0], end.echo[1] - end.echo[0].answers_s

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from typing import Final, Literal, TypeAlias
 
-ChannelKind: TypeAlias = Literal["text", "voice", "bulk"]
-"""``text``: arrives once and in order, also across a break or a restart. ``voice``: what is late is dropped. ``bulk``:
-arrives once and in order, as fast as the capacity that is left allows."""
+ChannelKind: TypeAlias = Literal["text", "voice", "latest", "bulk"]
+"""``text``: arrives once and in order, also across a break or a restart. ``voice``: what is late is dropped.
+``latest``: a newer message replaces one that waits, and lost pieces are repeated. ``bulk``: arrives once and in order,
+as fast as the capacity that is left allows."""
 
-Lane: TypeAlias = Literal["mayday", "voice", "text", "bulk"]
+Lane: TypeAlias = Literal["mayday", "voice", "text", "latest", "bulk"]
 """How urgently a packet travels, the most urgent first."""
 
 TEXT: Final = "text"
@@ -18,7 +19,7 @@ MAYDAY: Final = "mayday"
 
 BUILT_IN: Final[dict[str, ChannelKind]] = {TEXT: "text", MAYDAY: "text", VOICE: "voice"}
 
-LONGEST_BYTES: Final[dict[ChannelKind, int]] = {"text": 2_000, "voice": 4_000, "bulk": 8_000_000}
+LONGEST_BYTES: Final[dict[ChannelKind, int]] = {"text": 2_000, "voice": 4_000, "latest": 200_000, "bulk": 8_000_000}
 """Length of one message."""
 
 WAITING_BYTES: Final[dict[ChannelKind, int]] = {"text": 250_000, "bulk": 32_000_000}
@@ -33,5 +34,8 @@ VOICE_HEAD_BYTES: Final = 100
 VOICE_LATE_S: Final = 0.4
 """Older voice is dropped. This is the limit for a conversation in ITU-T G.114."""
 
+STALE_S: Final = 1.0
+"""An older message of the kind ``latest`` is stale: it is neither sent nor delivered."""
+
 BULK_BIT_S: Final = 4_000_000
-"""Rate of all bulk that one peer sends, if the chain has so much to spare."""
+"""Rate of all ``bulk`` and ``latest`` that one peer sends, if the chain has so much to spare."""

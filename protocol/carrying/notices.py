@@ -16,7 +16,7 @@ class Receipt(msgspec.Struct, frozen=True, kw_only=True):
     digest: str
     """Names the message by its payload (:func:`digest_of`)."""
     state: Literal["accepted", "delivered", "refused"]
-    """``delivered``: the peer at the other end has it. Voice gets a receipt only if it is refused."""
+    """``delivered``: the peer at the other end has it. ``voice`` and ``latest`` get only refusals."""
     reason: str = ""
     """Why it was refused, and what to do."""
     agent: str = ""

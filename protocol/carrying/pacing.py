@@ -29,7 +29,7 @@ PATIENCE_S: Final = (0.25, 2.0)
 
 
 class Pacer:
-    """The window and the rate of one peer's bulk."""
+    """The window and the rate that one peer's channels of the kinds ``bulk`` and ``latest`` share."""
 
     def __init__(self) -> None:
         self.window_bytes: float = PIECE_BYTES

@@ -10,12 +10,15 @@ from zlib import crc32
 
 import msgspec
 
+from protocol.carrying.channels import LONGEST_BYTES
 from protocol.messages import Count, Name
 
 PIECE_BYTES: Final = 8_000
 """A longer message travels in several pieces."""
 
 MOST_PASSED: Final = 63
+
+_MOST_LATEST_PIECES: Final = LONGEST_BYTES["latest"] // PIECE_BYTES
 
 _CHECKSUM_BYTES: Final = 4
 
@@ -81,7 +84,34 @@ class Echo(msgspec.Struct, frozen=True, array_like=True, tag=4):
     """The peers that the probe has passed, with both ends."""
 
 
-Cargo: TypeAlias = StreamPiece | Acknowledgement | Sound | Probe | Echo
+class LatestPiece(msgspec.Struct, frozen=True, array_like=True, tag=5):
+    """A part of a message of the kind ``latest`` (:mod:`protocol.carrying.latest`)."""
+
+    stream: Count
+    """Rises with each process of the sender."""
+    number: Count
+    """The number of its message in the stream, from 1."""
+    index: Count
+    count: Annotated[int, msgspec.Meta(ge=1, le=_MOST_LATEST_PIECES)]
+    """The number of pieces of its message."""
+    datum: Datum
+
+
+class LatestAnswer(msgspec.Struct, frozen=True, array_like=True, tag=6):
+    """The answer to a :class:`LatestPiece`."""
+
+    channel: Name
+    stream: Count
+    number: Count
+    arrived: Annotated[tuple[Count, ...], msgspec.Meta(max_length=_MOST_LATEST_PIECES)]
+    """The indices of the pieces of that message that have arrived."""
+    delivered: Count
+    """The number of the last message that the receiver has delivered; 0: none."""
+    answers_s: MissionTime
+    """When the packet that it answers was sent."""
+
+
+Cargo: TypeAlias = StreamPiece | Acknowledgement | Sound | Probe | Echo | LatestPiece | LatestAnswer
 
 
 class Packet(msgspec.Struct, frozen=True, array_like=True):

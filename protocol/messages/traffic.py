@@ -24,7 +24,9 @@ class Urgency(IntEnum):
     TEXTS = 5
     REPORTS = 6
     MAPS = 7
-    BULK = 8
+    LATEST = 8
+    """Users' data of which only the newest message counts."""
+    BULK = 9
 
 
 class Audience(Enum):

@@ -10,7 +10,7 @@ from typing import Final, TypeAlias
 import msgspec
 
 from protocol import keys
-from protocol.carrying.channels import VOICE_LATE_S, Lane
+from protocol.carrying.channels import STALE_S, VOICE_LATE_S, Lane
 from protocol.messages import LASTING_KINDS, PERIODIC_KINDS, STANDING_KINDS, Count
 from protocol.messages.envelope import TRAFFIC
 from protocol.messages.traffic import Audience, Urgency
@@ -23,11 +23,12 @@ NEIGHBOURS: Final = "neighbours"
 LIFE_S: Final = 2.0
 """Older parcels are dropped: what counts has been repeated by then."""
 
-_LIVES_S: Final = {Urgency.VOICE: VOICE_LATE_S, Urgency.MAPS: 30.0}
-"""The same for voice and its probes, and for maps, which are long and are not repeated."""
+_LIVES_S: Final = {Urgency.VOICE: VOICE_LATE_S, Urgency.MAPS: 30.0, Urgency.LATEST: STALE_S}
+"""The same for voice and its probes, for maps, which are long and are not repeated, and for the lane ``latest``."""
 
 _LANES: Final[dict[Lane, Urgency]] = {
-    "mayday": Urgency.EMERGENCY, "voice": Urgency.VOICE, "text": Urgency.TEXTS, "bulk": Urgency.BULK,
+    "mayday": Urgency.EMERGENCY, "voice": Urgency.VOICE, "text": Urgency.TEXTS, "latest": Urgency.LATEST,
+    "bulk": Urgency.BULK,
 }  # fmt: skip
 
 

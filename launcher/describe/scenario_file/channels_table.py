@@ -19,7 +19,7 @@ def misdeclared(channels: Mapping[str, Any]) -> str:
         if not is_name(name):
             return f"'{name}' in [channels] cannot name a channel; use at most 32 of a-z, 0-9 and _, a letter first"
         if kind not in get_args(ChannelKind):
-            return f'channels.{name} is not a kind of channel; write {name} = "text", "voice" or "bulk"'
+            return f'channels.{name} is not a kind of channel; write {name} = "text", "voice", "latest" or "bulk"'
         if BUILT_IN.get(name, kind) != kind:
             return f"channels.{name} is built in, and is of the kind '{BUILT_IN[name]}'; choose another name"
     return ""

@@ -217,9 +217,10 @@ class SimulatedPeer:
             read=read_shared,
             repeat=self._repeat,
             delivery=lambda: None if self._relaying is None else self._relaying.delivery,
-            send_data=lambda channel, payload: None if self._data is None else self._data.put(channel, payload),
+            send_data=self.send_data,
             battery=self._battery,
             building=self._casting.environment.building,
+            wording=self._mission.wording,
         )
         shell.start()
         self._sleep()
@@ -253,6 +254,11 @@ class SimulatedPeer:
             relaying.take_data = lambda arrived: data.hear(*arrived)
         if (person := mission.person_traits.get(self.name)) is not None and person.talks and incarnation == 0:
             self._time.call_at(self._time.now_s + VOICE_S, self._talk, person.enters_s, person.leaves_s)
+
+    def send_data(self, channel: str, payload: bytes) -> None:
+        """Send a message over the chain, if the mission carries data."""
+        if self._data is not None:
+            self._data.put(channel, payload)
 
     def count_voice(self) -> tuple[int, int]:
         """The packets of voice that it has sent and received since the last call."""

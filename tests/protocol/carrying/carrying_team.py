@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections import defaultdict
-from functools import partial
+from functools import cache, partial
 from itertools import pairwise
 from random import Random
 
@@ -16,10 +16,20 @@ from protocol.carrying.notices import Capacity, Receipt
 from protocol.carrying.routes import KnownLinks
 
 
+@cache
+def find_links(name, known, robots):
+    """An end knows whether a path leads to another, as it would from its relay."""
+    graph = nx.Graph(map(tuple, known))
+    near = set(graph[name]) if name in graph else set()
+    is_cut_off = not near or len(nx.node_connected_component(graph, name) - set(robots)) < 2
+    return KnownLinks(() if is_cut_off else near, robots)
+
+
 class Row:
     """``base``, some robots and ``agent``. Each link sends one packet after the other at ``bit_s``."""
 
-    def __init__(self, robots=5, *, bit_s=20e6, faults=0.0, seed=0):
+    def __init__(self, robots=5, *, bit_s=20e6, faults=0.0, seed=0, channels=None):
+        self.channels = channels or {"pictures": "bulk", "logs": "bulk"}
         self.names = ["base", *(f"robot{number}" for number in range(1, robots + 1)), "agent"]
         self.time, self.bit_s, self.faults, self.chance = VirtualTime(), bit_s, faults, Random(seed)
         self.planned = list(pairwise(self.names))
@@ -37,7 +47,7 @@ class Row:
         to, incarnation = "agent" if name == "base" else "base", self._starts[name]
         self._starts[name] += 1
         self.carriers[name] = Carrier(
-            name, incarnation, to, {"pictures": "bulk", "logs": "bulk"}, partial(self._links, name),
+            name, incarnation, to, self.channels, partial(self._links, name),
             probes=name in ("base", "agent"), kept=self.kept[name],
         )  # fmt: skip
         self._due_s[name] = math.inf
@@ -53,11 +63,7 @@ class Row:
         return [datum.payload for _, datum in self.arrived[name] if datum.channel == channel]
 
     def _links(self, name):
-        """An end knows whether a path leads to another, as it would from its relay."""
-        graph = nx.Graph(map(tuple, self.known))
-        near = set(graph[name]) if name in graph else set()
-        is_cut_off = not near or len(nx.node_connected_component(graph, name) - set(self.robots)) < 2
-        return KnownLinks(() if is_cut_off else near, self.robots)
+        return find_links(name, frozenset(self.known), tuple(self.robots))
 
     @property
     def robots(self):

@@ -25,7 +25,8 @@ class Fork(Row):
     def restart(self, name):
         to, incarnation = PERSONS if name == "base" else "base", self._starts[name]
         self._starts[name] += 1
-        self.carriers[name] = Carrier(name, incarnation, to, {}, partial(self._links, name), kept=self.kept[name])
+        links = partial(self._links, name)
+        self.carriers[name] = Carrier(name, incarnation, to, self.channels, links, kept=self.kept[name])
         self._due_s[name] = math.inf
         self._carry_out(name, [])
 
@@ -60,3 +61,11 @@ def test_a_mayday_is_a_call_of_the_person_whose_peer_sent_it_and_its_answer_is_n
     assert (fork.calls, fork.got("ben", "mayday"), fork.arrived["agent"]) == ([("base", "ben")], [b"coming"], [])
     (refused,) = (receipt for receipt in fork.receipts["base"] if receipt.state == "refused")
     assert "use one of agent, ben" in refused.reason
+
+
+def test_a_newest_message_for_one_person_replaces_none_for_another():
+    fork = Fork(channels={"drive": "latest"})
+    for channel, payload in (("drive", b"all"), ("drive/ben", b"left"), ("drive/agent", b"right")):
+        fork.put("base", channel, payload)
+    fork.run(0.5)
+    assert (fork.got("agent", "drive"), fork.got("ben", "drive")) == ([b"all", b"right"], [b"all", b"left"])
