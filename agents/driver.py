@@ -234,8 +234,8 @@ class AgentDriver(Protocol):
 
     It is built as ``YourClass(name, **pose_options)``, and called like a :class:`Driver`. Only :meth:`pose` is needed.
     It may also have ``link_qualities``, ``signal_strengths`` and ``set_storey`` of a :class:`Driver`, and ``begin`` and
-    ``advance`` of a :class:`ClockedDriver`. If it has ``close``, that is called when its peer ends. Sightline never
-    calls ``drive``, ``stop`` or ``set_velocity``.
+    ``advance`` of a :class:`ClockedDriver`. With ``laser_scan``, the map's walls check its pose. If it has ``close``,
+    that is called when its peer ends. Sightline never calls ``drive``, ``stop`` or ``set_velocity``.
     """
 
     @abstractmethod

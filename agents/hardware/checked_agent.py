@@ -15,11 +15,12 @@ from typing import Any, Final, NamedTuple
 from msgspec import structs
 
 from agents.briefing import POSE_AGE_S, Briefing
-from agents.hardware.checked_answers import Wrong, as_number, checked_pose
+from agents.hardware.checked_answers import Wrong, as_number
 from agents.hardware.checked_driver import CheckedDriver
 from agents.hardware.checked_route import CheckedRoute, cut_at_walls
 from agents.hardware.own_layer import OwnLayer
 from agents.hardware.pose_checkpoint import PoseCheckpoint
+from agents.hardware.pose_judge import PoseJudge
 from agents.hardware.pose_velocity import PoseVelocity
 from agents.wording import describe_point
 from planning.environment import Environment
@@ -40,6 +41,7 @@ class _Answers(NamedTuple):
 
     advise: Any
     pose: Any
+    laser_scan: Any
     planned_path: Any
     link_qualities: Any
     signal_strengths: Any
@@ -69,6 +71,7 @@ class CheckedAgent(CheckedDriver):
         self._error_m, self._speed_m_s = error_m, agent.speed_m_s
         self._poses = PoseCheckpoint(structs.replace(team.envelope, speed_m_s=agent.speed_m_s, pose_error_m=error_m))
         self._layer = OwnLayer(plan, self.place, climbs=True)
+        self._judge = PoseJudge(self._layer.plan, error_m)
         self._velocity, self._route = PoseVelocity(), CheckedRoute(error_m)
         self._intent: Intent | None = None
 
@@ -101,7 +104,7 @@ class CheckedAgent(CheckedDriver):
 
     def _take_answers(self, seen: _Answers, at_s: float) -> None:
         now_s, troubles = self._now_s, self._troubles
-        if (point := self._take_position(seen.pose, at_s)) is not None:
+        if (point := self._take_position(seen, at_s)) is not None:
             velocity, route = self._take_velocity(point), self._take_route(seen.planned_path, point)
             self._intent = Intent(
                 position=self.place, velocity=velocity, mode="moving" if route or any(velocity) else "waiting",
@@ -110,12 +113,15 @@ class CheckedAgent(CheckedDriver):
         troubles.judge("advice", seen.advise if isinstance(seen.advise, Wrong) else "", now_s)
         self._take_asides(seen)
 
-    def _take_position(self, answer: Any, at_s: float) -> Point | None:
+    def _take_position(self, seen: _Answers, at_s: float) -> Point | None:
         """The position of a pose that can be trusted, in the driver's frame."""
-        begins, pose = self._poses.known_s == -math.inf, checked_pose(answer, math.inf)
+        begins, (pose, scan) = self._poses.known_s == -math.inf, self._judged(seen, at_s)
         if not isinstance(pose, Wrong):
-            age_s = as_number(answer.age_s)
-            fault = self._find_fault(pose.error_m, age_s, self._now_s - at_s)
+            if scan is not None:
+                wrong = f"{scan}; such scans are ignored" if isinstance(scan, Wrong) else ""
+                self._troubles.judge("scans", wrong, self._now_s)
+            age_s = as_number(seen.pose.age_s)
+            fault = self._judge.doubt or self._find_fault(pose.error_m, age_s, self._now_s - at_s)
             pose = Wrong(fault) if fault else self._poses.check(replace(pose, odometry=None), at_s - age_s)
         if isinstance(pose, Wrong):
             self._lose(pose)

@@ -415,7 +415,7 @@ class CheckedDriver:
         self._troubles.judge("storey", self._storey_fault, now_s)
         self._troubles.judge("caveat", _sentence(seen.caveat), now_s)
 
-    def _judged(self, seen: _Look, at_s: float) -> tuple[Pose | Wrong, Scanned | Wrong | None]:
+    def _judged(self, seen: Any, at_s: float) -> tuple[Pose | Wrong, Scanned | Wrong | None]:
         """The pose and the scan of a look, as the plan's walls correct them."""
         pose = checked_pose(seen.pose, math.inf)
         if isinstance(pose, Wrong):

@@ -16,11 +16,11 @@ from agents.hardware.wheel_limits import WheelLimits
 from agents.ros2.battery_state import battery_of
 from agents.ros2.bumpers import Bumpers
 from agents.ros2.commands import TICK_S, Commands, VelocityCommands, WayCommands
-from agents.ros2.laser import LaserReader
 from agents.ros2.locating.locator import Locator
 from agents.ros2.options import Ros2Options
 from agents.ros2.ranging.radio import RangeRadio
 from agents.ros2.ranging.topics import range_topics
+from agents.ros2.scan_topic import ScanTopic
 from agents.ros2.storey_topic import StoreyTopic
 from agents.ros2.transport import open_node
 from protocol.messages import Point
@@ -66,8 +66,7 @@ class Ros2Driver(Driver):
         self._discovered_s = self._now_s() + DISCOVERY_S
         self._locator = Locator(node, options)
         self._radio = RangeRadio(node, range_topics(options.ranges, options.resolve))
-        self._laser = LaserReader(scans := options.resolve(options.scan), options.no_echo, options.body_sectors_deg)
-        self._scans = node.subscription(scans, "sensor_msgs/LaserScan") if scans else None
+        self._scans = ScanTopic(node, options, self._locator)
         self._battery_topic = charges = options.resolve(options.battery)
         self._batteries = node.subscription(charges, "sensor_msgs/BatteryState") if charges else None
         air = options.resolve(options.pressure)
@@ -160,13 +159,7 @@ class Ros2Driver(Driver):
         """
         with self._lock:
             frame, self._frame = self._frame or self._locator.place.frame, None
-            said = None if self._scans is None or self._ended.is_set() else self._scans.take()
-            if said is None:
-                return None
-            mount, is_upside_down = self._locator.scanner(said.header.frame_id)
-            place = self._locator.place
-            silent_s = place.silent_s(self._locator.clock.now_s(self._now_s()))
-            return self._laser.read(said, place, frame, mount, is_upside_down=is_upside_down, silent_s=silent_s)
+            return None if self._ended.is_set() else self._scans.take(frame, self._now_s())
 
     def ranges(self) -> Sequence[Ranged]:
         """The ranges that are new.

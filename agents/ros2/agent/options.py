@@ -6,9 +6,14 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Final
 
+from agents.hardware.loading import ROS_2_POSE_DRIVER
 from agents.ros2.options import Ros2Options, check_topic
 
-_OWN_TOPICS: Final = ("plan", "speed_limit", "lock", "way_back")
+ROS_2_POSE: Final = ("ros2", ROS_2_POSE_DRIVER)
+"""The values of ``pose_driver`` that name the driver with these options."""
+
+OWN_TOPICS: Final = ("plan", "speed_limit", "lock", "way_back")
+"""The options that a robot of the team does not have."""
 
 
 @dataclass(frozen=True)
@@ -34,6 +39,9 @@ class Ros2PoseOptions:
     robot while it has to wait."""
     way_back: str = "sightline/way_back"
     """The topic of ``nav_msgs/Path`` on which Sightline publishes the path back into contact."""
+    scan: str = ""
+    """The topic of ``sensor_msgs/LaserScan``. Sightline then bounds the pose's error by the walls of the map. A robot
+    with AMCL needs that."""
     namespace: str = ""
     """The namespace of the robot's topics."""
     odometry: str = ""
@@ -57,7 +65,7 @@ class Ros2PoseOptions:
 
     def __post_init__(self) -> None:
         keys: dict[str, str] = {}
-        for key in _OWN_TOPICS:
+        for key in OWN_TOPICS:
             check_topic(key, topic := getattr(self, key))
             if (full := self.locating.resolve(topic)) and keys.setdefault(full, key) != key:
                 raise ValueError(f"{keys[full]} and {key} both name the topic {full}; give each its own topic")
@@ -68,5 +76,5 @@ class Ros2PoseOptions:
         return Ros2Options(
             self.name, self.odometry, self.localisation, frame=self.frame, domain=self.domain, interface=self.interface,
             zenoh_router=self.zenoh_router, namespace=self.namespace, tf=self.tf, base_frame=self.base_frame,
-            use_sim_time=self.use_sim_time, turn_to_localise=False,
+            scan=self.scan, use_sim_time=self.use_sim_time, turn_to_localise=False,
         )  # fmt: skip

@@ -1,4 +1,4 @@
-"""The part of Nav2's plan that still lies ahead of the robot.
+"""Reads Nav2's plans, and judges whether the latest one still holds.
 
 Nav2 publishes each new plan, but nothing on that topic when a goal is reached, cancelled or aborted
 (``nav2_planner/src/planner_server.cpp``). So the robot's own motion has to tell whether a plan still holds.
@@ -10,7 +10,6 @@ import math
 from typing import Any, Final
 
 import shapely
-from shapely.ops import substring
 
 from protocol.messages import Point
 
@@ -19,20 +18,14 @@ PATH: Final = "nav_msgs/Path"
 SMOOTHED_M: Final = 0.05
 """A plan has a pose in each cell of the costmap. Those that are this near to a straight line are left out."""
 
-ARRIVED_M: Final = 0.3
-"""A plan with less left is finished. Nav2's default goal tolerance is 0.25 m."""
+STALE_S: Final = 3.0
+"""A plan holds for so long in any case. Nav2 renews it each second by default, except near the goal."""
 
 OFF_M: Final = 1.0
-"""A robot that is farther from its plan does not follow it."""
+"""A robot that is farther from an older plan has given it up."""
 
-AHEAD_M: Final = 2.0
-"""The robot is looked for only so far beyond its last position on the plan, which may pass the same spot again."""
-
-STALE_S: Final = 3.0
-"""A plan that is neither renewed nor followed for so long is given up. Nav2 renews it each second by default."""
-
-PROGRESS_M: Final = 0.1
-"""A robot that gets on by so much follows its plan. Less may be the noise of its pose."""
+MOVED_M: Final = 0.1
+"""So has a robot that moves less in :data:`STALE_S`."""
 
 
 def read_plan(message: Any, topic: str, frame: str) -> list[Point]:
@@ -46,42 +39,29 @@ def read_plan(message: Any, topic: str, frame: str) -> list[Point]:
 
 
 class Plan:
-    """Follows a robot along the latest of its plans. Positions are in metres, in the frame of the map."""
+    """The latest plan of a robot, for as long as it holds. Positions are in metres, in the frame of the map."""
 
     def __init__(self) -> None:
-        self._line: shapely.LineString | None = None
-        self._done_m = self._confirmed_m = 0.0
-        """How far along the plan the robot is, and was at :attr:`_confirmed_s`."""
-        self._confirmed_s = -math.inf
-        """When the plan has last proved to hold."""
+        self._line = shapely.LineString()
+        self._planned_s = self._moved_s = -math.inf
+        self._moved_to: Point = (math.inf, math.inf)
 
     def replace(self, points: list[Point], now_s: float) -> None:
         """Take a new plan; without points, the robot has none."""
-        line = shapely.LineString(points if len(points) > 1 else []).simplify(SMOOTHED_M)
-        self._line = line if line.length >= ARRIVED_M else None
-        self._done_m, self._confirmed_m, self._confirmed_s = 0.0, 0.0, now_s
+        line = shapely.LineString(points if len(points) > 1 else [])
+        self._line, self._planned_s = line.simplify(SMOOTHED_M, preserve_topology=False), now_s
 
-    def remaining(self, position: Point, now_s: float, *, is_held: bool = False) -> tuple[Point, ...]:
-        """The waypoints ahead of the robot; empty if it follows no plan.
+    def waypoints(self, position: Point, now_s: float, *, is_held: bool) -> tuple[Point, ...]:
+        """The whole plan; empty if the robot has given it up.
 
         Args:
             position: of the robot.
             now_s: the present time.
             is_held: whether Sightline holds the robot, whose standstill then says nothing about its plan.
         """
-        if (line := self._line) is None:
-            return ()
-        here = shapely.Point(position)
-        skipped_m = here.distance(line.interpolate(self._done_m))
-        near = substring(line, self._done_m, self._done_m + skipped_m + AHEAD_M)
-        if near.distance(here) > OFF_M:
-            return ()
-        self._done_m += near.project(here)
-        if line.length - self._done_m < ARRIVED_M:
-            self._line = None
-            return ()
-        if self._done_m >= self._confirmed_m + PROGRESS_M or (is_held and now_s <= self._confirmed_s + STALE_S):
-            self._confirmed_m, self._confirmed_s = self._done_m, now_s
-        if now_s > self._confirmed_s + STALE_S:
-            return ()
-        return tuple((x, y) for x, y in substring(line, self._done_m, line.length).coords[1:])
+        if is_held or math.dist(position, self._moved_to) >= MOVED_M:
+            self._moved_to, self._moved_s = position, now_s
+        stands = now_s > self._moved_s + STALE_S
+        if now_s > self._planned_s + STALE_S and (stands or self._line.distance(shapely.Point(position)) > OFF_M):
+            self._line = shapely.LineString()
+        return tuple((x, y) for x, y in self._line.coords)

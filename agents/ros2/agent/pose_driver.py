@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import time
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import Any, Final, cast
 
-from agents.driver import AgentDriver, Pose
+from agents.driver import AgentDriver, Pose, Scan
 from agents.hardware.simulator_clock import SimulatorClock
 from agents.ros2.agent.options import Ros2PoseOptions
 from agents.ros2.agent.plan import PATH, Plan, read_plan
@@ -14,14 +15,18 @@ from agents.ros2.agent.speed_limit import SpeedLimiter
 from agents.ros2.agent.way_back import WayBack
 from agents.ros2.commands import path_message
 from agents.ros2.graph import GraphNode
-from agents.ros2.locating.locator import SILENT_S, Locator
+from agents.ros2.locating.locator import Locator
 from agents.ros2.messages import message
+from agents.ros2.scan_topic import ScanTopic
 from agents.ros2.storey_topic import StoreyTopic
 from agents.ros2.transport import open_node
 from agents.situation.advice.advice_words import PACES
 from protocol.messages import Advice, Point
 
 LOCK: Final = "std_msgs/Bool"
+
+SAME_CLOCK_S: Final = 0.1
+"""A robot has this machine's time if one of its stamps has been so near to that."""
 
 
 def pace_for(advice: Advice) -> float:
@@ -49,6 +54,7 @@ class Ros2PoseDriver(AgentDriver):
         resolve = options.locating.resolve
         self._node = node = open_node(options.domain, options.interface, options.zenoh_router, f"sightline_{name}")
         self._locator, self._plan, self._way_back = Locator(node, options.locating), Plan(), WayBack()
+        self._scans = ScanTopic(node, options.locating, self._locator)
         self._plans = node.subscription(resolve(options.plan), PATH) if options.plan else None
         self._locks = node.publisher(resolve(options.lock), LOCK) if options.lock else None
         self._ways = node.publisher(resolve(options.way_back), PATH, latched=True) if options.way_back else None
@@ -72,10 +78,10 @@ class Ros2PoseDriver(AgentDriver):
         self._locator.clock.trust_pace()
 
     def pose(self) -> Pose:
-        """Where the robot is.
+        """Where the robot is. The age counts from the stamp if the robot has this machine's time, else from arrival.
 
         Raises:
-            LookupError: there is no fresh pose, or poses come late.
+            LookupError: there is no fresh pose.
             ValueError: poses are in another frame than the map, or cannot be read.
         """
         now_s = self._now_s()
@@ -83,16 +89,18 @@ class Ros2PoseDriver(AgentDriver):
         pose = self._locator.pose(now_s)
         robot_s = 1e-9 * self._locator.header.stamp_ns(now_s) if self._options.use_sim_time else time.time()
         late_s = robot_s - self._locator.place.newest_stamp_s
-        self._shares_clock |= abs(late_s) <= SILENT_S
-        if self._shares_clock and late_s > SILENT_S:
-            remedy = "check the robot's load, its network and its clock"
-            raise LookupError(f"the poses on {self._locator.source} come more than {SILENT_S:g} s late; {remedy}")
+        self._shares_clock |= abs(late_s) <= SAME_CLOCK_S
+        silent_s = self._locator.place.silent_s(self._locator.clock.now_s(now_s))
         self._position = pose.x_m, pose.y_m
         self._way_back.follow(self._position)
-        return pose
+        return replace(pose, age_s=max(silent_s, late_s if self._shares_clock else 0.0))
+
+    def laser_scan(self) -> Scan | None:
+        """The latest scan, if it is new. It serves only to bound the error of the pose. May raise ValueError."""
+        return self._scans.take(self._locator.place.frame, self._now_s())
 
     def planned_path(self) -> Sequence[Point]:
-        """The waypoints of the robot's plan that lie ahead of it; empty if it follows none."""
+        """The waypoints of the robot's plan; empty if it follows none."""
         try:
             if self._plans is not None and (said := self._plans.take()) is not None:
                 topic = self._options.locating.resolve(self._options.plan)
@@ -103,7 +111,7 @@ class Ros2PoseDriver(AgentDriver):
             self._plan_fault = f"the robot's plan is ignored, because {problem}"
         if self._position is None:
             return ()
-        return self._plan.remaining(self._position, self._now_s(), is_held=self._is_held)
+        return self._plan.waypoints(self._position, self._now_s(), is_held=self._is_held)
 
     def advise(self, advice: Advice) -> None:
         """Publish the advice as a lock, a speed limit and a path, as far as the options name their topics."""

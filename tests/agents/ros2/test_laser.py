@@ -81,7 +81,7 @@ def test_the_timing_of_a_lidar_is_learned_in_its_first_turn(timing):
             if step > 1 and (scan := driver.laser_scan()):
                 hits = shapely.points(checked_scan(scan, (1.5, -1.0)).hits)
                 off_m.append(np.percentile(shapely.distance(driver.floor.polygon.boundary, hits), 90))
-    assert driver._laser.timing == timing
+    assert driver._scans._laser.timing == timing
     assert max(off_m[-2:]) < 0.04, "the noise of a range is 0.015 m"
 
 
