@@ -6,12 +6,14 @@ import socket
 from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 
+from agents.hardware.checked_agent import START_M
 from agents.hardware.own_layer import OwnLayer
 from agents.hardware.wheel_limits import LATE_S
 from agents.mission import Mission
 from agents.peer.peer_sensors import senses
+from agents.ros2.agent.options import ROS_2_POSE, Ros2PoseOptions
 from agents.ros2.middleware import NoRosDomain
 from agents.ros2.options import Ros2Options
 from agents.ros2.stopping import SPEED_M_S, Inconclusive, Stopping, silence_s, try_stopping
@@ -44,20 +46,25 @@ def check_robots(
         wait_s: longest wait for the robots to appear.
         follows_clock: whether the team will follow a simulator's ``/clock``, so that any pace is right.
     """
-    hosts, robots = scenario.network.hosts, []
+    hosts, robots, agents = scenario.network.hosts, [], []
     for name, choice in mission.drivers.items():
-        if choice.driver not in ROS_2 or name == BASE:
+        if choice.driver not in (*ROS_2, *ROS_2_POSE) or name == BASE:
             continue
         if name in hosts and not _is_here(hosts[name]):
             text = f"has its peer on {hosts[name]}; to check it, run `sightline doctor` there with its prepared folder"
             yield Finding(name, text, careful=True)
+        elif name in scenario.persons:
+            agents.append(Ros2PoseOptions(name, **choice.options))
         else:
             robots.append(Ros2Options(name, **choice.options))
-    for options, survey in zip(robots, survey_robots(robots, wait_s, follows_clock), strict=True):
+    everybody = [*robots, *(agent.locating for agent in agents)]
+    setups = [_setup_of(scenario, mission, plan, options, robots) for options in robots]
+    setups += [_setup_of_agent(scenario, mission, plan, options, everybody) for options in agents]
+    for setup, survey in zip(setups, survey_robots([*robots, *agents], wait_s, follows_clock), strict=True):
         if isinstance(survey, str):
-            yield wrong(options.name, survey)
+            yield wrong(setup.options.name, survey)
         else:
-            yield from judge(_setup_of(scenario, mission, plan, options, robots), survey)
+            yield from judge(setup, survey)
     if robots:
         text = "whether a base stops without commands is not known; test each once with --stop-test ROBOT"
         yield Finding("robots", text, careful=True)
@@ -66,23 +73,46 @@ def check_robots(
 def _setup_of(
     scenario: Scenario, mission: Mission, plan: Environment, options: Ros2Options, robots: list[Ros2Options]
 ) -> RobotSetup:
-    own, graph = scenario.by_robot[options.name], (options.domain, options.zenoh_router)
+    own = scenario.by_robot[options.name]
     is_silent = any(not (one.simulated or one.is_announcing) for one in scenario.persons.values())
-    start = mission.entry(options.name).start
-    layer = OwnLayer(None if scenario.map is None and plan.building is None else plan, start, climbs=False)
     return RobotSetup(
-        options=options,
-        start=layer.out_of_plane(start),
-        storey="" if layer.names is None else layer.names[0],
+        **_locate(scenario, mission, plan, options, robots),
         radius_m=own.robots.radius_m,
         margin_m=own.margin_m,
         door_width_m=2.0 * scenario.door_radii.least_m(own.clear_radius_m),
         pose_error_m=own.robots.pose_bound_m,
-        floor=layer.plan,
         scanner=own.robots.scanner,
         must_range=is_silent and own.robots.ranges and not senses(mission, options.name, "ranges"),
-        teammates=[one for one in robots if one is not options and (one.domain, one.zenoh_router) == graph],
     )
+
+
+def _setup_of_agent(
+    scenario: Scenario, mission: Mission, plan: Environment, options: Ros2PoseOptions, robots: list[Ros2Options]
+) -> RobotSetup:
+    agent = scenario.persons[options.name]
+    return RobotSetup(
+        **_locate(scenario, mission, plan, options.locating, robots),
+        radius_m=agent.radius_m,
+        margin_m=START_M + agent.pose_error_m,
+        door_width_m=2.0 * agent.radius_m,
+        pose_error_m=agent.pose_error_m,
+        as_agent=options,
+    )
+
+
+def _locate(
+    scenario: Scenario, mission: Mission, plan: Environment, options: Ros2Options, robots: list[Ros2Options]
+) -> dict[str, Any]:
+    """The fields of a robot's setup that say where it is in the building, and in ROS."""
+    start, graph = mission.entry(options.name).start, (options.domain, options.zenoh_router)
+    layer = OwnLayer(None if scenario.map is None and plan.building is None else plan, start, climbs=False)
+    return {
+        "options": options,
+        "start": layer.out_of_plane(start),
+        "storey": "" if layer.names is None else layer.names[0],
+        "floor": layer.plan,
+        "teammates": [one for one in robots if one is not options and (one.domain, one.zenoh_router) == graph],
+    }
 
 
 def check_stopping(file: Path, robot: str, wait_s: float) -> Iterator[Finding]:

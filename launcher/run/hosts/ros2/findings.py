@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 
+from agents.driver import Pose
 from agents.ros2.dds_settings import OWN_FILE
 from agents.ros2.middleware import LOOPBACK
 from launcher.run.hosts.finding import Finding
+from launcher.run.hosts.ros2.agent_findings import judge_advice, judge_plan
 from launcher.run.hosts.ros2.map_findings import judge_grid, judge_scan_fit, judge_scan_limits, judge_scan_reach
 from launcher.run.hosts.ros2.pose_findings import judge_clock, judge_pose
 from launcher.run.hosts.ros2.survey import ODOMETRY, RobotSetup, RobotSurvey, listed
@@ -20,9 +23,15 @@ def judge(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
         return
     topics = {one.topic for one in survey.endpoints}
     yield Finding(setup.options.name, f"{_describe_graph(setup, survey)} has {len(topics)} topics")
-    of_scans = judge_scan_fit, judge_scan_limits, judge_scan_reach
-    for check in (judge_inputs, judge_clock, judge_pose, judge_grid, *of_scans, judge_commands):
+    for check in (judge_inputs, judge_clock, judge_pose, judge_grid):
         yield from check(setup, survey)
+    if setup.as_agent is None:
+        for check in (judge_scan_fit, judge_scan_limits, judge_scan_reach, judge_commands):
+            yield from check(setup, survey)
+    else:
+        yield from judge_scan_reach(setup, survey)
+        yield from judge_plan(setup.as_agent, survey)
+        yield from judge_advice(setup.as_agent, survey)
 
 
 def _describe_graph(setup: RobotSetup, survey: RobotSurvey) -> str:
@@ -38,6 +47,8 @@ def _find_twin(setup: RobotSetup) -> Finding | None:
     if not twins:
         return None
     fault = f"shares {options.commands_to} with {listed(twins)}, so each would obey the other's commands"
+    if setup.as_agent is not None:
+        fault = f"has the same topics as {listed(twins)}, so Sightline would take the two for one robot"
     return Finding(options.name, fault, "give each robot its own namespace or domain")
 
 
@@ -68,6 +79,8 @@ def _find_silence(setup: RobotSetup, survey: RobotSurvey) -> Finding | None:
 def _find_namespace(setup: RobotSetup, survey: RobotSurvey) -> Finding | None:
     """The odometry is missing in the robot's namespace, and is in one that no teammate has."""
     options = setup.options
+    if setup.as_agent is not None and not options.odometry and not isinstance(survey.pose, Pose):
+        options = replace(options, odometry="odom")  # its driver needs none, but that topic shows the namespace
     wanted, ending = options.resolve(options.odometry), f"/{options.odometry}"
     if not wanted or survey.publishers(wanted):
         return None

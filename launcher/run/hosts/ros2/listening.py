@@ -10,6 +10,8 @@ from statistics import median
 from typing import Any, Final, cast
 
 from agents.driver import Pose, Scan
+from agents.ros2.agent.options import Ros2PoseOptions
+from agents.ros2.agent.plan import PATH, read_plan
 from agents.ros2.battery_state import battery_of
 from agents.ros2.commands import TICK_S
 from agents.ros2.dds_settings import choose_interface
@@ -37,7 +39,9 @@ KEPT: Final = 200
 """Messages of a topic between two looks, so that a slow machine does not make a robot seem slow."""
 
 
-def survey_robots(robots: Sequence[Ros2Options], wait_s: float, follows_clock: bool = False) -> list[RobotSurvey | str]:
+def survey_robots(
+    robots: Sequence[Ros2Options | Ros2PoseOptions], wait_s: float, follows_clock: bool = False
+) -> list[RobotSurvey | str]:
     """The survey of each robot, or why its domain cannot be joined.
 
     Args:
@@ -105,7 +109,8 @@ class _Topic:
 class _Listener:
     """Of one robot."""
 
-    def __init__(self, node: GraphNode, options: Ros2Options, follows_clock: bool) -> None:
+    def __init__(self, node: GraphNode, given: Ros2Options | Ros2PoseOptions, follows_clock: bool) -> None:
+        options = given.locating if isinstance(given, Ros2PoseOptions) else given
         self._node, self._options, self._locator = node, options, Locator(node, options)
         self._follows_clock = follows_clock
         if follows_clock:
@@ -129,6 +134,9 @@ class _Listener:
         )
         for topic in range_topics(options.ranges, resolve):
             self._subscribe(topic.topic, topic.kind, self._range_user(topic))
+        if isinstance(given, Ros2PoseOptions):
+            plan = resolve(given.plan)
+            self._subscribe(plan, PATH, lambda message: read_plan(message, plan, options.frame))
         for kind in (TWIST, TWIST_STAMPED):  # other types would make a running driver publish them
             if (options.commands_to, kind) in published:
                 self._subscribe(options.commands_to, kind, self._use_command)

@@ -73,18 +73,18 @@ def _judge_error(setup: RobotSetup, survey: RobotSurvey, pose: Pose) -> Finding:
     if judge.doubt:
         return wrong(name, f"would be lost, because {judge.doubt}")
     source, within = survey.covariance_topic or survey.pose_topic, f"within {bound}"
-    doors = f"its margins need doors wider than {setup.door_width_m:.2f} m"
+    doors = "" if setup.as_agent else f"; its margins need doors wider than {setup.door_width_m:.2f} m"
     if pose.odometry is not None and judge.fit is not None:
         off_m = math.dist((pose.x_m, pose.y_m), (judged.x_m, judged.y_m))
         localiser = f"{source} reports {pose.error_m:.2f} m, and is {off_m:.2f} m off"
-        return Finding(name, f"its pose is good to {judged.error_m:.2f} m by its scan, {within} ({localiser}); {doors}")
+        return Finding(name, f"its pose is good to {judged.error_m:.2f} m by its scan, {within} ({localiser}){doors}")
     if round(pose.error_m, 2) == 0.0:  # to a covariance of zero, only the drift since is added
         return Finding(name, f"reports no covariance, so Sightline assumes {bound}", careful=True)
     error = f"its pose is good to {pose.error_m:.2f} m by {source}"
     if pose.odometry is not None:
         return _judge_spread(setup, survey, error, is_within=pose.error_m <= setup.pose_error_m)
     if pose.error_m <= setup.pose_error_m:
-        return Finding(name, f"{error}, {within}; {doors}")
+        return Finding(name, f"{error}, {within}{doors}")
     return Finding(name, f"{error}, above {bound}, so it would be lost", "improve its localiser, or raise pose_error_m")
 
 
@@ -93,7 +93,8 @@ def _judge_spread(setup: RobotSetup, survey: RobotSurvey, error: str, *, is_with
     name, bound = setup.options.name, f"pose_error_m = {setup.pose_error_m:g}"
     why, remedy = "the scenario has no map", "give the scenario the robot's map"
     if not setup.options.scan:
-        why, remedy = "the option scan names no topic", "set scanner = true and the option scan"
+        why = "the option scan names no topic"
+        remedy = "name the topic of its scans as scan" if setup.as_agent else "set scanner = true and the option scan"
     elif setup.floor is not None:
         why = "no scan has arrived" if survey.scan is None else "its scan hits too little"
         remedy = "start it with its scanner running, near walls"
@@ -102,7 +103,8 @@ def _judge_spread(setup: RobotSetup, survey: RobotSurvey, error: str, *, is_with
         return Finding(name, f"{error}; {grows}, and does not show a robot that was carried away", careful=True)
     remedy = f"{remedy}, or raise pose_error_m to {AMCL_SPREAD_M:g}"
     if is_within:
-        return Finding(name, f"{error}, within {bound}; but {grows}. If it stops for that, {remedy}", careful=True)
+        suffers = "is lost" if setup.as_agent else "stops"
+        return Finding(name, f"{error}, within {bound}; but {grows}. If it {suffers} for that, {remedy}", careful=True)
     turns = ", and TURN on the spot" if setup.options.turn_to_localise and setup.options.command != "path" else ""
     return Finding(name, f"{error}, above {bound}, so it would be lost{turns}; {grows}", remedy)
 
@@ -114,7 +116,8 @@ def _judge_position(setup: RobotSetup, pose: Pose) -> Iterator[Finding]:
         yield Finding(name, f"{_spell(here, setup.storey)} is inside a wall or outside the scenario's map", remedy)
     elif (off_m := math.dist(here, setup.start)) > setup.radius_m + setup.margin_m:
         fault = f"is {off_m:.2f} m from its start {_spell(setup.start, setup.storey)}"
-        yield Finding(name, fault, f"drive it there, or write {_spell(here, setup.storey)} into robots.starts")
+        key = "as its start" if setup.as_agent else "into robots.starts"
+        yield Finding(name, fault, f"drive it there, or write {_spell(here, setup.storey)} {key}")
 
 
 def _spell(position: Point, storey: str) -> str:

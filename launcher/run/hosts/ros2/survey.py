@@ -9,6 +9,7 @@ from typing import Any, Final
 from agents.driver import Pose, Scan
 from agents.hardware.checked_scans import checked_scan
 from agents.hardware.scanned import Scanned
+from agents.ros2.agent.options import Ros2PoseOptions
 from agents.ros2.graph import Endpoint
 from agents.ros2.middleware import LOOPBACK
 from agents.ros2.options import Ros2Options
@@ -45,6 +46,8 @@ class RobotSetup:
     """Whether a topic has to give its ranges: a real person announces nothing, and no sensor of the robot ranges."""
     teammates: Sequence[Ros2Options] = ()
     """The other robots in its ROS domain."""
+    as_agent: Ros2PoseOptions | None = None
+    """The options of its pose driver if it is the tracked agent, which Sightline only reads."""
 
 
 @dataclass(frozen=True, kw_only=True)

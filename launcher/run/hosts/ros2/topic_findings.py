@@ -6,12 +6,12 @@ import math
 from collections.abc import Iterator, Set
 from typing import Final, NamedTuple
 
+from agents.ros2.agent.plan import PATH
 from agents.ros2.battery_state import battery_of
 from agents.ros2.body_place import FITS_S
 from agents.ros2.bumpers import HAZARDS
 from agents.ros2.graph import Endpoint
 from agents.ros2.locating.locator import ESTIMATE
-from agents.ros2.options import Ros2Options
 from agents.ros2.ranging.topics import range_topics
 from agents.ros2.twists import TWIST, TWIST_STAMPED
 from launcher.run.hosts.finding import Finding
@@ -22,8 +22,6 @@ ODOMETRY_HZ: Final = 8.0
 
 SCAN_HZ: Final = 3.0
 """A robot stops after 0.6 s without a scan. At this rate, one lost scan is about too many."""
-
-PATH: Final = "nav_msgs/Path"
 
 
 class _Input(NamedTuple):
@@ -48,7 +46,7 @@ def judge_inputs(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
         *(_Input("ranges", topic.topic, topic.kind, targets=topic.targets.keys()) for topic in ranges),
     ):
         if one.topic:
-            yield _find_publisher(options, one, survey) or _judge_messages(setup, one, survey)
+            yield _find_publisher(setup, one, survey) or _judge_messages(setup, one, survey)
     if (hazards := options.resolve(options.hazards)) and HAZARDS not in {
         one.kind for one in survey.publishers(hazards)
     }:
@@ -56,10 +54,14 @@ def judge_inputs(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
         remedy = "on a TurtleBot 4, add that topic to config/republisher.yaml of turtlebot4_bringup"
         yield Finding(name, f"{text}; {remedy}", careful=True)
     if setup.scanner and not options.scan:
-        remedy = f"{_offer(survey, 'scan', {SCAN}) or 'name the topic of its scans as scan'}, or set scanner = false"
+        remedy = (
+            f"{offer_topics(survey, 'scan', {SCAN}) or 'name the topic of its scans as scan'}, or set scanner = false"
+        )
         yield Finding(name, "has scanner = true and no topic of scans, so it would never drive", remedy)
     if setup.must_range and not ranges:
-        remedy = _offer(survey, "ranges", {"sensor_msgs/Range"}) or "name the topic of its ranging radio as ranges"
+        remedy = (
+            offer_topics(survey, "ranges", {"sensor_msgs/Range"}) or "name the topic of its ranging radio as ranges"
+        )
         fault = "gives no ranges, although the person is real and announces nothing"
         yield Finding(name, fault, f"{remedy}, or set ranges = false for this robot")
 
@@ -73,7 +75,7 @@ def judge_commands(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     fitting = [one for one in subscriptions if one.kind in kinds]
     if not subscriptions:
         start = "start examples/ros2_follow_path.py beside Nav2" if PATH in kinds else "start the robot's base"
-        offer = _offer(survey, "command_topic", kinds, publishes=False)
+        offer = offer_topics(survey, "command_topic", kinds, publishes=False)
         yield Finding(name, f"no node subscribes to {topic}", f"{start}, or {offer}" if offer else start)
     elif not fitting:
         theirs = {one.kind for one in subscriptions}
@@ -100,28 +102,28 @@ def judge_commands(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
         yield Finding(name, f"{others} can also publish on {topic}; give Nav2 no goal during a mission", careful=True)
 
 
-def _offer(survey: RobotSurvey, option: str, kinds: Set[str], *, publishes: bool = True) -> str:
+def offer_topics(survey: RobotSurvey, option: str, kinds: Set[str], *, publishes: bool = True) -> str:
     """A remedy that names the topics of these types; empty if there are none."""
     topics = {one.topic for one in survey.endpoints if one.publishes == publishes and one.kind in kinds}
     return f"set the option {option} to {'one of ' * (len(topics) > 1)}{listed(topics)}" if topics else ""
 
 
-def _find_publisher(options: Ros2Options, wanted: _Input, survey: RobotSurvey) -> Finding | None:
+def _find_publisher(setup: RobotSetup, wanted: _Input, survey: RobotSurvey) -> Finding | None:
     """The fault of a topic that no node publishes with the right type."""
+    options = setup.options
     name, kinds = options.name, {one.kind for one in survey.publishers(wanted.topic)}
     has_arrived = survey.heard.get(wanted.topic, Traffic()).last is not None  # as a Range does in several versions
     if wanted.kind in kinds or has_arrived:
         return None
-    offer = _offer(survey, wanted.option, {wanted.kind})
+    offer = offer_topics(survey, wanted.option, {wanted.kind})
     if kinds:
         remedy = offer or f"name a topic of that type as {wanted.option}"
         return Finding(name, f"{wanted.topic} has the type {listed(kinds)}, not {wanted.kind}", remedy)
     if wanted.option == "scan" and options.cloud:  # another scan may lack the heights that matter
         remedy = f"make it from {options.resolve(options.cloud)}, as docs/reference/ros2.md#a-3d-lidar says"
         return Finding(name, f"no node publishes {wanted.topic} ({wanted.kind})", remedy)
-    without = (
-        f'set {wanted.option} = "" to do without' if wanted.option != "scan" else 'set scanner = false and scan = ""'
-    )
+    is_needed = wanted.option == "scan" and setup.as_agent is None
+    without = 'set scanner = false and scan = ""' if is_needed else f'set {wanted.option} = "" to do without'
     return Finding(name, f"no node publishes {wanted.topic} ({wanted.kind})", f"start that node, or {offer or without}")
 
 
