@@ -31,10 +31,13 @@ class Puppets:
     """The puppets of a mission on one floor."""
 
     def __init__(self, mission: Mission, truth: GroundTruth) -> None:
-        self._persons, self._truth, self._seed = brief(mission).team.persons, truth, mission.seed
+        self._persons = {name: one for name, one in brief(mission).team.persons.items() if one.simulated}
+        self._truth, self._seed = truth, mission.seed
         self._legs: dict[str, Legs] = defaultdict(Legs)
         self.people = {name: SimulatedDisc(one.start, one.radius_m) for name, one in self._persons.items()}
-        """Persons and bystanders at their starts. Joints: ``x``, ``y``, ``z``, ``leg_x`` and ``leg_y``."""
+        """Simulated agents and bystanders at their starts. Joints: ``x``, ``y``, ``z``, ``leg_x`` and ``leg_y``."""
+        self.robots = {name for name, one in self._persons.items() if one.is_robot}
+        """The agents among them that are robots, and so have no legs."""
         for name, start in truth.bystanders_at(mission.seed, 0.0).items():
             self.people[name] = SimulatedDisc(start, BYSTANDER_RADIUS_M)
         numbered = enumerate(truth.scenery.things, 1)
@@ -50,8 +53,10 @@ class Puppets:
         joints: dict[str, float] = {}
         for name, disc in self.people.items():
             x, y = bystanders.get(name) or place_of(name) or disc.start
-            (leg_x, leg_y, _), _ = self._legs[name].follow((x, y), disc.radius_m, now_s)
-            own = {"x": x - disc.start[0], "y": y - disc.start[1], "leg_x": leg_x - x, "leg_y": leg_y - y}
+            own = {"x": x - disc.start[0], "y": y - disc.start[1]}
+            if name not in self.robots:
+                (leg_x, leg_y, _), _ = self._legs[name].follow((x, y), disc.radius_m, now_s)
+                own |= {"leg_x": leg_x - x, "leg_y": leg_y - y}
             own["z"] = 0.0 if name in bystanders or is_there(self._persons[name], (x, y), now_s) else ABSENT_M
             joints |= {joint_topic(name, joint): value for joint, value in own.items()}
         for name, thing in self.things.items():

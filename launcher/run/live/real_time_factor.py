@@ -80,7 +80,8 @@ def _domain(choice: DriverChoice) -> dict[str, Any]:
 
 def _what_keeps_real_time(mission: Mission) -> str:
     domains = [_domain(choice) for choice in mission.drivers.values() if _is_in_simulator(choice)]
-    persons = mission.person_traits.values()
+    # A robot that a driver reads keeps the time of that driver.
+    persons = [one for one in mission.person_traits.values() if one.simulated or not one.is_robot]
     has = {
         "several hosts": mission.meeting,
         "keys": mission.keys,

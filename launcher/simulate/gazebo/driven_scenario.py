@@ -12,6 +12,7 @@ from typing import Any, Final, TypeAlias
 
 import maps
 from agents.hardware.profiles import PROFILES
+from agents.ros2.agent.options import OWN_TOPICS, ROS_2_POSE
 from launcher.describe.scenario_file.robot_tables import drivers_of
 from launcher.describe.scenario_file.scenario import Scenario
 
@@ -39,6 +40,8 @@ def with_drivers(given: Table, scenario: Scenario) -> tuple[Table, list[str]]:
     removed = _remove(raw, "", "network") + _remove(raw.get("world", {}), "world.", "simulator", "options")
     for place, table in {"base": raw["base"], **_persons(raw)}.items():
         removed += _remove(table, f"{place}.", *_HARDWARE)
+        if "pose_driver" in table:
+            removed += _read_from_gazebo(table, place)
     removed += _remove(robots, "robots.", *_HARDWARE, *_BUILT_IN_BODY)
     robots |= {"scanner": robots.get("scanner", True), "driver": "ros2", "options": dict(OPTIONS)}
     for name, one in scenario.by_robot.items():
@@ -52,6 +55,19 @@ def with_drivers(given: Table, scenario: Scenario) -> tuple[Table, list[str]]:
         if name in drivers and (heading_deg := drivers[name][1].get("start_heading_deg")):
             own["options"]["start_heading_deg"] = heading_deg
     return raw, removed
+
+
+def _read_from_gazebo(agent: Table, place: str) -> list[str]:
+    """Let the table of a real robot name its model in Gazebo instead, and return the keys that had to go."""
+    own = {"namespace": place.rpartition(".")[2], "use_sim_time": True}
+    if agent["pose_driver"] in ROS_2_POSE:
+        options = agent.get("pose_options", {})
+        others = [key for key in options if key not in OWN_TOPICS and options[key] != own.get(key)]
+        removed = _remove(options, f"{place}.pose_options.", *others)
+    else:
+        removed = _remove(agent, f"{place}.", "pose_driver", "pose_options")
+    agent |= {"pose_driver": "ros2", "pose_options": agent.get("pose_options", {}) | own}
+    return removed
 
 
 def moved(given: Table, origin: Path, folder: Path) -> Table:

@@ -48,6 +48,8 @@ def export(file: Path, folder: Path, announce: Callable[[str], None]) -> list[st
     had_none = [name for name, own in scenario.by_robot.items() if not own.robots.scanner]
     if added := [name for name in had_none if mission.build_of(name).scanner]:
         announce(f"The scenario for Gazebo adds a scanner to {', '.join(added)}; robots.scanner = false prevents that.")
+    for name in (name for name, person in scenario.persons.items() if person.pose_driver is not None):
+        announce(f"Sightline does not drive {name}. In Gazebo, drive it by your own node on /{name}/cmd_vel.")
     if any(person.manners.postures for person in scenario.persons.values()):
         announce("In Gazebo, a person's body stays upright: a posture changes only their pace and their tag's height.")
     if ":" in scenario.planning.policy:
@@ -59,7 +61,7 @@ def _refusals(scenario: Scenario, floor: Environment) -> Iterator[str]:
     if floor.building is not None:
         yield "the map is a building, and the world for Gazebo has one floor; write a scenario for one storey"
     for table, person in scenario.person_tables.items():
-        if not person.simulated:
+        if not (person.simulated or person.is_robot):
             yield f"{table}.simulated is false, and robots in Gazebo cannot follow a real person; remove that key"
     if scenario.robots.nodes:
         yield "robots.nodes is given, and robots in Gazebo drop no routers; remove it"

@@ -10,6 +10,7 @@ from xml.etree.ElementTree import Element
 from agents.simulated.legs import LEG
 from agents.simulated.puppets import Puppets, joint_topic
 from launcher.simulate.gazebo import sdf
+from launcher.simulate.gazebo.robot_model import AGENT_HULL, HULL_M, SKID_M
 from launcher.simulate.gazebo.sdf import element, pose
 from launcher.simulate.gazebo.walls import thing_shapes
 from protocol.messages import Point
@@ -28,10 +29,11 @@ def puppet_models(puppets: Puppets) -> Iterator[Element]:
     # With a bit of its own, a puppet collides with robots, but neither with walls nor with the next 14 puppets.
     first, masks = puppets.joints(0.0), cycle(1 << bit for bit in range(1, 16))
     for name, disc in puppets.people.items():
-        person = _Puppet(name, disc.start, first)
-        trunk = person.slide(person.slide(person.slide("anchor", "x"), "y"), "z", _trunk(disc.radius_m))
-        leg, mask = ("leg", pose(z=0.5 * LEG_M), sdf.cylinder(LEG * disc.radius_m, LEG_M)), next(masks)
-        for sign in 1, -1:
+        person, mask = _Puppet(name, disc.start, first), next(masks)
+        body = _hull(disc.radius_m, mask) if name in puppets.robots else _trunk(disc.radius_m)
+        trunk = person.slide(person.slide(person.slide("anchor", "x"), "y"), "z", body)
+        leg = "leg", pose(z=0.5 * LEG_M), sdf.cylinder(LEG * disc.radius_m, LEG_M)
+        for sign in () if name in puppets.robots else (1, -1):
             shapes = sdf.collision(*leg, mask), sdf.visual(*leg, TROUSERS)
             person.slide(person.slide(trunk, "leg_x", sign=sign), "leg_y", shapes, sign)
         yield person.model
@@ -39,6 +41,12 @@ def puppet_models(puppets: Puppets) -> Iterator[Element]:
         puppet = _Puppet(name, (0.0, 0.0), first)
         puppet.slide("anchor", "z", thing_shapes(thing, next(masks)))
         yield puppet.model
+
+
+def _hull(radius_m: float, mask: int) -> Iterator[Element]:
+    hull = "hull", pose(z=SKID_M + 0.5 * HULL_M), sdf.cylinder(radius_m, HULL_M)
+    yield sdf.collision(*hull, mask)
+    yield sdf.visual(*hull, AGENT_HULL)
 
 
 def _trunk(radius_m: float) -> Iterator[Element]:

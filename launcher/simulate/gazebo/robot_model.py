@@ -14,7 +14,7 @@ from agents.mission import Mission, RobotBuild
 from agents.scanner_limits import BUILT_IN_SCANNER, ScannerLimits
 from agents.simulated.hull import Hull
 from launcher.simulate.gazebo import sdf
-from launcher.simulate.gazebo.sdf import LIDAR_HEIGHT_M, Value, element, pose
+from launcher.simulate.gazebo.sdf import LIDAR_HEIGHT_M, Colour, Value, element, pose
 
 WHEEL_M, SKID_M = 0.036, 0.02
 """Their radii."""
@@ -23,12 +23,21 @@ HULL_M: Final = 0.28
 """The hull's height. Other lidars see the hull. Its own does not, because Gazebo draws no surface from inside."""
 
 ODOMETRY_HZ: Final = 25
-HULL, DARK = (0.1, 0.4, 0.8), (0.1, 0.1, 0.1)
+HULL, AGENT_HULL, DARK = (0.1, 0.4, 0.8), (0.95, 0.45, 0.1), (0.1, 0.1, 0.1)
 
 
-def robot_model(mission: Mission, name: str) -> Element:
+def wheeled_builds(mission: Mission) -> dict[str, RobotBuild]:
+    """Name → build of each model on wheels: the team's robots, and the agents that are robots and not simulated."""
+    agents = {
+        name: RobotBuild(robot_radius_m=one.radius_m, robot_speed_m_s=one.speed_m_s, scanner=True)
+        for name, one in mission.person_traits.items()
+        if one.is_robot and not one.simulated
+    }
+    return {robot.name: mission.build_of(robot.name) for robot in mission.robots} | agents
+
+
+def robot_model(mission: Mission, name: str, build: RobotBuild) -> Element:
     """The model at its start. Its topics are ``cmd_vel``, ``odom``, ``tf``, ``scan`` and ``contacts`` in ``/NAME``."""
-    build = mission.build_of(name)
     limits, heading_deg = build.wheel_limits, mission.drivers[name].options.get("start_heading_deg", 0.0)
     axle_m = limits.axle_m or 1.3 * Hull(build.robot_radius_m, build.footprint).inner_m
     drive = sdf.system(
@@ -56,11 +65,11 @@ def robot_model(mission: Mission, name: str) -> Element:
         odom_publish_frequency=ODOMETRY_HZ,
     )
     start = pose(*mission.entry(name).start, yaw=math.radians(heading_deg))
-    body = element("link", "base_link", *_body(name, build))
+    body = element("link", "base_link", *_body(name, build, AGENT_HULL if name in mission.person_traits else HULL))
     return element("model", name, body, *_wheels(axle_m), drive, true_pose, pose=start)
 
 
-def _body(name: str, build: RobotBuild) -> Iterator[Element]:
+def _body(name: str, build: RobotBuild, colour: Colour) -> Iterator[Element]:
     radius_m = build.robot_radius_m
     middle, hull = pose(z=SKID_M + 0.5 * HULL_M), sdf.cylinder(radius_m, HULL_M)
     front_m, rear_m = radius_m, -radius_m
@@ -70,7 +79,7 @@ def _body(name: str, build: RobotBuild) -> Iterator[Element]:
         hull = {"box": {"size": (front_m - rear_m, left_m - right_m, HULL_M)}}
     yield sdf.inertial(3.0, radius_m**2)
     yield sdf.collision("hull", middle, hull)
-    yield sdf.visual("hull", middle, hull, HULL)
+    yield sdf.visual("hull", middle, hull, colour)
     yield sdf.visual("front", pose(0.6 * front_m, z=SKID_M + HULL_M), sdf.cylinder(0.25 * front_m, 0.02), DARK)
     for skid, ahead_m in ("front_skid", 0.75 * front_m), ("rear_skid", 0.75 * rear_m):
         # The skids hang a little above the floor, so that the wheels carry the weight.

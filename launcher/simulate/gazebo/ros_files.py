@@ -13,6 +13,7 @@ import yaml
 
 from agents.mission import Mission
 from launcher.run.live.rviz import MAP, MARKERS
+from launcher.simulate.gazebo.robot_model import wheeled_builds
 from planning.environment import Environment
 
 WORLD, BRIDGE, LAYOUT = "world.sdf", "bridge.yaml", "sightline.rviz"
@@ -61,7 +62,7 @@ def generate_launch_description():
 def bridge_text(mission: Mission, joints: Iterable[str]) -> str:
     """The settings for the clock, the robots, and the topics of the puppets' joints."""
     entries = [_entry("/clock", "rosgraph_msgs/msg/Clock", "Clock")]
-    for name in (robot.name for robot in mission.robots):
+    for name in wheeled_builds(mission):
         entries += [
             _entry(f"/{name}/cmd_vel", "geometry_msgs/msg/Twist", "Twist", "ROS_TO_GZ"),
             _entry(f"/{name}/odom", "nav_msgs/msg/Odometry", "Odometry"),
@@ -78,7 +79,7 @@ def _entry(topic: str, ros_type: str, gazebo_type: str, direction: str = "GZ_TO_
 
 
 def _scans(mission: Mission) -> list[str]:
-    return [f"/{robot.name}/scan" for robot in mission.robots if mission.build_of(robot.name).scanner]
+    return [f"/{name}/scan" for name, build in wheeled_builds(mission).items() if build.scanner]
 
 
 def layout_text(mission: Mission, floor: Environment) -> str:

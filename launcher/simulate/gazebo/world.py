@@ -12,7 +12,7 @@ from agents.simulated.ground_truth import GroundTruth
 from agents.simulated.puppets import Puppets
 from launcher.simulate.gazebo import sdf
 from launcher.simulate.gazebo.puppet_models import puppet_models
-from launcher.simulate.gazebo.robot_model import robot_model
+from launcher.simulate.gazebo.robot_model import robot_model, wheeled_builds
 from launcher.simulate.gazebo.sdf import LIDAR_HEIGHT_M, Value, element, pose
 from launcher.simulate.gazebo.walls import thing_shapes, wall_shapes
 from planning.environment import Environment
@@ -38,7 +38,7 @@ def world_text(mission: Mission, truth: GroundTruth) -> str:
         _fixed("Floor", *_ground(truth.floor), *wall_shapes(truth.floor)),  # no peer's name has a capital
         _fixed(mission.base_station.name, mark),
         *(_fixed(name, *thing_shapes(thing)) for name, thing in things.items() if name not in puppets.things),
-        *(robot_model(mission, robot.name) for robot in mission.robots),
+        *(robot_model(mission, name, build) for name, build in wheeled_builds(mission).items()),
         *puppet_models(puppets),
     )
     root = Element("sdf", version="1.9")
