@@ -5,16 +5,18 @@ from __future__ import annotations
 import os
 import shlex
 from pathlib import Path
-from typing import Annotated
+from typing import Annotated, Literal
 
 import typer
 
+from agents.agent_wording import AgentWording
 from launcher.commands.options import ProfileOption, RadioOption, Resolution, at_resolution
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.describe.starter.kinds import GENERIC, KINDS, WALKING_M_S, OfferedKind
+from launcher.describe.starter.offered_agents import RobotAgent
 from launcher.describe.starter.radios import RADIOS, OfferedRadio
-from launcher.terminal import busy, check_option, err, out, plainly, tell
+from launcher.terminal import busy, check_option, err, out, plainly, tell, use_wording
 
 
 def new(
@@ -40,6 +42,14 @@ def new(
     ] = None,
     radio: RadioOption = None,
     climbs: Annotated[bool, typer.Option("--climbs", help="In a building: the robots take stairs.")] = False,
+    agent: Annotated[
+        Literal["person", "robot"] | None,
+        typer.Option(help="Whom the team keeps in contact; a person if not given. A robot reports its own pose."),
+    ] = None,
+    pose_driver: Annotated[
+        Literal["zenoh", "ros2"] | None,
+        typer.Option(help="The agent is your real robot, whose pose this driver reads. If not given, it is simulated."),
+    ] = None,
 ) -> None:
     """Make a map and a short scenario of a floor plan. No file is overwritten unasked."""
     with plainly():
@@ -49,15 +59,16 @@ def new(
                 "scenario (docs/reference/routers.md#a-team-without-robots)"
             )
         check_option("--robots", robots, 1, MOST_ROBOTS)
-        if plan is None and (browser is False or resolution_m is not None):
-            option = "--no-browser" if browser is False else "--resolution"
+        robot = _choose_robot(agent, pose_driver, browser=bool(browser))
+        if plan is None and (robot or browser is False or resolution_m is not None):
+            option = "an agent that is a robot" if robot else "--no-browser" if browser is False else "--resolution"
             raise ScenarioFault(f"{option} needs a floor plan; name it, as in: sightline new plan.png")
-        is_unseen = browser is False or (browser is None and not _is_watched())
+        is_unseen = robot is not None or browser is False or (browser is None and not _is_watched())
         if plan is not None and plan.lower().endswith(".toml"):
             _check_scenario(plan, is_unseen=is_unseen)
         named, kind = plan and at_resolution(plan, resolution_m), KINDS[profile] if profile else GENERIC
         if named is not None and is_unseen:
-            _write(named, folder, kind.climbing if climbs else kind, robots, RADIOS[radio or "sight"])
+            _write(named, folder, kind.climbing if climbs else kind, robots, RADIOS[radio or "sight"], robot)
             return
         from launcher.editor.editing import scenario_beside
         from launcher.editor.serving import serve_editor
@@ -75,6 +86,22 @@ def new(
         serve_editor(named, folder, kind, robots, radio, climbs=climbs)
 
 
+def _choose_robot(
+    agent: str | None, pose_driver: Literal["zenoh", "ros2"] | None, *, browser: bool
+) -> RobotAgent | None:
+    """The agent that the options describe; None for a person."""
+    if agent != "robot" and pose_driver is None:
+        return None
+    if agent == "person":
+        raise ScenarioFault("--pose-driver reads the pose of a robot, and --agent names a person; leave one out")
+    if browser:
+        raise ScenarioFault(
+            "the editor writes only scenarios with a person; leave out --browser, and for a floor that you have "
+            "edited, name its saved map and another --folder"
+        )
+    return RobotAgent(pose_driver)
+
+
 def _check_scenario(named: str, *, is_unseen: bool) -> None:
     """Raise unless the editor can open a scenario. It can if that has storeys, which no single map holds."""
     from launcher.describe.starter.storey_files import has_storeys
@@ -90,7 +117,9 @@ def _is_watched() -> bool:
     return out.is_terminal or bool(os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY"))
 
 
-def _write(named: str, folder: Path, kind: OfferedKind, count: int | None, radio: OfferedRadio) -> None:
+def _write(
+    named: str, folder: Path, kind: OfferedKind, count: int | None, radio: OfferedRadio, robot: RobotAgent | None
+) -> None:
     """Check the first scenario of a map as ``check`` does, write both, and say how to go on."""
     from launcher.describe.starter.first_scenario import read_bare_map, start_scenario
     from launcher.describe.starter.new_files import NewFiles
@@ -102,9 +131,10 @@ def _write(named: str, folder: Path, kind: OfferedKind, count: int | None, radio
     from launcher.describe.scenario_file.preparation import prepare
 
     with busy("Choosing positions ..."):
-        opened = start_scenario(named, floor, kind, count, radio)
+        opened = start_scenario(named, floor, kind, count, radio, robot)
+        use_wording(AgentWording.of(opened.scenario.persons))
         preparation = prepare(opened.file, lambda text: tell(text, err), opened.read)
-    files.write(opened, kind)
+    files.write(opened, kind, robot)
     for line in (*opened.chosen, *describe_reach(preparation)):
         tell(line)
     for warning in preparation.warnings:
@@ -112,6 +142,10 @@ def _write(named: str, folder: Path, kind: OfferedKind, count: int | None, radio
     tell(f"Wrote {' and '.join(map(str, files.written))}. The scenario is short and commented: edit it. Then:")
     map_word, scenario_word = _as_word(files.map_file), _as_word(files.scenario_file)
     tell(f"  sightline map {map_word} --picture {_as_word(files.scenario_file.with_suffix('.floor.png'))}")
+    if robot is not None and robot.pose_driver is not None:
+        tell(f"  sightline doctor {scenario_word}")
+        tell(f"  sightline run {scenario_word} --console")
+        return
     tell(f"  sightline place {scenario_word}")
     tell(f"  sightline simulate {scenario_word} --console")
     tell(f"  sightline size {scenario_word}")

@@ -22,6 +22,7 @@ from launcher.describe.scenario_file.scenario import (
     parse_scenario,
 )
 from launcher.describe.starter.kinds import FIELD_COUNT, GENERIC, WALKING_M_S, OfferedKind
+from launcher.describe.starter.offered_agents import RobotAgent
 from launcher.describe.starter.radios import BY_SIGHT, OfferedRadio
 from launcher.describe.starter.scenario_text import write_scenario
 from launcher.wording import counted
@@ -115,29 +116,37 @@ def read_bare_map(named: str) -> Environment:
 
 
 def start_scenario(
-    named: str, floor: Environment, kind: OfferedKind, count: int | None, radio: OfferedRadio = BY_SIGHT
+    named: str,
+    floor: Environment,
+    kind: OfferedKind,
+    count: int | None,
+    radio: OfferedRadio = BY_SIGHT,
+    robot: RobotAgent | None = None,
 ) -> OpenedScenario:
-    """The first scenario on a floor whose map is ``named``. The other arguments are those of :func:`open_scenario`."""
+    """The first scenario on a floor whose map is ``named``. Its agent is ``robot``, or else a person.
+
+    The other arguments are those of :func:`open_scenario`.
+    """
     from launcher.describe.scenario_file.preparation import count_relays
 
     if floor.building is not None:
-        return _start_in_building(named, floor, kind, count, radio)
+        return _start_in_building(named, floor, kind, count, radio, robot)
 
     def make(number: int | None) -> tuple[str, Scenario]:
         (base, start), number = place_team(named, floor, kind.clear_radius_m, number)
-        text = write_scenario(named, base, start, kind, number, suggested=True, radio=radio)
+        text = write_scenario(named, base, start, kind, number, suggested=True, radio=radio, robot=robot)
         return text, parse_scenario(text, split_level(Path(named))[0])
 
     (text, scenario), why = make(count), ""
     if count is None and FIELD_COUNT == scenario.robot_count < (needed := count_relays(scenario, floor)):
         with contextlib.suppress(ScenarioFault):  # without room for more, the check warns that these are too few
             (text, scenario), why = make(min(needed, MOST_ROBOTS)), ", for the longest chain on this floor"
-    chosen = _describe_choices(scenario, floor, kind, radio, why)
+    chosen = _describe_choices(scenario, floor, kind, radio, why, robot)
     return OpenedScenario(Path(named), scenario, Ground(Path(named), floor), text, chosen)
 
 
 def _start_in_building(
-    named: str, floor: Environment, kind: OfferedKind, count: int | None, radio: OfferedRadio
+    named: str, floor: Environment, kind: OfferedKind, count: int | None, radio: OfferedRadio, robot: RobotAgent | None
 ) -> OpenedScenario:
     from launcher.describe.starter.building_team import settle_team
     from launcher.describe.starter.storey_starts import count_starts, describe_shares
@@ -148,12 +157,14 @@ def _start_in_building(
     (base, start), _ = place_team(named, floor, kind.clear_radius_m, count if kind.climbs else None)
     scenario, chains = settle_team(ground, base, start, kind, count, radio)
     scenario = structs.replace(scenario, base=structs.replace(scenario.base, suggested=scenario.base.position))
+    if robot is not None:
+        scenario = structs.replace(scenario, agent=robot.starting_at(scenario.agent.start))
     starts = scenario.robots.starts
     text = write_scenario(
         named, base, start, kind, scenario.robot_count, suggested=True, radio=radio, building=floor.building,
-        starts=starts,
+        starts=starts, robot=robot,
     )  # fmt: skip
-    chosen = _describe_choices(scenario, floor, kind, radio, "")
+    chosen = _describe_choices(scenario, floor, kind, radio, "", robot)
     if starts:
         shares = describe_shares(count_starts(floor.building, starts))
         climbing = " With --climbs, size and new choose ones that do." * (len(chains.by_stairs) > 1)
@@ -163,7 +174,7 @@ def _start_in_building(
 
 
 def _describe_choices(
-    scenario: Scenario, floor: Environment, kind: OfferedKind, radio: OfferedRadio, why: str
+    scenario: Scenario, floor: Environment, kind: OfferedKind, radio: OfferedRadio, why: str, robot: RobotAgent | None
 ) -> tuple[str, ...]:
     """What a first scenario has; ``why`` follows the number of its robots."""
     from agents.wording import describe_position
@@ -172,6 +183,8 @@ def _describe_choices(
     base, start = (describe_position(one, floor.rooms) for one in (scenario.base.position, scenario.agent.start))
     toured = "floor" if floor.building is None else "building"
     waits = f", and waits for the robots when told to: at {kind.speed_m_s:.2g} m/s they cannot keep up" * kind.is_slow
+    tours = f"tours the {toured} at {WALKING_M_S:g} m/s{waits or ' and tells no route'}"
+    agent = f"The agent starts {start}, {robot.describe(toured)}" if robot else f"The person starts {start}, {tours}"
     walls = ""
     if scenario.radio.links == "radio":
         walls = (
@@ -179,8 +192,7 @@ def _describe_choices(
         )
     return (
         f"Chosen: {counted(scenario.robot_count, 'robot')}{why} ({kind.label}), and {radio.words}.{walls}",
-        f"The base station stands {base}, where it sees far. The person starts {start}, tours the {toured} at "
-        f"{WALKING_M_S:g} m/s{waits or ' and tells no route'}.",
+        f"The base station stands {base}, where it sees far. {agent}.",
         *filter(None, [describe_obstruction(floor, scenario.base.position)]),
     )
 

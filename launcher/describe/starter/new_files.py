@@ -17,6 +17,7 @@ from planning.map_files.text_file import split_level
 if TYPE_CHECKING:
     from launcher.describe.starter.first_scenario import OpenedScenario
     from launcher.describe.starter.kinds import OfferedKind
+    from launcher.describe.starter.offered_agents import RobotAgent
 
 
 @dataclass(frozen=True)
@@ -52,8 +53,10 @@ class NewFiles:
         """The files that :meth:`write` makes, without the picture of the original plan beside the map."""
         return (self.scenario_file,) if self.is_original else (self.map_file, self.scenario_file)
 
-    def write(self, opened: OpenedScenario, kind: OfferedKind) -> None:
+    def write(self, opened: OpenedScenario, kind: OfferedKind, robot: RobotAgent | None = None) -> None:
         """Write the first scenario of a bare map, whose robots are of this kind. The folder is made if it is absent.
+
+        The scenario's agent is ``robot``, or else a person.
 
         Raises:
             OSError: the folder cannot be written to.
@@ -67,7 +70,7 @@ class NewFiles:
         radio = RADIOS[name_radio(scenario.radio)]
         text = write_scenario(
             map_name, *places, kind, scenario.robot_count, suggested=True, radio=radio, building=floor.building,
-            starts=scenario.robots.starts,
+            starts=scenario.robots.starts, robot=robot,
         )  # fmt: skip
         with self.scenario_file.open("x", encoding="utf-8") as file:
             file.write(text)

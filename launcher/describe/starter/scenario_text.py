@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Final
 
 from launcher.describe.starter.kinds import WALKING_M_S, OfferedKind
+from launcher.describe.starter.offered_agents import RobotAgent
 from launcher.describe.starter.radios import BY_SIGHT, OfferedRadio
 from planning.space import Space
 from protocol.messages import Point
@@ -44,8 +45,9 @@ def write_scenario(
     radio: OfferedRadio = BY_SIGHT,
     building: Building | None = None,
     starts: Sequence[Point] = (),
+    robot: RobotAgent | None = None,
 ) -> str:
-    """The text of a scenario file in which a person tours a floor.
+    """The text of a scenario file in which a person tours a floor, or a robot takes the person's place.
 
     Args:
         map_name: the value of ``map``: a packaged map, or a file relative to the scenario, with its ``#`` options.
@@ -59,6 +61,7 @@ def write_scenario(
         radio: of all peers.
         building: if the floor is one. Positions are then those of its plane, and are written with their storeys.
         starts: of the robots; none: they start around the base station.
+        robot: the agent; None: a person.
     """
 
     def placed(position: Point) -> Sequence[float | str]:
@@ -75,9 +78,18 @@ def write_scenario(
         if kind.is_slow
         else "with true, the person waits when the team says so"
     )
+    agent: list[tuple[str, Any, str]] = [
+        ("behaviour", "tour", "visits far rooms at random"),
+        ("speed_m_s", WALKING_M_S, ""),
+        ("announces", False, "tells no route, so the team relies on ranges"),
+        ("steps", True, "and on the steps that the person's phone counts"),
+        ("heeds", heeds or kind.is_slow, why),
+        *[("barometer", True, "tells the storey, with another one at the base station")] * (building is not None),
+    ]
+    moves = "Your robot drives" if robot else "A person walks"
     links = "lines of sight" if radio is BY_SIGHT else "radio links"
     lines = [
-        f"# A person walks from room to room, and robots keep a chain of {links} to the base station.",
+        f"# {moves} from room to room, and robots keep a chain of {links} to the base station.",
         f"# Positions are {form}. docs/reference/scenario_keys.md lists all scenario keys.",
         *([_line("map", map_name)] if isinstance(map_name, str) else []),
         _line("duration_s", SLOW_DURATION_S if kind.is_slow else DURATION_S),
@@ -88,14 +100,9 @@ def write_scenario(
         *[_line("suggested", placed(base), "while the position is this one, `sightline size` also tries others")]
         * suggested,
         "",
-        "[agent]  # the person",
+        f"[agent]  # {'your robot, which Sightline never drives' if robot else 'the person'}",
         _line("start", placed(start)),
-        _line("behaviour", "tour", "visits far rooms at random"),
-        _line("speed_m_s", WALKING_M_S),
-        _line("announces", False, "tells no route, so the team relies on ranges"),
-        _line("steps", True, "and on the steps that the person's phone counts"),
-        _line("heeds", heeds or kind.is_slow, why),
-        *[_line("barometer", True, "tells the storey, with another one at the base station")] * (building is not None),
+        *(_line(*line) for line in (robot.lines if robot else agent)),
         "",
         "[robots]",
         *team,
@@ -104,7 +111,7 @@ def write_scenario(
         "[radio]",
         *(_line(*line) for line in radio.lines),
     ]
-    if radio is not BY_SIGHT:
+    if radio is not BY_SIGHT and robot is None:
         lines += [
             "",
             "[ranging]  # ultra-wideband, which passes walls too, and then reads long",
