@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from launcher.commands.options import ScenarioOrMap, open_and_tell
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, err, plainly, tell
-from launcher.wording import counted
+from launcher.wording import counted, is_named
 
 if TYPE_CHECKING:
     from launcher.describe.scenario_file.preparation import Preparation
@@ -67,6 +67,9 @@ def _verdict(file: Path, preparation: Preparation) -> str:
     team = counted(len(mission.robots), "robot") + (f", {driven} of them with drivers" if driven else "")
     if routers := mission.router_traits:
         team += f", {counted(len(routers), 'router')}"
+    for name in mission.wording.robots:
+        called = name if is_named(name) else "the agent"
+        team += f"; {called} is a {'simulated' if mission.person_traits[name].simulated else 'real'} robot"
     if not_live and not_virtual:
         raise ScenarioFault(f"{file} can be neither run nor simulated: {not_live}. Also, {not_virtual}")
     if not_live:

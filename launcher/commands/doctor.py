@@ -9,9 +9,10 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
+from agents.agent_wording import AgentWording
 from launcher.commands.options import SCENARIOS, open_and_tell
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario, read_scenario
-from launcher.terminal import busy, check_option, err, plainly, tell
+from launcher.terminal import busy, check_option, err, plainly, tell, use_wording
 
 if TYPE_CHECKING:
     from launcher.run.hosts.finding import Finding
@@ -67,7 +68,9 @@ def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
     file = opened.file if opened else find_scenario(scenario)
     keys_fit = True
     try:
-        key_folder(file, opened.scenario if opened else read_scenario(file))
+        read = opened.scenario if opened else read_scenario(file)
+        use_wording(AgentWording.of(read.persons))
+        key_folder(file, read)
     except ScenarioFault as problem:
         fault, _, remedy = str(problem).removeprefix(f"{file}: ").rpartition("; ")
         yield Finding("keys", fault, remedy)
@@ -103,6 +106,7 @@ def check_host_folder(folder: str, wait_s: float) -> Iterator[Finding]:
     from launcher.run.hosts.robot_checks import check_robots
 
     mission = read_host_folder(home := Path(folder))
+    use_wording(mission.wording)
     return check_robots(read_scenario(home / SCENARIO), mission, load_floors(home, mission)[0], wait_s)
 
 

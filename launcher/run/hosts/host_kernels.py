@@ -31,12 +31,12 @@ def parts_of_host(mission: Mission, floor: Environment, names: Sequence[str]) ->
     """The parts of :mod:`launcher.kernels` that the host of these peers needs.
 
     A robot needs all those of the mission, since it may have to lead. A real person's device only reads the map, and
-    a router needs none.
+    a router needs none. An agent that is a robot gets all of them, since its peer checks routes against the walls.
     """
     names = [name for name in names if not are_routers(mission, [name])]
     if not names:
         return ()
-    real_persons = {name for name, person in mission.person_traits.items() if not person.simulated}
+    real_persons = {name for name, one in mission.person_traits.items() if not (one.simulated or one.is_robot)}
     return MAP_PARTS if real_persons.issuperset(names) else kernel_parts(mission, floor)
 
 

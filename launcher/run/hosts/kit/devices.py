@@ -8,7 +8,7 @@ from typing import Any, cast
 
 from agents.driver import Driver
 from agents.hardware.checked_answers import AGENT
-from agents.hardware.loading import BUILT_IN, load, range_targets
+from agents.hardware.loading import BUILT_IN, ROS_2_POSE_DRIVER, load, range_targets
 from agents.mission import Mission, brief
 from agents.peer.peer_sensors import needs_pressure
 from agents.peer.sensor_loading import load_sensor, offers
@@ -35,13 +35,15 @@ class Device:
     has_pressure: bool = False
     counts_steps: bool = False
     """Whether it is the IMU of a real person with steps."""
+    reads_pose: bool = False
+    """Whether it is the pose driver of an agent that is a robot."""
 
     def __str__(self) -> str:
         return f"the {'driver' if self.name == DRIVER else self.name} of {in_prose(self.peer)}"
 
 
 def devices_of(mission: Mission, peer: str) -> list[Device]:
-    """A peer's sensors, and its driver if that may give ranges, signals or the pressure."""
+    """A peer's sensors, and its driver if that may give ranges, signals, the pressure or an agent's pose."""
     played = played_kits(mission, peer)
     sensors = [_sensor(mission, peer, name) for name in mission.sensors.get(peer, {}) if name not in played]
     driver = _driver(mission, peer, sensors) if peer in mission.drivers else None
@@ -64,7 +66,7 @@ def stated_owners(mission: Mission, sensor: str) -> Mapping[str, str]:
 def _far_ends(mission: Mission, peer: str) -> list[str]:
     """To whom the team takes ranges that this peer measures."""
     team = brief(mission).team
-    real = [name for name, person in team.persons.items() if not person.simulated]
+    real = [name for name, person in team.persons.items() if not (person.simulated or person.is_robot)]
     if mission.ranging.at_tag:
         return [*team.radios] if peer in real else []
     return real if peer in team.radios else []
@@ -94,6 +96,11 @@ def _driver(mission: Mission, peer: str, sensors: list[Device]) -> Device | None
     def has(method: str) -> bool:
         return getattr(made, method, None) not in (None, getattr(Driver, method))
 
+    has_signals = has("signal_strengths") and full_name not in BUILT_IN.values()
+    if peer in mission.wording.robots:
+        # A ROS 2 robot is checked by listening to its topics: its driver would publish on that of the lock.
+        is_ros_2 = any(f"{base.__module__}:{base.__name__}" == ROS_2_POSE_DRIVER for base in made.__mro__)
+        return None if is_ros_2 else Device(peer=peer, name=DRIVER, has_signals=has_signals, reads_pose=True)
     targets = range_targets(made, choice, peer)
     by_sensors = {end for sensor in sensors for end in sensor.must_range}
     ends = [end for end in _far_ends(mission, peer) if has("ranges") and end not in by_sensors]
@@ -103,7 +110,7 @@ def _driver(mission: Mission, peer: str, sensors: list[Device]) -> Device | None
         must_range=tuple(end for end in ends if targets is None or {end, AGENT} & {*targets}),
         chooses=peer in mission.person_traits and has("range_only"),
         at_once=mission.ranging.radios_at_once,
-        has_signals=has("signal_strengths") and full_name not in BUILT_IN.values(),
+        has_signals=has_signals,
         has_pressure=has("air_pressure") and needs_pressure(mission, peer) and not any(s.has_pressure for s in sensors),
     )
     # Only the robot's own program knows whether it sends signals to the driver "zenoh".

@@ -9,6 +9,7 @@ from agents.peer.peer_sensors import needs_pressure
 from launcher.run.hosts.finding import Finding
 from launcher.run.hosts.kit.devices import Device, devices_of, played_kits
 from launcher.run.hosts.kit.motion_findings import judge_motion
+from launcher.run.hosts.kit.pose_findings import judge_pose
 from launcher.run.hosts.kit.pressure_findings import judge_pressure, lacking_barometer
 from launcher.run.hosts.kit.processor_findings import judge_processor
 from launcher.run.hosts.kit.range_findings import judge_ranges
@@ -61,7 +62,9 @@ def judge_kit(starts: Starts, surveys: Mapping[str, HostSurvey]) -> Iterator[Fin
 
 def _judge_device(starts: Starts, device: Device, heard: Mapping[Device, DeviceSurvey]) -> Iterator[Finding]:
     survey = heard[device]
-    if survey.trouble:
+    if device.reads_pose:
+        yield from judge_pose(starts, device, survey)
+    elif survey.trouble:
         yield (trouble := _explain_trouble(device, survey))
         if trouble.remedy and not (survey.ranges_m or survey.signals_dbm):
             return  # what else could be said follows from that

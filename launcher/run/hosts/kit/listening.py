@@ -14,7 +14,7 @@ import threading
 from collections.abc import Callable
 from functools import partial
 from time import monotonic
-from typing import Any, BinaryIO, Final
+from typing import TYPE_CHECKING, Any, BinaryIO, Final
 
 import msgspec
 
@@ -25,9 +25,12 @@ from agents.peer.sensor_loading import build_sensor
 from agents.runtime import tie_to
 from launcher.run.hosts.kit.devices import Device, devices_of, stated_owners
 from launcher.run.hosts.kit.driver_sensor import DriverSensor
-from launcher.run.hosts.kit.survey import DRIVER
+from launcher.run.hosts.kit.survey import DRIVER, DeviceSurvey
 from launcher.run.hosts.kit.tally import Tally
 from protocol.messages import Point
+
+if TYPE_CHECKING:
+    from launcher.run.hosts.kit.pose_ear import PoseEar
 
 WRITES_EVERY_S: Final = 0.5
 
@@ -70,10 +73,24 @@ class _Ear:
         if (readings := self.sensor.take(waits_s)) is not None:
             self.tally.add(readings, [name for name, peer in self._owners.items() if peer not in group])
 
+    def survey(self) -> DeviceSurvey:
+        return self.tally.survey()
+
+    def close(self, waits_s: float) -> None:
+        self.sensor.close(waits_s)
+
+
+def _open(errand: Errand, device: Device) -> _Ear | PoseEar:
+    if not device.reads_pose:
+        return _Ear(errand, device)
+    from launcher.run.hosts.kit.pose_ear import PoseEar  # loads kernels, which a router's host does without
+
+    return PoseEar(errand.mission, errand.peer, errand.start, errand.window_s)
+
 
 def listen(errand: Errand, surveys: BinaryIO) -> None:
     """Look at the devices as often as their peer would, until the input ends. Then release them."""
-    ears = {device.name: _Ear(errand, device) for device in devices_of(errand.mission, errand.peer)}
+    ears = {device.name: _open(errand, device) for device in devices_of(errand.mission, errand.peer)}
     period_s = 1.0 / errand.mission.control_hz
     due_s, writes_s = monotonic(), monotonic() + errand.settles_s + errand.window_s
     while not select.select([sys.stdin], [], [], max(due_s - monotonic(), 0.0))[0]:
@@ -82,9 +99,9 @@ def listen(errand: Errand, surveys: BinaryIO) -> None:
             ear.look(0.5 * period_s / len(ears))
         if monotonic() >= writes_s:
             writes_s = monotonic() + WRITES_EVERY_S
-            surveys.write(msgspec.json.encode({name: ear.tally.survey() for name, ear in ears.items()}) + b"\n")
+            surveys.write(msgspec.json.encode({name: ear.survey() for name, ear in ears.items()}) + b"\n")
             surveys.flush()
-    closing = [threading.Thread(target=ear.sensor.close, args=(CLOSES_S,)) for ear in ears.values()]
+    closing = [threading.Thread(target=ear.close, args=(CLOSES_S,)) for ear in ears.values()]
     for thread in closing:
         thread.start()
     for thread in closing:

@@ -26,6 +26,17 @@ class Series(Struct, frozen=True, kw_only=True):
     """How many different values there were."""
 
 
+class PoseSurvey(Struct, frozen=True, kw_only=True):
+    """The poses of an agent that is a robot, as far as its peer would trust them."""
+
+    position: tuple[float, float]
+    """The last one, in the driver's frame; metres."""
+    trusted: float
+    """The share of the looks that gave one."""
+    route_m: float
+    """What was then left of the planned path; 0 without one."""
+
+
 class DeviceSurvey(Struct, frozen=True, kw_only=True, omit_defaults=True):
     """What a sensor or a driver has said. The far ends have the names that it gives them."""
 
@@ -41,6 +52,7 @@ class DeviceSurvey(Struct, frozen=True, kw_only=True, omit_defaults=True):
     pressure_pa: Series | None = None
     force_m_s2: Series | None = None
     """The size of the force on an IMU."""
+    pose: PoseSurvey | None = None
     trouble: str = ""
     """The last thing that was wrong, and perhaps after a semicolon what to do."""
     troubled: float = 0.0
