@@ -15,8 +15,6 @@ from typing import Final, Protocol
 
 from protocol.keys import AGENT
 
-_THE_PERSON: Final = "the person"
-
 _OF_A_CREW: Final = {"persons": "agents", "Persons": "Agents", "each person": "each agent", "Each person": "Each agent"}
 """For a crew that has a robot."""
 
@@ -27,6 +25,7 @@ _OF_ONE_ROBOT: Final = {
     "reach {} by other means, ask for the position, and check that the ranging radio is on": (
         "check that {} is on and localised, and that its pose driver runs"
     ),
+    "Ask {} where they are": "Find out where {} is",
     "range to {}": "pose of {}",
     "{} walks": "{} drives",
     "{} walked": "{} drove",
@@ -56,7 +55,7 @@ _OF_ROBOTS: Final = {
 }
 """For a text in which every agent is a robot."""
 
-QUOTED: Final = r'“[^”]*”|: ".*"|<q>.*?</q>'
+_QUOTED: Final = r'“[^”]*”|: ".*"|<q>.*?</q>'
 """Matches what a user has written, such as the text of a mayday. It stays as it is."""
 
 
@@ -91,8 +90,9 @@ class AgentWording:
         if about is not None or not self.has_persons:
             robot = about or (AGENT if self.robots[1:] else self.robots[0])
             called, capital = ("the agent", "The agent") if robot == AGENT else (robot, robot)
-            found |= _OF_ROBOTS | {_THE_PERSON: called, "The person": capital}
-            found |= _name_in(_OF_ONE_ROBOT, _THE_PERSON, called)
+            found |= _OF_ROBOTS
+            for old, new in ("the person", called), ("The person", capital):
+                found |= {old: new} | _name_in(_OF_ONE_ROBOT, old, new)
         return found
 
 
@@ -111,7 +111,7 @@ def pattern_of(phrases: Mapping[str, str]) -> str:
     """
     longest_first = sorted(phrases, key=len, reverse=True)
     found = (rf"(?<![\w/.=\"-]){phrase}" if phrase[0].isalnum() else phrase for phrase in longest_first)
-    return rf"{QUOTED}|(?:{'|'.join(found)})(?![\w/=-]|\.\w)"
+    return rf"{_QUOTED}|(?:{'|'.join(found)})(?![\w/=-]|\.\w)"
 
 
 @lru_cache(maxsize=16)
