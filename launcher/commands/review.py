@@ -59,6 +59,10 @@ def review(
         ),
     ] = None,
     picture: GifOption = None,
+    tables: Annotated[
+        Path | None,
+        typer.Option("--csv", metavar="FOLDER", help="Write contact.csv, estimates.csv and tracks.csv into a folder."),
+    ] = None,
 ) -> None:
     """Print all figures of a run, and open its recording or write a page about it."""
     from launcher.describe.scenario_file.run_folder import RECORDINGS, RunFolder
@@ -69,12 +73,18 @@ def review(
         check_map_file(map_file)
         if learned_file is not None:
             check_folder(learned_file, "--learned")
+        if tables is not None:
+            check_folder(tables, "--csv")
+            if tables.exists() and not tables.is_dir():
+                raise ScenarioFault(f"--csv {tables}: that is a file; name a folder for the three tables")
         if run is not None and Path(run).suffix == ".rrd" and Path(run).is_file():
             if not RunFolder(Path(run).parent).owns(Path(run)):
                 needs_run = bool(others or as_json or report or picture or map_file or learned_file)
+                if tables is not None and not needs_run:
+                    _export_alone(Path(run), tables)
                 if console and not needs_run:
                     _play(Path(run), browser=show is not False)
-                else:
+                elif tables is None or needs_run or show:
                     _open_alone(Path(run), needs_run=needs_run or show is False)
                 return
             run = str(Path(run).parent)
@@ -108,7 +118,12 @@ def review(
             save_corrected_map(reviewed.environment, last, map_file, reviewed.mission.base_station.start)
         if learned_file is not None:
             _save_learned(reviewed.trace, learned_file)
-        asked = {"Report": report, "Picture": picture, "Map": map_file, "Learned": learned_file}
+        if tables is not None:
+            from launcher.review.judging.csv_tables import export_run
+
+            with busy("Exporting ..."):
+                export_run(folder, reviewed, tables)
+        asked = {"Report": report, "Picture": picture, "Map": map_file, "Learned": learned_file, "Tables": tables}
         files = [(name, str(file)) for name, file in asked.items() if file is not None]
         recording = folder.recording if merged else folder.path / RECORDINGS
         if as_json:
@@ -162,12 +177,22 @@ def _save_learned(trace: MissionTrace, file: Path) -> None:
     save_learned(file, trace.learned, trace.radio.frequency_ghz, trace.space)
 
 
+def _export_alone(recording: Path, tables: Path) -> None:
+    """Write the tables of a recording that has no run folder."""
+    with busy("Exporting ..."):
+        from launcher.review.judging.csv_tables import export_simulation
+
+        export_simulation(recording, tables)
+    tell(f"Wrote contact.csv, estimates.csv and tracks.csv into {tables}.")
+
+
 def _open_alone(recording: Path, *, needs_run: bool) -> None:
     """Open a recording that has no run folder, such as that of a simulation."""
     if needs_run:
         raise ScenarioFault(
             f"{recording} is a recording without a run folder, so it can only be shown: run `sightline review "
-            f"{recording}` without options, or with --console; `sightline simulate` has --json, --report and --picture"
+            f"{recording}` without options, or with --console or --csv; `sightline simulate` has --json, --report "
+            "and --picture"
         )
     from launcher.review.judging.recordings import open_viewer
 

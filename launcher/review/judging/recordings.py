@@ -191,8 +191,8 @@ def read_setting(rrd: Path) -> Setting:
             "simulate --record`"
         ) from problem
     raise RecordingFault(
-        f"{rrd} lacks the mission and the map that the console needs: name the folder of its run, or record the "
-        "simulation again with this version"
+        f"{rrd} lacks the mission and the map that the console needs, and so does --csv: name the folder of its run, "
+        "or record the simulation again with this version"
     )
 
 
