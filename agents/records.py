@@ -182,6 +182,13 @@ class Weighed(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag
     """The name of each term of :mod:`agents.steering.terms` → its cost; empty while the robot has no task."""
 
 
+class Echoes(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="echoes"):
+    """A thinned scan of the recording robot's laser scanner, at most twice a second."""
+
+    points: tuple[Point, ...]
+    """Where rays have ended, by the pose that the robot believes to have; metres, map frame."""
+
+
 class Lateness(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="lateness"):
     """How late the recording peer's process woke for its work, in about the second before; not in virtual time."""
 
@@ -442,6 +449,7 @@ AnyRecord: TypeAlias = (
     | Advance
     | Planned
     | Weighed
+    | Echoes
     | Lateness
     | JobFailure
     | Connectivity

@@ -152,6 +152,7 @@ def live(
     from agents.peer.worker import Worker
     from agents.role import Called
     from agents.simulated.body_places import BODIES, BodyPlaces
+    from agents.user_logs import recording_user_logs
     from protocol.buses.inbox import Inbox
     from protocol.buses.link_faults import LINKS, RADIO_LINKS, LinkFilter, LinkTable
     from protocol.buses.zenoh_bus import ZenohBus
@@ -198,6 +199,7 @@ def live(
             devices.callback(driver.close)
     file = folder / "recordings" / f"{name}.{incarnation}.rrd"
     recorder = open_recorder(file, mission, name, incarnation, casting)
+    devices.enter_context(recording_user_logs(recorder, now))
 
     records = LaterRecords(recorder, name)
     inbox: Inbox[JobDone | Written | Called] = Inbox()

@@ -9,6 +9,8 @@ from concurrent.futures import Future
 from queue import SimpleQueue
 from typing import Any, TypeVar
 
+from agents.user_logs import stamp_thread
+
 ReturnT = TypeVar("ReturnT")
 
 
@@ -42,6 +44,7 @@ def _serve(calls: SimpleQueue[Any]) -> None:
     while (call := calls.get()) is not None:
         future, function, arguments = call
         try:
+            stamp_thread()
             future.set_result(function(*arguments))
         except BaseException as problem:  # of the caller's, even an end of the interpreter
             future.set_exception(problem)

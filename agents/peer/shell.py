@@ -36,6 +36,7 @@ from agents.hardware.simulated_battery import SimulatedBattery
 from agents.peer.bump_watch import BumpWatch
 from agents.peer.peer_sensors import PeerSensors
 from agents.peer.reworded import reworded
+from agents.peer.scan_thinning import ScanThinning
 from agents.records import AnyRecord, Bump, JobFailure, LogLine, Told, Track
 from agents.role import (
     RETRY_S,
@@ -58,6 +59,7 @@ from agents.role import (
     Woken,
     Written,
 )
+from agents.user_logs import stamp_thread
 from planning.building import Building
 from protocol.buses.bus import Bus, BusEvent, PeerAppeared, PeerVanished, Received, Refused
 from protocol.keys import Address, parse, route
@@ -205,7 +207,7 @@ class PeerShell:
         self._bumping = driver if isinstance(driver, BumpingDriver) else None
         self._dropping = driver if isinstance(driver, DroppingDriver) else None
         self._dropped: list[tuple[str, Point]] = []
-        self._bumps = BumpWatch()
+        self._bumps, self._scans = BumpWatch(), ScanThinning()
         self._turning = driver if isinstance(driver, TurningBody) else None
         self._delivery, self._send_data, self._battery = delivery, send_data, battery
         self._bus, self._middle_x_m = bus, None if building is None else building.middle_x_m
@@ -295,6 +297,8 @@ class PeerShell:
             self._tell(ranged, now_s)
         if scans and self._sensing is not None and (scan := self._sensing.scan()) is not None:
             self._tell(scan, now_s)
+            if (echoes := self._scans.thin(scan, now_s)) is not None:
+                self._record(now_s, echoes)
         self._tell(woken, now_s)
         if self.wake_at_s == math.inf:
             self.wake_at_s = now_s + RETRY_S
@@ -427,6 +431,7 @@ class PeerShell:
             elif type(effect) is Drive:
                 self._drive(effect, now_s)
             elif type(effect) is Compute:
+                stamp_thread()  # a simulation runs the job in this thread
                 self._execute(effect)
             elif type(effect) is DropNode:
                 self._drop_router(effect)

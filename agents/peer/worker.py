@@ -12,6 +12,7 @@ from typing import Final, NoReturn
 from agents.peer.right_of_way import RightOfWay
 from agents.records import LogLine
 from agents.role import Compute, JobDone
+from agents.user_logs import stamp_thread
 
 GIVE_UP: Final = signal.Signals.SIGRTMAX
 
@@ -68,6 +69,7 @@ class Worker:
         result, failure = None, ""
         with self._right_of_way.yielding():
             begun_s = self._now()
+            stamp_thread()
             try:
                 self._running = compute
                 result = compute.function(*compute.arguments)

@@ -1,4 +1,4 @@
-"""Finds places for the names on a recording's map, so that no name covers another or a dot. Pure.
+"""Finds places for the names on a recording's map, so that no name covers another or a dot, or is cut. Pure.
 
 The viewer writes a label below its point, and never moves it aside. So a name gets a point of its own, some lines above
 or below its dot. The places suit the view with which a recording opens, in a window of 1600 by 900 pixels or more.
@@ -8,22 +8,22 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterable, Sequence
-from itertools import count
+from itertools import count, islice
 from typing import Final, TypeAlias
 
 import numpy as np
 
 from agents.peer.recording.drawn_space import Place
-from agents.peer.recording.recorder_layout import Bounds, place_eye
-
-VIEW_PX: Final = 900.0, 500.0
-"""Width and height of the map in such a window."""
+from agents.peer.recording.recorder_layout import VIEW_PX, Bounds, place_eye, size_pixel_m
 
 FIELD_RAD: Final = math.radians(55.0)
 """The viewer's vertical field of view."""
 
 LINE_PX, LETTER_PX, DOT_PX = 24.0, 7.0, 4.0
 """Height of a label, mean width of a letter, and radius of a dot."""
+
+TRIES: Final = 80
+"""So many places reach across the view. If all are taken, a name may lie outside it."""
 
 Box: TypeAlias = tuple[float, float, float, float]
 """Left, top, right and bottom, pixels."""
@@ -39,8 +39,8 @@ class NameLayout:
     """
 
     def __init__(self, bounds: Bounds, elevations_m: Sequence[float], fixed: Iterable[tuple[Place, str]]) -> None:
-        self._pixel_m = max((bounds[2] - bounds[0]) / VIEW_PX[0], (bounds[3] - bounds[1]) / VIEW_PX[1])
-        self._eye, self._axes = np.zeros(2), np.array([(1.0, 0.0), (0.0, -1.0)])
+        self._pixel_m = size_pixel_m(bounds)
+        self._eye, self._axes = np.reshape(bounds, (2, 2)).mean(axis=0), np.array([(1.0, 0.0), (0.0, -1.0)])
         """The axes point right and down on the screen, and in a building ahead."""
         if elevations_m:
             self._eye, target = np.array(place_eye(bounds, elevations_m))
@@ -56,22 +56,39 @@ class NameLayout:
         taken = [*self._fixed, *((x - DOT_PX, y - DOT_PX, x + DOT_PX, y + DOT_PX) for x, y, _ in seen)]
         places = []
         for (dot, text), (x, y, pixel_m) in zip(names, seen, strict=True):
-            drops_px = _list_drops_px(self._drops_px.get(text, DOT_PX))
-            drop_px = next(one for one in drops_px if _is_clear(_box_below(x, y + one, text), taken))
+            shift_px, drops_px = _shift_into_view(x, text), _list_drops_px(self._drops_px.get(text, DOT_PX), y)
+            drop_px = next(one for one in drops_px if _is_clear(_box_below(x + shift_px, y + one, text), taken))
             self._drops_px[text] = drop_px
-            taken.append(_box_below(x, y + drop_px, text))
-            places.append(tuple((dot + drop_px * pixel_m * self._axes[1]).tolist()))
+            taken.append(_box_below(x + shift_px, y + drop_px, text))
+            places.append(tuple((dot + pixel_m * (shift_px * self._axes[0] + drop_px * self._axes[1])).tolist()))
         return places
 
     def _project(self, place: Place) -> tuple[float, float, float]:
-        """Where a place is on the screen in pixels, and the metres of a pixel there."""
+        """Where a place is in pixels from the middle of the view, and the metres of a pixel there."""
         right_m, down_m, *ahead_m = (self._axes @ (place - self._eye)).tolist()
         pixel_m = 2.0 * ahead_m[0] * math.tan(0.5 * FIELD_RAD) / VIEW_PX[1] if ahead_m else self._pixel_m
         return right_m / pixel_m, down_m / pixel_m, pixel_m
 
 
-def _list_drops_px(before_px: float) -> Iterable[float]:
-    """How far below its dot a name may begin, the best first. The last choice comes early, so names seldom jump."""
+def _shift_into_view(x: float, text: str) -> float:
+    """How far to the right a name has to move, pixels. One whose dot is outside the view stays there."""
+    left, _, right, _ = _box_below(x, 0.0, text)
+    edge_px = 0.5 * VIEW_PX[0]
+    return max(-edge_px - left, 0.0) - max(right - edge_px, 0.0) if abs(x) <= edge_px else 0.0
+
+
+def _list_drops_px(before_px: float, y: float) -> Iterable[float]:
+    """How far below its dot a name may begin, the best first. Places within the view go before all others."""
+    edge_px = 0.5 * VIEW_PX[1]
+    if abs(y) <= edge_px:
+        yield from (
+            one for one in islice(_count_drops_px(before_px), TRIES) if -edge_px <= y + one <= edge_px - LINE_PX
+        )
+    yield from _count_drops_px(before_px)
+
+
+def _count_drops_px(before_px: float) -> Iterable[float]:
+    """Ever farther drops. The last choice comes early, so names seldom jump."""
     yield from (DOT_PX, before_px)
     for away_px in count(DOT_PX, 0.5 * LINE_PX):
         yield from (away_px, -away_px - LINE_PX)

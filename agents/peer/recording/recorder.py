@@ -8,15 +8,18 @@ No peer knows which links truly held, or which of several peers' messages counts
 (:mod:`launcher.review.judging.account`). Only a recorder that streams a running mission draws what the team reports
 instead.
 
-Times are on the timeline ``run_time``: seconds of mission time, rounded to nanoseconds. The recorder never waits for a
-network or a viewer: it writes only to a file, in a thread of rerun's. Records of every control period are gathered and
-sent as columns, which is five times cheaper: the journal after half a second of wall time, drawings after two.
+Times are on the timeline ``run_time``: seconds of mission time, rounded to nanoseconds. Once the recorder knows the
+mission, they are on ``wall_time`` too. The recorder never waits for a network or a viewer: it writes only to a file, in
+a thread of rerun's. Records of every control period are gathered and sent as columns, which is five times cheaper: the
+journal after half a second of wall time, drawings after two.
 """
 
 from __future__ import annotations
 
 import math
+import time
 from collections.abc import Collection, Sequence
+from contextlib import AbstractContextManager
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Protocol
 
@@ -36,10 +39,11 @@ from agents.peer.recording.recorder_driving import DrivingDrawing
 from agents.peer.recording.recorder_estimate import clear_estimates, draw_estimate, style_estimates
 from agents.peer.recording.recorder_file import RecordingFile, Served
 from agents.peer.recording.recorder_gaps import GapDrawing
-from agents.peer.recording.recorder_layout import EVENTS, MOVE_COSTS, STOREY, lay_out_views
+from agents.peer.recording.recorder_layout import EVENTS, MOVE_COSTS, STOREY, label_agents, lay_out_views
 from agents.peer.recording.recorder_legend import draw_legend
 from agents.peer.recording.recorder_map import (
     FOUND,
+    clear_coverage,
     draw_borders,
     draw_coverage,
     draw_found_lines,
@@ -54,6 +58,7 @@ from agents.peer.recording.recorder_style import (
     CELL,
     LEVELS,
     ROLE_COLOURS,
+    ROUTE,
     TRUE_WALL,
     UNKNOWN,
     colours_of,
@@ -72,6 +77,7 @@ from agents.records import (
     Connectivity,
     Decision,
     Directed,
+    Echoes,
     Estimate,
     LogLine,
     Mishap,
@@ -168,6 +174,10 @@ class RerunRecorder:
         self._colours: dict[str, int] = {}
         self._robots: list[str] = []
         self._crew: tuple[str, ...] = ()
+        self._labels: dict[str, str] = {}
+        self._opened_unix_s = time.time()
+        self._covering = ""
+        """The leader whose coverage is drawn."""
         self._gone: set[str] = set()
         """The persons who have left, as far as this process has recorded it."""
         self._crew_drawing = CrewDrawing(self._file)
@@ -221,7 +231,7 @@ class RerunRecorder:
             without: entities that the recording will not have. Without ``events``, no review is to finish it.
         """
         self.know(mission)
-        style(self._file, mission)
+        style(self._file, mission, is_reviewed=EVENTS not in without)
         self._crew_drawing.style(mission)
         if mission.is_ranged:
             style_estimates(self._file, mission)
@@ -246,6 +256,9 @@ class RerunRecorder:
         self._roles = {entry.name: entry.role for entry in mission.roster}
         self._robots = [entry.name for entry in mission.robots]
         self._colours, self._crew = colours_of(mission), tuple(mission.crew)
+        self._labels = label_agents(mission)
+        # A simulation has no epoch, and counts as having begun with its recording.
+        self._file.follow_wall_clock(mission.epoch_unix_s or self._opened_unix_s, mission.real_time_factor)
         self._has_stages, self._silence_s = mission.motion == "stages", silence_s(mission.control_hz)
         self._footprints = mission.footprints
         self._gap_drawing.know(mission)
@@ -266,7 +279,7 @@ class RerunRecorder:
 
         Names are laid out for the plan, or for the true ``floor`` if the team has no plan.
         """
-        published = PublishedDrawing(self._file, mission)
+        published = PublishedDrawing(self._file, mission, is_reviewed=True)
         published.style()
         shown = self._plan if self._plan is not None and has_plan(self._plan) else floor
         return AccountDrawing(self._file, mission, shown), published
@@ -287,6 +300,8 @@ class RerunRecorder:
                     self._published.age(time_s)
             case Weighed():
                 self._driving_drawing.costs(now_ns, peer, record)
+            case Echoes():
+                self._driving_drawing.scan(now_ns, peer, record)
             case Decision():
                 self._draw_decision(now_ns, peer, record)
             case Connectivity() if not self._is_reviewed or peer == REFEREE:
@@ -306,12 +321,16 @@ class RerunRecorder:
                 self._revision = found.revision
                 self._draw_revision(self._plan, found)
             case Told(body=CoverageReport() as report) if self._plan is not None and report.epoch:
+                self._covering = peer
                 draw_coverage(self._file, self._plan, report)
             case Mishap():
                 self._log(f"log/{peer}", rr.TextLog(record.text, level=rr.TextLogLevel.WARN))
                 self._gap_drawing.mishap(record)
             case TermChange():
                 self._gap_drawing.term(peer, record)
+                if record.leads is None and peer == self._covering:  # only a leader keeps the coverage up to date
+                    self._covering = ""
+                    clear_coverage(self._file)
             case Directed():
                 self._gap_drawing.directed(peer, record)
             case Estimate() if record.agent not in self._gone:
@@ -353,6 +372,14 @@ class RerunRecorder:
         draw_hops(self._file, now_ns, hops)
         self._file.flush(now=False)
 
+    def as_default(self) -> AbstractContextManager[None]:
+        """Take what users' code passes to ``rerun.log`` during the block (:mod:`agents.user_logs`)."""
+        return self._file.as_default()
+
+    def stamp(self, time_s: float) -> None:
+        """Set the mission time of what users' code logs in this thread."""
+        self._file.stamp(round(time_s * 1e9))
+
     def attach(self, entity: str, value: msgspec.Struct) -> None:
         """Keep a value as JSON in a static entity that no view shows."""
         self._static(entity, rr.TextDocument(msgspec.json.encode(value).decode()))
@@ -376,7 +403,7 @@ class RerunRecorder:
         self._file.gather(now_ns, entity, columns, value)
 
     def _label(self, person: str) -> str:
-        return person if person in self._crew else "person"
+        return self._labels.get(person, "person")
 
     def _draw_revision(self, plan: Environment, found: MapCorrections) -> None:
         from agents.peer.recording.corrections_picture import draw_corrections  # not on a router, which has no map
@@ -419,7 +446,8 @@ class RerunRecorder:
         home, space = f"world/peers/{peer}", self._file.space
         colour = self._colours.get(peer, ROLE_COLOURS[track.role])
         self._static(f"{home}/trail", space.lines(colors=faded(colour, 0x70), radii=-1.0))
-        self._static(f"{home}/path", space.lines(colors=colour, radii=-0.5))
+        path_colour, path_width = (ROUTE, 1.0) if track.role == "tracked_agent" else (colour, 0.5)
+        self._static(f"{home}/path", space.lines(colors=path_colour, radii=-path_width))
         self._static(f"{home}/target", space.discs(colors=faded(colour, 0xA0), line_radii=-0.5))
         self._static(f"{home}/body", space.points(order=30.0), space.arrows(radii=-1.0))
         if has_footprint := peer in self._footprints:
@@ -518,8 +546,9 @@ class RerunRecorder:
             known = [math.nan if value is None else float(value) for value in shown]
             self._gather(now_ns, "connected", scalar_columns, known)
         self._gather(now_ns, "lambda2", scalar_columns, [connectivity.lambda2])
-        persons = connectivity.persons if self._crew else {"person": connectivity.chain_connected}
-        self._crew_drawing.contact(self._crew or ("person",), persons)
+        only = next(iter(self._labels.values()), "person")
+        persons = connectivity.persons if self._crew else {only: connectivity.chain_connected}
+        self._crew_drawing.contact(self._crew or (only,), persons)
 
 
 def _body(track: Track) -> tuple[Point, Point, float | None]:

@@ -14,9 +14,18 @@ from agents.mission import Mission
 from agents.peer.recording.name_layout import NameLayout
 from agents.peer.recording.recorder_columns import as_markdown
 from agents.peer.recording.recorder_file import RecordingFile
-from agents.peer.recording.recorder_layout import CHAIN, EVENTS, LIMIT, TASK, TEAM, VERDICT
+from agents.peer.recording.recorder_layout import CHAIN, EVENTS, LIMIT, TASK, TEAM, VERDICT, label_agents
 from agents.peer.recording.recorder_map import MOST_LABELS
-from agents.peer.recording.recorder_style import CUT_OFF, DOWN, IN_SIGHT, LEVELS, MAYDAY, colours_of, style_lane
+from agents.peer.recording.recorder_style import (
+    CUT_OFF,
+    DOWN,
+    IN_SIGHT,
+    LEVELS,
+    MAYDAY,
+    ROUTER,
+    colours_of,
+    style_lane,
+)
 from agents.peer.recording.storey_marks import frame_bounds
 from planning.environment.room_labels import find_spaces
 from protocol.messages import Point
@@ -31,8 +40,11 @@ CONDITIONS: Final = {"linked": IN_SIGHT, "cut off": CUT_OFF, "down": DOWN}
 
 NAMES: Final = "world/names"
 
-LINE_LENGTH: Final = 185
+LINE_LENGTH: Final = 165
 """The viewer shows one line of each row, and cuts it at the edge of its view."""
+
+EVENT_NS: Final = 100_000_000
+"""The times of events are rounded up to this, because the viewer cuts longer numbers."""
 
 
 class MissionEvent(NamedTuple):
@@ -77,7 +89,7 @@ class AccountDrawing:
 
     def event(self, event: MissionEvent) -> None:
         """Add rows to the list of events. A click on the time of a row moves all views there."""
-        self._file.set_time(round(event.at_s * 1e9))
+        self._file.set_time(math.ceil(round(event.at_s * 1e9) / EVENT_NS) * EVENT_NS)
         lines = (line for paragraph in event.text.splitlines() for line in wrap(paragraph, LINE_LENGTH))
         for number, line in enumerate(lines):
             row = rr.TextLog(f"      {line}" if number else line, level=LEVELS[event.level])
@@ -105,8 +117,16 @@ class AccountDrawing:
             self._file.gather(round(time_s * 1e9), CHAIN, space.line_columns, space.ways(chains))
             self._file.flush(now=False)
 
+    def router(self, at_s: float, name: str, position: Point) -> None:
+        """Add a router that is no peer, and so has no condition. It stands at its position from that time on."""
+        self._looks[name] = name, ROUTER
+        if name not in self._mission.routers:  # the map has those
+            self._file.set_time(round(at_s * 1e9))
+            dot = self._file.space.points([self._file.space.point(position)], colors=ROUTER, radii=-4.0, order=30.0)
+            self._file.log(f"world/routers/{name}", dot)
+
     def names(self, time_s: float, positions: Mapping[str, Point]) -> None:
-        """Write the names of the open maydays, and of peers that have a condition. A line joins each to its dot."""
+        """Write the names of the open maydays, and of known peers and routers. A line joins each to its dot."""
         names = [name for from_s, until_s, name in self._maydays if from_s <= time_s < until_s]
         names += (_Name(position, *self._looks[peer]) for peer, position in positions.items())
         if names == self._names:
@@ -127,7 +147,7 @@ class AccountDrawing:
         file, mission, home = self._file, self._mission, f"world/peers/{peer}"
         file.set_time(round(time_s * 1e9))
         is_person = peer in mission.person_traits
-        label = "person" if is_person and not mission.crew else peer
+        label = label_agents(mission).get(peer, peer)
         colour, radius = self._colours[peer], -4.0
         if condition == "cut off" and is_person:
             label += " (no contact)"

@@ -11,7 +11,7 @@ import rerun as rr
 from agents.mission import Mission
 from agents.peer.recording.recorder_columns import scalar_columns
 from agents.peer.recording.recorder_file import RecordingFile
-from agents.peer.recording.recorder_layout import CHARGE, CONTACT
+from agents.peer.recording.recorder_layout import CHARGE, CONTACT, label_agents
 from agents.peer.recording.recorder_style import IN_SIGHT, OUT_OF_SIGHT, ROBOT_CURVES, UNKNOWN, style_lane
 from agents.records import Charge
 from protocol.messages import ReliefReport
@@ -43,7 +43,7 @@ class CrewDrawing:
 
     def style(self, mission: Mission) -> None:
         """Set the style of the lanes and curves, once."""
-        for name in mission.crew or ("person",):
+        for name in label_agents(mission).values():
             style_lane(self._file, f"{CONTACT}/{name}", STATES)
         if mission.battery_s is not None or mission.drivers:
             for robot, colour in zip(mission.robots, cycle(ROBOT_CURVES)):

@@ -1,4 +1,4 @@
-"""Draws what a robot that steers itself intends, what that costs, which task it obeys, and what holds it up."""
+"""Draws what a robot that steers itself intends, what that costs, its task, what holds it up, and what it scans."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ import rerun as rr
 from agents.peer.recording.recorder_columns import scalar_columns
 from agents.peer.recording.recorder_file import RecordingFile
 from agents.peer.recording.recorder_layout import LIMIT, MOTION_COSTS, TASK
-from agents.peer.recording.recorder_style import ROBOT, TERM_CURVES
-from agents.records import Track, Weighed
+from agents.peer.recording.recorder_style import ECHO, ROBOT, TERM_CURVES
+from agents.records import Echoes, Track, Weighed
 from agents.wording import describe_escort, describe_hold_up, describe_reason, hold_up_of
 from planning.environment.named_rooms import Room, room_at
 
@@ -28,6 +28,7 @@ class DrivingDrawing:
         self._file = file
         self._terms: dict[str, list[str]] = {}
         """Robot → the names of its curves."""
+        self._scanning: set[str] = set()
 
     def draw(self, now_ns: int, robot: str, track: Track, before: Track | None, rooms: Sequence[Room]) -> None:
         """Draw one control period, given the robot's last one. A robot that drives in stages has nothing to draw."""
@@ -50,6 +51,15 @@ class DrivingDrawing:
         if driving.source:
             task += f" ({describe_reason(driving.source, driving.reason)})"
         file.enter(f"{TASK}/{robot}", task, anew=last is None)
+
+    def scan(self, now_ns: int, robot: str, record: Echoes) -> None:
+        """Draw the points of a scan."""
+        entity, space = f"world/peers/{robot}/scan", self._file.space
+        if robot not in self._scanning:
+            self._scanning.add(robot)
+            self._file.log(entity, space.points(colors=ECHO, radii=-1.5, order=2.0), static=True)
+        (places,) = space.shapes([record.points]) if record.points else ((),)
+        self._file.gather(now_ns, entity, space.point_columns, places)
 
     def costs(self, now_ns: int, robot: str, record: Weighed) -> None:
         """Add a point to the curve of each cost term. The curves pause while the robot weighs nothing."""

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import ctypes
 import time
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
@@ -13,7 +15,7 @@ import rerun.blueprint as rrb
 
 from agents.peer.recording.drawn_space import FlatSpace
 from agents.peer.recording.recorder_columns import Columns, journal_columns
-from agents.peer.recording.recorder_layout import TIMELINE
+from agents.peer.recording.recorder_layout import TIMELINE, WALL_TIMELINE
 
 APPLICATION: Final = "sightline"
 
@@ -94,6 +96,8 @@ class RecordingFile:
         """Says where positions are drawn, and with which shapes."""
         self._lanes: dict[str, str] = {}
         self._now_ns = 0
+        self._wall_clock: tuple[int, float] | None = None
+        """The wall clock at mission time zero in nanoseconds since 1970, and the real-time factor."""
         self._rows: dict[tuple[str, Columns], list[tuple[int, Any]]] = {}
         self._flushed_at = self._drawn_at = time.monotonic()
         self._due: list[tuple[str, Columns]] = []
@@ -110,10 +114,39 @@ class RecordingFile:
         """Set the mission time of the following entries."""
         self._now_ns = now_ns
 
+    def follow_wall_clock(self, epoch_unix_s: float, factor: float) -> None:
+        """Put the following entries on the wall clock's timeline too.
+
+        Args:
+            epoch_unix_s: wall clock at mission time zero.
+            factor: seconds of mission time in a second.
+        """
+        self._wall_clock = round(epoch_unix_s * 1e9), factor
+
+    def stamp(self, now_ns: int) -> None:
+        """Set rerun's time for this thread to a mission time."""
+        self._stream.set_time(TIMELINE, duration=np.timedelta64(now_ns, "ns"))
+        if self._wall_clock is not None:
+            epoch_ns, factor = self._wall_clock
+            self._stream.set_time(WALL_TIMELINE, timestamp=np.datetime64(epoch_ns + round(now_ns / factor), "ns"))
+
+    @contextmanager
+    def as_default(self) -> Iterator[None]:
+        """Take what anybody passes to ``rerun.log`` during the block, unless ``rerun.init`` has chosen a recording."""
+        if rr.get_global_data_recording() is not None:
+            yield
+            return
+        rr.set_global_data_recording(self._stream)
+        try:
+            yield
+        finally:
+            if rr.get_recording_id() == self._stream.get_recording_id():
+                rr.set_global_data_recording(None)
+
     def log(self, entity: str, *values: Any, static: bool = False) -> None:
         """Write values at once."""
         if not static:
-            self._stream.set_time(TIMELINE, duration=np.timedelta64(self._now_ns, "ns"))
+            self.stamp(self._now_ns)
         self._stream.log(entity, *values, static=static)
 
     def clear_all(self, entity: str) -> None:
@@ -155,9 +188,13 @@ class RecordingFile:
     def write(self, entity: str, columns: Columns) -> None:
         """Write the rows of one kind that have been gathered; there must be some."""
         rows = self._rows.pop((entity, columns))
-        times = np.array([now_ns for now_ns, _ in rows], dtype="timedelta64[ns]")
-        values = [value for _, value in rows]
-        self._stream.send_columns(entity, [rr.TimeColumn(TIMELINE, duration=times)], columns(values))
+        times_ns = np.array([now_ns for now_ns, _ in rows], dtype=np.int64)
+        times = [rr.TimeColumn(TIMELINE, duration=times_ns.astype("timedelta64[ns]"))]
+        if self._wall_clock is not None:
+            epoch_ns, factor = self._wall_clock
+            wall_ns = epoch_ns + np.rint(times_ns / factor).astype(np.int64)
+            times.append(rr.TimeColumn(WALL_TIMELINE, timestamp=wall_ns.astype("datetime64[ns]")))
+        self._stream.send_columns(entity, times, columns([value for _, value in rows]))
 
     def close(self) -> None:
         """Finish the file. May be called twice."""

@@ -15,9 +15,19 @@ from agents.mission import Mission
 from agents.peer.recording.map_picture import OBSTACLE
 
 TIMELINE: Final = "run_time"
+WALL_TIMELINE: Final = "wall_time"
 
 TRAIL_S: Final = 15.0
 """Length of the trails that the layout shows."""
+
+SCAN_S: Final = 0.75
+"""The layout shows a scan for so long. So the last scan of a scanner that has failed does not stay."""
+
+VIEW_PX: Final = 900.0, 500.0
+"""Width and height of the map in a window of 1600 by 900 pixels."""
+
+MARGIN_PX: Final = 70.0, 30.0
+"""Room for labels beside the map, and above and below it."""
 
 CURVES: Final = (
     ("lambda2", "True connectivity λ2"),
@@ -56,7 +66,7 @@ TEAM: Final = "team"
 CHAIN: Final = "world/chain/to_person"
 
 LEGEND: Final = "legend"
-LEGEND_WIDTH, LEGEND_ROWS = 7.0, 22
+LEGEND_WIDTH, LEGEND_ROWS = 7.0, 30
 """The size of the legend, in heights of a row."""
 
 ESTIMATE_CURVES: Final = (
@@ -64,6 +74,12 @@ ESTIMATE_CURVES: Final = (
     (AGE, "Believed by each peer: the age of its newest range [s]"),
 )
 """Entity and title of the curves for a person who announces no position."""
+
+OWN_ROOTS: Final = (
+    *(entity for entity, _ in (*CURVES, *STAGE_CURVES, *ESTIMATE_CURVES)),
+    *(MOVE_COSTS, MOTION_COSTS, CHARGE, PUBLISHED, EVENTS, "connected", "log"),
+)
+"""Sightline's own curves and logs lie below these. All others are a user's."""
 
 DETAILS: Final = ("estimate", "radio", "map/cells", "map/placements")
 """What only the developer's map shows of ``world``."""
@@ -82,7 +98,7 @@ def lay_out_views(
     has_storeys: bool = False,
     elevations_m: Sequence[float] = (0.0,),
 ) -> rrb.Blueprint:
-    """The tab "Mission", which is open at first, and the tabs "Curves", "Robots" and "Developer".
+    """The tab "Mission", which is open at first, and the tabs "Curves", "Robots", "Developer" and "Your logs".
 
     Args:
         mission: its roster, and whether the person announces a position.
@@ -96,7 +112,7 @@ def lay_out_views(
     if mission.motion == "steering" and mission.robots:
         tabs.append(views.robots_tab())
     return rrb.Blueprint(
-        rrb.Tabs(*tabs, views.developer_tab(), active_tab=0),
+        rrb.Tabs(*tabs, views.developer_tab(), _users_tab(), active_tab=0),
         rrb.TimePanel(timeline=TIMELINE, state="collapsed"),
         rrb.SelectionPanel(state="hidden"),
         rrb.BlueprintPanel(state="hidden"),
@@ -111,6 +127,7 @@ class _Views:
     ) -> None:
         self._mission, self._bounds, self._without, self._elevations_m = mission, bounds, without, elevations_m
         self._is_reviewed = EVENTS not in without
+        self._sought = call_agents(mission, "the person")
         self._true = "True" if self._is_reviewed else "Reported"
 
     def mission_tab(self) -> rrb.Container:
@@ -129,7 +146,7 @@ class _Views:
         plan = self._map(f"Map: {self._true.lower()} positions and links, believed region", hidden)
         storeys = " and storey" * (self._elevations_m is not None)
         beside: list[rrb.View] = [
-            rrb.TextDocumentView(origin=f"/{WHERE}", name="Believed: where is the person?"),
+            rrb.TextDocumentView(origin=f"/{WHERE}", name=f"Believed: where is {self._sought}?"),
             _lanes(f"Believed contact{storeys}", "", f"+ /{PUBLISHED}/contact/**", f"+ /{STOREY}/shown/**"),
         ]
         persons = len(self._mission.person_traits)
@@ -145,8 +162,9 @@ class _Views:
                 rrb.TextLogView(origin=f"/{EVENTS}", name="True events: click a time to go there", columns=columns),
                 rrb.TextDocumentView(origin=f"/{VERDICT}", name="Verdict: true, but a mayday's position as believed"),
             )
-        above = rrb.Horizontal(legend, plan, rrb.Vertical(*beside, row_shares=shares), column_shares=[1.2, 6, 2.8])
-        return rrb.Vertical(above, rrb.Tabs(*texts, active_tab=0), row_shares=[7, 3], name="Mission")
+        above = rrb.Horizontal(plan, rrb.Vertical(*beside, row_shares=shares), column_shares=[6, 2.8])
+        rest = rrb.Vertical(above, rrb.Tabs(*texts, active_tab=0), row_shares=[7, 3])
+        return rrb.Horizontal(legend, rest, column_shares=[1.2, 8.8], name="Mission")
 
     def curves_tab(self) -> rrb.Container:
         """Contact, the published estimate, batteries and leaders."""
@@ -211,23 +229,47 @@ class _Views:
         return rrb.Horizontal(left, rrb.Vertical(*views), column_shares=[2, 1], name="Developer")
 
     def _map(self, name: str, hidden: Sequence[str]) -> rrb.View:
-        recent = rrb.VisibleTimeRange(
-            TIMELINE,
-            start=rrb.TimeRangeBoundary.cursor_relative(seconds=-TRAIL_S),
-            end=rrb.TimeRangeBoundary.cursor_relative(),
-        )
-        trails = {f"world/peers/{entry.name}/trail": rrb.VisibleTimeRanges(recent) for entry in self._mission.roster}
+        recent = {f"world/peers/{entry.name}/trail": _latest(TRAIL_S) for entry in self._mission.roster}
+        recent |= {f"world/peers/{robot.name}/scan": _latest(SCAN_S) for robot in self._mission.robots}
         contents, bounds = ["+ /world/**", *(f"- /world/{part}/**" for part in hidden)], self._bounds
         if self._elevations_m is None:
             section = None if bounds is None else _seen_from_above(bounds)
             return rrb.Spatial2DView(
-                origin="/", contents=contents, name=name, background=OBSTACLE, visual_bounds=section, overrides=trails
+                origin="/", contents=contents, name=name, background=OBSTACLE, visual_bounds=section, overrides=recent
             )
         eye = None if bounds is None else _seen_from_aside(bounds, self._elevations_m)
         return rrb.Spatial3DView(
             origin="/world", contents=contents, name=name, background=OBSTACLE, line_grid=False, eye_controls=eye,
-            overrides=trails,
+            overrides=recent,
         )  # fmt: skip
+
+
+def label_agents(mission: Mission) -> dict[str, str]:
+    """Each tracked agent → what labels and entities call it: its name, or "person" for a person without a crew."""
+    return {name: name if mission.crew or one.is_robot else "person" for name, one in mission.person_traits.items()}
+
+
+def call_agents(mission: Mission, persons: str) -> str:
+    """What titles call the tracked agents: the given words for persons, and the name for a single robot."""
+    (name, first), *others = mission.person_traits.items()
+    if others:
+        return "each agent" if any(one.is_robot for one in mission.person_traits.values()) else persons
+    return name if first.is_robot else persons
+
+
+def _users_tab() -> rrb.Container:
+    """The curves and the texts that users' own code has logged."""
+    contents = ["+ /**", *(f"- /{root}/**" for root in OWN_ROOTS)]
+    curves = _curves(origin="/", contents=contents, name="Your curves")
+    columns = rrb.TextLogColumns(text_log_columns=["loglevel", "body"])
+    texts = rrb.TextLogView(origin="/", contents=contents, name="Your texts", columns=columns)
+    return rrb.Vertical(curves, texts, name="Your logs")
+
+
+def _latest(span_s: float) -> rrb.VisibleTimeRanges:
+    """Shows all rows of so long before the cursor, on either timeline."""
+    start, end = rrb.TimeRangeBoundary.cursor_relative(seconds=-span_s), rrb.TimeRangeBoundary.cursor_relative()
+    return rrb.VisibleTimeRanges([rrb.VisibleTimeRange(one, start=start, end=end) for one in (TIMELINE, WALL_TIMELINE)])
 
 
 def _lanes(name: str, origin: str, *contents: str) -> rrb.StateTimelineView:
@@ -246,11 +288,16 @@ def _whole_mission() -> rrb.TimeAxis:
     return rrb.TimeAxis(view_range=rrb.TimeRange(start=endless, end=endless))
 
 
+def size_pixel_m(bounds: Bounds) -> float:
+    """The metres of a pixel when a single floor fills the view up to its margins."""
+    return max((bounds[axis + 2] - bounds[axis]) / (VIEW_PX[axis] - 2.0 * MARGIN_PX[axis]) for axis in (0, 1))
+
+
 def _seen_from_above(bounds: Bounds) -> rrb.VisualBounds2D:
     """The initial section: the bounds with a margin, y negated because the view's y axis points down."""
     x_min, y_min, x_max, y_max = bounds
-    margin = 0.03 * max(x_max - x_min, y_max - y_min)
-    return rrb.VisualBounds2D(x_range=(x_min - margin, x_max + margin), y_range=(-y_max - margin, -y_min + margin))
+    x_m, y_m = (margin_px * size_pixel_m(bounds) for margin_px in MARGIN_PX)
+    return rrb.VisualBounds2D(x_range=(x_min - x_m, x_max + x_m), y_range=(-y_max - y_m, -y_min + y_m))
 
 
 def _seen_from_aside(bounds: Bounds, elevations_m: Sequence[float]) -> rrb.EyeControls3D:

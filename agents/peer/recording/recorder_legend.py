@@ -10,7 +10,7 @@ import rerun as rr
 from agents.mission import Mission
 from agents.peer.recording import recorder_style as colours
 from agents.peer.recording.recorder_file import RecordingFile
-from agents.peer.recording.recorder_layout import LEGEND, LEGEND_ROWS, LEGEND_WIDTH
+from agents.peer.recording.recorder_layout import LEGEND, LEGEND_WIDTH, call_agents
 
 TEXT: Final = 0xD8DCE4FF
 
@@ -27,15 +27,21 @@ class Entry(NamedTuple):
 
 def list_entries(mission: Mission, *, has_storeys: bool, is_reviewed: bool) -> Iterator[Entry]:
     """The rows for a mission. Only a recording that the review has finished knows the truth."""
+    has_robot = any(one.is_robot for one in mission.person_traits.values())
+    agent, name = "agent" if has_robot else "person", call_agents(mission, "person")
     yield Entry("heading", "THE TRUTH" if is_reviewed else "AS REPORTED")
     yield Entry("dot", "base station", colours.BASE_STATION, 4.0)
     yield Entry("dot", "robot, its trail", colours.ROBOT, 4.0)
-    yield Entry("dot", "persons (by name)" if mission.crew else "person, their trail", colours.AGENT, 4.0)
+    if mission.routers or mission.router_traits or mission.nodes:
+        yield Entry("dot", "router", colours.ROUTER, 4.0)
+    trail = f"{name}, {'its' if has_robot else 'their'} trail"
+    yield Entry("dot", f"{agent}s (by name)" if mission.crew else trail, colours.AGENT, 4.0)
+    yield Entry("line", f"{agent}'s route", colours.ROUTE)
     if is_reviewed:
         yield Entry("dot", "cut off from base", colours.CUT_OFF, 6.0)
         yield Entry("dot", "down", colours.DOWN, 6.0)
         yield Entry("dot", "mayday called here", colours.MAYDAY, 8.0)
-        yield Entry("line", "chain to the person", colours.IN_SIGHT, 2.0)
+        yield Entry("line", f"chain to the {agent}", colours.IN_SIGHT, 2.0)
         yield Entry("line", "any other link", colours.SIGHT, 0.5)
     else:
         yield Entry("line", "planned link, holds", colours.IN_SIGHT, 2.0)
@@ -45,26 +51,29 @@ def list_entries(mission: Mission, *, has_storeys: bool, is_reviewed: bool) -> I
         yield Entry("line", "lift", colours.LIFT)
     yield Entry("heading", "THE TEAM'S BELIEF")
     if mission.ranging.kit:
-        yield Entry("area", "person may be here", colours.AGENT)
+        yield Entry("area", f"{agent} may be here", colours.AGENT)
     yield Entry("dot", "likeliest position", colours.BEST, 3.0)
     if mission.steps:
         yield Entry("ring", "there 95 times in 100", colours.BEST, 0.75)
         yield Entry("line", "likely path walked", colours.WALKED, 1.25)
     if any(router.carried_by in mission.person_traits for router in mission.router_traits.values()):
-        yield Entry("ring", "router put down here", colours.BASE_STATION, 0.5)
+        yield Entry("ring", "router put down here", colours.ROUTER, 0.5)
     yield Entry("line", "robot's intention", colours.ROBOT, 2.0)
+    if is_reviewed and (mission.scanner or any(robot.name in mission.drivers for robot in mission.robots)):
+        yield Entry("dot", "laser scan", colours.ECHO, 1.5)
     if not is_reviewed:
         yield Entry("dot", "silent robot", colours.OUT_OF_SIGHT, 9.0)
     yield Entry("dot", "gap to be closed", colours.GAP, 9.0)
     yield Entry("line", "obstacle found", colours.AREA_COLOURS["obstacle"])
     if mission.radio.links == "radio" and not has_storeys:
         yield Entry("line", "edge of radio cover", colours.COVERED, 1.0)
+        yield Entry("line", "radio passes badly", colours.LOSSY, 1.0)
 
 
 def draw_legend(file: RecordingFile, mission: Mission, *, is_reviewed: bool) -> None:
     """Draw the legend, once. Its view is :data:`LEGEND_WIDTH` wide, and each row is one unit high."""
     entries = list_entries(mission, has_storeys=file.space.building is not None, is_reviewed=is_reviewed)
-    for row, (mark, text, colour, radius) in zip(range(LEGEND_ROWS), entries, strict=False):
+    for row, (mark, text, colour, radius) in enumerate(entries):
         entity, y = f"{LEGEND}/{row}", row + 0.5
         x = 0.5 * LEGEND_WIDTH + 0.6 * (mark != "heading")
         words = rr.Points2D([(x, y - 0.45)], radii=0.0, colors=TEXT, labels=[text], show_labels=True)

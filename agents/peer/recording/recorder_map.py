@@ -112,4 +112,9 @@ def draw_coverage(file: RecordingFile, plan: Environment, report: CoverageReport
         ("lossy", lossy_floor(report.learned), LOSSY),
     ):
         rings = [shapely.get_coordinates(ring) for ring in shapely.get_rings(shapely.get_parts(shape))]
-        file.log(f"{RADIO}/{name}", file.space.lines(file.space.shapes(rings), colors=colour, radii=-1.5, order=-2.5))
+        file.log(f"{RADIO}/{name}", file.space.lines(file.space.shapes(rings), colors=colour, radii=-1.0, order=-2.5))
+
+
+def clear_coverage(file: RecordingFile) -> None:
+    """Remove the outline of the floor that the team covers."""
+    file.log(f"{RADIO}/covered", file.space.lines([]))

@@ -16,8 +16,8 @@ from agents.mission import Mission
 from agents.peer.recording.recorder_columns import as_markdown, journal_columns, scalar_columns
 from agents.peer.recording.recorder_crew import STATE_OF, STATES
 from agents.peer.recording.recorder_file import RecordingFile
-from agents.peer.recording.recorder_layout import PUBLISHED, STOREY, WHERE
-from agents.peer.recording.recorder_style import BASE_STATION, BEST, WALKED, colours_of, style_lane
+from agents.peer.recording.recorder_layout import PUBLISHED, STOREY, WHERE, label_agents
+from agents.peer.recording.recorder_style import BEST, ROUTER, WALKED, colours_of, style_lane
 from agents.records import Advised
 from agents.situation.advice.advice_words import denies_contact
 from agents.situation.person_place import place_at
@@ -39,11 +39,12 @@ class PublishedDrawing:
     Args:
         file: of the recording.
         mission: has the persons.
+        is_reviewed: whether the review draws, which writes the routers' names at their true positions.
     """
 
-    def __init__(self, file: RecordingFile, mission: Mission) -> None:
-        self._file, self._is_crew = file, bool(mission.crew)
-        self._labels = {name: name if mission.crew else "person" for name in mission.person_traits}
+    def __init__(self, file: RecordingFile, mission: Mission, *, is_reviewed: bool = False) -> None:
+        self._file, self._is_crew, self._is_reviewed = file, bool(mission.crew), is_reviewed
+        self._labels = label_agents(mission)
         self._colours = colours_of(mission)
         self._with_steps = {name for name, traits in mission.person_traits.items() if traits.steps}
         self._told: dict[str, tuple[float, EstimateReport]] = {}
@@ -164,8 +165,9 @@ class PublishedDrawing:
             places = [space.point(position) for position, _ in routers.values()]
             labels = [f"{name} ± {error_m:.1f} m" for name, (_, error_m) in routers.items()]
             circles = [space.circle(*one) for one in routers.values()]
-            file.log(PUT_DOWN, space.points(places, colors=BASE_STATION, radii=-1.5, labels=labels, show_labels=True))
-            file.log(f"{PUT_DOWN}/errors", space.lines(circles, colors=BASE_STATION, radii=-0.5, order=6.0))
+            is_shown = not self._is_reviewed
+            file.log(PUT_DOWN, space.points(places, colors=ROUTER, radii=-1.5, labels=labels, show_labels=is_shown))
+            file.log(f"{PUT_DOWN}/errors", space.lines(circles, colors=ROUTER, radii=-0.5, order=6.0))
 
     def _draw_track(self, now_ns: int, label: str, track: TrackReport) -> None:
         """The circle that holds the person 95 times in 100, and their path unless the track is lost."""

@@ -10,10 +10,11 @@ import rerun as rr
 
 from agents.mission import Mission
 from agents.peer.recording.recorder_file import RecordingFile
-from agents.peer.recording.recorder_layout import CHAIN
+from agents.peer.recording.recorder_layout import CHAIN, call_agents
 
 BASE_STATION, ROBOT, AGENT, UNKNOWN = 0xF5B83DFF, 0x4DB8FFFF, 0xFF5D7EFF, 0xC0C4CCFF
-ROLE_COLOURS = {"base_station": BASE_STATION, "robot": ROBOT, "tracked_agent": AGENT, "router": BASE_STATION}
+ROUTER = 0x2FE0DCFF
+ROLE_COLOURS = {"base_station": BASE_STATION, "robot": ROBOT, "tracked_agent": AGENT, "router": ROUTER}
 PERSONS = (AGENT, 0xD98CFFFF, 0xFF9A52FF, 0xF2F2F2FF, 0xC6E85AFF, 0xFFB3D1FF, 0xC9A27EFF, 0x9D94FFFF)
 """The persons of a crew, in their order."""
 ROBOT_CURVES = (ROBOT, 0x5BE0C8FF, 0xF5E03DFF, 0xB48CFFFF, 0xFF8C42FF, 0xC0C4CCFF, 0x7FD45BFF, 0xFF9CC0FF)
@@ -26,6 +27,10 @@ BEST, MAYDAY = 0xFFFFFFFF, 0xFFE600FF
 """The likeliest position of a person, and the true position of a call for help."""
 WALKED = 0xFFFFFF80
 """The path that a person has probably walked."""
+ROUTE = 0xF5E03DFF
+"""The path that a tracked agent is about to take."""
+ECHO = 0xA8DCFFFF
+"""The points of a laser scan."""
 TITLE, STAIRS, LIFT = 0xF2F2F2FF, 0xD9C9A8FF, 0x8FB4C8FF
 WALL, CELL, SIGHT = 0xB9C2D0FF, 0x8A94A638, 0xC8D2E070
 TRUE_WALL = 0xFFA040FF
@@ -39,7 +44,7 @@ AREA_COLOURS = {
     "opened": 0xB09CF7FF,
     "doubted": 0xF5E03DFF,
 }
-COVERED, LOSSY = 0x35D3A890, 0xFF8455FF
+COVERED, LOSSY = 0x7C6CFFFF, 0xFF8455FF
 """Floor within the reach of the radios, and places that radio passes badly."""
 GAP = 0xFF9A2EFF
 IN_SIGHT, OUT_OF_SIGHT = 0x5BE08AFF, 0xFF4D4DFF
@@ -58,14 +63,19 @@ LEVELS = {
     "warning": rr.TextLogLevel.WARN,
     "error": rr.TextLogLevel.ERROR,
 }
-SERIES = {"connected": ["person visible", "in contact", "team connected"], "cost": ["cost", "lower bound"]}
+SERIES = {"cost": ["cost", "lower bound"]}
 
 
-def style(file: RecordingFile, mission: Mission) -> None:
-    """Set the style of all entities that have one of their own, and draw the routers, once."""
+def style(file: RecordingFile, mission: Mission, *, is_reviewed: bool = False) -> None:
+    """Set the style of all entities that have one of their own, and draw the placed routers, once.
+
+    If the recording ``is_reviewed``, the review writes the routers' names.
+    """
     series = {**SERIES, "in_hand": [entry.name for entry in mission.robots]}
     if mission.crew:
-        series["connected"] = ["all persons visible", "all in contact", "team connected"]
+        series["connected"] = ["all visible", "all in contact", "team connected"]
+    else:
+        series["connected"] = [f"{call_agents(mission, 'person')} visible", "in contact", "team connected"]
     for entry in mission.roster:
         style_lane(file, f"mode/{entry.name}", MODES)
     for entity, colours, widths in (
@@ -99,7 +109,7 @@ def style(file: RecordingFile, mission: Mission) -> None:
     file.log("world/motion/stages", file.space.points(colors=faded(ROBOT, 0x60), radii=-2.0, order=6.0), static=True)
     if mission.routers:
         places, names = [*map(file.space.point, mission.routers.values())], list(mission.routers)
-        routers = file.space.points(places, colors=BASE_STATION, radii=-3.0, labels=names)
+        routers = file.space.points(places, colors=ROUTER, radii=-4.0, labels=names, show_labels=not is_reviewed)
         file.log("world/map/routers", routers, static=True)
 
 

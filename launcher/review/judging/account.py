@@ -47,6 +47,10 @@ def record_account(
             room = room_at(environment.rooms, position)
             account.mayday(call.at_s, call.ended_s, position, "" if room is None else room.name)
 
+    plain_routers = [one for one in trace.routers if not one.is_peer]
+    for router in plain_routers:
+        account.router(float(router.times_s[0]), router.peer, router.position(0))
+
     shown: dict[str, Condition] = {}
     for time_s, conditions, chains in follow_team(trace, environment):
         account.chains(time_s, chains)
@@ -54,7 +58,9 @@ def record_account(
             if shown.get(peer) != condition:
                 account.condition(time_s, peer, condition)
         shown = conditions
-        account.names(time_s, {one.peer: one.position_at(time_s) for one in trace.trails if one.peer in conditions})
+        named = [one for one in (*trace.trails, *trace.routers) if one.peer in conditions]
+        named += (one for one in plain_routers if one.times_s[0] <= time_s)
+        account.names(time_s, {one.peer: one.position_at(time_s) for one in named})
 
     advised = ([(at_s, (name, one)) for at_s, one in person.advised] for name, person in trace.persons.items())
     for time_s, report in heapq.merge(*advised, trace.chains, trace.told_estimates, key=lambda told: told[0]):

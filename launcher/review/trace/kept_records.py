@@ -10,6 +10,7 @@ from typing import Final
 from agents.records import (
     AnyRecord,
     Connectivity,
+    Echoes,
     Estimate,
     Hearing,
     Lateness,
@@ -81,6 +82,8 @@ class KeptRecords:
             case Told(body=MapCorrections() as found):
                 if not self.corrections or found.revision > self.corrections[-1][1].revision:
                     self.corrections.append((time_s, found))
+            case Echoes():
+                return  # only drawings show them
             case Weighed() | Connectivity() | Told(body=AlarmReport()):
                 pass  # no figure needs them
             case _:

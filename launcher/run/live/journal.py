@@ -71,4 +71,8 @@ class Journal:
     def _open(self) -> RerunRecorder:
         number = len([*(self._folder / RECORDINGS).glob(f"{self._name}.*.rrd")])
         file = self._folder / RECORDINGS / f"{self._name}.{number}.rrd"
-        return RerunRecorder(file, team=self._mission.team, recording_id=self._mission.recording_id, peer=self._name)
+        recorder = RerunRecorder(
+            file, team=self._mission.team, recording_id=self._mission.recording_id, peer=self._name
+        )
+        recorder.know(self._mission)
+        return recorder

@@ -13,6 +13,7 @@ from msgspec import structs
 from agents.mission import Mission
 from agents.peer.composition import Casting
 from agents.records import AnyRecord, Carried, ChannelUse
+from agents.user_logs import recording_user_logs
 from launcher.describe.scenario_file.fault_timetable import Timetable
 from launcher.review.trace.kept_records import KeptRecords
 from launcher.review.trace.lean_records import without_drawings
@@ -171,7 +172,7 @@ def simulate(
     Args:
         mission: as processes would read it.
         environment: its map.
-        recorder: takes every record; the caller closes it.
+        recorder: takes every record, and what plug-ins pass to ``rerun.log``; the caller closes it.
         duration_s: instead of the mission's; 60 s if neither is given.
         seed: instead of the mission's. Equal seeds give equal traces, to the last bit.
         loss: probability that a peer misses a message.
@@ -200,7 +201,7 @@ def simulate(
 
     casting = Casting(mission, environment) if casting is None else casting.recast(mission)
     team = SimulatedTeam(mission, casting, record, faults=faults, loss=loss)
-    with _seldom_collected():
+    with _seldom_collected(), recording_user_logs(recorder, lambda: team.time.now_s):
         if conduct is None:
             team.time.run_until(ends_s)
         else:

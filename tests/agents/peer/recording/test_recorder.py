@@ -76,12 +76,12 @@ def test_the_journal_holds_every_record_exactly(file: Path) -> None:
         assert sorted(time_s for time_s, _ in found) == pytest.approx(sorted(time_s for time_s, _ in expected))
 
 
-def test_the_recording_brings_its_own_layout_and_one_timeline(file: Path) -> None:
+def test_the_recording_brings_its_own_layout_and_two_timelines(file: Path) -> None:
     reader = RrdReader(file)
     assert len(reader.blueprints()) == 1
     (recording,) = reader.recordings()
     assert (recording.application_id, recording.recording_id) == ("sightline", "run")
-    assert {name for chunk in reader.stream() for name in chunk.timeline_names} == {"run_time"}
+    assert {name for chunk in reader.stream() for name in chunk.timeline_names} == {"run_time", "wall_time"}
 
 
 def views(part: Any) -> list[rrb.View]:
@@ -92,7 +92,7 @@ def views(part: Any) -> list[rrb.View]:
 def test_the_layout_opens_on_what_a_user_wants_and_keeps_the_rest_in_other_tabs() -> None:
     mission = structs.replace(synthetic.mission(), announces=False, motion="steering")
     tabs = lay_out_views(mission, None).root_container
-    first, curves, robots, developer = ({str(view.origin) for view in views(tab)} for tab in tabs.contents)
+    first, curves, robots, developer, _ = ({str(view.origin) for view in views(tab)} for tab in tabs.contents)
     assert tabs.active_tab == 0
     assert first == {"/", "/legend", "/published/where", "/events", "/verdict", "/log"}
     assert curves >= {"/connected", "/leading"} and developer >= {"/tree", "/planning_ms", "/estimate_area"}
@@ -105,7 +105,7 @@ def test_the_layout_opens_on_what_a_user_wants_and_keeps_the_rest_in_other_tabs(
 def test_each_view_says_whose_account_it_is_and_a_stream_claims_no_truth(motion: str) -> None:
     mission = structs.replace(synthetic.mission(), announces=False, motion=motion, battery_s=60.0)
     for view in views(lay_out_views(mission, None).root_container):
-        assert re.search("tru|believed|measured|legend", str(view.name).lower()), view.name
+        assert re.search("tru|believed|measured|legend|your", str(view.name).lower()), view.name
     for view in views(lay_out_views(mission, None, UNTOLD).root_container):
         assert "tru" not in str(view.name).lower()
 

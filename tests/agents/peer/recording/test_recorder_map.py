@@ -11,8 +11,10 @@ from agents.peer.recording.corrections_picture import draw_corrections
 from agents.peer.recording.map_picture import FREE
 from agents.peer.recording.recorder import RerunRecorder
 from agents.peer.recording.recorder_style import FRONTIER
-from agents.records import Told
-from protocol.messages import MapCorrections
+from agents.records import TermChange, Told
+from agents.team.known_radio import message_of
+from planning.radio.radio_model import RadioModel
+from protocol.messages import CoverageReport, MapCorrections
 from tests.agents.peer.recording import synthetic_mission as synthetic
 from tests.agents.peer.recording.test_recorder import rows
 from tests.corrected_maps import CART, CHANGED, HALF_EXPLORED, NO_PLAN, PLAN
@@ -41,3 +43,15 @@ def test_explored_floor_has_a_frontier_and_no_seams() -> None:
     assert {colour(0.1 + 0.02 * step) for step in range(340)} == {(*FREE, 255)}
     assert colour(7.02) == tuple(FRONTIER.to_bytes(4))
     assert colour(-0.03) == (0, 0, 0, 0)
+
+
+def test_the_coverage_vanishes_when_its_leader_loses_the_lease(tmp_path: Path) -> None:
+    recorder = RerunRecorder(file := tmp_path / "run.rrd", team="demo", recording_id="run", peer="simulation")
+    recorder.know(synthetic.mission(), synthetic.environment())
+    report = CoverageReport(epoch=1, learned=message_of(RadioModel().known), pitch_m=1.0, covered=((1.0, 4.0, 2.0),))
+    idle = TermChange(incarnation=0, standing="follower", leads=None, obeys=None)
+    for entry in ((1.0, "base", Told(body=report)), (2.0, "robot_1", idle), (3.0, "base", idle)):
+        recorder.record(*entry)
+    recorder.close()
+    drawn = rows(file, "/world/map/radio/covered", "LineStrips2D:strips")
+    assert [(time_s, len(rings)) for time_s, rings in drawn] == [(1.0, 1), (3.0, 0)]

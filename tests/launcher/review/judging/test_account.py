@@ -6,7 +6,10 @@ import numpy as np
 import pytest
 from msgspec import structs
 
+from agents.mission import RosterEntry
 from agents.peer.recording.recorder import RerunRecorder
+from agents.peer.recording.recorder_layout import lay_out_views
+from agents.peer.recording.recorder_legend import list_entries
 from agents.records import Advised, MaydaySent, Mishap, Told
 from agents.situation.advice.advice_words import INTERRUPTED
 from launcher.review.judging.account import record_account
@@ -16,7 +19,7 @@ from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from protocol.messages import ChainReport, EstimateReport
-from tests.agents.peer.recording.test_recorder import rows
+from tests.agents.peer.recording.test_recorder import rows, views
 from tests.launcher.review.judging.two_storeys import FIRST, at, estimate, house, walks
 from tests.missions import make_mission
 
@@ -59,20 +62,21 @@ def test_a_dead_relay_is_an_event_with_its_cause_and_who_mended_it(tmp_path):
     first, last = metrics.chain_breaks
     began, broke, back, again = events(file, "contact")
     assert began == (0.0, "Contact began.")
-    assert broke[0] == pytest.approx(first.at_s + 0.05) and describe_cause(first) in broke[1]
+    assert broke[0] == pytest.approx(first.at_s + 0.1) and describe_cause(first) in broke[1]
     assert "robot1 was down" in broke[1]
     assert back[0] == pytest.approx(5.9, abs=0.11) and "robot2 moved" in back[1]
     assert again[1].startswith(f"Contact broke at {last.at_s:.1f} s")
-    assert (3.05, f"Incident: {metrics.setbacks[0].text}.") in events(file, "setback")
+    assert (3.1, f"Incident: {metrics.setbacks[0].text}.") in events(file, "setback")
     assert again[1].endswith("it did not come back.")
     assert events(file, "summary") == [(at_s, f"The longest break: {broke[1]}") for at_s in (0.0, 10.0)]
-    assert events(file, "fault")[0] == (3.05, "Fault: robot1 is killed.")
+    assert events(file, "fault")[0] == (3.1, "Fault: robot1 is killed.")
 
     changes_s, states = zip(*texts(file, "/contact/person"), strict=True)
-    assert states == ("in contact", "no contact") * 2 and changes_s[1:] == (broke[0], back[0], again[0])
+    assert states == ("in contact", "no contact") * 2
+    assert np.subtract((broke[0], back[0], again[0]), changes_s[1:]) == pytest.approx(0.05), "rounded up to a tenth"
     chains = rows(file, "/world/chain/to_person", "LineStrips2D:strips")
     assert chains[0][1] == [[[*BASE], [*BEND], [*PERSON]]]
-    assert [at_s for at_s, lines in chains if not lines] == pytest.approx([broke[0], again[0]])
+    assert [at_s for at_s, lines in chains if not lines] == pytest.approx([changes_s[1], changes_s[3]])
     assert texts(file, "/team/robot2") == [(0.05, "linked"), (9.15, "cut off")]
     for peer, at_s in (("robot1", 3.15), ("base", 9.15)):
         assert texts(file, f"/world/peers/{peer}/body", "Points2D:labels")[-1] == (at_s, f"{peer} (down)")
@@ -150,3 +154,27 @@ def test_the_names_of_a_crowd_and_of_its_mayday_stand_a_line_apart(tmp_path):
     assert crowd.keys() == {"MAYDAY", "person", "robot1", "robot2 (down)"}
     assert min(np.diff(sorted(crowd.values()))) > 0.4, "20 pixels, where 10 m fill 500"
     assert rows(file, "/world/peers/robot1/body", "Points2D:show_labels")[-1][1] == [False]
+
+
+def test_routers_have_their_names_and_a_colour_that_no_other_kind_of_peer_has(tmp_path):
+    mission = make_mission(BASE, PERSON, [(2.0, 1.0)], radio=RadioModel(model="sight", routers=(BEND,)))
+    spare = RosterEntry(name="spare", role="router", start=PERSON)
+    mission = structs.replace(mission, roster=(*mission.roster, spare), carriers={"spare": "agent"})
+    put_down = [one for one in walks(spare=(9.0, 8.0)) if one[0] > 4.0]
+    file, _ = finish(tmp_path, mission, CORNER, [*walks(base=BASE, agent=PERSON, robot1=(2.0, 1.0)), *put_down])
+    labels, colours = (rows(file, "/world/names", f"Points2D:{one}") for one in ("labels", "colors"))
+    assert set(labels[0][1]) == {"base", "person", "robot1", "router1"}
+    looks = dict(zip(labels[-1][1], colours[-1][1], strict=True))
+    assert looks["spare"] == looks["router1"] not in [looks[name] for name in ("base", "person", "robot1")]
+
+
+def test_an_agent_that_is_a_robot_is_shown_under_its_name(tmp_path):
+    mission = make_mission(BASE, BEND, [], agent_is_robot=True)
+    told = Told(body=EstimateReport(epoch=1, agent="agent", center=BEND))
+    file, _ = finish(tmp_path, mission, CORNER, [*walks(base=BASE, agent=BEND), (1.0, "base", told)])
+    assert rows(file, "/world/names", "Points2D:labels")[-1][1] == ["base", "agent"]
+    assert texts(file, "/contact/agent") == [(0.05, "in contact")]
+    assert rows(file, "/world/published/agent/center", "Points2D:positions") == [(1.0, [[*BEND]])]
+    shown = [entry.text for entry in list_entries(mission, has_storeys=False, is_reviewed=True)]
+    shown += [str(view.name) for view in views(lay_out_views(mission, None).root_container)]
+    assert not [text for text in shown if "person" in text]

@@ -1,0 +1,30 @@
+"""Thins a robot's laser scans for the recording, in time and in the number of points."""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import numpy as np
+
+from agents.hardware.scanned import Scanned
+from agents.records import Echoes
+
+PERIOD_S: Final = 0.5
+MOST_POINTS: Final = 120
+
+
+class ScanThinning:
+    """Keeps the first scan of each :data:`PERIOD_S`, and of it at most :data:`MOST_POINTS` echoes."""
+
+    def __init__(self) -> None:
+        self._period = -1
+
+    def thin(self, scan: Scanned, now_s: float) -> Echoes | None:
+        """The record of a scan that arrives at a mission time; None if the scan is left out."""
+        if (period := math.floor(now_s / PERIOD_S)) == self._period:
+            return None
+        self._period = period
+        hits = scan.hits[np.isfinite(scan.hits).all(axis=1)]  # JSON has no other numbers
+        kept = hits[:: max(math.ceil(len(hits) / MOST_POINTS), 1)]
+        return Echoes(points=tuple((x, y) for x, y in kept.round(2).tolist()))

@@ -1,0 +1,54 @@
+"""A reviewer can tell the lines of the map apart, and read each label whole."""
+
+from __future__ import annotations
+
+import itertools
+import math
+
+import pytest
+from msgspec import structs
+from PIL import Image, ImageCms
+
+from agents.mission import RosterEntry
+from agents.peer.recording.name_layout import LETTER_PX, LINE_PX, NameLayout
+from agents.peer.recording.recorder_layout import LEGEND_ROWS, VIEW_PX, size_pixel_m
+from agents.peer.recording.recorder_legend import list_entries
+from planning.radio.radio_model import RadioModel
+from tests.missions import make_mission
+
+PLAIN = make_mission((1.0, 1.0), (2.0, 1.0), [(3.0, 1.0)])
+FULL = structs.replace(
+    PLAIN, roster=(*PLAIN.roster, RosterEntry(name="spare", role="router", start=(2.0, 1.0))), steps=True,
+    carriers={"spare": "agent"}, scanner=True, radio=RadioModel(model="path-loss", links="radio"),
+)  # fmt: skip
+
+
+def in_lab(colour: int) -> tuple[float, float, float]:
+    """A colour 0xRRGGBBAA in CIELAB, where a distance of 2 is just noticeable."""
+    profiles = ImageCms.createProfile("sRGB"), ImageCms.createProfile("LAB")
+    picture = Image.new("RGB", (1, 1), tuple(colour.to_bytes(4)[:3]))
+    lab = ImageCms.buildTransform(*profiles, "RGB", "LAB").apply(picture)
+    lightness, a, b = (band.getpixel((0, 0)) for band in lab.split())
+    return lightness / 2.55, a, b
+
+
+def test_coverage_chain_route_and_broken_links_differ_in_hue() -> None:
+    colours = {entry.text: entry.colour for entry in list_entries(FULL, has_storeys=False, is_reviewed=True)}
+    lines = "edge of radio cover", "chain to the person", "person's route", "planned link, broken"
+    for one, other in itertools.combinations(lines, 2):
+        assert math.dist(in_lab(colours[one]), in_lab(colours[other])) > 50.0, (one, other)
+
+
+@pytest.mark.parametrize("has_storeys", [False, True])
+def test_the_longest_legend_fits_its_view(has_storeys: bool) -> None:
+    assert len([*list_entries(FULL, has_storeys=has_storeys, is_reviewed=True)]) <= LEGEND_ROWS
+
+
+@pytest.mark.parametrize("corner", [(0.0, 0.0), (0.0, 22.0), (38.0, 0.0), (38.0, 22.0)])
+def test_the_names_of_a_crowd_in_a_corner_stay_within_the_view(corner: tuple[float, float]) -> None:
+    bounds, texts = (0.0, 0.0, 38.0, 22.0), ["MAYDAY Laboratory for applied chemistry", "robot1", "robot2 (cut off)"]
+    places = NameLayout(bounds, (), ()).place([(corner, text) for text in texts])
+    for (x_m, y_m), text in zip(places, texts, strict=True):
+        right_px, down_px = (x_m - 19.0) / size_pixel_m(bounds), (11.0 - y_m) / size_pixel_m(bounds)
+        assert abs(right_px) + 0.5 * LETTER_PX * len(text) <= 0.5 * VIEW_PX[0]
+        assert -0.5 * VIEW_PX[1] - 1e-6 <= down_px <= 0.5 * VIEW_PX[1] - LINE_PX
