@@ -6,6 +6,8 @@ from collections.abc import Sequence
 from itertools import groupby, pairwise, takewhile
 from typing import cast
 
+import shapely
+
 from agents.hardware.frames import Place
 from planning.environment import Environment
 from planning.environment.building_floor import BuildingFloor
@@ -63,12 +65,16 @@ class OwnLayer:
         return [next(same) for _, same in groupby(points, lambda point: (round(point[0], 4), round(point[1], 4)))]
 
     def way_into_plane(self, way: Sequence[Point]) -> Sequence[Point]:
-        """A way from the body, in the plane. It ends before it leaves the body's layer: the driver names no other."""
+        """A way from the body, in the plane, without its legs from the first stairs on: the driver names no storeys."""
         if (building := self._building) is None:
             return way
-        points = [self.into_plane(point) for point in way]
-        legs = takewhile(lambda leg: building.layer_of(building.follow(*leg)) == self._layer, pairwise(points))
-        return [*points[:1], *(end for _, end in legs)]
+        flights = {gate.flight for gate in building.gates_of[self._layer]}
+
+        def is_level(leg: tuple[Point, Point]) -> bool:
+            lines = ((one, shapely.LineString([building.place(end, one) for end in leg])) for one in flights)
+            return not any(building.steps_of(flight).intersects(line) for flight, line in lines)
+
+        return [*map(self.into_plane, (way[0], *(end for _, end in takewhile(is_level, pairwise(way)))))]
 
     def reach(self, point: Point) -> Point:
         """The position of the body in the plane, now that it is at a point of the driver's frame."""

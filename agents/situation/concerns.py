@@ -323,6 +323,9 @@ def sensor_concerns(faults: Mapping[str, Sequence[SensorFault]]) -> list[Concern
         names, owner = " and ".join(one.sensor for one in own), PERSON if peer == AGENT else peer
         failed = f"the sensors {names} of {owner} fail" if own[1:] else f"the sensor {names} of {owner} fails"
         remedy = "check the device, its cable and its settings; the team lacks its readings meanwhile"
+        if names == "pose":  # of a robot that is the agent
+            failed = f"{owner} reports no trusted pose"
+            remedy = "stop it, and check its localiser and its driver; the team does not know where it is"
         concerns.append(Concern("sensor_failed", f"{failed}: {own[0].text}", remedy, peer, patience_s=0.0))
     return concerns
 

@@ -18,6 +18,7 @@ from agents.hardware.zenoh_driver import ZenohDriver
 from agents.mission import brief
 from protocol.buses.zenoh_bus import free_endpoints
 from protocol.buses.zenoh_settings import open_session
+from protocol.messages import Advice
 from tests.missions import make_mission
 from tests.places import ROOT
 
@@ -79,6 +80,37 @@ def test_the_body_follows_its_way_and_stands_when_nobody_speaks(driver: tuple[Ze
         body.kill()
         body.wait()
     wait_for(lambda: place(robot) is None)
+
+
+def test_an_agents_program_dates_its_poses_tells_its_path_and_gets_advice(driver: tuple[ZenohDriver, str]) -> None:
+    robot, endpoint = driver
+    session, told = open_session(None, [endpoint]), []
+
+    def age_of(x_m: float, **more: float) -> float:
+        def has_arrived() -> bool:
+            session.put("body/v1/robot2/pose", json.dumps({"x_m": x_m, "y_m": 0.0, **more}))
+            ages.append(place(robot))
+            return ages[-1] == Pose(x_m, 0.0)
+
+        ages: list[Pose | None] = []
+        wait_for(has_arrived)
+        return ages[-1].age_s
+
+    try:
+        session.declare_subscriber("body/v1/robot2/advice", told.append)
+        assert 0.0 <= age_of(1.0) < 100.0 <= age_of(2.0, measured_unix_s=time.time() - 100.0)
+        assert age_of(3.0, measured_unix_s=time.time() + 100.0) < 0.0
+        wait_for(lambda: session.put("body/v1/robot2/path", '{"way": [[3, 0], [5, 1]]}') or robot.planned_path())
+        session.put("body/v1/robot2/path", '{"way": [[3, NaN]]}')
+        with pytest.raises(ValueError, match="path is not a valid message"):
+            wait_for(lambda: robot.planned_path() is None)
+        assert robot.planned_path() == ()
+        advice = Advice(epoch=2, what="back", way=((3.0, 0.0), (1.0, 0.0)), valid_for_s=1.0, text="Go back")
+        wait_for(lambda: robot.advise(advice) or told)
+        said = json.loads(told[0].payload.to_string())
+        assert (said["what"], said["way"], said["valid_for_s"]) == ("back", [[3.0, 0.0], [1.0, 0.0]], 1.0)
+    finally:
+        session.close()
 
 
 def test_ranges_arrive_from_where_the_body_is_and_nonsense_is_named(driver: tuple[ZenohDriver, str]) -> None:

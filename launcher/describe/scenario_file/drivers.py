@@ -91,7 +91,9 @@ def _checked_pose_drivers(file: Path, scenario: Scenario) -> dict[str, DriverCho
         if driver in ("zenoh", BUILT_IN["zenoh"]):
             if unknown := sorted(options.keys() - {"listen", "keys"}):
                 raise ScenarioFault(f"{place} does not take the option {unknown[0][:40]!r}; it takes listen")
-            options["listen"] = options.get("listen") or f"tcp/127.0.0.1:{next(ports)}"
+            listen = options["listen"] = options.get("listen") or f"tcp/127.0.0.1:{next(ports)}"
+            if not isinstance(listen, str) or "/" not in listen:
+                raise ScenarioFault(f'{file}: {table}.pose_options.listen is {listen!r:.40}; write "tcp/HOST:PORT"')
         driver = ROS_2_POSE_DRIVER if driver == "ros2" else driver
         choices[name] = DriverChoice(driver=driver, options=options, folder=str(file.parent.absolute()))
         try:

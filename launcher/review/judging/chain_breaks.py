@@ -18,6 +18,7 @@ import msgspec
 import numpy as np
 import shapely
 
+from agents.records import Mishap
 from launcher.review.judging.beliefs import TeamBelief, describe_belief
 from launcher.review.judging.break_diagnosis import BreakDiagnosis, diagnose, with_diagnosis
 from launcher.review.judging.break_response import BreakResponse, describe_response
@@ -42,6 +43,9 @@ MOMENTS: Final = 6
 
 LEAST_S: Final = 0.15
 """Shorter breaks are left out: sight that grazes a corner comes and goes."""
+
+NOTICED_S: Final = 1.0
+"""A fault of a driver is recorded within this time of its last pose."""
 
 
 class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
@@ -84,6 +88,8 @@ class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
     """What the team did about the gap; None if it recorded nothing of that."""
     dead_radio: str = ""
     """The end of the link whose radio a fault had made deaf and mute."""
+    lacks_pose: bool = False
+    """Whether the agent is a robot whose driver gave no trusted pose. Its links may then have held."""
     diagnosis: BreakDiagnosis | None = None
     """The measured margin, the robots' tasks, and a remedy; None if the team recorded neither margins nor tasks."""
 
@@ -177,11 +183,26 @@ def find_dead_radio(trace: MissionTrace, one: ChainBreak) -> str:
     return next((name for name in one.link if not is_over.get(name, True)), "")
 
 
+def lacks_pose(trace: MissionTrace, one: ChainBreak) -> bool:
+    """The field ``lacks_pose`` of a break."""
+    if one.agent not in one.gone or not trace.persons[one.agent].is_robot:
+        return False
+    faults = (at_s for at_s, mishap in trace.leader_terms.mishaps if _has_begun(mishap, one.agent))
+    return any(abs(at_s - one.at_s) <= NOTICED_S for at_s in faults)
+
+
+def _has_begun(mishap: Mishap, agent: str) -> bool:
+    return mishap.kind == "driver" and agent in mishap.who and not mishap.over
+
+
 def find_diagnosis(trace: MissionTrace, one: ChainBreak) -> BreakDiagnosis | None:
     """The field ``diagnosis`` of a break."""
     person = next(trail for trail in trace.trails if trail.peer == one.agent)
     failed = [name for name in (*one.gone, find_dead_radio(trace, one)) if name]
-    return diagnose(trace, one.at_s, one.link, person.position_at(one.at_s), failed)
+    found = diagnose(trace, one.at_s, one.link, person.position_at(one.at_s), failed)
+    if found is not None and lacks_pose(trace, one):
+        return msgspec.structs.replace(found, remedy="check its localiser, and the program that reports its pose")
+    return found
 
 
 def ways_from(member: int, sees: Bools) -> dict[int, tuple[int, ...]]:
@@ -275,6 +296,8 @@ def describe_cause(one: ChainBreak) -> str:
 
 def _describe_link(one: ChainBreak) -> str:
     a, b = map(in_prose, one.link)
+    if one.lacks_pose:
+        return "the pose was missing"
     if one.gone:
         return f"{' and '.join(map(in_prose, one.gone))} {'was' if len(one.gone) == 1 else 'were'} down"
     if one.dead_radio:

@@ -26,7 +26,14 @@ from launcher.review.judging.bystander_contacts import (
     find_bystander_contacts,
     passer_by_failures,
 )
-from launcher.review.judging.chain_breaks import ChainBreak, find_breaks, find_dead_radio, find_diagnosis, find_held_up
+from launcher.review.judging.chain_breaks import (
+    ChainBreak,
+    find_breaks,
+    find_dead_radio,
+    find_diagnosis,
+    find_held_up,
+    lacks_pose,
+)
 from launcher.review.judging.connection import ContactSeries, members_with
 from launcher.review.judging.connection import Shares as Shares
 from launcher.review.judging.contacts import Overlap, find_agent_contacts, find_overlaps
@@ -301,6 +308,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
                 held_up=find_held_up(view, one, environment.rooms),
                 response=find_response(view, one.at_s, one.at_s + one.lasted_s),
                 dead_radio=find_dead_radio(view, one),
+                lacks_pose=lacks_pose(view, one),
                 diagnosis=find_diagnosis(view, one),
             )
             for one in found
