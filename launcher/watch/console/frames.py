@@ -7,6 +7,7 @@ both directions.
 
 from __future__ import annotations
 
+from dataclasses import asdict
 from typing import Annotated, Any, Final, Literal, TypeAlias
 
 import msgspec
@@ -337,9 +338,8 @@ def describe_mission(mission: Mission) -> dict[str, Any]:
     told["radii_m"] = {robot.name: mission.build_of(robot.name).robot_radius_m for robot in mission.robots}
     told["built_in"] = [robot.name for robot in mission.robots if robot.name not in mission.drivers]
     told["hold_ups"] = {cause: words._asdict() for cause, words in HOLD_UPS.items()}
-    phrases = mission.wording.phrases()
-    told["wording"] = {"pattern": pattern_of(phrases), "phrases": phrases} if phrases else None
-    told["has_persons"] = mission.wording.has_persons
+    wording, phrases = mission.wording, mission.wording.phrases()
+    told["wording"] = asdict(wording) | {"phrases": phrases, "pattern": pattern_of(phrases)} if phrases else None
     peers = {entry.name for entry in mission.processes}
     told["crew"] = {
         name: {"speed_m_s": one.speed_m_s, "simulated": one.simulated, "has_peer": name in peers}

@@ -10,7 +10,7 @@ import { LIKELY_SIGNS } from "./map/likely_place.js";
 import { drawBase, drawLink, drawPerson, drawRobot, drawRouter } from "./map/marks.js";
 import { prepared } from "./map/palette.js";
 import { REGION } from "./map/persons.js";
-import { reword } from "./wording.js";
+import { hasPersons, reword } from "./wording.js";
 
 /** @import {Palette} from "./map/palette.js" */
 /** @import {Point} from "./types.js" */
@@ -35,10 +35,13 @@ const ESTIMATE_SIGNS = [REGION, ...LIKELY_SIGNS].map(({ meaning, draw }) => [
 /** @type {[string, Drawing][]} */
 const SIGNS = [
   ["base station", (context, colours) => drawBase(context, [32, 16], colours)],
-  ["the person’s estimated position", (context, colours) => drawPerson(context, [32, 16], colours, true)],
+  [
+    "the person’s estimated position",
+    (context, colours) => drawPerson(context, [32, 16], colours, true, !hasPersons()),
+  ],
   [
     "the same, but old, or the room is not certain",
-    (context, colours) => drawPerson(context, [32, 16], colours, false),
+    (context, colours) => drawPerson(context, [32, 16], colours, false, !hasPersons()),
   ],
   ...ESTIMATE_SIGNS,
   ["relay, moving", (context, colours) => drawRobot(context, [32, 16], { ...robot, mode: "moving" }, colours)],
@@ -105,15 +108,14 @@ const BUILDING_SIGNS = [
  * @param {Key[]} keys
  * @param {Palette} colours
  * @param {boolean} hasStoreys
- * @param {boolean} hasPersons whether any agent is a person
  */
-export function showHelp(dialog, keys, colours, hasStoreys, hasPersons) {
+export function showHelp(dialog, keys, colours, hasStoreys) {
   const close = document.createElement("button");
   close.textContent = "Close";
   close.onclick = () => dialog.close();
   /** @type {[HTMLCanvasElement, Drawing][]} */
   const drawings = [];
-  const possible = SIGNS.filter((sign) => hasPersons || !ESTIMATE_SIGNS.includes(sign));
+  const possible = SIGNS.filter((sign) => hasPersons() || !ESTIMATE_SIGNS.includes(sign));
   const signs = [...possible, ...(hasStoreys ? BUILDING_SIGNS : [])].map(([does, draw]) => {
     const canvas = document.createElement("canvas");
     drawings.push([canvas, draw]);

@@ -48,7 +48,7 @@ export function listen(page) {
       keys: ["?"],
       shown: "?",
       does: "this list",
-      run: () => showHelp(dialog, inUse(), chart.colours, chart.building.hasStoreys, page.mission?.has_persons ?? true),
+      run: () => showHelp(dialog, inUse(), chart.colours, chart.building.hasStoreys),
     },
   ];
   /** @type {Key[]} */

@@ -22,9 +22,7 @@ export interface Mission {
   /** The robots whose bodies Sightline simulates. */
   built_in: string[];
   /** How texts are reworded for agents that are robots; agents/agent_wording.py describes it. Null without any. */
-  wording: { pattern: string; phrases: { [phrase: string]: string } } | null;
-  /** Whether any agent is a person. */
-  has_persons: boolean;
+  wording: { robots: string[]; has_persons: boolean; phrases: { [phrase: string]: string }; pattern: string } | null;
   /** The cause of a hold-up → its words; agents/hold_ups.py describes them. */
   hold_ups: {
     [cause: string]: { one: string; after_name: string; has_place: boolean; joined_by: string; makes_rest: boolean };

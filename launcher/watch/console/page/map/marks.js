@@ -140,13 +140,14 @@ export function drawBase(context, [x, y], colours) {
 }
 
 /**
- * The person: head and shoulders on a disc.
+ * The agent on a disc: head and shoulders, or a rover from the side.
  * @param {Context} context
  * @param {Point} at pixels
  * @param {Palette} colours
  * @param {boolean} fresh whether the place is known well enough to be a place
+ * @param {boolean} [isRobot]
  */
-export function drawPerson(context, [x, y], colours, fresh) {
+export function drawPerson(context, [x, y], colours, fresh, isRobot = false) {
   context.save();
   context.translate(x, y);
   context.beginPath();
@@ -158,13 +159,30 @@ export function drawPerson(context, [x, y], colours, fresh) {
   if (!fresh) context.setLineDash([4, 3]);
   context.stroke();
   context.fillStyle = fresh ? colours["on-solid"] : colours.person;
+  (isRobot ? fillRover : fillBust)(context);
+  context.restore();
+}
+
+/** @param {Context} context */
+function fillBust(context) {
   context.beginPath();
   context.arc(0, -4.2, 3.9, 0, 2 * Math.PI);
   context.fill();
   context.beginPath();
   context.arc(0, 8.6, 7.2, Math.PI, 0);
   context.fill();
-  context.restore();
+}
+
+/** @param {Context} context */
+function fillRover(context) {
+  context.fillRect(-8, -3, 16, 5);
+  context.fillRect(2, -8, 2, 5);
+  context.fillRect(1, -9, 5, 3);
+  for (const x of [-5, 5]) {
+    context.beginPath();
+    context.arc(x, 5.5, 2.7, 0, 2 * Math.PI);
+    context.fill();
+  }
 }
 
 /**

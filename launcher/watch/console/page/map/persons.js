@@ -2,6 +2,7 @@
 
 import { priorityOf, standingOf } from "../crew.js";
 import { FRESH_S, isLocated, isSpread, isSure, storeysOf } from "../whereabouts.js";
+import { isRobot } from "../wording.js";
 import { called, lasting, shortened, within } from "../words.js";
 import { outlined } from "./floor.js";
 import { drawCircle, drawWalked, likelySignsOf } from "./likely_place.js";
@@ -137,7 +138,7 @@ export function noteStorey(view, colours, person) {
  */
 export function markPerson(context, colours, moment, person, at) {
   const spread = isSpread(person);
-  if (!spread) drawPerson(context, at, colours, isSure(person));
+  if (!spread) drawPerson(context, at, colours, isSure(person), isRobot(person.name));
   const words = [shortened(called(person.name), 18), ...describePlace(person, moment.isCrew)];
   let colour = colours.person;
   if (moment.isCrew) {
