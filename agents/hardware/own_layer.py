@@ -72,7 +72,7 @@ class OwnLayer:
 
         def is_level(leg: tuple[Point, Point]) -> bool:
             lines = ((one, shapely.LineString([building.place(end, one) for end in leg])) for one in flights)
-            return not any(building.steps_of(flight).intersects(line) for flight, line in lines)
+            return not any(shapely.intersects(building.steps_of(flight), line) for flight, line in lines)
 
         return [*map(self.into_plane, (way[0], *(end for _, end in takewhile(is_level, pairwise(way)))))]
 
