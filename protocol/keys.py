@@ -43,7 +43,7 @@ PEERS = "@peers1"
 """Stands in place of :data:`VERSION` in the keys under which peers get each other's :data:`REPEATED_KINDS`."""
 
 OWN = "@own1"
-"""Stands in place of :data:`VERSION` in the keys under which a peer that relays publishes only its own messages."""
+"""Stands in place of :data:`VERSION` in the keys under which a peer publishes only its own messages."""
 
 REPEATED_KINDS = frozenset({"state", "confirmation", "range_digest"})
 """Kinds that every voter repeats at a fixed rate for programs that watch. The other peers get only the changes and slow
@@ -99,7 +99,7 @@ def among_peers(key: str) -> str:
 
 
 def without_echoes(key: str) -> str:
-    """The key under which the messages of this key come from their speaker alone, where peers relay."""
+    """The key under which the messages of this key come from their speaker alone."""
     team, _, rest = key.split("/", 2)
     return f"{team}/{OWN}/{rest}"
 

@@ -129,8 +129,9 @@ Where peers [relay messages](../radio.md#relaying), the mode of your zenoh sessi
 
 A zenoh session in the mode `peer` connects to every team member, which adds radio traffic.
 Copies of a message have the
-same `sender`, `incarnation` and `sequence`. Only peers that relay publish under `{own}`, and a message there is
-signed as if its zenoh key had `{version}` instead.
+same `sender`, `incarnation` and `sequence`. Peers publish under `{own}` also where they do not relay.
+A message there is signed as if its zenoh key had `{version}` instead.
+[A zenoh router](../../guides/program.md#through-a-zenoh-router) uses these keys too.
 
 ## Zenoh keys
 

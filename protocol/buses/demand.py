@@ -1,4 +1,4 @@
-"""Tells a peer that relays what its programs subscribe to, so that it fetches, signs and publishes nothing in vain."""
+"""Tells a peer what its programs subscribe to, so that it fetches, signs and publishes nothing in vain."""
 
 from __future__ import annotations
 

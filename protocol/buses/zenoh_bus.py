@@ -19,6 +19,7 @@
   not carry. They do not ask, and answer for all whom they have heard.
 - *Echoes*: such a peer also publishes what it hears, so that a program needs only one link. A listener with a link to
   every peer would get each message from all of them. It subscribes under :data:`protocol.keys.OWN` instead.
+  Peers that do not relay publish there too, so that one configuration of a zenoh router serves every team.
 """
 
 from __future__ import annotations
@@ -63,6 +64,9 @@ POLL_BESIDE_FRAMES_S: Final = 0.1
 
 POLL_WITHOUT_ECHOES_S: Final = 0.04
 """Time between two polls of a listener that takes no echoes. It only shows the team, and no peer waits for it."""
+
+LOOK_S: Final = 0.2
+"""Time between two looks at the subscriptions under :data:`protocol.keys.OWN`, for a peer that does not relay."""
 
 MOST_WAITING: Final = 1024
 """Most messages of one expression that wait to be read."""
@@ -141,8 +145,8 @@ class ZenohBus:
         """Lasting kinds that this bus is to receive, and has not yet. They are sent only once, so it keeps asking."""
         self._said: dict[str, tuple[float, bytes, bytes | None]] = {}
         """Standing key → time, payload and seal of its last publication; None: it is this peer's own."""
-        self._asked_s, self._polled_s = time.monotonic(), 0.0
-        spaces = (keys.VERSION, keys.OWN) if self._passes_on else ()
+        self._asked_s, self._polled_s, self._looked_s = time.monotonic(), 0.0, 0.0
+        spaces = (keys.VERSION, keys.OWN) if self._passes_on else () if operator else (keys.OWN,)
         self._demands = {space: Demand(session, team, space) for space in spaces}
         self._leaving = threading.Event()
         self._left = threading.Event()
@@ -234,10 +238,11 @@ class ZenohBus:
         kind, _ = keys.route(key)
         self._remember(kind, key, payload, None)
         if self._passes_on and kind != keys.HOP:
-            under = {keys.VERSION: key, keys.OWN: keys.without_echoes(key)}
-            expressions = [under[space] for space, demand in self._demands.items() if kind not in demand.unwanted]
+            expressions = [] if kind in self._demands[keys.VERSION].unwanted else [key]
         else:
             expressions = [keys.among_peers(key), key] if to_peers and kind in keys.REPEATED_KINDS else [key]
+        if kind != keys.HOP and keys.OWN in self._demands and kind not in self._demands[keys.OWN].unwanted:
+            expressions.append(keys.without_echoes(key))
         self._put(expressions, key, payload, None)
 
     def _remember(self, kind: str, key: str, payload: bytes, seal: bytes | None) -> None:
@@ -286,6 +291,9 @@ class ZenohBus:
             if (now_s := time.monotonic()) < self._polled_s + 0.5 * POLL_BESIDE_FRAMES_S:
                 return
             self._polled_s = now_s
+        elif (now_s := time.monotonic()) >= self._looked_s + LOOK_S:
+            self._looked_s = now_s
+            self.subscribed_kinds()
         for take, handle in self._sources:
             if (item := take()) is not None:
                 self._take_all(item, take, handle)
