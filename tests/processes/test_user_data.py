@@ -35,6 +35,7 @@ starts = [[6.5, 1.5], [6.5, 6.5]]
 model = "sight"
 [channels]
 pictures = "bulk"
+camera = "latest"
 [anchor]
 latitude_deg = 39.9522
 longitude_deg = -75.1904
@@ -92,6 +93,9 @@ def test_texts_a_picture_and_tak(run, tmp_path):
         command = [sys.executable, ROOT / "examples" / "send_picture.py", run.folder / "mission.json", picture]
         assert subprocess.check_output(command, text=True, timeout=60).split() == ["accepted", "delivered"]
         assert at_base.recv().payload.to_bytes() == picture.read_bytes()
+        for sender, receiver, name in ((person, at_base, "agent"), (base, at_person, "base")):
+            sender.put(f"talk/data/{name}/camera", frame := Random(name).randbytes(20_000), encoding="image/jpeg")
+            assert ((sample := receiver.recv()).payload.to_bytes(), str(sample.encoding)) == (frame, "image/jpeg")
         assert at_base.try_recv() is None, "nothing comes twice"
 
         kill = [*SIGHTLINE, "fault", str(run.folder), "kill", "base", "--for", "1"]
