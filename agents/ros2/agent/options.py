@@ -39,9 +39,9 @@ class Ros2PoseOptions:
     robot while it has to wait."""
     way_back: str = "sightline/way_back"
     """The topic of ``nav_msgs/Path`` on which Sightline publishes the path back into contact."""
-    scan: str = ""
-    """The topic of ``sensor_msgs/LaserScan``. Sightline then bounds the pose's error by the walls of the map. A robot
-    with AMCL needs that."""
+    scan: str = "scan"
+    """The topic of ``sensor_msgs/LaserScan``. With scans, Sightline bounds the pose's error by the walls of the map. A
+    robot with AMCL needs that."""
     namespace: str = ""
     """The namespace of the robot's topics."""
     odometry: str = ""

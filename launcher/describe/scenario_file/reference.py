@@ -22,6 +22,7 @@ import msgspec
 from msgspec import inspect as types
 
 from agents.mission import GeographicAnchor, Remark
+from agents.ros2.agent.options import Ros2PoseOptions
 from agents.ros2.options import Ros2Options
 from agents.ros2.ranging.topics import RangeTable
 from agents.simulated.person.manners import Manners
@@ -69,6 +70,7 @@ SECTIONS: Final[dict[str, type]] = {
     "A sensor's line": SensorLine,
     "Options of ROS 2": Ros2Options,
     "Ranges from ROS 2": RangeTable,
+    "Options of a ROS 2 agent": Ros2PoseOptions,
     "`[ranging]`": Ranging,
     "`[ranging.simulated]`": SimulatedRanging,
     "`[radio]`": Radio,
@@ -88,7 +90,7 @@ SECTIONS: Final[dict[str, type]] = {
 REPEATS: Final[dict[type, type]] = {OwnTable: Robots, TrueRadio: Radio}
 """A table → another whose keys it repeats. Only the keys that have their own docstrings are listed again."""
 
-NO_KEYS: Final = {(Ros2Options, "name")}
+NO_KEYS: Final = {(Ros2Options, "name"), (Ros2PoseOptions, "name")}
 """Fields that Sightline fills in."""
 
 

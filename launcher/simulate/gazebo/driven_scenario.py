@@ -59,7 +59,7 @@ def with_drivers(given: Table, scenario: Scenario) -> tuple[Table, list[str]]:
 
 def _read_from_gazebo(agent: Table, place: str) -> list[str]:
     """Let the table of a real robot name its model in Gazebo instead, and return the keys that had to go."""
-    own = {"namespace": place.rpartition(".")[2], "use_sim_time": True}
+    own = {"namespace": place.rpartition(".")[2], "use_sim_time": True, "scan": ""}  # its pose is the true one
     if agent["pose_driver"] in ROS_2_POSE:
         options = agent.get("pose_options", {})
         others = [key for key in options if key not in OWN_TOPICS and options[key] != own.get(key)]

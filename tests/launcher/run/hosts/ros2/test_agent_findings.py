@@ -24,7 +24,7 @@ NAV2 = (
 
 def findings(options=None, without="", more=(), teammates=(), **survey):
     """All lines that are not good, for a robot with Nav2 and twist_mux that has these differences."""
-    given = Ros2PoseOptions("rover", **{"speed_limit": "speed_limit"} | (options or {}))
+    given = Ros2PoseOptions("rover", **{"speed_limit": "speed_limit", "scan": ""} | (options or {}))
     sizes = {"radius_m": 0.3, "margin_m": 1.3, "door_width_m": 0.6, "pose_error_m": 0.3}
     setup = RobotSetup(options=given.locating, start=(1, 1), **sizes, floor=None, teammates=teammates, as_agent=given)
     endpoints = [*(one for one in NAV2 if one.topic != without), *more]

@@ -28,7 +28,7 @@ FLOOR, FILE = offices(0.8, rooms=1), Path("rover.toml")
 SCENARIO = """
 map = "floor.json"
 base.position = [0.5, -1.0]
-agent = { start = [2.5, -1.0], pose_driver = "ros2", pose_options = { scan = "scan" } }
+agent = { start = [2.5, -1.0], pose_driver = "ros2" }
 robots.starts = [[1.5, -1.0]]
 """
 
