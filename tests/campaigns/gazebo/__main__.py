@@ -20,6 +20,7 @@ from launcher.describe.scenario_file.toml_file import read_toml
 from launcher.simulate.gazebo.driven_scenario import moved, toml_text
 from launcher.simulate.gazebo.export import export
 from tests.campaigns.gazebo.judge import judge
+from tests.campaigns.gazebo.own_robot import is_navigated, with_pose_driver
 from tests.campaigns.gazebo.trial import PAUSE_S, run_trial
 from tests.figures.table import Table, conclude, percent, seeded
 
@@ -45,9 +46,11 @@ def arguments():
     return given
 
 
-def export_with_seed(file, seed, folder):
+def export_with_seed(file, agent, seed, folder):
     folder.mkdir(parents=True)
     raw = moved(read_toml(file, ScenarioFault), file.parent, folder) | {"seed": seed}
+    if is_navigated(agent):
+        raw["agent"] = with_pose_driver(raw["agent"])
     (folder / "built_in.toml").write_text(toml_text(raw), encoding="utf-8")
     export(folder / "built_in.toml", folder, print)
 
@@ -57,24 +60,27 @@ def measure_runs(given):
     ready, home = prepare(file, print), Path("runs", f"gazebo-{file.stem}-{time.strftime('%Y%m%d-%H%M%S')}")
     if ready.mission.drivers or not all(one.robots.scanner for one in ready.scenario.by_robot.values()):
         raise ScenarioFault(f"{file}: the comparison needs built-in robots with scanner = true")
+    agent = ready.scenario.agent
+    if ready.scenario.agents and is_navigated(agent):
+        raise ScenarioFault(f"{file}: the stand-in for Nav2 drives no member of a crew; describe the robot as [agent]")
     duration_s, rows, failures = given.duration or ready.mission.duration_s or 60.0, [], []
     print(f"Logs, tracks, commands and pictures go into {home}.", flush=True)
     for number, seed in enumerate(range(ready.mission.seed, ready.mission.seed + given.runs), 1):
-        export_with_seed(file, seed, folder := home.absolute() / f"seed{seed}")
+        export_with_seed(file, agent, seed, folder := home.absolute() / f"seed{seed}")
         try:
             run_trial(folder, ready, duration_s, given.pace, given.pause_at)
         except (ScenarioFault, TimeoutExpired) as problem:
             print(f"Run {number} broke off: {problem}", flush=True)
             failures += seeded(f"run {number}", seed, ["it broke off"])
             continue
-        found, built_in = judge(folder), simulate_prepared(ready, seed, duration_s=duration_s).whole_run
+        found, built_in = judge(folder, agent), simulate_prepared(ready, seed, duration_s=duration_s).whole_run
         rows.append((
             str(number), percent(found.contact), percent(built_in.chain_connected), str(len(found.touches)),
             f"{found.least_driven_m:.1f}", f"{found.reversals_per_minute:.1f}",
         ))  # fmt: skip
         failures += (failed := seeded(f"run {number}", seed, [*found.touches, *found.failures]))
         pace = f"pace {found.pace:.2f}, longest pause {found.longest_pause_s:.1f} s"
-        print(" | ".join(rows[-1]), pace, *found.alarms, *failed, sep="\n  ", flush=True)
+        print(" | ".join(rows[-1]), pace, *found.locks, *found.alarms, *failed, sep="\n  ", flush=True)
     note = f"Each run lasts {duration_s:g} s, with a real-time factor of {given.pace:g}."
     return Table(TITLES, rows, [note], failures)
 

@@ -13,6 +13,7 @@ from launcher.review.judging.recordings import read_records
 from launcher.review.judging.report import measure
 from planning.paths.polyline import length
 from protocol.messages import AlarmReport
+from tests.campaigns.gazebo.own_robot import LEAST_CONTACT, find_stragglers, is_navigated, judge_locks, read_locks
 from tests.campaigns.gazebo.trial import RUN, TIMES, TRUTH
 
 TURNS_RAD_S = 0.3
@@ -31,8 +32,10 @@ class Findings:
     longest_pause_s: float
     touches: list[str]
     alarms: list[str]
+    locks: list[str]
+    """How an agent that is a ROS 2 robot has stopped."""
     failures: tuple[str, ...]
-    """Those of the run's own verdict."""
+    """Those of the run's own verdict, and of such an agent."""
 
 
 def read_truth(folder):
@@ -59,12 +62,19 @@ def find_touches(rows):
         last_s = at_s
 
 
-def judge(folder):
-    """The findings of the trial in a folder. It also draws ``tracks.png`` there."""
+def judge(folder, agent):
+    """The findings of the trial in a folder. It draws ``tracks.png`` there. ``agent`` is of the original scenario."""
     rows, run = read_truth(folder), review_run(RunFolder(folder / RUN))
     robots = [robot.name for robot in run.mission.robots]
-    trails = [_as_seen(one, rows["pose", one.peer]) if one.peer in robots else one for one in run.trace.trails]
+    wheeled = robots + [run.mission.tracked_agent.name] * is_navigated(agent)
+    trails = [_as_seen(one, rows["pose", one.peer]) if one.peer in wheeled else one for one in run.trace.trails]
     metrics = measure(replace(run.trace, trails=tuple(trails)), run.environment)
+    locks, failures = [], []
+    if is_navigated(agent):
+        locks, failures = judge_locks(read_locks(folder), rows["pose", wheeled[-1]])
+        failures += find_stragglers([agent.start, *agent.goals][-2], [one for one in trails if one.peer in wheeled])
+        if metrics.whole_run.chain_connected < LEAST_CONTACT:
+            failures.append(f"the agent was in contact for less than {LEAST_CONTACT:.0%} of the time")
     _draw(folder / "tracks.png", run.trace.true_floor or run.environment, trails, rows)
     reversals = [count_reversals(row[3] for row in rows["command", robot]) for robot in robots]
     real_s, mission_s = np.loadtxt(folder / TIMES).T
@@ -74,9 +84,10 @@ def judge(folder):
         least_driven_m=min(length(one.positions) for one in trails if one.peer in robots),
         pace=np.ptp(mission_s) / np.ptp(real_s),
         longest_pause_s=np.diff(real_s).max(),
-        touches=[touch for robot in robots for touch in find_touches(rows["touch", robot])],
+        touches=[touch for robot in wheeled for touch in find_touches(rows["touch", robot])],
         alarms=_alarms(RunFolder(folder / RUN).recording),
-        failures=run.metrics.failures,
+        locks=locks,
+        failures=(*run.metrics.failures, *failures),
     )
 
 

@@ -20,6 +20,7 @@ from launcher.simulate.gazebo.export import SCENARIO
 from launcher.simulate.gazebo.programs import BRIDGE_END, PATIENCE_S, SERVER, WITH_GAZEBO, Programs
 from launcher.simulate.gazebo.ros_files import BRIDGE, WORLD
 from launcher.simulate.gazebo.sdf import element
+from tests.campaigns.gazebo.own_robot import STATES, is_navigated
 
 OUTSIDE = Path(__file__).with_name("outside")
 TRUTH, TIMES, RUN = "truth.jsonl", "mission_time.txt", "runs/mission"
@@ -30,7 +31,8 @@ PITCH_RAD = math.radians(55.0)
 def run_trial(folder, ready, duration_s, pace, pause_at_s):
     """Run the exported scenario in a folder. ``ready`` is the preparation of the original."""
     _stage(folder / WORLD, pace)
-    robots = [robot.name for robot in ready.mission.robots]
+    agent, name = ready.scenario.agent, ready.mission.tracked_agent.name
+    robots = [robot.name for robot in ready.mission.robots] + [name] * is_navigated(agent)
     with Programs(folder) as programs:
         start, wait = programs.start, programs.wait
 
@@ -43,6 +45,10 @@ def run_trial(folder, ready, duration_s, pace, pause_at_s):
         start("witness", *WITH_GAZEBO, "python", OUTSIDE / "witness.py", TRUTH, *robots)
         start("bridge", os.environ["ISOLATED_ROS_PYTHON"], OUTSIDE / "bridge.py", BRIDGE, *BRIDGE_END)
         wait("the first scans", lambda: has_noted("scan"))
+        if is_navigated(agent):
+            navigator = OUTSIDE / "navigator.py", name, str(agent.speed_m_s), json.dumps([agent.start, *agent.goals])
+            states = programs.enter_context((folder / STATES).open("wb"))
+            start("navigator", os.environ["ISOLATED_ROS_PYTHON"], *navigator, stdout=states)
         options = "--name", Path(RUN).name, "--duration", str(duration_s)
         start("sightline", Path(sys.executable).with_name("sightline"), "run", SCENARIO, *options)
         wait("the mission's start", (folder / RUN / "mission.json").exists)
@@ -56,8 +62,10 @@ def run_trial(folder, ready, duration_s, pace, pause_at_s):
         programs.needed.pop("sightline").wait(PATIENCE_S)
         _photograph(programs, folder, ready.mission)
         # A judge who can feel no touch would pass every mission.
-        for robot in ready.mission.robots:
-            _ask(programs, "ram", robot.name, *_facing_a_wall(ready, robot))
+        if is_navigated(agent):
+            programs.needed.pop("navigator").kill()  # it would hold the agent
+        for robot in robots:
+            _ask(programs, "ram", robot, *_facing_a_wall(ready, ready.mission.entry(robot)))
         wait("a touch of each robot that was driven into a wall", lambda: has_noted("touch"))
 
 
@@ -84,7 +92,7 @@ def _stage(file, pace):
 def _photograph(programs, folder, mission):
     """Let Gazebo render the team where it stands."""
     with closing(BodyPlaces(folder / RUN / BODIES, mission.bodies)) as bodies:
-        places = np.array([bodies.get(entry.name) for entry in mission.roster])
+        places = np.array([bodies.get(entry.name) or entry.start for entry in mission.roster])
     (x, y), (wide_m, deep_m) = 0.5 * (places.min(axis=0) + places.max(axis=0)), np.ptp(places, axis=0) + 4.0
     away_m, raw = max(1.4 * wide_m, 2.0 * deep_m), folder / "gazebo.ppm"
     at = x, y - away_m * math.cos(PITCH_RAD), away_m * math.sin(PITCH_RAD)

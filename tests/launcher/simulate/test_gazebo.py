@@ -18,8 +18,10 @@ from agents.simulated.body_places import BODIES, BodyPlaces
 from launcher.cli import app
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.run.live.puppeteer import Puppeteer
+from launcher.run.live.real_time_factor import simulator_domain
 from launcher.simulate.gazebo.driven_scenario import toml_text
 from tests.campaigns.gazebo.judge import count_reversals, find_touches
+from tests.campaigns.gazebo.own_robot import judge_locks
 
 pytest.importorskip("cyclonedds")
 
@@ -148,6 +150,27 @@ def test_a_real_person_and_a_building_are_refused_in_a_sentence(tmp_path):
     assert not (tmp_path / "out").exists()
 
 
+def test_a_real_robot_as_the_agent_gets_wheels_and_keeps_the_topics_of_its_advice(tmp_path):
+    rover = 'radius_m = 0.3, speed_m_s = 0.8, pose_driver = "ros2", pose_options = { domain = 7, lock = "hold" }'
+    result = export(tmp_path, SCENARIO.replace("[6, 1]", f"[6, 1], {rover}").partition("[world]")[0])
+    assert "agent.pose_options.domain" in result.output and "your own node on /agent/cmd_vel" in result.output
+    model = ElementTree.parse(tmp_path / "out/world.sdf").find("world/model[@name='agent']")
+    assert [numbers(model, f".//{path}")[0] for path in ("cylinder/radius", "max_linear_velocity")] == [0.3, 0.8]
+    bridged = {entry["gz_topic_name"] for entry in yaml.safe_load((tmp_path / "out/bridge.yaml").read_text())}
+    assert {one for one in bridged if "agent" in one} == {f"/agent/{one}" for one in ("cmd_vel", "odom", "tf", "scan")}
+    mission = prepare(tmp_path / "out/scenario.toml", lambda _: None).mission
+    assert mission.drivers["agent"].options == {"lock": "hold", "namespace": "agent", "use_sim_time": True, "scan": ""}
+    assert simulator_domain(mission) is not None, "the team follows Gazebo's clock"
+
+
+def test_a_simulated_robot_as_the_agent_has_a_hull_and_no_legs(tmp_path):
+    export(tmp_path, SCENARIO.replace("[6, 1]", '[6, 1], kind = "robot"').partition("[world]")[0])
+    model = ElementTree.parse(tmp_path / "out/world.sdf").find("world/model[@name='agent']")
+    assert [one.get("name") for one in model.iter("collision")] == ["hull"]
+    bridged = {entry["gz_topic_name"] for entry in yaml.safe_load((tmp_path / "out/bridge.yaml").read_text())}
+    assert {one for one in bridged if "agent" in one} == {one.text for one in model.iter("topic")}
+
+
 def test_the_user_is_told_of_real_robots_and_of_added_scanners(out, tmp_path):
     assert "ROS_DOMAIN_ID that no real robot uses" in out.said
     assert "adds a scanner to robot1;" in out.said, "robot2 has that of its driver"
@@ -166,3 +189,17 @@ def test_the_judge_counts_large_reversals_and_separate_touches():
     assert count_reversals([]) == 0
     rows = [(at_s, 0.0, "hull", "wall") for at_s in (1.0, 1.8, 2.6, 7.0)]
     assert [*find_touches(rows)] == ["hull with wall at 1.0 s", "hull with wall at 7.0 s"]
+
+
+@pytest.mark.parametrize(
+    ("stops_s", "locks", "verdict"),
+    [
+        (6.0, [(5.0, math.inf)], (["locked at 1.00 m/s for 5.0 s, the agent stood after 1.00 m"], [])),
+        (8.0, [(5.0, math.inf)], ([], ["the agent moved 1.00 m while it was locked, from 5.0 s on"])),
+        (4.0, [(5.0, math.inf)], ([], ["no lock has stopped the agent"])),
+        (6.0, [(5.0, 5.5)], ([], ["no lock has stopped the agent"])),
+    ],
+)
+def test_the_judge_wants_a_lock_that_stops_a_driving_agent(stops_s, locks, verdict):
+    poses = [(at_s, at_s, min(at_s, stops_s), 0.0, 0.0, float(at_s < stops_s), 0.0) for at_s in range(11)]
+    assert judge_locks(locks, poses) == verdict
