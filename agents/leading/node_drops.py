@@ -109,7 +109,7 @@ class NodeDrops:
         if person.track is not None and person.track.is_stepped:
             return self._place_by_steps(name, person.track, walked_m)
         error_m += walked_m
-        is_sure = person.track is None or (len(person.ranged_by) >= 2 and error_m <= 2.0 * EXACT_M)
+        is_sure = bool(person.announced_path) or (len(person.ranged_by) >= 2 and error_m <= 2.0 * EXACT_M)
         error_m = error_m if is_sure else math.hypot(error_m, WALKS_M)
         if not is_sure and (asked := self._carried.asked.get(name)) and down_s < asked.time_s + OBEYS_S:
             # Without good ranges the track walks on while the person stops, so the estimate at the request is better.

@@ -27,6 +27,7 @@ from agents.steering.driver_seat import WatchedPerson
 from agents.steering.lookout import PersonLookout
 from agents.team.latest_reports import LatestReports
 from agents.tracking.likely_place import LikelyPlace
+from agents.tracking.reported_tracker import ReportedTracker
 from agents.tracking.tracker import AnnouncedTracker, RangedTracker
 from protocol.messages import Point
 
@@ -77,10 +78,15 @@ class PersonSenses:
         building = tables().world.free.building
         estimate: SharedEstimate | None = None
         if person.announces or not person.is_located:
-            self.source = place = AnnouncedPlace(person.name, team.envelope.pose_error_m)
+            self.source = place = AnnouncedPlace(person.name, team.envelope.pose_error_m, person.pose_error_m)
             self.in_view, self.parts = AnnouncedInView(lambda: tables().nominal_links, place), [place, self.lying]
+            chains = briefing.planning.redundancy
+            if person.is_robot and briefing.planning.motion == "steering":
+                self.tracker = reported = ReportedTracker(team, person, name, reports, place, tables, chains)
+                self.parts.append(reported)
+                return
             if person.announces or not person.has_steps:
-                self.tracker = AnnouncedTracker(person.name, reports, briefing.planning.redundancy)
+                self.tracker = AnnouncedTracker(person.name, reports, chains)
                 return
         else:
             self.source = self.estimate = estimate = SharedEstimate(

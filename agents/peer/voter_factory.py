@@ -245,7 +245,7 @@ class VoterBuilder:
         if person.track is None:
             return person.position, 0.0, True
         position, error_m = locate_particles(person.track.places, self.tables().world.free.space)
-        is_fresh, is_ranged = now_s < person.track.time_s + STEADY_S, bool(person.ranged_by)
+        is_fresh, is_ranged = now_s < person.track.time_s + STEADY_S, person.is_located
         return position if is_fresh else None, 0.0 if is_ranged else error_m, is_ranged
 
     def signals_of(self, person: str) -> HeardSignals | None:

@@ -22,16 +22,19 @@ class AnnouncedPlace:
 
     Args:
         agent: name of the person.
+        pose_error_m: of this peer's own position.
+        error_m: of the announced position.
     """
 
     hears = frozenset({"intent"})
     next_s = math.inf
 
-    def __init__(self, agent: str, pose_error_m: float = 0.0) -> None:
-        self._pose_error_m = pose_error_m
+    def __init__(self, agent: str, pose_error_m: float = 0.0, error_m: float = 0.0) -> None:
+        self._pose_error_m, self.error_m = pose_error_m, error_m
         self._agent = agent
         self._place: Point | None = None
-        self._velocity: Point = (0.0, 0.0)
+        self.velocity: Point = (0.0, 0.0)
+        """As last announced, m/s."""
         self._spoke_s = -math.inf
         """The time of the person's last message, by their clock."""
         self._ahead_s = math.inf
@@ -48,7 +51,7 @@ class AnnouncedPlace:
                 self._ahead_s = min(self._ahead_s, now_s - envelope.sent_at_s)
                 if envelope.sent_at_s >= self._spoke_s:
                     self._place, self._spoke_s = envelope.body.position, envelope.sent_at_s
-                    self._velocity = envelope.body.velocity
+                    self.velocity = envelope.body.velocity
         return ()
 
     @property
@@ -62,7 +65,7 @@ class AnnouncedPlace:
         if known is None:
             return None
         place, time_s = known
-        return WalkedRegion(lambda: _shape(place), circle=(place, 0.0)), time_s
+        return WalkedRegion(lambda: _shape(place, self.error_m), circle=(place, self.error_m)), time_s
 
     def is_out_of_sight(self, now_s: float) -> bool:  # noqa: ARG002 - nobody looks for an announcing person
         """Always false: a person who announces their path can only be unheard."""
@@ -72,12 +75,12 @@ class AnnouncedPlace:
         """Judge by the announced position and velocity, for a robot at a position; None until the person is heard."""
         if (known := self.latest) is None or (apart_m := math.dist(known[0], position)) == 0.0:
             return None
-        ((x, y), time_s), (u, v) = known, self._velocity
+        ((x, y), time_s), (u, v) = known, self.velocity
         away_m_s = (u * (x - position[0]) + v * (y - position[1])) / apart_m
-        return Receding(Gap(apart_m - self._pose_error_m, now_s, time_s), away_m_s)
+        return Receding(Gap(apart_m - self._pose_error_m - self.error_m, now_s, time_s), away_m_s)
 
 
 @lru_cache(maxsize=16)
-def _shape(place: Point) -> shapely.Point:
+def _shape(place: Point, error_m: float) -> shapely.Geometry:
     """All robots of a simulation give way to the same person."""
-    return shapely.Point(place)
+    return shapely.Point(place).buffer(error_m) if error_m else shapely.Point(place)

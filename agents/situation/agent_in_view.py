@@ -37,6 +37,8 @@ class AgentRegion:
     """In a building, the names of those on which the person may be; the first is that of ``center``."""
     guesses: Floats | None = field(default=None, compare=False)
     """(n, 2): equally likely positions within it; None: no position in it is known to be likelier than another."""
+    error_m: float = 0.0
+    """Of an announced ``center``, which has no outline."""
 
 
 class AgentInView(Protocol):
@@ -86,7 +88,9 @@ class AnnouncedInView:
             return None
         place, spoke_s = known
         storey = self._links().sight.space.name_storey(place)
-        return AgentRegion(place, max(0.0, now_s - spoke_s), storeys=(storey,) if storey else ())
+        return AgentRegion(
+            place, max(0.0, now_s - spoke_s), storeys=(storey,) if storey else (), error_m=self._place.error_m
+        )
 
     def seen_from(self, peer: str, place: Point, now_s: float) -> bool | None:  # noqa: ARG002 - the place says it all
         """By the link to that position, unless the person is silent."""

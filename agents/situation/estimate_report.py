@@ -34,7 +34,7 @@ def report_region(region: AgentRegion, rooms: Sequence[Room], epoch: int = 0, ag
     report = EstimateReport(
         epoch=epoch, agent=agent, center=shortened(ranked.center), area_m2=region.area_m2, age_s=region.age_s,
         outline=tuple(tuple(map(shortened, ring)) for ring in region.outline if len(ring) > 2),
-        rooms=ranked.rooms, storeys=ranked.storeys, likely=ranked.likely,
+        rooms=ranked.rooms, storeys=ranked.storeys, likely=ranked.likely, within_m=region.error_m,
     )  # fmt: skip
     disc = disc_around(report, 0.0, 0.0, building_of(rooms))
     assert disc is not None

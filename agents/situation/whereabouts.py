@@ -100,8 +100,9 @@ def disc_around(
     flight = ""
     if building is not None and building.flight_of(layer := building.layer_of(center)):
         flight = building.name_layer(layer) if all(building.layer_of(ring[0]) == layer for ring in outline) else ""
+    bound_m = reach_m(center, outline, has_layers=bool(storeys)) if outline else estimate.within_m or 0.0
     return PersonDisc(
-        center, reach_m(center, outline, has_layers=bool(storeys)) + walked_m, estimate.rooms, walked_m, storeys,
+        center, bound_m + walked_m, estimate.rooms, walked_m, storeys,
         flight, 0.0 if building is None else building.middle_x_m, estimate.likely,
         None if estimate.age_s is None else max(estimate.age_s + later_s, 0.0), not outline,
     )  # fmt: skip

@@ -62,20 +62,19 @@ class PersonLookout:
 
     def forecast(self, body: SteeredBody, destinations: GeodesicTable, now_s: float) -> PersonForecast | None:
         """The forecast for a rollout that begins now; None if nothing is known of the person."""
-        person, tracker, unaware_s, unsure_m = self._person, self._tracker, body.unaware_s, 0.0
-        begins_s = now_s + body.usual_s
-        if isinstance(tracker, AnnouncedTracker):
-            if (announced := tracker.motion(now_s)) is None:
-                return None
+        person, tracker, unaware_s, unsure_m = self._person, self._tracker, body.unaware_s, self._person.pose_error_m
+        begins_s, is_ranged = now_s + body.usual_s, isinstance(tracker, RangedTracker)
+        if isinstance(tracker, AnnouncedTracker) and (announced := tracker.motion(now_s)) is not None:
             paths = walk(announced[0], announced[1] * (TIMES_S[: STEPS + 1] + begins_s - now_s))[None]
         else:
-            track = tracker.fresh_track(self._period_s * (math.floor(now_s / self._period_s - LOOKS) + LOOKS))
-            if track is None:
+            ranged_s = self._period_s * (math.floor(now_s / self._period_s - LOOKS) + LOOKS)
+            if (track := tracker.fresh_track(ranged_s if is_ranged else now_s)) is None:
                 return None
             if track is not self._track or self._paths is None:
                 self._track, self._paths = track, self._find_paths(track, destinations)
             first = min(max(round((begins_s - track.time_s) / STEP_S), 0), len(TIMES_S) - STEPS - 1)
             paths = self._paths[:, first : first + STEPS + 1]
+        if is_ranged:
             unaware_s, unsure_m = unaware_s + 0.5 * self._period_s, self._bound_m
         likely = np.empty((STEPS, 8))
         likely[:, :2], likely[:, 2:4] = (

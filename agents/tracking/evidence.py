@@ -9,7 +9,7 @@ evidence               says                                                  mod
 ``SilentTag``          the same as ``Silence``, for a worn tag               likewise
 ``HeardSignals``       how well the members hear the person's radio          :mod:`agents.tracking.heard_signals`
 ``EmptyFloor``         where a scan shows that nobody walks                  :mod:`agents.tracking.empty_floor`
-:class:`Fix`           where scanners see the person                         here
+:class:`Fix`           where scanners see the person, or a robot says it is  here
 :class:`Allowed`       what the barometers, or the feasible set, rule out    here
 =====================  ====================================================  =====================================
 

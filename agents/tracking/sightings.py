@@ -10,6 +10,7 @@ import numpy as np
 
 from agents.tracking.empty_floor import EmptyFloor
 from agents.tracking.track import PARTICLES, ParticleTrack
+from planning.arrays import Floats
 from protocol.messages import Point
 
 WINDOW_S: Final = 0.7
@@ -100,7 +101,17 @@ class Sightings:
         if np.hypot(*(times @ line - seen[:, 1:]).T).max() > OFF_M or speed_m_s > 1.5 * self._speed_m_s:
             return None
         self._has_seen_walk |= speed_m_s >= STANDS_M_S
-        noise = np.random.default_rng(abs(round(1e3 * now_s))).normal(size=(2, PARTICLES, 2))
-        velocities = (velocity + SCATTER_M_S * noise[1]) * (speed_m_s >= STANDS_M_S)
-        velocities /= np.maximum(np.hypot(*velocities.T) / self._speed_m_s, 1.0)[:, None]
-        return ParticleTrack(now_s, position + SCATTER_M * noise[0], velocities)
+        return scatter_around(position, velocity * (speed_m_s >= STANDS_M_S), now_s, self._speed_m_s)
+
+
+def scatter_around(
+    position: Floats, velocity: Floats, now_s: float, top_m_s: float, spread_m: float = 0.0
+) -> ParticleTrack:
+    """The track of somebody who is measured at a position (2,), metres, with a velocity (2,), m/s, that may be 0.
+
+    No particle is faster than ``top_m_s``. ``spread_m`` is the position's standard deviation, if it exceeds a scan's.
+    """
+    noise = np.random.default_rng(abs(round(1e3 * now_s))).normal(size=(2, PARTICLES, 2))
+    velocities = (velocity + SCATTER_M_S * noise[1]) * velocity.any()
+    velocities /= np.maximum(np.hypot(*velocities.T) / top_m_s, 1.0)[:, None]
+    return ParticleTrack(now_s, position + max(SCATTER_M, spread_m) * noise[0], velocities)

@@ -20,7 +20,8 @@ class Target:
     """Somebody, or some position, that the chain has to reach. Metres, map frame.
 
     A person who announces a path has :attr:`announced_path`. A person who is only ranged has :attr:`region` and
-    :attr:`track` from the first range on. A meeting place is a path of one point that nobody stands at yet.
+    :attr:`track` from the first range on. A robot that reports its pose has :attr:`track`, and a path that is only its
+    position unless it reports a route. A meeting place is a path of one point that nobody stands at yet.
     """
 
     name: str
@@ -49,6 +50,21 @@ class Target:
     """Whether the person has called for help, or an operator prefers them. A search for them comes before others."""
     has_called: bool = False
     """Whether the person has called for help, and has not walked on. Robots then make sure of the room."""
+
+    @property
+    def has_route(self) -> bool:
+        """Whether the target has said where it is going."""
+        return len(self.announced_path) > 1
+
+    @property
+    def is_foretold(self) -> bool:
+        """Whether the target moves only along paths that it has announced. Any other may set off at any time."""
+        return bool(self.announced_path) and self.track is None
+
+    @property
+    def is_located(self) -> bool:
+        """Whether the target is ranged at present, or is heard saying where it is."""
+        return bool(self.ranged_by or (self.announced_path and self.is_heard))
 
     @property
     def position(self) -> Point | None:

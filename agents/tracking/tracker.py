@@ -16,14 +16,14 @@ from __future__ import annotations
 import math
 from collections import deque
 from collections.abc import Callable, Iterable
-from typing import Final, Protocol
+from typing import Final
 
 import numpy as np
 import shapely
 
 from agents.briefing import Person, PlanningChoices, Ranging, Team
 from agents.rhythm import EARLY_S
-from agents.role import Compute, Effect, Event, Heard, JobDone, Woken
+from agents.role import Effect, Event, Heard, Woken
 from agents.sensing.height import HeightWatch
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.target_set import TargetSet
@@ -31,6 +31,7 @@ from agents.team.latest_reports import LatestReports
 from agents.tracking.empty_floor import EmptyFloor
 from agents.tracking.evidence import Fix, Moment
 from agents.tracking.explored_part import explored_part
+from agents.tracking.filter_supply import FilterSupply, TrackingTables
 from agents.tracking.habit import leave_footprint
 from agents.tracking.heard_signals import HeardSignals
 from agents.tracking.late_steps import LateSteps
@@ -42,11 +43,7 @@ from agents.tracking.standing import WINDOW_S, StandingWatch
 from agents.tracking.target import Glance, Target
 from agents.tracking.track import ParticleTrack
 from planning.arrays import Floats
-from planning.world.world import World
 from protocol.messages import Envelope, EstimateReport, Point, State, Steps
-
-PREPARING: Final = "preparing to track"
-"""Name of the job beside the control loop."""
 
 DRIFT_OVER_S: Final = 2.0
 """Time over which the drift of a set is measured. Its middle jumps with every range, so that less would be noise."""
@@ -71,17 +68,6 @@ ON_TIME_S: Final = 3.0
 
 STANDBY_S: Final = 2.4
 """A peer whose track is this old does not plan, and follows the middle of the set instead."""
-
-
-class TrackingTables(Protocol):
-    """What is used here of the tables of the present map."""
-
-    @property
-    def world(self) -> World:
-        """The floor as the team believes it to be."""
-
-    def particle_filter(self, person: str) -> ParticleFilter:
-        """The filter for a person's track. It may take long to build, so a job calls this."""
 
 
 class AnnouncedTracker:
@@ -126,6 +112,10 @@ class AnnouncedTracker:
         """The rest of the announced path, and the speed on it in m/s; None if nothing is known."""
         path, intent = self._reports.agent_way(now_s, self._person), self._reports.intent(self._person)
         return (path, 0.0 if intent is None else math.hypot(*intent.velocity)) if path else None
+
+    def fresh_track(self, time_s: float) -> ParticleTrack | None:  # noqa: ARG002 - the path says it all
+        """None: a person who announces every path needs no track."""
+        return None
 
 
 class RangedTracker:
@@ -172,15 +162,10 @@ class RangedTracker:
         self._finds_standing = planning.motion == "steering"
         self.hears = frozenset({"state"} if team.envelope.scanner or team.envelope.has_driver else ())
         self.hears |= {"steps", "estimate"} if person.has_steps else set()
-        self._job = f"{PREPARING} {person.name}"
         # If there is only one person, the body that a scanner reports can be nobody else.
         self.sightings = Sightings(person.speed_m_s, self._may_be_at if len(team.persons) > 1 else lambda *_: True)
-        self._tables, self._wanted = tables, tables()
-        self._space = self._wanted.world.free.space
-        self._built: TrackingTables | None = None
-        """The tables whose filter was last built. Only a peer that advances the track wants that of a later map."""
-        self._is_building = False
-        self._filter: ParticleFilter | None = None
+        self._supply = FilterSupply(person.name, tables)
+        self._space = self._supply.wanted.world.free.space
         self.track: ParticleTrack | None = None
         """The latest track; None before the first range or step."""
         self._standby: TargetSet | None = None
@@ -196,13 +181,11 @@ class RangedTracker:
         """Take in sightings and steps. Follow the steps, or the recorded set, if no plan has advanced the track."""
         if isinstance(event, Heard) and self.steps is not None:
             self._hear_steps(self.steps, event.envelope, now_s)
-        if self._wanted is not self._built and not self._is_building:
-            self._built, self._is_building = self._wanted, True
-            return (Compute(self._job, self._wanted.particle_filter, (self._person.name,)),)
+        if (job := self._supply.begin_job()) is not None:
+            return (job,)
+        self._supply.note(event)
         if isinstance(event, Heard) and isinstance(state := event.envelope.body, State):
             self.sightings.note(event.envelope.sender, state.person_at, now_s)
-        elif isinstance(event, JobDone) and event.job == self._job:
-            self._filter, self._is_building = event.result or self._filter, False
         elif isinstance(event, Woken):
             self._observations.own_position = None if event.lost else event.position
             self.sightings.look(now_s)
@@ -323,16 +306,16 @@ class RangedTracker:
 
     def _update(self, now_s: float) -> TargetSet | None:
         """Advance the track to the present, and return the present set."""
-        self._wanted = self._tables()
-        region, steps = self._find_region(now_s), self._steps_in_use()
-        if self._filter is not None and steps is not None:
-            self._advance_by_steps(self._filter, steps, region, now_s)
-        elif self._filter is not None and region is not None:
-            self._advance(self._filter, region)
+        self._supply.want_present()
+        region, steps, follower = self._find_region(now_s), self._steps_in_use(), self._supply.filter
+        if follower is not None and steps is not None:
+            self._advance_by_steps(follower, steps, region, now_s)
+        elif follower is not None and region is not None:
+            self._advance(follower, region)
         return region
 
     def _find_region(self, now_s: float) -> TargetSet | None:
-        estimate, explored = self._estimate, self._wanted.world.guessed
+        estimate, explored = self._estimate, self._supply.wanted.world.guessed
         if estimate is None or (region := estimate.target(now_s)) is None:
             return None
         if explored is not None and (shape := estimate.state_at(now_s).region) is not None:

@@ -141,7 +141,7 @@ def choose_escort(target: Target, robots: Collection[str], request: PlanRequest,
 
 
 def _needs_escort(target: Target, request: PlanRequest) -> bool:
-    return not target.announced_path or (len(target.announced_path) > 1 and request.links.radio is None)
+    return not target.is_foretold or (target.has_route and request.links.radio is None)
 
 
 def _can_follow(robot: str, target: Target, speed_m_s: float, request: PlanRequest, fleet: Fleet) -> bool:

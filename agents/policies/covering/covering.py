@@ -153,7 +153,7 @@ class Covering:
         Robots that suffice for a second chain which is asked for have one to spare.
         """
         team, persons, count = self._team, request.targets, len({*robots} - request.homeward.keys())
-        announces, is_slow = all(one.announced_path for one in persons), all(map(self._is_slow, robots))
+        announces, is_slow = all(one.is_foretold for one in persons), all(map(self._is_slow, robots))
         if request.links.radio is None:
             is_slow, is_small = team.is_outpaced, len(team.robots) <= MOST_BY_SIGHT and len(persons) == 1
             if announces or not self._roadmap.briefing.radio.is_relayed or not (is_slow or is_small):

@@ -119,7 +119,7 @@ def allot_robots(
         first, second = np.searchsorted(times_s, (SOON_S, LATER_S)).tolist()
         soon = _reached_from(one, rows, joined, one.forecast.during(slice(first + 1)).middle)
         later = _reached_from(one, rows, joined, one.forecast.during(slice(second + 1)).middle)
-        is_located = bool(one.target.ranged_by or (one.target.announced_path and one.target.is_heard))
+        is_located = one.target.is_located
         demands.append(BranchDemand(one.target.name, parties[one.target.name], soon, later, one.is_sought, is_located))
     drives_s = {name: np.sqrt(robot.efforts_s2[0, rows], dtype=np.float64) for name, robot in moves.items()}
     return Brancher(linked, drives_s, before).allot(demands)

@@ -119,7 +119,7 @@ class SceneMaker:
             scene.follow(scenes[0].turns)
             target, network, before = scene.target, scene.network, kept.get(scene.target.name)
             scene.ranging_posts = choose_posts(scene, before if isinstance(before, RangingPosts) else None)
-            if len(target.announced_path) > 1 and scene.leisure < 1.0 and scene.is_aim_person:
+            if target.has_route and scene.leisure < 1.0 and scene.is_aim_person:
                 maker = self._itinerary_maker(network.links, network.target_links, scene.target_speed_m_s)
                 path, before = np.array(target.announced_path), before if isinstance(before, Itinerary) else None
                 scene.itinerary = maker.draft(path, self.model.lead_s, scene.members, before)
@@ -133,8 +133,8 @@ class SceneMaker:
         forecaster, times_s = self._forecaster(self._speed_m_s(target)), self.model.forecast_times_s
         if hideout is not None:
             return PathForecast.standing_at(np.array(hideout), len(times_s), self.model.graph.free.space)
-        if target.track is not None:
-            return forecaster.of_track(target.track, times_s, seen=bool(target.ranged_by))
+        if target.track is not None and not target.has_route:
+            return forecaster.of_track(target.track, times_s, seen=target.is_located)
         if target.announced_path:
             return forecaster.of_path(np.array(target.announced_path), times_s)
         return PathForecast.standing_at(np.array(target.position), len(times_s), self.model.graph.free.space)

@@ -30,7 +30,7 @@ class Standby(CostTerm):
     def __init__(self, scene: MoveScene) -> None:
         super().__init__(scene)
         away_m = np.hypot(*(scene.team.positions - scene.soon.middle).T)
-        needs_escort = len(scene.target.announced_path) != 1  # not one who announces that they stand
+        needs_escort = scene.target.has_route or not scene.target.is_foretold
         escort = min(scene.rows, key=away_m.item, default=None) if needs_escort else None
         spares = [scene.moves[row] for row in scene.rows if row not in (escort, *scene.team.relays, *scene.homeward)]
         bridges = _find_bridges(scene) if spares else []

@@ -211,7 +211,7 @@ class BreaksAhead:
 
     def forecast_paths(self, person: Target, along_m: Floats) -> tuple[Floats, Floats]:
         """The positions (p, m, 2) at m distances along each likely path, and the chances (p,) of the paths."""
-        if person.track is None:
+        if person.track is None or person.has_route:
             return walk(np.array(person.announced_path), along_m)[None], np.ones(1)
         forecast = self._forecaster.of_track(person.track, along_m / self._person.speed_m_s)
         return forecast.places, forecast.chances

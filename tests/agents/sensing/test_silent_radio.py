@@ -113,3 +113,5 @@ def test_barometers_explain_a_silence_only_on_turning_stairs_and_while_they_show
         building=tower().building if turns else HOUSE, heights_m=heights_m.get,
     )  # fmt: skip
     assert [radio.has_failed(anchor, now_s) for now_s in heights_m] == [True, layer != LOWER_FLIGHT, True, True]
+    radio._is_swayed, radio._judged = lambda: True, None
+    assert all(radio.has_failed(anchor, now_s) for now_s in heights_m), "steps may have put the person on those stairs"

@@ -1,0 +1,132 @@
+"""Follows a robot that reports its pose, and perhaps a route (thesis §1.1).
+
+Each report is a fix for the same track that a ranged person has, so the planners treat both alike. A route only
+sharpens the forecast. While the robot is unheard, its track spreads to wherever no member would hear it.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable
+from dataclasses import replace
+from typing import Final
+
+import numpy as np
+
+from agents.briefing import Person, Team
+from agents.role import Effect, Event, Woken
+from agents.sensing.announced_place import AnnouncedPlace
+from agents.sensing.latest_ranges import LatestRanges
+from agents.team.latest_reports import LatestReports
+from agents.tracking.evidence import Fix, Moment
+from agents.tracking.filter_supply import FilterSupply, TrackingTables
+from agents.tracking.habit import leave_footprint
+from agents.tracking.particle_filter import ParticleFilter
+from agents.tracking.range_evidence import Silence
+from agents.tracking.sightings import scatter_around
+from agents.tracking.target import Target
+from agents.tracking.track import ParticleTrack
+from agents.tracking.tracker import AnnouncedTracker
+from protocol.messages import Point
+
+FRESH_S: Final = 0.1
+"""A track of this age is not advanced."""
+
+CARRIES_S: Final = 0.5
+"""A reported velocity carries the robot on for at most so long."""
+
+UNHEARD_S: Final = 1.5
+"""A robot is unheard if its last report is older. One that stands reports once a second."""
+
+STEP_S: Final = 1.0
+MOST_STEPS: Final = 5
+"""The track of an unheard robot advances by steps of this time, and makes up for at most so many."""
+
+STANDS_M_S: Final = 0.05
+"""A lower reported speed is noise."""
+
+BOUND_SPREADS: Final = 3.0
+"""The bound on a pose's error is so many standard deviations."""
+
+
+class ReportedTracker(AnnouncedTracker):
+    """One voter's track of such a robot. Positions are metres in the map frame, times are mission time.
+
+    Args:
+        team: names the voters.
+        person: the robot.
+        name: of this voter.
+        reports: the latest reports, with the robot's route.
+        source: has its last position, and the time of that.
+        tables: returns those of the present map.
+        chains: how many separate chains it should have.
+    """
+
+    hears = frozenset[str]()
+    next_s = math.inf
+
+    def __init__(
+        self, team: Team, person: Person, name: str, reports: LatestReports, source: AnnouncedPlace,
+        tables: Callable[[], TrackingTables], chains: int,
+    ) -> None:  # fmt: skip
+        super().__init__(person.name, reports, chains)
+        self._traits, self._source, self._supply = person, source, FilterSupply(person.name, tables)
+        self._others = [one for one in team.voters.voters if one != name]
+        self._own_position: Point | None = None
+        self._track: ParticleTrack | None = None
+
+    def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - the track advances when it is read
+        """Have the filter built, and note where this voter is."""
+        self._supply.note(event)
+        if isinstance(event, Woken):
+            self._own_position = None if event.lost else event.position
+        return filter(None, [self._supply.begin_job()])
+
+    def target(self, now_s: float) -> Target | None:
+        """The robot now, with its track. One that is unheard is supposed to keep to its route, if it had one."""
+        target = super().target(now_s)
+        if target is None or (track := self.fresh_track(now_s)) is None:
+            return target
+        is_heard = self._is_heard(now_s)
+        if is_heard or not target.has_route:
+            path = target.announced_path if is_heard else (track.middle,)
+            return replace(target, track=track, announced_path=path, is_heard=is_heard)
+        return replace(target, is_heard=False)
+
+    def motion(self, now_s: float) -> tuple[tuple[Point, ...], float] | None:
+        """The rest of the route, and the speed on it in m/s; None without a route."""
+        found = super().motion(now_s)
+        return found if found is not None and len(found[0]) > 1 else None
+
+    def fresh_track(self, time_s: float) -> ParticleTrack | None:
+        """The track at a recent time, or a later one; None until the robot is heard and the filter is built."""
+        self._supply.want_present()
+        before, follower, latest = self._track, self._supply.filter, self._source.latest
+        if follower is None or latest is None or (before is not None and time_s < before.time_s + FRESH_S):
+            return before
+        track = before
+        if track is None or track.time_s < latest[1] or self._is_heard(time_s):
+            fixed_s = time_s if self._is_heard(time_s) else latest[1]
+            track = follower.advance(None, Moment(fixed_s, (self._fix(*latest, fixed_s),)))
+        if not self._is_heard(time_s):
+            track = self._spread(follower, track, time_s)
+        self._track = leave_footprint(before, track)
+        return self._track
+
+    def _is_heard(self, now_s: float) -> bool:
+        return (latest := self._source.latest) is not None and now_s <= latest[1] + UNHEARD_S
+
+    def _fix(self, position: Point, reported_s: float, now_s: float) -> Fix:
+        velocity, traits = np.array(self._source.velocity), self._traits
+        velocity *= math.hypot(*velocity) >= STANDS_M_S
+        moved = position + min(max(now_s - reported_s, 0.0), CARRIES_S) * velocity
+        return Fix(scatter_around(moved, velocity, now_s, traits.speed_m_s, traits.pose_error_m / BOUND_SPREADS))
+
+    def _spread(self, follower: ParticleFilter, track: ParticleTrack, now_s: float) -> ParticleTrack:
+        states = (self._reports.state(name) for name in self._others)
+        members = [one.position for one in states if one is not None] + [*filter(None, [self._own_position])]
+        silence = Silence(follower.ranging, LatestRanges((), prove_sight=False), np.reshape(members, (-1, 2)))
+        track = replace(track, time_s=max(track.time_s, now_s - MOST_STEPS * STEP_S))
+        while track.time_s < now_s:
+            track = follower.advance(track, Moment(min(track.time_s + STEP_S, now_s), (silence,)))
+        return track
