@@ -1,8 +1,10 @@
 """The hazards of a person who announces their position.
 
 In sight, the person may turn round as hard as people can from the velocity that they have announced. Out of sight, they
-come round the corners that hide them. A person who is lost in a radio shadow may be anywhere: the robot may then creep,
-but not into where they last stood.
+come round the corners that hide them. A person who is lost in a radio shadow may be anywhere that they can have walked
+to. A robot there may creep, but not into where they last stood. Robots elsewhere drive on.
+
+An agent that is a robot also falls silent when its pose stops. If no shadow explains that, no robot creeps.
 """
 
 from __future__ import annotations
@@ -19,7 +21,9 @@ from agents.scene.passers_by import Mover
 from agents.scene.scan_view import ScanView
 from agents.scene.vicinity import Vicinity
 from agents.sensing.announced_place import AnnouncedPlace
+from agents.sensing.silent_radio import FAILED_S
 from planning.building import Building, Gate
+from planning.environment.certain_sight import pulled_inside
 from planning.guard.body import Body
 from planning.guard.scene import Hazard
 from protocol.messages import Point
@@ -29,6 +33,8 @@ SAME_M: Final = 0.35
 
 SWEPT_S: Final = 0.05
 """A body in a scan is about so much older than the scan."""
+
+_RING: Final = np.column_stack([f(np.linspace(0.0, math.tau, 24, endpoint=False)) for f in (np.cos, np.sin)])
 
 
 class AnnouncedHazards(HazardFinder):
@@ -44,14 +50,18 @@ class AnnouncedHazards(HazardFinder):
     ) -> None:
         super().__init__(robot, person, ranging)
         self._source, self._has_shadows = source, has_shadows
+        self._touch_m += person.pose_error_m
+        self._verdict = -math.inf, False
+        """The time of the last report before a silence, and whether that silence began in plain sight."""
         self._body: Mover | None = None
         self._scanned_s = -math.inf
         """The person in the scan of that time."""
 
     def _find(self, near: Vicinity, body: Body, now_s: float, scans: ScanView | None) -> PersonHazards:
         latest, position = self._source.latest, near.position
-        if self._has_shadows and (latest is None or 2.0 * self._speed_m_s * (now_s - latest[1]) >= LOST_M):
-            return PersonHazards(self._unheard(position, now_s))
+        is_lost = latest is None or 2.0 * self._speed_m_s * (now_s - latest[1]) >= LOST_M
+        if self._has_shadows and is_lost and not self._has_failed(near, body, now_s):
+            return PersonHazards(self._unheard(position, now_s) if self._can_have_come(near, body, now_s) else ())
         if latest is None:
             return PersonHazards((self._walking(position + AROUND, 0.0),))
         place, age_s = latest[0], now_s - latest[1]
@@ -71,6 +81,7 @@ class AnnouncedHazards(HazardFinder):
         """As :meth:`HazardFinder.may_be_within`."""
         if (latest := self._source.latest) is None:
             return False
+        distance_m += self._person.pose_error_m
         is_beyond = len(near.beyond_gates(np.array([latest[0]]), distance_m)) > 0
         return is_beyond or math.dist(latest[0], near.position) <= distance_m
 
@@ -85,10 +96,31 @@ class AnnouncedHazards(HazardFinder):
         This is decided once for each scan. Later, the person may have walked to where somebody else was.
         """
         if (sweep := scans.latest) is not None and sweep.time_s != self._scanned_s:
-            near = (one for one in scans.movers if math.dist(one.expected(time_s + SWEPT_S), place) < SAME_M)
+            same_m = SAME_M + self._person.pose_error_m
+            near = (one for one in scans.movers if math.dist(one.expected(time_s + SWEPT_S), place) < same_m)
             self._body = next((one for one in near if one.is_one_person(self._person.radius_m)), None)
             self._scanned_s = sweep.time_s
         return self._body
+
+    def _has_failed(self, near: Vicinity, body: Body, now_s: float) -> bool:
+        """Whether an agent that is a robot has lately fallen silent nearby, with nowhere to hide from this robot."""
+        if not self._person.is_robot or (latest := self._source.latest) is None or now_s > latest[1] + FAILED_S:
+            return False
+        (place, said_s), floor = latest, near.floor.possible
+        if self._verdict[0] != said_s:
+            driven_m = self._speed_m_s * (now_s - said_s) + self._person.pose_error_m
+            ends = np.vstack([place, place + 0.5 * driven_m * _RING, place + driven_m * _RING])
+            ends = ends[floor.sees(pulled_inside(floor, place)[0], ends)]
+            is_near = math.dist(place, near.position) <= self._reach_m(body, now_s - said_s)
+            self._verdict = said_s, is_near and bool(near.sees(ends).all())
+        return self._verdict[1]
+
+    def _can_have_come(self, near: Vicinity, body: Body, now_s: float) -> bool:
+        """Whether a person who is unheard can touch the robot before it stands."""
+        if (latest := self._source.latest) is None:
+            return True
+        reach_m = self._reach_m(body, now_s - latest[1])
+        return near.space.from_above_m(latest[0], near.position) <= reach_m
 
     def _unheard(self, position: Point, now_s: float) -> tuple[Hazard, ...]:
         latest, anywhere = self._source.latest, self._walking(position + AROUND, 0.0, creep_m_s=self._creep_m_s)

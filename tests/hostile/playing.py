@@ -218,9 +218,8 @@ class _Play:
     def announce(self) -> None:
         if (person := self.scene.person) and person.known == "announced" and not is_within(person.silent, self.now_s):
             walk = self.walks[0]
-            self.send(
-                "agent", Intent(position=walk.place, velocity=(walk.velocity.real, walk.velocity.imag), mode="moving")
-            )
+            said = walk.place[0] + person.off_m[0], walk.place[1] + person.off_m[1]
+            self.send("agent", Intent(position=said, velocity=(walk.velocity.real, walk.velocity.imag), mode="moving"))
 
     def live(self, peer: _Peer) -> None:
         """One tick of a robot's peer."""

@@ -133,6 +133,9 @@ class Walker:
     """For how long they stand at first, and where they go and stay then; None: they do as they please."""
     silent: Spans = ()
     """When a person does not announce."""
+    is_robot: bool = False
+    off_m: Point = (0.0, 0.0)
+    """The error of the position that they announce. The robots are told its length."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -171,6 +174,7 @@ class HostileScene:
         mission = make_mission(
             self.floor.anchor, person.start, [one.start for one in self.robots], seed=self.seed,
             control_hz=self.control_hz, announces=person.known == "announced", agent_speed_m_s=person.speed_m_s,
+            agent_is_robot=person.is_robot, agent_pose_error_m=math.hypot(*person.off_m),
             agent_radius_m=WALKER_M, radio=RadioModel(model="sight" if self.is_relayed else "ideal"),
             retreat_after_s=10.0 * RETREAT_S if self.is_relayed else 60.0,
             ranging=RangingModel(tag=self.tag, through_walls=self.tag is not None, needs_sight=self.tag is None),

@@ -27,6 +27,7 @@ from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
 from planning.paths.corner_paths import list_corners
 from planning.paths.geodesic import GeodesicMap
+from planning.radio.radio_model import RadioModel
 from tests.agents.scene.views import feed, make_view
 from tests.campaigns.manoeuvres import write_manoeuvre
 from tests.missions import hazard_finder, steered_body
@@ -99,6 +100,28 @@ def test_a_person_on_the_landing_is_a_hazard_on_both_sides_of_the_last_step(anno
     heading_rad = math.atan2(person[1] - robot[1], person[0] - robot[0])
     assert permitted(scene_of(1.5, position, heading_rad, persons=hazards))[::2] == (0.0, "person")
     assert not hazards_of(hazard_finder(MISSION, source), house_floor(), person, MISSION, 0.1), "a storey below"
+
+
+@pytest.mark.parametrize("age_s", [2.0, 10.0, 25.0])
+def test_robots_creep_only_where_an_unheard_agent_can_have_got_to(age_s):
+    mission = structs.replace(MISSION, radio=RadioModel(model="sight"))
+    hall, source = Environment([(0, 0), (60, 0), (60, 4), (0, 4)]), Mock(AnnouncedPlace, latest=((1.0, 2.0), 0.0))
+    finder, body = hazard_finder(mission, source), steered_body(mission)
+    walks_m = mission.agent_speed_m_s * (age_s + body.stands_after_s)
+    touches_m = walks_m + body.stopping_m(body.top_m_s) + mission.agent_radius_m + mission.robot_radius_m
+    assert hazards_of(finder, hall, (1.0 + touches_m, 2.0), mission, age_s)[0].creep_m_s
+    assert not hazards_of(finder, hall, (1.5 + touches_m, 2.0), mission, age_s)
+
+
+@pytest.mark.parametrize(
+    ("place", "age_s", "creeps"), [((2.0, 1.0), 1.3, False), ((3.9, 0.7), 1.3, True), ((2.0, 1.0), 31.0, True)]
+)
+def test_no_robot_creeps_at_an_agent_whose_pose_has_stopped_in_plain_sight(place, age_s, creeps):
+    mission = structs.replace(MISSION, radio=RadioModel(model="sight"), agent_is_robot=True)
+    room = Environment([(-1, -1), (6, -1), (6, 6), (4, 6), (4, 1.2), (-1, 1.2)])
+    finder = hazard_finder(mission, Mock(AnnouncedPlace, latest=(place, 0.0), receding=lambda *_: None))
+    (hazard,) = hazards_of(finder, room, (0.5, 0.5), mission, age_s)
+    assert bool(hazard.creep_m_s) == creeps
 
 
 def test_a_robot_that_rushes_past_a_corner_minds_a_hidden_person_on_the_straight_line():
