@@ -101,10 +101,15 @@ ROWS = {
         routers=2, has_steps=True,
     ),
     "steps-placed": Row(f"steps, 2 TurtleBot 4 and 3 placed routers{_HEEDS}", 120.0, *_WITH_STEPS, has_steps=True),
+    "driven": Row(
+        "a driven robot of 1 m/s and 2 Jackals, radio links, wide doors; it reports no route, and follows advice", 80.0,
+        _find("driven_floor12"), _find("driven_floor12_as_it_is"),
+    ),
 }  # fmt: skip
 
 STEP_ROWS = [name for name, row in ROWS.items() if row.has_steps]
-PLAIN_ROWS = [name for name in ROWS if name not in STEP_ROWS]
+DRIVEN_ROWS = ["driven"]
+PLAIN_ROWS = [name for name in ROWS if name not in (*STEP_ROWS, *DRIVEN_ROWS)]
 
 NO_STEPS = "-no-steps"
 """In the name of a tour that a row with steps runs without them."""

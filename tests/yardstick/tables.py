@@ -1,6 +1,7 @@
 """The yardstick's tables: a short one for the README, and the full ones for the manual.
 
-The rows with steps and the other rows each have a page of the manual, which names the commit of their results.
+The rows with steps, the row of a driven robot and the other rows each have a page of the manual, which names the commit
+of their results.
 """
 
 from __future__ import annotations
@@ -14,13 +15,23 @@ from launcher.wording import counted
 from tests.figures.page import THESIS_PAGE, blocks, write_block
 from tests.figures.table import Table
 from tests.yardstick.kept import DEATH_S, Result, read_results
-from tests.yardstick.rows import NO_STEPS, PLAIN_ROWS, ROWS, STEP_ROWS, by_row, is_fetched
+from tests.yardstick.rows import DRIVEN_ROWS, NO_STEPS, PLAIN_ROWS, ROWS, STEP_ROWS, by_row, is_fetched
 
 Results = Mapping[str, Result]
 Column = Callable[[Results], str]
 """Makes a cell of the results of a row's tours."""
 
-PAGES = {"docs/reference/measurements.md": PLAIN_ROWS, "docs/design/locating.md": STEP_ROWS}
+PAGES = {
+    "docs/reference/measurements.md": PLAIN_ROWS,
+    "docs/design/locating.md": STEP_ROWS,
+    "docs/design/reported_pose.md": DRIVEN_ROWS,
+}
+
+ORIGINS = {
+    "without": "The rows of a person without steps are of commit {}.",
+    "with": "The rows with steps are of commit {}.",
+    "driven": "The row of a driven robot is of commit {}.",
+}
 
 
 def column(field: str, combine: Callable = mean, form: str = ".1f") -> Column:
@@ -69,6 +80,16 @@ PERSON = {
     "median position error, m": column("error_median_m", form=".2f"),
     "95th percentile of the error, m": column("error_p95_m"),
 }
+DRIVEN = {
+    "simulated drives": CONTACT["simulated walks"],
+    "time in contact, %": column("contact", form=".1%"),
+    "in the worst drive, %": column("contact", min, ".1%"),
+    "longest loss of contact, s": column("longest_break_s", max),
+    "with the base station alone, %": column("no_relays", form=".1%"),
+    "progress towards goals, m/min": column("progress_m_min", form=".0f"),
+    "goals reached": column("goals_reached", sum, "d"),
+    "goals given up": column("goals_given_up", sum, "d"),
+}
 DEATHS = {
     "walks with failures of a relay": lambda tours: str(len(tours)),
     "failures": lambda tours: str(len(_deaths(tours))),
@@ -110,14 +131,12 @@ def show_headline(root: Path, folder: Path) -> str:
         if commit := find_commit(root / page):
             own = _pick(read_results(folder, commit), lambda name: not is_fetched(name) and NO_STEPS not in name)
             results |= of_rows(own, rows)
-            commits["with" if rows is STEP_ROWS else "without"] = commit
+            commits["with" if rows is STEP_ROWS else "driven" if rows is DRIVEN_ROWS else "without"] = commit
     failed = sum(bool(one.all_failures) for one in results.values())
     failures = [f"{failed} of the {len(results)} walks; the full tables say why."] if failed else []
     notes = _note_refusals(results)
     if len(set(commits.values())) > 1:
-        notes.append(
-            "The rows without steps are of commit {without}, and those with steps of {with}.".format(**commits)
-        )
+        notes += [ORIGINS[group].format(commit) for group, commit in commits.items()]
     thesis = blocks((root / THESIS_PAGE).read_text(encoding="utf-8")).get("thesis", "")
     if measured := re.search(r"at commit (\w+)", thesis):
         notes.append(f"The rows of the thesis' maps are of commit {measured[1]}.")
@@ -152,6 +171,8 @@ def show_in_full(results: Results) -> str:
         tables.append(_tabulate(DEATHS, with_deaths))
     if located := of_rows(results, STEP_ROWS):
         tables.append(_show_located(located))
+    if driven := of_rows(results, DRIVEN_ROWS):
+        tables.append(_tabulate(DRIVEN, driven, notes=_note_refusals(driven), failures=list_failures(driven)))
     return "\n\n".join(tables)
 
 
@@ -174,6 +195,7 @@ def write_page(page: Path, results: Results, commit: str) -> None:
     minutes = sum(one.processor_s for one in results.values()) / 60.0
     machines = " and ".join(sorted({one.machine for one in results.values()}))
     command = "make yardstick" + " ROWS=steps" * bool(of_rows(results, STEP_ROWS))
+    command += " ROWS=driven" * bool(of_rows(results, DRIVEN_ROWS))
     command += " FETCHED=1" * any(map(is_fetched, results))
     again = ", with and without `NO_STEPS=1`" * any(NO_STEPS in name for name in results)
     origin = f"Measured by `{command}` at commit {commit}{again}, in {minutes:.0f} minutes of processor time"

@@ -35,7 +35,7 @@ from tests.yardstick.tables import PAGES, find_commit, of_rows, show_headline, s
 from tests.yardstick.touring import run_tour
 from tests.yardstick.without_robots import contact_without_robots, walk_alone
 
-DOCUMENTS = ("docs/reference/measurements.md", "docs/design/locating.md", "README.md")
+DOCUMENTS = (*PAGES, "README.md")
 REFUSED = Result(contact=0.1, refusal="the door is too narrow")
 
 
@@ -54,7 +54,7 @@ def test_half_of_the_radios_are_traced_and_half_of_the_jackals_meet_ordinary_doo
         assert scenario.agent.heeds == ("follows advice" in title)
         assert (tour.file.parent / scenario.map).resolve().is_relative_to(ROOT)
         traced += [scenario.world.radio.model == "traced"] * (scenario.radio.links == "radio")
-        ordinary += ["ordinary doors" in title] * ("Jackals" in title)
+        ordinary += ["ordinary doors" in title] * ("Jackals" in title and "driven" not in title)
         if "ordinary doors" in title:
             parts = (shapely.get_parts(ground.environment.polygon.buffer(-0.5 * wide_m)) for wide_m in (0.79, 0.91))
             passed, barred = (sum(shapely.area(one) > 2.0) for one in parts)
@@ -166,7 +166,7 @@ def test_an_interrupted_run_goes_on_and_its_tables_are_written_from_what_is_kept
         run("def", [], "--stored", "abc", "--write")
     assert run("abc", [result()] * (len(list_tours()) - 2)) == 0
     assert run("def", [], "--stored", "abc", "--write") == 0
-    manual, locating, readme = read_documents()
+    manual, locating, _, readme = read_documents()
     assert "| 63.3 | – | – | 60 | 3 |" in readme and "refuses the team in 1 of the 3 walks of row 8" in readme
     assert "at commit abc" in manual and "at commit abc" in locating and "commit" not in readme
 
@@ -181,11 +181,11 @@ def test_the_rows_with_steps_are_written_alone_and_each_table_names_its_commit(
     run("new", [result(right_room=0.9)] * 6, "steps")
     run("new", [result(right_room=0.5)] * 6, "steps", "--fetched")
     run("new", [result(right_room=0.4)] * 12, "steps", "--fetched", "--no-steps", "--write")
-    manual, locating, readme = read_documents()
+    manual, locating, _, readme = read_documents()
     assert manual == before and "at commit new" in locating
     assert locating.count("| 4 | 70.0 | 50.0 |") == locating.count("the same walks without steps | 4 | 40.0 |") == 3
     assert (readme.count("| 80 |"), readme.count("| 90 |")) == (len(PLAIN_ROWS), len(STEP_ROWS))
-    assert "The rows without steps are of commit old, and those with steps of new." in readme
+    assert "without steps are of commit old." in readme and "with steps are of commit new." in readme
 
 
 def test_fresh_seeds_are_pooled_with_the_tours_that_missed(run):
@@ -209,7 +209,7 @@ def test_the_readme_repeats_the_contact_on_the_maps_of_the_thesis(run, read_docu
     table = Table(THESIS_TITLES, [("`maze`", "74", "2", "79", "93.7", "92.3")]).markdown()
     (tmp_path / THESIS_PAGE).write_text(f"<!-- figures: thesis -->\n{table}\nMeasured at commit abc.\n<!-- end -->")
     run("def", [result()] * len(list_tours(PLAIN_ROWS)), *PLAIN_ROWS, "--write")
-    readme = read_documents()[2]
+    readme = read_documents()[-1]
     assert "| 2 robots on the thesis' map `maze`, line-of-sight links | 92.3 | – | – | – | – |" in readme
     assert "The rows of the thesis' maps are of commit abc." in readme
 
