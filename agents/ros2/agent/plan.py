@@ -7,7 +7,7 @@ Nav2 publishes each new plan, but nothing on that topic when a goal is reached, 
 from __future__ import annotations
 
 import math
-from typing import Any, Final
+from typing import Any, Final, cast
 
 import shapely
 
@@ -49,7 +49,8 @@ class Plan:
     def replace(self, points: list[Point], now_s: float) -> None:
         """Take a new plan; without points, the robot has none."""
         line = shapely.LineString(points if len(points) > 1 else [])
-        self._line, self._planned_s = line.simplify(SMOOTHED_M, preserve_topology=False), now_s
+        self._line = cast(shapely.LineString, line.simplify(SMOOTHED_M, preserve_topology=False))
+        self._planned_s = now_s
 
     def waypoints(self, position: Point, now_s: float, *, is_held: bool) -> tuple[Point, ...]:
         """The whole plan; empty if the robot has given it up.
