@@ -198,7 +198,7 @@ def _scenario_keys() -> dict[str, frozenset[str]]:
     keys = {name: frozenset(table.__struct_fields__) for name, table in _tables().items()}
     keys["robots"] |= {f"robot{number}" for number in range(1, MOST_ROBOTS + 1)}
     faults = frozenset[str]({"kind"}).union(*(kind.__struct_fields__ for kind in get_args(Fault)))
-    channels = frozenset({"pictures"})  # users choose these names, and the manual has chosen this one
+    channels = frozenset({"pictures", "camera"})  # users choose these names, and the manual has chosen these
     keys["agents"] = frozenset({"anna", "ben"})  # likewise
     keys["storeys"] = frozenset({"ground", "first"})
     return keys | {"": frozenset(Scenario.__struct_fields__), "faults": faults, "channels": channels}

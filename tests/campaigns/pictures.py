@@ -28,6 +28,7 @@ from protocol.keys import Address
 from protocol.messages import Envelope, OperatorOrder, encode
 from tests.figures.table import Table, conclude, judged, percent
 
+FIRST_SEED = 10
 BEGINS_S = 5.0
 PICTURE_S, COMMAND_S = 0.2, 0.1
 COMMAND_BYTES = 40
@@ -167,7 +168,7 @@ def main() -> int:
     parser.add_argument("--seeds", type=int, default=3, help="missions of each row")
     parser.add_argument("--duration", type=float, default=20.0, help="seconds of traffic in each mission")
     options = parser.parse_args()
-    return conclude(measure_pictures(range(options.seeds), options.duration))
+    return conclude(measure_pictures(range(FIRST_SEED, FIRST_SEED + options.seeds), options.duration))
 
 
 if __name__ == "__main__":

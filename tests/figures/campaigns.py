@@ -14,7 +14,6 @@ from tests.campaigns.keeping_up.barn import measure_worlds
 from tests.campaigns.keeping_up.chase import SCENARIOS, measure_chases
 from tests.campaigns.keeping_up.doors import Doors, measure_doors
 from tests.campaigns.keeping_up.queues import measure_hold_ups, measure_queues
-from tests.campaigns.pictures import measure_pictures
 from tests.figures.table import MissingInput, Size, Table
 from tests.places import ROOT
 
@@ -82,10 +81,6 @@ def gazebo(size: Size, folder: Path) -> Table:
 
 def slow_host(_size: Size, folder: Path) -> Table:
     return slow_hosts.measure_team("lab", 0.2, folder)
-
-
-def pictures(size: Size, _folder: Path) -> Table:
-    return measure_pictures(_seeds(10, 3, size), size.seconds(20.0))
 
 
 def router_host(_size: Size, folder: Path) -> Table:

@@ -16,7 +16,6 @@ from tests.figures.table import MissingInput, Size, Table
 
 OF_CAMPAIGNS = (
     "routers", "hostile", "doors", "barn", "queues", "hold-ups", "chase", "gazebo", "slow-host", "router-host",
-    "pictures",
 )  # fmt: skip
 """The tables that campaigns return, at the sizes of :mod:`tests.figures.campaigns`."""
 
