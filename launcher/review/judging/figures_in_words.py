@@ -27,7 +27,7 @@ from launcher.review.trace.leader_terms import Takeover
 from launcher.review.trace.maydays import describe_mayday
 from launcher.review.trace.robot_waits import describe_shares, describe_wait
 from launcher.review.trace.shown_positions import on_storey
-from launcher.wording import counted, printable
+from launcher.wording import counted, in_prose, printable
 
 MOST_BREAKS: Final = 5
 """Breaks of the chain that are told one by one; ``--json`` has all."""
@@ -57,6 +57,12 @@ OVERLOADED_S = 0.2
 OVERLOADED = (
     "too slow for this team, so leases may expire: end other programs, use more hosts, or lower rate_hz in [ranging]"
 )
+
+
+def tell_basis(metrics: Metrics) -> str:
+    """That contact is judged by the poses of real robots, as the end of a sentence; empty if no agent is one."""
+    names = " and ".join(map(in_prose, metrics.real_robot_agents))
+    return names and metrics.wording.reword(f", by the poses that {names} reported")
 
 
 def tell_shares(metrics: Metrics) -> list[tuple[str, str, str]]:

@@ -259,6 +259,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """Always false. Programs read this key."""
     robot_agents: tuple[str, ...] = ()
     """The names of the tracked agents that are robots."""
+    real_robot_agents: tuple[str, ...] = ()
+    """Those of them that are real. All figures take the poses that they have reported for the truth."""
 
     @property
     def wording(self) -> AgentWording:
@@ -449,6 +451,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         batteries=measure_batteries(trace),
         driving=measure_driving(trace, environment.rooms),
         robot_agents=AgentWording.of(trace.persons).robots,
+        real_robot_agents=tuple(name for name, one in trace.persons.items() if one.is_real_robot),
     )
     return _reworded(metrics)
 

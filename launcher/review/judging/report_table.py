@@ -11,6 +11,7 @@ from launcher.review.judging.figures_in_words import (
     CHANGES_NOTE,
     LIVE_LOGS,
     SHARES,
+    tell_basis,
     tell_changes,
     tell_figures,
     tell_shares,
@@ -26,7 +27,7 @@ def render(metrics: Metrics, log: str = LIVE_LOGS) -> Group:
         metrics: of one mission.
         log: says where its warnings and errors can be read.
     """
-    shares = Table(*SHARES, title="Connectivity, from true positions and walls")
+    shares = Table(*SHARES, title=f"Connectivity{tell_basis(metrics) or ', from true positions and walls'}")
     for share in tell_shares(metrics):
         shares.add_row(*share)
     figures = Table.grid(padding=(0, 2))

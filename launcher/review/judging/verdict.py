@@ -9,7 +9,7 @@ from typing import Final, TypeAlias
 
 from launcher.review.judging.break_diagnosis import with_diagnosis
 from launcher.review.judging.chain_breaks import describe_cause, describe_closers
-from launcher.review.judging.figures_in_words import OVERLOADED_S, tell_stand_in
+from launcher.review.judging.figures_in_words import OVERLOADED_S, tell_basis, tell_stand_in
 from launcher.review.judging.log_events import describe_kind, follows_a_loss
 from launcher.review.judging.report import Metrics, Shares
 from launcher.review.judging.report_channel import describe_channel
@@ -113,6 +113,7 @@ def _contact(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
     text = f"{100.0 * fmean(held.values()):.1f} % of {period}"
     if _crew(missions):
         text = f"all persons, {text}"
+    text += tell_basis(next(iter(missions.values())))
     worst = min(held, key=held.__getitem__)
     if len(missions) == 1:
         yield "Contact", f"{text} ({held[worst] * share.seconds:.1f} of {share.seconds:.1f} s){_outages(missions)}"

@@ -19,6 +19,7 @@ from launcher.review.judging.figures_in_words import (
     LIVE_LOGS,
     SHARES,
     SIMULATED_LOGS,
+    tell_basis,
     tell_changes,
     tell_figures,
     tell_shares,
@@ -125,7 +126,10 @@ class RunPage:
             yield "unknown", "time in contact: the true position of a real person is not known"
         else:
             who = "all persons " if metrics.persons else ""
-            yield f"{100.0 * shares.chain_connected:.1f} %", f"{who}in contact, as a share of {period}"
+            yield (
+                f"{100.0 * shares.chain_connected:.1f} %",
+                f"{who}in contact, as a share of {period}{tell_basis(metrics)}",
+            )
         for name, person in metrics.persons.items():
             if person.entered_s is not None and person.counted.chain_connected is not None:
                 yield f"{100.0 * person.counted.chain_connected:.1f} %", f"{name} in contact"

@@ -30,6 +30,7 @@ class PersonTrace:
     is_ranged: bool = False
     """Whether the team locates the person by ranges alone."""
     is_robot: bool = False
+    is_real_robot: bool = False
 
     def is_inside(self, times_s: Floats) -> Bools:
         """Whether the person was in the building at mission times (t,): (t,) bool."""
@@ -54,4 +55,5 @@ class PersonTrace:
             postures=traits.manners.postures,
             is_ranged=has_kit and not traits.announces,
             is_robot=traits.is_robot,
+            is_real_robot=traits.is_robot and not traits.simulated,
         )
