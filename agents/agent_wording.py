@@ -15,7 +15,16 @@ from typing import Final, Protocol
 
 from protocol.keys import AGENT
 
-_OF_A_CREW: Final = {"persons": "agents", "Persons": "Agents", "each person": "each agent", "Each person": "Each agent"}
+_OF_A_CREW: Final = {
+    "persons": "agents",
+    "Persons": "Agents",
+    "each person": "each agent",
+    "Each person": "Each agent",
+    "into a person": "into an agent",
+    "a person walked into": "an agent ran into",
+    "persons walked": "agents moved",
+    "distance walked": "distance of the agents",
+}
 """For a crew that has a robot."""
 
 _OF_ONE_ROBOT: Final = {
@@ -25,6 +34,7 @@ _OF_ONE_ROBOT: Final = {
     "reach {} by other means, ask for the position, and check that the ranging radio is on": (
         "check that {} is on and localised, and that its pose driver runs"
     ),
+    "tell {} to follow": "have {} follow",
     "Ask {} where they are": "Find out where {} is",
     "range to {}": "pose of {}",
     "{} walks": "{} drives",

@@ -14,7 +14,6 @@ import typer
 from rich.console import Console, RenderableType
 from rich.text import Text
 
-from agents.agent_wording import PERSONS, AgentWording
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.wording import printable
 from protocol.messages import Point
@@ -38,7 +37,7 @@ _PIPE_WIDTH = 10_000
 
 _OURS = {"agents", "estimation", "launcher", "maps", "planning", "protocol"}
 
-_WORDING: ContextVar[AgentWording | None] = ContextVar("wording", default=None)
+_WORDING: ContextVar[Callable[[str], str] | None] = ContextVar("wording", default=None)
 """That of the running command; None outside of commands."""
 
 
@@ -49,7 +48,7 @@ def plainly() -> Iterator[None]:
     Every ``ValueError`` subclass of our own packages is such a fault. Any other exception is a defect and is not
     caught.
     """
-    before = _WORDING.set(PERSONS)
+    before = _WORDING.set(str)
     try:
         yield
     except ValueError as problem:
@@ -69,15 +68,15 @@ def plainly() -> Iterator[None]:
         _WORDING.reset(before)
 
 
-def use_wording(wording: AgentWording) -> None:
-    """Call the agents of a mission by the right words in all that is told until the block of :func:`plainly` ends."""
+def use_wording(rewords: Callable[[str], str]) -> None:
+    """Have a mission's :mod:`~agents.agent_wording` reword all that is told until the block of :func:`plainly` ends."""
     if _WORDING.get() is not None:
-        _WORDING.set(wording)
+        _WORDING.set(rewords)
 
 
 def reword(text: str) -> str:
     """A text in that wording. :func:`tell` does this by itself."""
-    return (_WORDING.get() or PERSONS).reword(text)
+    return (_WORDING.get() or str)(text)
 
 
 def tell(text: str, console: Console = out, style: str = "") -> None:

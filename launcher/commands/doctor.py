@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from agents.agent_wording import AgentWording
 from launcher.commands.options import SCENARIOS, open_and_tell
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario, read_scenario
 from launcher.terminal import busy, check_option, err, plainly, tell, use_wording
@@ -69,7 +68,7 @@ def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
     keys_fit = True
     try:
         read = opened.scenario if opened else read_scenario(file)
-        use_wording(AgentWording.of(read.persons))
+        use_wording(read.wording.reword)
         key_folder(file, read)
     except ScenarioFault as problem:
         fault, _, remedy = str(problem).removeprefix(f"{file}: ").rpartition("; ")
@@ -106,7 +105,7 @@ def check_host_folder(folder: str, wait_s: float) -> Iterator[Finding]:
     from launcher.run.hosts.robot_checks import check_robots
 
     mission = read_host_folder(home := Path(folder))
-    use_wording(mission.wording)
+    use_wording(mission.wording.reword)
     return check_robots(read_scenario(home / SCENARIO), mission, load_floors(home, mission)[0], wait_s)
 
 

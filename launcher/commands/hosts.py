@@ -9,7 +9,6 @@ from typing import Annotated
 
 import typer
 
-from agents.agent_wording import AgentWording
 from launcher.commands.device import CertificateFile, KeyFile
 from launcher.commands.options import ScenarioName
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
@@ -32,7 +31,7 @@ def prepare(
         file = find_scenario(scenario)
         with busy("Checking ..."):
             read = read_with_map(file)
-        use_wording(AgentWording.of(read[0].persons))
+        use_wording(read[0].wording.reword)
         network = read[0].network
         if not network.hosts:
             raise ScenarioFault(

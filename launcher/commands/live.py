@@ -112,7 +112,7 @@ def order(
         building = floor().building if floor.cache_info().currsize else None  # plain coordinates need no map
         folder = RunFolder.find(run)
         mission = folder.read_mission()
-        use_wording(mission.wording)
+        use_wording(mission.wording.reword)
         instruction = addressed(instruction, mission)
         clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
         reply = send_order(
@@ -154,7 +154,7 @@ def goal(
         there = f"{room}{' at ' * bool(room)}{tell_position(point, Space.of(building), unit='')}"
         folder = RunFolder.find(run)
         mission = folder.read_mission()
-        use_wording(mission.wording)
+        use_wording(mission.wording.reword)
         name = choose_person(mission, person, [name for name, one in mission.person_traits.items() if one.simulated])
         clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
         reply = send_goal(mission, point, clock.unix_s, name, building)
@@ -218,7 +218,7 @@ def fault(
         place = None if at is None else read_position(at, "--at", lambda: floor_of(folder))
         order = FaultOrder(action=action, who=tuple(who or ()), person=person, for_s=for_s, at=place)
         mission = folder.read_mission()
-        use_wording(mission.wording)
+        use_wording(mission.wording.reword)
         tell(give_order(folder, mission, order) + ".")
 
 

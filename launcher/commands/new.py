@@ -9,7 +9,6 @@ from typing import Annotated, Literal
 
 import typer
 
-from agents.agent_wording import AgentWording
 from launcher.commands.options import ProfileOption, RadioOption, Resolution, at_resolution
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import ScenarioFault
@@ -132,7 +131,7 @@ def _write(
 
     with busy("Choosing positions ..."):
         opened = start_scenario(named, floor, kind, count, radio, robot)
-        use_wording(AgentWording.of(opened.scenario.persons))
+        use_wording(opened.scenario.wording.reword)
         preparation = prepare(opened.file, lambda text: tell(text, err), opened.read)
     files.write(opened, kind, robot)
     for line in (*opened.chosen, *describe_reach(preparation)):

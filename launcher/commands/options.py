@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Annotated, Literal
 
 import typer
 
-from agents.agent_wording import AgentWording
 from launcher.describe.scenario_file.robot_tables import ProfileName
 from launcher.describe.scenario_file.scenario import ScenarioFault, packaged
 from launcher.describe.starter.radios import RadioName
@@ -122,7 +121,7 @@ def open_and_tell(named: str, say: Callable[[str], None] = tell) -> OpenedScenar
 
     with busy("Checking ..."):
         opened = open_scenario(named)
-    use_wording(AgentWording.of(opened.scenario.persons))
+    use_wording(opened.scenario.wording.reword)
     for line in opened.chosen:
         say(line)
     if opened.chosen:

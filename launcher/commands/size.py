@@ -15,7 +15,6 @@ from typing import TYPE_CHECKING, Annotated
 import msgspec
 import typer
 
-from agents.agent_wording import AgentWording
 from launcher.commands.options import (
     AsJson,
     Climbs,
@@ -177,7 +176,7 @@ def open_with_options(
         raise ScenarioFault("--climbs is for a bare map; in the scenario, write climbs = true under [robots]")
     kind = KINDS[profile] if profile else GENERIC
     opened = open_scenario(named, kind.climbing if climbs else kind, radio=RADIOS[radio or "sight"])
-    use_wording(AgentWording.of(opened.scenario.persons))
+    use_wording(opened.scenario.wording.reword)
     if seed is not None:
         opened = dataclasses.replace(opened, scenario=msgspec.structs.replace(opened.scenario, seed=seed))
     if base is None:

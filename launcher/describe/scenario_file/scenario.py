@@ -19,6 +19,7 @@ import msgspec
 from msgspec import Meta
 
 import maps
+from agents.agent_wording import AgentWording
 from agents.hardware.wheel_limits import OFF_M
 from agents.mission import GeographicAnchor, Remark, margin_of
 from agents.plug_ins import FORESIGHT
@@ -159,6 +160,11 @@ class Scenario(_Table, frozen=True, kw_only=True):
     def persons(self) -> dict[str, Agent]:
         """Each person by the name of their peer, with or without a crew."""
         return self.agents or {AGENT: self.agent}
+
+    @property
+    def wording(self) -> AgentWording:
+        """How texts speak of the agents."""
+        return AgentWording.of(self.persons)
 
     @property
     def person_tables(self) -> dict[str, Agent]:

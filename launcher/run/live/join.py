@@ -87,7 +87,7 @@ def join_team(
     """
     home = find_host_folder(folder, names[0])
     mission = read_host_folder(home)
-    use_wording(mission.wording)
+    use_wording(mission.wording.reword)
     for name in names:
         if name not in elsewhere(mission):
             raise ScenarioFault(f"{name} is not a peer of another host: choose one of {', '.join(elsewhere(mission))}")
