@@ -80,8 +80,14 @@ class Gait:
 
     def joined(self, others: Gait) -> Gait:
         """The same with further particles."""
-        names = "offsets_rad", "strides", "slips", "log_weights", "trails"
-        return replace(self, **{name: np.concatenate([getattr(self, name), getattr(others, name)]) for name in names})
+        return replace(
+            self,
+            offsets_rad=np.concatenate([self.offsets_rad, others.offsets_rad]),
+            strides=np.concatenate([self.strides, others.strides]),
+            slips=np.concatenate([self.slips, others.slips]),
+            log_weights=np.concatenate([self.log_weights, others.log_weights]),
+            trails=np.concatenate([self.trails, others.trails]),
+        )
 
     @property
     def weights(self) -> Floats:
