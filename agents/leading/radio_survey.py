@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections import deque
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final, NamedTuple
 
@@ -19,11 +19,13 @@ from agents.role import Compute, Effect, Event, Heard, JobDone, Publish, Record,
 from agents.team.allegiance import Allegiance
 from agents.team.known_radio import KnownRadio, message_of
 from agents.team.link_meter import LinkMeter
+from agents.team.team_links import TeamLinks
 from agents.wording import describe_place
 from planning.environment import Environment
 from planning.links.covered_floor import Strips, find_covered
 from planning.links.link_model import LinkModel
 from planning.links.radio_links import RadioLinks
+from planning.radio.coverage import LIVE_SHARE
 from planning.radio.learning import Reading, expected_loss_db, learn
 from planning.radio.radio_map import RadioMap
 from protocol.messages import CoverageReport, LinkReport, Point
@@ -88,7 +90,7 @@ class RadioSurvey:
         position_of: Callable[[str], Point | None],
     ) -> None:
         self._team, self._allegiance, self._known, self._meter, self._links = team, allegiance, known, meter, links
-        self._floor = floor
+        self._floor, self._measured = floor, TeamLinks(allegiance.name, meter)
         self._counted_on: Environment | None = None
         self._position_of, self._book = position_of, ReadingBook(radio.model, self._locate)
         self._learning, self._is_busy = Rhythm(PERIOD_S, 0.0), False
@@ -102,12 +104,13 @@ class RadioSurvey:
         """Note reports; learn from them once a period, and put the result into force."""
         if isinstance(event, JobDone) and event.job == LEARNING:
             return self._finish(event, now_s)
+        self._measured.handle(event, now_s)
         if self._allegiance.term is None:
             return ()
         if isinstance(event, Heard) and isinstance(report := event.envelope.body, LinkReport):
             self._book.note(event.envelope.sender, report.links, has_routers=bool(self._links().routers))
         elif isinstance(event, Woken) and self._learning.due(now_s) and not self._is_busy:
-            return (*self._disown_odd(), self._begin())
+            return (*self._disown_odd(), self._begin(now_s))
         return ()
 
     def _disown_odd(self) -> Iterator[Effect]:
@@ -125,7 +128,7 @@ class RadioSurvey:
         is_located = name in self._team.robots or (person is not None and person.announces)
         return self._position_of(name) if is_located else None
 
-    def _begin(self) -> Effect:
+    def _begin(self, now_s: float) -> Effect:
         links, book = self._known.inform(self._links()), self._book
         if self._known.map is not self._published:  # another voter knew more
             self._before = self._published = self._known.map
@@ -139,8 +142,20 @@ class RadioSurvey:
         self._is_busy, self._closes = True, len(readings) >= MOST_READINGS
         if self._closes:
             book.begin_anew()
-        members = [place for name in (self._team.base, *self._team.robots) if (place := self._locate(name))]
-        return Compute(LEARNING, survey, (links, floor, self._before, readings, members, self._closes))
+        members = {name: place for name in (self._team.base, *self._team.robots) if (place := self._locate(name))}
+        reached = self._find_reached(members | links.working_routers, now_s)
+        arguments = links, floor, self._before, readings, [*members.values()], self._closes, reached
+        return Compute(LEARNING, survey, arguments)
+
+    def _find_reached(self, relays: Mapping[str, Point], now_s: float) -> list[Point]:
+        """The positions of those relays that measured links join to the base station."""
+        reached = [self._team.base]
+        for one in reached:
+            for other in [name for name in relays if name not in reached]:
+                link = self._measured.between(one, other, now_s)
+                if link is not None and (link.delivery or 0.0) >= LIVE_SHARE:
+                    reached.append(other)
+        return [relays[name] for name in reached[1:]]
 
     def _finish(self, done: JobDone, now_s: float) -> Iterator[Effect]:
         self._is_busy, term = False, self._allegiance.term
@@ -178,6 +193,7 @@ def survey(
     readings: Sequence[Reading],
     members: Sequence[Point],
     closes: bool,
+    reached: Sequence[Point],
 ) -> Surveyed:
     """Learn from the readings.
 
@@ -188,6 +204,7 @@ def survey(
         readings: of the book.
         members: the positions of the base station and then of the robots, metres.
         closes: whether the readings will be forgotten.
+        reached: the positions of the robots and routers that measured links join to the base station, metres.
     """
     assert links.radio is not None
     known, boxes = links.radio.known, [layer.bounds for layer in floor.layers]
@@ -202,7 +219,7 @@ def survey(
         if closes or _differ(links.radio, floor, learned, readings):
             known = replace(learned, readings=max(learned.readings, known.readings))  # the book may have forgotten some
     surprises = () if known is links.radio.known else _find_surprises(replace(links, sight=floor), known, readings)
-    return Surveyed(known, find_covered(links.knowing(known), members), surprises)
+    return Surveyed(known, find_covered(links.knowing(known), members, reached), surprises)
 
 
 def _find_surprises(links: LinkModel, known: RadioMap, readings: Sequence[Reading]) -> list[tuple[Point, Point, float]]:

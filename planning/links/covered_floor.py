@@ -32,11 +32,16 @@ class Strips(NamedTuple):
     """x of the left and the right end of each, and y of its middle."""
 
 
-def find_covered(links: LinkModel, members: ArrayLike) -> Strips:
-    """The floor that is linked with the first of some members (k, 2), metres, directly or over the others."""
-    team = np.array(members, dtype=np.float64)
+def find_covered(links: LinkModel, members: ArrayLike, reached: ArrayLike = ()) -> Strips:
+    """The floor that is linked with the first of some members (k, 2), metres, directly or over the others.
+
+    ``reached`` (r, 2) has relays that are measured to be joined to that first member. They count even where the model
+    would not plan their links, as on a line that grazes a door frame.
+    """
+    reached = np.reshape(np.asarray(reached, dtype=np.float64), (-1, 2))
+    team = np.vstack([reached, np.asarray(members, dtype=np.float64)])
     labels = np.asarray(component_labels(links.linked(team, team)))
-    joined = team[labels == labels[0]]
+    joined = team[np.isin(labels, labels[: len(reached) + 1])]
     pitch_m, rows = find_strips(
         links.sight, lambda points: np.asarray(links.linked(joined, points).any(axis=0)), POINTS
     )
