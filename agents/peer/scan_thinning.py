@@ -13,6 +13,9 @@ from agents.records import Echoes
 PERIOD_S: Final = 0.5
 MOST_POINTS: Final = 120
 
+FARTHEST_M: Final = 100.0
+"""An echo from farther along x or y is left out. In a building, it might count for another storey."""
+
 
 class ScanThinning:
     """Keeps the first scan of each :data:`PERIOD_S`, and of it at most :data:`MOST_POINTS` echoes."""
@@ -25,6 +28,6 @@ class ScanThinning:
         if (period := math.floor(now_s / PERIOD_S)) == self._period:
             return None
         self._period = period
-        hits = scan.hits[np.isfinite(scan.hits).all(axis=1)]  # JSON has no other numbers
+        hits = scan.hits[(np.abs(scan.hits - scan.origin) <= FARTHEST_M).all(axis=1)]
         kept = hits[:: max(math.ceil(len(hits) / MOST_POINTS), 1)]
         return Echoes(points=tuple((x, y) for x, y in kept.round(2).tolist()))

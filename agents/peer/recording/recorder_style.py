@@ -57,6 +57,8 @@ MODES = {
     "retreating": 0xFF8C42FF,
     "down": OUT_OF_SIGHT,
 }
+SHORT_LABELS = {"in contact": "yes", "no contact": "no", "unknown": "?"}
+"""The viewer cuts a label at the end of its state, and most breaks are short."""
 LEVELS = {
     "debug": rr.TextLogLevel.DEBUG,
     "info": rr.TextLogLevel.INFO,
@@ -114,9 +116,9 @@ def style(file: RecordingFile, mission: Mission, *, is_reviewed: bool = False) -
 
 
 def style_lane(file: RecordingFile, lane: str, colours: Mapping[str, int]) -> None:
-    """Give each state of a lane its colour."""
-    values = np.array(list(colours.values()), dtype=np.uint32)
-    file.log(lane, rr.StateConfiguration(values=list(colours), colors=values), static=True)
+    """Give each state of a lane its colour and its label."""
+    values, labels = np.array(list(colours.values()), dtype=np.uint32), [SHORT_LABELS.get(one, one) for one in colours]
+    file.log(lane, rr.StateConfiguration(values=list(colours), labels=labels, colors=values), static=True)
 
 
 def colours_of(mission: Mission) -> dict[str, int]:
