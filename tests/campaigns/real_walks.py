@@ -94,7 +94,7 @@ def main() -> None:
     if not asked.floors:
         print(f"Skipped: {MISSING}")
         return
-    print("| floor | walks | marks | median, m | 95th percentile, m | held, % | median radius, m | lost, % |")
+    print("| floor | walks | marks | median, m | 95th percentile, m | held, % | median radius, m | above 10 m, % |")
     print("|---" * 8 + "|")
     for folder in asked.floors:
         files = sorted(folder.glob("*_motion.csv"))

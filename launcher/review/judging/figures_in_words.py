@@ -91,7 +91,10 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
     """
     who = "a person" if metrics.persons else "the person"
     rows = [
-        *(("mayday", f"{describe_mayday(call)}: “{printable(call.text)}”") for call in metrics.maydays),
+        *(
+            ("mayday", f"{describe_mayday(call).removesuffix('.')}: “{printable(call.text)}”")
+            for call in metrics.maydays
+        ),
         *(("incident", one.text) for one in metrics.setbacks),
         ("duration", f"{metrics.duration_s:.1f} s"),
         (
