@@ -22,6 +22,13 @@ LEAST_M: Final = 1.0
 """A cloud of particles is surer than it should be. The stated radius is this multiple of the one that holds 95 in 100
 of them, and the distance is added in quadrature. Both are calibrated on real walks (docs/design/locating.md)."""
 
+ON_TIME_S: Final = 3.0
+"""Steps are known up to a second or two ago while all is well. Only older ones count as unknown."""
+
+DARK_SHARE: Final = 0.99
+"""While steps are unknown, the radius holds this share of the particles. These are made to keep up with a person who
+walks on, so too few of them stand for one who has stopped."""
+
 LOST_M: Final = 10.0
 LOST_SHARE: Final = 0.3
 """A track is lost if this share of its particles is farther from its position. A small second cloud in another corridor
@@ -49,7 +56,7 @@ class LikelyPlace:
 
     def moved_to(self, position: Point, space: Space) -> LikelyPlace:
         """The same around another position, with the radius that it has there."""
-        radius_m = state_radius_m(position, self.guesses, space)
+        radius_m = state_radius_m(position, self.guesses, space, self.age_s)
         return replace(self, position=position, radius_m=radius_m, path=(*self.path[:-1], position))
 
 
@@ -67,13 +74,17 @@ def find_likely_place(
     has_heading = offset_rad is not None and bool(gait.headings_rad)
     is_lost = bool(np.mean(np.hypot(*space.offsets((x, y), guesses).T) > LOST_M) >= LOST_SHARE)
     return LikelyPlace(
-        position=(x, y), radius_m=state_radius_m((x, y), present.places, space), guesses=present.places, age_s=age_s,
+        position=(x, y), radius_m=state_radius_m((x, y), present.places, space, age_s), guesses=present.places,
         path=trace_path(gait, settled.places, (x, y), MOST_WALKED, space), offset_rad=offset_rad,
         heading_rad=math.remainder((offset_rad or 0.0) + gait.headings_rad[-1], math.tau) if has_heading else None,
-        stride=float(weights @ gait.strides), stepped_s=stepped_s, is_lost=is_lost,
+        stride=float(weights @ gait.strides), stepped_s=stepped_s, is_lost=is_lost, age_s=age_s,
     )  # fmt: skip
 
 
-def state_radius_m(position: Point, guesses: Floats, space: Space) -> float:
-    """The radius around a position that holds the person 95 times in 100, given equally likely positions (n, 2)."""
-    return math.hypot(WIDER * float(np.quantile(np.hypot(*space.offsets(position, guesses).T), 0.95)), LEAST_M)
+def state_radius_m(position: Point, guesses: Floats, space: Space, age_s: float = 0.0) -> float:
+    """The radius around a position that holds the person 95 times in 100.
+
+    ``guesses`` (n, 2) are equally likely positions, and ``age_s`` is the time since the last known steps.
+    """
+    share = DARK_SHARE if age_s > ON_TIME_S else 0.95
+    return math.hypot(WIDER * float(np.quantile(np.hypot(*space.offsets(position, guesses).T), share)), LEAST_M)

@@ -35,7 +35,7 @@ from agents.tracking.filter_supply import FilterSupply, TrackingTables
 from agents.tracking.habit import leave_footprint
 from agents.tracking.heard_signals import HeardSignals
 from agents.tracking.late_steps import LateSteps
-from agents.tracking.likely_place import LikelyPlace, find_likely_place
+from agents.tracking.likely_place import ON_TIME_S, LikelyPlace, find_likely_place
 from agents.tracking.observations import Observations
 from agents.tracking.particle_filter import ParticleFilter
 from agents.tracking.sightings import Sightings
@@ -62,9 +62,6 @@ COMPARED: Final = 100
 
 STEPPED_S: Final = 0.5
 """A track with steps advances at least so often, and at most once in :data:`FRESH_S`."""
-
-ON_TIME_S: Final = 3.0
-"""Steps are known up to a second or two ago while all is well. Only older ones count as unknown."""
 
 STANDBY_S: Final = 2.4
 """A peer whose track is this old does not plan, and follows the middle of the set instead."""

@@ -34,7 +34,6 @@ def test_start_steps_and_walls_alone_find_the_room_and_the_path():
     assert walk.until(15.0) < min(1.5, walk.report.radius_m)
     assert not walk.report.is_lost
     assert math.remainder(walk.report.heading_rad - math.pi / 2, math.tau) == pytest.approx(0.0, abs=0.3)
-    assert walk.report.stride == pytest.approx(0.65 / 0.7, abs=0.06)
     assert shapely.hausdorff_distance(shapely.LineString(walk.report.path), shapely.LineString(INTO_A_ROOM)) < 1.5
 
 
@@ -52,6 +51,7 @@ def test_after_a_break_of_a_minute_the_track_is_run_through_what_has_happened():
     assert walk.report.age_s > 55.0
     assert walk.until(67.0) < 1.5
     assert walk.report.age_s < 2.0
+    assert walk.report.stride == pytest.approx(0.65 / 0.7, abs=0.06), "so long a walk tells the stride from its slips"
     assert max(len(one.marks) for one in walk.sent) <= MOST_MARKS
     assert len(walk.sent[-1].marks) == 2, "what the team has confirmed is not repeated"
 
