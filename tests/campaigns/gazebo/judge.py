@@ -72,7 +72,7 @@ def judge(folder, agent):
     locks, failures = [], []
     if is_navigated(agent):
         locks, failures = judge_locks(read_locks(folder), rows["pose", wheeled[-1]])
-        failures += find_stragglers([agent.start, *agent.goals][-2], [one for one in trails if one.peer in wheeled])
+        failures += find_stragglers(agent.goals[:3][-1], [one for one in trails if one.peer in wheeled])
         if metrics.whole_run.chain_connected < LEAST_CONTACT:
             failures.append(f"the agent was in contact for less than {LEAST_CONTACT:.0%} of the time")
     _draw(folder / "tracks.png", run.trace.true_floor or run.environment, trails, rows)

@@ -1,6 +1,6 @@
 """In Gazebo, a scripted agent that is a robot and heeds advice is a ROS 2 robot, which ``outside/navigator.py`` drives.
 
-Its trial passes if it stays in contact, every robot of the team follows it up to its last goal but one, and it stands
+Its trial passes if it stays in contact, every robot of the team follows it up to its third goal, and it stands
 whenever it is locked. One lock has to stop it from driving, and hold it for a while.
 """
 
