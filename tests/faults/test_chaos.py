@@ -226,8 +226,9 @@ def test_where_radio_ends_at_walls_no_rule_is_broken_and_lost_parts_come_back() 
 
 @pytest.mark.long
 def test_no_leader_is_due_while_half_of_the_voters_have_restarted_behind_walls():
-    """They do not know the way back, so an operator has to restore the link."""
-    verdict = run_chaos(draw_walled_case(27), keep=False)
+    """They do not know the way back, so an operator has to restore the link. Three of the four voters live."""
+    faults = Kill(at_s=20.0, who="robot1"), *(Kill(at_s=20.0, for_s=1.0, who=name) for name in ("robot2", "robot3"))
+    verdict = run_chaos(structs.replace(draw_walled_case(27), faults=faults), keep=False)
     assert verdict.broken is None, verdict.broken
     assert verdict.led_after_s == math.inf
 
