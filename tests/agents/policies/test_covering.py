@@ -92,7 +92,7 @@ def test_a_person_whom_a_failed_link_has_sent_back_still_wants_to_go_on(team, fa
     spots, demand = team.roadmap.destinations, None
     walk = [(x_m, 2.5) for x_m in (10.0, 14.0, 18.0)] + [(21.5, 4.0)] + [(17.5, 2.5)] * 5
     for now_s, position in enumerate(walk):
-        person = SimpleNamespace(announced_path=(), track=SimpleNamespace(places=np.array([position])))
+        person = Target(name="agent", track=SimpleNamespace(places=np.array([position])))
         demand = find_demand(spots, person, demand, now_s, is_linked=True, failed_at=failed_at if now_s > 3 else None)
     assert (demand.weights[spots.places[:, 1] > 3.0].sum() > 0.5) == goes_on
 
