@@ -1,4 +1,4 @@
-"""Makes the state diagrams in ``docs/design/`` from the tables of transitions: ``python -m protocol.state_diagrams``."""
+"""Makes the manual's state diagrams from the tables of transitions: ``python -m protocol.state_diagrams``."""
 
 from __future__ import annotations
 

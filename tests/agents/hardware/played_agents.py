@@ -23,7 +23,7 @@ class Rover:
     """
 
     def __init__(
-        self, name: str, way: Sequence[Point] = (), speed_m_s: float = 1.0, heeds: bool = False, fault: str = "",
+        self, _name: str, way: Sequence[Point] = (), speed_m_s: float = 1.0, heeds: bool = False, fault: str = "",
         faulty_s: Sequence[float] = (3.0, 6.0),
     ) -> None:  # fmt: skip
         self._way, self._speed_m_s, self._heeds = [(x, y) for x, y in way], speed_m_s, heeds
