@@ -34,9 +34,9 @@ demo: $(READY)
 test: $(DEVELOPED)
 	$(PYTEST) -m "not long"
 
-# All other tests: about 25 minutes.
+# The long tests, but for their further cases, which `make chaos` runs: about 25 minutes.
 test-long: $(DEVELOPED)
-	$(PYTEST) -m long
+	$(PYTEST) -m "long and not further"
 
 # The tests with real nodes of ROS 2, in a network of their own: about two minutes. What it lacks, it says.
 test-ros: $(DEVELOPED)
@@ -92,9 +92,10 @@ gazebo: $(DEVELOPED)
 # by radio; `python -m tests.campaigns.chaos --help` explains the other kinds.
 # Then small and large teams set off, each of some faults breaks a chain, a person turns round in a room, and pilots ram.
 # Last, persons fall and call mayday, and all views of packaged scenarios are compared.
-# It takes an estimated 50 minutes on two cores. `make chaos FULL=1` takes the second value of each `size`: three hours.
+# It takes an estimated 55 minutes on two cores. `make chaos FULL=1` takes the second value of each `size`: three hours.
 size = $(if $(FULL),$(2),$(1))
 chaos: $(DEVELOPED)
+	$(PYTEST) -m further
 	$(BIN)/python -m tests.campaigns.chaos --profiles $(call size,80,500) --missions $(call size,300,2000) \
 		--ranged $(call size,8,60) --storeys $(call size,8,30) \
 		$(foreach kind,real stuck walled changing steered full split,--$(kind) $(call size,8,40))

@@ -41,6 +41,7 @@ from tests.faults.mutants import MUTANTS
 from tests.faults.real_team import draw_changing_case, draw_inexact_case, load_environment, start_places
 from tests.faults.shrinking import shrink
 from tests.faults.storey_team import HOUSE
+from tests.further import further
 from tests.hostile.floors import Floor
 from tests.hostile.mutants import mutated
 from tests.hostile.pilot import HostilePilot
@@ -95,7 +96,7 @@ def test_no_rule_is_broken_where_ranges_alone_tell_where_the_agent_is(seed: int)
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("seed", CHANGING)
+@pytest.mark.parametrize("seed", [CHANGING[0], *further(*CHANGING[1:])])
 def test_no_rule_is_broken_while_things_come_and_go(seed: int) -> None:
     case = draw_changing_case(seed)
     assert read_case(write_case(case)) == case

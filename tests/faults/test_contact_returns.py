@@ -15,6 +15,7 @@ from tests.campaigns.healing import DOOR, RING
 from tests.faults.chaos import run_chaos
 from tests.faults.chaos_mission import read_case, write_case
 from tests.faults.split_missions import draw_split_case
+from tests.further import further
 
 ENDS = (7.0, 1.2), (7.0, 11.0)
 
@@ -44,7 +45,7 @@ def test_split_missions_read_back_as_they_were_written():
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("seed", [0, 1, 13, 20])
+@pytest.mark.parametrize("seed", [13, 20, *further(0, 1)])
 def test_a_split_team_breaks_no_rule_and_has_contact_in_the_end(seed):
     """In 13, the leader has never heard the person's route. In 20, most ranges are lost as they pass a door."""
     verdict = run_chaos(draw_split_case(seed))

@@ -6,6 +6,7 @@ from agents.hardware.profiles import PROFILES
 from tests.faults.chaos import run_chaos
 from tests.faults.chaos_mission import read_case, write_case
 from tests.faults.profile_team import cast_profile_team, draw_profile_case
+from tests.further import further
 
 
 def test_each_profile_comes_in_each_size_and_the_cases_read_back():
@@ -15,7 +16,7 @@ def test_each_profile_comes_in_each_size_and_the_cases_read_back():
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", [0, *further(1, 2)])
 def test_a_team_of_a_profile_breaks_no_rule(seed):
     case = draw_profile_case(seed, (18, 20))
     mission, _ = cast_profile_team(case)

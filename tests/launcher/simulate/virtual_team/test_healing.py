@@ -9,15 +9,17 @@ import pytest
 from launcher.review.judging.report import measure
 from planning.environment import Environment
 from tests.campaigns.healing import CASES, RING, Case, fault, simulate_case
+from tests.further import further
 
-LONG = ("no_scanners", "door_shuts", "dead_in_door", "own_policy", "storeys", "too_few", "4_jackal_dies")
+LONG = ("no_scanners", "door_shuts", "own_policy")
+FURTHER = further("dead_in_door", "storeys", "too_few", "4_jackal_dies")
 ADVICE = {
     "dies": r"Wait here\. A robot is closing the gap, about \d+ s\.",
     "too_few": r"Go back\. The robots are too few to close the gap from here\.",
 }
 
 
-@pytest.mark.parametrize("name", ["dies", *(pytest.param(name, marks=pytest.mark.long) for name in LONG)])
+@pytest.mark.parametrize("name", ["dies", *(pytest.param(name, marks=pytest.mark.long) for name in LONG), *FURTHER])
 def test_contact_breaks_and_returns(name):
     healed_s, failures, trace = simulate_case(name)
     assert not failures
@@ -41,7 +43,7 @@ def test_a_robot_leads_while_the_base_station_is_down_and_contact_returns_with_i
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("name", ["stuck_relay", "lost_pose"])
+@pytest.mark.parametrize("name", ["lost_pose", *further("stuck_relay")])
 def test_another_robot_takes_the_post_of_one_that_fails_on_its_way(name):
     healed_s, failures, trace = simulate_case(name)
     assert not failures and healed_s <= CASES[name].within_s

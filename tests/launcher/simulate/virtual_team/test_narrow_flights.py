@@ -3,6 +3,7 @@
 import numpy as np
 import pytest
 
+from tests.further import further
 from tests.launcher.simulate.virtual_team.test_storeys import BY_RADIO, run
 
 pytestmark = pytest.mark.long
@@ -32,7 +33,7 @@ def turn_back(folder, team, seed, duration_s=52.0):
 CRAWLS = pytest.mark.xfail(strict=False, reason="a tag right behind a robot may be before it, so it stops and goes")
 
 
-@pytest.mark.parametrize("team", ["worn tag", pytest.param("dog-leg", marks=CRAWLS), "no scanners"])
+@pytest.mark.parametrize("team", ["no scanners", *further("worn tag"), *further("dog-leg", marks=[CRAWLS])])
 def test_the_robots_back_down_the_flight_and_the_person_gets_out(tmp_path, team):
     trace, _ = turn_back(tmp_path, team, 0)
     heights_m = {one.peer: one.space.elevations_m(one.positions) for one in trace.trails}
