@@ -7,7 +7,7 @@ import subprocess
 import sys
 import threading
 import time
-from collections import defaultdict
+from collections import Counter, defaultdict
 from contextlib import ExitStack
 from pathlib import Path
 
@@ -139,9 +139,9 @@ def test_the_manuals_program_sees_a_peer_killed_and_back_in_a_team_that_does_not
             robot.kill()
             wait_for(lambda life=life: program.changes["robot1"] == [True, False] * life, "it is down")
             assert has_no_gap(program.numbers.pop(("robot1", 0)))
-            payloads = [one.payload for one in heard if isinstance(one, Received)]
-            assert len(payloads) == len(set(payloads)) > 0, "the router gives the peers no copies"
-            heard.clear()
+            # Both lives send the same bytes, and the last messages of one may arrive after it has ended.
+            payloads = Counter(one.payload for one in [*heard] if isinstance(one, Received))
+            assert 0 < max(payloads.values()) <= life, "the router gives the peers no copies"
         program.session.put(key := "team/v1/operator/ada/order", text(1))
         wait_for(lambda: Received(key, text(1)) in heard, "an order passes the router")
         wait_for(lambda: "".join(lines).count("robot1 is down") == 2, lines)
