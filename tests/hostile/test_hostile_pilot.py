@@ -96,6 +96,7 @@ def test_hostile_pilots_drive_fast_and_get_close_and_break_no_promise():
 
 
 @pytest.mark.long
+@pytest.mark.further
 def test_they_break_none_in_further_scenes():
     assert_kept_and_tried([*range(1000, 1300), FIRST_BACKING, *FOUND_OUT["unseen"][1]])
 
