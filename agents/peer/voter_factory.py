@@ -141,6 +141,7 @@ class VoterBuilder:
             crew=starts,
             space=space,
             staged_robots=() if self.steers else team.robots,
+            robot_agents=[one.name for one in team.persons.values() if one.is_robot],
         )
         self.carried = CarriedRouters(team)
         self.routers = RouterContact(team, name, lambda: self.carried.names) if team.routers else None

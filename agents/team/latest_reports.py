@@ -25,6 +25,9 @@ MOST_WAYPOINTS: Final = 1000
 PASSES_S, SILENT_S = 3.0, 1.0
 """How long after a change of leader a voter passes on robots' reports, and after how long a robot counts as silent."""
 
+UNHEARD_S: Final = 1.5
+"""An agent that is a robot is unheard if its last report is older. One that stands reports once a second."""
+
 MOST_PASSED: Final = 64
 """A ``state`` has room for so many of them."""
 
@@ -50,6 +53,7 @@ class LatestReports:
         crew: the name of each person → such a start.
         space: of the positions.
         staged_robots: the robots of a team that drives in stages. Reserved areas keep other robots apart.
+        robot_agents: the agents that are robots. Without a pose, their peers stay present but report nothing.
     """
 
     hears = frozenset({"state", "intent"})
@@ -63,8 +67,9 @@ class LatestReports:
         crew: Mapping[str, Point | None] | None = None,
         space: Space = ONE_FLOOR,
         staged_robots: Collection[str] = (),
+        robot_agents: Collection[str] = (),
     ) -> None:
-        self._space, self._staged_robots = space, staged_robots
+        self._space, self._staged_robots, self._robot_agents = space, staged_robots, robot_agents
         self._followed: tuple[Term | None, float] = None, -math.inf
         """The term that this peer follows, and since when."""
         self._allegiance, self._is_there = allegiance, allegiance.is_there
@@ -73,7 +78,7 @@ class LatestReports:
         self._reported_s: dict[str, float] = {}
         """When each peer's last report came."""
         self._lost: set[str] = set()
-        """Robots that say that they do not know where they are: nothing else that they say of their bodies counts."""
+        """Robots that do not know where they are: nothing that they say or have said of their bodies counts."""
         self._behind: dict[str, tuple[Point, ...]] = {}
         """Robot → the way that it has come, the latest place first."""
         self._hears: dict[str, frozenset[str]] = {}
@@ -94,13 +99,16 @@ class LatestReports:
                     if body.lost:
                         self._lost.add(peer)
                         return ()
-                    if self._lost:
-                        self._lost.discard(peer)
                     self._follow(peer, body)
+                if self._lost:
+                    self._lost.discard(peer)
                 self._known[peer] = Known(body, event.envelope.incarnation, event.envelope.sequence)
                 self._reported_s[peer] = now_s
         elif isinstance(event, Woken):
             self._own = None if event.hears is None else frozenset(event.hears)
+            for agent in self._robot_agents:
+                if now_s > self.reported_s(agent) + UNHEARD_S:
+                    self._lost.add(agent)
         return ()
 
     def pass_on(self, now_s: float) -> tuple[LastReport, ...] | msgspec.UnsetType:
@@ -196,7 +204,7 @@ class LatestReports:
             return () if start is None else (start,)
         intent = known.body
         way = intent.path or (intent.position,)
-        if self._is_there(person, known.incarnation):
+        if self.body(person) is not None:
             return way
         return _ahead(way, math.hypot(*intent.velocity) * (now_s - self._reported_s[person]), self._space)
 

@@ -17,7 +17,7 @@ from agents.briefing import Person, Team
 from agents.role import Effect, Event, Woken
 from agents.sensing.announced_place import AnnouncedPlace
 from agents.sensing.latest_ranges import LatestRanges
-from agents.team.latest_reports import LatestReports
+from agents.team.latest_reports import UNHEARD_S, LatestReports
 from agents.tracking.evidence import Fix, Moment
 from agents.tracking.filter_supply import FilterSupply, TrackingTables
 from agents.tracking.habit import leave_footprint
@@ -34,9 +34,6 @@ FRESH_S: Final = 0.1
 
 CARRIES_S: Final = 0.5
 """A reported velocity carries the robot on for at most so long."""
-
-UNHEARD_S: Final = 1.5
-"""A robot is unheard if its last report is older. One that stands reports once a second."""
 
 STEP_S: Final = 1.0
 MOST_STEPS: Final = 5

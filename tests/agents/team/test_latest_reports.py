@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 from msgspec import UNSET, structs
 
-from agents.role import Heard
-from agents.team.latest_reports import PASSES_S, LatestReports
+from agents.role import Heard, Woken
+from agents.team.latest_reports import PASSES_S, UNHEARD_S, LatestReports
 from protocol.keys import Address
 from protocol.messages import Envelope, Intent, Point, Progress, State, Term
 
@@ -153,3 +153,19 @@ def test_only_a_later_report_of_a_silent_peer_is_taken(own, there, staged, is_ta
     hear(leader, "robot1", state((1.0, 0.0)), 0.0, own[1], own[0])
     tell(leader, robot.pass_on(10.0), 10.0)
     assert leader.heard_at("robot1") == ((5.0, 3.0) if is_taken else (1.0, 0.0))
+
+
+def test_the_intent_of_a_robot_agent_ends_with_its_poses_although_its_peer_stays() -> None:
+    attendance: Any = Attendance("agent")
+    reports = LatestReports(attendance, "agent", robot_agents=["agent"])
+    intent = Intent(position=CORNERS[0], velocity=(0.5, 0.0), mode="moving", path=CORNERS)
+    envelope = Envelope(sender="agent", incarnation=0, sequence=0, sent_at_s=0.0, body=intent)
+    said, woken = Heard(Address("team", "agent", "intent"), envelope), Woken((9.0, 9.0))
+    for event, now_s, expected in (
+        (woken, 0.0, None), (said, 0.0, intent), (woken, UNHEARD_S, intent), (woken, 2.0, None),
+    ):  # fmt: skip
+        reports.handle(event, now_s)
+        assert reports.intent() == expected
+    assert reports.agent_way(2.0) == ((1.0, 0.0), *CORNERS[1:]), "it is supposed to have driven on"
+    reports.handle(said, 3.0)
+    assert reports.intent() == intent
