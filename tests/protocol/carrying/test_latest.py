@@ -89,6 +89,27 @@ def test_a_begun_picture_is_finished_although_every_tenth_packet_is_lost_on_the_
     assert not row.receipts["agent"]
 
 
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("length", "period_s", "least_hz", "longest_pause_s"),
+    [(20_000, 0.2, 1.5, 3.5), (7_000, 0.2, 3.0, 1.5), (40, 0.1, 6.5, 0.7)],
+)
+def test_messages_go_on_arriving_while_nearly_a_third_of_the_packets_is_lost(
+    length, period_s, least_hz, longest_pause_s
+):
+    """The figures of docs/reference/data.md. A loss shrinks the window to one piece, so long messages suffer most."""
+    count, seeds, lasts_s = 0, range(3), 30.0
+    for seed in seeds:
+        row = make_row(faults=0.06, seed=seed, bit_s=5e6)  # 1 - 0.94 ** 6 is 31 %
+        for _ in range(round(lasts_s / period_s)):
+            row.put("agent", "camera", bytes(length))
+            row.run(period_s)
+        arrived_s = [at_s for at_s, _ in row.arrived["base"]]
+        assert np.diff([0.0, *arrived_s, lasts_s]).max() < longest_pause_s
+        count += len(arrived_s)
+    assert count >= least_hz * lasts_s * len(seeds)
+
+
 @pytest.mark.parametrize("lost", range(3))
 def test_only_the_lost_piece_is_repeated(lost):
     row, picture = make_row(), Random(0).randbytes(20_000)
