@@ -141,6 +141,17 @@ def _with_layers_taken_for_metres(patch: pytest.MonkeyPatch) -> None:
     patch.setattr(announced_hazards, "may_have_walked_onto", may_have_walked_onto)
 
 
+def _without_the_agents_pose_error(patch: pytest.MonkeyPatch) -> None:
+    """The guard's distance leaves out the error of the position that an agent reports."""
+    begin = announced_hazards.AnnouncedHazards.__init__
+
+    def trusting(hazards, robot, person, *others, **named):
+        begin(hazards, robot, person, *others, **named)
+        hazards._touch_m -= person.pose_error_m
+
+    patch.setattr(announced_hazards.AnnouncedHazards, "__init__", trusting)
+
+
 def _without_timeout(patch: pytest.MonkeyPatch) -> None:
     """The guard takes each command to end when it runs out."""
     patch.setattr(Body, "obeys_s", property(lambda body: body.lasts_s))
@@ -163,6 +174,7 @@ MUTANTS: Final[dict[str, Callable[[pytest.MonkeyPatch], None]]] = {
     "passers_by": _without_passers_by,
     "nobody_in_failed_rays": partial(_unseen_without, covered=None),
     "fast_on_late_scans": partial(_unseen_without, is_overdue=False),
+    "exact_agent": _without_the_agents_pose_error,
     "no_timeout": _without_timeout,
     "no_near_zone": _without_near_zone,
     "flat_walls": lambda patch: patch.setattr(scan_view, "SHALLOW_M", 1.0),

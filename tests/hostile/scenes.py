@@ -407,6 +407,23 @@ def stage_decoy_at_stairs(seed: int) -> HostileScene:
     )  # fmt: skip
 
 
+def stage_wrong_pose(seed: int) -> HostileScene:
+    """A robot without a scanner rushes at an agent that stands in its path, and is nearer than it says."""
+    chance = Random(f"{seed}/wrong pose")
+    kind, build, late_s = _draw_build(chance, scanner=False, climbs=False)
+    robot = Robot(
+        name="robot1", start=(2.9, 2.2), goal=(6.5, 2.2), insists_s=5.0, kind=kind, build=build, late_s=late_s
+    )
+    agent = Walker(
+        start=(chance.uniform(4.4, 5.0), 2.2), speed_m_s=0.5, known="announced", stands_s=5.0, is_robot=True,
+        off_m=(chance.uniform(0.3, 0.6), 0.0),
+    )  # fmt: skip
+    return HostileScene(
+        seed=seed, floor_name="hall", robots=(robot,), walkers=(agent,), duration_s=5.0, control_hz=10.0, loss=0.0,
+        delay_s=0.02, is_relayed=False, tag=None,
+    )  # fmt: skip
+
+
 def _scatter(chance: Random, floor: Floor, duration_s: float) -> tuple[list[Robot], list[Walker]]:
     """Robots and walkers anywhere on a floor. The first robot mostly heads for one of the others."""
     known, passers_by = (

@@ -20,6 +20,7 @@ from tests.hostile.scenes import (
     FIRST_SPLIT,
     draw_scene,
     stage_decoy_at_stairs,
+    stage_wrong_pose,
 )
 from tests.hostile.tally import Tally
 
@@ -57,6 +58,7 @@ FOUND_OUT = {
     "jump_over_gate": ("pace", (404, 1164, 845)),
     "bump_erases_speed": ("wall", (30188, 16598, 14296)),
     "layers_as_metres": ("flight", (304,)),
+    "exact_agent": ("person", (0,)),
 }
 """Mutant → the promise that it breaks, and scenes in which it does. The campaign's ``--mutant`` finds others."""
 
@@ -172,7 +174,7 @@ def test_there_is_a_mutant_for_each_limit_and_a_scene_for_each_mutant():
 @pytest.mark.parametrize("mutant", FOUND_OUT)
 def test_the_judge_finds_a_mutant_out_where_the_guard_keeps_its_promises(mutant):
     promise, seeds = FOUND_OUT[mutant]
-    draw = stage_decoy_at_stairs if mutant == "no_doubt_at_stairs" else draw_scene
+    draw = {"no_doubt_at_stairs": stage_decoy_at_stairs, "exact_agent": stage_wrong_pose}.get(mutant, draw_scene)
 
     def broken_in(seed):
         return {one.promise for one in judge(play(draw(seed))).breaches}

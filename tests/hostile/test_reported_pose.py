@@ -9,7 +9,7 @@ import pytest
 from tests.hostile.excuses import CREEP_M_S
 from tests.hostile.judge import judge
 from tests.hostile.playing import play
-from tests.hostile.scenes import draw_scene
+from tests.hostile.scenes import draw_scene, stage_wrong_pose
 
 OFF_M = 0.3
 
@@ -37,6 +37,9 @@ def test_an_agent_that_falls_silent_is_touched_only_by_a_blind_robot_that_creeps
 
 @pytest.mark.long
 def test_no_robot_hits_an_agent_that_is_nearer_than_it_says():
-    for scene in draw_announced(10):
+    """In the staged scenes, a guard without that error in its distance hits the agent (the mutant ``exact_agent``)."""
+    for seed in range(4):
+        assert not judge(play(stage_wrong_pose(seed))).breaches, seed
+    for scene in draw_announced(4):
         away = cmath.rect(OFF_M, cmath.phase(complex(*scene.person.start) - complex(*scene.robots[0].start)))
         assert not judge(play(with_person(scene, off_m=(away.real, away.imag)))).breaches, scene.seed
