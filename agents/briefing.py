@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Final, Literal, TypeAlias
 import msgspec
 
 from agents.hardware.wheel_limits import BUILT_IN_LIMITS, WheelLimits
+from agents.naming import Naming
 from agents.plug_ins import PolicyChoice
 from agents.scanner_limits import ScannerLimits
 from planning.footprint import Box, Footprint
@@ -144,6 +145,11 @@ class Person:
     pose_error_m: float = 0.0
     """Greatest distance between an announced position and where the agent is when it sends that message."""
 
+    @property
+    def called(self) -> str:
+        """What a text calls this agent if it is known to be about it: "the person", or the robot."""
+        return Naming.of({self.name: self}).about(self.name)
+
 
 @dataclass(frozen=True, kw_only=True)
 class RouterTraits:
@@ -213,6 +219,11 @@ class Team:
     def first_person(self) -> Person:
         """The person whom a message means if it names nobody."""
         return next(iter(self.persons.values()))
+
+    @cached_property
+    def naming(self) -> Naming:
+        """What sentences call the agents."""
+        return Naming.of(self.persons)
 
     @cached_property
     def named_persons(self) -> tuple[str, ...]:

@@ -5,7 +5,11 @@ They stand apart from the rules (:mod:`planning.guard.limits`), so that the judg
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from functools import cache
 from typing import Final, NamedTuple
+
+from agents.naming import PERSONS, Naming
 
 
 class HoldUp(NamedTuple):
@@ -25,23 +29,29 @@ class HoldUp(NamedTuple):
     """Whether the cause takes a robot's goal away. No other cause holds up a robot that rests."""
 
 
-HOLD_UPS: Final = {
-    # One for each limit of the guard, by the name of its function.
-    "lease": HoldUp("a leader", has_place=False, makes_rest=True),
-    "operator": HoldUp("a task", has_place=False, makes_rest=True),
-    "odometry": HoldUp("its odometry to show its motion", "odometry", has_place=False),
-    "walls": HoldUp("room beside a wall", "room beside walls"),
-    "scan": HoldUp("an obstacle or a silent scanner", "obstacles or silent scanners", joined_by="because of"),
-    "unseen": HoldUp("a late or partly blind scanner", "late or partly blind scanners", joined_by="because of"),
-    "backing": HoldUp("a way to back out", "ways to back out"),
-    "person": HoldUp("the person", "a person"),
-    "stairs": HoldUp(
-        "the person on the stairs", "stairs", after_name=" on the stairs", has_place=False, makes_rest=True
-    ),
-    "ground": HoldUp("the leader's grant", "the leader's grants"),
-    # The other causes that agents.wording.restraint_of tells apart.
-    "teammate": HoldUp("a teammate", "teammates"),
-    "passer_by": HoldUp("a passer-by", "passers-by"),
-    "choice": HoldUp("a link or for room", "links or room"),
-    "stuck": HoldUp("stuck wheels"),
-}
+@cache
+def name_hold_ups(naming: Naming) -> Mapping[str, HoldUp]:
+    """Each cause → its words, in a mission with some agents."""
+    return {
+        # One for each limit of the guard, by the name of its function.
+        "lease": HoldUp("a leader", has_place=False, makes_rest=True),
+        "operator": HoldUp("a task", has_place=False, makes_rest=True),
+        "odometry": HoldUp("its odometry to show its motion", "odometry", has_place=False),
+        "walls": HoldUp("room beside a wall", "room beside walls"),
+        "scan": HoldUp("an obstacle or a silent scanner", "obstacles or silent scanners", joined_by="because of"),
+        "unseen": HoldUp("a late or partly blind scanner", "late or partly blind scanners", joined_by="because of"),
+        "backing": HoldUp("a way to back out", "ways to back out"),
+        "person": HoldUp(naming.the, naming.a),
+        "stairs": HoldUp(
+            f"{naming.the} on the stairs", "stairs", after_name=" on the stairs", has_place=False, makes_rest=True
+        ),
+        "ground": HoldUp("the leader's grant", "the leader's grants"),
+        # The other causes that agents.wording.restraint_of tells apart.
+        "teammate": HoldUp("a teammate", "teammates"),
+        "passer_by": HoldUp("a passer-by", "passers-by"),
+        "choice": HoldUp("a link or for room", "links or room"),
+        "stuck": HoldUp("stuck wheels"),
+    }
+
+
+HOLD_UPS: Final = name_hold_ups(PERSONS)

@@ -15,7 +15,6 @@ from typing import Annotated, Any, Final, Literal, TypeAlias
 
 import msgspec
 
-from agents.agent_wording import AgentWording
 from agents.briefing import (
     CHARGE_S,
     MATCHED_M,
@@ -30,6 +29,7 @@ from agents.briefing import (
     Team,
 )
 from agents.hardware.wheel_limits import BUILT_IN_LIMITS, WheelLimits
+from agents.naming import Naming
 from agents.plug_ins import DriverChoice, PolicyChoice, SensorChoice
 from agents.radio import Radio
 from agents.scanner_limits import ScannerLimits
@@ -583,9 +583,9 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
         return tuple(entry for entry in self.roster if entry.role == "tracked_agent")
 
     @property
-    def wording(self) -> AgentWording:
-        """How texts speak of the agents."""
-        return AgentWording.of(self.person_traits)
+    def naming(self) -> Naming:
+        """What sentences call the agents."""
+        return Naming.of(self.person_traits)
 
     @property
     def person_traits(self) -> dict[str, PersonTraits]:

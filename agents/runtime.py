@@ -275,7 +275,6 @@ def live(
             battery=battery,
             building=None if casting is None else casting.environment.building,
             sensors=equipment.sensors,
-            wording=mission.wording,
         )
         shell.start()
         loop = PeerLoop(

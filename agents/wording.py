@@ -9,7 +9,9 @@ from __future__ import annotations
 import math
 from collections.abc import Mapping, Sequence
 
-from agents.hold_ups import HOLD_UPS, HoldUp
+from agents.hold_ups import HOLD_UPS, HoldUp, name_hold_ups
+from agents.naming import PERSON as PERSON
+from agents.naming import PERSONS, Naming
 from planning.arrays import Floats
 from planning.building import Building
 from planning.environment.named_rooms import Room, room_at
@@ -20,14 +22,11 @@ from protocol.tree.negotiation import ROUNDS, GivenUp
 from protocol.tree.negotiation_states import NegotiationOccurrence
 from protocol.tree.topologies import in_words as links_in_words
 
-PERSON = "the person"
-"""What sentences call the peer ``agent``."""
-
 LONGEST = 500
 """Most characters of a text in a message."""
 
 
-def describe_plan(plan: Plan, rooms: Sequence[Room] = ()) -> str:
+def describe_plan(plan: Plan, rooms: Sequence[Room] = (), naming: Naming = PERSONS) -> str:
     """Why a plan has this chain, or none. Of the rooms of the map, only their building is used."""
     why, relays = plan.why, len(plan.relays)
     # Posts give every person their best route, however weak. So a plan without relays may still need some.
@@ -38,19 +37,19 @@ def describe_plan(plan: Plan, rooms: Sequence[Room] = ()) -> str:
         text = f"{count_relays(relays)}, as in the last plan"
     elif why.searches:
         who = "the relays stay, and the other robots search" if plan.edges else "all robots leave the chain to search"
-        text = f"the person is out of sight: {who}"
+        text = f"{naming.the} is out of sight: {who}"
     elif why.meets and why.agent is not None and relays >= plan.relays_needed:
-        text = f"{manned} to meet the person at {describe_point(why.agent, rooms)}"
+        text = f"{manned} to meet {naming.the} at {describe_point(why.agent, rooms)}"
     elif plan.serves:
-        text = f"{manned} {_describe_sight(why, rooms)}{_describe_search(why)}"
+        text = f"{manned} {_describe_sight(why, rooms, naming)}{_describe_search(why)}"
     elif is_on_its_way(plan):
         # A plan knows its links. Whether robots drive, and whether contact holds meanwhile, is told elsewhere.
-        text = f"{count_relays(plan.relays_needed)} needed: the planned links do not reach the person yet"
+        text = f"{count_relays(plan.relays_needed)} needed: the planned links do not reach {naming.the} yet"
     elif plan.relays_needed:
         missing = plan.relays_needed - len(plan.placements)
-        text = f"{count_relays(plan.relays_needed)} needed and {missing} missing: the chain does not reach the person"
+        text = f"{count_relays(plan.relays_needed)} needed and {missing} missing: the chain does not reach {naming.the}"
     else:
-        text = _describe_miss(plan, why, rooms)
+        text = _describe_miss(plan, why, rooms, naming)
     if plan.routers and plan.serves:
         text += f", via {' and '.join(router.name for router in plan.routers)}"
     if plan.second:
@@ -84,9 +83,9 @@ def _describe_tree(plan: Plan) -> str:
     return f"{count_relays(len(plan.relays))} in all ({'; '.join(parts)})"
 
 
-def _describe_miss(plan: Plan, why: ChainReason, rooms: Sequence[Room]) -> str:
+def _describe_miss(plan: Plan, why: ChainReason, rooms: Sequence[Room], naming: Naming) -> str:
     """Why a plan that lacks no robots has no link to the person."""
-    person = "the person" if why.agent is None else f"the person at {describe_point(why.agent, rooms)}"
+    person = naming.the if why.agent is None else f"{naming.the} at {describe_point(why.agent, rooms)}"
     if why.off_map:
         return f"{person} is outside the map: all robots wait"
     if plan.relays:  # a policy may lead its chain elsewhere, as the thesis does to the person's goal
@@ -94,17 +93,17 @@ def _describe_miss(plan: Plan, why: ChainReason, rooms: Sequence[Room]) -> str:
     return f"no chain of relays reaches {person}"
 
 
-def _describe_sight(why: ChainReason, rooms: Sequence[Room]) -> str:
+def _describe_sight(why: ChainReason, rooms: Sequence[Room], naming: Naming) -> str:
     """The places that the chain is for, and the share of them that its end sees."""
     seen = "" if why.seen == 1.0 else f" ({why.seen:.0%} in sight)"
     if why.agent is not None and why.estimate_m2 is None:
         here = describe_point(why.agent, rooms)
         if why.ahead_m == 0.0:
-            return f"for the person at {here}{seen}"
+            return f"for {naming.the} at {here}{seen}"
         if why.whole:
-            return f"for the person at {here} and the next {why.ahead_m:.1f} m of the route{seen}"
-        return f"for the person's route {why.ahead_m:.1f} m ahead of {here}{seen}"
-    target = "a person whose position is not known yet"
+            return f"for {naming.the} at {here} and the next {why.ahead_m:.1f} m of the route{seen}"
+        return f"for {naming.the}'s route {why.ahead_m:.1f} m ahead of {here}{seen}"
+    target = f"{naming.a} whose position is not known yet"
     if why.agent is not None and why.estimate_m2 is not None:
         target = f"the estimate of {describe_area(why.estimate_m2)} around {describe_point(why.agent, rooms)}"
     if not why.whole:
@@ -268,9 +267,9 @@ def describe_braking(robot: str, brakes_m_s2: float | None = None) -> str:
     return text if brakes_m_s2 is None else f"{text}; it counts on {brakes_m_s2:.1f} m/s²"
 
 
-def describe_escort(person: str) -> str:
+def describe_escort(person: str, naming: Naming = PERSONS) -> str:
     """The task of a robot that stays with a person, without its subject."""
-    return f"escorts {PERSON if person == AGENT else person}"
+    return f"escorts {naming.call(person)}"
 
 
 def describe_reason(source: str, reason: str) -> str:
@@ -283,7 +282,9 @@ def is_standing(driving: DrivingReport) -> bool:
     return driving.activity != "driving"
 
 
-def describe_hold_up(robot: str, driving: DrivingReport, room: str = "", *, past: bool = False) -> str:
+def describe_hold_up(
+    robot: str, driving: DrivingReport, room: str = "", *, past: bool = False, naming: Naming = PERSONS
+) -> str:
     """Why a robot is not faster, such as "robot3 waits for robot5 in the door"; empty if nothing holds it up.
 
     Args:
@@ -291,10 +292,11 @@ def describe_hold_up(robot: str, driving: DrivingReport, room: str = "", *, past
         driving: what it reports.
         room: the name of the room in which it is, if that has one.
         past: whether the words are in the past tense.
+        naming: of the mission's agents.
     """
     if not (cause := hold_up_of(driving)):
         return ""
-    words = HOLD_UPS.get(cause) or HoldUp(f"its limit {cause!r}")
+    words = name_hold_ups(naming).get(cause) or HoldUp(f"its limit {cause!r}")
     if cause == "stuck":
         does = "was stuck" if past else "is stuck"
     else:

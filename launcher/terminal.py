@@ -7,7 +7,6 @@ import math
 import reprlib
 import textwrap
 from collections.abc import Callable, Iterator
-from contextvars import ContextVar
 from typing import Any
 
 import typer
@@ -37,9 +36,6 @@ _PIPE_WIDTH = 10_000
 
 _OURS = {"agents", "estimation", "launcher", "maps", "planning", "protocol"}
 
-_WORDING: ContextVar[Callable[[str], str] | None] = ContextVar("wording", default=None)
-"""That of the running command; None outside of commands."""
-
 
 @contextlib.contextmanager
 def plainly() -> Iterator[None]:
@@ -48,7 +44,6 @@ def plainly() -> Iterator[None]:
     Every ``ValueError`` subclass of our own packages is such a fault. Any other exception is a defect and is not
     caught.
     """
-    before = _WORDING.set(str)
     try:
         yield
     except ValueError as problem:
@@ -64,19 +59,6 @@ def plainly() -> Iterator[None]:
     except KeyboardInterrupt as problem:
         complain("interrupted")
         raise typer.Exit(130) from problem
-    finally:
-        _WORDING.reset(before)
-
-
-def use_wording(rewords: Callable[[str], str]) -> None:
-    """Have a mission's :mod:`~agents.agent_wording` reword all that is told until the block of :func:`plainly` ends."""
-    if _WORDING.get() is not None:
-        _WORDING.set(rewords)
-
-
-def reword(text: str) -> str:
-    """A text in that wording. :func:`tell` does this by itself."""
-    return (_WORDING.get() or str)(text)
 
 
 def tell(text: str, console: Console = out, style: str = "") -> None:
@@ -84,7 +66,7 @@ def tell(text: str, console: Console = out, style: str = "") -> None:
 
     Names in users' files cannot steer the terminal, nor add lines: characters that do not print are escaped.
     """
-    text = printable(reword(text))
+    text = printable(text)
     console.print(text, style=style, markup=False, emoji=False, highlight=False, soft_wrap=True)
 
 

@@ -43,7 +43,7 @@ def named_persons(persons: Iterable[str]) -> list[str]:
 
 
 def in_prose(peer: str, article: str = "the") -> str:
-    """What users read for a peer: its name, or "person" after the article for a person without a name."""
+    """What users read for a peer, in a sentence that is never about a robot agent (else: :mod:`agents.naming`)."""
     return peer if is_named(peer) else f"{article} person".lstrip()
 
 

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from msgspec import structs
 
+from agents.naming import PERSONS, Naming
 from agents.wording import describe_plan
 from planning.environment.named_rooms import Room
 from protocol.messages import Authority, DeploymentOrder, Plan, State, Warrant
@@ -22,11 +23,13 @@ def first_order(leader: str) -> DeploymentOrder:
     )  # fmt: skip
 
 
-def renew(order: DeploymentOrder, plan: Plan, *, decides: bool, rooms: Sequence[Room] = ()) -> DeploymentOrder:
+def renew(
+    order: DeploymentOrder, plan: Plan, *, decides: bool, rooms: Sequence[Room] = (), naming: Naming = PERSONS
+) -> DeploymentOrder:
     """The order with another plan, as a new decision or the old one. Motion and authority follow when it is given."""
     news = {name: getattr(plan, name) for name in Plan.__struct_fields__}
     if decides:
-        reason = describe_plan(plan, rooms)
+        reason = describe_plan(plan, rooms, naming)
         return structs.replace(order, decision=order.decision + 1, reason=reason, motion=None, **news)
     return structs.replace(order, motion=None, **news | {"why": order.why})  # the reason is that of the decision
 

@@ -175,7 +175,11 @@ class TermOfOffice(ABC):
         """Begin to negotiate the tree of a plan."""
         self._pending = PendingPlan(plan, planning_s, self._tree.base_answers)
         self._effects += self._tree.propose(
-            plan.edges, motion, self._briefing.planning.topology, describe_plan(plan, self._requests.rooms), now_s
+            plan.edges,
+            motion,
+            self._briefing.planning.topology,
+            describe_plan(plan, self._requests.rooms, self._briefing.team.naming),
+            now_s,
         )
 
     def _decide(self, plan: Plan, planning_s: float) -> None:
@@ -185,9 +189,14 @@ class TermOfOffice(ABC):
             # A search that gives up no relay costs nothing, and the person's silence has an alarm of its own.
             only_searches = plan.why is not None and plan.why.searches and (before is None or not before.relays)
             is_routine = plan.serves or is_on_its_way(plan) or only_searches
-            self._log("info" if is_routine else "warning", describe_plan(plan, self._requests.rooms))
+            self._log(
+                "info" if is_routine else "warning",
+                describe_plan(plan, self._requests.rooms, self._briefing.team.naming),
+            )
         decides = is_decision(plan, before)
-        self._order = renew(self._order, plan, decides=decides, rooms=self._requests.rooms)
+        self._order = renew(
+            self._order, plan, decides=decides, rooms=self._requests.rooms, naming=self._briefing.team.naming
+        )
         if decides:
             changed = changes_topology(plan, before)
             decision = Decision(deployment=self._order, planning_s=planning_s, topology_changed=changed)

@@ -10,7 +10,6 @@ import shapely
 
 from agents.briefing import PlanningChoices, Team
 from agents.tracking.step_log import KEPT_S
-from agents.wording import PERSON
 from planning.environment import Environment
 from protocol.messages import Instruction, OperatorOrder, Point, UnreadableOrder
 from protocol.orders.ledger import KEPT_AREAS, Ledger
@@ -97,7 +96,7 @@ def _object_to_locating(order: OperatorOrder, team: Team) -> str:
         return "the order 'locate' needs a position, and takes neither a robot nor an area"
     if objection := _object_to_name(order, team.named_persons):
         return objection
-    person, called = team.persons[order.agent or team.first_person.name], order.agent or PERSON
+    person, called = team.persons[order.agent or team.first_person.name], order.agent or team.naming.the
     if person.announces:
         return f"{called} announces their own position, and has no track: correct the position on their device"
     if not person.has_steps:

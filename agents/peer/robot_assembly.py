@@ -37,7 +37,17 @@ def build_steered_robot(
         put_down=lambda: placed if orders.latest is None else placed + orders.latest.nodes,
     )  # fmt: skip
     robot = SteeredRobot(
-        own, rates, name, seat, direction, silences, orders, lambda: team_map.revision, now_s, reports.pass_on
+        own,
+        rates,
+        name,
+        seat,
+        direction,
+        silences,
+        orders,
+        lambda: team_map.revision,
+        now_s,
+        reports.pass_on,
+        team.naming,
     )
     bodies = KnownBodies(team, rates, briefing.radio, name, reports, [one.located for one in senses])
     surveyor = Surveyor(own, lambda: team_map.tables, bodies, seat.scans, robot, observe, lambda: seat.strangers.names)

@@ -19,7 +19,6 @@ from typing import Final, Literal, TypeAlias, TypeVar
 
 from msgspec import structs
 
-from agents.agent_wording import PERSONS, AgentWording
 from agents.driver import (
     BumpingDriver,
     DroppingDriver,
@@ -35,7 +34,6 @@ from agents.driver import (
 from agents.hardware.simulated_battery import SimulatedBattery
 from agents.peer.bump_watch import BumpWatch
 from agents.peer.peer_sensors import PeerSensors
-from agents.peer.reworded import reworded
 from agents.peer.scan_thinning import ScanThinning
 from agents.records import AnyRecord, Bump, JobFailure, LogLine, Told, Track
 from agents.role import (
@@ -161,7 +159,6 @@ class PeerShell:
         battery: of a built-in body, which stands while that is empty; None: it has none.
         building: in which the team is; None on a single floor.
         sensors: beside the body; None: the peer has none.
-        wording: of the sentences that the peer publishes and records.
     """
 
     def __init__(
@@ -189,7 +186,6 @@ class PeerShell:
         battery: SimulatedBattery | None = None,
         building: Building | None = None,
         sensors: PeerSensors | None = None,
-        wording: AgentWording = PERSONS,
     ) -> None:
         self.wake_at_s = math.inf
         """Mission time at which :meth:`wake` is due."""
@@ -218,8 +214,7 @@ class PeerShell:
         self._peers = frozenset(peers)
         self._now = now
         self._wall_clock = wall_clock
-        self._wording = wording
-        self._record = (lambda time_s, one: record(time_s, reworded(one, wording))) if wording.robots else record
+        self._record = record
         self._execute = execute
         self._persist = persist
         self._truth = truth
@@ -417,7 +412,7 @@ class PeerShell:
             if type(effect) is WakeAt:
                 self.wake_at_s = effect.time_s
             elif type(effect) is Publish:
-                body = reworded(effect.body, self._wording) if self._wording.robots else effect.body
+                body = effect.body
                 if type(body) is RangeRequest:
                     body = self._set_true(body)
                 elif type(body) is State:

@@ -12,7 +12,8 @@ import math
 from dataclasses import dataclass, replace
 from typing import Final, TypeAlias
 
-from agents.wording import LONGEST, PERSON
+from agents.naming import PERSONS, Naming
+from agents.wording import LONGEST
 from protocol.messages import Alarm
 
 CALM_S: Final = 2.0
@@ -71,7 +72,8 @@ class _Entry:
 class AlarmBook:
     """Raises an alarm for each concern that lasts, and ends it with that concern."""
 
-    def __init__(self) -> None:
+    def __init__(self, naming: Naming = PERSONS) -> None:
+        self._naming = naming
         self._entries: dict[Subject, _Entry] = {}
         self._over: list[tuple[float, Alarm]] = []
         self._noted_s = -math.inf
@@ -88,7 +90,7 @@ class AlarmBook:
         present = [self._entries[subject] for subject in dict.fromkeys((one.cause, one.who) for one in concerns)]
         for entry in present:
             if entry.concern.cause in SILENCES and entry.concern.who is not None:
-                _take_over(entry, _effects_of(entry, present), now_s)
+                _take_over(entry, _effects_of(entry, present), now_s, self._naming)
         raised, ended = [], []
         for subject, entry in list(self._entries.items()):
             if now_s > entry.seen_s + CALM_S or (not entry.raised and entry.seen_s < now_s):
@@ -132,13 +134,13 @@ def _effects_of(silent: _Entry, present: list[_Entry]) -> list[_Entry]:
     return effects + [one for one in since if (one.concern.cause, one.concern.who) in unheard]
 
 
-def _take_over(silent: _Entry, effects: list[_Entry], now_s: float) -> None:
+def _take_over(silent: _Entry, effects: list[_Entry], now_s: float, naming: Naming) -> None:
     """Let a silent relay's alarm tell of its effects. It is raised no later than the first of them."""
     own = silent.concern
     for one in effects:
         one.concern = replace(one.concern, follows_from=own.who)
     if due := [one.concern for one in effects if one.raised or now_s >= one.began_s + one.concern.patience_s]:
-        words = [EFFECTS[one.cause].format(one.who or PERSON) for one in due if one.cause in EFFECTS]
+        words = [EFFECTS[one.cause].format(one.who or naming.the) for one in due if one.cause in EFFECTS]
         details = own.text.split("; ")[1:]
         text = "; ".join((f"{own.who} has failed or is out of range", *words, *details))
         remedy = f"{due[0].remedy}; check that {own.who} is on"

@@ -10,6 +10,7 @@ from typing import Final
 from agents.briefing import Rates
 from agents.gap_words import describe_closing
 from agents.mapping.areas import shape_of
+from agents.naming import PERSONS, Naming
 from agents.situation.agent_in_view import AgentRegion
 from agents.situation.alarm_book import Concern
 from agents.situation.chain_watch import ChainWatch
@@ -32,7 +33,6 @@ from agents.wording import (
 )
 from planning.environment.named_rooms import Room
 from protocol.election.roster import Roster
-from protocol.keys import AGENT
 from protocol.messages import (
     DeploymentOrder,
     Gap,
@@ -86,6 +86,8 @@ def chain_concerns(
     standing: Sequence[Instruction] = (),
     gap: Gap | None = None,
     likely: LikelyDisc | None = None,
+    *,
+    is_robot: bool = False,
 ) -> list[Concern]:
     """What is wrong between base station and person.
 
@@ -100,6 +102,7 @@ def chain_concerns(
         standing: the operators' instructions.
         gap: the gap that cuts the person off, if this peer plans for one.
         likely: where a person with steps probably was when they were last heard.
+        is_robot: whether the agent is a robot that reports its pose.
     """
     concerns = []
     if chain.dead:
@@ -121,7 +124,8 @@ def chain_concerns(
     elif chain.holds is False and (known_at := likely or last) is not None:
         near = min(chain.joined & places.keys(), key=lambda name: _nearness(places[name], known_at.center, rooms))
         where = describe_position(places[near], rooms)
-        remedy = f"ask {agent} to wait, or to go towards {near} {where}, which is in contact"
+        ask = f"have {agent} wait, or go" if is_robot else f"ask {agent} to wait, or to go"
+        remedy = f"{ask} towards {near} {where}, which is in contact"
         broken = Concern("chain_broken", f"the chain is {text}", remedy, patience_s=patience_s)
         concerns.append(_under_orders(broken, instructions))
     searches = plan is not None and plan.why is not None and plan.why.searches
@@ -130,7 +134,9 @@ def chain_concerns(
         where = "" if last is None else f"; last heard {describe_region(last, rooms)}"
         lacks = "position of" if chain.holds else "signal from"  # the person's device may still be heard
         remedy = f"reach {agent} by other means, ask for the position, and check that the ranging radio is on"
-        if likely is not None and chain.holds:
+        if is_robot:
+            remedy = f"check that {agent} is on and localised, and that its pose driver runs"
+        elif likely is not None and chain.holds:
             lacks, where = "range to", f"; by their steps, they are {describe_likely(likely)}"
             remedy = "check that the ranging radio is on, or send a robot there"
         elif likely is not None:
@@ -259,7 +265,9 @@ def way_concerns(
     return concerns
 
 
-def wall_concerns(doubted: Sequence[MapArea], now_s: float, rooms: Sequence[Room] = ()) -> list[Concern]:
+def wall_concerns(
+    doubted: Sequence[MapArea], now_s: float, rooms: Sequence[Room] = (), naming: Naming = PERSONS
+) -> list[Concern]:
     """Where a wall of the plan was lately contradicted, given the areas that are doubted or seen through."""
     newest = max(reversed(doubted), key=lambda area: area.since_s, default=None)
     if newest is None or now_s > newest.since_s + DOUBT_S:
@@ -271,10 +279,10 @@ def wall_concerns(doubted: Sequence[MapArea], now_s: float, rooms: Sequence[Room
     x, y = (sum(values) / len(values) for values in zip(*outline, strict=True))
     where = describe_place((x, y), rooms)
     if seen is None:
-        text = f"measurements contradict a wall of the plan near {where}: the person may be beyond it"
+        text = f"measurements contradict a wall of the plan near {where}: {naming.the} may be beyond it"
         remedy = "if there is a door, open that area in the map"
     else:
-        text = f"scanners see through a wall of the plan near {where}: robots stay out, and the person may go there"
+        text = f"scanners see through a wall of the plan near {where}: robots stay out, and {naming.the} may go there"
         remedy = "if it is floor, and neither glass nor a drop, open that area in the map"
     return [Concern("wall_doubted", text, remedy, patience_s=0.0)]
 
@@ -316,11 +324,11 @@ def robot_concerns(
     return concerns
 
 
-def sensor_concerns(faults: Mapping[str, Sequence[SensorFault]]) -> list[Concern]:
+def sensor_concerns(faults: Mapping[str, Sequence[SensorFault]], naming: Naming = PERSONS) -> list[Concern]:
     """One concern for each peer that has failed sensors, given their faults. These have lasted already."""
     concerns = []
     for peer, own in faults.items():
-        names, owner = " and ".join(one.sensor for one in own), PERSON if peer == AGENT else peer
+        names, owner = " and ".join(one.sensor for one in own), naming.call(peer)
         failed = f"the sensors {names} of {owner} fail" if own[1:] else f"the sensor {names} of {owner} fails"
         remedy = "check the device, its cable and its settings; the team lacks its readings meanwhile"
         if names == "pose":  # of a robot that is the agent
@@ -340,7 +348,9 @@ def split_concerns(speaker: str, cut_off: Sequence[str], *, drives_in_parts: boo
     return [Concern("team_split", text, remedy)]
 
 
-def blocked_concerns(states: Mapping[str, State], rooms: Sequence[Room] = ()) -> list[Concern]:
+def blocked_concerns(
+    states: Mapping[str, State], rooms: Sequence[Room] = (), naming: Naming = PERSONS
+) -> list[Concern]:
     """Which robots that steer themselves brake badly, are stalled, or do not get past a teammate."""
     concerns = []
     for robot, state in states.items():
@@ -356,7 +366,9 @@ def blocked_concerns(states: Mapping[str, State], rooms: Sequence[Room] = ()) ->
             remedy = "check what blocks it, and whether its scanner and its radio work; or order it to go elsewhere"
         else:
             continue
-        why = f"{robot} finds no path to drive" if cause == "choice" else describe_hold_up(robot, driving)
+        why = (
+            f"{robot} finds no path to drive" if cause == "choice" else describe_hold_up(robot, driving, naming=naming)
+        )
         text = f"{why}, and does not get on; position: {describe_place(state.position, rooms)}"
         concern = Concern("robot_stuck", text, remedy, robot)
         concerns.append(concern if driving.stalled else replace(concern, patience_s=BLOCKED_S))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from agents.naming import PERSONS, Naming
 from agents.situation.situation_words import describe_time
 from agents.wording import LONGEST
 from protocol.messages import PersonContact
@@ -14,7 +15,7 @@ def outside(person: str) -> PersonContact:
     return PersonContact(agent=person, state="outside", holds=None, since_s=0.0, text="not in the building")
 
 
-def sum_up(persons: Sequence[PersonContact]) -> PersonContact:
+def sum_up(persons: Sequence[PersonContact], naming: Naming = PERSONS) -> PersonContact:
     """The worst contact of the persons inside, with the links of the whole tree and a text about all of them."""
     inside = [person for person in persons if person.state != "outside"]
     if not inside:
@@ -27,7 +28,7 @@ def sum_up(persons: Sequence[PersonContact]) -> PersonContact:
     by_map = (any if worst.holds else all)(person.rests_on == "map" for person in alike)
     text = "; ".join(f"{person.agent}: {person.text}" for person in inside if not person.holds)
     if worst.holds:
-        who = inside[0].agent if len(inside) == 1 else f"all {len(inside)} persons"
+        who = inside[0].agent if len(inside) == 1 else f"all {len(inside)} {naming.noun}s"
         text = f"connected to {who} for {describe_time(worst.since_s)}{', by the map' if by_map else ''}"
         if ranged := [person.agent for person in inside if person.is_only_ranged]:
             text += f"; the last link to {', '.join(ranged)} is only ranged"

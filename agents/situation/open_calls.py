@@ -11,9 +11,9 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from typing import Final
 
 from agents.briefing import Team
+from agents.naming import PERSONS, Naming
 from agents.rhythm import Rhythm
 from agents.role import Called, Effect, Event, Heard, Publish
-from agents.wording import PERSON
 from protocol.carrying.channels import MAYDAY
 from protocol.carrying.mayday_answers import acknowledgement_of, ending_of, is_answer
 from protocol.carrying.notices import PastText
@@ -39,13 +39,14 @@ class OpenCalls:
     next_s = math.inf
 
     def __init__(self, team: Team, name: str, texts: Callable[[], Sequence[PastText]]) -> None:
+        self._naming = team.naming
         self._team, self._name, self._texts = team, name, texts
         self._calls: tuple[OpenCall, ...] = ()
         self._repeating = Rhythm(REPEAT_S, 0.0)
 
     def alarms(self, now_s: float) -> tuple[Alarm, ...]:
         """One alarm for each caller. It stands while the base station is out of reach."""
-        return tuple(alarm_of(call, now_s) for call in self._calls)
+        return tuple(alarm_of(call, now_s, self._naming) for call in self._calls)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take in the base station's report, or publish it. An empty one is repeated too: a robot may miss many."""
@@ -77,10 +78,10 @@ def find_open_calls(texts: Sequence[PastText], robots: Collection[str]) -> tuple
     return tuple(sorted(calls.values(), key=lambda call: -call.at_s))
 
 
-def alarm_of(call: OpenCall, now_s: float) -> Alarm:
+def alarm_of(call: OpenCall, now_s: float, naming: Naming = PERSONS) -> Alarm:
     """The alarm of an open call at a mission time."""
     who = None if call.caller == AGENT else call.caller
-    text = f"MAYDAY from {who or PERSON} at {call.at_s:.1f} s{', acknowledged' * call.is_acknowledged}"
+    text = f"MAYDAY from {who or naming.the} at {call.at_s:.1f} s{', acknowledged' * call.is_acknowledged}"
     remedy = "end it in the console when the caller is safe" if call.is_acknowledged else "answer it in the console"
     words = "".join(sign if sign.isprintable() else " " for sign in call.text[:QUOTED])  # programs print alarms
     return Alarm(

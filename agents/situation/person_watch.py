@@ -32,7 +32,7 @@ from agents.team.link_watch import LinkWatch
 from agents.team.probes import Probes
 from agents.team.team_links import LinkFinding, TeamLinks
 from agents.tracking.likely_place import LikelyPlace
-from agents.wording import PERSON, building_of
+from agents.wording import building_of
 from planning.links.link_model import LinkModel
 from protocol.messages import (
     DeploymentOrder,
@@ -84,7 +84,8 @@ class PersonWatch:
         self._base, self._voters = team.base, team.voters.voters
         self._rooms = links().sight.rooms
         """The rooms of the plan; revisions of the map have none."""
-        self._called = person.name if person.is_named else PERSON
+        self._called = person.name if person.is_named else person.called
+        self._is_named, self._is_robot = person.is_named, person.is_robot
         self.chain = ChainWatch(links, self._base, person.name, link_watch, self._measured)
         self._order: DeploymentOrder | None = None
         self._own: DeploymentOrder | None = None
@@ -216,14 +217,14 @@ class PersonWatch:
         if self._is_located:
             found = chain_concerns(
                 self.chain, plan, self._called, last, places, text, rooms, instructions, own_gap,
-                self._last_likely(now_s),
+                self._last_likely(now_s), is_robot=self._is_robot,
             )  # fmt: skip
         else:
             found = unlocated_concerns(self.chain, self._called, self._nearest, text)
         found += [*scarce, *self._in_view.concerns(now_s), *track_concerns(self._called, self._track)]
         if not scarce:
             found += limit_concerns(self._called, now_s - at_limit_s, instructions, has_robots=self._has_robots)
-        if self._called != PERSON:
+        if self._is_named:
             found = [self._about_person(one) if one.cause in OF_THE_PERSON else one for one in found]
         return [*found, *way_concerns(standing, order, self._called, last, rooms, instructions)]
 

@@ -197,7 +197,7 @@ class SituationReports:
         """The watches of the persons who were in the building at the last look."""
         self._alarm_s = math.inf
         """When the next concern becomes an alarm."""
-        self._alarms, self._standstill = AlarmBook(), Standstill(tables().nominal_links.sight.space)
+        self._alarms, self._standstill = AlarmBook(team.naming), Standstill(tables().nominal_links.sight.space)
         self._looking, self._speaking, self._listening = (Rhythm(time_s, 0.0) for time_s in (LOOK_S, SPEAK_S, LISTEN_S))
         self._begun_s, self._begun, self._looked_s = now_s, False, now_s
 
@@ -320,7 +320,7 @@ class SituationReports:
         *,
         led: bool,
     ) -> ChainReport:
-        whole = sum_up(persons) if self._team.named_persons else persons[0]
+        whole = sum_up(persons, self._team.naming) if self._team.named_persons else persons[0]
         latest = self._orders.latest
         known, put_down = self._radio.known_routers(latest), () if latest is None else latest.nodes
         return ChainReport(
@@ -384,12 +384,12 @@ class SituationReports:
                 )
             ),
             *self._leading.battery_concerns,
-            *wall_concerns(self._tables().alarming, now_s, self._environment.rooms),
-            *blocked_concerns(self._states(), self._environment.rooms),
+            *wall_concerns(self._tables().alarming, now_s, self._environment.rooms, self._team.naming),
+            *blocked_concerns(self._states(), self._environment.rooms, self._team.naming),
             *floor_concerns(self._leading.left_out, self._environment.rooms),
             *robot_concerns(stood, silent, lost, stuck, self._environment.rooms, gap),
             *(() if self._routers is None else self._routers.concerns(everywhere, self._environment.rooms)),
-            *sensor_concerns(self._sensor_faults(now_s)),
+            *sensor_concerns(self._sensor_faults(now_s), self._team.naming),
             *split_concerns(name, cut_off, drives_in_parts=in_parts),
             *voter_concerns(
                 self._rates, self._team.voters, {self._base, *self._robots} - silent, led=led or not speaks,

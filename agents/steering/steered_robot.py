@@ -10,6 +10,7 @@ from msgspec import UNSET, structs
 
 from agents.briefing import Rates, RobotTraits
 from agents.hardware.troubles import Troubles
+from agents.naming import PERSONS, Naming
 from agents.records import LogLine, Obeyed, Weighed
 from agents.rhythm import EARLY_S, Rhythm
 from agents.role import Effect, Event, Heard, Record, Woken
@@ -64,8 +65,9 @@ class SteeredRobot:
         revision: Callable[[], MapRevision],
         now_s: float,
         pass_on: PassOn = lambda _: UNSET,
+        naming: Naming = PERSONS,
     ) -> None:
-        self._pass_on = pass_on
+        self._pass_on, self._naming = pass_on, naming
         self.state: State | None = None
         """The robot's last report; None while it has no pose."""
         self.said: State | None = None
@@ -177,6 +179,6 @@ class SteeredRobot:
         if driving is None or driving.activity not in ("blocked", "stuck"):
             self._complaint = ""
         elif driving.activity != self._complaint:
-            self._complaint, text = driving.activity, describe_hold_up(self._name, driving)
+            self._complaint, text = driving.activity, describe_hold_up(self._name, driving, naming=self._naming)
             return [Record(LogLine(level="warning" if driving.activity == "stuck" else "info", text=text))]
         return []

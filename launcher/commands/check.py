@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from launcher.commands.options import ScenarioOrMap, open_and_tell
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, err, plainly, tell
-from launcher.wording import counted, is_named
+from launcher.wording import counted
 
 if TYPE_CHECKING:
     from launcher.describe.scenario_file.preparation import Preparation
@@ -67,8 +67,8 @@ def _verdict(file: Path, preparation: Preparation) -> str:
     team = counted(len(mission.robots), "robot") + (f", {driven} of them with drivers" if driven else "")
     if routers := mission.router_traits:
         team += f", {counted(len(routers), 'router')}"
-    for name in mission.wording.robots:
-        called = name if is_named(name) else "the agent"
+    for name in mission.naming.robots:
+        called = mission.naming.call(name)
         team += f"; {called} is a {'simulated' if mission.person_traits[name].simulated else 'real'} robot"
     if not_live and not_virtual:
         raise ScenarioFault(f"{file} can be neither run nor simulated: {not_live}. Also, {not_virtual}")

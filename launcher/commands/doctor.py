@@ -11,7 +11,7 @@ import typer
 
 from launcher.commands.options import SCENARIOS, open_and_tell
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario, read_scenario
-from launcher.terminal import busy, check_option, err, plainly, tell, use_wording
+from launcher.terminal import busy, check_option, err, plainly, tell
 
 if TYPE_CHECKING:
     from launcher.run.hosts.finding import Finding
@@ -68,7 +68,6 @@ def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
     keys_fit = True
     try:
         read = opened.scenario if opened else read_scenario(file)
-        use_wording(read.wording.reword)
         key_folder(file, read)
     except ScenarioFault as problem:
         fault, _, remedy = str(problem).removeprefix(f"{file}: ").rpartition("; ")
@@ -105,7 +104,6 @@ def check_host_folder(folder: str, wait_s: float) -> Iterator[Finding]:
     from launcher.run.hosts.robot_checks import check_robots
 
     mission = read_host_folder(home := Path(folder))
-    use_wording(mission.wording.reword)
     return check_robots(read_scenario(home / SCENARIO), mission, load_floors(home, mission)[0], wait_s)
 
 

@@ -12,7 +12,7 @@ import typer
 from launcher.commands.device import CertificateFile, KeyFile
 from launcher.commands.options import ScenarioName
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
-from launcher.terminal import busy, out, plainly, tell, use_wording
+from launcher.terminal import busy, out, plainly, tell
 
 
 def prepare(
@@ -31,7 +31,6 @@ def prepare(
         file = find_scenario(scenario)
         with busy("Checking ..."):
             read = read_with_map(file)
-        use_wording(read[0].wording.reword)
         network = read[0].network
         if not network.hosts:
             raise ScenarioFault(

@@ -17,8 +17,7 @@ from typer.core import TyperCommand
 from launcher.commands.ending import REPORT, conclude_with_report, print_failures, print_verdict
 from launcher.commands.options import DurationOption, FaultFile, ScenarioOrMap, Verbose, WithConsole, open_and_tell
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
-from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, print_table, tell, use_wording
-from launcher.wording import in_prose
+from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, print_table, tell
 
 if TYPE_CHECKING:
     from launcher.describe.scenario_file.run_folder import RunFolder
@@ -112,7 +111,6 @@ def order(
         building = floor().building if floor.cache_info().currsize else None  # plain coordinates need no map
         folder = RunFolder.find(run)
         mission = folder.read_mission()
-        use_wording(mission.wording.reword)
         instruction = addressed(instruction, mission)
         clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
         reply = send_order(
@@ -154,13 +152,12 @@ def goal(
         there = f"{room}{' at ' * bool(room)}{tell_position(point, Space.of(building), unit='')}"
         folder = RunFolder.find(run)
         mission = folder.read_mission()
-        use_wording(mission.wording.reword)
         name = choose_person(mission, person, [name for name, one in mission.person_traits.items() if one.simulated])
         clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
         reply = send_goal(mission, point, clock.unix_s, name, building)
         if not reply.accepted:
-            raise ScenarioFault(f"{in_prose(name)} cannot go to {there}: {reply.reason}")
-        tell(f"{in_prose(name, 'The')} goes to {there}.")
+            raise ScenarioFault(f"{mission.naming.call(name)} cannot go to {there}: {reply.reason}")
+        tell(f"{mission.naming.call(name, 'The')} goes to {there}.")
 
 
 class FaultCommand(TyperCommand):
@@ -218,7 +215,6 @@ def fault(
         place = None if at is None else read_position(at, "--at", lambda: floor_of(folder))
         order = FaultOrder(action=action, who=tuple(who or ()), person=person, for_s=for_s, at=place)
         mission = folder.read_mission()
-        use_wording(mission.wording.reword)
         tell(give_order(folder, mission, order) + ".")
 
 

@@ -15,7 +15,7 @@ from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.describe.starter.kinds import GENERIC, KINDS, WALKING_M_S, OfferedKind
 from launcher.describe.starter.offered_agents import RobotAgent
 from launcher.describe.starter.radios import RADIOS, OfferedRadio
-from launcher.terminal import busy, check_option, err, out, plainly, tell, use_wording
+from launcher.terminal import busy, check_option, err, out, plainly, tell
 
 
 def new(
@@ -131,7 +131,6 @@ def _write(
 
     with busy("Choosing positions ..."):
         opened = start_scenario(named, floor, kind, count, radio, robot)
-        use_wording(opened.scenario.wording.reword)
         preparation = prepare(opened.file, lambda text: tell(text, err), opened.read)
     files.write(opened, kind, robot)
     for line in (*opened.chosen, *describe_reach(preparation)):

@@ -12,7 +12,7 @@ import typer
 from launcher.describe.scenario_file.robot_tables import ProfileName
 from launcher.describe.scenario_file.scenario import ScenarioFault, packaged
 from launcher.describe.starter.radios import RadioName
-from launcher.terminal import busy, check_option, err, tell, use_wording
+from launcher.terminal import busy, check_option, err, tell
 from planning.map_files.text_file import is_plan, split_level
 
 if TYPE_CHECKING:
@@ -121,7 +121,6 @@ def open_and_tell(named: str, say: Callable[[str], None] = tell) -> OpenedScenar
 
     with busy("Checking ..."):
         opened = open_scenario(named)
-    use_wording(opened.scenario.wording.reword)
     for line in opened.chosen:
         say(line)
     if opened.chosen:

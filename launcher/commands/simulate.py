@@ -29,7 +29,7 @@ from launcher.commands.options import (
     open_and_tell,
 )
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.terminal import LONGEST_S, busy, check_option, err, plainly, print_json, print_table, reword, tell
+from launcher.terminal import LONGEST_S, busy, check_option, err, plainly, print_json, print_table, tell
 from launcher.wording import counted
 
 if TYPE_CHECKING:
@@ -209,9 +209,10 @@ def _compare(results: dict[int, Metrics]) -> Any:
 
     from launcher.review.judging.verdict import counted_shares
 
+    naming = next(iter(results.values())).naming
     table = Table(
         *("seed", "seen", "contact", "team", "relays", "swaps", "driven", "per\nmetre"),
-        *("robots\noverlap", "robot\ndrove", reword("person\nwalked")),
+        *("robots\noverlap", "robot\ndrove", f"{naming.noun}\n{naming.walked}"),
         box=None,
         pad_edge=False,
     )
@@ -237,12 +238,12 @@ def _compare(results: dict[int, Metrics]) -> Any:
     table.add_section()
     table.add_row("mean", *_cells(mean))
     searched = any(one.since_found is not None for one in results.values())
-    who = "everybody" if any(one.persons for one in results.values()) else "the person"
-    table.caption = reword(
+    who = "everybody" if any(one.persons for one in results.values()) else naming.the
+    table.caption = (
         f"seen ({who}), contact, team (all connected): % of the time since "
         f"{f'{who} was found' if searched else 'the first deployment'}; swaps: relays replaced by another robot; "
-        "driven: by all robots, in total and per metre that the person walked; robot drove, person walked: "
-        "into the other"
+        f"driven: by all robots, in total and per metre that {naming.the} {naming.walked}; "
+        f"robot drove, {naming.noun} {naming.walked}: into the other"
     )
     return table
 

@@ -30,7 +30,7 @@ from launcher.commands.options import (
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.describe.starter.radios import RADIOS, RadioName
-from launcher.terminal import LONGEST_S, busy, check_option, err, plainly, print_json, read_point, tell, use_wording
+from launcher.terminal import LONGEST_S, busy, check_option, err, plainly, print_json, read_point, tell
 from launcher.wording import counted
 
 if TYPE_CHECKING:
@@ -176,7 +176,6 @@ def open_with_options(
         raise ScenarioFault("--climbs is for a bare map; in the scenario, write climbs = true under [robots]")
     kind = KINDS[profile] if profile else GENERIC
     opened = open_scenario(named, kind.climbing if climbs else kind, radio=RADIOS[radio or "sight"])
-    use_wording(opened.scenario.wording.reword)
     if seed is not None:
         opened = dataclasses.replace(opened, scenario=msgspec.structs.replace(opened.scenario, seed=seed))
     if base is None:

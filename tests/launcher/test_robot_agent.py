@@ -13,7 +13,6 @@ import msgspec
 import pytest
 
 from launcher.review.judging.recordings import stream_records
-from launcher.terminal import reword
 from tests.launcher.test_cli import refusal, sightline
 
 OF_PERSONS = re.compile(r".{0,40}(?:person|phone|walk|\branging|\branges?\b|\bthey are).{0,40}", re.IGNORECASE)
@@ -59,7 +58,28 @@ def test_no_text_of_a_mission_that_loses_its_robot_speaks_of_a_person() -> None:
     assert "What may help" in page
     assert "have the agent wait, or go towards" in recorded
     assert not OF_PERSONS.findall(f"{done.output}\n{page}\n{recorded}")
-    assert reword("the person") == "the person"  # the wording has ended with its command
+
+
+@pytest.mark.long
+def test_in_a_crew_with_a_person_only_her_advice_speaks_of_a_person() -> None:
+    crew = BEHIND_A_WALL.replace("[agent]", "[agents.rover]") + "[agents.anna]\nstart = [2.5, 5.0]\nspeed_m_s = 0.1\n"
+    Path("crew.toml").write_text(crew)
+    done = [
+        sightline("check", "crew.toml"),
+        sightline("simulate", "crew.toml", "--verbose", "--report", "crew.html", "--record", "crew.rrd"),
+    ]
+    assert [one.exit_code for one in done] == [0, 0], done[-1].output
+    page = re.sub(r"<style>.*?</style>", "", Path("crew.html").read_text(encoding="utf-8"), flags=re.DOTALL)
+    records = [msgspec.to_builtins(record) for _, _, record in stream_records(Path("crew.rrd"))]
+    recorded = set(sentences_in([one for one in records if one.get("agent") != "anna"]))
+    assert any(text.startswith("have rover wait, or go towards") for text in recorded)
+    assert "for rover" in done[1].output
+    assert not re.findall(r".{0,40}\b[Pp]ersons?\b.{0,40}", "\n".join((*(one.output for one in done), page, *recorded)))
+
+
+def test_a_users_words_stay_as_they_are() -> None:
+    Path("where the person walks.toml").write_text(BEHIND_A_WALL.replace("[4.0, 3.5]", "[40.0, 3.5]"))
+    assert "where the person walks.toml" in refusal("check", "where the person walks.toml")
 
 
 @pytest.mark.long

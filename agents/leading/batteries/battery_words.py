@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from agents.naming import PERSONS, Naming
 from agents.situation.alarm_book import Concern
 from agents.situation.situation_words import describe_time
 from agents.wording import describe_position
@@ -31,12 +32,12 @@ def describe_duty(one: RobotDuty) -> str:
     return f"{one.robot} {does} ({one.charge:.0%} charge)".replace("%", " %")
 
 
-def no_relief(robot: str, leaves_in_s: float) -> Concern:
+def no_relief(robot: str, leaves_in_s: float, naming: Naming = PERSONS) -> Concern:
     """A relay has to leave its relay position, and no robot has taken over."""
     when = f"in about {describe_time(round(leaves_in_s))}" if leaves_in_s >= 1.0 else "now"
     text = f"{robot} has to leave its relay position {when} to charge, and no robot has taken over"
     return Concern(
-        "no_relief", text, "ask the person to come back towards the base station, or add a robot", robot, 0.0
+        "no_relief", text, f"ask {naming.the} to come back towards the base station, or add a robot", robot, 0.0
     )
 
 

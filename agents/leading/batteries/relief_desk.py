@@ -181,7 +181,7 @@ class ReliefDesk:
         self.concerns = [
             *(words.empty(name, positions[name], self._rooms) for name in sorted(empty)),
             *(
-                words.no_relief(name, reserves[name].leaves_in_s)
+                words.no_relief(name, reserves[name].leaves_in_s, self._team.naming)
                 for name in self._rota.unrelieved(roll)
                 if name not in halted
             ),

@@ -13,6 +13,7 @@ from typing import Final
 import numpy as np
 
 from agents.leading.planner.tasks import drive_m, name_member
+from agents.naming import PERSONS, Naming
 from agents.policies.covering import demand
 from agents.policies.covering.memory import is_driving
 from agents.policies.fleet import KEEPS_UP
@@ -35,9 +36,9 @@ FADES_M: Final = 1.0
 """A robot that is cut off by radio so near to its last good place returns so much farther."""
 
 
-def send_back(robot: str, goal: Point, lost: str) -> RobotTask:
+def send_back(robot: str, goal: Point, lost: str, naming: Naming = PERSONS) -> RobotTask:
     """The task of a robot that goes back for the route of some member, which may be itself."""
-    whose = "its own link" if lost == robot else f"the link of {name_member(lost)}"
+    whose = "its own link" if lost == robot else f"the link of {name_member(lost, naming)}"
     return RobotTask(robot=robot, goal=goal, insists=True, source="return", reason=f"goes back for {whose}")
 
 
@@ -83,7 +84,12 @@ def go_back(roadmap: Roadmap, request: PlanRequest, tasks: Sequence[RobotTask]) 
     if not _list_lost(request):  # the others serve a person
         free &= {lost}
     back = {
-        name: send_back(name, find_good_place(roadmap, request, name) if name == lost else roadmap.park(name, at), lost)
+        name: send_back(
+            name,
+            find_good_place(roadmap, request, name) if name == lost else roadmap.park(name, at),
+            lost,
+            roadmap.team.naming,
+        )
         for name, at in routes[lost].robots.items()
         if name in free
     }

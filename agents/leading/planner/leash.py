@@ -74,7 +74,9 @@ def hold_on_leash(
         steps = 1 + int(np.append(is_barred[1:], True).argmax())
         if steps < len(ahead):
             weak = [name for name, one in zip(names, is_weak[steps], strict=True) if one]
-            kept_link = "its own link" if task.robot in weak else f"the link of {weak[0] if weak else 'the person'}"
+            kept_link = (
+                "its own link" if task.robot in weak else f"the link of {weak[0] if weak else roadmap.team.naming.the}"
+            )
             goal = _find_wait(roadmap, task.robot, ahead[: max(steps - 1, 1)])  # it may overrun by a step
             held[task.robot] = RobotTask(robot=task.robot, goal=goal, source="leash", reason=f"keeps {kept_link}")
         # The robots that follow must not count on a link that this one is about to give up.

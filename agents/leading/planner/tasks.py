@@ -14,12 +14,12 @@ from typing import Final
 
 import numpy as np
 
+from agents.naming import PERSONS, Naming
 from agents.policies.detours import Blocked, find_detours
 from agents.policies.fleet import KEEPS_UP, Fleet, RobotKind
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.tracking.target import Target
-from agents.wording import PERSON
 from protocol.messages import Plan, Point, RobotTask
 
 NEAR_M, FILE_M = 4.0, 2.0
@@ -43,6 +43,7 @@ def make_tasks(
     sent: Collection[str],
     attended: Collection[str],
     source: str = "policy",
+    naming: Naming = PERSONS,
 ) -> tuple[RobotTask, ...]:
     """The task of each robot of a plan, by falling right of way.
 
@@ -54,6 +55,7 @@ def make_tasks(
         sent: the robots that operators, or empty batteries, have sent somewhere.
         attended: the persons beside whom the policy posts robots itself.
         source: who has made the plan.
+        naming: of the agents, for the reasons.
     """
     goals = {one.robot: one.position for one in plan.placements}
     escorts: dict[str, RobotTask] = {}
@@ -84,7 +86,7 @@ def make_tasks(
     others = (
         send(name, goal, request)
         if name in sent or name in request.homeward
-        else RobotTask(robot=name, goal=goal, source=source, reason=_explain(name, plan))
+        else RobotTask(robot=name, goal=goal, source=source, reason=_explain(name, plan, naming))
         for name, goal in goals.items()
         if name not in escorts
     )
@@ -102,7 +104,7 @@ def send(robot: str, goal: Point, request: PlanRequest) -> RobotTask:
 
 def follow(robot: str, goal: Point, person: str | None, behind: int) -> RobotTask:
     """The task of an escort that has so many others before it."""
-    reason = "follows as a spare" if behind else "follows the person"
+    reason = "follows as a spare" if behind else "follows as the first escort"
     return RobotTask(robot=robot, goal=goal, escorts=person, behind=behind, source="escort", reason=reason)
 
 
@@ -116,18 +118,18 @@ def close_files(tasks: Sequence[RobotTask]) -> tuple[RobotTask, ...]:
     )
 
 
-def name_member(name: str) -> str:
+def name_member(name: str, naming: Naming = PERSONS) -> str:
     """A member of the team as a task's reason calls them."""
-    return PERSON if name == "agent" else name
+    return naming.call(name)
 
 
-def _explain(robot: str, plan: Plan) -> str:
+def _explain(robot: str, plan: Plan, naming: Naming) -> str:
     if served := [far for near, far in plan.edges if near == robot]:
-        return f"relays to {name_member(served[0])}"
+        return f"relays to {name_member(served[0], naming)}"
     if robot in plan.second:
         return "holds the second chain"
     if plan.why is not None and plan.why.searches:
-        return "looks for the person"
+        return f"looks for {naming.the}"
     return "extends the chain" if any(one.robot == robot for one in plan.relays) else "gets ready as a spare"
 
 

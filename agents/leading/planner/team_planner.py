@@ -181,7 +181,11 @@ class TeamPlanner:
         plan = with_sent_robots(swap_posts(hand_over_posts(plan, request, fleet), request, fleet), sent)
         speeds_m_s = {name: one.speed_m_s for name, one in self._team.persons.items()}
         return PlanResult(
-            plan, None, tasks=make_tasks(plan, request, fleet, speeds_m_s, sent, posts.attended, posts.source)
+            plan,
+            None,
+            tasks=make_tasks(
+                plan, request, fleet, speeds_m_s, sent, posts.attended, posts.source, self.roadmap.team.naming
+            ),
         )
 
     def _close_gap(self, mending: Mending, request: PlanRequest, sent: Mapping[str, Point]) -> PlanResult:

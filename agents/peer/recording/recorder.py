@@ -256,7 +256,7 @@ class RerunRecorder:
         self._roles = {entry.name: entry.role for entry in mission.roster}
         self._robots = [entry.name for entry in mission.robots]
         self._colours, self._crew = colours_of(mission), tuple(mission.crew)
-        self._labels = label_agents(mission)
+        self._labels, self._driving_drawing.naming = label_agents(mission), mission.naming
         # A simulation has no epoch, and counts as having begun with its recording.
         self._file.follow_wall_clock(mission.epoch_unix_s or self._opened_unix_s, mission.real_time_factor)
         self._has_stages, self._silence_s = mission.motion == "stages", silence_s(mission.control_hz)

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 import numpy as np
 import rerun as rr
 
+from agents.naming import PERSONS
 from agents.peer.recording.recorder_columns import scalar_columns
 from agents.peer.recording.recorder_file import RecordingFile
 from agents.peer.recording.recorder_layout import LIMIT, MOTION_COSTS, TASK
@@ -26,6 +27,8 @@ class DrivingDrawing:
 
     def __init__(self, file: RecordingFile) -> None:
         self._file = file
+        self.naming = PERSONS
+        """Of the mission's agents, once that is known."""
         self._terms: dict[str, list[str]] = {}
         """Robot → the names of its curves."""
         self._scanning: set[str] = set()
@@ -42,12 +45,12 @@ class DrivingDrawing:
             line = (track.position, *driving.intention) if driving.intention else ()
             file.gather(now_ns, entity, space.line_columns, space.ways([line]))
         room = room_at(rooms, track.position) if hold_up_of(driving) else None
-        hold_up = describe_hold_up("", driving, "" if room is None else room.name)
+        hold_up = describe_hold_up("", driving, "" if room is None else room.name, naming=self.naming)
         free = "rests" if driving.activity == "resting" else "drives freely"
         file.enter(f"{LIMIT}/{robot}", hold_up or free, anew=last is None)
         task = "holds" if track.target is None else "has a goal"
         if driving.escorts is not None:
-            task = describe_escort(driving.escorts)
+            task = describe_escort(driving.escorts, self.naming)
         if driving.source:
             task += f" ({describe_reason(driving.source, driving.reason)})"
         file.enter(f"{TASK}/{robot}", task, anew=last is None)

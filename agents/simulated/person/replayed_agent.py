@@ -61,7 +61,7 @@ class ReplayedAgent:
             case Woken(position):
                 return self._walk(position, now_s)
             case Heard(_, envelope) if isinstance(envelope.body, Goal):
-                reason = 'the person replays a recorded track; to send goals, choose a behaviour other than "replay"'
+                reason = 'a recorded track is replayed; to send goals, choose a behaviour other than "replay"'
                 return (Publish(GoalReply(correlation=envelope.body.correlation, accepted=False, reason=reason)),)
             case _:
                 return ()

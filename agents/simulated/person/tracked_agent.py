@@ -24,6 +24,7 @@ from agents.briefing import Rates
 from agents.driver import patience_s
 from agents.hardware.path_follower import STANDING, Leg, PathFollower, Routes, Unreachable
 from agents.mission import Accompanying, OnDemand, PersonTraits, Replay
+from agents.naming import Naming
 from agents.records import Aimed, Hindered, LogLine
 from agents.rhythm import EARLY_S
 from agents.role import Drive, Effect, Event, Heard, Publish, Record, Woken
@@ -188,7 +189,8 @@ class TrackedAgent:
         where = describe_place(goal.goal, self._free.rooms)
         if self._free.contains([goal.goal])[0]:
             reply = GoalReply(correlation=goal.correlation, accepted=True)
-            log = Record(LogLine(level="info", text=f"{operator} sends the person to {where}"))
+            who = Naming.of({AGENT: self._person}).the
+            log = Record(LogLine(level="info", text=f"{operator} sends {who} to {where}"))
             self._ordered = goal.goal
         else:
             reason = (

@@ -191,7 +191,7 @@ class Advisor:
             spares=_count_spares(plan.for_person(name)) if plan else len(self._team.robots),
             late=[*late], goals=[late.get(robot, one.position) for robot, one in states.items()],
             cornered=next(cornered, None), climb_m_s=self._team.envelope.climb_m_s, warning=warning,
-            drives=drives, before=self._advice, has_robots=bool(self._team.robots),
+            drives=drives, before=self._advice, has_robots=bool(self._team.robots), called=self._person.called,
             changed_s=last.now_s if self._given.since_s >= last.now_s else last.changed_s,
             freed_s=last.now_s if self._advice and PACES[self._advice.what] else last.freed_s,
             risked_s=last.now_s if self._advice and self._advice.reason == STRANDED else last.risked_s,

@@ -51,7 +51,7 @@ STRANDED_S, TRIES_S = 15.0, 6.0
 """A person who still stands at the limit after ``STRANDED_S`` may have no other way. If their link has failed there
 only briefly, they may try that place again, and have ``TRIES_S`` to reach it."""
 
-STRANDED: Final = "the person has not turned back, and their link has not broken for long here"
+STRANDED: Final = "there may be no other path, and the link has not broken for long here"
 
 
 def door(now: AdviceSnapshot) -> Iterator[Advice]:
@@ -71,7 +71,7 @@ def gap(now: AdviceSnapshot) -> Iterator[Advice]:
         yield await_robots(now, name_gap(found))
     elif request and request.links.radio and for_s and now.goals and request.cover(now.goals) < COVERED:
         way = now.breaks.way_back(request.position, found.position)
-        yield make_advice("back", f"{name_gap(found)}, and may lose the person", words.FOLLOW, way=way)
+        yield make_advice("back", f"{name_gap(found)}, and may lose {now.called}", words.FOLLOW, way=way)
     elif for_s is not None and not now.drives:
         yield make_advice("wait", name_gap(found), f"{CLOSING} has been sent to close the gap.")
     elif found.closes_in_s is not None:
@@ -84,9 +84,9 @@ def gap(now: AdviceSnapshot) -> Iterator[Advice]:
 def crew(now: AdviceSnapshot) -> Iterator[Advice]:
     """A person stops or returns if the robots are needed for others."""
     if now.branch == "at_risk":
-        yield make_advice("wait", "other persons need the robots", words.NEEDED_ELSEWHERE)
+        yield make_advice("wait", "others need the robots", words.NEEDED_ELSEWHERE)
     elif now.branch == "given_up":
-        yield make_advice("back", "the robots follow other persons", words.GIVEN_UP)
+        yield make_advice("back", "the robots follow others", words.GIVEN_UP)
 
 
 def failed_link(now: AdviceSnapshot) -> Iterator[Advice]:
@@ -102,7 +102,7 @@ def failed_link(now: AdviceSnapshot) -> Iterator[Advice]:
             yield make_advice("slow", STRANDED, words.RISKY)
         return
     if failure.state == "failing" and now.margin_db is not None:
-        yield make_advice("back", "the person's link is failing")
+        yield make_advice("back", f"{now.called}'s link is failing")
         return
     yield from _await_gain(now, failure, is_repeated=is_repeated)
 
@@ -118,9 +118,9 @@ def _await_gain(now: AdviceSnapshot, failure: LinkFailure, *, is_repeated: bool)
         return
     how = "has broken twice" if is_repeated else "has broken" if failure.has_broken else "has been weak"
     helps = promised_db >= PROMISED_DB or gained_db >= GAINED_DB
-    advice = await_robots(now, f"the person's link {how} here", failure.stopped_s, helps=helps)
+    advice = await_robots(now, f"{now.called}'s link {how} here", failure.stopped_s, helps=helps)
     if advice.is_at_limit and not failure.has_broken and now.has_robots:  # the reserve is there to be spent
-        advice = make_advice("slow", "the person's link is weak, and no relay can move up", words.RISKY)
+        advice = make_advice("slow", f"{now.called}'s link is weak, and no relay can move up", words.RISKY)
     yield advice
 
 
@@ -156,17 +156,17 @@ def contact(now: AdviceSnapshot) -> Iterator[Advice]:
     is_astray = now.margin_db is None and now.request and not now.request.person.ranged_by
     if is_astray and now.request and now.failure and now.now_s > now.failure.began_s + IDLE_S:
         chosen = choose_return(now.breaks, now.request, now.failure.place)
-        yield make_advice(chosen.counsel, "no relay will reach the person soon", way=chosen.way)
+        yield make_advice(chosen.counsel, f"no relay will reach {now.called} soon", way=chosen.way)
 
 
 def margin(now: AdviceSnapshot) -> Iterator[Advice]:
     """A person walks slowly while their link has little to spare."""
     if now.margin_db is not None and now.margin_db < AMPLE_DB:
-        yield make_advice("slow", f"the person's link has less than {AMPLE_DB:g} dB to spare")
+        yield make_advice("slow", f"{now.called}'s link has less than {AMPLE_DB:g} dB to spare")
     elif now.margin_db == math.inf:
-        yield make_advice("go", "the strength of the person's link is not measured")
+        yield make_advice("go", f"the strength of {now.called}'s link is not measured")
     elif now.margin_db is not None:
-        yield make_advice("go", "the person's link is good")
+        yield make_advice("go", f"{now.called}'s link is good")
 
 
 def forecast(now: AdviceSnapshot) -> Iterator[Advice]:

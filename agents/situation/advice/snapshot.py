@@ -6,6 +6,7 @@ import math
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from agents.naming import PERSON
 from agents.situation.advice.breaks_ahead import AdviceRequest, BreaksAhead
 from agents.team.link_margins import LinkFailure
 from protocol.messages import Advice, Gap, Point
@@ -19,6 +20,8 @@ class AdviceSnapshot:
     breaks: BreaksAhead
     request: AdviceRequest | None = None
     """Where everybody is heading; None if the person's position is unknown."""
+    called: str = PERSON
+    """What the reasons call the person, or the robot in their place."""
     velocity: Point = (0.0, 0.0)
     in_contact: bool = True
     margin_db: float | None = None

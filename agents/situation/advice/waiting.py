@@ -52,7 +52,7 @@ def await_robots(now: AdviceSnapshot, reason: str, since_s: float = 0.0, *, help
     if (was_at_limit and not now.late) or now.now_s >= max(since_s, now.late_s, now.drove_s) + SETTLED_S:
         advice = make_advice("wait", f"{reason}, and no relay can move up", words.AT_THE_END)
         return structs.replace(advice, is_at_limit=True)
-    if now.late and (aside := _make_way(now, f"{reason}, and a robot has to pass the person", since_s)):
+    if now.late and (aside := _make_way(now, f"{reason}, and a robot has to pass {now.called}", since_s)):
         return aside
     reason += f", and {min(now.late)} has yet to arrive" if now.late else ""
     is_overdue = now.now_s >= max(since_s, now.drove_s if helps else now.promised_s) + OVERDUE_S

@@ -408,7 +408,7 @@ class Robot:
         elif now_s - self._yields_since_s > LONG_S:
             self._yields_since_s = math.inf
             others = ", ".join(self._follower.waits_for()) or "the leader to release the next stage"
-            others = "the person to pass" if self._right_of_way.waits else others
+            others = "its path to be clear" if self._right_of_way.waits else others
             self._log("info", f"has waited {LONG_S:g} s for {others}")
 
     def _log(self, level: Literal["info", "warning"], text: str) -> None:

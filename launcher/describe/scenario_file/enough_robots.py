@@ -89,15 +89,16 @@ def check_robots_suffice(
             enough = math.ceil(needed / (1 + scenario.robots.nodes))
             raise ScenarioFault(
                 f"{file}: {where} needs {counted(needed, 'robot')} between the base station and the "
-                f"person{at_reach}, and {there_are}; make robots.count at least {enough}{or_longer}, or choose a "
-                "position nearer to the base station"
+                f"{mission.naming.noun}{at_reach}, and {there_are}; make robots.count at least {enough}{or_longer}, "
+                "or choose a position nearer to the base station"
             )
     most = roadmap.most_relays_needed()
     apart = sum(not person.stays_with for person in scenario.persons.values())
     if not beyond and most <= count < most * apart:
         return (
-            f"{apart} persons who go their own ways can need up to {counted(most * apart, 'robot')}{at_reach}, and "
-            f"{there_are}: if these are too few, the team keeps the persons of higher priority",
+            f"{apart} {mission.naming.noun}s who go their own ways can need up to "
+            f"{counted(most * apart, 'robot')}{at_reach}, and {there_are}: if these are too few, "
+            f"the team keeps the {mission.naming.noun}s of higher priority",
         )
     if not beyond and most <= count:
         return ()
@@ -108,7 +109,7 @@ def check_robots_suffice(
     unless = ", unless carried routers are put down in time" * (most_relays > count)
     return (
         f"{beyond}{at_reach}, and {there_are}: the team reaches {describe_share(roadmap)}, and the chain "
-        f"will break if the person goes farther{unless}",
+        f"will break if {mission.naming.the} goes farther{unless}",
     )
 
 

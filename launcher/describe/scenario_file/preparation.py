@@ -513,12 +513,12 @@ def _check_speeds(scenario: Scenario) -> Iterator[str]:
     fastest_m_s = max((one.robots.speed_m_s for one in scenario.by_robot.values()), default=math.inf)
     for name, (table, person) in zip(scenario.persons, scenario.person_tables.items(), strict=True):
         if is_outpaced(fastest_m_s, person.speed_m_s) and not (person.heeds or person.stays_with or person.track):
-            remedy = f"set {table}.heeds = true" if person.simulated else "tell the person to follow the advice"
-            text = (
+            called = scenario.naming.about(name)
+            remedy = f"set {table}.heeds = true" if person.simulated else f"tell {called} to follow the advice"
+            yield (
                 f"{table}.speed_m_s is {person.speed_m_s:g}, and no robot drives faster than {fastest_m_s:g} m/s: the "
-                f"chain is likely to break unless the person waits for the robots; {remedy}"
+                f"chain is likely to break unless {called} waits for the robots; {remedy}"
             )
-            yield scenario.wording.reword(text, name)
 
 
 def _check_real_speeds(scenario: Scenario) -> Iterator[str]:

@@ -19,9 +19,9 @@ import msgspec
 from msgspec import Meta
 
 import maps
-from agents.agent_wording import AgentWording
 from agents.hardware.wheel_limits import OFF_M
 from agents.mission import GeographicAnchor, Remark, margin_of
+from agents.naming import Naming
 from agents.plug_ins import FORESIGHT
 from launcher.describe.scenario_file.channels_table import misdeclared
 from launcher.describe.scenario_file.fault_timetable import Duration, Fault, FaultyTimetable, timetable_of
@@ -162,9 +162,9 @@ class Scenario(_Table, frozen=True, kw_only=True):
         return self.agents or {AGENT: self.agent}
 
     @property
-    def wording(self) -> AgentWording:
-        """How texts speak of the agents."""
-        return AgentWording.of(self.persons)
+    def naming(self) -> Naming:
+        """What sentences call the agents."""
+        return Naming.of(self.persons)
 
     @property
     def person_tables(self) -> dict[str, Agent]:

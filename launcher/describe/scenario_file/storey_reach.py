@@ -36,7 +36,8 @@ def check_storeys(scenario: Scenario, roadmap: Roadmap) -> tuple[str, ...]:
         return tuple(f"{key} is true, and the map is one floor: it has no effect" for key in given)
     reach = _StoreyReach(scenario, roadmap, building)
     warnings = [
-        f"robots do not take the {one.kind} at {text_of(one.middle)}, and a person may; the robots need another route"
+        f"robots do not take the {one.kind} at {text_of(one.middle)}, and {scenario.naming.a} may; "
+        "the robots need another route"
         for one in building.lifts
         if one.kind != "lift"
     ]
@@ -44,7 +45,7 @@ def check_storeys(scenario: Scenario, roadmap: Roadmap) -> tuple[str, ...]:
         warnings.append(f"no robot can get to {_name(building, storeys)}; {', or '.join(reach.bring_robots(storeys))}")
     if storeys := reach.unlinked(range(len(building.storeys)), links, reach.driven):
         warnings.append(
-            f"no link reaches {_name(building, storeys)}, so a person there is out of contact; "
+            f"no link reaches {_name(building, storeys)}, so {scenario.naming.a} there is out of contact; "
             + ", or ".join(reach.bring_links(storeys))
         )
     if stranded := [

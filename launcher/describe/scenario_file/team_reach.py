@@ -88,7 +88,7 @@ def describe_share(roadmap: Roadmap) -> str:
     reached = are_in_reach(roadmap, team.robots, spots)
     text = f"{_in_words(reached)} of the {'floor' if free.unwalled is None else 'known floor'}"
     if find_reach(free, walked, team.person_radius_m, team.person_radius_m).doors:
-        text += " that the person can get to"
+        text += f" that {team.naming.the} can get to"
     if free.building is not None and not reached.all():
         storeys = ((one.name, free.space.are_on_storey(spots, n)) for n, one in enumerate(free.building.storeys))
         shares = (f"{_in_words(reached[own])} of '{name}'" for name, own in storeys if own.any())
@@ -96,7 +96,7 @@ def describe_share(roadmap: Roadmap) -> str:
     if not roadmap.briefing.ranging.kit:
         return text
     ranged = _in_words(are_in_reach(roadmap, team.robots, spots, is_ranged=True))
-    return text if ranged == _in_words(reached) else f"{text} by radio, but {ranged} with the person in sight"
+    return text if ranged == _in_words(reached) else f"{text} by radio, but {ranged} with {team.naming.the} in sight"
 
 
 def describe_carried(roadmap: Roadmap) -> str:

@@ -53,7 +53,7 @@ def check_openings(ground: Ground, truth: Ground | None, things: Iterable[Thing]
     x, y = shapely.get_coordinates(shapely.point_on_surface(max(shapely.get_parts(opened), key=shapely.area)))[0]
     return (
         f"the true floor has {opened.area:.1f} m² of floor where the team's map has walls, for example at "
-        f"{ground.roughly((x, y))}: the estimate can miss a person who walks there, until ranges contradict the wall "
+        f"{ground.roughly((x, y))}: the estimate can miss somebody who goes there, until ranges contradict the wall "
         "and the team raises an alarm",
     )
 

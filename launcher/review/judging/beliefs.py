@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Final
 
 import msgspec
 
+from agents.naming import PERSONS, Naming
 from agents.team.self_report import silence_s
 from launcher.review.judging.report_estimate import held_agent
 
@@ -92,11 +93,11 @@ def track_at(trace: MissionTrace, robot: str, at_s: float) -> Track | None:
     return tracks[count - 1][1] if count and at_s <= tracks[count - 1][0] + silence_s(trace.control_hz) else None
 
 
-def describe_belief(one: TeamBelief) -> str:
+def describe_belief(one: TeamBelief, naming: Naming = PERSONS) -> str:
     """Half a sentence about what the team went by."""
     parts = []
     if one.region_m2 is not None:
-        held = {True: " and contained the person", False: " and missed the person", None: ""}[one.inside]
+        held = {True: f" and contained {naming.the}", False: f" and missed {naming.the}", None: ""}[one.inside]
         off = "" if one.off_m is None else f" (its centre was {one.off_m:.1f} m off)"
         parts.append(f"the estimate covered {one.region_m2:.1f} m²{held}{off}")
     late = ", ".join(f"{robot} ({short_m:.1f} m)" for robot, short_m in one.missing.items())
@@ -106,7 +107,7 @@ def describe_belief(one: TeamBelief) -> str:
         parts.append(
             f"the nearest escort was {one.escort}, {one.escort_m:.1f} m away"
             if one.escort
-            else "no robot escorted the person"
+            else f"no robot escorted {naming.the}"
         )
         parts += [f"relays had not yet reached their positions: {late}"] if late else []
     elif one.missing:

@@ -12,14 +12,13 @@ from typing import Final, TypeVar
 
 import msgspec
 
-from agents.agent_wording import AgentWording
+from agents.naming import PERSONS, Naming
 from agents.records import Advised, Obeyed
 from agents.team.link_margins import AMPLE_DB, margin_db
 from agents.wording import describe_reason
 from launcher.review.judging.beliefs import track_at
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.review.trace.shown_positions import tell_position
-from launcher.wording import in_prose
 from protocol.messages import MeasuredLink, NamedEdge, Point
 
 FRESH_S: Final = 5.0
@@ -98,7 +97,7 @@ def diagnose(
     )
     where = _locate_router(trace, at_s, ends, person_at)
     remedy = next(_list_remedies(trace, found, ends, failed, where))
-    return msgspec.structs.replace(found, remedy=AgentWording.of(trace.persons).reword(remedy))
+    return msgspec.structs.replace(found, remedy=remedy)
 
 
 def recent_readings(trace: MissionTrace, link: NamedEdge, at_s: float) -> Iterator[tuple[float, MeasuredLink]]:
@@ -150,11 +149,11 @@ def _list_remedies(
     trace: MissionTrace, found: BreakDiagnosis, ends: Sequence[str], failed: Sequence[str], where: str
 ) -> Iterator[str]:
     """The remedies that fit a break, the most specific first. The last one fits all. A router would go ``where``."""
-    person, has_robots = in_prose(trace.first_person), any(one.role == "robot" for one in trace.trails)
+    person, has_robots = trace.naming.call(trace.first_person), any(one.role == "robot" for one in trace.trails)
     for name in failed:
         is_robot = any(one.peer == name and one.role == "robot" for one in trace.trails)
         backup = ", or keep a backup chain with spare robots and redundancy = 2" * (is_robot and trace.redundancy < 2)
-        yield f"check the power and the radio of {in_prose(name)}{backup}"
+        yield f"check the power and the radio of {trace.naming.call(name)}{backup}"
     for one in found.robots:
         if one.source == "operator":
             yield f"release {one.robot} from the operator's order"
@@ -171,7 +170,7 @@ def _list_remedies(
     if found.margin_db is not None and found.margin_db >= AMPLE_DB:
         yield f"put a router {where}, since a strong link failed at once, as it does behind a thick wall"
     if is_last_link and any(one.activity == "driving" for one in found.robots):
-        yield f"have {person} walk more slowly here, or use faster robots"
+        yield f"have {person} {'drive' if trace.naming.robots else 'walk'} more slowly here, or use faster robots"
     yield f"{'add a robot, or ' * has_robots}put a router {where}"
 
 
@@ -182,32 +181,35 @@ def _locate_router(trace: MissionTrace, at_s: float, ends: Sequence[str], person
         known[trace.first_person] = person_at
     names = ends or [trace.first_person]
     places = [
-        in_prose(one) + (f" at {tell_position(known[one], trace.space)}" if one in known else "") for one in names
+        trace.naming.call(one) + (f" at {tell_position(known[one], trace.space)}" if one in known else "")
+        for one in names
     ]
     return f"{'between' if ends else 'near'} {' and '.join(places)}"
 
 
-def describe_diagnosis(found: BreakDiagnosis, *, is_brief: bool = False) -> list[str]:
+def describe_diagnosis(found: BreakDiagnosis, *, is_brief: bool = False, naming: Naming = PERSONS) -> list[str]:
     """Whole sentences. The brief form has only the first robot, and no advice."""
     sentences = []
     if found.margin_db is not None:
         age = f"{found.margin_age_s:.1f} s"
         sentences.append(f"The link's last measured margin was {found.margin_db:z.0f} dB, {age} before the break.")
-    sentences += map(_describe_robot, found.robots[:1] if is_brief else found.robots)
+    sentences += (_describe_robot(one, naming) for one in (found.robots[:1] if is_brief else found.robots))
     if (advice := found.advice) is not None and not is_brief:
         why = f" ({describe_reason(advice.source, advice.reason)})" if advice.source else ""
         sentences.append(f'The advice had been "{_ADVICE[advice.what]}" for {found.advised_s:.1f} s{why}.')
     return [*sentences, f"What may help: {found.remedy}."]
 
 
-def _describe_robot(one: RobotAtBreak) -> str:
-    where = "" if one.from_person_m is None else f" {one.from_person_m:.0f} m from the person"
+def _describe_robot(one: RobotAtBreak, naming: Naming) -> str:
+    where = "" if one.from_person_m is None else f" {one.from_person_m:.0f} m from {naming.the}"
     if not one.source:
         return f"{one.robot} was{where} without a task."
     left = f", {one.from_goal_m:.0f} m short of its goal" if (one.from_goal_m or 0.0) > UNDER_WAY_M else ""
     return f"{one.robot} was {one.activity}{where}{left} (task from {describe_reason(one.source, one.reason)})."
 
 
-def with_diagnosis(text: str, found: BreakDiagnosis | None, *, is_brief: bool = False) -> str:
+def with_diagnosis(text: str, found: BreakDiagnosis | None, *, is_brief: bool = False, naming: Naming = PERSONS) -> str:
     """The words for a break, followed by its diagnosis if it has one."""
-    return text if found is None else " ".join((f"{text}.", *describe_diagnosis(found, is_brief=is_brief)))
+    return (
+        text if found is None else " ".join((f"{text}.", *describe_diagnosis(found, is_brief=is_brief, naming=naming)))
+    )

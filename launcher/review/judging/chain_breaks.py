@@ -18,6 +18,7 @@ import msgspec
 import numpy as np
 import shapely
 
+from agents.naming import PERSONS, Naming
 from agents.records import Mishap
 from launcher.review.judging.beliefs import TeamBelief, describe_belief
 from launcher.review.judging.break_diagnosis import BreakDiagnosis, diagnose, with_diagnosis
@@ -26,7 +27,7 @@ from launcher.review.judging.contacts import STANDING_M_S
 from launcher.review.trace.mission_trace import MissionTrace, Trail
 from launcher.review.trace.robot_waits import RobotWait, describe_wait, main_hold_up
 from launcher.review.trace.shown_positions import on_storey
-from launcher.wording import in_prose, is_named
+from launcher.wording import is_named
 from planning.arrays import Bools, Floats
 from planning.environment.named_rooms import Room, room_at
 from planning.space import Space
@@ -284,9 +285,9 @@ def _stood_s(places: Floats, times_s: Floats, lengths_s: Floats, space: Space) -
     return float(lengths_s[1:][recent & (speeds_m_s < STANDING_M_S)].sum())
 
 
-def describe_cause(one: ChainBreak) -> str:
+def describe_cause(one: ChainBreak, naming: Naming = PERSONS) -> str:
     """Which link broke, why, and in which room the person was."""
-    cause, person = _describe_link(one), in_prose(one.agent)
+    cause, person = _describe_link(one, naming), naming.call(one.agent)
     if not (where := f"{f'in {one.room}' if one.room else ''}{on_storey(one.storey)}".lstrip()):
         return cause
     if cause.startswith(f"{person} went "):
@@ -294,14 +295,14 @@ def describe_cause(one: ChainBreak) -> str:
     return f"{cause} while {person} was {where}"
 
 
-def _describe_link(one: ChainBreak) -> str:
-    a, b = map(in_prose, one.link)
+def _describe_link(one: ChainBreak, naming: Naming) -> str:
+    a, b = map(naming.call, one.link)
     if one.lacks_pose:
         return "the pose was missing"
     if one.gone:
-        return f"{' and '.join(map(in_prose, one.gone))} {'was' if len(one.gone) == 1 else 'were'} down"
+        return f"{' and '.join(map(naming.call, one.gone))} {'was' if len(one.gone) == 1 else 'were'} down"
     if one.dead_radio:
-        return f"the radio of {in_prose(one.dead_radio)} was dead"
+        return f"the radio of {naming.call(one.dead_radio)} was dead"
     if not one.moved:  # stored outcomes may lack `gone`
         return f"{a} or {b} was down"
     if one.shut:
@@ -312,21 +313,22 @@ def _describe_link(one: ChainBreak) -> str:
         return f"{a} and {b} saw each other, but their link carried no messages"
     if len(one.moved) == 2:
         return f"{a} and {b} lost sight of each other"
-    mover = in_prose(one.moved[0])
+    mover = naming.call(one.moved[0])
     return f"{mover} went out of sight of {a if mover == b else b}"
 
 
-def describe_closers(one: ChainBreak) -> str:
+def describe_closers(one: ChainBreak, naming: Naming = PERSONS) -> str:
     """Who ended a break to which the team responded; empty for any other break."""
     if one.response is None or not one.closed_by:
         return ""
     robots = [name for name in one.closed_by if name != one.agent]
-    return f"{' and '.join(robots)} closed the gap" if robots else f"{in_prose(one.agent)} walked back into contact"
+    went = "drove" if one.agent in naming.robots else "walked"
+    return f"{' and '.join(robots)} closed the gap" if robots else f"{naming.call(one.agent)} {went} back into contact"
 
 
-def describe_break(one: ChainBreak) -> str:
+def describe_break(one: ChainBreak, naming: Naming = PERSONS) -> str:
     """When and why the chain broke, which robot was late, what held robots up, what the team believed and did."""
-    closers = describe_closers(one)
+    closers = describe_closers(one, naming)
     if closers and one.short_m is None:
         missing = ""
     elif one.by_radio:
@@ -338,11 +340,17 @@ def describe_break(one: ChainBreak) -> str:
         missing = f"{one.late} was {short} from a position that would have closed the gap"
         if one.stood_s is not None and one.stood_s >= 0.5:
             missing += f", and had stood still for {one.stood_s:.1f} of the last {BEFORE_S:g} s"
-    parts = [describe_cause(one), "" if one.response is None else describe_response(one.response), closers, missing]
+    parts = [
+        describe_cause(one, naming),
+        "" if one.response is None else describe_response(one.response),
+        closers,
+        missing,
+    ]
     if one.held_up:
-        parts.append(f"before and during the break, {', and '.join(map(describe_wait, one.held_up))}")
+        waits = ", and ".join(describe_wait(wait, naming) for wait in one.held_up)
+        parts.append(f"before and during the break, {waits}")
     if one.believed is not None:
-        parts.append(describe_belief(one.believed))
+        parts.append(describe_belief(one.believed, naming))
     who = f"{one.agent} at " if is_named(one.agent) else ""
     text = f"{who}{one.at_s:.1f} s, for {one.lasted_s:.1f} s: {'; '.join(filter(None, parts))}"
-    return with_diagnosis(text, one.diagnosis)
+    return with_diagnosis(text, one.diagnosis, naming=naming)

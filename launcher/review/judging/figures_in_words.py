@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
+from agents.naming import Naming
 from launcher.review.judging.bystander_contacts import BystanderContact
 from launcher.review.judging.chain_breaks import ChainBreak, describe_break
 from launcher.review.judging.contacts import Overlap
@@ -27,7 +28,7 @@ from launcher.review.trace.leader_terms import Takeover
 from launcher.review.trace.maydays import describe_mayday
 from launcher.review.trace.robot_waits import describe_shares, describe_wait
 from launcher.review.trace.shown_positions import on_storey
-from launcher.wording import counted, in_prose, printable
+from launcher.wording import counted, printable
 
 MOST_BREAKS: Final = 5
 """Breaks of the chain that are told one by one; ``--json`` has all."""
@@ -42,7 +43,7 @@ CHANGES: Final = ("time", "decision", "reason", "cost", "lower bound")
 """Heads of the columns of :func:`tell_changes`."""
 
 CHANGES_NOTE: Final = (
-    "A person's position here is the leader's guess, which can be many metres off if the estimate is large."
+    "The tracked position here is the leader's guess, which can be many metres off if the estimate is large."
 )
 
 OF_ROBOTS: Final = ("first deployment", "distance driven", "planning", "decisions", "tree", "motion")
@@ -61,13 +62,14 @@ OVERLOADED = (
 
 def tell_basis(metrics: Metrics) -> str:
     """That contact is judged by the poses of real robots, as the end of a sentence; empty if no agent is one."""
-    names = " and ".join(map(in_prose, metrics.real_robot_agents))
-    return names and metrics.wording.reword(f", by the poses that {names} reported")
+    names = " and ".join(map(metrics.naming.call, metrics.real_robot_agents))
+    return names and f", by the poses that {names} reported"
 
 
 def tell_shares(metrics: Metrics) -> list[tuple[str, str, str]]:
     """How long who was connected by links that truly held."""
-    who, everybody = ("all persons", "all persons ") if metrics.persons else ("person", "")
+    noun = metrics.naming.noun
+    who, everybody = (f"all {noun}s", f"all {noun}s ") if metrics.persons else (noun, "")
     rows: list[tuple[str, Metrics | PersonFigures, str]] = [
         (f"{who} visible to {'a robot or ' * bool(metrics.robots)}the base", metrics, "agent_visible"),
         (f"{everybody}in contact (chain connected)", metrics, "chain_connected"),
@@ -76,10 +78,7 @@ def tell_shares(metrics: Metrics) -> list[tuple[str, str, str]]:
     ]
     if metrics.whole_run.chain_in_sight is not None:
         rows.insert(2, ("in contact by lines of sight alone", metrics, "chain_in_sight"))
-    return [
-        (metrics.wording.reword(title), _percent(of.whole_run, key), _percent(of.since_first_deployment, key))
-        for title, of, key in rows
-    ]
+    return [(title, _percent(of.whole_run, key), _percent(of.since_first_deployment, key)) for title, of, key in rows]
 
 
 def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]]:
@@ -89,7 +88,9 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         metrics: of one mission.
         log: says where its warnings and errors can be read.
     """
-    who = "a person" if metrics.persons else "the person"
+    naming = metrics.naming
+    who = naming.a if metrics.persons else naming.the
+    distance = f"distance of the {naming.noun}{'s' * bool(metrics.persons)}" if naming.robots else "distance walked"
     rows = [
         *(
             ("mayday", f"{describe_mayday(call).removesuffix('.')}: “{printable(call.text)}”")
@@ -107,7 +108,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
             for name, one in metrics.persons.items()
             for row in tell_person(name, one, is_robot=name in metrics.robot_agents)
         ),
-        *_describe_breaks(metrics.chain_made_s, metrics.chain_breaks),
+        *_describe_breaks(metrics.chain_made_s, metrics.chain_breaks, naming),
         *_describe_reported_breaks(metrics),
         *(
             []
@@ -123,7 +124,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
             f"{metrics.total_distance_m:.1f} m in total{_describe_effort(metrics)}: "
             + ", ".join(f"{peer} {metres:.1f} m" for peer, metres in metrics.distance_m.items()),
         ),
-        ("distance walked", UNKNOWN if metrics.agent_distance_m is None else f"{metrics.agent_distance_m:.1f} m"),
+        (distance, UNKNOWN if metrics.agent_distance_m is None else f"{metrics.agent_distance_m:.1f} m"),
         *((f"battery of {name}", describe_battery(one)) for name, one in metrics.batteries.items()),
         ("planning", _describe_planning(metrics)),
         *_describe_lateness(metrics.lateness),
@@ -147,7 +148,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         *(("protocol rules", text) for text in _describe_rules(metrics)),
         ("overlapping robots", _describe_contacts(metrics.overlaps)),
         (f"robots that drove into {who}", _describe_contacts(metrics.robot_drove)),
-        (f"robots that {who} walked into", _describe_contacts(metrics.agent_walked)),
+        (f"robots that {who} {'ran' if naming.robots else 'walked'} into", _describe_contacts(metrics.agent_walked)),
         *_describe_hold_ups(metrics),
         *_describe_wall_contacts(metrics.wall_contacts, "a wall"),
         *_describe_wall_contacts(metrics.thing_contacts, "an obstacle"),
@@ -156,8 +157,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         *(("error", text) for text in metrics.first_errors),
         *(("warning", describe_kind(kind)) for kind in metrics.warning_kinds),
     ]
-    rows = [(title, text) for title, text in rows if metrics.robots or not ("robots" in title or title in OF_ROBOTS)]
-    return [(metrics.wording.reword(title), metrics.wording.reword(text)) for title, text in rows]
+    return [(title, text) for title, text in rows if metrics.robots or not ("robots" in title or title in OF_ROBOTS)]
 
 
 def tell_changes(metrics: Metrics) -> list[tuple[str, str, str, str, str]]:
@@ -197,7 +197,9 @@ def _describe_search(metrics: Metrics) -> list[tuple[str, str]]:
     return [(f"{who} found", f"at {metrics.found_s:.1f} s; the chain was connected for {held} of the time since")]
 
 
-def _describe_breaks(made_s: float | None, breaks: tuple[ChainBreak, ...] | None) -> list[tuple[str, str]]:
+def _describe_breaks(
+    made_s: float | None, breaks: tuple[ChainBreak, ...] | None, naming: Naming
+) -> list[tuple[str, str]]:
     """When the chain was made, how often it broke, and why the longest times."""
     if breaks is None:
         return [("chain", UNKNOWN)]
@@ -210,18 +212,23 @@ def _describe_breaks(made_s: float | None, breaks: tuple[ChainBreak, ...] | None
     seconds = sum(one.lasted_s for one in breaks)
     shown = "" if len(breaks) == len(longest) else f"; the {len(longest)} longest:"
     sums = f"{made}, broken {counted(len(breaks), 'time')}, {seconds:.1f} s in total{shown}"
-    return [("chain", sums), *(("chain broken", describe_break(one)) for one in longest)]
+    return [("chain", sums), *(("chain broken", describe_break(one, naming)) for one in longest)]
 
 
 def _describe_reported_breaks(metrics: Metrics) -> list[tuple[str, str]]:
     """The longest breaks by the team's own reports."""
     longest = sorted(metrics.reported_breaks, key=lambda one: -one.lasted_s)[:MOST_BREAKS]
-    return [("reported break", describe_reported_break(one)) for one in metrics.reported_breaks if one in longest]
+    return [
+        ("reported break", describe_reported_break(one, naming=metrics.naming))
+        for one in metrics.reported_breaks
+        if one in longest
+    ]
 
 
 def _describe_effort(metrics: Metrics) -> str:
     effort = metrics.driven_per_agent_metre
-    return "" if effort is None else f", {effort:.1f} m per metre that the person{'s' * bool(metrics.persons)} walked"
+    who = f"the {metrics.naming.noun}{'s' * bool(metrics.persons)}"
+    return "" if effort is None else f", {effort:.1f} m per metre that {who} {metrics.naming.walked}"
 
 
 def _describe_planning(metrics: Metrics) -> str:
@@ -257,8 +264,8 @@ def _describe_driving(metrics: Metrics) -> list[tuple[str, str]]:
     free, resting, wait = 100.0 * driving.free, 100.0 * driving.resting, driving.longest_wait
     return [
         ("motion", f"robots steered themselves, drove freely {free:.1f} % of their time, and rested {resting:.1f} %"),
-        ("robots waited", describe_shares([driving.waiting])),
-        ("robots slowed down", describe_shares([driving.slowed])),
+        ("robots waited", describe_shares([driving.waiting], naming=metrics.naming)),
+        ("robots slowed down", describe_shares([driving.slowed], naming=metrics.naming)),
         ("longest wait for a teammate", "none" if wait is None else f"at {wait.at_s:.1f} s: {describe_wait(wait)}"),
         *(("deadlock", describe_deadlock(one)) for one in metrics.deadlocks or ()),
     ]
@@ -272,7 +279,7 @@ def _describe_motion(metrics: Metrics) -> str:
     text = f"{plans}; base station and robots certified to stay connected {100 * certified.team:.1f} % of the time"
     if metrics.estimate is not None:  # nobody knows the agent's next moments
         return text
-    return f"{text}, together with the person's predicted trajectory {100 * certified.agent:.1f} %"
+    return f"{text}, together with {metrics.naming.the}'s predicted trajectory {100 * certified.agent:.1f} %"
 
 
 def _describe_estimate(figures: EstimateFigures | None, who: str) -> list[tuple[str, str]]:
@@ -340,7 +347,7 @@ def _describe_hold_ups(metrics: Metrics) -> list[tuple[str, str]]:
     longest = {"longest hold-up": metrics.longest_hold_up}
     if metrics.longest_hold_up_in_door != metrics.longest_hold_up:
         longest["longest hold-up in a door"] = metrics.longest_hold_up_in_door
-    return [(title, describe_person_hold_up(one)) for title, one in longest.items() if one is not None]
+    return [(title, describe_person_hold_up(one, metrics.naming)) for title, one in longest.items() if one is not None]
 
 
 def _describe_wall_contacts(contacts: tuple[WallContact, ...] | None, what: str) -> list[tuple[str, str]]:

@@ -17,7 +17,7 @@ from agents.situation.advice.advice_words import WITHOUT_CONTACT
 from launcher.review.judging.connection import ContactSeries
 from launcher.review.trace.intervals import TermInterval
 from launcher.review.trace.mission_trace import MissionTrace
-from launcher.wording import counted, in_prose
+from launcher.wording import counted
 from planning.arrays import Bools, Floats
 
 LEAST_S: Final = 1.0
@@ -66,7 +66,7 @@ def describe_outages(outages: Sequence[MessageOutage]) -> str:
 def _list_signs(trace: MissionTrace, contact: ContactSeries, times_s: Floats) -> Iterator[tuple[str, Bools]]:
     """Each sign of failed messages in words, and at which mission times (t,) it stood: (t,) bool."""
     name = trace.first_person
-    base, person = next(trail.peer for trail in trace.trails if trail.role == "base_station"), in_prose(name)
+    base, person = next(trail.peer for trail in trace.trails if trail.role == "base_station"), trace.naming.call(name)
     if trace.radio.model != "ideal":
         for end, other, words in (
             (base, name, f"the base station did not hear {person}"),

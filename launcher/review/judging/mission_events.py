@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from agents.naming import Naming
 from agents.peer.recording.recorder_account import MissionEvent
 from launcher.review.judging.break_response import LEAST_ACTING_S, describe_response
 from launcher.review.judging.chain_breaks import ChainBreak, describe_cause, describe_closers
@@ -25,8 +26,7 @@ def list_events(trace: MissionTrace, environment: Environment, metrics: Metrics)
     events = [*_summary(trace, environment, metrics), *_faults(trace), *_contact(trace, metrics), *_leaders(metrics)]
     events += (event for call in metrics.maydays for event in _mayday(trace, environment, call))
     events += (MissionEvent(one.at_s or 0.0, "setback", "error", f"Incident: {one.text}.") for one in metrics.setbacks)
-    events.sort(key=lambda event: event.at_s)
-    return [event._replace(text=metrics.wording.reword(event.text)) for event in events]
+    return sorted(events, key=lambda event: event.at_s)
 
 
 def true_position(trace: MissionTrace, call: MaydayCall) -> Point | None:
@@ -57,7 +57,7 @@ def _contact(trace: MissionTrace, metrics: Metrics) -> Iterator[MissionEvent]:
     if metrics.chain_breaks is None:
         yield MissionEvent(0.0, "contact", "info", "The true contact of a real person is not known.")
     elif metrics.chain_made_s is not None:
-        text = "Contact with all persons began." if metrics.persons else "Contact began."
+        text = f"Contact with all {metrics.naming.noun}s began." if metrics.persons else "Contact began."
         yield MissionEvent(metrics.chain_made_s, "contact", "info", text)
     half_s = 0.5 / trace.control_hz  # links are judged and drawn at the middle of each control period
     for one in metrics.chain_breaks or ():
@@ -66,17 +66,18 @@ def _contact(trace: MissionTrace, metrics: Metrics) -> Iterator[MissionEvent]:
             yield MissionEvent(one.at_s + half_s, "contact", "warning", broke)
             continue
         meanwhile = [describe_response(one.response)] if one.response else []
-        meanwhile += map(describe_wait, one.held_up[:1])
+        meanwhile += (describe_wait(wait, trace.naming) for wait in one.held_up[:1])
         text = f"{broke}\nMeanwhile, {'; '.join(meanwhile)}." if meanwhile else broke
         yield MissionEvent(one.at_s + half_s, "contact", "error", text)
         if _has_ended(trace, one):
-            text = f"{_name_contact(metrics, one)} came back: {_who_mended(one)}."
+            text = f"{_name_contact(metrics, one)} came back: {_who_mended(one, trace.naming)}."
             yield MissionEvent(one.at_s + one.lasted_s + half_s, "contact", "info", text)
 
 
 def _tell_break(trace: MissionTrace, metrics: Metrics, one: ChainBreak) -> str:
-    broke = f"{_name_contact(metrics, one)} broke at {one.at_s:.1f} s, for {one.lasted_s:.1f} s: {describe_cause(one)}"
-    return f"{broke}; {_who_mended(one) if _has_ended(trace, one) else 'it did not come back'}."
+    cause = describe_cause(one, trace.naming)
+    broke = f"{_name_contact(metrics, one)} broke at {one.at_s:.1f} s, for {one.lasted_s:.1f} s: {cause}"
+    return f"{broke}; {_who_mended(one, trace.naming) if _has_ended(trace, one) else 'it did not come back'}."
 
 
 def _name_contact(metrics: Metrics, one: ChainBreak) -> str:
@@ -88,10 +89,12 @@ def _has_ended(trace: MissionTrace, one: ChainBreak) -> bool:
     return one.at_s + one.lasted_s < until_s - 0.5 / trace.control_hz
 
 
-def _who_mended(one: ChainBreak) -> str:
+def _who_mended(one: ChainBreak, naming: Naming) -> str:
     if not one.closed_by:
         return "a fault ended or an obstacle went away, so that a link held"
-    return describe_closers(one) or f"{' and '.join(map(in_prose, one.closed_by))} moved, so that a link held"
+    return (
+        describe_closers(one, naming) or f"{' and '.join(map(naming.call, one.closed_by))} moved, so that a link held"
+    )
 
 
 def _leaders(metrics: Metrics) -> Iterator[MissionEvent]:

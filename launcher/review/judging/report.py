@@ -14,8 +14,8 @@ import msgspec
 import numpy as np
 from msgspec import structs
 
-from agents.agent_wording import AgentWording
 from agents.mission import FIRST_RULES, SECOND_RULES
+from agents.naming import Naming
 from agents.team.motion_level import AGENT, CHAIN, TEAM, certified_level
 from agents.team.self_report import silence_s
 from launcher.review.judging.beliefs import belief_at
@@ -77,7 +77,7 @@ from launcher.review.trace.maydays import MaydayCall, list_maydays
 from launcher.review.trace.mission_trace import MissionTrace, Trail
 from launcher.review.trace.robot_waits import DrivingFigures, measure_driving
 from launcher.review.trace.wall_entries import wall_entries
-from launcher.wording import counted, in_prose, named_persons
+from launcher.wording import counted, named_persons
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
 
@@ -263,9 +263,9 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """Those of them that are real. All figures take the poses that they have reported for the truth."""
 
     @property
-    def wording(self) -> AgentWording:
-        """How texts about this mission speak of its agents."""
-        return AgentWording(self.robot_agents, len(self.robot_agents) < max(len(self.persons), 1))
+    def naming(self) -> Naming:
+        """What sentences call the agents."""
+        return Naming(self.robot_agents, len(self.robot_agents) < max(len(self.persons), 1))
 
 
 def measure(trace: MissionTrace, environment: Environment) -> Metrics:
@@ -346,7 +346,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     failed = [text for rules, texts in allowed_until.items() if trace.rules > rules for text in texts]
     noted = tuple(text for rules, texts in allowed_until.items() if trace.rules <= rules for text in texts)
     stairs = building and judge_stairs(trace, building)
-    metrics = Metrics(
+    return Metrics(
         duration_s=trace.duration_s,
         first_deployment_s=first_s,
         whole_run=connection.shares(),
@@ -424,8 +424,8 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
                 for overlap in overlaps
             ),
             *(
-                f"{contact.peers[1]} drove into {in_prose(contact.peers[0])} {counted(contact.episodes, 'time')}, "
-                f"{contact.seconds:.1f} s in total"
+                f"{contact.peers[1]} drove into {trace.naming.call(contact.peers[0])} "
+                f"{counted(contact.episodes, 'time')}, {contact.seconds:.1f} s in total"
                 for contact in told_apart.robot_drove
             ),
             *wall_entries(trace, environment),
@@ -434,7 +434,11 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
             *failed,
             *(stairs.failures if stairs else ()),
             *trace.breaches,
-            *(failure for name, figures in persons.items() for failure in failures_of(figures.estimate, name)),
+            *(
+                failure
+                for name, figures in persons.items()
+                for failure in failures_of(figures.estimate, name, trace.naming)
+            ),
             *_failed_jobs(trace),
         ),
         noted_failures=noted,
@@ -450,19 +454,8 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         },
         batteries=measure_batteries(trace),
         driving=measure_driving(trace, environment.rooms),
-        robot_agents=AgentWording.of(trace.persons).robots,
+        robot_agents=trace.naming.robots,
         real_robot_agents=tuple(name for name, one in trace.persons.items() if one.is_real_robot),
-    )
-    return _reworded(metrics)
-
-
-def _reworded(metrics: Metrics) -> Metrics:
-    """The figures with sentences that call an agent that is a robot by its name."""
-    reword = metrics.wording.reword
-    return structs.replace(
-        metrics,
-        failures=tuple(map(reword, metrics.failures)),
-        setbacks=tuple(structs.replace(one, text=reword(one.text, one.who)) for one in metrics.setbacks),
     )
 
 

@@ -11,10 +11,11 @@ from typing import Final
 import msgspec
 import numpy as np
 
+from agents.naming import PERSONS, Naming
 from agents.records import Estimate
 from agents.sensing.target_set import MISSED_S, RECORD_S, SIMPLER_M
 from launcher.review.trace.mission_trace import MissionTrace, Trail
-from launcher.wording import counted, in_prose
+from launcher.wording import counted
 from planning.building import Building
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
@@ -244,20 +245,20 @@ def _made(estimates: Sequence[tuple[float, str, Estimate]]) -> Counter[str]:
     return total
 
 
-def failures_of(figures: EstimateFigures | None, person: str = AGENT) -> tuple[str, ...]:
+def failures_of(figures: EstimateFigures | None, person: str = AGENT, naming: Naming = PERSONS) -> tuple[str, ...]:
     """What must not happen to the estimate of a person and did, a sentence each."""
     if figures is None:
         return ()
     wrong_s = figures.longest_wrong_s or 0.0
-    wrong = f"the team was sure of a wrong storey of {in_prose(person)} for {wrong_s:.1f} s on end"
-    return *_misses_of(figures, person), *([wrong] if wrong_s > WRONG_S else [])
+    wrong = f"the team was sure of a wrong storey of {naming.call(person)} for {wrong_s:.1f} s on end"
+    return *_misses_of(figures, naming.call(person)), *([wrong] if wrong_s > WRONG_S else [])
 
 
-def _misses_of(figures: EstimateFigures, person: str) -> tuple[str, ...]:
+def _misses_of(figures: EstimateFigures, called: str) -> tuple[str, ...]:
     if figures.contained in (None, 1.0):
         return ()
     if (longest_s := figures.longest_miss_s) is not None:
-        text = f"{in_prose(person)} was outside the estimate for {longest_s:.1f} s on end"
+        text = f"{called} was outside the estimate for {longest_s:.1f} s on end"
         return (text,) if longest_s > MISSED_S else ()
-    text = f"{in_prose(person)} was outside {100.0 * (1.0 - figures.contained):.2f} % of the estimates"
+    text = f"{called} was outside {100.0 * (1.0 - figures.contained):.2f} % of the estimates"
     return (text if figures.outside_until_s is None else f"{text}, last at {figures.outside_until_s:.1f} s",)

@@ -8,10 +8,10 @@ from typing import Final
 
 import msgspec
 
+from agents.naming import PERSONS, Naming
 from launcher.review.trace.hold_ups import HoldUp, find_hold_ups
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.review.trace.shown_positions import on_storey
-from launcher.wording import in_prose
 from planning.environment import Environment
 from planning.environment.named_rooms import room_at
 from planning.world.doorways import is_in_door
@@ -63,11 +63,11 @@ def longest_of(hold_ups: Iterable[PersonHoldUp]) -> PersonHoldUp | None:
     return max(hold_ups, key=lambda one: one.lasted_s, default=None)
 
 
-def describe_person_hold_up(one: PersonHoldUp) -> str:
+def describe_person_hold_up(one: PersonHoldUp, naming: Naming = PERSONS) -> str:
     """Such as "the person waited 4.2 s from 31.0 s on, in a door at (5.0, 2.6) m"."""
     (x, y), where = one.position, "a door" if one.in_door else one.room
     return (
-        f"{in_prose(one.agent)} waited {one.lasted_s:.1f} s from {one.at_s:.1f} s on, "
+        f"{naming.call(one.agent)} waited {one.lasted_s:.1f} s from {one.at_s:.1f} s on, "
         f"{f'in {where} ' if where else ''}at ({x:.1f}, {y:.1f}) m{on_storey(one.storey)}"
     )
 

@@ -11,6 +11,7 @@ from typing import Final
 import msgspec
 import numpy as np
 
+from agents.naming import PERSONS, Naming
 from agents.situation.advice.advice_words import PACES
 from launcher.review.judging.reported_breaks import LASTS_S
 from launcher.review.trace.mission_trace import MissionTrace, Trail
@@ -134,14 +135,14 @@ def describe_reports(missions: list[ReportedContact]) -> str:
     return f"the team reported contact {100.0 * share:.1f} % of the time{unmeasured}{breaks}"
 
 
-def describe_waiting(missions: list[WaitingFigures]) -> str:
+def describe_waiting(missions: list[WaitingFigures], naming: Naming = PERSONS) -> str:
     """What the advice cost in some missions, on average."""
     waits, lost_s = fmean(one.waits for one in missions), fmean(one.lost_s for one in missions)
     stops = counted(missions[0].waits, "time") if len(missions) == 1 else f"{waits:.1f} times a mission"
     pace = fmean(one.pace for one in missions)
     if (back_s := fmean(one.went_back_s for one in missions)) >= 0.05:
         stops += f", and was sent back for {back_s:.1f} s"
-    return f"the person waited {stops}; advice cost {lost_s:.1f} s, and left {100.0 * pace:.0f} % of the pace"
+    return f"{naming.the} waited {stops}; advice cost {lost_s:.1f} s, and left {100.0 * pace:.0f} % of the pace"
 
 
 def describe_messages(messages: list[ArrivedMessage]) -> str:

@@ -21,8 +21,9 @@ def _describe_conduct(missions: Collection[Metrics]) -> str:
     falls = sum(metrics.falls or 0 for metrics in missions)
     parts = [counted(falls, "fall") if falls else "no fall"]
     if shared := [metrics.shared_flights for metrics in missions if metrics.shared_flights is not None]:
-        who = f"robots entered a flight of stairs with a person on it {counted(sum(shared), 'time')}"
-        parts.append(who if sum(shared) else "no robot entered a flight of stairs with a person on it")
+        an_agent = next(iter(missions)).naming.a
+        who = f"robots entered a flight of stairs with {an_agent} on it {counted(sum(shared), 'time')}"
+        parts.append(who if sum(shared) else f"no robot entered a flight of stairs with {an_agent} on it")
     if entries := sum(metrics.lift_entries or 0 for metrics in missions):
         parts.append(f"robots entered a lift {counted(entries, 'time')}")
     return "; ".join(parts)

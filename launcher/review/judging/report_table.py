@@ -35,7 +35,7 @@ def render(metrics: Metrics, log: str = LIVE_LOGS) -> Group:
         figures.add_row(title, escape(value))
     parts: list[Table] = [shares, figures]
     if metrics.topology_changes:
-        changes = Table(*CHANGES, title="Changed links", caption=metrics.wording.reword(CHANGES_NOTE))
+        changes = Table(*CHANGES, title="Changed links", caption=CHANGES_NOTE)
         for change in tell_changes(metrics):
             changes.add_row(*map(escape, change))
         parts.append(changes)

@@ -8,10 +8,11 @@ from typing import Final
 
 import msgspec
 
+from agents.naming import PERSONS, Naming
 from launcher.review.judging.break_diagnosis import BreakDiagnosis, diagnose, recent_readings, with_diagnosis
 from launcher.review.judging.chain_breaks import LEAST_S
 from launcher.review.trace.mission_trace import MissionTrace
-from launcher.wording import in_prose, is_named
+from launcher.wording import is_named
 from planning.radio.coverage import LIVE_SHARE
 from protocol.messages import ChainReport, NamedEdge
 
@@ -87,14 +88,14 @@ def _list_broken(trace: MissionTrace, held: ChainReport, from_s: float, until_s:
             yield from (one.ends for one in chain.links if one.holds is False and one.ends in carried)
 
 
-def describe_reported_break(one: ReportedBreak, *, is_brief: bool = False) -> str:
+def describe_reported_break(one: ReportedBreak, *, is_brief: bool = False, naming: Naming = PERSONS) -> str:
     """When the team lost contact, on which link, and the diagnosis."""
     cause = "the records do not show which link failed"
     if one.link is not None:
-        cause = f"the link between {' and '.join(map(in_prose, one.link))} failed"
+        cause = f"the link between {' and '.join(map(naming.call, one.link))} failed"
     if one.gone:
-        cause += f", and the records of {' and '.join(map(in_prose, one.gone))} stop there"
+        cause += f", and the records of {' and '.join(map(naming.call, one.gone))} stop there"
     whose = f", with {one.agent}" if is_named(one.agent) else ""
     return with_diagnosis(
-        f"{one.at_s:.1f} s, for {one.lasted_s:.1f} s{whose}: {cause}", one.diagnosis, is_brief=is_brief
+        f"{one.at_s:.1f} s, for {one.lasted_s:.1f} s{whose}: {cause}", one.diagnosis, is_brief=is_brief, naming=naming
     )

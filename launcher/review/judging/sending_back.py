@@ -8,7 +8,6 @@ from typing import Final, NamedTuple
 
 from agents.team.link_margins import FAILING_DB, WHOLE_SHARE
 from launcher.review.trace.mission_trace import MissionTrace
-from launcher.wording import in_prose
 
 SENT_BACK_S: Final = 10.0
 """Going back for so long is more than the few steps that mend a link."""
@@ -38,7 +37,7 @@ def find_sent_back(trace: MissionTrace, name: str) -> SentBack | None:
 
 def describe_sent_back(trace: MissionTrace, name: str, sent: SentBack) -> str:
     """For how long a person was sent back, and why."""
-    text = f"{in_prose(name)} was sent back for {sent.lasted_s:.0f} s, from {sent.at_s:.1f} s on"
+    text = f"{trace.naming.call(name)} was sent back for {sent.lasted_s:.0f} s, from {sent.at_s:.1f} s on"
     why = _describe_weak_signals(trace, name, sent) or sent.reason
     return f"{text}: {why}" if why else text
 

@@ -9,6 +9,7 @@ from typing import Final, Literal, TypeAlias, get_args
 import msgspec
 
 from agents.hardware.checked_scans import TOO_NARROW
+from agents.naming import Naming
 from agents.records import Track
 from agents.sensing.lying_watch import describe_lying
 from launcher.review.judging.bystander_contacts import BystanderContact
@@ -104,7 +105,7 @@ def find_setbacks(
         *(stuck for name in inside for stuck in _stuck(trace, name)),
         *_gave_up(trace),
         *(silence for name in inside for silence in _unranged(trace, name)),
-        *(miss for name, one in inside.items() for miss in _missed(name, one)),
+        *(miss for name, one in inside.items() for miss in _missed(name, one, trace.naming)),
         *_touched(touches),
         *_full_channel(trace),
     )
@@ -114,7 +115,7 @@ def _lost_contact(
     trace: MissionTrace, name: str, figures: PersonFigures, breaks: list[ChainBreak]
 ) -> Iterator[Setback]:
     """By the truth where that is known, and else by the team's reports."""
-    person, until_s = in_prose(name), min(trace.persons[name].inside_s[1], trace.duration_s)
+    person, until_s = trace.naming.call(name), min(trace.persons[name].inside_s[1], trace.duration_s)
     is_made, lost_s, why = figures.chain_made_s is not None, None, ""
     if measure_reports(trace) is not None:
         said = [(at_s, chain.for_person(name).holds) for at_s, chain in trace.chains if at_s <= until_s]
@@ -122,7 +123,10 @@ def _lost_contact(
         is_made, why = held_s is not None, ", by the team's reports"
         lost_s = held_s if held_s is not None and held_s < until_s - GONE_S else None
     elif breaks and breaks[-1].at_s + breaks[-1].lasted_s >= until_s - 1.0 / trace.control_hz:
-        lost_s, why = breaks[-1].at_s if breaks[-1].lasted_s >= BRIEF_S else None, f": {describe_cause(breaks[-1])}"
+        lost_s, why = (
+            breaks[-1].at_s if breaks[-1].lasted_s >= BRIEF_S else None,
+            f": {describe_cause(breaks[-1], trace.naming)}",
+        )
     if not is_made:
         yield Setback(kind="contact_lost", who=name, text=f"{person} was never in contact{why}")
     elif lost_s is not None:
@@ -185,7 +189,8 @@ def _stuck(trace: MissionTrace, name: str) -> Iterator[Setback]:
     """The longest hold-up. Contact with a person who cannot walk on says little about the team."""
     longest = max(find_hold_ups(trace.for_person(name)), key=lambda one: one.lasted_s, default=None)
     if longest is not None and longest.lasted_s >= STUCK_S:
-        text = f"{in_prose(name)} was stuck behind a robot for {longest.lasted_s:.0f} s, from {longest.at_s:.1f} s on"
+        who = trace.naming.call(name)
+        text = f"{who} was stuck behind a robot for {longest.lasted_s:.0f} s, from {longest.at_s:.1f} s on"
         yield Setback(kind="person_stuck", who=name, at_s=longest.at_s, text=text)
 
 
@@ -211,12 +216,13 @@ def _unranged(trace: MissionTrace, name: str) -> Iterator[Setback]:
     base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
     ranged_s = sorted({at_s - one.age_s for at_s, peer, one in trace.estimates if (peer, one.agent) == (base, name)})
     until_s = min(trace.persons[name].inside_s[1], trace.duration_s)
+    lacked = f"{'pose of' if trace.persons[name].is_robot else 'range to'} {trace.naming.call(name)}"
     if not ranged_s and trace.persons[name].is_ranged and until_s - trace.persons[name].inside_s[0] >= UNRANGED_S:
-        yield Setback(kind="no_range", who=name, text=f"the base station never knew a range to {in_prose(name)}")
+        yield Setback(kind="no_range", who=name, text=f"the base station never knew a {lacked}")
     gaps = ((after_s - at_s, at_s) for at_s, after_s in pairwise([*ranged_s, until_s]))
     lasted_s, at_s = max(gaps, default=(0.0, 0.0))
     if lasted_s >= UNRANGED_S:
-        text = f"the base station knew no range to {in_prose(name)} for {lasted_s:.0f} s, from {at_s:.1f} s on"
+        text = f"the base station knew no {lacked} for {lasted_s:.0f} s, from {at_s:.1f} s on"
         if router := _find_serving_router(trace, name, at_s, at_s + lasted_s):
             has_track = any(one.track for _, one in trace.told_estimates if one.agent == name)
             remedy = "measures none, so the track rested on their steps" if has_track else _NEEDS_ROBOT
@@ -231,11 +237,11 @@ def _find_serving_router(trace: MissionTrace, name: str, from_s: float, until_s:
     return next((one.peer for one in trace.routers if 2 * last_hops.count(one.peer) > len(routes)), "")
 
 
-def _missed(name: str, figures: PersonFigures) -> Iterator[Setback]:
+def _missed(name: str, figures: PersonFigures, naming: Naming) -> Iterator[Setback]:
     estimate = figures.estimate
     if estimate is not None and estimate.contained is not None and (estimate.longest_miss_s or 0.0) > MISSED_S:
         share = f"{100.0 * (1.0 - estimate.contained):.1f} % of the time"
-        text = f"{in_prose(name)} was outside the estimate {share}, once for {estimate.longest_miss_s:.1f} s"
+        text = f"{naming.call(name)} was outside the estimate {share}, once for {estimate.longest_miss_s:.1f} s"
         yield Setback(kind="outside_set", who=name, text=text)
 
 

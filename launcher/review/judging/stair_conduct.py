@@ -10,7 +10,6 @@ import shapely
 
 from launcher.review.trace.mission_trace import MissionTrace, Trail
 from launcher.review.trace.shown_positions import tell_position
-from launcher.wording import in_prose
 from planning.arrays import Bools
 from planning.building import OVERLAP_M, Building
 
@@ -49,8 +48,8 @@ def judge_stairs(trace: MissionTrace, building: Building) -> StairConduct:
         if rows
     ]
     failures += [
-        f"{robot} entered the {building.name_layer(flight)} at {at_s:.1f} s, when {in_prose(person)} had been on the "
-        f"first steps for {since_s:.1f} s"
+        f"{robot} entered the {building.name_layer(flight)} at {at_s:.1f} s, when {trace.naming.call(person)} "
+        f"had been on the first steps for {since_s:.1f} s"
         for at_s, robot, flight, since_s, person in shared
         if since_s > NOTICE_S
     ]

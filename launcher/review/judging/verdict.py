@@ -7,6 +7,7 @@ from itertools import groupby, pairwise
 from statistics import fmean
 from typing import Final, TypeAlias
 
+from agents.naming import Naming
 from launcher.review.judging.break_diagnosis import with_diagnosis
 from launcher.review.judging.chain_breaks import describe_cause, describe_closers
 from launcher.review.judging.figures_in_words import OVERLOADED_S, tell_basis, tell_stand_in
@@ -49,15 +50,17 @@ _UNKNOWN: Final = "unknown, because the true position of a real person is not kn
 def tell_verdict(missions: MeasuredMissions) -> list[tuple[str, str]]:
     """The lines, each a heading and a text. Maydays come first, then setbacks from the worst on, then contact."""
     worst, rest = (_maydays, _setbacks), (_storeys, _waiting, _person, _channel, _batteries, _faults, _leader)
-    lines = (line for tell in (*worst, _contact, *rest, _log, _troubles, _located) for line in tell(missions))
-    wording = next(iter(missions.values())).wording
-    return [(heading, wording.reword(text)) for heading, text in lines]
+    return [line for tell in (*worst, _contact, *rest, _log, _troubles, _located) for line in tell(missions)]
+
+
+def _naming(missions: MeasuredMissions) -> Naming:
+    return next(iter(missions.values())).naming
 
 
 def counted_shares(metrics: Metrics) -> tuple[Shares, str]:
     """The shares of time by which a mission is judged, and the words for that time. The search is not part of it."""
     if metrics.since_found is not None:
-        return metrics.since_found, f"the time since {'everybody' if metrics.persons else 'the person'} was found"
+        return metrics.since_found, f"the time since {'everybody' if metrics.persons else metrics.naming.the} was found"
     if metrics.since_first_deployment is not None:
         return metrics.since_first_deployment, "the time since the first deployment"
     return metrics.whole_run, "the time"
@@ -112,7 +115,7 @@ def _contact(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
     share, period = shares[max(missions, key=lambda seed: missions[seed].since_found is not None)]
     text = f"{100.0 * fmean(held.values()):.1f} % of {period}"
     if _crew(missions):
-        text = f"all persons, {text}"
+        text = f"all {_naming(missions).noun}s, {text}"
     text += tell_basis(next(iter(missions.values())))
     worst = min(held, key=held.__getitem__)
     if len(missions) == 1:
@@ -139,9 +142,10 @@ def _start(missions: MeasuredMissions) -> str:
     """When the person was found, and when contact began. The time between the two counts as no break."""
     found_s = [metrics.found_s for metrics in missions.values() if metrics.found_s is not None]
     made_s = [metrics.chain_made_s for metrics in missions.values() if metrics.chain_made_s is not None]
-    nevers, who = ("the person was never found", "contact was never made"), "the person"
+    naming = _naming(missions)
+    nevers, who = (f"{naming.the} was never found", "contact was never made"), naming.the
     if _crew(missions):
-        nevers, who = ("not everybody was found", "the persons were never all in contact"), "everybody"
+        nevers, who = ("not everybody was found", f"the {naming.noun}s were never all in contact"), "everybody"
     for times_s, never in zip((found_s, made_s), nevers, strict=True):
         if missed := len(missions) - len(times_s):
             return never if len(missions) == 1 else f"{never} in {missed} of {len(missions)} missions"
@@ -158,9 +162,10 @@ def _breaks(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
         which = f"{len(breaks)}; the longest" if len(breaks) > 1 else "1; it"
         when = f"at {longest.at_s:.1f} s{_with_seed(missions, seed)}"
         whose = f" for {longest.agent}" if _crew(missions) else ""
-        waits = map(describe_wait, longest.held_up[:1])
-        why = "; ".join(filter(None, (describe_cause(longest), describe_closers(longest), *waits)))
-        why = with_diagnosis(why, longest.diagnosis, is_brief=True)
+        naming = _naming(missions)
+        waits = (describe_wait(wait, naming) for wait in longest.held_up[:1])
+        why = "; ".join(filter(None, (describe_cause(longest, naming), describe_closers(longest, naming), *waits)))
+        why = with_diagnosis(why, longest.diagnosis, is_brief=True, naming=naming)
         yield "Breaks", f"{which} lasted {longest.lasted_s:.1f} s{whose}, {when}: {why}"
     elif any(metrics.chain_made_s is not None for metrics in missions.values()):
         yield "Breaks", "none"
@@ -175,7 +180,7 @@ def _waiting(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
     driving = {seed: metrics.driving for seed, metrics in missions.items() if metrics.driving is not None}
     if not driving:
         return
-    text = describe_shares([one.waiting for one in driving.values()], MOST_CAUSES)
+    text = describe_shares([one.waiting for one in driving.values()], MOST_CAUSES, _naming(missions))
     if waits := [(seed, one.longest_wait) for seed, one in driving.items() if one.longest_wait is not None]:
         seed, wait = max(waits, key=lambda found: found[1].lasted_s)
         text += f"; the longest for a teammate at {wait.at_s:.1f} s{_with_seed(missions, seed)}: {describe_wait(wait)}"
@@ -188,13 +193,13 @@ def _person(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
         text = describe_reports(reports)
         if breaks := [one for metrics in missions.values() for one in metrics.reported_breaks]:
             longest = max(breaks, key=lambda one: one.lasted_s)
-            text += f". Contact broke at {describe_reported_break(longest, is_brief=True)}"
+            text += f". Contact broke at {describe_reported_break(longest, is_brief=True, naming=_naming(missions))}"
         yield "Reported", text
     for name in _crew(missions):
         yield name, describe_person([metrics.persons[name] for metrics in missions.values()])
     waiting = [metrics.waiting for metrics in missions.values() if metrics.waiting is not None]
     if waiting and not _crew(missions):
-        yield "Advice", describe_waiting(waiting)
+        yield "Advice", describe_waiting(waiting, _naming(missions))
     if messages := [message for metrics in missions.values() for message in metrics.messages]:
         yield "Messages", describe_messages(messages)
 

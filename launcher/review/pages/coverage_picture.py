@@ -54,8 +54,10 @@ def draw_coverage(trace: MissionTrace, floor: Environment, colours: Mapping[str,
         yield f'<path class="lossy" d="{sheet.outline(lossy)}{sheet.hatch(lossy, 6.0)}"/>{sheet.names(floor)}'
         for peer, position in positions.items():
             if sheet.has(position):
-                yield draw_peer(peer, sheet.point(position), "agent" * (peer in trace.persons), colours[peer])
+                yield draw_peer(
+                    peer, sheet.point(position), "agent" * (peer in trace.persons), colours[peer], trace.naming
+                )
         yield "</svg></figure>"
-    yield "<p class='note'>Green: where the team expected a person to be in contact, with its margin."
+    yield f"<p class='note'>Green: where the team expected {trace.naming.a} to be in contact, with its margin."
     yield "Hatched: places that the team suspects of a loss. It can locate one only where its links have crossed.</p>"
     yield "</section>"

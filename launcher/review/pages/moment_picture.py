@@ -9,32 +9,36 @@ from typing import Final
 
 import numpy as np
 
+from agents.naming import PERSONS, Naming
 from launcher.review.judging.broken_moment import SHOWN_S, BrokenMoment
 from launcher.review.judging.chain_breaks import ways_from
 from launcher.review.pages.found_map import FoundMap
 from launcher.review.pages.map_sheet import MapSheet
 from launcher.review.pages.storey_sheet import sheets_of
-from launcher.wording import in_prose, is_named
+from launcher.wording import is_named
 from planning.environment import Environment
 from protocol.messages import Point
 
 RADIUS: Final = 7.5
 """Of somebody's disc, in units of a picture."""
 
-PEERS: Final = "B: base station. A: the person. Numbers: robots. A disc that would hide another is moved aside."
+ASIDE: Final = "Numbers: robots. A disc that would hide another is moved aside."
+
+PEERS: Final = f"B: base station. A: the person. {ASIDE}"
 """How to read :func:`draw_peers`."""
 
-KEY: Final = (
-    f"{PEERS} Dashed red: the link that broke. Amber: links that still led to its ends. Solid red: "
-    f"the person's path {SHOWN_S:g} s before and after."
-)
-"""How to read :func:`draw_moment`."""
-
-CREW_KEY: Final = KEY.replace("A: the person.", "Squares: persons.").replace("the person's", "that person's")
-"""The same for a crew."""
-
 STOREY_KEY: Final = "A dotted ring is above or below somebody on another storey, to whom a link leads."
-"""What is added to either in a building."""
+"""What is added to the key in a building."""
+
+
+def explain_moment(naming: Naming = PERSONS, *, is_crew: bool = False) -> str:
+    """How to read :func:`draw_moment`."""
+    agents, whose = (f"Squares: {naming.noun}s", f"that {naming.noun}") if is_crew else (f"A: {naming.the}", naming.the)
+    return (
+        f"B: base station. {agents}. {ASIDE} "
+        "Dashed red: the link that broke. Amber: links that still led to its ends. "
+        f"Solid red: {whose}'s path {SHOWN_S:g} s before and after."
+    )
 
 
 def draw_moment(
@@ -43,6 +47,7 @@ def draw_moment(
     link: tuple[str, str],
     colours: Mapping[str, str] | None = None,
     found: FoundMap | None = None,
+    naming: Naming = PERSONS,
 ) -> str:
     """Draw who was joined to either end of the broken link, that link, and the person's path around that moment.
 
@@ -54,15 +59,16 @@ def draw_moment(
         link: the two that lost sight of each other.
         colours: of the peers, on a page that gives each its own.
         found: the team's map at that moment, to be drawn instead of ``environment``.
+        naming: of the mission's agents.
     """
     places = moment.places
     shown = np.array([*places.values(), *moment.way])
     if environment.building is None:
         sheet = MapSheet(environment, shown, bounds=found.bounds(shown) if found else None)
-        return _draw_sheet(environment, sheet, moment, link, colours, found)
+        return _draw_sheet(environment, sheet, moment, link, colours, found, naming)
     concerned = [places[name] for name in (*link, moment.persons[0]) if name in places] or [*places.values()]
     return "".join(
-        one.heading() + _draw_sheet(environment, one, moment, link, colours, found)
+        one.heading() + _draw_sheet(environment, one, moment, link, colours, found, naming)
         for one in sheets_of(environment, shown)
         if any(map(one.has, concerned))
     )
@@ -75,6 +81,7 @@ def _draw_sheet(
     link: tuple[str, str],
     colours: Mapping[str, str] | None,
     found: FoundMap | None,
+    naming: Naming,
 ) -> str:
     places = moment.places
     own = {name: place for name, place in places.items() if sheet.has(place)}
@@ -90,8 +97,8 @@ def _draw_sheet(
     ]
     parts.append(f'<path class="way" d="{sheet.way(np.array(moment.way))}"/>')
     beyond = {name for _, ends in links for name in ends} - own.keys()
-    parts += [draw_peer(name, sheet.point(places[name]), "beyond") for name in sorted(beyond)]
-    parts += draw_peers(environment, sheet, own, moment.gone, colours, moment.persons)
+    parts += [draw_peer(name, sheet.point(places[name]), "beyond", naming=naming) for name in sorted(beyond)]
+    parts += draw_peers(environment, sheet, own, moment.gone, colours, moment.persons, naming)
     return "".join(parts) + "</svg>"
 
 
@@ -119,6 +126,7 @@ def draw_peers(
     gone: Collection[str] = (),
     colours: Mapping[str, str] | None = None,
     persons: Collection[str] = ("agent",),
+    naming: Naming = PERSONS,
 ) -> list[str]:
     """Draw everybody so that no disc covers another. One that gives way has a line to its place."""
     taken: list[Point] = []
@@ -130,7 +138,7 @@ def draw_peers(
         if at != (x, y):
             lines.append(f'<path class="aside" d="M{x:.1f} {y:.1f}L{at[0]:.1f} {at[1]:.1f}"/>')
         kind = ("base" if name == "base" else "agent" if name in persons else "robot") + " gone" * (name in gone)
-        discs.append(draw_peer(name, at, kind, (colours or {}).get(name, "")))
+        discs.append(draw_peer(name, at, kind, (colours or {}).get(name, ""), naming))
     return lines + discs
 
 
@@ -149,7 +157,7 @@ def _make_room(place: Point, taken: Sequence[Point], sheet: MapSheet, environmen
     return wish
 
 
-def draw_peer(name: str, at: Sequence[float], kind: str, colour: str = "") -> str:
+def draw_peer(name: str, at: Sequence[float], kind: str, colour: str = "", naming: Naming = PERSONS) -> str:
     """Draw somebody as a disc with the number, or the first letter, of the name. A person of a crew is a square.
 
     Args:
@@ -157,6 +165,7 @@ def draw_peer(name: str, at: Sequence[float], kind: str, colour: str = "") -> st
         at: in units of the picture.
         kind: the classes of its style.
         colour: instead of that of the style.
+        naming: of the mission's agents.
     """
     text = "".join(sign for sign in name if sign.isdigit())[-2:] or name[0].upper()
     fill = f' style="fill:{colour}"' if colour else ""
@@ -165,6 +174,6 @@ def draw_peer(name: str, at: Sequence[float], kind: str, colour: str = "") -> st
         corner, side = f'x="{at[0] - RADIUS:.1f}" y="{at[1] - RADIUS:.1f}"', 2.0 * RADIUS
         shape = f'<rect class="{kind}"{fill} {corner} width="{side:g}" height="{side:g}" rx="2"/>'
     return (
-        f'<g class="peer"><title>{escape(in_prose(name))}</title>{shape}'
+        f'<g class="peer"><title>{escape(naming.call(name))}</title>{shape}'
         f'<text x="{at[0]:.1f}" y="{at[1]:.1f}" text-anchor="middle">{escape(text)}</text></g>'
     )

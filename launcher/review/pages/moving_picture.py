@@ -18,13 +18,14 @@ import resvg_py
 import shapely
 from PIL import Image
 
+from agents.naming import Naming
 from launcher.review.judging.account import follow_team
 from launcher.review.judging.chain_breaks import ChainBreak, describe_cause, describe_closers
 from launcher.review.pages.label_layout import BOLD, Box, LabelLayout
 from launcher.review.pages.map_sheet import MapSheet
 from launcher.review.pages.storey_sheet import sheets_of
 from launcher.review.trace.published_tracks import name_likeliest, tracks_of
-from launcher.wording import counted, in_prose, printable
+from launcher.wording import counted, printable
 from planning.environment.room_labels import text_length
 from protocol.messages import Point, TrackReport
 
@@ -167,8 +168,7 @@ class MovingPicture:
 
     def draw(self, moment: Moment) -> str:
         """All that moves, as elements of an SVG."""
-        colour, *lines = self._headline(moment)
-        title, detail = map(self._run.metrics.wording.reword, lines)
+        colour, title, detail = self._headline(moment)
         minutes, seconds = divmod(int(moment.time_s), 60)
         return (
             self._place(["".join(self._draw_sheet(sheet, moment)) for sheet in self._sheets])
@@ -193,15 +193,15 @@ class MovingPicture:
             return _GREY, "Nobody is inside", ""
         lost = [name for name in inside if moment.conditions.get(name) != "linked"]
         if not lost and len(inside) > 1:
-            return _GREEN, "All persons are in contact with the base station", ""
+            return _GREEN, f"All {self._trace.naming.noun}s are in contact with the base station", ""
         if not lost:
             relays = len(moment.chains[0]) - 2
             kind = "relay" if self._trace.routers else "robot"
             detail = f"The chain of links leads over {counted(relays, kind)}." if relays else "The link is direct."
-            return _GREEN, f"{in_prose(inside[0], 'The')} is in contact with the base station", detail
-        title = f"No contact with {', '.join(map(in_prose, lost))}"
+            return _GREEN, f"{self._trace.naming.call(inside[0], 'The')} is in contact with the base station", detail
+        title = f"No contact with {', '.join(map(self._trace.naming.call, lost))}"
         if (one := self._break_at(moment)) is not None:
-            return _RED, title, f"The chain broke: {describe_cause(one)}."
+            return _RED, title, f"The chain broke: {describe_cause(one, self._trace.naming)}."
         made_s = self._run.metrics.chain_made_s
         if made_s is None or moment.time_s < made_s:
             return _GREY, f"{title} yet", "The numbered discs are robots." * bool(self._run.metrics.robots)
@@ -242,8 +242,8 @@ class MovingPicture:
             symbol = _draw_symbol(trail, condition == "down", relays)
             symbols.append(f'<g transform="translate({x:.1f} {y:.1f})">{symbol}</g>')
             taken.append(Box(x, y, SYMBOL, SYMBOL))
-            if label := _label_of(trail, condition == "down", trail.peer in closers):
-                labels.append((self._run.metrics.wording.reword(label[0]), label[1], taken[-1]))
+            if label := _label_of(trail, condition == "down", trail.peer in closers, self._trace.naming):
+                labels.append((*label, taken[-1]))
         layout = LabelLayout(sheet.width, sheet.height, taken)
         for text, colour, beside in reversed(labels):  # the persons choose first
             if at := layout.place(text, LETTER, beside):
@@ -311,9 +311,9 @@ def _draw_symbol(trail: Trail, is_down: bool, relays: bool) -> str:
     return f'<rect x="-{half}" y="-{half}" width="{2 * half}" height="{2 * half}" rx="3" fill="{_INK}" {edge}/>'
 
 
-def _label_of(trail: Trail, is_down: bool, closes_gap: bool) -> tuple[str, str] | None:
+def _label_of(trail: Trail, is_down: bool, closes_gap: bool, naming: Naming) -> tuple[str, str] | None:
     """What is written beside a peer, and its colour."""
-    name = "base station" if trail.role == "base_station" else in_prose(trail.peer, "")
+    name = "base station" if trail.role == "base_station" else naming.call(trail.peer, "")
     if is_down:
         return f"{name} is down", _RED
     if trail.role == "tracked_agent":

@@ -29,7 +29,7 @@ from launcher.review.judging.reported_breaks import describe_reported_break
 from launcher.review.judging.verdict import counted_shares
 from launcher.review.pages.coverage_picture import draw_coverage
 from launcher.review.pages.found_map import FoundMap
-from launcher.review.pages.moment_picture import CREW_KEY, KEY, STOREY_KEY, draw_moment
+from launcher.review.pages.moment_picture import STOREY_KEY, draw_moment, explain_moment
 from launcher.review.pages.page_style import STYLE
 from launcher.review.pages.run_style import RUN_STYLE
 from launcher.review.pages.timeline import Timeline, listed_breaks
@@ -78,7 +78,7 @@ class RunPage:
             *self._figures(),
             "</main></body></html>",
         ]
-        return "\n".join((*head, *map(self._metrics.wording.reword, body)))
+        return "\n".join((*head, *body))
 
     # --- What came of it
 
@@ -89,9 +89,11 @@ class RunPage:
         counts = {"robot": metrics.robots, "router": routers}
         team = " and ".join(counted(count, kind) for kind, count in counts.items() if count) or "the team"
         yield f"<header><h1>{escape(self._name)}</h1><p>The task of {team} was to keep a "
-        crew = f"each person of a crew: {escape(', '.join(metrics.persons))}"
+        naming = metrics.naming
+        alone = "a robot that somebody else drives" if naming.robots else "a walking person"
+        crew = f"each {naming.noun} of a crew: {escape(', '.join(metrics.persons))}"
         chain = "chain of radio links" if mission.radio.links == "radio" else "line-of-sight chain"
-        yield f"{chain} between a base station and {crew if metrics.persons else 'a walking person'}."
+        yield f"{chain} between a base station and {crew if metrics.persons else alone}."
         if self._seed is None:
             yield f"The run began on {begun:%Y-%m-%d at %H:%M} UTC and lasted {metrics.duration_s:.1f} s."
         else:
@@ -125,7 +127,7 @@ class RunPage:
         if shares.chain_connected is None:
             yield "unknown", "time in contact: the true position of a real person is not known"
         else:
-            who = "all persons " if metrics.persons else ""
+            who = f"all {metrics.naming.noun}s " if metrics.persons else ""
             yield (
                 f"{100.0 * shares.chain_connected:.1f} %",
                 f"{who}in contact, as a share of {period}{tell_basis(metrics)}",
@@ -134,13 +136,16 @@ class RunPage:
             if person.entered_s is not None and person.counted.chain_connected is not None:
                 yield f"{100.0 * person.counted.chain_connected:.1f} %", f"{name} in contact"
         if metrics.since_found is not None:
-            yield f"{metrics.found_s:.1f} s", f"until {'everybody' if metrics.persons else 'the person'} was found"
+            yield (
+                f"{metrics.found_s:.1f} s",
+                f"until {'everybody' if metrics.persons else metrics.naming.the} was found",
+            )
         if metrics.chain_breaks:
             longest_s = max(one.lasted_s for one in metrics.chain_breaks)
             number = len(metrics.chain_breaks)
             yield f"{longest_s:.1f} s", f"longest of {number} breaks" if number > 1 else "length of the only break"
         if metrics.estimate is not None and metrics.estimate.error_median_m is not None:
-            whose = "a person's" if metrics.persons else "the person's"
+            whose = f"{metrics.naming.a if metrics.persons else metrics.naming.the}'s"
             yield f"{metrics.estimate.error_median_m:.2f} m", f"median error of {whose} estimated position"
         if metrics.estimate is not None and metrics.estimate.right_storey is not None:
             yield (
@@ -166,14 +171,16 @@ class RunPage:
 
     def _remarks(self) -> Iterator[str]:
         """What the strip shows, and what is missing in it and why."""
-        who = "each person" if self._metrics.persons else "the person"
+        naming = self._metrics.naming
+        who = f"each {naming.noun}" if self._metrics.persons else naming.the
         has_steps = self._run.mission.steps
         if self._metrics.persons:
-            yield "Persons: a thin line while that person was in contact, and red during a break."
+            noun = naming.noun
+            yield f"{noun.capitalize()}s: a thin line while that {noun} was in contact, and red during a break."
         elif self._metrics.chain_breaks is None:
             yield "The person's true position is unknown, so it is also unknown whether the chain held."
         else:
-            yield "Chain: a thin line while the person was in contact, and red during a break."
+            yield f"Chain: a thin line while {who} was in contact, and red during a break."
         if self._run.environment.building is not None:
             if any(person.is_known for person in self._trace.persons.values()):
                 yield f"Storey: where {who} truly was; grey on stairs."
@@ -189,9 +196,10 @@ class RunPage:
             knew = "so nothing was guaranteed" if has_steps else "and knew no position"
             yield f"Nearest: the radio that heard {who} best. The team had no ranging kit, {knew}."
         elif self._run.mission.announces:
-            yield f"{who.capitalize()} announced their position, so the team needed no estimate."
+            told = "reported its position" if naming.robots else "announced their position"
+            yield f"{who.capitalize()} {told}, so the team needed no estimate."
         else:
-            whom = "a person" if self._metrics.persons else "the person"
+            whom = naming.a if self._metrics.persons else naming.the
             yield f"No peer ever measured a range to {whom}, so the team had no estimate."
         if self._metrics.batteries:
             yield "Charge: each robot in its colour of the map below; a dotted line marks when it was sent home."
@@ -213,9 +221,9 @@ class RunPage:
         if any(len(router.times_s) for router in self._trace.routers):
             yield "Grey: routers."
         if self._metrics.persons:
-            yield "Squares and thick lines: persons."
+            yield f"Squares and thick lines: {self._metrics.naming.noun}s."
         if self._breaks:
-            yield "Crosses: where the person was when the chain broke."
+            yield f"Crosses: where {self._metrics.naming.the} was when the chain broke."
         if picture.tracks:
             yield "Dashed: the likely positions, by steps. Dashed circle: the last one's radius, 95 times in 100."
         elif not self._trace.are_persons_known and self._run.mission.ranging.kit:
@@ -227,7 +235,9 @@ class RunPage:
     def _broken(self) -> Iterator[str]:
         if reported := self._metrics.reported_breaks:
             yield "<section><h2>Breaks that the team reported</h2><ol>"
-            yield from (f"<li>At {escape(describe_reported_break(one))}</li>" for one in reported)
+            yield from (
+                f"<li>At {escape(describe_reported_break(one, naming=self._metrics.naming))}</li>" for one in reported
+            )
             yield "</ol></section>"
         if self._metrics.chain_breaks is None and not self._breaks:
             return
@@ -240,28 +250,28 @@ class RunPage:
         yield "<div class='cards'>"
         yield from (self._card(number, one) for number, one in enumerate(self._breaks, 1) if one in pictured)
         storeys = f" {STOREY_KEY}" if self._run.environment.building else ""
-        key = CREW_KEY if self._metrics.persons else KEY
+        key = explain_moment(self._metrics.naming, is_crew=bool(self._metrics.persons))
         key = key if self._metrics.robots else key.replace("Numbers: robots.", "Others: routers.")
         yield f"</div><p class='note'>{key}{storeys}</p>"
         if len(pictured) < len(self._breaks):
             yield f"<details><summary>{counted(len(self._breaks) - len(pictured), 'shorter break')}</summary><ul>"
             for number, one in enumerate(self._breaks, 1):
                 if one not in pictured:
-                    yield f'<li id="break{number}">{number}. {escape(describe_break(one))}</li>'
+                    yield f'<li id="break{number}">{number}. {escape(describe_break(one, self._metrics.naming))}</li>'
             yield "</ul></details>"
         yield "</section>"
 
     def _card(self, number: int, one: ChainBreak) -> str:
-        plan = self._run.environment
+        plan, naming = self._run.environment, self._metrics.naming
         moment, found = moment_at(self._trace, one.at_s, plan, one.agent), FoundMap.of(self._trace, plan, one.at_s)
-        picture = draw_moment(self._run.true_floor, moment, one.link, self._colours, found)
-        when, _, why = describe_break(structs.replace(one, believed=None, diagnosis=None)).partition(": ")
+        picture = draw_moment(self._run.true_floor, moment, one.link, self._colours, found, naming)
+        when, _, why = describe_break(structs.replace(one, believed=None, diagnosis=None), naming).partition(": ")
         text = f"<h3>{number} <small>{escape(when)}</small></h3><p>{escape(_sentence(why, self._trace.persons))}</p>"
         if one.diagnosis is not None:
-            *findings, remedy = map(escape, describe_diagnosis(one.diagnosis))
+            *findings, remedy = map(escape, describe_diagnosis(one.diagnosis, naming=naming))
             text += f"<p>{' '.join(findings)}</p><p><b>{remedy}</b></p>"
         if one.believed is not None:
-            text += f'<p class="note">{escape(_sentence(describe_belief(one.believed)))}</p>'
+            text += f'<p class="note">{escape(_sentence(describe_belief(one.believed, naming)))}</p>'
         return f'<article id="break{number}">{picture}{text}</article>'
 
     def _faults(self) -> Iterator[str]:

@@ -124,7 +124,8 @@ class Timeline:
             if one in breaks:
                 text = str(number) if len(numbered) <= MOST_NUMBERS else ""
                 until_s = one.at_s + one.lasted_s
-                yield self._box("lost", one.at_s, until_s, f"{number}. {describe_break(one)}", text, f"break{number}")
+                title = f"{number}. {describe_break(one, self._metrics.naming)}"
+                yield self._box("lost", one.at_s, until_s, title, text, f"break{number}")
 
     def _storeys(self, name: str, estimates: Sequence[tuple[float, Estimate]]) -> Iterator[str]:
         """A row for the storeys and flights on which a person was, and one for the storeys that the team named."""
@@ -177,7 +178,7 @@ class Timeline:
             f'<i style="bottom:{100 * (power - low) / (high - low):.1f}%">{10.0**power:g} m²</i>'
             for power in range(low, high, max(1, (high - low + 1) // 2))
         )
-        return lines + _plot("Area of the estimate of the person", curves)
+        return lines + _plot(f"Area of the estimate of {self._metrics.naming.the}", curves)
 
     def _charges(self) -> Iterator[str]:
         """Each robot's charge, and when it was sent home."""

@@ -18,7 +18,7 @@ from launcher.review.pages.page_style import HUES, PERSON_HUES
 from launcher.review.pages.storey_sheet import sheets_of
 from launcher.review.pages.timeline import estimates_of_one, ticks_of
 from launcher.review.trace.published_tracks import tracks_of
-from launcher.wording import in_prose, named_persons
+from launcher.wording import named_persons
 
 if TYPE_CHECKING:
     from launcher.review.judging.chain_breaks import ChainBreak
@@ -87,7 +87,7 @@ class WaysPicture:
     def _draw(self, sheet: MapSheet, breaks: tuple[ChainBreak, ...]) -> str:
         parts = [
             f'<svg class="ways" viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" role="img" '
-            'aria-label="The map, with the paths of the robots and the person">',
+            f'aria-label="The map, with the paths of the robots and {self._trace.naming.the}">',
             self._found.draw(sheet) if self._found else sheet.floor(self._environment),
             sheet.stairs(),
             sheet.names(self._environment),
@@ -107,7 +107,7 @@ class WaysPicture:
             at = sheet.point(trail.positions[-1])
             gone = self._trace.duration_s - trail.times_s[-1] > silence_s(self._trace.control_hz)
             kind = " ".join(["agent"] * (trail.peer in self._trace.persons) + ["gone"] * bool(gone))
-            peer = draw_peer(trail.peer, at, kind, self._colours[trail.peer])
+            peer = draw_peer(trail.peer, at, kind, self._colours[trail.peer], self._trace.naming)
             parts.append(f'<g class="of{place}">{peer}</g>')
         return "".join(parts) + "</svg>"
 
@@ -115,7 +115,7 @@ class WaysPicture:
         """A box for each way, to switch it off, and the rules of style that do so."""
         boxes = "".join(
             f'<label style="--c:{self._colours[trail.peer]}"><input type="checkbox" checked id="of{place}">'
-            f"{escape(in_prose(trail.peer))}</label>"
+            f"{escape(self._trace.naming.call(trail.peer))}</label>"
             for place, trail in enumerate(self._trails)
         )
         rules = "".join(

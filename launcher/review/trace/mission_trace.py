@@ -13,6 +13,7 @@ from msgspec import structs
 from numpy.typing import ArrayLike
 
 from agents.mission import RULES, Mission
+from agents.naming import Naming
 from agents.records import (
     AnyRecord,
     Bump,
@@ -277,6 +278,11 @@ class MissionTrace:
     def first_person(self) -> str:
         """The name of the first person, who is the only one after :meth:`for_person`."""
         return next(iter(self.persons))
+
+    @property
+    def naming(self) -> Naming:
+        """What sentences call the agents."""
+        return Naming.of(self.persons)
 
     @property
     def are_persons_known(self) -> bool:

@@ -12,7 +12,8 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 import msgspec
 from msgspec import structs
 
-from agents.hold_ups import HOLD_UPS
+from agents.hold_ups import name_hold_ups
+from agents.naming import PERSONS, Naming
 from agents.wording import describe_hold_up, hold_up_of, is_standing, space_of
 from launcher.review.trace.intervals import SILENT_S
 from launcher.review.trace.shown_positions import on_storey
@@ -115,23 +116,25 @@ def main_hold_up(
     return _as_wait(periods, _total_s(periods), rooms) if _total_s(periods) >= LEAST_S else None
 
 
-def describe_wait(wait: RobotWait) -> str:
+def describe_wait(wait: RobotWait, naming: Naming = PERSONS) -> str:
     """Such as "robot3 waited for robot5 in the door (1.2 s)"."""
-    text = describe_hold_up(wait.robot, wait.driving, wait.room, past=True)
+    text = describe_hold_up(wait.robot, wait.driving, wait.room, past=True, naming=naming)
     return f"{text}{on_storey(wait.storey)} ({wait.lasted_s:.1f} s)"
 
 
-def describe_shares(shares: Sequence[Mapping[str, float]], most: int | None = None) -> str:
+def describe_shares(shares: Sequence[Mapping[str, float]], most: int | None = None, naming: Naming = PERSONS) -> str:
     """The mean of some missions' ``waiting`` or ``slowed``, with at most so many of its causes."""
     causes = dict.fromkeys(cause for one in shares for cause in one)
     means = _shares({cause: fmean(one.get(cause, 0.0) for one in shares) for cause in causes}, 1.0)
-    parts = [f"{100.0 * share:.1f} % for {_name_cause(cause)}" for cause, share in means.items() if share >= 5e-4]
+    parts = [
+        f"{100.0 * share:.1f} % for {_name_cause(cause, naming)}" for cause, share in means.items() if share >= 5e-4
+    ]
     whole = f"{100.0 * sum(means.values()):.1f} % of the robots' time"
     return f"{whole}: {', '.join(parts[:most])}" if parts else whole
 
 
-def _name_cause(cause: str) -> str:
-    words = HOLD_UPS.get(cause)
+def _name_cause(cause: str, naming: Naming) -> str:
+    words = name_hold_ups(naming).get(cause)
     return repr(cause) if words is None else words.many or words.one
 
 

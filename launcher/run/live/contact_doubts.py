@@ -8,8 +8,9 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
+from agents.naming import PERSONS, Naming
 from agents.situation.advice.advice_words import WITHOUT_CONTACT, denies_contact
-from launcher.wording import in_prose, is_named
+from launcher.wording import is_named
 from protocol.messages import Advice, ChainLink, ChainReport
 
 
@@ -20,9 +21,11 @@ class ContactDoubts:
         name: of the person.
         hears_device: whether a working device is always heard. Where peers relay it may be out of the listener's
             reach, and the team probes it instead.
+        naming: of the mission's agents.
     """
 
-    def __init__(self, name: str, *, hears_device: bool) -> None:
+    def __init__(self, name: str, *, hears_device: bool, naming: Naming = PERSONS) -> None:
+        self._naming = naming
         self._name, self._hears_device = name, hears_device
         self._advice: dict[bool, tuple[Advice, float]] = {}
         """Whether the device has published it, and not a leader → the latest advice, and when it runs out."""
@@ -39,7 +42,7 @@ class ContactDoubts:
             gone: the peers that have spoken, and are silent now.
             now_s: the present time.
         """
-        device = f"the device of {self._name}" if is_named(self._name) else f"{in_prose(self._name)}'s device"
+        device = f"the device of {self._name}" if is_named(self._name) else f"{self._naming.call(self._name)}'s device"
         if silent := [end for end in chain.route[:-1] or self._relied_on(chain.links) if end in gone]:
             return f"{silent[0]} is silent"
         valid = {is_own: advice for is_own, (advice, until_s) in self._advice.items() if now_s < until_s}

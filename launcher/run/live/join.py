@@ -60,7 +60,7 @@ from launcher.run.hosts.sounding import Sounding
 from launcher.run.hosts.uplink import Uplink
 from launcher.run.live.fork_server import ForkServer
 from launcher.run.live.guest_team import GuestTeam
-from launcher.terminal import busy, tell, use_wording
+from launcher.terminal import busy, tell
 from protocol.buses.zenoh_settings import BusUnavailable
 
 if TYPE_CHECKING:
@@ -87,7 +87,6 @@ def join_team(
     """
     home = find_host_folder(folder, names[0])
     mission = read_host_folder(home)
-    use_wording(mission.wording.reword)
     for name in names:
         if name not in elsewhere(mission):
             raise ScenarioFault(f"{name} is not a peer of another host: choose one of {', '.join(elsewhere(mission))}")

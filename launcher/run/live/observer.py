@@ -190,7 +190,7 @@ class TeamView:
         self._persons = {
             name: PersonView(
                 name, traits.speed_m_s, base=base, announces=traits.announces, building=self.building,
-                hears_device=not self.mission.is_relayed,
+                hears_device=not self.mission.is_relayed, naming=self.mission.naming,
             )
             for name, traits in self.mission.person_traits.items()
         }  # fmt: skip

@@ -18,7 +18,7 @@ from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.live.order_tally import UNANSWERED, OrderTally
 from launcher.run.live.order_words import why_no_goal
 from launcher.run.live.watching import listens
-from launcher.wording import in_prose, is_named
+from launcher.wording import is_named
 from protocol.buses.bus import Received
 from protocol.buses.inbox import Inbox
 from protocol.buses.zenoh_bus import ZenohBus
@@ -79,7 +79,7 @@ def send_goal(
             if waited_s >= ANSWER_WITHIN_S:
                 break
     raise ScenarioFault(
-        f"{in_prose(name, 'the simulated')} of team '{mission.team}' did not answer within "
+        f"{mission.naming.call(name, 'the simulated')} of team '{mission.team}' did not answer within "
         f"{ANSWER_WITHIN_S:g} s; its process may be restarting: look at the run's status, and try again"
     )
 

@@ -83,11 +83,13 @@ def addressed(order: Instruction, mission: Mission) -> Instruction:
         return Instruction(what="locate", place=order.place, agent=_person_to_locate(mission, order.robot))
     if order.robot in crew:
         if order.what not in _PERSONS_EFFECTS:
-            raise ScenarioFault(f"{order.what} is for robots, and {order.robot} is a person; name a robot")
+            raise ScenarioFault(f"{order.what} is for robots, and {order.robot} is {mission.naming.a}; name a robot")
         return Instruction(what=order.what, agent=order.robot)
     if order.what == "prefer":
         if not crew:
-            raise ScenarioFault(f"prefer is for a crew, and team '{mission.team}' follows one person; leave it out")
+            raise ScenarioFault(
+                f"prefer is for a crew, and team '{mission.team}' follows one {mission.naming.noun}; leave it out"
+            )
         raise ScenarioFault(_no_person(mission, str(order.robot)))
     return order
 
@@ -111,7 +113,11 @@ def why_no_goal(mission: Mission, agent: str | None) -> str:
     if (traits := mission.person_traits.get(name)) is None:
         return _no_person(mission, name)
     who = f"{name} is" if is_named(name) else f"team '{mission.team}' follows"
-    return "" if traits.simulated else f"{who} a real person, who takes no goals; tell them yourself"
+    if traits.simulated:
+        return ""
+    if traits.is_robot:
+        return f"{who} a real robot, which Sightline never drives; drive it yourself"
+    return f"{who} a real person, who takes no goals; tell them yourself"
 
 
 def choose_person(mission: Mission, name: str | None, able: Sequence[str]) -> str:
@@ -122,7 +128,7 @@ def choose_person(mission: Mission, name: str | None, able: Sequence[str]) -> st
     """
     if name is None and len(able) > 1:
         raise ScenarioFault(
-            f"team '{mission.team}' follows several persons; add --person with one of {', '.join(able)}"
+            f"team '{mission.team}' follows several {mission.naming.noun}s; add --person with one of {', '.join(able)}"
         )
     if name is not None and name not in mission.person_traits:
         raise ScenarioFault(f"--person: {_no_person(mission, name)}")
@@ -131,7 +137,7 @@ def choose_person(mission: Mission, name: str | None, able: Sequence[str]) -> st
 
 def _no_person(mission: Mission, name: str) -> str:
     known = ", ".join(mission.person_traits)
-    return f"team '{mission.team}' has no person '{printable(name[:40])}'; choose one of {known}"
+    return f"team '{mission.team}' has no {mission.naming.noun} '{printable(name[:40])}'; choose one of {known}"
 
 
 def describe_order(order: Instruction, room: str = "", building: Building | None = None) -> str:

@@ -6,6 +6,7 @@ from collections.abc import Collection
 from dataclasses import dataclass, replace
 from typing import Final
 
+from agents.naming import PERSONS, Naming
 from agents.situation.likely_disc import LikelyDisc
 from agents.situation.person_place import PersonPlace, place_at
 from agents.situation.whereabouts import PersonDisc
@@ -134,9 +135,10 @@ class PersonView:
         announces: bool,
         building: Building | None = None,
         hears_device: bool = False,
+        naming: Naming = PERSONS,
     ) -> None:
         self.goal: Point | None = None
-        self.doubts = ContactDoubts(name, hears_device=hears_device)
+        self.doubts = ContactDoubts(name, hears_device=hears_device, naming=naming)
         self._building = building
         self._name, self._speed_m_s, self._announces = name, speed_m_s, announces
         self._contact = ContactView(base)

@@ -56,7 +56,7 @@ from launcher.run.live.supervisor import PeerProcesses, Supervisor
 from launcher.run.live.true_roles import TrueRoles
 from launcher.run.live.watching import watch_team
 from launcher.terminal import busy, tell, tell_event
-from launcher.wording import counted, in_prose
+from launcher.wording import counted
 from planning.environment.named_rooms import Room
 from protocol.buses.bus import Bus, Refused
 from protocol.buses.inbox import Inbox
@@ -143,7 +143,9 @@ def run(
     if domain is not None:  # before others can find the run
         simulator = ClockProcess(domain, folder.path, Puppeteer(mission, casting.truth, folder.path))
     folder.write(file, mission, preparation.environment, casting.true_floor, casting.scenery, scenario_text)
-    persons = [in_prose(entry.name, article="") for entry in mission.processes if entry.role == "tracked_agent"]
+    persons = [
+        mission.naming.call(entry.name, article="") for entry in mission.processes if entry.role == "tracked_agent"
+    ]
     counts = {"robot": len(mission.robots), "router": len(mission.router_traits)}
     team = ", ".join(("base station", *persons, *(counted(count, what) for what, count in counts.items() if count)))
     tell(
@@ -393,4 +395,4 @@ def _irreplaceable_loss(peers: PeerProcesses, mission: Mission) -> str:
     if not all(fates.values()):
         return ""
     why = " and ".join(f"{name} {fate}" for name, fate in fates.items())
-    return f"the run ended because {why}, so there is no person to follow"
+    return f"the run ended because {why}, so there is no {mission.naming.noun} to follow"

@@ -53,7 +53,7 @@ def list_facts(status: Status, mission: Mission, now_s: float, rooms: Sequence[R
     """All facts at a mission time, in the order of the panel."""
     facts, peers = [], {peer.name: peer for peer in status.peers}
     for call in status.calls:
-        alarm = alarm_of(call, now_s)
+        alarm = alarm_of(call, now_s, mission.naming)
         text = alarm.text.removeprefix("MAYDAY ")
         facts.append(Fact(("mayday", call.caller), "MAYDAY", text, call, "bold red", alarm.remedy, is_urgent=True))
     text, style = _tell_contact(status.contact)
@@ -76,8 +76,7 @@ def list_facts(status: Status, mission: Mission, now_s: float, rooms: Sequence[R
     if status.relief is not None:
         duties = tuple(robot.duty for robot in status.relief.robots)
         facts.append(Fact(("batteries", None), "Batteries", status.relief.text, duties))
-    reword = mission.wording.reword
-    return [replace(one, text=reword(one.text, one.subject[1])) for one in (*facts, *_troubles(status, now_s, rooms))]
+    return [*facts, *_troubles(status, now_s, rooms)]
 
 
 def _tell_contact(contact: Contact | None) -> tuple[str, str]:
@@ -97,7 +96,7 @@ def _of_person(
     if person.state == "outside":
         yield Fact(("where", name), name, "outside", "outside")
         return
-    stops = [in_prose(stop, article="") for stop in person.route]
+    stops = [mission.naming.call(stop, article="") for stop in person.route]
     text, style = " → ".join(stops), ""
     if not stops and is_named(name):
         text, style = _tell_contact(person.contact)
@@ -116,7 +115,8 @@ def _where(
     if peer is not None and mission.person_traits[person.name].announces:
         position, goal = peer.position, person.goal if peer.up else None
         text = "not heard yet" if position is None else "last heard: " * (not peer.up) + describe_place(position, rooms)
-        text += "" if goal is None else f"; walks to {describe_place(goal, rooms)}"
+        goes = "drives" if person.name in mission.naming.robots else "walks"
+        text += "" if goal is None else f"; {goes} to {describe_place(goal, rooms)}"
     elif person.likely is not None and person.likely.is_lost:
         return person.place.text, "lost"
     elif (mark := person.place.mark) is not None:

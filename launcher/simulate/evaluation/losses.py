@@ -10,7 +10,7 @@ from statistics import median_high
 from typing import TYPE_CHECKING, Final
 
 from launcher.review.judging.chain_breaks import LEAST_S, describe_break
-from launcher.review.pages.moment_picture import CREW_KEY, KEY, draw_moment
+from launcher.review.pages.moment_picture import draw_moment, explain_moment
 from launcher.simulate.evaluation.axes import AS_STATED, LONGEST_S, SHORTEST_S
 from launcher.simulate.evaluation.summary import distinct, name_mission, short_policy
 from launcher.wording import counted
@@ -116,7 +116,7 @@ def show_worst(
             text += f"It broke {'for' if one.persons else 'at'} {describe_break(longest).rstrip('.')}.{more}"
         yield f"<article>{picture}<h3>{100.0 * one.chain:.0f} % <small>{escape(name_mission(one))}</small></h3>"
         yield f"<p>{escape(text)}</p><pre>{escape(repeat_command(one, named.get(one.map, one.map)))}</pre></article>"
-    yield f"</div><p class='note'>{CREW_KEY if any(one.persons for one in worst) else KEY}</p></section>"
+    yield f"</div><p class='note'>{explain_moment(is_crew=any(one.persons for one in worst))}</p></section>"
 
 
 def _describe_start(one: Outcome) -> str:

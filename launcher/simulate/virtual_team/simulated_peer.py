@@ -220,7 +220,6 @@ class SimulatedPeer:
             send_data=self.send_data,
             battery=self._battery,
             building=self._casting.environment.building,
-            wording=self._mission.wording,
         )
         shell.start()
         self._sleep()

@@ -12,8 +12,7 @@ from typing import Annotated, Any, Final, Literal, TypeAlias
 
 import msgspec
 
-from agents.agent_wording import pattern_of
-from agents.hold_ups import HOLD_UPS
+from agents.hold_ups import name_hold_ups
 from agents.mission import Mission
 from launcher.run.live.fault_order import Action
 from launcher.run.live.person_view import Contact
@@ -337,9 +336,8 @@ def describe_mission(mission: Mission) -> dict[str, Any]:
     told["footprints"] = mission.footprints
     told["radii_m"] = {robot.name: mission.build_of(robot.name).robot_radius_m for robot in mission.robots}
     told["built_in"] = [robot.name for robot in mission.robots if robot.name not in mission.drivers]
-    told["hold_ups"] = {cause: words._asdict() for cause, words in HOLD_UPS.items()}
-    wording, phrases = mission.wording, mission.wording.phrases()
-    told["wording"] = asdict(wording) | {"phrases": phrases, "pattern": pattern_of(phrases)} if phrases else None
+    told["hold_ups"] = {cause: words._asdict() for cause, words in name_hold_ups(mission.naming).items()}
+    told["naming"] = asdict(mission.naming)
     peers = {entry.name for entry in mission.processes}
     told["crew"] = {
         name: {"speed_m_s": one.speed_m_s, "simulated": one.simulated, "has_peer": name in peers}

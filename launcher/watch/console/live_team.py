@@ -119,7 +119,12 @@ class LiveTeam:
         self._factor = mission.real_time_factor
         self._simulator, self._told_stands = None if clock is None else clock.simulator, False
         self._requests = Requests(
-            mission.team, name, self._bus.publish, lambda: mission.epoch_unix_s + now_s(), mission.recording_id
+            mission.team,
+            name,
+            self._bus.publish,
+            lambda: mission.epoch_unix_s + now_s(),
+            mission.recording_id,
+            mission.naming,
         )
         has_peer = any(person in mission.processes for person in mission.persons)
         self.talk = Talk(mission.team, mission.base_station, now_s, identity) if has_peer else None

@@ -9,13 +9,14 @@ from typing import Final
 
 from msgspec import structs
 
+from agents.naming import PERSONS, Naming
 from launcher.run.live.order_tally import UNANSWERED, OrderTally, describe_confirmations, describe_doubt, outcome_of
 from launcher.run.live.order_words import describe_order, describe_place
 from launcher.watch.console.frames import AnswerFrame
 from launcher.watch.console.source import Reply
 from planning.building import Building
 from planning.space import Space
-from protocol.keys import Address
+from protocol.keys import AGENT, Address
 from protocol.messages import (
     Envelope,
     Goal,
@@ -56,6 +57,7 @@ class Requests:
         publish: sends a message under a key.
         unix_s: seconds since 1970 by the team's clock.
         run: names the run that the orders are for.
+        naming: of the mission's agents.
     """
 
     def __init__(
@@ -65,7 +67,9 @@ class Requests:
         publish: Callable[[str, bytes], None],
         unix_s: Callable[[], float],
         run: str | None = None,
+        naming: Naming = PERSONS,
     ) -> None:
+        self._naming = naming
         self._team, self._operator, self._publish, self._unix_s = team, operator, publish, unix_s
         self.building: Building | None = None
         """In which the team is; None: on a single floor, or the map is not known yet."""
@@ -96,7 +100,8 @@ class Requests:
         """Send a simulated person somewhere: the one of a crew that ``agent`` names, or else the first."""
         body = Goal(goal=goal, correlation=secrets.token_hex(8), agent=agent)
         place, layer = self._locate(goal)
-        done = f"{agent or 'the person'} walks to {describe_place(place)}{layer}"
+        goes = "drives" if (agent or AGENT) in self._naming.robots else "walks"
+        done = f"{agent or self._naming.the} {goes} to {describe_place(place)}{layer}"
         self._add(_Request(number, body, done, reply, now_s, now_s))
 
     def hear(self, envelope: Envelope) -> None:
@@ -125,7 +130,7 @@ class Requests:
         tally, number, now_s = request.tally, request.id, max(self._now_s, request.begun_s)
         if tally is None or not isinstance(request.body, OperatorOrder):
             if now_s >= request.begun_s + GOAL_WITHIN_S:
-                text = f"the person has not answered within {GOAL_WITHIN_S:g} s: try again"
+                text = f"{self._naming.the} has not answered within {GOAL_WITHIN_S:g} s: try again"
                 self._close(request, AnswerFrame(id=number, accepted=False, text=text))
         elif tally.is_over(now_s):
             self._close(request, _conclude(number, request.body, tally.reply, request.done))

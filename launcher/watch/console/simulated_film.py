@@ -53,7 +53,9 @@ class SimulatedFilm:
         self.orders: tuple[str, ...] = ("order", "goal", "fault") if mission.agent_simulated else ("order", "fault")
         self._team, self._feed = team, Feed(list(team.peers))
         bus = team.network.attach(NAME, self._hear, operator=True, kinds=KINDS)
-        self._requests = Requests(mission.team, NAME, bus.publish, lambda: mission.epoch_unix_s + team.time.now_s)
+        self._requests = Requests(
+            mission.team, NAME, bus.publish, lambda: mission.epoch_unix_s + team.time.now_s, naming=mission.naming
+        )
         self._requests.building = environment.building
 
     def go_on(self, time_s: float) -> None:

@@ -17,7 +17,7 @@ from agents.mission import GeographicAnchor, Mission
 from agents.situation.person_place import PersonPlace
 from launcher.run.live.observer import Status
 from launcher.run.live.person_view import STATES, PersonStatus
-from launcher.wording import in_prose, is_named
+from launcher.wording import is_named
 from planning.building import Building
 from planning.map_files.reference_systems import metres_per_radian
 from planning.space import Space
@@ -143,7 +143,7 @@ def uid_of(mission: Mission, name: str) -> str:
 
 def name_of(mission: Mission, peer: str) -> str:
     """What TAK calls a peer."""
-    return f"{mission.team} {in_prose(peer, article='')}"
+    return f"{mission.team} {mission.naming.call(peer, article='')}"
 
 
 def _in_words(person: PersonStatus) -> str:

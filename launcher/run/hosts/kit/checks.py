@@ -17,7 +17,6 @@ from launcher.run.hosts.kit.survey import HostSurvey
 from launcher.run.hosts.kit.surveyor import ANSWERS_S, Surveyor
 from launcher.run.hosts.meeting import LOOK_S, Meeting
 from launcher.run.hosts.places import hosts_of
-from launcher.wording import in_prose
 
 REPORTS_S: Final = 10.0
 """A host's report may take so much longer than its survey."""
@@ -61,7 +60,7 @@ def survey_hosts(starts: Starts, here: Sequence[str], meeting: Meeting | None) -
         surveyor.work(False)
     surveys = {peer: survey for peer in (*here, *joined) if (survey := reports.get(peer)) is not None}
     yield from judge_kit(starts, surveys)
-    if unknown := [in_prose(peer) for peer in (*here, *joined) if peer not in surveys]:
+    if unknown := [starts.mission.naming.call(peer) for peer in (*here, *joined) if peer not in surveys]:
         remedy = "check that `sightline join` still runs there, with the same version, and call doctor again"
         yield Finding("kit", f"no survey has come from the host of {', '.join(unknown)}", remedy)
 

@@ -10,11 +10,11 @@ from agents.driver import Driver
 from agents.hardware.checked_answers import AGENT
 from agents.hardware.loading import BUILT_IN, ROS_2_POSE_DRIVER, load, range_targets
 from agents.mission import Mission, brief
+from agents.naming import PERSONS, Naming
 from agents.peer.peer_sensors import needs_pressure
 from agents.peer.sensor_loading import load_sensor, offers
 from agents.uwb.kits import KITS
 from launcher.run.hosts.kit.survey import DRIVER
-from launcher.wording import in_prose
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -37,9 +37,10 @@ class Device:
     """Whether it is the IMU of a real person with steps."""
     reads_pose: bool = False
     """Whether it is the pose driver of an agent that is a robot."""
+    naming: Naming = PERSONS
 
     def __str__(self) -> str:
-        return f"the {'driver' if self.name == DRIVER else self.name} of {in_prose(self.peer)}"
+        return f"the {'driver' if self.name == DRIVER else self.name} of {self.naming.call(self.peer)}"
 
 
 def devices_of(mission: Mission, peer: str) -> list[Device]:
@@ -86,6 +87,7 @@ def _sensor(mission: Mission, peer: str, name: str) -> Device:
         has_signals=offers(made, "signal_strengths") or offers(made, "neighbours"),
         has_pressure=offers(made, "air_pressure"),
         counts_steps=person is not None and person.steps and not person.simulated and offers(made, "motion"),
+        naming=mission.naming,
     )
 
 
@@ -97,10 +99,14 @@ def _driver(mission: Mission, peer: str, sensors: list[Device]) -> Device | None
         return getattr(made, method, None) not in (None, getattr(Driver, method))
 
     has_signals = has("signal_strengths") and full_name not in BUILT_IN.values()
-    if peer in mission.wording.robots:
+    if peer in mission.naming.robots:
         # A ROS 2 robot is checked by listening to its topics: its driver would publish on that of the lock.
         is_ros_2 = any(f"{base.__module__}:{base.__name__}" == ROS_2_POSE_DRIVER for base in made.__mro__)
-        return None if is_ros_2 else Device(peer=peer, name=DRIVER, has_signals=has_signals, reads_pose=True)
+        return (
+            None
+            if is_ros_2
+            else Device(peer=peer, name=DRIVER, has_signals=has_signals, reads_pose=True, naming=mission.naming)
+        )
     targets = range_targets(made, choice, peer)
     by_sensors = {end for sensor in sensors for end in sensor.must_range}
     ends = [end for end in _far_ends(mission, peer) if has("ranges") and end not in by_sensors]

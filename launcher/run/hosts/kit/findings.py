@@ -17,7 +17,6 @@ from launcher.run.hosts.kit.signal_findings import judge_signals, lacking_signal
 from launcher.run.hosts.kit.starts import Starts
 from launcher.run.hosts.kit.survey import DRIVER, DeviceSurvey, HostSurvey
 from launcher.run.hosts.places import hosts_of
-from launcher.wording import in_prose
 
 LASTING: Final = 0.5
 """A trouble during so great a share of the time is wrong, even if some readings come."""
@@ -41,12 +40,13 @@ def judge_kit(starts: Starts, surveys: Mapping[str, HostSurvey]) -> Iterator[Fin
         if device.name in survey.devices.get(peer, {})
     }
     if any(played_kits(mission, peer) for peer in surveys):
-        text = "no ranging kit is opened while all persons are simulated; to check the kits, set simulated = false"
+        who = f"all {mission.naming.noun}s"
+        text = f"no ranging kit is opened while {who} are simulated; to check the kits, set simulated = false"
         yield Finding("ranges", text, careful=True)
     for peer, survey in surveys.items():
         devices = devices_of(mission, peer)
         if peer in survey.failures:
-            text = f"the process that reads the devices of {in_prose(peer)} {survey.failures[peer]}"
+            text = f"the process that reads the devices of {mission.naming.call(peer)} {survey.failures[peer]}"
             yield Finding("kit", text, "find the sensor or driver that causes it by removing one after the other")
         for device in devices:
             yield from _judge_device(starts, device, heard) if device in heard else ()

@@ -9,7 +9,7 @@ from agents.mission import Mission
 from launcher.run.hosts.finding import Finding
 from launcher.run.hosts.kit.processor import FULL, PEER_CORES
 from launcher.run.hosts.kit.survey import ProcessorSurvey
-from launcher.wording import counted, in_prose
+from launcher.wording import counted
 
 WHAT: Final = "processor"
 
@@ -22,7 +22,7 @@ def judge_processor(mission: Mission, host: str, peers: Sequence[str], survey: P
     may_lead = any(peer in mission.voters.voters for peer in peers)
     each = PEER_CORES / survey.speed
     needs, free = each * (len(peers) + may_lead), survey.cores - survey.busy
-    who = in_prose(peers[0]) if len(peers) == 1 else f"its {counted(len(peers), 'peer')}"
+    who = mission.naming.call(peers[0]) if len(peers) == 1 else f"its {counted(len(peers), 'peer')}"
     cores = f"{survey.cores:.3g} core{'s' * (survey.cores != 1)}"
     text = f"{host} has {cores} like a Xeon of {2.0 * survey.speed:.1f} GHz, and needs about {needs:.1f} for {who}"
     remedy = "use a faster computer" + ", or give robots their own hosts" * (len(peers) > 1)

@@ -14,7 +14,6 @@ from launcher.run.hosts.kit.devices import Device, stated_owners
 from launcher.run.hosts.kit.starts import Starts
 from launcher.run.hosts.kit.survey import DRIVER, DeviceSurvey
 from launcher.run.hosts.places import hosts_of
-from launcher.wording import in_prose
 from planning.radio.path_loss import path_loss_db
 
 WHAT: Final = "signals"
@@ -37,17 +36,19 @@ def judge_signals(starts: Starts, device: Device, surveys: Mapping[Device, Devic
             claims[address].append(peer)
     for address in survey.addresses:
         if hosts_of(mission) and (twins := [peer for peer in claims[address] if peer not in beside]):
-            text = f"{device} has the same address as that of {_listed(twins)}, {address}"
+            text = f"{device} has the same address as that of {_listed(twins, starts.mission)}, {address}"
             yield Finding(WHAT, text, "give each card its own address")
     owners = {**{address: peers[0] for address, peers in claims.items()}, **stated_owners(mission, device.name)}
     signals_dbm = {owners[other]: one.median for other, one in survey.signals_dbm.items() if other in owners}
     neighbours = {owners[other] for other in survey.neighbours or () if other in owners}
     if signals_dbm:
-        heard = ", ".join(f"{in_prose(peer)} at {signals_dbm[peer]:.0f} dBm" for peer in sorted(signals_dbm))
+        heard = ", ".join(
+            f"{starts.mission.naming.call(peer)} at {signals_dbm[peer]:.0f} dBm" for peer in sorted(signals_dbm)
+        )
         yield Finding(WHAT, f"{device} hears {heard}")
         yield from _judge_strengths(starts, device, signals_dbm)
     if neighbours:
-        yield Finding(WHAT, f"{device} reaches {_listed(neighbours)} directly")
+        yield Finding(WHAT, f"{device} reaches {_listed(neighbours, starts.mission)} directly")
     if device.has_signals:
         # Peers of one host do not reach each other by radio, unless their drivers speak for other machines.
         is_own_host = device.name != DRIVER and bool(survey.addresses)
@@ -63,14 +64,14 @@ def lacking_signals(
     """Which of these peers have nothing that tells their links, if links on real radios may pass walls."""
     able = {device.peer for device, one in surveys.items() if device.has_signals or one.signals_dbm}
     if mission.meeting and mission.radio.links == "radio" and (lacking := {*peers} - able):
-        text = f"no signal strengths come from {_listed(lacking)}, so the team learns the loss of walls poorly"
+        text = f"no signal strengths come from {_listed(lacking, mission)}, so the team learns the loss of walls poorly"
         yield Finding(WHAT, f"{text}; add a sensor that gives them (docs/reference/sensors.md)", careful=True)
 
 
 def _judge_strengths(starts: Starts, device: Device, signals_dbm: Mapping[str, float]) -> Iterator[Finding]:
     radio = starts.mission.radio
     for peer, signal_dbm in sorted(signals_dbm.items()):
-        apart, text = starts.apart(device.peer, peer), f"{device} hears {in_prose(peer)}"
+        apart, text = starts.apart(device.peer, peer), f"{device} hears {starts.mission.naming.call(peer)}"
         loss_db = float(path_loss_db(radio, np.array([apart.level_m]), np.zeros(1, dtype=np.int64))[0])
         lacks_db, spare_db = radio.power_dbm - loss_db - signal_dbm, signal_dbm - radio.sensitivity_dbm
         if lacks_db > WEAKER_DB and not (apart.is_hidden or apart.unknown):
@@ -100,9 +101,10 @@ def _judge_silence(
         remedy = "check its antenna, and that it is on the team's network and channel"
         yield Finding(WHAT, f"{device} hears no teammate", remedy)
     elif silent:
-        text = f"{device} does not hear {_listed(silent)}; if they are in range, check their antennas and channels"
+        names = _listed(silent, starts.mission)
+        text = f"{device} does not hear {names}; if they are in range, check their antennas and channels"
         yield Finding(WHAT, text, careful=True)
 
 
-def _listed(peers: Collection[str]) -> str:
-    return ", ".join(map(in_prose, sorted(peers)))
+def _listed(peers: Collection[str], mission: Mission) -> str:
+    return ", ".join(map(mission.naming.call, sorted(peers)))

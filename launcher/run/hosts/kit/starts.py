@@ -7,7 +7,6 @@ from dataclasses import dataclass
 from typing import Final
 
 from agents.mission import Mission
-from launcher.wording import in_prose
 from planning.environment import Environment
 
 RADIO_PLACED_M, TAG_PLACED_M = 0.1, 0.2
@@ -51,7 +50,7 @@ class Starts:
         is_hidden = not self.environment.line_of_sight(here, there)
         low_m, high_m = space.elevations_m([here, there]).tolist()
         here, there, rise_m = space.in_frame(here), space.in_frame(there), high_m - low_m
-        unknown = [f"{in_prose(name)} enters later" for name in ends if not self.is_there(name)]
+        unknown = [f"{mission.naming.call(name)} enters later" for name in ends if not self.is_there(name)]
         unknown += [UNSTATED for robot in mission.robots if robot.name in ends and not self.has_robots]
         unknown += [f"{name} may not be in its place yet" for name in ends if mission.entry(name).role == "router"]
         return Apart(

@@ -1,8 +1,8 @@
 /** The list "Needs attention": maydays, alarms, and alarms that have lately ended. */
 
 import { fill, keep } from "./lists.js";
+import { theAgent } from "./naming.js";
 import { isGone } from "./one_state.js";
-import { reword } from "./wording.js";
 import { called, lasting, sentence } from "./words.js";
 
 /** @import {Alarm, Moment} from "./types.js" */
@@ -16,9 +16,9 @@ const ENDED = {
   out_of_reach: (who) => `The chain reaches ${who} again`,
   agent_unheard: (who) => `The team has located ${who}`,
   track_lost: (who) => `The team tracks ${who} again`,
-  agent_in_way: (who) => `The person no longer blocks ${who}`,
+  agent_in_way: (who) => `${theAgent("The")} no longer blocks ${who}`,
   robot_silent: (who) => `${who} is heard again`,
-  router_silent: (who) => `${who === "the person" ? "The router" : who} is heard again`,
+  router_silent: (who) => `${who === theAgent() ? "The router" : who} is heard again`,
   robot_lost: (who) => `${who} is localised again`,
   sensor_failed: (who) => `No sensor of ${called(who, "the")} reports a fault any more`,
   team_split: () => "The team is no longer split",
@@ -56,9 +56,9 @@ export function showAttention(list, moment, verdict, calls) {
     told.add(subject(alarm));
     const about = alarm.who ? ` about ${alarm.who}` : "";
     const words =
-      ENDED[alarm.cause]?.(alarm.who ?? "the person") ??
+      ENDED[alarm.cause]?.(alarm.who ?? theAgent()) ??
       `The alarm “${alarm.cause.replaceAll("_", " ")}”${about} is over`;
-    entries.push(entry(subject(alarm), "over", ["span", reword(`${words}.`)]));
+    entries.push(entry(subject(alarm), "over", ["span", `${words}.`]));
   }
   keep(
     list,
@@ -79,7 +79,7 @@ export function showAttention(list, moment, verdict, calls) {
 function withoutAlarm({ peers }, { standing, title }) {
   const robots = [...peers.values()].filter(({ role }) => role === "robot");
   const away = robots.find(({ up, lost }) => !up || lost);
-  if (standing !== "held") return entry("", "quiet", ["span", reword(`${title}.`)]);
+  if (standing !== "held") return entry("", "quiet", ["span", `${title}.`]);
   if (away) return entry("", "quiet", ["span", `${away.name} is not available.`]);
   return entry("", "none", ["span", "The team has no alarm."]);
 }

@@ -1,6 +1,7 @@
 /** Says what on the map is the team's belief, and what is the truth of a simulation. */
 
 import { listRobots } from "./gap.js";
+import { theAgent } from "./naming.js";
 
 /** @import {Mission, Moment, Source} from "./types.js" */
 
@@ -17,10 +18,10 @@ export function describeBasis(source, mission, moment, showsTruth) {
   const isAll = placed.length === mission?.roster.filter(({ role }) => role === "robot").length;
   const truths = [
     placed.length ? `positions of ${isAll ? "robots" : listRobots(placed)}` : "",
-    hasTruth && showsTruth ? "small ring of the person" : "",
+    hasTruth && showsTruth ? `small ring of ${theAgent()}` : "",
   ].filter((words) => words);
   const truth = truths.length ? ` Simulation’s truth: ${truths.join(", ")}.` : "";
   const isUnranged = moment?.persons.some(({ track, estimate, outside }) => track && !estimate?.center && !outside);
   const caution = isUnranged ? " Nothing is guaranteed." : "";
-  return `Team’s belief.${caution}${truth}${hasTruth && !showsTruth ? " W adds the person’s true position." : ""}`;
+  return `Team’s belief.${caution}${truth}${hasTruth && !showsTruth ? ` W adds ${theAgent()}’s true position.` : ""}`;
 }

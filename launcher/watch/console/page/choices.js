@@ -1,5 +1,6 @@
 /** What an operator can ask, by what they point at. */
 
+import { noun, theAgent } from "./naming.js";
 import { called } from "./words.js";
 
 /** @import {Askable, Instruction, Mission, Moment, OrderInForce, Peer, Point, Wish} from "./types.js" */
@@ -12,7 +13,7 @@ const AREA_ORDERS = /** @type {const} */ ([
     key: "c",
     what: "close",
     verb: "Close",
-    effect: "It will plan no path and no link through the area. The person may lose contact.",
+    effect: "It will plan no path and no link through the area. Contact may be lost.",
   },
   {
     key: "o",
@@ -54,11 +55,11 @@ export function choicesAt(place, there, chosen, may, walkers) {
   if (may.includes("order")) {
     if (chosen?.role === "robot") choices.push(sending(chosen, place, there));
     const order = /** @type {Instruction} */ ({ what: "meet", robot: null, place: rounded });
-    choices.push({ key: "m", label: `Meet the ${walkers ? "crew" : "person"} at ${there}`, wish: { order } });
+    choices.push({ key: "m", label: `Meet the ${walkers ? "crew" : noun()} at ${there}`, wish: { order } });
   }
   if (!may.includes("goal")) return choices;
   if (!walkers) {
-    return [...choices, { key: "p", label: `Send the person to ${there}`, wish: { goal: { position: rounded } } }];
+    return [...choices, { key: "p", label: `Send ${theAgent()} to ${there}`, wish: { goal: { position: rounded } } }];
   }
   if (chosen && walkers.includes(chosen.name)) return [...choices, sending(chosen, place, there)];
   const each = walkers.map((name, i) => ({
@@ -170,7 +171,7 @@ export function openingSeen(area, there) {
 /** @param {string} name @returns {Question} */
 function killQuestion(name) {
   const detail = `This team is live. The process of ${name} ends at once, and is restarted after ${FAULT_S} s.`;
-  return { title: `Kill ${name}?`, detail: `${detail} The person may lose contact.`, yes: `Kill ${name}` };
+  return { title: `Kill ${name}?`, detail: `${detail} ${theAgent("The")} may lose contact.`, yes: `Kill ${name}` };
 }
 
 /** @param {Point} place @returns {Point} */

@@ -1,7 +1,5 @@
 /** Asks the operator before a request that is dangerous. */
 
-import { reword } from "./wording.js";
-
 /** @import {Question} from "./choices.js" */
 
 /**
@@ -15,7 +13,7 @@ export function askFirst(dialog, { title, detail, yes }, confirmed) {
   const [cancel, agree] = [document.createElement("button"), document.createElement("button")];
   heading.id = "confirmation-title";
   heading.textContent = title;
-  text.textContent = reword(detail);
+  text.textContent = detail;
   cancel.textContent = "Cancel";
   cancel.autofocus = true;
   cancel.onclick = () => dialog.close();

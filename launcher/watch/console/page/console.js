@@ -25,6 +25,7 @@ import { Chart } from "./map/chart.js";
 import { placeOf } from "./map/scene.js";
 import { MaydayBanner } from "./mayday.js";
 import { Menu } from "./menu.js";
+import { noun, setNaming, theAgent } from "./naming.js";
 import { note } from "./notes.js";
 import { showFacts, showPeers } from "./panel.js";
 import { setPlaying, showPlayer } from "./player.js";
@@ -39,7 +40,6 @@ import { Talk } from "./talk/talk.js";
 import { Team } from "./team.js";
 import { judge, judgePast, judgeUnheard } from "./verdict.js";
 import { hasTrail } from "./whereabouts.js";
-import { reword, setWording } from "./wording.js";
 import { called, clock, lasting } from "./words.js";
 
 /** @import {Choice} from "./choices.js" */
@@ -69,7 +69,9 @@ export class OperatorConsole {
   );
   talk = new Talk(this.feed, {
     near: "the base station",
-    far: "the person’s device",
+    get far() {
+      return `${theAgent()}’s device`;
+    },
     unlinked: "this console has no direct link to the base station",
     sender,
   });
@@ -197,7 +199,7 @@ export class OperatorConsole {
   /** @param {MissionFrame} frame the first one of a connection */
   start({ mission, source, orders }) {
     const before = this.mission;
-    setWording(mission.wording);
+    setNaming(mission.naming);
     if (before?.team !== mission.team || before.epoch_unix_s !== mission.epoch_unix_s) {
       this.history = new History();
       // All simulations start at the same time, so that time identifies only a live run.
@@ -228,7 +230,7 @@ export class OperatorConsole {
     this.talk.isCrew = document.body.classList.toggle("crew", names.length > 0);
     const reached = names.filter((name) => crew[name].has_peer);
     const to = /** @type {HTMLSelectElement} */ (part("to"));
-    to.replaceChildren(new Option(reword("all persons"), ""), ...reached.map((name) => new Option(name)));
+    to.replaceChildren(new Option(`all ${noun()}s`, ""), ...reached.map((name) => new Option(name)));
     if (this.talk.to && !reached.includes(this.talk.to)) this.talk.address(null);
     to.value = this.talk.to ?? "";
     this.strip.setPersons(names);
@@ -289,13 +291,13 @@ export class OperatorConsole {
     const { latest, shown, past, playing, source } = this;
     const now = this.verdict();
     const { standing, title, detail, remedy = "" } = past ? judgePast(past, now) : now;
-    const headline = this.mayday.show() ? "MAYDAY" : reword(now.title);
+    const headline = this.mayday.show() ? "MAYDAY" : now.title;
     document.title = `${headline} · ${this.mission?.team ?? "Sightline"}`; // is seen while another page is in front
     if (document.hidden) return;
     this.writeTalk();
     document.body.dataset.standing = standing;
-    part("title").textContent = reword(title);
-    part("detail").textContent = reword(detail);
+    part("title").textContent = title;
+    part("detail").textContent = detail;
     part("remedy").textContent = remedy;
     const known = past || this.isHeard ? shown : null;
     document.body.classList.toggle("outdated", !known);
@@ -316,7 +318,7 @@ export class OperatorConsole {
     part("area").ariaPressed = String(this.chart.marking);
     this.offerLocating();
     this.hint(this.hintText());
-    setText(part("basis"), reword(describeBasis(source, this.mission, shown, this.chart.showsTruth)));
+    setText(part("basis"), describeBasis(source, this.mission, shown, this.chart.showsTruth));
     if (!latest || !shown || !this.team) return;
     const isFree = latest.chain?.instructions.every((order) => order.robot || order.agent); // unknown without a report
     /** @type {HTMLButtonElement} */ (part("go-on")).disabled = isFree ?? false;

@@ -1,6 +1,5 @@
 /** What a robot that steers itself does, in the words of agents/wording.py. */
 
-import { reword } from "./wording.js";
 import { shortened } from "./words.js";
 
 /** @import {Rooms} from "./rooms.js" */
@@ -22,7 +21,7 @@ export function describeDriving({ driving, place }, rooms, holdUps) {
   const named = waits_for && waits_for !== "agent" ? shortened(waits_for, 18) : "";
   const unknown = { one: `its limit '${cause}'`, after_name: "", has_place: true, joined_by: "for" };
   const words = Object.hasOwn(holdUps, cause) ? holdUps[cause] : unknown;
-  const what = `${words.joined_by} ${named ? named + words.after_name : reword(words.one)}`;
+  const what = `${words.joined_by} ${named ? named + words.after_name : words.one}`;
   const does = cause === "stuck" ? "is stuck" : `${activity === "driving" ? "slows down" : "waits"} ${what}`;
   const where = !words.has_place ? "" : in_door ? "the door" : place && rooms.at(place);
   return where ? `${does} in ${where}` : does;

@@ -10,7 +10,7 @@ import { LIKELY_SIGNS } from "./map/likely_place.js";
 import { drawBase, drawLink, drawPerson, drawRobot, drawRouter } from "./map/marks.js";
 import { prepared } from "./map/palette.js";
 import { REGION } from "./map/persons.js";
-import { hasPersons, reword } from "./wording.js";
+import { hasPersons, theAgent } from "./naming.js";
 
 /** @import {Palette} from "./map/palette.js" */
 /** @import {Point} from "./types.js" */
@@ -26,17 +26,17 @@ const marked = (mark, there) => (context, colours) => {
   drawRobot(context, [32, 16], { ...robot, radius: 7, heading_rad: null, there, mode: "arrived" }, colours);
 };
 
-/** @type {[string, Drawing][]} of ranges and steps, which only persons have */
+/** @type {[string | (() => string), Drawing][]} of ranges and steps, which only persons have */
 const ESTIMATE_SIGNS = [REGION, ...LIKELY_SIGNS].map(({ meaning, draw }) => [
   meaning,
   (context, colours) => draw(context, [32, 16], colours),
 ]);
 
-/** @type {[string, Drawing][]} */
+/** @type {[string | (() => string), Drawing][]} */
 const SIGNS = [
   ["base station", (context, colours) => drawBase(context, [32, 16], colours)],
   [
-    "the person’s estimated position",
+    () => `${theAgent()}’s estimated position`,
     (context, colours) => drawPerson(context, [32, 16], colours, true, !hasPersons()),
   ],
   [
@@ -119,7 +119,7 @@ export function showHelp(dialog, keys, colours, hasStoreys) {
   const signs = [...possible, ...(hasStoreys ? BUILDING_SIGNS : [])].map(([does, draw]) => {
     const canvas = document.createElement("canvas");
     drawings.push([canvas, draw]);
-    return row(canvas, does);
+    return row(canvas, typeof does === "string" ? does : does());
   });
   const pressed = keys.map(({ shown, does }) => {
     const key = document.createElement("kbd");
@@ -151,7 +151,7 @@ function list(rows) {
 function row(sign, does) {
   const [pair, term, words] = ["div", "dt", "dd"].map((tag) => document.createElement(tag));
   term.append(sign);
-  words.textContent = reword(does);
+  words.textContent = does;
   pair.append(term, words);
   return pair;
 }

@@ -3,6 +3,7 @@
 import { showHelp } from "./help.js";
 import { readPalette } from "./map/palette.js";
 import { placeOf } from "./map/scene.js";
+import { theAgent } from "./naming.js";
 import { SPEEDS } from "./player.js";
 
 /** @import {OperatorConsole} from "./console.js" */
@@ -35,9 +36,23 @@ export function listen(page) {
     { keys: ["+", "="], shown: "+", does: "zoom in", run: () => chart.zoom(CLOSER) },
     { keys: ["-"], shown: "−", does: "zoom out", run: () => chart.zoom(1 / CLOSER) },
     { keys: ["0"], shown: "0", does: "show the whole map", run: () => chart.fit() },
-    { keys: ["f"], shown: "F", does: "follow the person, or the selected robot", run: () => toggleFollowing(page) },
+    {
+      keys: ["f"],
+      shown: "F",
+      get does() {
+        return `follow ${theAgent()}, or the selected robot`;
+      },
+      run: () => toggleFollowing(page),
+    },
     { keys: ["p"], shown: "P", does: "show the original plan, if the map has one", run: () => togglePlan(page) },
-    { keys: ["w"], shown: "W", does: "show the person’s true position (simulations)", run: () => toggleTruth(page) },
+    {
+      keys: ["w"],
+      shown: "W",
+      get does() {
+        return `show ${theAgent()}’s true position (simulations)`;
+      },
+      run: () => toggleTruth(page),
+    },
     { keys: ["d"], shown: "D", does: "light or dark", run: () => switchTheme(page) },
     { keys: [","], shown: ",", does: "one second back", run: () => page.lookAt((page.shown?.time_s ?? 0) - 1) },
     { keys: ["."], shown: ".", does: "one second forward", run: () => page.lookAt((page.shown?.time_s ?? 0) + 1) },
@@ -55,7 +70,14 @@ export function listen(page) {
   const inBuildings = [
     { keys: ["PageUp"], shown: "Page ↑", does: "the storey above", run: () => changeStorey(page, -1) },
     { keys: ["PageDown"], shown: "Page ↓", does: "the storey below", run: () => changeStorey(page, 1) },
-    { keys: ["s"], shown: "S", does: "go from storey to storey with the person", run: () => page.toggleWithPerson() },
+    {
+      keys: ["s"],
+      shown: "S",
+      get does() {
+        return `go from storey to storey with ${theAgent()}`;
+      },
+      run: () => page.toggleWithPerson(),
+    },
   ];
   const inUse = () => (chart.building.hasStoreys ? [...keys, ...inBuildings] : keys);
   /** @type {[string, string][]} */

@@ -1,7 +1,5 @@
 /** Offers choices at a point of the window. */
 
-import { reword } from "./wording.js";
-
 /** @import {Choice} from "./choices.js" */
 /** @import {Point} from "./types.js" */
 
@@ -47,7 +45,7 @@ export class Menu {
     button.role = "menuitem";
     button.classList.toggle("fault", Boolean(choice.fault));
     key.textContent = choice.key.toUpperCase();
-    button.append(reword(choice.label), choice.key && key);
+    button.append(choice.label, choice.key && key);
     button.onclick = () => this.#choose(choice);
     return button;
   }

@@ -1,6 +1,5 @@
 /** Shows each order as asked, then as confirmed, partly confirmed or refused, and by whom. */
 
-import { reword } from "./wording.js";
 import { sentence } from "./words.js";
 
 /** @import {Answer} from "./types.js" */
@@ -20,13 +19,13 @@ export async function note(list, asked, ask) {
   const entry = document.createElement("li");
   const detail = document.createElement("small");
   detail.textContent = "Sent; waiting for the team.";
-  entry.append(reword(asked), detail);
+  entry.append(asked, detail);
   list.append(entry);
   while (list.children.length > MOST) list.firstElementChild?.remove();
   const show = (/** @type {Answer} */ { accepted, text, doubt, who = "" }) => {
     entry.className = doubt ?? (accepted ? "done" : "refused");
     const word = doubt ? DOUBTS[doubt] : accepted ? "Confirmed" : "Refused";
-    detail.textContent = `${word}: ${sentence(reword(text))} ${who}`.trim();
+    detail.textContent = `${word}: ${sentence(text)} ${who}`.trim();
     return accepted;
   };
   const accepted = show(await ask(show));

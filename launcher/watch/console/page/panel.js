@@ -5,9 +5,9 @@ import { describeDriving, escortOf } from "./driving.js";
 import { absenceOf, closingOf, indispensableOf, listRobots } from "./gap.js";
 import { fill, keep } from "./lists.js";
 import { isThere } from "./map/scene.js";
+import { hasPersons, theAgent } from "./naming.js";
 import { countRouters, describeNearness, describeRouter, statusOf } from "./routers.js";
 import { whereIs } from "./whereabouts.js";
-import { reword } from "./wording.js";
 import { ADVICE, counselOf, isWithheld, lasting, MODES, reasonOf, reasonOfAdvice, shortened, within } from "./words.js";
 
 /** @import {Rooms} from "./rooms.js" */
@@ -27,14 +27,17 @@ function breakable(name) {
  * @returns {[string, string]} the advice, and whether the person is known to have it
  */
 function describeAdvice(advice, hasCalled) {
-  if (hasCalled && isWithheld(advice?.body.what)) return ["none", "the phone shows the mayday"];
+  if (hasCalled && isWithheld(advice?.body.what))
+    return ["none", hasPersons() ? "the phone shows the mayday" : "a mayday is open"];
   if (!advice) return ["none", "nobody reports any"];
   const { for_s, text } = advice.body;
   const counsel = counselOf(advice.body);
   const title = ADVICE[counsel];
   const isTimed = for_s !== null && counsel !== "move";
   const more = isTimed ? `For about ${Math.max(1, Math.round(for_s))} s.` : text.replace(`${title}.`, "").trim();
-  const told = advice.onDevice ? more || "on the person’s device" : `${more} Sent by the leader; not confirmed.`.trim();
+  const told = advice.onDevice
+    ? more || `on ${theAgent()}’s device`
+    : `${more} Sent by the leader; not confirmed.`.trim();
   const why = reasonOfAdvice(advice.body);
   return [title, why ? `${told} (${why})` : told];
 }
@@ -90,8 +93,8 @@ export function showFacts(list, moment, led_s, calling) {
   ];
   /** @type {[string, string, string][]} */
   const facts = [
-    ["The person’s position", whereIs(persons[0]), ""],
-    ["Advice to the person", ...describeAdvice(persons[0].advice, calling.length > 0)],
+    [`${theAgent("The")}’s position`, whereIs(persons[0]), ""],
+    [`Advice to ${theAgent()}`, ...describeAdvice(persons[0].advice, calling.length > 0)],
   ];
   if (robots.length) {
     facts.push(["Leader", ...describeLeader(moment, led_s)]);
@@ -106,14 +109,14 @@ export function showFacts(list, moment, led_s, calling) {
     const entry = /** @type {HTMLElement} */ (list.children[i]);
     if (!entry.children.length) {
       const [title, words] = [document.createElement("dt"), document.createElement("dd")];
-      title.textContent = reword(name);
+      title.textContent = name;
       entry.dataset.fact = name;
       words.append(document.createElement("span"), document.createElement("small"));
       entry.append(title, words);
     }
     fill(/** @type {HTMLElement} */ (entry.children[1]), [
       ["span", value],
-      ["small", reword(more)],
+      ["small", more],
     ]);
   });
 }

@@ -21,8 +21,8 @@ export interface Mission {
   epoch_unix_s: number;
   /** The robots whose bodies Sightline simulates. */
   built_in: string[];
-  /** How texts are reworded for agents that are robots; agents/agent_wording.py describes it. Null without any. */
-  wording: { robots: string[]; has_persons: boolean; phrases: { [phrase: string]: string }; pattern: string } | null;
+  /** Which agents are robots, and whether any is a person. */
+  naming: { robots: string[]; has_persons: boolean };
   /** The cause of a hold-up → its words; agents/hold_ups.py describes them. */
   hold_ups: {
     [cause: string]: { one: string; after_name: string; has_place: boolean; joined_by: string; makes_rest: boolean };

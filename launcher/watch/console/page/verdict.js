@@ -2,6 +2,7 @@
 
 import { describeGap } from "./gap.js";
 import { linkHolds } from "./links.js";
+import { isRobot, noun, theAgent } from "./naming.js";
 import { clock, lasting, listed, sentence } from "./words.js";
 
 /** @import {Chain, Evidence, Moment, Peer, PersonContact, Standing} from "./types.js" */
@@ -29,7 +30,7 @@ export function judge(moment) {
       ? {
           standing: "broken",
           title: "Contact is broken",
-          detail: `${whereBroken(moment, [], "the person")}, for ${since}. ${detail}`,
+          detail: `${whereBroken(moment, [], theAgent())}, for ${since}. ${detail}`,
           remedy,
         }
       : { standing: holds ? "held" : "unsure", title: holds ? "In contact" : "Contact is uncertain", detail, remedy };
@@ -46,16 +47,16 @@ export function judge(moment) {
   }
   if (unlocated) {
     return holds
-      ? { standing: "shaky", title: "The person is in contact, but not located", ...unlocated }
-      : { standing: "broken", title: "No signal from the person", ...unlocated };
+      ? { standing: "shaky", title: `${theAgent("The")} is in contact, but not located`, ...unlocated }
+      : { standing: "broken", title: `No signal from ${theAgent()}`, ...unlocated };
   }
   const basis = by_map ? ", by the map" : "";
   if (holds) {
     const detail = `Linked to the base station ${over(moment, chain)}, without a break for ${since}.`;
-    return { standing: "held", title: `The person is in contact${basis}`, detail };
+    return { standing: "held", title: `${theAgent("The")} is in contact${basis}`, detail };
   }
   const held = chain.instructions.some(({ what, robot }) => what === "hold" && robot === null);
-  const detail = `${whereBroken(moment, chain.links, "the person")}, for ${since}.${aboutGap(chain)}${held ? " An operator has ordered the robots to hold." : ""}`;
+  const detail = `${whereBroken(moment, chain.links, theAgent())}, for ${since}.${aboutGap(chain)}${held ? " An operator has ordered the robots to hold." : ""}`;
   const alarm = moment.alarms.find(({ cause }) => cause === "chain_broken");
   return alarm
     ? { standing: "broken", title: `Contact is broken${basis}`, detail, remedy: sentence(alarm.remedy) }
@@ -81,15 +82,17 @@ function alarmOfPosition({ alarms }, isInContact) {
  */
 function judgeCrew(moment, chain, since) {
   const inside = chain.persons.filter(({ state }) => state !== "outside");
-  if (!inside.length) return { standing: "unsure", title: "Nobody is inside", detail: "The team follows no person." };
+  if (!inside.length)
+    return { standing: "unsure", title: "Nobody is inside", detail: `The team follows no ${noun()}.` };
   const names = (/** @type {PersonContact[]} */ some) => listed(some.map(({ agent }) => agent));
   const are = (/** @type {PersonContact[]} */ some) =>
-    some.length > 3 ? `${some.length} of ${inside.length} persons are` : `${names(some)} ${some[1] ? "are" : "is"}`;
+    some.length > 3 ? `${some.length} of ${inside.length} ${noun()}s are` : `${names(some)} ${some[1] ? "are" : "is"}`;
+  const goes = inside.some(({ agent }) => isRobot(agent)) ? "moves" : "walks";
   const inState = (/** @type {PersonContact["state"]} */ wanted) => inside.filter(({ state }) => state === wanted);
   const [givenUp, atRisk, sought] = [inState("given_up"), inState("at_risk"), inState("sought")];
   const wants = [
     givenUp.length ? `The robots are too few, and the team has given up ${names(givenUp)}.` : "",
-    atRisk.length ? `The robots will be too few for ${names(atRisk)} if everybody walks on.` : "",
+    atRisk.length ? `The robots will be too few for ${names(atRisk)} if everybody ${goes} on.` : "",
     sought.length ? `The team searches for ${names(sought)}.` : "",
   ].filter((text) => text);
   const remedyOf = (/** @type {string[]} */ causes) => {
@@ -114,7 +117,7 @@ function judgeCrew(moment, chain, since) {
     const detail = [why, ...wants].join(" ");
     return { standing: "unsure", title: "Contact is uncertain", detail };
   }
-  const all = inside.length > 2 ? `All ${inside.length} persons are` : are(inside);
+  const all = inside.length > 2 ? `All ${inside.length} ${noun()}s are` : are(inside);
   const title = `${all} in contact${basis(inside)}`;
   const unheard = alarmOfPosition(moment, true);
   if (unheard) {

@@ -1,6 +1,6 @@
 /** Numbers, places and names in words. */
 
-import { reword } from "./wording.js";
+import { noun } from "./naming.js";
 
 /** @import {Advice, Duty, Instruction, Mode, Point} from "./types.js" */
 
@@ -79,9 +79,9 @@ export function shortened(name, most) {
   return name.length > most ? `${name.slice(0, most - 5)}…${name.slice(-4)}` : name;
 }
 
-/** What operators read for a peer: its name, or "person" for the peer `agent`. @param {string} name */
+/** What operators read for a peer: its name, or "person" or "agent" for the peer `agent`. @param {string} name */
 export function called(name, article = "") {
-  return name === "agent" ? reword(`${article} person`.trim()) : name;
+  return name === "agent" ? `${article} ${noun()}`.trim() : name;
 }
 
 /** @param {string} text */

@@ -41,7 +41,7 @@ export const LOOKS = [
   GAINED,
   {
     name: "doubted walls",
-    meaning: "doubted walls: the person may be behind them",
+    meaning: "doubted walls: there may be floor behind them",
     kinds: ["doubted"],
     colour: "shaky",
     fill: 0.1,

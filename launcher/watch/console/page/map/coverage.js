@@ -10,7 +10,7 @@ const SHOWN_DB = 4;
 /** @type {Look} */
 export const COVERED = {
   name: "radio reaches",
-  meaning: "a person would be in contact here, as the robots stand",
+  meaning: "there would be contact here, as the robots stand",
   kinds: [],
   colour: "held",
   fill: 0.14,

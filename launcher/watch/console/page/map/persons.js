@@ -1,8 +1,8 @@
 /** Draws where the persons are: the likely position of those with steps, the guaranteed region, and their signs. */
 
 import { priorityOf, standingOf } from "../crew.js";
+import { isRobot } from "../naming.js";
 import { FRESH_S, isLocated, isSpread, isSure, storeysOf } from "../whereabouts.js";
-import { isRobot } from "../wording.js";
 import { called, lasting, shortened, within } from "../words.js";
 import { outlined } from "./floor.js";
 import { drawCircle, drawWalked, likelySignsOf } from "./likely_place.js";

@@ -1,7 +1,6 @@
 /** Messages and push-to-talk, the same at both ends of the chain. The page has the elements that are named here. */
 
 import { fill, keep, part, setText } from "../lists.js";
-import { reword } from "../wording.js";
 import { clock, listed, sentence } from "../words.js";
 import { whileHeld } from "./held.js";
 import { Microphone } from "./microphone.js";
@@ -97,9 +96,7 @@ export class Talk {
     const { capacity, to, isCrew } = this;
     if (!capacity) return this.#ends.unlinked;
     if (capacity.route.length || (to ? this.regained.has(to) : this.regained.size)) return "";
-    return isCrew && !to
-      ? "no device answers"
-      : `${to ? `the device of ${to}` : reword(this.#ends.far)} does not answer`;
+    return isCrew && !to ? "no device answers" : `${to ? `the device of ${to}` : this.#ends.far} does not answer`;
   }
 
   /** Choose whom texts and voice are for. @param {string | null} person of a crew; null: all */
