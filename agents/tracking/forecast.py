@@ -2,7 +2,8 @@
 
 People walk to a goal, by about the shortest path. So a position is a likely goal if the person approaches it at nearly
 their walking speed; far goals count less. The forecast paths lead to a few goals that represent all. A person who
-announces a path walks it first, and may go anywhere from its end.
+announces a path walks it first, and may go anywhere from its end. A robot's route is no such promise: the robot may
+stop on it at any time, for example because it is told to wait.
 """
 
 from __future__ import annotations
@@ -124,8 +125,7 @@ class Forecaster:
         stays = FORECAST.stays if seen else FORECAST.hides
         chances = np.concatenate([(1.0 - stays) * chances, stays * shares])
         purpose = (FORECAST.strolls - errands) / (FORECAST.strolls - FORECAST.errands)
-        pace = math.hypot(*course.velocities.mean(axis=0)) / self._speed_m_s
-        stands = seen * max(1.0 - pace / FORECAST.walking, 0.0)
+        stands = seen * self._chance_of_standing(course)
         rested_s = np.maximum(times_s - ends_s[:, None], 0.0)
         return PathForecast(walks, chances, rested_s, purpose, 1.0 - purpose, stands, self._space)
 
@@ -142,6 +142,21 @@ class Forecaster:
         rested_s = np.maximum(times_s - ends_s[:, None], 0.0)
         paths = np.concatenate([walks, [announced]])
         return PathForecast(paths, chances, rested_s, stands=float(arrives_s == 0.0), space=self._space)
+
+    def of_route(self, route: Floats, track: ParticleTrack, times_s: Floats) -> PathForecast:
+        """The forecast for a robot at the beginning of its route (m, 2), metres, which may also stay where it is."""
+        driven, stays = self.of_path(route, times_s), FORECAST.stays
+        return replace(
+            driven,
+            places=np.concatenate([driven.places, np.tile(route[0], (1, len(times_s), 1))]),
+            chances=np.append((1.0 - stays) * driven.chances, stays),
+            rested_s=np.vstack([driven.rested_s, times_s]),
+            stands=self._chance_of_standing(track),
+        )
+
+    def _chance_of_standing(self, track: ParticleTrack) -> float:
+        pace = math.hypot(*track.velocities.mean(axis=0)) / self._speed_m_s
+        return max(1.0 - pace / FORECAST.walking, 0.0)
 
     def _measure_m(self, start: Floats) -> Floats:
         return np.minimum(self._goals.lengths_again(start), NO_WAY_M)

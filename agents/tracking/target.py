@@ -62,6 +62,11 @@ class Target:
         return bool(self.announced_path) and self.track is None
 
     @property
+    def reports_pose(self) -> bool:
+        """Whether the target is a robot that says where it is."""
+        return bool(self.announced_path) and self.track is not None
+
+    @property
     def is_located(self) -> bool:
         """Whether the target is ranged at present, or is heard saying where it is."""
         return bool(self.ranged_by or (self.announced_path and self.is_heard))

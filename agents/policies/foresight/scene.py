@@ -119,7 +119,12 @@ class MoveScene:
 
     @property
     def is_attended(self) -> bool:
-        """Whether the plan places robots beside a person who stands, so that the person needs no escort."""
+        """Whether the person needs no escort, because the plan places robots beside a person who stands.
+
+        Nor does a robot at the end of the team's reach. Nobody ranges it, so an escort would only leave the chain.
+        """
+        if self.target.reports_pose and not self.is_aim_person:
+            return True
         if self.ranging.tag is None:
             return self.ranging_posts is not None
         return self.target.standing is not None and self.is_aim_person

@@ -133,7 +133,9 @@ class SceneMaker:
         forecaster, times_s = self._forecaster(self._speed_m_s(target)), self.model.forecast_times_s
         if hideout is not None:
             return PathForecast.standing_at(np.array(hideout), len(times_s), self.model.graph.free.space)
-        if target.track is not None and not target.has_route:
+        if target.track is not None and target.has_route:
+            return forecaster.of_route(np.array(target.announced_path), target.track, times_s)
+        if target.track is not None:
             return forecaster.of_track(target.track, times_s, seen=target.is_located)
         if target.announced_path:
             return forecaster.of_path(np.array(target.announced_path), times_s)

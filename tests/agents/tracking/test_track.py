@@ -177,3 +177,13 @@ def test_nobody_counts_on_a_hidden_agent_to_come_back_into_sight():
     course = ParticleTrack(0.0, np.full((9, 2), (28.5, 18.0)), np.zeros((9, 2)))
     forecast = Forecaster(spread(GeodesicMap(CORNER)), 1.0).of_track(course, np.array([60.0]), seen=False)
     assert forecast.chances @ CORNER.line_of_sight(ANCHORS[0], forecast.places[:, 0]) < 0.3
+
+
+@pytest.mark.parametrize(("speed_m_s", "stands"), [(2.0, 0.0), (0.0, 1.0)])
+def test_a_robot_drives_its_route_or_stays(speed_m_s, stands):
+    track = ParticleTrack(0.0, np.tile((10.0, 1.0), (9, 1)), np.tile((speed_m_s, 0.0), (9, 1)))
+    forecaster = Forecaster(spread(GeodesicMap(CORNER)), 2.0)
+    forecast = forecaster.of_route(np.array([(10.0, 1.0), (20.0, 1.0)]), track, np.array([2.0, 5.0]))
+    at_m = forecast.places[:, 1, 0]
+    assert (forecast.chances[at_m == 20.0].sum(), forecast.chances[at_m == 10.0].sum()) == pytest.approx((0.9, 0.1))
+    assert forecast.stands == stands
