@@ -21,7 +21,7 @@ LONGEST_M: Final = 200.0
 MOST_AREA_ORDERS: Final = {"close": KEPT_AREAS // 4, "open": KEPT_AREAS // 2}
 """These orders are refused once a run has had so many of both. The rest of the ledger is room for parts that meet."""
 
-NO_CREW: Final = "this mission has one person, and no crew: give an order that names no person"
+NO_CREW: Final = "this mission has no crew: give an order that names no agent"
 
 
 def object_to_form(order: OperatorOrder, team: Team, planning: PlanningChoices) -> str:

@@ -181,7 +181,7 @@ def _choose_start(floor: Environment, free: Environment, base: Point, robots: Fl
 
 
 def _describe_lack(floor: Environment, radius_m: float, count: int, base: Point | None) -> str:
-    team = f"{counted(count, 'robot')} and the person"
+    team = f"{counted(count, 'robot')} and the tracked agent"
     if base is not None:
         return f"there is no room for {team} in sight of the base station; move it into a larger room"
     x0, y0, x1, y1 = floor.bounds

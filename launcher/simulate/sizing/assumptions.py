@@ -87,9 +87,10 @@ def _on_stairs(scenario: Scenario) -> Iterator[str]:
 
 def _persons(scenario: Scenario, building: Building | None) -> Iterator[str]:
     for name, person in scenario.persons.items():
-        way = f"stays with {person.stays_with}" if person.stays_with else f"walks at {person.speed_m_s:g} m/s"
+        goes = "drives" if person.is_robot else "walks"
+        way = f"stays with {person.stays_with}" if person.stays_with else f"{goes} at {person.speed_m_s:g} m/s"
         yield (
-            f"{name if scenario.agents else 'The person'} starts at {text_of(person.start, building)}, {way}, "
+            f"{scenario.naming.call(name, 'The')} starts at {text_of(person.start, building)}, {way}, "
             f"announces {'the' if person.is_announcing else 'no'} route, and {'heeds' if person.heeds else 'ignores'} "
             "the team's advice to wait."
         )
@@ -103,7 +104,7 @@ def _persons(scenario: Scenario, building: Building | None) -> Iterator[str]:
     if any(person.goals or person.track or person.leaves_s for person in scenario.persons.values()):
         yield "These tours replace the routes that the scenario states, and nobody leaves early."
     if any(person.heeds for person in scenario.persons.values()):
-        yield "A person who follows the advice gets only goals that a chain of robots reaches."
+        yield f"{scenario.naming.a.capitalize()} who follows the advice gets only goals that a chain of robots reaches."
 
 
 def _radio(scenario: Scenario, building: Building | None, *, is_bare: bool) -> Iterator[str]:

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final
 
+from agents.naming import PERSONS, Naming
 from launcher.describe.scenario_file.radio_table import MOST_ROUTERS
 from launcher.simulate.sizing.answer import TeamMix
 from launcher.wording import counted
@@ -28,7 +29,7 @@ def find_mixes(reach: ChainReach, aim: float) -> tuple[TeamMix, ...]:
     return tuple(mixes)
 
 
-def describe_mixes(mixes: Sequence[TeamMix], aim: float, whole: str) -> str:
+def describe_mixes(mixes: Sequence[TeamMix], aim: float, whole: str, naming: Naming = PERSONS) -> str:
     """The mixes that have routers in words; empty if the base station suffices. ``whole`` is floor or building."""
     share = f"{100.0 * aim:g} % of the {whole}"
     if not mixes:
@@ -39,4 +40,4 @@ def describe_mixes(mixes: Sequence[TeamMix], aim: float, whole: str) -> str:
         if mix.routers
     ]
     text = f"With routers placed beforehand, not simulated: {', or '.join(teams)}, are expected to cover {share}."
-    return f"{text} Routers do not locate the person. `sightline place` says where they go." if teams else ""
+    return f"{text} Routers do not locate {naming.the}. `sightline place` says where they go." if teams else ""

@@ -4,17 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from agents.naming import PERSONS, Naming
 from launcher.simulate.sizing.allocation import suffices
 from launcher.simulate.sizing.answer import SizeAnswer
 from launcher.simulate.sizing.sentences import percent
 from launcher.wording import counted
 
 
-def state_order(answer: SizeAnswer) -> str:
+def state_order(answer: SizeAnswer, naming: Naming = PERSONS) -> str:
     """The first sentence of a simulated answer."""
     team, aim = next(one for one in answer.teams if one.robots == answer.robots), f"{100.0 * answer.aim:g} %"
     if team.stalled:
-        return "Order nothing yet: the person was held back for good."
+        return f"Order nothing yet: {naming.the} was held back for good."
     if not suffices(team, answer.aim):
         largest = counted(answer.teams[-1].robots, "robot")
         missed = f"no team of up to {largest} kept contact for {aim} of the time"

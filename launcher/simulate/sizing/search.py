@@ -348,16 +348,17 @@ class SizeSearch:
         )  # fmt: skip
 
     def _worded(self, answer: SizeAnswer) -> SizeAnswer:
+        naming = self.opened.scenario.naming
         answer = structs.replace(answer, storeys=self.reach.describe_storeys(answer.robots))
         answer = structs.replace(answer, remedies=tuple(find_remedies(answer, self.opened.scenario)))
         if self.opened.scenario.map is not None:
             mixes = find_mixes(self.reach, answer.aim)
-            in_words = describe_mixes(mixes, answer.aim, name_whole(answer.rough))
+            in_words = describe_mixes(mixes, answer.aim, name_whole(answer.rough), naming)
             answer = structs.replace(answer, mixes=mixes, with_routers=in_words)
         remarks = tuple(explain_answer(answer, self.opened.scenario))
         if not answer.teams:
-            return structs.replace(answer, headline=state_answer(answer), remarks=remarks)
-        headline = f"{state_order(answer)} {state_answer(answer)}"
+            return structs.replace(answer, headline=state_answer(answer, naming), remarks=remarks)
+        headline = f"{state_order(answer, naming)} {state_answer(answer, naming)}"
         return structs.replace(
             answer, headline=headline, remarks=(*filter(None, [self._trouble]), *explain_order(answer), *remarks)
         )

@@ -6,6 +6,7 @@ import math
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Final
 
+from agents.naming import PERSONS, Naming
 from agents.wording import describe_place
 from launcher.describe.starter.in_the_way import SWING_M
 from launcher.describe.starter.kinds import WALKING_M_S
@@ -66,14 +67,15 @@ def state_rough(rough: RoughAnswer) -> str:
     return f"Rough answer, not simulated: about {counted(rough.robots, 'robot')}."
 
 
-def explain_rough(rough: RoughAnswer) -> Iterator[str]:
+def explain_rough(rough: RoughAnswer, naming: Naming = PERSONS) -> Iterator[str]:
     """Where the rough answer comes from, and what no team can do on this floor."""
     chain, reached = rough.chain, rough.reached
+    moving = "a moving agent" if naming.robots else "a walking person"
     if rough.standing:
-        each = f" Each of the {rough.persons} persons may need as many." * (rough.persons > 1)
+        each = f" Each of the {rough.persons} {naming.noun}s may need as many." * (rough.persons > 1)
         rule = ""
         if rough.robots > rough.persons * rough.standing:
-            rule = " As a rule of thumb, a walking person needs one more on each."
+            rule = f" As a rule of thumb, {moving} needs one more on each."
         elif rough.robots < rough.persons * rough.standing:
             rule = f" But no single chain has more than {chain}, and storeys can share robots where links pass floors."
         yield (
@@ -84,17 +86,17 @@ def explain_rough(rough: RoughAnswer) -> Iterator[str]:
         yield f"The base station itself reaches {percent(reached[0])} of the {name_whole(rough)}."
     else:
         fewer = f", and a chain of {chain - 1} reaches" if chain > 1 else ", and the base station alone reaches"
-        each = f"Each of the {rough.persons} persons may need such a chain. " if rough.persons > 1 else ""
+        each = f"Each of the {rough.persons} {naming.noun}s may need such a chain. " if rough.persons > 1 else ""
         ahead = rough.robots - rough.persons * chain
         yield (
             f"A static chain of {counted(chain, 'robot')} reaches {percent(reached[chain])} of the "
             f"{name_whole(rough)}{fewer} {percent(reached[chain - 1])}. {each}"
-            + f"As a rule of thumb, a walking person needs {ahead} more to go ahead."
+            + f"As a rule of thumb, {moving} needs {ahead} more to go ahead."
             * (ahead > 0)
         ).rstrip()
     if rough.routers:
         yield f"Each share includes what the scenario's {counted(rough.routers, 'placed router')} can add."
-    yield from _limits(rough, rough.storeys or ())
+    yield from _limits(rough, rough.storeys or (), naming)
 
 
 def name_whole(rough: RoughAnswer) -> str:
@@ -102,11 +104,13 @@ def name_whole(rough: RoughAnswer) -> str:
     return "building" if rough.storeys else "floor"
 
 
-def _describe_storeys(storeys: Sequence[StoreyFacts]) -> Iterator[str]:
+def _describe_storeys(storeys: Sequence[StoreyFacts], naming: Naming) -> Iterator[str]:
     if shares := {one.name: one.robots for one in storeys if one.toured and one.robots is not None}:
         yield f"Robots on wheels serve the storey on which they start: {describe_shares(shares)}."
     if apart := [one.name for one in storeys if not one.toured]:
-        yield f"The person has no path to {' or '.join(apart)}, which does not count. Add stairs that lead there."
+        yield (
+            f"The {naming.noun} has no path to {' or '.join(apart)}, which does not count. Add stairs that lead there."
+        )
     if short := [one for one in storeys if one.toured and one.reached < WORTH_SAYING]:
         parts = ", and ".join(f"{percent(one.reached)} of {one.name}" for one in short)
         yield (
@@ -115,9 +119,9 @@ def _describe_storeys(storeys: Sequence[StoreyFacts]) -> Iterator[str]:
         )
 
 
-def _limits(rough: RoughAnswer, storeys: Sequence[StoreyFacts]) -> Iterator[str]:
+def _limits(rough: RoughAnswer, storeys: Sequence[StoreyFacts], naming: Naming) -> Iterator[str]:
     if storeys:
-        yield from _describe_storeys(storeys)
+        yield from _describe_storeys(storeys, naming)
     elif rough.reached[-1] < WORTH_SAYING:
         yield (
             f"No chain of these robots reaches the last {percent(1.0 - rough.reached[-1])} of the floor, however many "
@@ -125,12 +129,12 @@ def _limits(rough: RoughAnswer, storeys: Sequence[StoreyFacts]) -> Iterator[str]
         )
     if rough.walkable < WORTH_SAYING:
         yield (
-            f"The person cannot get to {percent(1.0 - rough.walkable)} of the drawn floor, which is too narrow or lies "
-            "behind narrow gaps. That part does not count."
+            f"The {naming.noun} cannot get to {percent(1.0 - rough.walkable)} of the drawn floor, which is too narrow "
+            "or lies behind narrow gaps. That part does not count."
         )
 
 
-def state_answer(answer: SizeAnswer) -> str:
+def state_answer(answer: SizeAnswer, naming: Naming = PERSONS) -> str:
     """The answer: the team that is recommended and a larger one."""
     if not answer.teams:
         return state_rough(answer.rough) + _state_unfinished(answer)
@@ -142,7 +146,8 @@ def state_answer(answer: SizeAnswer) -> str:
         where = f"tours over {percent(answer.covered)} of this {name_whole(answer.rough)}"
     if team.stalled:
         return (
-            f"With {counted(team.robots, 'robot')}, a person who follows the advice did not get to the end of the tour."
+            f"With {counted(team.robots, 'robot')}, {naming.a} who follows the advice did not get to the end "
+            "of the tour."
         )
     text = (
         f"{counted(team.robots, 'robot')} {'keeps' if team.robots == 1 else 'keep'} contact {percent(team.contact)} of "
@@ -172,8 +177,9 @@ def _state_unfinished(answer: SizeAnswer) -> str:
 
 def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
     """What a reader has to know besides the headline. It names the remedies that the answer has."""
+    naming = scenario.naming
     if not answer.teams:
-        yield from explain_rough(answer.rough)
+        yield from explain_rough(answer.rough, naming)
         if answer.ended_by == "time" and answer.spent_s:
             whole = name_whole(answer.rough)
             yield f"The time given is too short for this {whole}: no tour was finished. {_more_time(answer)}"
@@ -182,12 +188,12 @@ def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
         return
     team = next(one for one in answer.teams if one.robots == answer.robots)
     yield from _judge(answer, team)
-    yield from _judge_places(answer)
+    yield from _judge_places(answer, naming)
     if team.pace is not None:
         speed = "" if scenario.agents else f", or {team.pace * scenario.agent.speed_m_s:.2f} m/s"
-        yield f"Waiting slowed the person down to {percent(team.pace)} of their speed{speed}."
+        yield f"Waiting slowed {naming.the} down to {percent(team.pace)} of their speed{speed}."
     if stalled := [str(one.robots) for one in answer.teams if one.stalled and one is not team]:
-        yield f"With {' or '.join(stalled)} robots, the person was held back so long that a tour was not finished."
+        yield f"With {' or '.join(stalled)} robots, {naming.the} was held back so long that a tour was not finished."
     first = next(one for one in answer.tours if one.robots == team.robots)
     far_end = ", and went to its far end" if first.goals_reached else ", and never got to its far end"
     yield (
@@ -195,7 +201,7 @@ def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:
         f"{team.counted_s:.0f} s in all, which passed {percent(answer.covered)} of the "
         f"{name_whole(answer.rough)}{far_end}."
     )
-    yield from _limits(answer.rough, answer.storeys or ())
+    yield from _limits(answer.rough, answer.storeys or (), naming)
     if easier := _find_easier(scenario):
         yield f"The scenario is easier than field conditions: {', and '.join(easier)}."
     if not scenario.robots.scanner:
@@ -215,8 +221,9 @@ def _find_easier(scenario: Scenario) -> list[str]:
     """What makes a scenario's figure better than a reader would expect of real robots and a walking person."""
     speed_m_s = max(person.speed_m_s for person in scenario.persons.values())
     holds = {
-        f"the person walks at {speed_m_s:g} m/s": speed_m_s < WALKING_M_S,
-        "the person announces the route": scenario.announces,
+        f"{scenario.naming.the} {'moves' if scenario.naming.robots else 'walks'} at {speed_m_s:g} m/s": speed_m_s
+        < WALKING_M_S,
+        f"{scenario.naming.the} announces the route": scenario.announces,
         "the robots have no inertia": scenario.body == "disc",
         "the team's messages pass walls": scenario.radio.model == "ideal",
     }
@@ -280,7 +287,7 @@ def _chosen(answer: SizeAnswer) -> BasePlace:
     return next(place for place in answer.places if place.chosen)
 
 
-def _judge_places(answer: SizeAnswer) -> Iterator[str]:
+def _judge_places(answer: SizeAnswer, naming: Naming) -> Iterator[str]:
     """What the position of the base station is worth, beside the suggested one or else the next best."""
     if not answer.places:
         return
@@ -297,7 +304,7 @@ def _judge_places(answer: SizeAnswer) -> Iterator[str]:
     if other.team is None or (gain := other.gain) is None:
         yield f"{text} No tour has compared the two{' yet' * (not answer.finished)}."
     elif other.team.stalled:
-        yield f"{text} With {counted(gain.over, 'robot')} there, the person was held back and did not finish a tour."
+        yield f"{text} With {counted(gain.over, 'robot')} there, {naming.the} was held back and did not finish a tour."
     else:
         yield (
             f"{text} On {counted(gain.tours, 'tour')} with {counted(gain.over, 'robot')} and the same goals, the "

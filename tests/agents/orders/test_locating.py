@@ -146,7 +146,7 @@ def test_a_wrong_position_leaves_the_region_alone_and_reaches_each_voter(tmp_pat
         (STEPPING, {}, "name one of anna, ben"),
         (STEPPING, {"agent": "anna", "robot": "robot1"}, "neither a robot nor an area"),
         (STEPPING, {"agent": "anna", "place": None}, "needs a position"),
-        (ANNOUNCING, {"agent": "anna"}, "one person, and no crew"),
+        (ANNOUNCING, {"agent": "anna"}, "has no crew"),
         (ANNOUNCING, {}, "the person announces their own position"),
     ],
 )
