@@ -65,6 +65,7 @@ from agents.peer.recording.recorder_style import (
     faded,
     style,
 )
+from agents.peer.recording.storey_lanes import StoreyLanes
 from agents.peer.recording.storey_marks import frame_bounds
 from agents.peer.recording.tree_layout import lay_out
 from agents.records import (
@@ -183,6 +184,7 @@ class RerunRecorder:
         self._crew_drawing = CrewDrawing(self._file)
         self._driving_drawing = DrivingDrawing(self._file)
         self._gap_drawing = GapDrawing(self._file)
+        self._storey_lanes = StoreyLanes(self._file)
         self._published: PublishedDrawing | None = None
         """None unless this recorder draws the team's messages as they come."""
         self._has_stages, self._is_reviewed = True, False
@@ -430,7 +432,8 @@ class RerunRecorder:
                 outline = outline_at(self._footprints[peer], track.position, track.heading_rad)
                 self._gather(now_ns, f"{home}/footprint", space.line_columns, space.ways([outline]))
             if track.role == "tracked_agent" and (building := space.building) is not None:
-                self._file.enter(f"{STOREY}/{self._label(peer)}", Space.of(building).name_level(track.position))
+                level = Space.of(building).name_level(track.position)
+                self._storey_lanes.true(f"{STOREY}/{self._label(peer)}", building, level)
         if before is None or before.mode != track.mode:
             self._log(f"mode/{peer}", rr.StateChange(state=track.mode))
         if before is not None and before.position != track.position:

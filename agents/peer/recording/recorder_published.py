@@ -18,6 +18,7 @@ from agents.peer.recording.recorder_crew import STATE_OF, STATES
 from agents.peer.recording.recorder_file import RecordingFile
 from agents.peer.recording.recorder_layout import PUBLISHED, STOREY, WHERE, label_agents
 from agents.peer.recording.recorder_style import BEST, ROUTER, WALKED, colours_of, style_lane
+from agents.peer.recording.storey_lanes import StoreyLanes
 from agents.records import Advised
 from agents.situation.advice.advice_words import denies_contact
 from agents.situation.person_place import place_at
@@ -44,7 +45,7 @@ class PublishedDrawing:
 
     def __init__(self, file: RecordingFile, mission: Mission, *, is_reviewed: bool = False) -> None:
         self._file, self._is_crew, self._is_reviewed = file, bool(mission.crew), is_reviewed
-        self._labels = label_agents(mission)
+        self._labels, self._storeys = label_agents(mission), StoreyLanes(file)
         self._colours = colours_of(mission)
         self._with_steps = {name for name, traits in mission.person_traits.items() if traits.steps}
         self._told: dict[str, tuple[float, EstimateReport]] = {}
@@ -98,9 +99,9 @@ class PublishedDrawing:
         if track := report.track:
             self._draw_track(now_ns, label, track)
         if track and track.storey and len(report.storeys) != 1:
-            file.enter(f"{STOREY}/shown/{label}", "unknown" if track.is_lost else f"probably {track.storey}")
+            self._storeys.likely(f"{STOREY}/shown/{label}", None if track.is_lost else track.storey)
         elif report.storeys:
-            file.enter(f"{STOREY}/shown/{label}", " or ".join(report.storeys))
+            self._storeys.possible(f"{STOREY}/shown/{label}", report.storeys)
         self._words[report.agent] = report.text
         self._write(time_s)
         file.flush(now=False)

@@ -57,7 +57,14 @@ MODES = {
     "retreating": 0xFF8C42FF,
     "down": OUT_OF_SIGHT,
 }
-SHORT_LABELS = {"in contact": "yes", "no contact": "no", "unknown": "?"}
+SHORT_LABELS = {
+    "in contact": "yes",
+    "no contact": "no",
+    "unknown": "?",
+    "outside": "out",
+    "linked": "yes",
+    "cut off": "no",
+}
 """The viewer cuts a label at the end of its state, and most breaks are short."""
 LEVELS = {
     "debug": rr.TextLogLevel.DEBUG,
@@ -115,10 +122,12 @@ def style(file: RecordingFile, mission: Mission, *, is_reviewed: bool = False) -
         file.log("world/map/routers", routers, static=True)
 
 
-def style_lane(file: RecordingFile, lane: str, colours: Mapping[str, int]) -> None:
-    """Give each state of a lane its colour and its label."""
-    values, labels = np.array(list(colours.values()), dtype=np.uint32), [SHORT_LABELS.get(one, one) for one in colours]
-    file.log(lane, rr.StateConfiguration(values=list(colours), labels=labels, colors=values), static=True)
+def style_lane(
+    file: RecordingFile, lane: str, colours: Mapping[str, int], labels: Mapping[str, str] = SHORT_LABELS
+) -> None:
+    """Give each state of a lane its colour and its label. A state without a label shows its name."""
+    values, texts = np.array(list(colours.values()), dtype=np.uint32), [labels.get(one, one) for one in colours]
+    file.log(lane, rr.StateConfiguration(values=list(colours), labels=texts, colors=values), static=True)
 
 
 def colours_of(mission: Mission) -> dict[str, int]:

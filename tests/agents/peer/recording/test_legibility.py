@@ -13,6 +13,7 @@ from agents.mission import RosterEntry
 from agents.peer.recording.name_layout import LETTER_PX, LINE_PX, NameLayout
 from agents.peer.recording.recorder_layout import LEGEND_ROWS, VIEW_PX, size_pixel_m
 from agents.peer.recording.recorder_legend import list_entries
+from agents.peer.recording.storey_lanes import abbreviate
 from planning.radio.radio_model import RadioModel
 from tests.missions import make_mission
 
@@ -52,3 +53,17 @@ def test_the_names_of_a_crowd_in_a_corner_stay_within_the_view(corner: tuple[flo
         right_px, down_px = (x_m - 19.0) / size_pixel_m(bounds), (11.0 - y_m) / size_pixel_m(bounds)
         assert abs(right_px) + 0.5 * LETTER_PX * len(text) <= 0.5 * VIEW_PX[0]
         assert -0.5 * VIEW_PX[1] - 1e-6 <= down_px <= 0.5 * VIEW_PX[1] - LINE_PX
+
+
+@pytest.mark.parametrize(
+    ("names", "marks"),
+    [
+        ("ground first second", "G F S"),
+        ("basement level1 level2 level10", "B 1 2 10"),
+        ("first fourth Floor", "Fi Fo Fl"),
+        ("b1 f1 f2", "B F1 2"),
+        ("top top_deck", "top Top_"),
+    ],
+)
+def test_the_marks_of_storeys_are_short_and_differ(names: str, marks: str) -> None:
+    assert [*abbreviate(tuple(names.split())).values()] == marks.split()

@@ -83,6 +83,7 @@ def test_a_track_and_a_router_that_was_put_down_are_drawn_with_their_circles_on_
     ):
         assert np.linalg.norm(drawn(entity) - center, axis=1) == pytest.approx(radius_m, abs=1e-4)
     assert rows(file, "/storey/shown/person", "StateChange:state")[-1][1] == ["probably first"]
+    assert rows(file, "/storey/shown/person", "StateConfiguration:labels")[-1][1] == ["F?"]
     assert rows(file, "/world/put_down", "Points3D:labels")[-1][1] == ["spare ± 1.5 m"]
 
 
