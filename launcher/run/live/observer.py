@@ -11,6 +11,7 @@ from agents.mission import Mission
 from agents.situation.likely_disc import LikelyDisc
 from agents.situation.person_place import PersonPlace
 from agents.situation.whereabouts import PersonDisc
+from agents.team.latest_reports import UNHEARD_S
 from launcher.run.live.person_view import (
     REPORT_LASTS_S,
     SILENT_AFTER_S,
@@ -150,6 +151,8 @@ class _Known:
     heard_at_s: float = float("-inf")
     locates_until_s: float = float("-inf")
     """Until when it is no fault that this process has not had a position yet."""
+    posed_until_s: float = float("inf")
+    """Until when the last position of an agent that is a robot counts. Without a pose, its peer stays up."""
     spoke: bool = False
     token: bool = False
     mode: str = "starting"
@@ -246,6 +249,8 @@ class TeamView:
                 known.position, known.mode = position, mode
                 if envelope.sender in self._persons:
                     self._persons[envelope.sender].goal = goal
+                    if self.mission.person_traits[envelope.sender].is_robot:
+                        known.posed_until_s = now_s + UNHEARD_S
                 if envelope.sender == self.mission.tracked_agent.name:
                     self.goal = goal
             case VoteRequest(epoch=epoch, warrant=warrant) if warrant is not None:
@@ -310,7 +315,7 @@ class TeamView:
         known = self._known[name]
         silent_s = now_s - known.heard_at_s
         up = silent_s < SILENT_AFTER_S if known.token else bool(self.mission.meeting) and silent_s < UNLINKED_S
-        mode = known.mode if up or not known.spoke else "lost"
+        mode = known.mode if (up and now_s <= known.posed_until_s) or not known.spoke else "lost"
         return PeerStatus(name, up, mode, known.position, known.obeying, known.driving if up else None)
 
 

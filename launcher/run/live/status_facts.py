@@ -113,8 +113,9 @@ def _where(
 ) -> tuple[str, Hashable]:
     """The text and the gist of a person's position, and of the goal that they announce."""
     if peer is not None and mission.person_traits[person.name].announces:
-        position, goal = peer.position, person.goal if peer.up else None
-        text = "not heard yet" if position is None else "last heard: " * (not peer.up) + describe_place(position, rooms)
+        is_old = not peer.up or peer.mode == "lost"
+        position, goal = peer.position, None if is_old else person.goal
+        text = "not heard yet" if position is None else "last heard: " * is_old + describe_place(position, rooms)
         goes = "drives" if person.name in mission.naming.robots else "walks"
         text += "" if goal is None else f"; {goes} to {describe_place(goal, rooms)}"
     elif person.likely is not None and person.likely.is_lost:
@@ -172,8 +173,9 @@ def _is_of_earlier_break(alarm: Alarm, broken_s: float) -> bool:
 
 def _first_signs(status: Status, rooms: Sequence[Room]) -> Iterator[tuple[tuple[str, str | None], str]]:
     """Subject and text of the troubles that the peers' states and the report of the chain show."""
+    agents = {person.name for person in status.persons}  # their missing pose raises an alarm at once
     for peer in status.peers:
-        if peer.up and peer.mode == "lost":
+        if peer.up and peer.mode == "lost" and peer.name not in agents:
             yield ("robot_lost", peer.name), f"{peer.name} has no position; see logs/{peer.name}.log"
     if (chain := status.chain) is None:
         return

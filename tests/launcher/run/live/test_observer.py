@@ -30,6 +30,7 @@ from protocol.messages import (
     DrivingReport,
     Envelope,
     EstimateReport,
+    Heartbeat,
     Intent,
     Placement,
     Point,
@@ -148,6 +149,17 @@ def test_a_robot_that_does_not_know_where_it_is_is_named(view: TeamView, mission
     status = view.status(1.1)
     assert (status.up, status.peers[2].mode) == (2, "lost")
     assert rows_of(status, mission, 1.1)["Attention"] == "robot1 has no position; see logs/robot1.log"
+
+
+def test_a_robot_agent_without_a_pose_is_shown_where_it_was_last_heard(mission: Mission) -> None:
+    mission = structs.replace(mission, agent_is_robot=True)
+    view = TeamView(mission)
+    view.handle(said("agent", intent((2.0, 1.0), (5.0, 1.0))), 0.0)
+    assert "drives to" in rows_of(view.status(0.1), mission, 0.1)["Agent"]
+    view.handle(said("agent", Heartbeat(role="tracked_agent", mode="waiting"), 1), 2.0)
+    assert rows_of(view.status(2.0), mission, 2.0)["Agent"] == "last heard: (2.0, 1.0) m"
+    view.handle(said("agent", intent((3.0, 1.0)), 2), 2.5)
+    assert rows_of(view.status(2.5), mission, 2.5)["Agent"] == "(3.0, 1.0) m"
 
 
 def test_a_robot_that_awaits_its_first_pose_is_named_only_if_that_takes_long(view: TeamView, mission: Mission) -> None:
