@@ -17,6 +17,7 @@ from agents.records import Advised, Obeyed
 from agents.team.link_margins import AMPLE_DB, margin_db
 from agents.wording import describe_reason
 from launcher.review.judging.beliefs import track_at
+from launcher.review.judging.break_causes import Cause
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.review.trace.shown_positions import tell_position
 from protocol.messages import MeasuredLink, NamedEdge, Point
@@ -67,6 +68,10 @@ class BreakDiagnosis(msgspec.Struct, frozen=True, kw_only=True):
     """What the person's device showed."""
     advised_s: float | None = None
     """For how long it had told the person to do that."""
+    cause: Cause = "unknown"
+    """Why contact broke, by the peers' own records. ``CAUSE_LABELS`` has a few words for each cause."""
+    evidence: str = ""
+    """One whole sentence that states the cause, and what shows it. :func:`describe_diagnosis` begins with it."""
     remedy: str = ""
     """What the user could change. It is a rule of thumb, which the review has not tried."""
 
