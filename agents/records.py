@@ -1,7 +1,7 @@
 """What goes into a recording: the values that roles and shells record, and that a review reads back.
 
 ``Track`` is the truth about the recording peer, since each driver knows its own body. Everything else is what the peer
-believed or decided at the time. Of these values only the bodies of ``Told`` cross the wire.
+believed or decided at the time. Only the messages in ``Told`` and ``Stepped`` cross the wire.
 
 In a building, a position also holds its storey (:mod:`planning.space`). The recorder then fills in ``location`` and
 ``locations``, which say where the position truly is. On a single floor they stay empty.
@@ -35,6 +35,7 @@ from protocol.messages import (
     ReliefReport,
     RobotTask,
     RoleName,
+    Steps,
     Term,
     TreeMethod,
 )
@@ -161,6 +162,12 @@ class Measured(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", ta
     """What the recording peer measures of its links, whenever it reports that to the team."""
 
     links: tuple[MeasuredLink, ...]
+
+
+class Stepped(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="stepped"):
+    """The recording person has published their steps. The message may have reached nobody."""
+
+    steps: Steps
 
 
 class Planned(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="planned"):
@@ -463,6 +470,7 @@ AnyRecord: TypeAlias = (
     | Taken
     | Obeyed
     | Measured
+    | Stepped
     | Hearing
     | ChannelUse
     | Told

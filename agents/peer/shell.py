@@ -35,7 +35,7 @@ from agents.hardware.simulated_battery import SimulatedBattery
 from agents.peer.bump_watch import BumpWatch
 from agents.peer.peer_sensors import PeerSensors
 from agents.peer.scan_thinning import ScanThinning
-from agents.records import AnyRecord, Bump, JobFailure, LogLine, Told, Track
+from agents.records import AnyRecord, Bump, JobFailure, LogLine, Stepped, Told, Track
 from agents.role import (
     RETRY_S,
     Called,
@@ -77,6 +77,7 @@ from protocol.messages import (
     RangeRequest,
     ReliefReport,
     State,
+    Steps,
     UnreadableOrder,
     addressee_of,
     decode,
@@ -420,6 +421,8 @@ class PeerShell:
                 self._publish(body, repeats=effect.repeats)
                 if isinstance(body, OPERATORS_HEAR):
                     self._record(now_s, Told(body=body))
+                elif type(body) is Steps:
+                    self._record(now_s, Stepped(steps=body))
             elif type(effect) is Record:
                 record = effect.record
                 self._record(now_s, self._set_true(record) if type(record) is Track else record)

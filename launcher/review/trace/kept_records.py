@@ -17,6 +17,7 @@ from agents.records import (
     Measured,
     Obeyed,
     Planned,
+    Stepped,
     Told,
     Track,
     Weighed,
@@ -42,6 +43,7 @@ class KeptRecords:
         self.lateness = PackedList[tuple[float, str, Lateness]]()
         self.obeyed = PackedList[tuple[float, str, Obeyed]]()
         self.measured = PackedList[tuple[float, str, Measured]]()
+        self.stepped = PackedList[tuple[float, str, Stepped]]()
         self.planned = PackedList[Planned]()
         self.told_estimates = PackedList[tuple[float, EstimateReport]]()
         self.coverages = PackedList[tuple[float, CoverageReport]]()
@@ -73,6 +75,8 @@ class KeptRecords:
                 self.obeyed.append((time_s, peer, record))
             case Measured():
                 self.measured.append((time_s, peer, record))
+            case Stepped():
+                self.stepped.append((time_s, peer, record))
             case Planned():
                 self.planned.append(record)
             case Told(body=EstimateReport() as estimate):

@@ -32,6 +32,7 @@ from agents.records import (
     Ordered,
     OrderReceived,
     Planned,
+    Stepped,
     Told,
     TopologyChange,
     Track,
@@ -273,6 +274,8 @@ class MissionTrace:
     """Each change of a robot's task; empty if the team drove in stages, and in older recordings."""
     measured: Sequence[tuple[float, str, Measured]] = ()
     """What each peer has measured of its links; empty in older recordings."""
+    stepped: Sequence[tuple[float, str, Stepped]] = ()
+    """The steps that each person has published; empty in older recordings."""
 
     @property
     def first_person(self) -> str:
@@ -370,6 +373,7 @@ class MissionTrace:
             real_time_factor=mission.real_time_factor,
             obeyed=kept.obeyed,
             measured=kept.measured,
+            stepped=kept.stepped,
             hearings=kept.hearings,
             carried=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Carried)),
             chains=tuple(
