@@ -25,7 +25,7 @@ def check(scenario: ScenarioOrMap) -> None:
         from launcher.describe.scenario_file.fleet_reach import describe_reach, warn_of_doors
         from launcher.describe.scenario_file.preparation import prepare
         from launcher.describe.scenario_file.split_rule import describe_split_rule
-        from launcher.describe.scenario_file.team_reach import describe_carried, describe_share
+        from launcher.describe.scenario_file.team_reach import describe_carried, describe_share, explain_share
         from launcher.run.live.admission import check_network_table, on_network
 
         check_network_table(file, read[0])
@@ -40,6 +40,8 @@ def check(scenario: ScenarioOrMap) -> None:
             reach += " That includes what its links reach behind doors that stop the robots."
         if carried := describe_carried(preparation.casting.roadmap):
             reach += f" {carried}"
+        if preparation.scenario.map and (why := explain_share(read[0].radio, read[0].robot_count)):
+            reach += f" The reach {why}, so it differs from the coverage that `sightline map` and `place` give."
         for line in (*describe_reach(preparation), reach, *split_rule, _verdict(file, preparation)):
             tell(line)
 

@@ -49,7 +49,9 @@ from launcher.wording import text_of, text_of_size
 from planning.map_files.text_file import is_plan, split_level
 
 if TYPE_CHECKING:
+    from launcher.describe.starter.first_scenario import OpenedScenario
     from launcher.plan.team_demand import TeamAnswer
+    from launcher.simulate.sizing.reach import ChainReach
     from planning.arrays import Floats
     from planning.cells.forecast import Forecast
     from planning.environment import Environment
@@ -188,9 +190,9 @@ def _read_team(file: Path) -> tuple[float, float, float]:
 
 
 def _speeds_of(scenario: Scenario) -> tuple[float, float]:
-    """The speeds of the fastest person and of the slowest robot, m/s."""
+    """The speeds of the fastest person and of the slowest robot, m/s. Without robots, the latter is the default."""
     person_m_s = max(person.speed_m_s for person in scenario.persons.values())
-    return person_m_s, min(one.robots.speed_m_s for one in scenario.by_robot.values())
+    return person_m_s, min(one.robots.speed_m_s for one in scenario.by_robot.values() or [scenario])
 
 
 def _check_saving(save: Path | None, file: Path) -> None:
@@ -233,6 +235,18 @@ def _describe_building(named: str, file: Path, floor: Environment, picture: Path
         print_json(whole, facts)
         return
     tell_building(whole, facts, floor, picture)
+    if _is_scenario(file):
+        from launcher.describe.starter.first_scenario import open_scenario
+        from launcher.simulate.sizing.reach import ChainReach
+
+        try:
+            with busy("Computing the coverage ..."):
+                opened = open_scenario(str(file))
+                lines = _describe_team(opened, ChainReach(opened))
+        except ScenarioFault as problem:
+            lines = [("team", f"not computed: {problem}")]
+        for heading, text in lines:
+            tell(f"  {heading:<10} {text}")
     tell(f"  next       Simulated tours give the number of robots: sightline size {shlex.quote(named)}")
 
 
@@ -293,7 +307,11 @@ def _answer_roughly(named: str, file: Path, environment: Environment, patience_s
             opened = (
                 open_scenario(str(file)) if _is_scenario(file) else start_scenario(named, environment, GENERIC, None)
             )
-            rough = ChainReach(opened).answer_roughly()
+            reach = ChainReach(opened)
+            own = _describe_team(opened, reach) if _is_scenario(file) else _name_scenario_beside(file)
+            if not opened.scenario.robot_count:
+                return [*own, ("next", f"For other positions of routers: sightline place {shlex.quote(named)}")]
+            rough = reach.answer_roughly()
     except ScenarioFault as problem:
         return [("robots", f"not computed: {problem}")]
     base = text_of(opened.scenario.base.position, environment.building)
@@ -310,8 +328,27 @@ def _answer_roughly(named: str, file: Path, environment: Environment, patience_s
     return [
         ("robots", state_rough(rough)),
         *(("", sentence) for sentence in (*explain_rough(rough), team)),
+        *own,
         ("next", f"Simulated tours give the time in contact and the weak places: {command}"),
     ]
+
+
+def _describe_team(opened: OpenedScenario, reach: ChainReach) -> list[tuple[str, str]]:
+    """The coverage of a scenario's own team, as ``new`` and ``place`` state it."""
+    from launcher.simulate.sizing.router_sentences import explain_team, state_coverage
+
+    plan = reach.plan_routers().judge_team()
+    remarks = (("", sentence) for sentence in explain_team(plan, opened.scenario))
+    return [("team", state_coverage(plan, opened.ground.environment)), *remarks]
+
+
+def _name_scenario_beside(file: Path) -> list[tuple[str, str]]:
+    """A line on the scenario that ``new`` has written beside a map, whose team may differ from that of a bare map."""
+    scenario_file = split_level(file)[0].with_suffix(".toml")
+    command = f"sightline map {shlex.quote(str(scenario_file))}"
+    return [
+        ("team", f"That is not the team of {scenario_file.name}. For that team: {command}")
+    ] * scenario_file.is_file()
 
 
 def _draw(environment: Environment, cells: Sequence[Floats] | None, picture: Path, title: str) -> None:

@@ -3,19 +3,19 @@
 from __future__ import annotations
 
 import os
-import shlex
 from pathlib import Path
 from typing import Annotated, Literal
 
 import typer
 
 from launcher.commands.options import ProfileOption, RadioOption, Resolution, at_resolution
+from launcher.describe.scenario_file.radio_table import MOST_ROUTERS
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.describe.starter.kinds import GENERIC, KINDS, WALKING_M_S, OfferedKind
+from launcher.describe.starter.kinds import GENERIC, KINDS, WALKING_M_S
 from launcher.describe.starter.offered_agents import RobotAgent
-from launcher.describe.starter.radios import RADIOS, OfferedRadio
-from launcher.terminal import busy, check_option, err, out, plainly, tell
+from launcher.describe.starter.radios import RADIOS, RadioName
+from launcher.terminal import check_option, err, out, plainly, read_point, tell
 
 
 def new(
@@ -28,7 +28,7 @@ def new(
     resolution_m: Resolution = None,
     profile: ProfileOption = None,
     robots: Annotated[
-        int | None, typer.Option(help="Number of robots, 1 to 40. If not given, six, or more if the floor needs more.")
+        int | None, typer.Option(help="Number of robots, 0 to 40. If not given, six, or more if the floor needs more.")
     ] = None,
     folder: Annotated[Path, typer.Option(help="Where to write the map and the scenario.")] = Path(),
     browser: Annotated[
@@ -49,25 +49,66 @@ def new(
         Literal["zenoh", "ros2"] | None,
         typer.Option(help="The agent is your real robot, whose pose this driver reads. If not given, it is simulated."),
     ] = None,
+    routers: Annotated[
+        int | None,
+        typer.Option(help="Place so many routers. If not given: none, or as many as a team without robots needs."),
+    ] = None,
+    base: Annotated[
+        str | None, typer.Option(metavar="X,Y", help="Position of the base station, in metres; else one that sees far.")
+    ] = None,
+    hosts: Annotated[
+        bool, typer.Option("--hosts", help="Write the scenario for a real person and real routers, without robots.")
+    ] = False,
+    walk: Annotated[
+        bool | None,
+        typer.Option(
+            "--walk/--no-walk",
+            help="Simulate a walk to the weakest rooms, and write its report. If not given, only with routers.",
+        ),
+    ] = None,
 ) -> None:
-    """Make a map and a short scenario of a floor plan. No file is overwritten unasked."""
+    """Make a map and a short scenario of a floor plan, place routers, and try them. No file is overwritten unasked."""
     with plainly():
-        if robots == 0:
+        check_option("--robots", robots, 0, MOST_ROBOTS)
+        check_option("--routers", routers, 0, MOST_ROUTERS)
+        robot, kind = _choose_robot(agent, pose_driver), KINDS[profile] if profile else GENERIC
+        if hosts and (robots or robot):
             raise ScenarioFault(
-                "--robots 0: for a team without robots, give --radio 2.4ghz instead, and then remove [robots] from the "
-                "scenario (docs/reference/routers.md#a-team-without-robots)"
+                "--hosts is for a person and routers; leave it out, and see docs/guides/robots.md for real robots"
             )
-        check_option("--robots", robots, 1, MOST_ROBOTS)
-        robot = _choose_robot(agent, pose_driver, browser=bool(browser))
-        if plan is None and (robot or browser is False or resolution_m is not None):
-            option = "an agent that is a robot" if robot else "--no-browser" if browser is False else "--resolution"
+        if walk and pose_driver:
+            raise ScenarioFault("--walk is simulated, and --pose-driver reads a real robot; leave one out")
+        if hosts or robots == 0:
+            _check_without_robots(radio, has_kind=bool(profile or climbs))
+            robots, radio = 0, radio or "2.4ghz"
+        beyond_editor = {
+            "an agent that is a robot": robot is not None,
+            "--hosts": hosts,
+            "--routers": routers is not None,
+            "--robots 0": robots == 0,
+            "--base": base is not None,
+            "--walk": bool(walk),
+        }
+        option = next((name for name, is_given in beyond_editor.items() if is_given), "")
+        if option and browser:
+            raise ScenarioFault(
+                f"the editor does not offer {option}; leave out --browser, and for a floor that you have edited, name "
+                "its saved map and another --folder"
+            )
+        if plan is None and (option or browser is False or resolution_m is not None):
+            option = option or ("--no-browser" if browser is False else "--resolution")
             raise ScenarioFault(f"{option} needs a floor plan; name it, as in: sightline new plan.png")
-        is_unseen = robot is not None or browser is False or (browser is None and not _is_watched())
+        is_unseen = bool(option) or browser is False or (browser is None and not _is_watched())
         if plan is not None and plan.lower().endswith(".toml"):
             _check_scenario(plan, is_unseen=is_unseen)
-        named, kind = plan and at_resolution(plan, resolution_m), KINDS[profile] if profile else GENERIC
+        named = plan and at_resolution(plan, resolution_m)
         if named is not None and is_unseen:
-            _write(named, folder, kind.climbing if climbs else kind, robots, RADIOS[radio or "sight"], robot)
+            from launcher.commands.new_without_browser import WantedTeam, write_first_files
+
+            position = None if base is None else read_point(base, "--base")
+            kind = kind.climbing if climbs else kind
+            team = WantedTeam(kind, robots, routers, RADIOS[radio or "sight"], robot, position, hosts)
+            write_first_files(named, folder, team, walks=team.has_routers and not pose_driver if walk is None else walk)
             return
         from launcher.editor.editing import scenario_beside
         from launcher.editor.serving import serve_editor
@@ -85,19 +126,20 @@ def new(
         serve_editor(named, folder, kind, robots, radio, climbs=climbs)
 
 
-def _choose_robot(
-    agent: str | None, pose_driver: Literal["zenoh", "ros2"] | None, *, browser: bool
-) -> RobotAgent | None:
+def _check_without_robots(radio: RadioName | None, *, has_kind: bool) -> None:
+    """Raise if an option contradicts a team without robots."""
+    if radio == "sight":
+        raise ScenarioFault("a team without robots goes by its radio's signals; choose --radio 2.4ghz or 5ghz")
+    if has_kind:
+        raise ScenarioFault("--profile and --climbs describe robots, and this team has none; leave them out")
+
+
+def _choose_robot(agent: str | None, pose_driver: Literal["zenoh", "ros2"] | None) -> RobotAgent | None:
     """The agent that the options describe; None for a person."""
     if agent != "robot" and pose_driver is None:
         return None
     if agent == "person":
         raise ScenarioFault("--pose-driver reads the pose of a robot, and --agent names a person; leave one out")
-    if browser:
-        raise ScenarioFault(
-            "the editor writes only scenarios with a person; leave out --browser, and for a floor that you have "
-            "edited, name its saved map and another --folder"
-        )
     return RobotAgent(pose_driver)
 
 
@@ -114,41 +156,3 @@ def _check_scenario(named: str, *, is_unseen: bool) -> None:
 def _is_watched() -> bool:
     """Whether anybody could see a browser, or read the address of its page."""
     return out.is_terminal or bool(os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY"))
-
-
-def _write(
-    named: str, folder: Path, kind: OfferedKind, count: int | None, radio: OfferedRadio, robot: RobotAgent | None
-) -> None:
-    """Check the first scenario of a map as ``check`` does, write both, and say how to go on."""
-    from launcher.describe.starter.first_scenario import read_bare_map, start_scenario
-    from launcher.describe.starter.new_files import NewFiles
-
-    files = NewFiles.choose(named, folder)
-    with busy("Reading the map ..."):
-        floor = read_bare_map(named)
-    from launcher.describe.scenario_file.fleet_reach import describe_reach
-    from launcher.describe.scenario_file.preparation import prepare
-
-    with busy("Choosing positions ..."):
-        opened = start_scenario(named, floor, kind, count, radio, robot)
-        preparation = prepare(opened.file, lambda text: tell(text, err), opened.read)
-    files.write(opened, kind, robot)
-    for line in (*opened.chosen, *describe_reach(preparation)):
-        tell(line)
-    for warning in preparation.warnings:
-        tell(f"Warning: {warning}", err, "yellow")
-    tell(f"Wrote {' and '.join(map(str, files.written))}. The scenario is short and commented: edit it. Then:")
-    map_word, scenario_word = _as_word(files.map_file), _as_word(files.scenario_file)
-    tell(f"  sightline map {map_word} --picture {_as_word(files.scenario_file.with_suffix('.floor.png'))}")
-    if robot is not None and robot.pose_driver is not None:
-        tell(f"  sightline doctor {scenario_word}")
-        tell(f"  sightline run {scenario_word} --console")
-        return
-    tell(f"  sightline place {scenario_word}")
-    tell(f"  sightline simulate {scenario_word} --console")
-    tell(f"  sightline size {scenario_word}")
-
-
-def _as_word(path: Path) -> str:
-    """A path as one word of a shell's command line, which no command takes for an option."""
-    return shlex.quote(f"./{path}" if str(path).startswith("-") else str(path))

@@ -165,7 +165,7 @@ def open_with_options(
     Raises:
         ValueError: the file is faulty, or an option does not fit it.
     """
-    from launcher.describe.starter.first_scenario import is_bare_map, open_scenario
+    from launcher.describe.starter.first_scenario import is_bare_map, on_storey_of, open_scenario
     from launcher.describe.starter.kinds import GENERIC, KINDS
 
     if profile is not None and not is_bare_map(named):
@@ -182,12 +182,7 @@ def open_with_options(
         return opened
     from launcher.simulate.sizing.bases import move_base
 
-    floor = opened.ground.environment
-    if (building := floor.building) is not None:
-        if not floor.space.are_on_storey(base, 0):  # it would be taken for a position on another storey
-            raise ScenarioFault(f"--base {base[0]:g},{base[1]:g} is off the map; name a position in the building")
-        base = building.place(base, building.storey_of(opened.scenario.base.position))
-    return move_base(opened, base)
+    return move_base(opened, on_storey_of(opened.ground.environment, base, opened.scenario.base.position))
 
 
 @contextlib.contextmanager

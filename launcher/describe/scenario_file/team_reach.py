@@ -16,6 +16,7 @@ from agents.mission import Mission, brief
 from agents.peer.planners import roadmap_for
 from agents.policies.roadmap import Roadmap
 from agents.team.known_radio import map_of
+from launcher.describe.scenario_file.radio_table import Radio
 from launcher.describe.scenario_file.storey_reach import are_driven
 from launcher.wording import counted
 from planning.arrays import Bools, Floats
@@ -97,6 +98,12 @@ def describe_share(roadmap: Roadmap) -> str:
         return text
     ranged = _in_words(are_in_reach(roadmap, team.robots, spots, is_ranged=True))
     return text if ranged == _in_words(reached) else f"{text} by radio, but {ranged} with {team.naming.the} in sight"
+
+
+def explain_share(radio: Radio, robots: int) -> str:
+    """How :func:`describe_share` differs from the expected coverage, as a predicate; empty if it does not."""
+    reasons = ["counts only links that have a reserve"] * (radio.links == "radio")
+    return ", and ".join(reasons + ["assumes that the robots have arrived"] * (robots > 0))
 
 
 def describe_carried(roadmap: Roadmap) -> str:

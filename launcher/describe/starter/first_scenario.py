@@ -122,50 +122,84 @@ def start_scenario(
     count: int | None,
     radio: OfferedRadio = BY_SIGHT,
     robot: RobotAgent | None = None,
+    *,
+    base: Point | None = None,
+    tours: bool = True,
 ) -> OpenedScenario:
     """The first scenario on a floor whose map is ``named``. Its agent is ``robot``, or else a person.
 
-    The other arguments are those of :func:`open_scenario`.
+    ``base`` is the position of the base station as ``--base`` gives it; None: Sightline chooses one. Unless the
+    agent ``tours``, the caller gives it another behaviour, so the choices name only its start. The other arguments
+    are those of :func:`open_scenario`, but ``count`` may be 0 if the radio passes walls.
     """
     from launcher.describe.scenario_file.preparation import count_relays
 
+    if base is not None:
+        if floor.building is not None:
+            base = on_storey_of(floor, base, place_team(named, floor, kind.clear_radius_m, None)[0].base)
+        Ground(Path(named), floor).check_inside("--base", base, kind.margin_m, "the robots' margin")
     if floor.building is not None:
-        return _start_in_building(named, floor, kind, count, radio, robot)
+        return _start_in_building(named, floor, kind, count, radio, robot, base, tours=tours)
 
     def make(number: int | None) -> tuple[str, Scenario]:
-        (base, start), number = place_team(named, floor, kind.clear_radius_m, number)
-        text = write_scenario(named, base, start, kind, number, suggested=True, radio=radio, robot=robot)
+        places, number = place_team(named, floor, kind.clear_radius_m, number, base=base)
+        text = write_scenario(named, *places, kind, number, suggested=base is None, radio=radio, robot=robot)
         return text, parse_scenario(text, split_level(Path(named))[0])
 
     (text, scenario), why = make(count), ""
     if count is None and FIELD_COUNT == scenario.robot_count < (needed := count_relays(scenario, floor)):
         with contextlib.suppress(ScenarioFault):  # without room for more, the check warns that these are too few
             (text, scenario), why = make(min(needed, MOST_ROBOTS)), ", for the longest chain on this floor"
-    chosen = _describe_choices(scenario, floor, kind, radio, why, robot)
+    chosen = _describe_choices(scenario, floor, kind, radio, why, robot, tours=tours)
     return OpenedScenario(Path(named), scenario, Ground(Path(named), floor), text, chosen)
 
 
+def on_storey_of(floor: Environment, base: Point, other: Point) -> Point:
+    """The position that ``--base`` gives in the frame of a building, on the storey of another position of its plane.
+
+    Raises:
+        ScenarioFault: it is off the map.
+    """
+    if (building := floor.building) is None:
+        return base
+    if not floor.space.are_on_storey(base, 0):  # it would be taken for a position on another storey
+        raise ScenarioFault(f"--base {base[0]:g},{base[1]:g} is off the map; name a position in the building")
+    return building.place(base, building.storey_of(other))
+
+
 def _start_in_building(
-    named: str, floor: Environment, kind: OfferedKind, count: int | None, radio: OfferedRadio, robot: RobotAgent | None
+    named: str,
+    floor: Environment,
+    kind: OfferedKind,
+    count: int | None,
+    radio: OfferedRadio,
+    robot: RobotAgent | None,
+    given: Point | None,
+    *,
+    tours: bool,
 ) -> OpenedScenario:
-    from launcher.describe.starter.building_team import settle_team
+    from launcher.describe.starter.building_team import draft_scenario, settle_team
     from launcher.describe.starter.storey_starts import count_starts, describe_shares
     from launcher.describe.starter.storeys_left_out import describe_left_out
 
     assert floor.building is not None
     ground = Ground(Path(named), floor)
-    (base, start), _ = place_team(named, floor, kind.clear_radius_m, count if kind.climbs else None)
-    scenario, chains = settle_team(ground, base, start, kind, count, radio)
-    scenario = structs.replace(scenario, base=structs.replace(scenario.base, suggested=scenario.base.position))
+    (base, start), _ = place_team(named, floor, kind.clear_radius_m, count if kind.climbs else None, base=given)
+    if count == 0:
+        scenario, chains = draft_scenario(ground, base, start, kind, radio, 0), None
+    else:
+        scenario, chains = settle_team(ground, base, start, kind, count, radio)
+    if given is None:
+        scenario = structs.replace(scenario, base=structs.replace(scenario.base, suggested=scenario.base.position))
     if robot is not None:
         scenario = structs.replace(scenario, agent=robot.starting_at(scenario.agent.start))
     starts = scenario.robots.starts
     text = write_scenario(
-        named, base, start, kind, scenario.robot_count, suggested=True, radio=radio, building=floor.building,
-        starts=starts, robot=robot,
+        named, base, start, kind, scenario.robot_count, suggested=given is None, radio=radio,
+        building=floor.building, starts=starts, robot=robot,
     )  # fmt: skip
-    chosen = _describe_choices(scenario, floor, kind, radio, "", robot)
-    if starts:
+    chosen = _describe_choices(scenario, floor, kind, radio, "", robot, tours=tours)
+    if starts and chains is not None:
         shares = describe_shares(count_starts(floor.building, starts))
         climbing = " With --climbs, size and new choose ones that do." * (len(chains.by_stairs) > 1)
         chosen += (f"The robots take no stairs, and start {shares}.{climbing}",)
@@ -174,7 +208,14 @@ def _start_in_building(
 
 
 def _describe_choices(
-    scenario: Scenario, floor: Environment, kind: OfferedKind, radio: OfferedRadio, why: str, robot: RobotAgent | None
+    scenario: Scenario,
+    floor: Environment,
+    kind: OfferedKind,
+    radio: OfferedRadio,
+    why: str,
+    robot: RobotAgent | None,
+    *,
+    tours: bool,
 ) -> tuple[str, ...]:
     """What a first scenario has; ``why`` follows the number of its robots."""
     from agents.wording import describe_position
@@ -183,16 +224,19 @@ def _describe_choices(
     base, start = (describe_position(one, floor.rooms) for one in (scenario.base.position, scenario.agent.start))
     toured = "floor" if floor.building is None else "building"
     waits = f", and waits for the robots when told to: at {kind.speed_m_s:.2g} m/s they cannot keep up" * kind.is_slow
-    tours = f"tours the {toured} at {WALKING_M_S:g} m/s{waits or ' and tells no route'}"
-    agent = f"The agent starts {start}, {robot.describe(toured)}" if robot else f"The person starts {start}, {tours}"
+    walks = f"tours the {toured} at {WALKING_M_S:g} m/s{waits or ' and tells no route'}"
+    agent = f"The {'agent' if robot else 'person'} starts {start}"
+    if tours:
+        agent += f", {robot.describe(toured) if robot else walks}"
     walls = ""
     if scenario.radio.links == "radio":
         walls = (
             f" Each wall is assumed to take {scenario.radio.wall_db:g} dB; a scenario states yours as radio.wall_db."
         )
+    robots = f"{counted(scenario.robot_count, 'robot')}{why} ({kind.label})" if scenario.robot_count else "no robots"
     return (
-        f"Chosen: {counted(scenario.robot_count, 'robot')}{why} ({kind.label}), and {radio.words}.{walls}",
-        f"The base station stands {base}, where it sees far. {agent}.",
+        f"Chosen: {robots}, and {radio.words}.{walls}",
+        f"The base station stands {base}{', where it sees far' * scenario.base.is_suggested}. {agent}.",
         *filter(None, [describe_obstruction(floor, scenario.base.position)]),
     )
 
@@ -227,6 +271,8 @@ def place_team(
         choose_places,
     )
 
+    if count == 0:
+        return place_team(named, floor, clear_radius_m, None, remote=remote, base=base, near=near)[0], 0
     wanted, lack, in_the_way = count or FIELD_COUNT, "", None
     for room_for in dict.fromkeys((max(SPARE_ROOM, wanted), wanted, *range(0 if count else wanted, 0, -1))):
         try:

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import math
 import os
+from collections.abc import Iterable
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -30,8 +32,10 @@ class NewFiles:
     """Whether the user's own map lies there. It then stays as it is, and ``map_file`` has its ``#`` options."""
 
     @classmethod
-    def choose(cls, named: str, folder: Path) -> NewFiles:
+    def choose(cls, named: str, folder: Path, further: Iterable[str] = ()) -> NewFiles:
         """The files in a folder for the map that a command line names. Nothing is written yet.
+
+        ``further`` are the endings of other files that are to lie :meth:`beside` the scenario.
 
         Raises:
             ScenarioFault: there is no such map, or one of the files exists.
@@ -44,6 +48,7 @@ class NewFiles:
         taken = [scenario_file] if is_original else [scenario_file, map_file, map_file.with_suffix(".plan.webp")]
         if not is_original:  # the plans of a building's storeys
             taken += [folder / f"{stem}.{number}.plan.webp" for number in range(MOST_STOREYS)]
+        taken += [folder / f"{stem}{ending}" for ending in further]
         for file in filter(os.path.lexists, taken):
             raise ScenarioFault(f"{file} exists, and is not overwritten; remove it, or name another --folder")
         return cls(scenario_file, Path(f"{map_file}#{options}") if is_original and options else map_file, is_original)
@@ -53,10 +58,16 @@ class NewFiles:
         """The files that :meth:`write` makes, without the picture of the original plan beside the map."""
         return (self.scenario_file,) if self.is_original else (self.map_file, self.scenario_file)
 
-    def write(self, opened: OpenedScenario, kind: OfferedKind, robot: RobotAgent | None = None) -> None:
+    def beside(self, ending: str) -> Path:
+        """The file that has the scenario's name, with another ending."""
+        return self.scenario_file.with_suffix(ending)
+
+    def write(
+        self, opened: OpenedScenario, kind: OfferedKind, robot: RobotAgent | None = None, *, hosts: bool = False
+    ) -> None:
         """Write the first scenario of a bare map, whose robots are of this kind. The folder is made if it is absent.
 
-        The scenario's agent is ``robot``, or else a person.
+        The scenario's agent is ``robot``, or else a person. With ``hosts``, that person and all computers are real.
 
         Raises:
             OSError: the folder cannot be written to.
@@ -68,9 +79,12 @@ class NewFiles:
         map_name = str(self.map_file.relative_to(folder))
         places = scenario.base.position, scenario.agent.start
         radio = RADIOS[name_radio(scenario.radio)]
+        routers = {name: one.position for name, one in scenario.routers.items() if one.position is not None}
         text = write_scenario(
-            map_name, *places, kind, scenario.robot_count, suggested=True, radio=radio, building=floor.building,
-            starts=scenario.robots.starts, robot=robot,
+            map_name, *places, kind, scenario.robot_count, radio=radio, building=floor.building, robot=robot,
+            suggested=scenario.base.is_suggested and scenario.robot_count > 0 and not routers,
+            starts=scenario.robots.starts, routers=routers, goals=scenario.agent.goals, hosts=hosts,
+            duration_s=math.ceil(scenario.duration_s) if scenario.duration_s else None,
         )  # fmt: skip
         with self.scenario_file.open("x", encoding="utf-8") as file:
             file.write(text)

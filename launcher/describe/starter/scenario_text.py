@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Final
 
+from launcher.describe.starter.first_hosts import BASE_ADDRESS, assign_addresses
 from launcher.describe.starter.kinds import WALKING_M_S, OfferedKind
 from launcher.describe.starter.offered_agents import RobotAgent
 from launcher.describe.starter.radios import BY_SIGHT, OfferedRadio
@@ -23,6 +24,8 @@ SLOW_DURATION_S: Final = 300
 
 _COMMENT_AT: Final = 26
 """The column of comments."""
+
+_NORTH: Final = "# north_deg = 90          # if north is up on your floor plan, this line lets the phone's compass help"
 
 _COMMENTS: Final = {
     "profile": "sets size, speed, braking and margins; a key of your own overrides it",
@@ -46,6 +49,10 @@ def write_scenario(
     building: Building | None = None,
     starts: Sequence[Point] = (),
     robot: RobotAgent | None = None,
+    routers: Mapping[str, Point] | None = None,
+    goals: Sequence[Point] = (),
+    duration_s: float | None = None,
+    hosts: bool = False,
 ) -> str:
     """The text of a scenario file in which a person tours a floor, or a robot takes the person's place.
 
@@ -55,13 +62,17 @@ def write_scenario(
         base: of the base station; metres, map frame. It is rounded to millimetres.
         start: of the person, likewise.
         kind: of the robots. If they are slow, the person heeds the team's advice.
-        count: of the robots.
+        count: of the robots. A team without any has no ranging kit, and measures the signals of its links.
         suggested: whether Sightline chose the position of the base station.
         heeds: whether the person heeds the advice even if the robots are fast.
         radio: of all peers.
         building: if the floor is one. Positions are then those of its plane, and are written with their storeys.
         starts: of the robots; none: they start around the base station.
         robot: the agent; None: a person.
+        routers: the position of each placed router, by its name.
+        goals: the agent walks to these weak places, instead of a tour.
+        duration_s: instead of the usual length of a mission.
+        hosts: whether the person is real, and each peer has its own computer. The mission then has no end.
     """
 
     def placed(position: Point) -> Sequence[float | str]:
@@ -78,49 +89,86 @@ def write_scenario(
         if kind.is_slow
         else "with true, the person waits when the team says so"
     )
-    agent: list[tuple[str, Any, str]] = [
-        ("behaviour", "tour", "visits far rooms at random"),
-        ("speed_m_s", WALKING_M_S, ""),
-        ("announces", False, "tells no route, so the team relies on ranges"),
-        ("steps", True, "and on the steps that the person's phone counts"),
-        ("heeds", heeds or kind.is_slow, why),
-        *[("barometer", True, "tells the storey, with another one at the base station")] * (building is not None),
-    ]
+    agent = robot.lines if robot else _person_lines(count, heeds or kind.is_slow, why, building, is_real=hosts)
+    if goals and not hosts:
+        walk = [("behaviour", "script", "walks to the goals"), ("goals", [*map(placed, goals)], "the weakest rooms")]
+        agent = [new for line in agent for new in (walk if line[0] == "behaviour" else [line])]
     moves = "Your robot drives" if robot else "A person walks"
+    relays = "routers" if not count else "robots and routers" if routers else "robots"
     links = "lines of sight" if radio is BY_SIGHT else "radio links"
+    wifi = [_line("sensors.wifi", {}, "measures the signals of its links")] * (not count and robot is None)
     lines = [
-        f"# {moves} from room to room, and robots keep a chain of {links} to the base station.",
+        f"# {moves} from room to room, and {relays} keep a chain of {links} to the base station.",
         f"# Positions are {form}. docs/reference/scenario_keys.md lists all scenario keys.",
         *([_line("map", map_name)] if isinstance(map_name, str) else []),
-        _line("duration_s", SLOW_DURATION_S if kind.is_slow else DURATION_S),
+        _NORTH if hosts else _line("duration_s", duration_s or (SLOW_DURATION_S if kind.is_slow else DURATION_S)),
         *([] if building is None or isinstance(map_name, str) else _building_lines(building, map_name)),
         "",
         "[base]",
         _line("position", placed(base)),
         *[_line("suggested", placed(base), "while the position is this one, `sightline size` also tries others")]
         * suggested,
+        *wifi,
         "",
         f"[agent]  # {'your robot, which Sightline never drives' if robot else 'the person'}",
         _line("start", placed(start)),
-        *(_line(*line) for line in (robot.lines if robot else agent)),
-        "",
-        "[robots]",
-        *team,
-        *(_line(key, value, _COMMENTS.get(key, "")) for key, value in kind.table.items()),
-        "",
-        "[radio]",
-        *(_line(*line) for line in radio.lines),
+        *(_line(*line) for line in agent),
+        *wifi,
     ]
+    if count:
+        lines += ["", "[robots]", *team, *(_line(key, one, _COMMENTS.get(key, "")) for key, one in kind.table.items())]
+    lines += ["", "[radio]", *(_line(*line) for line in radio.lines)]
     if radio is not BY_SIGHT and robot is None:
-        lines += [
-            "",
-            "[ranging]  # ultra-wideband, which passes walls too, and then reads long",
-            _line("tag", "helmet", 'where the person wears it; "body" gives a larger region'),
-            "",
-            "[ranging.simulated]",
-            _line("model", "building", "errors and lost answers as they are published"),
-        ]
+        lines += _ranging_lines(has_kit=count > 0)
+    if hosts:
+        lines += _network_lines(routers or {})
+    for name, position in (routers or {}).items():
+        lines += ["", f"[routers.{name}]", _line("position", placed(position)), *wifi]
     return "\n".join(lines) + "\n"
+
+
+def _person_lines(
+    robots: int, heeds: bool, why: str, building: Building | None, *, is_real: bool
+) -> list[tuple[str, Any, str]]:
+    """The keys of a person besides ``start``, each with its value and a comment. ``why`` is that of ``heeds``."""
+    steps = ("steps", True, "the team locates the person by the steps that their phone counts")
+    if is_real:
+        return [("simulated", False, ""), ("device", True, "carries a computer, which serves the phone's page"), steps]
+    ranged = [
+        ("announces", False, "tells no route, so the team relies on ranges"),
+        ("steps", True, "and on the steps that the person's phone counts"),
+    ]
+    return [
+        ("behaviour", "tour", "visits far rooms at random"),
+        ("speed_m_s", WALKING_M_S, ""),
+        *(ranged if robots else [steps]),
+        ("heeds", heeds, why),
+        *[("barometer", True, "tells the storey, with another one at the base station")] * (building is not None),
+    ]
+
+
+def _ranging_lines(*, has_kit: bool) -> list[str]:
+    if not has_kit:
+        return ["", "[ranging]", _line("kit", False, "the team has no ultra-wideband radios")]
+    return [
+        "",
+        "[ranging]  # ultra-wideband, which passes walls too, and then reads long",
+        _line("tag", "helmet", 'where the person wears it; "body" gives a larger region'),
+        "",
+        "[ranging.simulated]",
+        _line("model", "building", "errors and lost answers as they are published"),
+    ]
+
+
+def _network_lines(routers: Iterable[str]) -> list[str]:
+    return [
+        "",
+        "[network]",
+        _line("keys", "keys", "the folder of the team's credentials"),
+        _line("kind", "ad-hoc", "a host reaches only its neighbours, and Sightline relays"),
+        _line("address", BASE_ADDRESS, "of the base station"),
+        *(_line(f"hosts.{name}", address) for name, address in assign_addresses(routers).items()),
+    ]
 
 
 def _building_lines(building: Building, maps: Mapping[str, str]) -> list[str]:
@@ -147,7 +195,9 @@ def _line(key: str, value: Any, comment: str = "") -> str:
 
 
 def _spell(value: Any) -> str:
-    """A text, a truth value, a number, or a list of such in TOML. Listed numbers are rounded to millimetres."""
+    """A text, a truth value, a number, a list of such, or an empty table in TOML. Lists are rounded to 1 mm."""
+    if value == {}:
+        return "{}"
     if isinstance(value, str):
         return f'"{"".join(map(_escape, value))}"'
     if isinstance(value, bool | int | float):

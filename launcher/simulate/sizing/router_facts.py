@@ -63,9 +63,10 @@ def state_proposal(
     )
 
 
-def write_tables(proposal: RouterProposal) -> Iterator[str]:
-    """The lines for the end of a scenario file."""
+def write_tables(proposal: RouterProposal, *, has_wifi: bool = False) -> Iterator[str]:
+    """The lines for the end of a scenario file. If the team ``has_wifi`` sensors, each router gets one too."""
     for router in proposal.routers:
         position = [*router.position, router.storey] if router.storey else [*router.position]
         yield f"[routers.{router.name}]"
         yield f"position = {json.dumps(position, ensure_ascii=False)}  # linked to {router.linked_to}"
+        yield from ["sensors.wifi = {}"] * has_wifi

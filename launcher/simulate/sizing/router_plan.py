@@ -7,7 +7,7 @@ robot is in time only with a chance t. So the spot's value is c + (1 − c) tᵏ
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import islice
@@ -30,7 +30,7 @@ from planning.world.doorways import NARROWEST_M, find_doors
 if TYPE_CHECKING:
     from agents.policies.roadmap import Roadmap
     from launcher.describe.scenario_file.scenario import Scenario
-    from planning.arrays import Floats, Ints
+    from planning.arrays import Bools, Floats, Ints
     from protocol.messages import Point
 
 IN_TIME: Final = 0.8
@@ -83,24 +83,17 @@ class RouterPlanner:
     """The tables from which the plans for all mixes of robots and routers on one floor follow.
 
     Args:
-        scenario: gives the kind of robots, and the persons. Its routers and the number of its robots do not count.
+        scenario: gives the kind of robots, and the persons. Its routers and the number of its robots count only for
+            :meth:`judge_team`.
         roadmap: of that scenario.
         spots: (n, 2) metres, map frame: spread evenly over the person's floor.
     """
 
     def __init__(self, scenario: Scenario, roadmap: Roadmap, spots: Floats) -> None:
         self._scenario, self._roadmap, self._spots = scenario, roadmap, spots
-        world, base, persons = roadmap.world, scenario.base.position, scenario.persons.values()
-        clear_m = max(scenario.clear_radius_m, *(one.radius_m for one in persons))
-        sites = find_router_sites(world.drivable or world.free, clear_m, roadmap.team.envelope.margin_m)
-        starts = [base, *scenario.robots.starts, *(one.start for one in persons)]
-        fits = roadmap.links.sight.contains(sites) & (cdist(sites, starts).min(axis=1) > OFF_STARTS_M)
-        self._sites = np.vstack([base, sites[fits]])
         # The team plans among walls that are grown by the pose error, where two walls can merge into one.
-        self._drawn = drawn = roadmap.briefing.radio.nominal_links(world.free)
-        self._linked = find_trunk_links(roadmap.links, self._sites) & find_trunk_links(drawn, self._sites)
-        self._chances = find_link_chances(drawn, self._sites, spots)
-        paces = [scenario.robots.speed_m_s / one.speed_m_s for one in persons if not one.heeds]
+        self._drawn = roadmap.briefing.radio.nominal_links(roadmap.world.free)
+        paces = [scenario.robots.speed_m_s / one.speed_m_s for one in scenario.persons.values() if not one.heeds]
         self._in_time = IN_TIME * min([1.0, *paces])
 
     @property
@@ -108,10 +101,25 @@ class RouterPlanner:
         """Whether the floor has any position at which a router may lie."""
         return len(self._sites) > 1
 
-    def place(self, robots: int, routers: int) -> RouterPlan:
-        """The plan for so many routers, or for fewer if the others add nothing or cannot be joined."""
+    def judge_team(self) -> RouterPlan:
+        """The plan of the scenario's own robots and placed routers.
+
+        It lacks each router that no planned links join to the base station without a robot.
+        """
+        scenario, links = self._scenario, self._roadmap.links
+        members = np.array([scenario.base.position, *scenario.placed_routers.values()])
+        inside = pulled_inside(links.sight, members)
+        chances = find_link_chances(self._drawn, members, self._spots)
+        values = self._add_robots(chances, scenario.robot_count, lambda: self._count_relays(inside))
+        return self._plan(scenario.robot_count, members, links.matrix(inside), chances, values)
+
+    def place(self, robots: int, routers: int, *, uses_all: bool = False) -> RouterPlan:
+        """The plan for so many routers, or for fewer if the others cannot be joined.
+
+        Unless the plan ``uses_all``, it also leaves out the routers that add nothing.
+        """
         plans = [*islice(self._grow(robots), routers + 1)]
-        return next(plan for plan in plans if plan.coverage > plans[-1].coverage - NO_GAIN)
+        return plans[-1] if uses_all else next(plan for plan in plans if plan.coverage > plans[-1].coverage - NO_GAIN)
 
     def reach_aim(self, robots: int, aim: float) -> RouterPlan | None:
         """The plan with the fewest routers that covers a share of the floor; None if a team cannot have so many."""
@@ -138,22 +146,54 @@ class RouterPlanner:
 
     def _grow(self, robots: int) -> Iterator[RouterPlan]:
         """The plans for 0, 1, 2 ... routers."""
-        values = self._chances
-        if robots:
-            in_time = np.zeros(MOST_ROBOTS + 1)
-            in_time[1 : robots + 1] = self._in_time ** np.arange(1, robots + 1)
-            values = values + (1.0 - values) * in_time[self._relays]
+        values = self._add_robots(self._chances, robots, lambda: self._relays)
         searched = values[:, :: max(1, round(len(self._spots) / SEARCHED_SPOTS))].copy()
         for choice, _ in grow_cover(self._linked, searched):
-            order, before = breadth_first_order(self._linked[np.ix_(choice, choice)], 0)
-            rows, parents = np.array(choice)[order], np.argsort(order)[before[order[1:]]]
-            yield RouterPlan(
-                robots, self._sites[rows], tuple(parents.tolist()), self._spots,
-                self._chances[rows].max(axis=0), values[rows].max(axis=0),
-            )  # fmt: skip
+            rows = [*choice]
+            yield self._plan(
+                robots, self._sites[rows], self._linked[np.ix_(rows, rows)], self._chances[rows], values[rows]
+            )
+
+    def _plan(self, robots: int, members: Floats, linked: Bools, chances: Floats, values: Floats) -> RouterPlan:
+        """The plan of those members (m, 2) that links (m, m) join to the first. Chances and values are (m, n)."""
+        rows, before = breadth_first_order(linked, 0)
+        parents = tuple(rows.tolist().index(parent) for parent in before[rows[1:]])
+        return RouterPlan(
+            robots, members[rows], parents, self._spots, chances[rows].max(axis=0), values[rows].max(axis=0)
+        )
+
+    def _add_robots(self, chances: Floats, robots: int, count_relays: Callable[[], Ints]) -> Floats:
+        """The values (s, n) of the spots from some sites. The relays (s, n) are counted only if there are robots."""
+        if not robots:
+            return chances
+        in_time = np.zeros(MOST_ROBOTS + 1)
+        in_time[1 : robots + 1] = self._in_time ** np.arange(1, robots + 1)
+        return chances + (1.0 - chances) * in_time[count_relays()]
+
+    @cached_property
+    def _sites(self) -> Floats:
+        """(s, 2): the base station, and then the positions at which a router may lie."""
+        scenario, roadmap = self._scenario, self._roadmap
+        world, base, persons = roadmap.world, scenario.base.position, scenario.persons.values()
+        clear_m = max(scenario.clear_radius_m, *(one.radius_m for one in persons))
+        sites = find_router_sites(world.drivable or world.free, clear_m, roadmap.team.envelope.margin_m)
+        starts = [base, *scenario.robots.starts, *(one.start for one in persons)]
+        fits = roadmap.links.sight.contains(sites) & (cdist(sites, starts).min(axis=1) > OFF_STARTS_M)
+        return np.vstack([base, sites[fits]])
+
+    @cached_property
+    def _linked(self) -> Bools:
+        return find_trunk_links(self._roadmap.links, self._sites) & find_trunk_links(self._drawn, self._sites)
+
+    @cached_property
+    def _chances(self) -> Floats:
+        return find_link_chances(self._drawn, self._sites, self._spots)
 
     @cached_property
     def _relays(self) -> Ints:
+        return self._count_relays(self._sites)
+
+    def _count_relays(self, sites: Floats) -> Ints:
         """(sites, spots): the robots of a planned chain, which all set out from the base station; 0 without one."""
         links, graph, base = self._roadmap.links, self._roadmap.graph, self._scenario.base.position
         posts = graph.positions
@@ -161,4 +201,4 @@ class RouterPlanner:
             on_storey = links.sight.space.are_on_storey(posts, building.storey_of(base))
             posts = posts[are_reached(graph, [base]) & (on_storey | bool(self._scenario.robots.climbs))]
         last = links.between(posts, pulled_inside(links.sight, self._spots))
-        return count_relays_between(links.between(self._sites, posts), links.matrix(posts), last, MOST_ROBOTS)
+        return count_relays_between(links.between(sites, posts), links.matrix(posts), last, MOST_ROBOTS)

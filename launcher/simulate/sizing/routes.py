@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from launcher.describe.scenario_file.person_tables import Agent
     from launcher.describe.scenario_file.scenario import Scenario
     from launcher.simulate.sizing.reach import ChainReach
+    from planning.space import Space
     from protocol.messages import Point
 
 LEAST_S: Final = 45.0
@@ -73,7 +74,7 @@ class TourRoutes:
         for name, person in self._persons.items():
             goals = routes[name].goals
             legs = pairwise([walks.nearest(person.start), *map(np.array, goals)])
-            length_m = sum(self._measure_m(person, walks.path(*leg)) for leg in legs)
+            length_m = sum(measure_walk_m(self._reach.floor.space, person, walks.path(*leg)) for leg in legs)
             followed[name] = self._route(person, goals, length_m)
         return followed
 
@@ -85,15 +86,6 @@ class TourRoutes:
         speed_m_s = min(person.speed_m_s, self._robots_m_s) if person.heeds else person.speed_m_s
         return length_m / speed_m_s + PAUSE_S * goals
 
-    def _measure_m(self, person: Agent, path: Floats) -> float:
-        """The length of a path (m, 2), as :attr:`TourRoute.length_m` counts it."""
-        pieces = (space := self._reach.floor.space).split(path)
-        starts = [piece[0] for piece in pieces]
-        rides = sum(not (one or other) for one, other in pairwise(space.are_on_stairs(starts).tolist()))
-        on_stairs: list[bool] = space.are_on_steps(starts).tolist()
-        slower = max(1.0, person.speed_m_s / STAIRS_M_S)
-        return RIDE_M * rides + sum(_length_m(one) * slower**flag for one, flag in zip(pieces, on_stairs, strict=True))
-
     def _draw(self, person: Agent) -> TourRoute:
         reach, goals, length_m = self._reach, list["Point"](), 0.0
         # A person who heeds the advice would wait for ever on the way to a spot that the chain does not reach.
@@ -104,7 +96,7 @@ class TourRoutes:
             path = reach.walks.path(here, goal)
             self._passed |= reach.passed_by([path])
             goals.append((float(goal[0]), float(goal[1])))
-            here, length_m = goal, length_m + self._measure_m(person, path)
+            here, length_m = goal, length_m + measure_walk_m(reach.floor.space, person, path)
         return self._route(person, tuple(goals), length_m)
 
     def _choose(self, here: Floats, allowed: Bools) -> int:
@@ -116,6 +108,16 @@ class TourRoutes:
             self._passed = reach.passed_by([here[None]])
         left = allowed & ~self._passed
         return int(self._chance.choice(np.flatnonzero(left if left.any() else allowed)))
+
+
+def measure_walk_m(space: Space, person: Agent, path: Floats) -> float:
+    """The length of a path (m, 2) in metres, as :attr:`TourRoute.length_m` counts it."""
+    pieces = space.split(path)
+    starts = [piece[0] for piece in pieces]
+    rides = sum(not (one or other) for one, other in pairwise(space.are_on_stairs(starts).tolist()))
+    on_stairs: list[bool] = space.are_on_steps(starts).tolist()
+    slower = max(1.0, person.speed_m_s / STAIRS_M_S)
+    return RIDE_M * rides + sum(_length_m(one) * slower**flag for one, flag in zip(pieces, on_stairs, strict=True))
 
 
 def _length_m(path: Floats) -> float:

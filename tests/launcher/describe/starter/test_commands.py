@@ -93,7 +93,3 @@ def test_new_lists_the_doubts_and_later_commands_count_them() -> None:
     checked = sightline("check", "doubts.toml").stderr
     assert f"at {count} places, which `sightline map doubts.toml` lists" in checked and "doubt 1" not in checked
     assert f"in doubt   {count} at" in sightline("map", "doubts.toml").stdout
-
-
-def test_new_without_robots_says_how_such_a_team_is_made() -> None:
-    assert "remove [robots]" in refusal("new", "office", "--no-browser", "--robots", "0")

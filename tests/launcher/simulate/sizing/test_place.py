@@ -13,11 +13,11 @@ from typer.testing import CliRunner
 
 import launcher
 from launcher.cli import app
-from launcher.commands.place import _explain_links
 from launcher.describe.starter.first_scenario import open_scenario
 from launcher.simulate.sizing.reach import ChainReach
 from launcher.simulate.sizing.router_facts import state_proposal
 from launcher.simulate.sizing.router_plan import RouterPlan
+from launcher.simulate.sizing.router_sentences import explain_links
 from launcher.simulate.sizing.router_sites import _walk_along, find_router_sites
 from planning.environment import Environment
 from tests.yardstick.without_robots import true_radio
@@ -178,7 +178,7 @@ def test_a_missed_aim_has_a_next_step_and_the_worst_place():
 def test_two_routers_on_both_sides_of_a_wall_are_explained(x, is_explained):
     floor, members = Environment(ROOMS.exterior.coords[:-1]), np.array([(1.0, 3.0), (5.7, 5.0), (x, 5.0)])
     plan = RouterPlan(0, members, (0, 1), members, np.ones(3), np.ones(3))
-    told = " ".join(_explain_links(state_proposal(plan, [[], []], floor.space, ()), plan, floor))
+    told = " ".join(explain_links(state_proposal(plan, [[], []], floor.space, ()), plan, floor))
     assert ("with a wall between them" in told) == is_explained
 
 

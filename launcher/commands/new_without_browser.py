@@ -1,0 +1,157 @@
+"""``new`` without a browser: it chooses positions, places routers, writes the files, and simulates a walk."""
+
+from __future__ import annotations
+
+import shlex
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from msgspec import structs
+
+from agents.wording import describe_position
+from launcher.commands.ending import print_failures, print_verdict
+from launcher.commands.size import USUAL_AIM
+from launcher.describe.scenario_file.fleet_reach import describe_reach
+from launcher.describe.scenario_file.preparation import Preparation, prepare
+from launcher.describe.scenario_file.radio_table import MOST_ROUTERS
+from launcher.describe.scenario_file.router_tables import RouterTable
+from launcher.describe.starter.first_scenario import OpenedScenario, read_bare_map, start_scenario
+from launcher.describe.starter.new_files import NewFiles
+from launcher.simulate.sizing.reach import ChainReach
+from launcher.simulate.sizing.router_facts import state_proposal
+from launcher.simulate.sizing.router_sentences import explain_proposal, explain_team, state_coverage
+from launcher.simulate.sizing.weak_walk import with_weak_walk
+from launcher.terminal import busy, err, tell
+
+if TYPE_CHECKING:
+    from launcher.describe.starter.kinds import OfferedKind
+    from launcher.describe.starter.offered_agents import RobotAgent
+    from launcher.describe.starter.radios import OfferedRadio
+    from launcher.simulate.sizing.router_plan import RouterPlan, RouterPlanner
+    from protocol.messages import Point
+
+PICTURE: Final = ".routers.png"
+
+REPORT: Final = ".html"
+
+
+@dataclass(frozen=True)
+class WantedTeam:
+    """The team that the options describe. Sightline chooses each number and position that is None."""
+
+    kind: OfferedKind
+    robots: int | None
+    routers: int | None
+    radio: OfferedRadio
+    agent: RobotAgent | None
+    """None: a person."""
+    base: Point | None
+    hosts: bool
+    """Whether the person and all computers are real."""
+
+    @property
+    def has_routers(self) -> bool:
+        """Whether routers are to be placed."""
+        return self.robots == 0 or bool(self.routers)
+
+
+def write_first_files(named: str, folder: Path, team: WantedTeam, *, walks: bool) -> None:
+    """Check the first scenario of a map as ``check`` does, write both, and say how to go on.
+
+    If the agent ``walks``, it goes to the weakest rooms, and that walk is simulated, also for a real person.
+
+    Raises:
+        ValueError: the map cannot be read, the team does not fit, or a file exists.
+        OSError: the folder cannot be written to.
+    """
+    files = NewFiles.choose(named, folder, [PICTURE] * team.has_routers + [REPORT] * walks)
+    with busy("Reading the map ..."):
+        floor = read_bare_map(named)
+    with busy("Choosing positions ..."):
+        opened = start_scenario(
+            named,
+            floor,
+            team.kind,
+            team.robots,
+            team.radio,
+            team.agent,
+            base=team.base,
+            tours=not (walks or team.hosts),
+        )
+        reach = ChainReach(opened)
+        if team.has_routers:
+            opened, plan, remarks = _place_routers(opened, reach.plan_routers(), team)
+        else:
+            plan = reach.plan_routers().judge_team()
+            remarks = [*explain_team(plan, opened.scenario)]
+        if walks:
+            opened = replace(opened, scenario=with_weak_walk(opened.scenario, reach, plan))
+        preparation = prepare(opened.file, lambda text: tell(text, err), opened.read)
+    files.write(opened, team.kind, team.agent, hosts=team.hosts)
+    for line in (*opened.chosen, *describe_reach(preparation)):
+        tell(line)
+    tell(headline := state_coverage(plan, floor), style="bold")
+    for remark in remarks:
+        tell(f"  {remark}")
+    for warning in preparation.warnings:
+        tell(f"Warning: {warning}", err, "yellow")
+    if team.has_routers:
+        from launcher.simulate.sizing.router_picture import draw_routers
+
+        draw_routers(plan, floor, files.beside(PICTURE), headline.removesuffix("."))
+        tell(f"  The picture {files.beside(PICTURE)} shows the routers and their coverage.")
+    if walks:
+        _simulate_walk(preparation, files.beside(REPORT))
+    tell(f"Wrote {' and '.join(map(str, files.written))}. The scenario is short and commented. Next:")
+    for command in _list_next_commands(files, team):
+        tell(f"  sightline {command}")
+
+
+def _place_routers(
+    opened: OpenedScenario, planner: RouterPlanner, team: WantedTeam
+) -> tuple[OpenedScenario, RouterPlan, list[str]]:
+    """The scenario with the routers that ``place`` proposes, their plan, and the sentences about it."""
+    scenario, floor = opened.scenario, opened.ground.environment
+    plan = planner.reach_aim(scenario.robot_count, USUAL_AIM / 100.0) if team.routers is None else None
+    if plan is None:  # the user's hosts have to be in the scenario, whatever they add
+        uses_all = team.hosts and team.routers is not None
+        most = MOST_ROUTERS if team.routers is None else team.routers
+        plan = planner.place(scenario.robot_count, most, uses_all=uses_all)
+    proposal = state_proposal(plan, planner.find_needed_doors(plan), floor.space, scenario.persons)
+    positions = {one.name: (x, y) for one, (x, y) in zip(proposal.routers, plan.members[1:].tolist(), strict=True)}
+    routers = {name: RouterTable(position=one, sensors=scenario.base.sensors) for name, one in positions.items()}
+    remarks = [f"{name} lies {describe_position(one, floor.rooms)}." for name, one in positions.items()]
+    remarks += explain_proposal(proposal, plan, opened, team.routers, USUAL_AIM, has_sites=planner.has_sites)
+    return replace(opened, scenario=structs.replace(scenario, routers=routers)), plan, remarks
+
+
+def _simulate_walk(preparation: Preparation, report: Path) -> None:
+    """Simulate the scenario, and print its verdict as ``simulate`` does. A failure is no fault of the files."""
+    from launcher.api import simulate_prepared
+
+    scenario, rooms = preparation.scenario, preparation.environment.rooms
+    goals = ", then ".join(describe_position(goal, rooms) for goal in scenario.agent.goals)
+    tell(f"A simulated walk of {scenario.duration_s:g} s tries the weakest places: {goals}.")
+    tell("  Its time in contact is not the coverage, which is a mean over the whole floor.")
+    with busy("Simulating ..."):
+        metrics = simulate_prepared(preparation, scenario.seed, report=report)
+    print_verdict({scenario.seed: metrics}, [("Report", str(report))], verbose=False)
+    print_failures(metrics.failures, verbose=False)
+    tell("")
+
+
+def _list_next_commands(files: NewFiles, team: WantedTeam) -> list[str]:
+    scenario = _as_word(files.scenario_file)
+    commands = [f"map {scenario} --picture {_as_word(files.beside('.floor.png'))}"]
+    if team.hosts:
+        return [*commands, f"keys init {scenario}", f"prepare {scenario} prepared"]
+    if team.agent is not None and team.agent.pose_driver is not None:
+        return [*commands, f"doctor {scenario}", f"run {scenario} --console"]
+    commands += [f"place {scenario}"] * (not team.has_routers)
+    return [*commands, f"simulate {scenario} --console", *[f"size {scenario}"] * (team.robots != 0)]
+
+
+def _as_word(path: Path) -> str:
+    """A path as one word of a shell's command line, which no command takes for an option."""
+    return shlex.quote(f"./{path}" if str(path).startswith("-") else str(path))
