@@ -51,6 +51,7 @@ from agents.peer.recording.recorder_map import (
     draw_rooms,
     place_walls,
 )
+from agents.peer.recording.recorder_measured import MeasuredDrawing
 from agents.peer.recording.recorder_published import PublishedDrawing
 from agents.peer.recording.recorder_radio import Hops, draw_hops, style_hops
 from agents.peer.recording.recorder_storeys import draw_found_areas, draw_storeys, raise_walls
@@ -276,7 +277,7 @@ class RerunRecorder:
 
     def begin_account(
         self, mission: Mission, floor: Environment | None = None
-    ) -> tuple[AccountDrawing, PublishedDrawing]:
+    ) -> tuple[AccountDrawing, PublishedDrawing, MeasuredDrawing]:
         """The drawings with which the review finishes the recording. It calls this once, after :meth:`know`.
 
         Names are laid out for the plan, or for the true ``floor`` if the team has no plan.
@@ -284,7 +285,7 @@ class RerunRecorder:
         published = PublishedDrawing(self._file, mission, is_reviewed=True)
         published.style()
         shown = self._plan if self._plan is not None and has_plan(self._plan) else floor
-        return AccountDrawing(self._file, mission, shown), published
+        return AccountDrawing(self._file, mission, shown), published, MeasuredDrawing(self._file, mission)
 
     def record(self, time_s: float, peer: str, record: AnyRecord) -> None:
         """Write a record and draw it."""

@@ -51,7 +51,7 @@ class MissionEvent(NamedTuple):
     """Something that a reviewer wants to jump to."""
 
     at_s: float
-    kind: Literal["contact", "fault", "leader", "mayday", "setback", "summary"]
+    kind: Literal["alarm", "contact", "fault", "leader", "mayday", "setback", "summary"]
     level: Literal["info", "warning", "error"]
     text: str
     """One or more lines."""

@@ -1,6 +1,6 @@
 """The layout with which a recording opens: its views, and what each shows.
 
-The title of each view says whether it shows the truth or the team's belief.
+The title of each view says whether it shows the truth, a measurement or the team's belief.
 """
 
 from __future__ import annotations
@@ -59,6 +59,10 @@ AGE: Final = "estimate_age"
 
 PUBLISHED: Final = "published"
 WHERE: Final = f"{PUBLISHED}/where"
+SIGNAL: Final = f"{PUBLISHED}/signal"
+DELIVERY: Final = f"{PUBLISHED}/delivery"
+MARGIN: Final = f"{PUBLISHED}/margin"
+MEASURED: Final = "world/measured"
 
 EVENTS: Final = "events"
 VERDICT: Final = "verdict"
@@ -98,7 +102,7 @@ def lay_out_views(
     has_storeys: bool = False,
     elevations_m: Sequence[float] = (0.0,),
 ) -> rrb.Blueprint:
-    """The tab "Mission", which is open at first, and the tabs "Curves", "Robots", "Developer" and "Your logs".
+    """The tabs "Mission", which is open at first, "Curves", "Links", "Robots", "Developer" and "Your logs".
 
     Args:
         mission: its roster, and whether the person announces a position.
@@ -109,6 +113,8 @@ def lay_out_views(
     """
     views = _Views(mission, bounds, without, elevations_m if has_storeys else None)
     tabs = [views.mission_tab(), views.curves_tab()]
+    if mission.is_relayed and EVENTS not in without:
+        tabs.append(_links_tab())
     if mission.motion == "steering" and mission.robots:
         tabs.append(views.robots_tab())
     return rrb.Blueprint(
@@ -128,7 +134,7 @@ class _Views:
         self._mission, self._bounds, self._without, self._elevations_m = mission, bounds, without, elevations_m
         self._is_reviewed = EVENTS not in without
         self._sought = call_agents(mission, "the person")
-        self._true = "True" if self._is_reviewed else "Reported"
+        self._true = "True" if self._is_reviewed and not mission.meeting else "Reported"
 
     def mission_tab(self) -> rrb.Container:
         """The legend and the map; beside them what the team believed and what was true; below them the events."""
@@ -145,9 +151,10 @@ class _Views:
             hidden.append("map/radio")
         plan = self._map(f"Map: {self._true.lower()} positions and links, believed region", hidden)
         storeys = " and storey" * (self._elevations_m is not None)
+        contact = "Measured contact" if self._mission.is_relayed else "Believed contact"
         beside: list[rrb.View] = [
             rrb.TextDocumentView(origin=f"/{WHERE}", name=f"Believed: where is {self._sought}?"),
-            _lanes(f"Believed contact{storeys}", "", f"+ /{PUBLISHED}/contact/**", f"+ /{STOREY}/shown/**"),
+            _lanes(f"{contact}{storeys}", "", f"+ /{PUBLISHED}/contact/**", f"+ /{STOREY}/shown/**"),
         ]
         persons = len(self._mission.person_traits)
         lanes = persons * (2 if storeys else 1)
@@ -156,11 +163,15 @@ class _Views:
         texts: list[rrb.View] = [rrb.TextLogView(origin="/log", name="Log: what the peers believed", columns=columns)]
         if self._is_reviewed:
             true = f"+ /{CONTACT}/**", f"+ /{STOREY}/**", f"- /{STOREY}/shown/**", f"+ /{TEAM}/**"
-            beside.append(_lanes(f"True contact{storeys}, and each peer", "", *true))
+            basis = "Modelled" if self._mission.meeting else "True"
+            whose = f"contact{storeys}, and each peer" if has_known_agent(self._mission) else "links of each peer"
+            beside.append(_lanes(f"{basis} {whose}", "", *true))
             shares.append(2.4 + lanes + min(len(self._mission.robots), 4))
+            told = "Measured and true" if self._mission.is_relayed else "True"
+            told = told if has_known_agent(self._mission) else "Measured"
             texts[:0] = (
-                rrb.TextLogView(origin=f"/{EVENTS}", name="True events: click a time to go there", columns=columns),
-                rrb.TextDocumentView(origin=f"/{VERDICT}", name="Verdict: true, but a mayday's position as believed"),
+                rrb.TextLogView(origin=f"/{EVENTS}", name=f"{told} events: click a time to go there", columns=columns),
+                rrb.TextDocumentView(origin=f"/{VERDICT}", name=f"{told} verdict"),
             )
         above = rrb.Horizontal(plan, rrb.Vertical(*beside, row_shares=shares), column_shares=[6, 2.8])
         rest = rrb.Vertical(above, rrb.Tabs(*texts, active_tab=0), row_shares=[7, 3])
@@ -169,13 +180,10 @@ class _Views:
     def curves_tab(self) -> rrb.Container:
         """Contact, the published estimate, batteries and leaders."""
         mission = self._mission
-        views: list[rrb.View] = [
-            _curves(
-                origin="/connected",
-                name=f"{self._true} contact (1 yes, 0 no)",
-                axis_y=rrb.ScalarAxis(range=(-0.6, 1.1), zoom_lock=True),  # the legend needs room below the curves
-            )
-        ]
+        views: list[rrb.View] = []
+        if has_known_agent(mission) or not self._is_reviewed:
+            axis = rrb.ScalarAxis(range=(-0.6, 1.1), zoom_lock=True)  # the legend needs room below the curves
+            views.append(_curves(origin="/connected", name=f"{self._true} contact (1 yes, 0 no)", axis_y=axis))
         if mission.steps:
             views.append(_curves(origin=f"/{PUBLISHED}/radius", name="Believed radius, 95 times in 100 [m]"))
         if mission.is_ranged:
@@ -218,7 +226,9 @@ class _Views:
             rrb.GraphView(origin="/tree", name="Believed tree of the deployment"),
             _lanes("Believed by each peer: its mode", "mode"),
         )
-        plan = self._map(f"Map: {self._true.lower()} positions, each peer's believed set and routes", (PUBLISHED,))
+        plan = self._map(
+            f"Map: {self._true.lower()} positions, each peer's believed set and routes", (PUBLISHED, "measured")
+        )
         curves = (*CURVES, *(STAGE_CURVES * (mission.motion == "stages")), *(ESTIMATE_CURVES * mission.is_ranged))
         views = (
             _curves(origin=f"/{entity}", name=title, plot_legend=rrb.PlotLegend(visible=False))
@@ -255,6 +265,23 @@ def call_agents(mission: Mission, persons: str) -> str:
     if others:
         return "each agent" if any(one.is_robot for one in mission.person_traits.values()) else persons
     return name if first.is_robot else persons
+
+
+def has_known_agent(mission: Mission) -> bool:
+    """Whether the recording has the true or reported track of any tracked agent. It has none of a real person."""
+    return any(one.simulated or one.is_robot for one in mission.person_traits.values())
+
+
+def _links_tab() -> rrb.Container:
+    """What the peers have measured of their links."""
+    return rrb.Vertical(
+        _lanes("Measured contact", f"{PUBLISHED}/contact"),
+        _curves(origin=f"/{MARGIN}", name="Measured margin of the best link [dB]"),
+        _curves(origin=f"/{SIGNAL}", name="Measured signal of each link [dBm]"),
+        _curves(origin=f"/{DELIVERY}", name="Measured delivery of each link [%]"),
+        row_shares=[1, 2, 3, 2],
+        name="Links",
+    )
 
 
 def _users_tab() -> rrb.Container:

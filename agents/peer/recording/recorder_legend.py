@@ -9,8 +9,9 @@ import rerun as rr
 
 from agents.mission import Mission
 from agents.peer.recording import recorder_style as colours
+from agents.peer.recording.margin_grades import GRADE_LABELS
 from agents.peer.recording.recorder_file import RecordingFile
-from agents.peer.recording.recorder_layout import LEGEND, LEGEND_WIDTH, call_agents
+from agents.peer.recording.recorder_layout import LEGEND, LEGEND_WIDTH, call_agents, has_known_agent
 
 TEXT: Final = 0xD8DCE4FF
 
@@ -29,19 +30,21 @@ def list_entries(mission: Mission, *, has_storeys: bool, is_reviewed: bool) -> I
     """The rows for a mission. Only a recording that the review has finished knows the truth."""
     has_robot = any(one.is_robot for one in mission.person_traits.values())
     agent, name = "agent" if has_robot else "person", call_agents(mission, "person")
-    yield Entry("heading", "THE TRUTH" if is_reviewed else "AS REPORTED")
+    yield Entry("heading", "THE TRUTH" if is_reviewed and not mission.meeting else "AS REPORTED")
     yield Entry("dot", "base station", colours.BASE_STATION, 4.0)
     yield Entry("dot", "robot, its trail", colours.ROBOT, 4.0)
     if mission.routers or mission.router_traits or mission.nodes:
         yield Entry("dot", "router", colours.ROUTER, 4.0)
     trail = f"{name}, {'its' if has_robot else 'their'} trail"
-    yield Entry("dot", f"{agent}s (by name)" if mission.crew else trail, colours.AGENT, 4.0)
-    yield Entry("line", f"{agent}'s route", colours.ROUTE)
+    if has_known_agent(mission):
+        yield Entry("dot", f"{agent}s (by name)" if mission.crew else trail, colours.AGENT, 4.0)
+        yield Entry("line", f"{agent}'s route", colours.ROUTE)
     if is_reviewed:
         yield Entry("dot", "cut off from base", colours.CUT_OFF, 6.0)
         yield Entry("dot", "down", colours.DOWN, 6.0)
-        yield Entry("dot", "mayday called here", colours.MAYDAY, 8.0)
-        yield Entry("line", f"chain to the {agent}", colours.IN_SIGHT, 2.0)
+        if has_known_agent(mission):
+            yield Entry("dot", "mayday called here", colours.MAYDAY, 8.0)
+            yield Entry("line", f"chain to the {agent}", colours.IN_SIGHT, 2.0)
         yield Entry("line", "any other link", colours.SIGHT, 0.5)
     else:
         yield Entry("line", "planned link, holds", colours.IN_SIGHT, 2.0)
@@ -56,6 +59,12 @@ def list_entries(mission: Mission, *, has_storeys: bool, is_reviewed: bool) -> I
     if mission.steps:
         yield Entry("ring", "there 95 times in 100", colours.BEST, 0.75)
         yield Entry("line", "likely path walked", colours.WALKED, 1.25)
+    if is_reviewed and (mission.is_relayed or not has_known_agent(mission)):
+        grades = ("ample", "weak", "failing") if mission.radio.links == "radio" else ("unmeasured",)
+        yield from (
+            Entry("line", label, colours.GRADES[grade], 2.5) for grade, label in GRADE_LABELS.items() if grade in grades
+        )
+        yield Entry("dot", "contact broke here", colours.OUT_OF_SIGHT, 3.0)
     if any(router.carried_by in mission.person_traits for router in mission.router_traits.values()):
         yield Entry("ring", "router put down here", colours.ROUTER, 0.5)
     yield Entry("line", "robot's intention", colours.ROBOT, 2.0)

@@ -46,6 +46,8 @@ AREA_COLOURS = {
 }
 COVERED, LOSSY = 0x7C6CFFFF, 0xFF8455FF
 """Floor within the reach of the radios, and places that radio passes badly."""
+GRADES = {"ample": 0x2E8B5CC0, "weak": 0xC99A12C0, "failing": 0xC850E6C0, "unmeasured": 0x6F8FB0C0}
+"""A person's path by the grade of their margin."""
 GAP = 0xFF9A2EFF
 IN_SIGHT, OUT_OF_SIGHT = 0x5BE08AFF, 0xFF4D4DFF
 MODES = {

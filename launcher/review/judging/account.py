@@ -1,7 +1,7 @@
 """Finishes a recording with the review's account of the mission, so that the recording can be reviewed alone.
 
 The account has what no peer can know: the true links, who was down or cut off, the events, and the verdict. It also has
-what the team published, because only the review has the messages of all peers in one place.
+what the team published and measured, because only the review has the messages of all peers in one place.
 """
 
 from __future__ import annotations
@@ -15,6 +15,7 @@ import numpy as np
 from agents.mission import Mission
 from agents.peer.recording.recorder import RerunRecorder
 from agents.peer.recording.recorder_account import Condition
+from agents.peer.recording.recorder_measured import MeasuredDrawing
 from launcher.review.judging.chain_breaks import ways_from
 from launcher.review.judging.connection import members_with
 from launcher.review.judging.mission_events import list_events, true_position
@@ -23,6 +24,8 @@ from launcher.review.judging.referee import record_verdicts
 from launcher.review.judging.report import Metrics, add_routers, sample
 from launcher.review.judging.true_links import TrueLinks
 from launcher.review.judging.verdict import tell_verdict
+from launcher.review.trace.believed_path import BelievedPath
+from launcher.review.trace.measured_links import MeasuredLinks
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment import Environment
 from planning.environment.named_rooms import room_at
@@ -38,7 +41,7 @@ def record_account(
     """Add the account of a measured mission to a recorder that knows the mission and its map."""
     record_verdicts(trace, environment, recorder)
     record_hops(trace, recorder)
-    account, published = recorder.begin_account(mission, environment)
+    account, published, measured = recorder.begin_account(mission, environment)
     account.verdict(tell_verdict({mission.seed: metrics}))
     for event in list_events(trace, environment, metrics):
         account.event(event)
@@ -71,6 +74,22 @@ def record_account(
         elif isinstance(report, tuple):
             published.advice(*report)
     published.age(trace.duration_s)
+    _record_measured(measured, trace, metrics)
+
+
+def _record_measured(drawing: MeasuredDrawing, trace: MissionTrace, metrics: Metrics) -> None:
+    """Each link's curves, and each person's margin, believed path and measured breaks."""
+    links = MeasuredLinks.of(trace)
+    for link in links.links:
+        drawing.link(link.ends, links.times_s, link.signals_dbm, link.deliveries)
+    if metrics.measured is None:
+        return
+    for name in trace.persons:
+        drawing.margin(name, links.times_s, links.margins_of(name))
+        if (path := BelievedPath.of(view := trace.for_person(name))) is not None:
+            drawing.path(name, path.list_graded(view, links))
+            marks = ((one.at_s, path.position_at(one.at_s)) for one in metrics.measured.breaks if one.agent == name)
+            drawing.breaks(name, [(at_s, position) for at_s, position in marks if position is not None])
 
 
 def follow_team(

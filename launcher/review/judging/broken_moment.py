@@ -13,6 +13,9 @@ from protocol.keys import AGENT
 from protocol.messages import Point
 
 if TYPE_CHECKING:
+    from launcher.review.judging.measured_contact import MeasuredBreak
+    from launcher.review.trace.believed_path import BelievedPath
+    from launcher.review.trace.measured_links import MeasuredLinks
     from launcher.review.trace.mission_trace import MissionTrace
     from planning.arrays import Floats
     from planning.environment import Environment
@@ -32,7 +35,7 @@ class BrokenMoment(msgspec.Struct, frozen=True, kw_only=True):
     gone: tuple[str, ...] = ()
     """Who was not there any more; their places are the last that they recorded."""
     links: tuple[tuple[str, str], ...] | None = None
-    """The pairs that were truly linked; None: those that saw each other on the map."""
+    """The pairs that were linked; None: those that saw each other on the map."""
     persons: tuple[str, ...] = (AGENT,)
     """The names of the persons; first the person whose chain broke."""
 
@@ -68,6 +71,33 @@ def moment_at(trace: MissionTrace, at_s: float, environment: Environment, person
     return BrokenMoment(
         at_s=at_s, places=known, way=tuple(map(rounded, way)), gone=tuple(gone), links=links, persons=(person, *others)
     )
+
+
+def measured_moment(
+    trace: MissionTrace, one: MeasuredBreak, links: MeasuredLinks, path: BelievedPath | None
+) -> BrokenMoment:
+    """The moment as the team knew it: the links that delivered, and the person on their believed path, if on any."""
+    places = {
+        trail.peer: rounded(np.array(trail.position_at(one.at_s)))
+        for trail in (*trace.trails, *trace.routers)
+        if trail.role != "tracked_agent" and (trail.times_s <= one.at_s).any()
+    }
+    way: tuple[Point, ...] = ()
+    if path is not None and (position := path.position_at(one.at_s)) is not None:
+        places[one.agent] = position
+        way = tuple(map(rounded, path.positions[_walked_around(path, one.at_s)]))
+    row = int(np.searchsorted(links.times_s, one.at_s, side="right")) - 1
+    pairs = tuple(
+        link.ends for link in links.links if link.deliveries[row] > 0.0 and {*link.ends} != {*(one.link or ())}
+    )
+    return BrokenMoment(at_s=one.at_s, places=places, way=way, gone=one.gone, links=pairs, persons=(one.agent,))
+
+
+def _walked_around(path: BelievedPath, at_s: float) -> slice:
+    """The rows of a path that lead to a moment and away from it without a gap, for :data:`SHOWN_S` at most."""
+    first, row, after = np.searchsorted(path.times_s, (at_s - SHOWN_S, at_s, at_s + SHOWN_S), side="right")
+    starts = np.flatnonzero(~path.is_walked) + 1
+    return slice(max([first, *starts[starts < row]]), min([after, *starts[starts >= row]]))
 
 
 def rounded(place: Floats) -> Point:

@@ -22,7 +22,7 @@ from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review.judging.conclusion import MeasuredRun, recorded
 from launcher.review.judging.recordings import read_setting, stream_records
 from launcher.review.judging.referee import judge
-from launcher.review.judging.reported_breaks import LASTS_S
+from launcher.review.trace.contact_spells import LASTS_S
 from planning.space import Space
 from protocol.messages import ChainReport, EstimateReport, LikelyRoom, Point
 

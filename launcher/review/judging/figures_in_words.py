@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from typing import Final
 
-from agents.naming import Naming
 from launcher.review.judging.bystander_contacts import BystanderContact
-from launcher.review.judging.chain_breaks import ChainBreak, describe_break
+from launcher.review.judging.chain_breaks import describe_break
 from launcher.review.judging.contacts import Overlap
 from launcher.review.judging.log_events import describe_kind
+from launcher.review.judging.measured_contact import describe_contact, describe_measured_break, name_truth
 from launcher.review.judging.report import Metrics, Shares
+from launcher.review.judging.report_alarms import describe_alarm
 from launcher.review.judging.report_crew import PersonFigures, tell_person
 from launcher.review.judging.report_estimate import EstimateFigures
 from launcher.review.judging.report_faults import describe_role_fault
@@ -18,7 +19,6 @@ from launcher.review.judging.report_lateness import LatenessFigures
 from launcher.review.judging.report_storeys import tell_storeys
 from launcher.review.judging.report_track import describe_tracks
 from launcher.review.judging.report_trees import describe_trees
-from launcher.review.judging.reported_breaks import describe_reported_break
 from launcher.review.judging.wall_contacts import WallContact
 from launcher.review.trace.acting_leaders import describe_acting
 from launcher.review.trace.charges import describe_battery
@@ -32,6 +32,9 @@ from launcher.wording import counted, printable
 
 MOST_BREAKS: Final = 5
 """Breaks of the chain that are told one by one; ``--json`` has all."""
+
+MOST_ALARMS: Final = 10
+"""Alarms that are told one by one; the report and ``--json`` have all."""
 
 UNKNOWN: Final = "unknown"
 """What is said of an agent that is a person without a program."""
@@ -66,8 +69,28 @@ def tell_basis(metrics: Metrics) -> str:
     return names and f", by the poses that {names} reported"
 
 
+def tell_measured(metrics: Metrics) -> list[tuple[str, str]]:
+    """The contact that the team has measured, its longest breaks, and the first alarms, each with what it is."""
+    rows = []
+    if (measured := metrics.measured) is not None:
+        longest = sorted(measured.breaks, key=lambda one: -one.lasted_s)[:MOST_BREAKS]
+        rows.append(("contact", describe_contact([measured])))
+        if measured.breaks:
+            total_s = sum(one.lasted_s for one in measured.breaks)
+            shown = f"; the {len(longest)} longest:" * (len(longest) < len(measured.breaks))
+            rows.append(("breaks", f"{len(measured.breaks)}, {total_s:.1f} s in total{shown}"))
+        told = (describe_measured_break(one, naming=metrics.naming) for one in measured.breaks if one in longest)
+        rows += (("break", text) for text in told)
+    rows += (("alarm", describe_alarm(one)) for one in metrics.alarms[:MOST_ALARMS])
+    if (more := len(metrics.alarms) - MOST_ALARMS) > 0:
+        rows.append(("alarm", f"and {more} more"))
+    return rows
+
+
 def tell_shares(metrics: Metrics) -> list[tuple[str, str, str]]:
-    """How long who was connected by links that truly held."""
+    """How long who was connected by links that truly held; nothing if only the measured contact is known."""
+    if metrics.measured is not None and metrics.chain_breaks is None:
+        return []
     noun = metrics.naming.noun
     who, everybody = (f"all {noun}s", f"all {noun}s ") if metrics.persons else (noun, "")
     rows: list[tuple[str, Metrics | PersonFigures, str]] = [
@@ -108,8 +131,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
             for name, one in metrics.persons.items()
             for row in tell_person(name, one, is_robot=name in metrics.robot_agents)
         ),
-        *_describe_breaks(metrics.chain_made_s, metrics.chain_breaks, naming),
-        *_describe_reported_breaks(metrics),
+        *_describe_breaks(metrics),
         *(
             []
             if metrics.two_ways is None
@@ -197,15 +219,15 @@ def _describe_search(metrics: Metrics) -> list[tuple[str, str]]:
     return [(f"{who} found", f"at {metrics.found_s:.1f} s; the chain was connected for {held} of the time since")]
 
 
-def _describe_breaks(
-    made_s: float | None, breaks: tuple[ChainBreak, ...] | None, naming: Naming
-) -> list[tuple[str, str]]:
-    """When the chain was made, how often it broke, and why the longest times."""
+def _describe_breaks(metrics: Metrics) -> list[tuple[str, str]]:
+    """When the chain was truly made, how often it broke, and why the longest times."""
+    made_s, breaks, naming = metrics.chain_made_s, metrics.chain_breaks, metrics.naming
     if breaks is None:
-        return [("chain", UNKNOWN)]
+        return [] if metrics.measured else [("chain", UNKNOWN)]
+    basis = f"{name_truth(metrics.reported)} " * (metrics.measured is not None)
     if made_s is None:
-        return [("chain", "never made")]
-    made = f"made at {made_s:.1f} s"
+        return [("chain", f"{basis}never made")]
+    made = f"{basis}made at {made_s:.1f} s"
     if not breaks:
         return [("chain", f"{made}, never broken")]
     longest = sorted(sorted(breaks, key=lambda one: -one.lasted_s)[:MOST_BREAKS], key=lambda one: one.at_s)
@@ -213,16 +235,6 @@ def _describe_breaks(
     shown = "" if len(breaks) == len(longest) else f"; the {len(longest)} longest:"
     sums = f"{made}, broken {counted(len(breaks), 'time')}, {seconds:.1f} s in total{shown}"
     return [("chain", sums), *(("chain broken", describe_break(one, naming)) for one in longest)]
-
-
-def _describe_reported_breaks(metrics: Metrics) -> list[tuple[str, str]]:
-    """The longest breaks by the team's own reports."""
-    longest = sorted(metrics.reported_breaks, key=lambda one: -one.lasted_s)[:MOST_BREAKS]
-    return [
-        ("reported break", describe_reported_break(one, naming=metrics.naming))
-        for one in metrics.reported_breaks
-        if one in longest
-    ]
 
 
 def _describe_effort(metrics: Metrics) -> str:

@@ -9,7 +9,14 @@ from agents.peer.recording.recorder_account import MissionEvent
 from launcher.review.judging.break_response import LEAST_ACTING_S, describe_response
 from launcher.review.judging.chain_breaks import ChainBreak, describe_cause, describe_closers
 from launcher.review.judging.figures_in_words import tell_succession
+from launcher.review.judging.measured_contact import (
+    MeasuredBreak,
+    describe_evidence,
+    describe_measured_break,
+    name_truth,
+)
 from launcher.review.judging.report import Metrics
+from launcher.review.judging.report_alarms import describe_alarm
 from launcher.review.judging.setbacks import BRIEF_S
 from launcher.review.trace.maydays import MaydayCall, describe_mayday
 from launcher.review.trace.mission_trace import MissionTrace
@@ -22,8 +29,10 @@ from protocol.messages import Point
 
 
 def list_events(trace: MissionTrace, environment: Environment, metrics: Metrics) -> list[MissionEvent]:
-    """Breaks of contact and their ends, faults, changes of leader, maydays and setbacks, by time."""
+    """Breaks of contact and their ends, alarms, faults, changes of leader, maydays and setbacks, by time."""
     events = [*_summary(trace, environment, metrics), *_faults(trace), *_contact(trace, metrics), *_leaders(metrics)]
+    events += _measured_contact(trace, metrics)
+    events += (MissionEvent(one.at_s, "alarm", "warning", f"Alarm at {describe_alarm(one)}") for one in metrics.alarms)
     events += (event for call in metrics.maydays for event in _mayday(trace, environment, call))
     events += (MissionEvent(one.at_s or 0.0, "setback", "error", f"Incident: {one.text}.") for one in metrics.setbacks)
     return sorted(events, key=lambda event: event.at_s)
@@ -38,7 +47,11 @@ def true_position(trace: MissionTrace, call: MaydayCall) -> Point | None:
 def _summary(trace: MissionTrace, environment: Environment, metrics: Metrics) -> Iterator[MissionEvent]:
     """The longest break and the last mayday, at both ends of the list. Brief breaks would scroll them out of view."""
     lines = []
-    if (longest := max(metrics.chain_breaks or (), key=lambda one: one.lasted_s, default=None)) is not None:
+    if metrics.measured is not None and metrics.measured.breaks:
+        measured = max(metrics.measured.breaks, key=lambda one: one.lasted_s)
+        text = describe_measured_break(measured, is_brief=True, naming=trace.naming)
+        lines.append(f"The longest measured break began at {text}")
+    elif (longest := max(metrics.chain_breaks or (), key=lambda one: one.lasted_s, default=None)) is not None:
         lines.append(f"The longest break: {_tell_break(trace, metrics, longest)}")
     if metrics.maydays:
         call = metrics.maydays[-1]
@@ -53,12 +66,25 @@ def _faults(trace: MissionTrace) -> Iterator[MissionEvent]:
         yield MissionEvent(at_s, "fault", "info" if mishap.over else "warning", f"Fault: {mishap.text}.")
 
 
+def _measured_contact(trace: MissionTrace, metrics: Metrics) -> Iterator[MissionEvent]:
+    if (measured := metrics.measured) is None:
+        if metrics.chain_breaks is None:
+            yield MissionEvent(0.0, "contact", "info", "The team has recorded no report of contact.")
+        return
+    if measured.began_s is not None:
+        yield MissionEvent(measured.began_s, "contact", "info", f"Contact began, {describe_evidence(measured)}.")
+    for one in measured.breaks:
+        text = f"Measured: contact broke at {describe_measured_break(one, is_brief=True, naming=trace.naming)}"
+        yield MissionEvent(one.at_s, "contact", "warning" if one.lasted_s < BRIEF_S else "error", text)
+        if _has_ended(trace, one):
+            whose = f" with {one.agent}" * bool(metrics.persons)
+            yield MissionEvent(one.at_s + one.lasted_s, "contact", "info", f"Measured: contact{whose} came back.")
+
+
 def _contact(trace: MissionTrace, metrics: Metrics) -> Iterator[MissionEvent]:
-    if metrics.chain_breaks is None:
-        yield MissionEvent(0.0, "contact", "info", "The true contact of a real person is not known.")
-    elif metrics.chain_made_s is not None:
-        text = f"Contact with all {metrics.naming.noun}s began." if metrics.persons else "Contact began."
-        yield MissionEvent(metrics.chain_made_s, "contact", "info", text)
+    if metrics.chain_made_s is not None:
+        whom = f" with all {metrics.naming.noun}s" * bool(metrics.persons)
+        yield MissionEvent(metrics.chain_made_s, "contact", "info", f"{_name_true(metrics)}{whom} began.")
     half_s = 0.5 / trace.control_hz  # links are judged and drawn at the middle of each control period
     for one in metrics.chain_breaks or ():
         broke = _tell_break(trace, metrics, one)
@@ -81,10 +107,15 @@ def _tell_break(trace: MissionTrace, metrics: Metrics, one: ChainBreak) -> str:
 
 
 def _name_contact(metrics: Metrics, one: ChainBreak) -> str:
-    return f"Contact with {one.agent}" if metrics.persons else "Contact"
+    return _name_true(metrics) + f" with {one.agent}" * bool(metrics.persons)
 
 
-def _has_ended(trace: MissionTrace, one: ChainBreak) -> bool:
+def _name_true(metrics: Metrics) -> str:
+    """How a sentence on the true contact begins. It names its basis if measured contact stands beside it."""
+    return "Contact" if metrics.measured is None else f"{name_truth(metrics.reported).capitalize()}, contact"
+
+
+def _has_ended(trace: MissionTrace, one: ChainBreak | MeasuredBreak) -> bool:
     until_s = min(trace.duration_s, trace.persons[one.agent].inside_s[1])
     return one.at_s + one.lasted_s < until_s - 0.5 / trace.control_hz
 

@@ -1,4 +1,4 @@
-"""The figures of a mission: shares of time, counts and distances, measured on the true tracks of all peers.
+"""The figures of a mission: shares of time, counts and distances, as the team measured them and in truth.
 
 Simulations and runs are measured alike, from a :class:`~launcher.review.trace.mission_trace.MissionTrace`.
 """
@@ -39,7 +39,9 @@ from launcher.review.judging.connection import Shares as Shares
 from launcher.review.judging.contacts import Overlap, find_agent_contacts, find_overlaps
 from launcher.review.judging.hits import describe_hits
 from launcher.review.judging.log_events import WarningKind, describe_first, find_events, group_by_kind
+from launcher.review.judging.measured_contact import MeasuredContact, ReportedContact, as_reported, measure_contact
 from launcher.review.judging.message_outages import MessageOutage, find_outages
+from launcher.review.judging.report_alarms import RaisedAlarm, list_alarms
 from launcher.review.judging.report_channel import ChannelFigures, measure_channel
 from launcher.review.judging.report_crew import PersonFigures, measure_person
 from launcher.review.judging.report_estimate import EstimateFigures, failures_of, measure_estimates
@@ -47,17 +49,10 @@ from launcher.review.judging.report_faults import RoleFault, TimedFault, list_fa
 from launcher.review.judging.report_hold_ups import PersonHoldUp, list_hold_ups, longest_of
 from launcher.review.judging.report_lateness import LatenessFigures, measure_lateness
 from launcher.review.judging.report_orders import GivenOrder, list_orders
-from launcher.review.judging.report_person import (
-    ArrivedMessage,
-    ReportedContact,
-    WaitingFigures,
-    list_messages,
-    measure_reports,
-    measure_waiting,
-)
+from launcher.review.judging.report_person import ArrivedMessage, WaitingFigures, list_messages, measure_waiting
 from launcher.review.judging.report_track import TrackFigures, measure_tracks
 from launcher.review.judging.report_trees import SettledProposal, settled_proposals
-from launcher.review.judging.reported_breaks import ReportedBreak, find_reported_breaks
+from launcher.review.judging.reported_breaks import ReportedBreak
 from launcher.review.judging.setbacks import Setback, find_setbacks
 from launcher.review.judging.stair_conduct import judge_stairs
 from launcher.review.judging.trampling import find_trampling
@@ -206,9 +201,9 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     lift_entries: int | None = None
     """How often a robot came into a lift."""
     reported: ReportedContact | None = None
-    """None where the true links are known: with a simulated person on one machine."""
+    """Three figures of ``measured``. None where the true links are known: with a simulated person on one machine."""
     reported_breaks: tuple[ReportedBreak, ...] = ()
-    """Each break by the team's own reports; empty where the true links are known."""
+    """The breaks of ``measured``; empty where the true links are known."""
     waiting: WaitingFigures | None = None
     """None unless the person is simulated, and heeds."""
     messages: tuple[ArrivedMessage, ...] = ()
@@ -261,6 +256,10 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """The names of the tracked agents that are robots."""
     real_robot_agents: tuple[str, ...] = ()
     """Those of them that are real. All figures take the poses that they have reported for the truth."""
+    measured: MeasuredContact | None = None
+    """The contact that the team itself has measured. None if it has reported nothing, and in a simulation with an ideal
+    radio, in which it sends no probes."""
+    alarms: tuple[RaisedAlarm, ...] = ()
 
     @property
     def naming(self) -> Naming:
@@ -331,9 +330,11 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     known = trace.are_persons_known
     walked_m = sum(distance_m[name] for name in views) if known else None
     persons = {
-        name: measure_person(view, connections[name], breaks[name], told_apart, distance_m[name], building)
+        name: measure_person(view, connections[name], breaks[name], told_apart, distance_m[name], environment)
         for name, view in views.items()
     }
+    measured_breaks = [one for own in persons.values() if own.measured for one in own.measured.breaks]
+    measured = measure_contact(trace, measured_breaks)
     warnings, errors = find_events(trace.logs, "warning"), find_events(trace.logs, "error")
     bystanders = find_bystander_contacts(trace)
     hold_ups = list_hold_ups(trace, environment)
@@ -400,8 +401,10 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         falls=stairs.falls if stairs else None,
         shared_flights=stairs.shared_flights if stairs else None,
         lift_entries=stairs.lift_entries if stairs else None,
-        reported=(reported := measure_reports(trace)),
-        reported_breaks=() if reported is None else find_reported_breaks(trace),
+        measured=measured,
+        reported=as_reported(trace, measured),
+        reported_breaks=() if measured is None or trace.are_links_known else measured.breaks,
+        alarms=list_alarms(trace),
         waiting=measure_waiting(trace),
         messages=list_messages(trace),
         channel=measure_channel(trace),

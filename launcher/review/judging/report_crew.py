@@ -10,20 +10,22 @@ import msgspec
 from launcher.review.judging.chain_breaks import ChainBreak
 from launcher.review.judging.connection import ContactSeries, Shares
 from launcher.review.judging.contacts import AgentContacts, Overlap
-from launcher.review.judging.report_estimate import EstimateFigures, describe_storeys, measure_estimates
-from launcher.review.judging.report_person import (
+from launcher.review.judging.measured_contact import (
+    MeasuredContact,
     ReportedContact,
-    WaitingFigures,
-    describe_reports,
-    describe_waiting,
-    measure_reports,
-    measure_waiting,
+    as_reported,
+    describe_contact,
+    find_measured_breaks,
+    measure_contact,
+    name_truth,
 )
+from launcher.review.judging.report_estimate import EstimateFigures, describe_storeys, measure_estimates
+from launcher.review.judging.report_person import WaitingFigures, describe_waiting, measure_waiting
 from launcher.review.judging.report_track import TrackFigures, describe_tracks
 from launcher.review.trace.hold_ups import find_hold_ups
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.wording import counted
-from planning.building import Building
+from planning.environment import Environment
 
 
 class PersonFigures(msgspec.Struct, frozen=True, kw_only=True):
@@ -53,6 +55,7 @@ class PersonFigures(msgspec.Struct, frozen=True, kw_only=True):
     waiting: WaitingFigures | None
     estimate: EstimateFigures | None
     track: TrackFigures | None = None
+    measured: MeasuredContact | None = None
 
     @property
     def counted(self) -> Shares:
@@ -66,13 +69,14 @@ def measure_person(
     breaks: Sequence[ChainBreak],
     touches: AgentContacts,
     walked_m: float,
-    building: Building | None,
+    environment: Environment,
 ) -> PersonFigures:
     """The figures of the person of a trace (:meth:`MissionTrace.for_person`). ``touches`` may be those of all."""
     name, known = trace.first_person, trace.are_persons_known
     deployed_s = trace.decisions[0][0] if trace.decisions else None
     entered_s, left_s = (time_s if time_s < trace.duration_s else None for time_s in trace.persons[name].inside_s)
     held_s = [hold_up.lasted_s for hold_up in find_hold_ups(trace)]
+    measured = measure_contact(trace, [*find_measured_breaks(trace, environment.rooms)])
     return PersonFigures(
         entered_s=entered_s,
         left_s=left_s,
@@ -88,9 +92,10 @@ def measure_person(
         agent_walked=tuple(touch for touch in touches.agent_walked if name in touch.peers) if known else None,
         hold_ups=len(held_s) if known else None,
         longest_hold_up_s=max(held_s, default=0.0) if known else None,
-        reported=measure_reports(trace),
+        measured=measured,
+        reported=as_reported(trace, measured),
         waiting=measure_waiting(trace),
-        estimate=measure_estimates(trace, building=building),
+        estimate=measure_estimates(trace, building=environment.building),
     )
 
 
@@ -100,16 +105,22 @@ def describe_person(missions: Sequence[PersonFigures]) -> str:
     if not missions:
         return "never came in"
     parts = []
+    if measured := [one.measured for one in missions if one.measured is not None]:
+        breaks = _count_breaks([each.lasted_s for one in measured for each in one.breaks])
+        is_made = any(one.began_s is not None for one in measured)
+        parts.append(f"in contact {describe_contact(measured)}{f', {breaks}' * is_made}")
     if held := [one.counted.chain_connected for one in missions if one.counted.chain_connected is not None]:
-        breaks_s = [each.lasted_s for one in missions for each in one.chain_breaks or ()]
-        breaks = f"{counted(len(breaks_s), 'break')} of up to {max(breaks_s):.1f} s" if breaks_s else "no break"
+        breaks = _count_breaks([each.lasted_s for one in missions for each in one.chain_breaks or ()])
         never = all(one.chain_made_s is None for one in missions)
-        parts.append("never in contact" if never else f"in contact {100.0 * fmean(held):.1f} %, {breaks}")
-    if reports := [one.reported for one in missions if one.reported is not None]:
-        parts.append(describe_reports(reports))
+        basis = f"{name_truth(missions[0].reported)} " * bool(measured)
+        parts.append(basis + ("never in contact" if never else f"in contact {100.0 * fmean(held):.1f} %, {breaks}"))
     if waiting := [one.waiting for one in missions if one.waiting is not None]:
         parts.append(describe_waiting(waiting).removeprefix("the person "))
     return "; ".join(parts)
+
+
+def _count_breaks(breaks_s: Sequence[float]) -> str:
+    return f"{counted(len(breaks_s), 'break')} of up to {max(breaks_s):.1f} s" if breaks_s else "no break"
 
 
 def tell_person(name: str, one: PersonFigures, *, is_robot: bool = False) -> list[tuple[str, str]]:

@@ -1,10 +1,8 @@
-"""What the chain did for the person: the contact that was reported, the cost of advice, the messages that arrived."""
+"""What the chain did for the person: the cost of advice, and the messages that arrived."""
 
 from __future__ import annotations
 
-import math
 from collections import defaultdict
-from itertools import dropwhile
 from statistics import fmean
 from typing import Final
 
@@ -13,23 +11,11 @@ import numpy as np
 
 from agents.naming import PERSONS, Naming
 from agents.situation.advice.advice_words import PACES
-from launcher.review.judging.reported_breaks import LASTS_S
 from launcher.review.trace.mission_trace import MissionTrace, Trail
 from launcher.wording import counted
-from protocol.messages import ChainReport
 
 WALKS_M_S: Final = 0.05
 """A person who is slower stands."""
-
-
-class ReportedContact(msgspec.Struct, frozen=True, kw_only=True):
-    """What the team itself has reported, from its first report of contact on."""
-
-    share: float
-    """Of the time in contact."""
-    by_map: float
-    """Share of the time in which it reported contact by the map alone."""
-    longest_break_s: float
 
 
 class WaitingFigures(msgspec.Struct, frozen=True, kw_only=True):
@@ -59,31 +45,6 @@ class ArrivedMessage(msgspec.Struct, frozen=True, kw_only=True):
     """Empty unless the channel is of the kind ``text``."""
     links: int
     took_s: float
-
-
-def measure_reports(trace: MissionTrace) -> ReportedContact | None:
-    """None where the true links are known: with a simulated person on one machine."""
-    if trace.are_persons_known and not trace.has_hosts:
-        return None
-    reports = list(dropwhile(lambda report: not report[1].holds or _is_nobody_inside(report[1]), trace.chains))
-    if not reports or reports[0][0] >= trace.duration_s:
-        return ReportedContact(share=0.0, by_map=0.0, longest_break_s=trace.duration_s)
-    held_s = by_map_s = longest_s = outside_s = 0.0
-    last_s, ends_s = reports[0][0], [*(time_s for time_s, _ in reports[1:]), trace.duration_s]
-    for (from_s, chain), until_s in zip(reports, ends_s, strict=True):
-        if _is_nobody_inside(chain):
-            longest_s, last_s, outside_s = max(longest_s, from_s - last_s), until_s, outside_s + until_s - from_s
-        elif chain.holds:
-            longest_s, last_s = max(longest_s, from_s - last_s), min(until_s, from_s + LASTS_S)
-            held_s += last_s - from_s
-            by_map_s += (last_s - from_s) * (chain.rests_on == "map")
-    seconds, longest_s = trace.duration_s - reports[0][0] - outside_s, max(longest_s, trace.duration_s - last_s)
-    seconds = seconds or math.inf
-    return ReportedContact(share=held_s / seconds, by_map=by_map_s / seconds, longest_break_s=longest_s)
-
-
-def _is_nobody_inside(chain: ChainReport) -> bool:
-    return bool(chain.persons) and all(person.state == "outside" for person in chain.persons)
 
 
 def measure_waiting(trace: MissionTrace) -> WaitingFigures | None:
@@ -122,17 +83,6 @@ def list_messages(trace: MissionTrace) -> tuple[ArrivedMessage, ...]:
         ArrivedMessage(at_s=time_s, to=peer, **msgspec.structs.asdict(carried))
         for time_s, peer, carried in trace.carried
     )
-
-
-def describe_reports(missions: list[ReportedContact]) -> str:
-    """What the team has reported in some missions, on average."""
-    share, by_map = fmean(one.share for one in missions), fmean(one.by_map for one in missions)
-    if not share:
-        return "the team never reported contact"
-    unmeasured = f" ({100.0 * by_map:.1f} % by the map alone)" if by_map else ""
-    longest_s = max(one.longest_break_s for one in missions)
-    breaks = f", with a longest break of {longest_s:.1f} s" if longest_s else ""
-    return f"the team reported contact {100.0 * share:.1f} % of the time{unmeasured}{breaks}"
 
 
 def describe_waiting(missions: list[WaitingFigures], naming: Naming = PERSONS) -> str:

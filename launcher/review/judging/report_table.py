@@ -14,6 +14,7 @@ from launcher.review.judging.figures_in_words import (
     tell_basis,
     tell_changes,
     tell_figures,
+    tell_measured,
     tell_shares,
 )
 from launcher.review.judging.report import Metrics
@@ -27,13 +28,13 @@ def render(metrics: Metrics, log: str = LIVE_LOGS) -> Group:
         metrics: of one mission.
         log: says where its warnings and errors can be read.
     """
-    shares = Table(*SHARES, title=f"Connectivity{tell_basis(metrics) or ', from true positions and walls'}")
-    for share in tell_shares(metrics):
-        shares.add_row(*share)
-    figures = Table.grid(padding=(0, 2))
-    for title, value in tell_figures(metrics, log):
-        figures.add_row(title, escape(value))
-    parts: list[Table] = [shares, figures]
+    parts = [_grid(measured)] if (measured := tell_measured(metrics)) else []
+    if rows := tell_shares(metrics):
+        shares = Table(*SHARES, title=f"Connectivity{tell_basis(metrics) or ', from true positions and walls'}")
+        for share in rows:
+            shares.add_row(*share)
+        parts.append(shares)
+    parts.append(_grid(tell_figures(metrics, log)))
     if metrics.topology_changes:
         changes = Table(*CHANGES, title="Changed links", caption=CHANGES_NOTE)
         for change in tell_changes(metrics):
@@ -42,3 +43,10 @@ def render(metrics: Metrics, log: str = LIVE_LOGS) -> Group:
     if metrics.trees:
         parts.append(tabulate_trees(metrics.trees))
     return Group(*parts)
+
+
+def _grid(rows: list[tuple[str, str]]) -> Table:
+    grid = Table.grid(padding=(0, 2))
+    for title, value in rows:
+        grid.add_row(title, escape(value))
+    return grid

@@ -16,7 +16,6 @@ from launcher.review.judging.bystander_contacts import BystanderContact
 from launcher.review.judging.chain_breaks import ChainBreak, describe_cause
 from launcher.review.judging.message_outages import MessageOutage, describe_outages
 from launcher.review.judging.report_crew import PersonFigures
-from launcher.review.judging.report_person import measure_reports
 from launcher.review.judging.sending_back import describe_sent_back, find_sent_back
 from launcher.review.trace.hold_ups import find_hold_ups
 from launcher.review.trace.mission_trace import MissionTrace
@@ -117,7 +116,7 @@ def _lost_contact(
     """By the truth where that is known, and else by the team's reports."""
     person, until_s = trace.naming.call(name), min(trace.persons[name].inside_s[1], trace.duration_s)
     is_made, lost_s, why = figures.chain_made_s is not None, None, ""
-    if measure_reports(trace) is not None:
+    if not trace.are_links_known:
         said = [(at_s, chain.for_person(name).holds) for at_s, chain in trace.chains if at_s <= until_s]
         held_s = max((at_s for at_s, holds in said if holds), default=None)
         is_made, why = held_s is not None, ", by the team's reports"

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from typing import Final
 
+from launcher.review.judging.report_crew import PersonFigures
 from launcher.review.judging.verdict import MeasuredMissions, tell_verdict
 
 _TROUBLES: Final = (
-    "MAYDAY", "Failures", "INCIDENT", "Contact", "Reported", "Worst", "Breaks", "Leader", "Note", "Faults", "Log",
+    "MAYDAY", "Failures", "INCIDENT", "Contact", "Worst", "Breaks", "Leader", "Note", "Faults", "Log",
     "Warning",
 )  # fmt: skip
-_FIGURES: Final = ("Advice", "Storey", "Stairs", "Batteries", "Start", "Channel")
+_FIGURES: Final = ("Advice", "Alarms", "Storey", "Stairs", "Batteries", "Start", "Channel")
 """Headings by their weight. The persons of a crew stand between the two groups, and other headings are left out."""
 
 _LAST: Final = "Located"
@@ -26,10 +27,7 @@ _MOST: Final = {"MAYDAY": 8, "INCIDENT": 2}
 def tell_short_verdict(missions: MeasuredMissions, most: int) -> list[tuple[str, str]]:
     """At most ``most`` ≥ 5 lines, each a heading and a text, the worst first."""
     every = missions.values()
-    contact = {
-        name: sum(metrics.persons[name].counted.chain_connected or 0.0 for metrics in every)
-        for name in next(iter(every)).persons
-    }
+    contact = {name: sum(_share(metrics.persons[name]) for metrics in every) for name in next(iter(every)).persons}
     headings = [*_TROUBLES, *sorted(contact, key=contact.__getitem__), *_FIGURES]
     if not any(metrics.errors for metrics in every):
         headings.remove("Log")
@@ -45,3 +43,7 @@ def tell_short_verdict(missions: MeasuredMissions, most: int) -> list[tuple[str,
             kept[-1] += " (the details list more)" * (len(kept) < len(texts))
             lines += ((heading, text) for text in kept)
     return lines
+
+
+def _share(person: PersonFigures) -> float:
+    return person.measured.share if person.measured else person.counted.chain_connected or 0.0

@@ -11,15 +11,22 @@ from agents.naming import Naming
 from launcher.review.judging.break_diagnosis import with_diagnosis
 from launcher.review.judging.chain_breaks import describe_cause, describe_closers
 from launcher.review.judging.figures_in_words import OVERLOADED_S, tell_basis, tell_stand_in
+from launcher.review.judging.listed_breaks import describe_truth, list_breaks
 from launcher.review.judging.log_events import describe_kind, follows_a_loss
+from launcher.review.judging.measured_contact import (
+    MeasuredBreak,
+    describe_contact,
+    describe_measured_break,
+    name_truth,
+)
 from launcher.review.judging.report import Metrics, Shares
+from launcher.review.judging.report_alarms import describe_alarms
 from launcher.review.judging.report_channel import describe_channel
 from launcher.review.judging.report_crew import describe_person
 from launcher.review.judging.report_faults import describe_role_fault
-from launcher.review.judging.report_person import describe_messages, describe_reports, describe_waiting
+from launcher.review.judging.report_person import describe_messages, describe_waiting
 from launcher.review.judging.report_storeys import tell_storeys
 from launcher.review.judging.report_track import describe_tracks
-from launcher.review.judging.reported_breaks import describe_reported_break
 from launcher.review.judging.setbacks import SETBACKS
 from launcher.review.trace.charges import describe_batteries
 from launcher.review.trace.maydays import MaydayCall, describe_mayday
@@ -44,12 +51,12 @@ MOST_NOTED: Final = 2
 SPLITS_S: Final = 10.0
 """A fault that splits the team leads to another leader within this time."""
 
-_UNKNOWN: Final = "unknown, because the true position of a real person is not known"
+_UNKNOWN: Final = "unknown, because the team has recorded no report of it"
 
 
 def tell_verdict(missions: MeasuredMissions) -> list[tuple[str, str]]:
     """The lines, each a heading and a text. Maydays come first, then setbacks from the worst on, then contact."""
-    worst, rest = (_maydays, _setbacks), (_storeys, _waiting, _person, _channel, _batteries, _faults, _leader)
+    worst, rest = (_maydays, _setbacks), (_alarms, _storeys, _waiting, _person, _channel, _batteries, _faults, _leader)
     return [line for tell in (*worst, _contact, *rest, _log, _troubles, _located) for line in tell(missions)]
 
 
@@ -103,28 +110,39 @@ def _shortened(texts: Sequence[str], most: int, noun: str) -> Sequence[str]:
 
 
 def _contact(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
-    shares = {seed: counted_shares(metrics) for seed, metrics in missions.items()}
-    held = {seed: share.chain_connected for seed, (share, _) in shares.items() if share.chain_connected is not None}
-    if not held:
+    """What the team has measured, and beside it the truth, as far as either is known."""
+    shares = {seed: counted_shares(metrics)[0] for seed, metrics in missions.items()}
+    true = {seed: share.chain_connected for seed, share in shares.items() if share.chain_connected is not None}
+    measured = {seed: metrics.measured for seed, metrics in missions.items() if metrics.measured is not None}
+    if not true and not measured:
         yield "Contact", _UNKNOWN
         return
-    if _crew(missions) and not any(share.seconds for share, _ in shares.values()):
+    if _crew(missions) and not any(share.seconds for share in shares.values()):
         yield "Contact", "nobody was in the building"
         return
-    # If the person had to be found in any mission, the words are those of that mission.
-    share, period = shares[max(missions, key=lambda seed: missions[seed].since_found is not None)]
-    text = f"{100.0 * fmean(held.values()):.1f} % of {period}"
-    if _crew(missions):
-        text = f"all {_naming(missions).noun}s, {text}"
-    text += tell_basis(next(iter(missions.values())))
-    worst = min(held, key=held.__getitem__)
+    texts = [describe_contact([*measured.values()])] if measured else []
+    texts += [_true_contact(missions, true)] if true else []
+    basis = name_truth(next(iter(missions.values())).reported)
+    yield "Contact", f"all {_naming(missions).noun}s, " * bool(_crew(missions)) + f"; {basis} ".join(texts)
+    if len(missions) > 1:
+        held = {seed: one.share for seed, one in measured.items()} or true
+        worst = min(held, key=held.__getitem__)
+        beside = f"; {basis} {100.0 * true[worst]:.1f} %" if measured and worst in true else ""
+        yield "Worst", f"{100.0 * held[worst]:.1f} % with seed {worst}{beside}"
+    if true:
+        yield "Start", _start(missions)
+    if breaks := _measured_breaks(missions, has_truth=bool(true)) if measured else _true_breaks(missions):
+        yield "Breaks", breaks
+
+
+def _true_contact(missions: MeasuredMissions, shares: Mapping[int, float]) -> str:
+    """The mean of each seed's true share. If the person had to be found in any mission, the words say so."""
+    share, period = counted_shares(max(missions.values(), key=lambda metrics: metrics.since_found is not None))
+    mean, first = fmean(shares.values()), next(iter(missions.values()))
+    span = f"mean of {len(missions)} missions"
     if len(missions) == 1:
-        yield "Contact", f"{text} ({held[worst] * share.seconds:.1f} of {share.seconds:.1f} s){_outages(missions)}"
-    else:
-        yield "Contact", f"{text} (mean of {len(missions)} missions){_outages(missions)}"
-        yield "Worst", f"{100.0 * held[worst]:.1f} % with seed {worst}"
-    yield "Start", _start(missions)
-    yield from _breaks(missions)
+        span = f"{mean * share.seconds:.1f} of {share.seconds:.1f} s"
+    return f"{100.0 * mean:.1f} % of {period}{tell_basis(first)} ({span}){_outages(missions)}"
 
 
 def _outages(missions: MeasuredMissions) -> str:
@@ -155,20 +173,46 @@ def _start(missions: MeasuredMissions) -> str:
     return f"contact began {at} {max(made_s):.1f} s"
 
 
-def _breaks(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
-    breaks = [(seed, one) for seed, metrics in missions.items() for one in metrics.chain_breaks or ()]
+def _measured_breaks(missions: MeasuredMissions, *, has_truth: bool) -> str:
+    """The longest break that the team has measured, with the true one beside it; empty if contact never began."""
+    breaks = [
+        (seed, one.shown, one.true)
+        for seed, metrics in missions.items()
+        for one in list_breaks(metrics)
+        if isinstance(one.shown, MeasuredBreak)
+    ]
     if breaks:
-        seed, longest = max(breaks, key=lambda found: found[1].lasted_s)
+        seed, longest, true = max(breaks, key=lambda found: found[1].lasted_s)
         which = f"{len(breaks)}; the longest" if len(breaks) > 1 else "1; it"
-        when = f"at {longest.at_s:.1f} s{_with_seed(missions, seed)}"
-        whose = f" for {longest.agent}" if _crew(missions) else ""
-        naming = _naming(missions)
-        waits = (describe_wait(wait, naming) for wait in longest.held_up[:1])
-        why = "; ".join(filter(None, (describe_cause(longest, naming), describe_closers(longest, naming), *waits)))
-        why = with_diagnosis(why, longest.diagnosis, is_brief=True, naming=naming)
-        yield "Breaks", f"{which} lasted {longest.lasted_s:.1f} s{whose}, {when}: {why}"
-    elif any(metrics.chain_made_s is not None for metrics in missions.values()):
-        yield "Breaks", "none"
+        text = describe_measured_break(longest, is_brief=True, naming=_naming(missions))
+        beside = f" {describe_truth(missions[seed], true)}" if has_truth else ""
+        return f"{which} began{_with_seed(missions, seed)} at {text}{beside}"
+    if any(metrics.chain_breaks for metrics in missions.values()):
+        return f"none measured, but {name_truth(next(iter(missions.values())).reported)} {_true_breaks(missions)}"
+    return "none" * any(one.measured and one.measured.began_s is not None for one in missions.values())
+
+
+def _true_breaks(missions: MeasuredMissions) -> str:
+    """The longest true break; empty if contact never began."""
+    breaks = [(seed, one) for seed, metrics in missions.items() for one in metrics.chain_breaks or ()]
+    if not breaks:
+        return "none" * any(metrics.chain_made_s is not None for metrics in missions.values())
+    seed, longest = max(breaks, key=lambda found: found[1].lasted_s)
+    which = f"{len(breaks)}; the longest" if len(breaks) > 1 else "1; it"
+    when = f"at {longest.at_s:.1f} s{_with_seed(missions, seed)}"
+    whose = f" for {longest.agent}" if _crew(missions) else ""
+    naming = _naming(missions)
+    waits = (describe_wait(wait, naming) for wait in longest.held_up[:1])
+    why = "; ".join(filter(None, (describe_cause(longest, naming), describe_closers(longest, naming), *waits)))
+    why = with_diagnosis(why, longest.diagnosis, is_brief=True, naming=naming)
+    return f"{which} lasted {longest.lasted_s:.1f} s{whose}, {when}: {why}"
+
+
+def _alarms(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
+    """A line on the alarms of the mission that has most."""
+    seed = max(missions, key=lambda seed: len(missions[seed].alarms))
+    if alarms := missions[seed].alarms:
+        yield "Alarms", f"with seed {seed}, " * (len(missions) > 1) + describe_alarms(alarms)
 
 
 def _storeys(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
@@ -188,13 +232,7 @@ def _waiting(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
 
 
 def _person(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
-    """Lines on the team's own reports, each person, the cost of advice, and the messages, where there are any."""
-    if reports := [metrics.reported for metrics in missions.values() if metrics.reported is not None]:
-        text = describe_reports(reports)
-        if breaks := [one for metrics in missions.values() for one in metrics.reported_breaks]:
-            longest = max(breaks, key=lambda one: one.lasted_s)
-            text += f". Contact broke at {describe_reported_break(longest, is_brief=True, naming=_naming(missions))}"
-        yield "Reported", text
+    """Lines on each person, the cost of advice, and the messages, where there are any."""
     for name in _crew(missions):
         yield name, describe_person([metrics.persons[name] for metrics in missions.values()])
     waiting = [metrics.waiting for metrics in missions.values() if metrics.waiting is not None]

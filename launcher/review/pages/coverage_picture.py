@@ -45,7 +45,9 @@ def draw_coverage(trace: MissionTrace, floor: Environment, colours: Mapping[str,
     yield "That is a fit to the links of this run, and can be several dB off. Do not lower wall_db without measuring."
     if places := [describe_position(place, floor.rooms) for place in known.lossy_places]:
         yield f"It suspects something that radio passes badly {escape('; '.join(places))}."
-    yield f"At {at_s:.0f} s the team covered {100.0 * shapely.area(covered) / floor.area:.0f} % of the floor.</p>"
+    yield f"At {at_s:.0f} s the team covered {100.0 * shapely.area(covered) / floor.area:.0f} % of the floor."
+    yield "That share counts only links that have a reserve, from where the team stood. The coverage of"
+    yield "<code>sightline place</code> also counts weaker links by their chance, and floor that robots can drive to.</p>"
     positions = {trail.peer: trail.position_at(at_s) for trail in trace.trails if len(trail.times_s)}
     for sheet in sheets:
         yield f'<figure>{sheet.heading()}<svg class="ways" viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" '

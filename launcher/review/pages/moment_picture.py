@@ -44,7 +44,7 @@ def explain_moment(naming: Naming = PERSONS, *, is_crew: bool = False) -> str:
 def draw_moment(
     environment: Environment,
     moment: BrokenMoment,
-    link: tuple[str, str],
+    link: tuple[str, str] | None,
     colours: Mapping[str, str] | None = None,
     found: FoundMap | None = None,
     naming: Naming = PERSONS,
@@ -56,7 +56,7 @@ def draw_moment(
     Args:
         environment: the map.
         moment: when the chain broke.
-        link: the two that lost sight of each other.
+        link: the two that lost each other; None: unknown.
         colours: of the peers, on a page that gives each its own.
         found: the team's map at that moment, to be drawn instead of ``environment``.
         naming: of the mission's agents.
@@ -66,7 +66,7 @@ def draw_moment(
     if environment.building is None:
         sheet = MapSheet(environment, shown, bounds=found.bounds(shown) if found else None)
         return _draw_sheet(environment, sheet, moment, link, colours, found, naming)
-    concerned = [places[name] for name in (*link, moment.persons[0]) if name in places] or [*places.values()]
+    concerned = [places[name] for name in (*(link or ()), moment.persons[0]) if name in places] or [*places.values()]
     return "".join(
         one.heading() + _draw_sheet(environment, one, moment, link, colours, found, naming)
         for one in sheets_of(environment, shown)
@@ -78,15 +78,15 @@ def _draw_sheet(
     environment: Environment,
     sheet: MapSheet,
     moment: BrokenMoment,
-    link: tuple[str, str],
+    link: tuple[str, str] | None,
     colours: Mapping[str, str] | None,
     found: FoundMap | None,
     naming: Naming,
 ) -> str:
     places = moment.places
     own = {name: place for name, place in places.items() if sheet.has(place)}
-    links = [("sight", ends) for ends in _sights(environment, moment, link)]
-    links += [("broken", link)] if set(link) <= places.keys() else []
+    links = [("sight", ends) for ends in _sights(environment, moment, link or ("base",))]
+    links += [("broken", link)] if link and set(link) <= places.keys() else []
     links = [(kind, ends) for kind, ends in links if own.keys() & ends]
     parts = [
         f'<svg viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" role="img" aria-label="When the chain broke">',
@@ -102,7 +102,7 @@ def _draw_sheet(
     return "".join(parts) + "</svg>"
 
 
-def _sights(environment: Environment, moment: BrokenMoment, link: tuple[str, str]) -> Iterator[tuple[str, str]]:
+def _sights(environment: Environment, moment: BrokenMoment, link: Sequence[str]) -> Iterator[tuple[str, str]]:
     """The fewest links that join everybody to an end of the link who was joined to it."""
     names = [name for name in moment.places if name not in moment.gone]
     places = [moment.places[name] for name in names]

@@ -2,17 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator
 from datetime import UTC, datetime
 from html import escape
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING
 
-from msgspec import structs
-
-from launcher.review.judging.beliefs import describe_belief
-from launcher.review.judging.break_diagnosis import describe_diagnosis
-from launcher.review.judging.broken_moment import moment_at
-from launcher.review.judging.chain_breaks import ChainBreak, describe_break
+from launcher.review.judging.break_causes import CAUSE_LABELS
 from launcher.review.judging.figures_in_words import (
     CHANGES,
     CHANGES_NOTE,
@@ -22,26 +17,29 @@ from launcher.review.judging.figures_in_words import (
     tell_basis,
     tell_changes,
     tell_figures,
+    tell_measured,
     tell_shares,
     tell_succession,
 )
-from launcher.review.judging.reported_breaks import describe_reported_break
+from launcher.review.judging.listed_breaks import list_breaks
+from launcher.review.judging.measured_contact import describe_evidence, name_truth
 from launcher.review.judging.verdict import counted_shares
+from launcher.review.pages.break_cards import BreakCards
 from launcher.review.pages.coverage_picture import draw_coverage
 from launcher.review.pages.found_map import FoundMap
-from launcher.review.pages.moment_picture import STOREY_KEY, draw_moment, explain_moment
+from launcher.review.pages.link_curves import LinkCurves
 from launcher.review.pages.page_style import STYLE
+from launcher.review.pages.page_text import as_sentence, draw_table
 from launcher.review.pages.run_style import RUN_STYLE
-from launcher.review.pages.timeline import Timeline, listed_breaks
+from launcher.review.pages.timeline import Timeline, name_evidence
 from launcher.review.pages.ways_picture import WaysPicture, colours_of
+from launcher.review.trace.believed_path import BelievedPath
 from launcher.review.trace.maydays import describe_mayday
+from launcher.review.trace.measured_links import MeasuredLinks
 from launcher.wording import counted
 
 if TYPE_CHECKING:
     from launcher.review.judging.conclusion import MeasuredRun
-
-MOST_PICTURED: Final = 24
-"""Breaks of the chain that have a picture, the longest; all others are told."""
 
 
 class RunPage:
@@ -57,8 +55,10 @@ class RunPage:
     def __init__(self, name: str, run: MeasuredRun, complete: bool, seed: int | None = None) -> None:
         self._name, self._run, self._complete, self._seed = name, run, complete, seed
         self._metrics, self._trace = run.metrics, run.trace
-        self._breaks = listed_breaks(run.metrics)
-        self._colours = colours_of(run.trace)
+        self._breaks, self._colours = list_breaks(run.metrics), colours_of(run.trace)
+        self._links = MeasuredLinks.of(run.trace)
+        paths = {name: BelievedPath.of(run.trace.for_person(name)) for name in run.trace.persons}
+        self._paths = {name: path for name, path in paths.items() if path is not None}
 
     def write(self) -> str:
         """The whole page."""
@@ -71,8 +71,10 @@ class RunPage:
             *self._summary(),
             *self._strip(),
             *self._map(),
+            *BreakCards(self._run, self._colours, self._links, self._paths).write(self._breaks),
+            *self._alarms(),
+            *LinkCurves(self._trace, self._links, self._breaks).draw(),
             *draw_coverage(self._trace, self._run.true_floor, self._colours),
-            *self._broken(),
             *self._faults(),
             *self._orders(),
             *self._figures(),
@@ -104,7 +106,7 @@ class RunPage:
         if metrics.maydays:
             yield '<div class="alarm"><b>Mayday</b><ul>'
             for call in metrics.maydays:
-                told = _sentence(describe_mayday(call).removesuffix("."), (call.caller,))
+                told = as_sentence(describe_mayday(call).removesuffix("."), (call.caller,))
                 yield f"<li>{escape(told)} <q><bdi>{escape(call.text)}</bdi></q></li>"
             yield "</ul></div>"
         if metrics.failures:
@@ -113,7 +115,7 @@ class RunPage:
             yield "</ul></div>"
         if metrics.setbacks:
             yield '<div class="alarm"><b>Incidents</b><ul>'
-            yield "".join(f"<li>{escape(_sentence(one.text, (one.who,)))}</li>" for one in metrics.setbacks)
+            yield "".join(f"<li>{escape(as_sentence(one.text, (one.who,)))}</li>" for one in metrics.setbacks)
             yield "</ul></div>"
         yield '<dl class="tiles">'
         for value, what in self._tiles():
@@ -123,27 +125,13 @@ class RunPage:
     def _tiles(self) -> Iterator[tuple[str, str]]:
         """The figures that matter most, as the summary has them."""
         metrics = self._metrics
-        shares, period = counted_shares(metrics)
-        if shares.chain_connected is None:
-            yield "unknown", "time in contact: the true position of a real person is not known"
-        else:
-            who = f"all {metrics.naming.noun}s " if metrics.persons else ""
-            yield (
-                f"{100.0 * shares.chain_connected:.1f} %",
-                f"{who}in contact, as a share of {period}{tell_basis(metrics)}",
-            )
-        for name, person in metrics.persons.items():
-            if person.entered_s is not None and person.counted.chain_connected is not None:
-                yield f"{100.0 * person.counted.chain_connected:.1f} %", f"{name} in contact"
+        yield from self._contact_tiles()
         if metrics.since_found is not None:
             yield (
                 f"{metrics.found_s:.1f} s",
                 f"until {'everybody' if metrics.persons else metrics.naming.the} was found",
             )
-        if metrics.chain_breaks:
-            longest_s = max(one.lasted_s for one in metrics.chain_breaks)
-            number = len(metrics.chain_breaks)
-            yield f"{longest_s:.1f} s", f"longest of {number} breaks" if number > 1 else "length of the only break"
+        yield from self._break_tiles()
         if metrics.estimate is not None and metrics.estimate.error_median_m is not None:
             whose = f"{metrics.naming.a if metrics.persons else metrics.naming.the}'s"
             yield f"{metrics.estimate.error_median_m:.2f} m", f"median error of {whose} estimated position"
@@ -162,11 +150,45 @@ class RunPage:
         if metrics.robots:
             yield f"{metrics.total_distance_m:.0f} m", "driven by all robots"
 
+    def _contact_tiles(self) -> Iterator[tuple[str, str]]:
+        """The measured contact, and beside it the true one, as far as either is known."""
+        metrics, measured = self._metrics, self._metrics.measured
+        shares, period = counted_shares(metrics)
+        who = f"all {metrics.naming.noun}s " if metrics.persons else ""
+        basis = f" {name_truth(metrics.reported)}" * (measured is not None)
+        if measured is not None:
+            since = "" if measured.began_s is None else f", since contact began at {measured.began_s:.1f} s"
+            guessed = f"; {100.0 * measured.by_map:.1f} % by the map alone" if round(measured.by_map, 3) else ""
+            yield f"{100.0 * measured.share:.1f} %", f"{who}in contact, {describe_evidence(measured)}{since}{guessed}"
+        if shares.chain_connected is not None:
+            what = f"{who}in contact{basis}, as a share of {period}{tell_basis(metrics)}"
+            yield f"{100.0 * shares.chain_connected:.1f} %", what
+        elif measured is None:
+            yield "unknown", "time in contact: the team has recorded no report of it"
+        for name, person in ((name, one) for name, one in metrics.persons.items() if one.entered_s is not None):
+            true = person.counted.chain_connected
+            if person.measured is not None:
+                beside = "" if true is None else f"; {name_truth(person.reported)} {100.0 * true:.1f} %"
+                yield f"{100.0 * person.measured.share:.1f} %", f"{name} in contact{beside}"
+            elif true is not None:
+                yield f"{100.0 * true:.1f} %", f"{name} in contact"
+
+    def _break_tiles(self) -> Iterator[tuple[str, str]]:
+        """The longest break by the same measure as the first tile, with its cause, and the alarms."""
+        metrics = self._metrics
+        if breaks := [one.shown for one in self._breaks if one.is_measured or metrics.measured is None]:
+            longest = max(breaks, key=lambda one: one.lasted_s)
+            which = f"longest of {len(breaks)} breaks" if len(breaks) > 1 else "length of the only break"
+            cause = "unknown" if longest.diagnosis is None else longest.diagnosis.cause
+            yield f"{longest.lasted_s:.1f} s", which + f": {CAUSE_LABELS[cause]}" * (cause != "unknown")
+        if metrics.alarms:
+            yield str(len(metrics.alarms)), "alarms" if len(metrics.alarms) > 1 else "alarm"
+
     # --- How it went
 
     def _strip(self) -> Iterator[str]:
         yield "<section><h2>Timeline</h2>"
-        yield from Timeline(self._trace, self._metrics, self._colours).draw()
+        yield from Timeline(self._trace, self._metrics, self._colours, self._breaks).draw()
         yield f'<p class="note">{" ".join(self._remarks())}</p></section>'
 
     def _remarks(self) -> Iterator[str]:
@@ -174,13 +196,14 @@ class RunPage:
         naming = self._metrics.naming
         who = f"each {naming.noun}" if self._metrics.persons else naming.the
         has_steps = self._run.mission.steps
-        if self._metrics.persons:
-            noun = naming.noun
-            yield f"{noun.capitalize()}s: a thin line while that {noun} was in contact, and red during a break."
-        elif self._metrics.chain_breaks is None:
-            yield "The person's true position is unknown, so it is also unknown whether the chain held."
-        else:
-            yield f"Chain: a thin line while {who} was in contact, and red during a break."
+        if name_evidence(self._metrics) == "probes":
+            yield f"Probes: a thin line while they came back from {who}, and red during a break."
+            yield "The team notices a break up to a second late, and misses shorter ones."
+        elif self._trace.chains:
+            yield f"Reported: a thin line while the team reported contact with {who}, pale if by the map alone."
+        if any(person.is_known for person in self._trace.persons.values()):
+            truth = "True" if self._metrics.reported is None else "Modelled"
+            yield f"{truth}: a thin line while {who} was in contact by positions and walls, and red during a break."
         if self._run.environment.building is not None:
             if any(person.is_known for person in self._trace.persons.values()):
                 yield f"Storey: where {who} truly was; grey on stairs."
@@ -210,7 +233,7 @@ class RunPage:
 
     def _map(self) -> Iterator[str]:
         found = FoundMap.of(self._trace, self._run.environment, self._trace.duration_s)
-        picture = WaysPicture(self._trace, self._run.true_floor, self._colours, found)
+        picture = WaysPicture(self._trace, self._run.true_floor, self._colours, self._links, self._paths, found)
         yield "<section class='map'><h2>Paths</h2>"
         if found is not None:
             yield f"<p>{found.describe()}</p>"
@@ -222,57 +245,27 @@ class RunPage:
             yield "Grey: routers."
         if self._metrics.persons:
             yield f"Squares and thick lines: {self._metrics.naming.noun}s."
-        if self._breaks:
-            yield f"Crosses: where {self._metrics.naming.the} was when the chain broke."
         if picture.tracks:
             yield "Dashed: the likely positions, by steps. Dashed circle: the last one's radius, 95 times in 100."
-        elif not self._trace.are_persons_known and self._run.mission.ranging.kit:
-            yield "Dashed: the person's estimated path."
+        elif picture.believed:
+            yield f"Dashed: {self._metrics.naming.the}'s estimated path."
+        elif not self._trace.are_persons_known:
+            yield "The team had no position of the person, so it has no path: that takes steps or a ranging kit."
+        if picture.believed and self._trace.chains:
+            yield "The band along it has the measured margin of the best link, and is missing without contact."
+        if self._breaks and (picture.believed or self._trace.are_persons_known):
+            how = ", as estimated if the team measured the break" * bool(picture.believed and self._metrics.measured)
+            yield f"Crosses: where {self._metrics.naming.the} was when the chain broke{how}."
         yield "</p></section>"
 
     # --- What went wrong
 
-    def _broken(self) -> Iterator[str]:
-        if reported := self._metrics.reported_breaks:
-            yield "<section><h2>Breaks that the team reported</h2><ol>"
-            yield from (
-                f"<li>At {escape(describe_reported_break(one, naming=self._metrics.naming))}</li>" for one in reported
-            )
-            yield "</ol></section>"
-        if self._metrics.chain_breaks is None and not self._breaks:
-            return
-        yield "<section><h2>Why the chain broke</h2>"
-        if not self._breaks:
-            never = "was never made" if self._metrics.chain_made_s is None else "never broke after it had been made"
-            yield f"<p>The chain {never}.</p></section>"
-            return
-        pictured = sorted(self._breaks, key=lambda one: -one.lasted_s)[:MOST_PICTURED]
-        yield "<div class='cards'>"
-        yield from (self._card(number, one) for number, one in enumerate(self._breaks, 1) if one in pictured)
-        storeys = f" {STOREY_KEY}" if self._run.environment.building else ""
-        key = explain_moment(self._metrics.naming, is_crew=bool(self._metrics.persons))
-        key = key if self._metrics.robots else key.replace("Numbers: robots.", "Others: routers.")
-        yield f"</div><p class='note'>{key}{storeys}</p>"
-        if len(pictured) < len(self._breaks):
-            yield f"<details><summary>{counted(len(self._breaks) - len(pictured), 'shorter break')}</summary><ul>"
-            for number, one in enumerate(self._breaks, 1):
-                if one not in pictured:
-                    yield f'<li id="break{number}">{number}. {escape(describe_break(one, self._metrics.naming))}</li>'
-            yield "</ul></details>"
-        yield "</section>"
-
-    def _card(self, number: int, one: ChainBreak) -> str:
-        plan, naming = self._run.environment, self._metrics.naming
-        moment, found = moment_at(self._trace, one.at_s, plan, one.agent), FoundMap.of(self._trace, plan, one.at_s)
-        picture = draw_moment(self._run.true_floor, moment, one.link, self._colours, found, naming)
-        when, _, why = describe_break(structs.replace(one, believed=None, diagnosis=None), naming).partition(": ")
-        text = f"<h3>{number} <small>{escape(when)}</small></h3><p>{escape(_sentence(why, self._trace.persons))}</p>"
-        if one.diagnosis is not None:
-            *findings, remedy = map(escape, describe_diagnosis(one.diagnosis, naming=naming))
-            text += f"<p>{' '.join(findings)}</p><p><b>{remedy}</b></p>"
-        if one.believed is not None:
-            text += f'<p class="note">{escape(_sentence(describe_belief(one.believed, naming)))}</p>'
-        return f'<article id="break{number}">{picture}{text}</article>'
+    def _alarms(self) -> Iterator[str]:
+        """What the operator was told."""
+        if rows := [
+            (f"{one.at_s:.1f} s", f"{one.lasted_s:.1f} s", one.cause, one.text) for one in self._metrics.alarms
+        ]:
+            yield f"<section><h2>Alarms</h2>{draw_table(('time', 'lasted', 'alarm', 'first message'), rows)}</section>"
 
     def _faults(self) -> Iterator[str]:
         """What failed or was made to fail, and who led after that."""
@@ -283,37 +276,22 @@ class RunPage:
         columns, title = (3, "What failed, and who took over") if followed else (2, "What failed")
         heads = ("time", "what happened", "takeover")[:columns]
         rows = [(f"{at_s:.1f} s", one.text, followed.get((at_s, one.text), ""))[:columns] for at_s, one in mishaps]
-        yield f"<section><h2>{title}</h2>{_table(heads, rows)}</section>"
+        yield f"<section><h2>{title}</h2>{draw_table(heads, rows)}</section>"
 
     def _orders(self) -> Iterator[str]:
         """What operators have ordered, and what the team replied."""
         if rows := [(f"{one.at_s:.1f} s", one.operator, one.text, one.outcome) for one in self._metrics.orders]:
-            yield f"<section><h2>Orders</h2>{_table(('time', 'operator', 'order', 'reply'), rows)}</section>"
+            yield f"<section><h2>Orders</h2>{draw_table(('time', 'operator', 'order', 'reply'), rows)}</section>"
 
     # --- All figures
 
     def _figures(self) -> Iterator[str]:
-        yield f"<section><h2>All figures</h2>{_table(SHARES, tell_shares(self._metrics))}"
-        yield _table((), tell_figures(self._metrics, LIVE_LOGS if self._seed is None else SIMULATED_LOGS))
+        yield "<section><h2>All figures</h2>"
+        for heads, rows in (((), tell_measured(self._metrics)), (SHARES, tell_shares(self._metrics))):
+            yield draw_table(heads, rows) if rows else ""
+        yield draw_table((), tell_figures(self._metrics, LIVE_LOGS if self._seed is None else SIMULATED_LOGS))
         if self._metrics.topology_changes:
             yield "<details><summary>Decisions that changed the links</summary>"
             yield f"<p class='note'>{CHANGES_NOTE}</p>"
-            yield f"{_table(CHANGES, tell_changes(self._metrics))}</details>"
+            yield f"{draw_table(CHANGES, tell_changes(self._metrics))}</details>"
         yield "</section>"
-
-
-def _sentence(text: str, names: Collection[str] = ()) -> str:
-    """A text as a sentence. Names keep their spelling."""
-    return f"{text}." if text.partition(" ")[0] in names else f"{text[:1].upper()}{text[1:]}."
-
-
-def _table(heads: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
-    """A table of texts, whose first column has the heads of the rows."""
-    head = "".join(f"<th>{escape(text)}</th>" for text in heads)
-    body = "".join(
-        f"<tr><th>{escape(row[0])}</th>{''.join(f'<td>{escape(text)}</td>' for text in row[1:])}</tr>" for row in rows
-    )
-    return (
-        f'<div class="wide"><table class="words">{f"<thead><tr>{head}</tr></thead>" if heads else ""}'
-        f"<tbody>{body}</tbody></table></div>"
-    )

@@ -11,7 +11,7 @@ h1 { overflow-wrap: anywhere }
 .tiles dt { color: var(--soft); font-size: 13px; line-height: 1.35; margin-top: 4px }
 .strip { margin-bottom: 14px }
 .row { display: flex; align-items: center; margin-bottom: 8px; font-size: 13px }
-.row > span { flex: 0 0 58px; color: var(--soft); overflow: hidden; text-overflow: ellipsis }
+.row > span { flex: 0 0 62px; color: var(--soft); overflow: hidden; text-overflow: ellipsis }
 .row .sent { border-left: 2px dotted var(--c); min-width: 2px }
 .row > div { position: relative; flex: 1; height: 24px; background: var(--code); border-radius: 4px }
 .row.tall > div { height: 84px }
@@ -21,6 +21,22 @@ h1 { overflow-wrap: anywhere }
 .row.ticks i:first-child { transform: none }
 .row div span, .row div a { position: absolute; height: 100%; min-width: 3px; overflow: hidden; white-space: nowrap }
 .row .held { background: var(--robot); height: 8px; top: 8px; border-radius: 2px }
+.row .guessed { opacity: .35 }
+.row .raised { background: var(--sight); color: #10151a; text-indent: 4px; line-height: 24px; border-radius: 3px;
+  text-overflow: ellipsis }
+.row .gap { background: var(--red); opacity: .16 }
+.links .row { margin-bottom: 3px }
+.links h4 { margin: 14px 0 4px 62px }
+.links .limit { border-bottom: 1px dashed var(--red) }
+.flat svg { position: absolute; inset: 0; height: 100% }
+.routed { fill: var(--robot) }
+.spare { fill: var(--wall); opacity: .6 }
+.ample { --c: #3cb878 }
+.weak { --c: #f2c200 }
+.failing { --c: #a23bd6 }
+.unmeasured { --c: #8fb4d8 }
+.margin { fill: none; stroke: var(--c); stroke-width: 11; stroke-linejoin: round; stroke-linecap: round; opacity: .8 }
+.grade { white-space: nowrap; border-bottom: 7px solid var(--c) }
 .row .never { color: var(--soft); padding: 2px 8px }
 .row .lost { background: var(--red); color: var(--on); font-weight: 700; text-align: center; text-decoration: none;
   line-height: 24px; border-radius: 3px }

@@ -1,35 +1,31 @@
-"""A strip over the time of a mission: contact, storeys, how well persons were located, batteries, leaders and faults.
-
-It is made of boxes whose places are shares of the time, so that its text keeps its size on any screen.
-"""
+"""The strip of time in a report: contact, alarms, storeys, positions, batteries, leaders and faults."""
 
 from __future__ import annotations
 
 import math
-from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import partial
 from html import escape
-from itertools import compress, groupby, pairwise
-from typing import TYPE_CHECKING, Final
+from itertools import groupby, pairwise
+from typing import TYPE_CHECKING, Final, TypeVar
 
 import numpy as np
 
 from launcher.review.judging.chain_breaks import ChainBreak, describe_break
+from launcher.review.judging.report_alarms import RaisedAlarm, describe_alarm
+from launcher.review.pages.strip import draw_box, draw_plot, draw_row, draw_ticks
+from launcher.review.trace.believed_path import estimates_of_one
+from launcher.review.trace.contact_spells import list_spells
 from launcher.review.trace.published_tracks import name_likeliest, tracks_of
 from launcher.wording import is_named
 
 if TYPE_CHECKING:
     from agents.records import Estimate, Mishap
+    from launcher.review.judging.listed_breaks import ListedBreak
     from launcher.review.judging.report import Metrics
     from launcher.review.judging.report_crew import PersonFigures
-    from launcher.review.trace.acting_leaders import ActingInterval
     from launcher.review.trace.mission_trace import MissionTrace
     from planning.arrays import Floats
-
-MOST_TICKS: Final = 8
-
-STEPS_S: Final = (1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200, 10800, 14400)
-"""Times between two ticks; the last of them does for a day."""
 
 FINENESS: Final = 600
 """So many points of a curve are drawn at most: the greatest of each piece of time."""
@@ -41,6 +37,8 @@ MOST_NUMBERS: Final = 20
 ROOM: Final = 0.12
 """Share of the strip that words need."""
 
+_Item = TypeVar("_Item")
+
 
 class Timeline:
     """Draws the strip.
@@ -49,53 +47,86 @@ class Timeline:
         trace: of the mission.
         metrics: its figures.
         colours: of the peers.
+        breaks: those that the page numbers.
     """
 
-    def __init__(self, trace: MissionTrace, metrics: Metrics, colours: Mapping[str, str]) -> None:
-        self._trace, self._metrics, self._colours = trace, metrics, colours
+    def __init__(
+        self, trace: MissionTrace, metrics: Metrics, colours: Mapping[str, str], breaks: Sequence[ListedBreak]
+    ) -> None:
+        self._trace, self._metrics, self._colours, self._breaks = trace, metrics, colours, breaks
         self._duration_s = max(metrics.duration_s, 1e-3)
+        self._box = partial(draw_box, self._duration_s)
 
     def draw(self) -> Iterator[str]:
         """The rows of which something is known."""
         yield '<div class="strip">'
         metrics = self._metrics
-        if not metrics.persons and metrics.chain_breaks is not None:
-            yield _row("chain", "".join(self._chain(metrics.chain_made_s, metrics.chain_breaks, 0.0, self._duration_s)))
-        for name, one in metrics.persons.items():
-            yield _row(escape(name), "".join(self._person(one)), colour=self._colours[name])
+        for name in self._trace.persons:
+            yield from self._contact(name)
+        for lane in _in_lanes(metrics.alarms, lambda one: (one.at_s, one.at_s + one.lasted_s)):
+            yield draw_row("alarms", "".join(map(self._alarm, lane)))
         regions = {name: estimates_of_one(self._trace.for_person(name)) for name in self._trace.persons}
         if self._trace.space.building is not None:
             for name, estimates in regions.items():
                 yield from self._storeys(name, estimates)
         for name in self._trace.persons:
             if boxes := "".join(self._rooms(name)):
-                yield _row("room", boxes, colour=self._colours[name] if is_named(name) else "")
+                yield draw_row("room", boxes, colour=self._colours[name] if is_named(name) else "")
         if regions := {name: estimates for name, estimates in regions.items() if estimates}:
-            yield _row("region", self._region(regions), "tall")
+            yield draw_row("region", self._region(regions), "tall")
         for name in self._trace.persons:
             if name not in regions and (boxes := "".join(self._nearest(name))):
-                yield _row("nearest", boxes, colour=self._colours[name] if is_named(name) else "")
+                yield draw_row("nearest", boxes, colour=self._colours[name] if is_named(name) else "")
         if metrics.batteries:
-            yield _row("charge", "".join(self._charges()), "tall")
+            yield draw_row("charge", "".join(self._charges()), "tall")
         if self._metrics.reigns:
-            yield _row(
+            yield draw_row(
                 "leader", "".join(self._office(one.peer, "led", one.from_s, one.until_s) for one in metrics.reigns)
             )
-        for lane in _in_lanes(metrics.acting):
-            yield _row("acting", "".join(self._office(one.peer, "acted", one.from_s, one.until_s) for one in lane))
+        for lane in _in_lanes(metrics.acting, lambda one: (one.from_s, one.until_s)):
+            yield draw_row("acting", "".join(self._office(one.peer, "acted", one.from_s, one.until_s) for one in lane))
         if mishaps := self._trace.leader_terms.mishaps:
-            yield _row("faults", "".join(self._faults(mishaps)))
-        yield _row("", "".join(self._ticks()), "ticks")
+            yield draw_row("faults", "".join(self._faults(mishaps)))
+        yield draw_ticks(self._duration_s)
         yield "</div>"
 
-    def _box(self, kind: str, from_s: float, until_s: float, title: str, text: str = "", link: str = "") -> str:
-        """Something that lasted from one moment to another."""
-        left, right = (100.0 * min(max(at_s / self._duration_s, 0.0), 1.0) for at_s in (from_s, until_s))
-        tag, href = ("a", f' href="#{link}"') if link else ("span", "")
-        return (
-            f'<{tag}{href} class="{kind}" style="left:{left:.2f}%;width:{right - left:.2f}%" title="{escape(title)}">'
-            f"{escape(text)}</{tag}>"
-        )
+    def _contact(self, name: str) -> Iterator[str]:
+        """A row for the contact that the team reported with a person, and one for the true contact."""
+        metrics, rows = self._metrics, []
+        if self._trace.chains:
+            rows.append((name_evidence(metrics), self._reported(name)))
+        truth = "true" if metrics.reported is None else "modelled"
+        if name not in metrics.persons:
+            if metrics.chain_breaks is not None:
+                rows.append((truth, self._chain(metrics.chain_made_s, metrics.chain_breaks, 0.0, self._duration_s)))
+        else:
+            yield f'<h4 style="color:{self._colours[name]}">{escape(name)}</h4>'
+            if metrics.persons[name].chain_breaks is not None or not rows:
+                rows.append((truth, self._person(metrics.persons[name])))
+        yield from (draw_row(title, "".join(boxes)) for title, boxes in rows)
+
+    def _reported(self, name: str) -> Iterator[str]:
+        """When the team reported contact with a person, and each break that it measured with its number."""
+        if not (spells := list_spells(self._trace.for_person(name))):
+            yield self._box("never", 0.0, self._duration_s, "", "never in contact")
+        for one in spells:
+            span = f"from {one.from_s:.1f} to {one.until_s:.1f} s"
+            if one.state == "map":
+                yield self._box("held guessed", one.from_s, one.until_s, f"in contact by the map alone {span}")
+            elif one.state == "measurements":
+                yield self._box("held", one.from_s, one.until_s, f"in contact {span}")
+            elif one.state == "lost":
+                yield self._box("lost", one.from_s, one.until_s, f"no contact {span}")
+        for number, listed in enumerate(self._breaks, 1):
+            if listed.is_measured and (shown := listed.shown).agent == name:
+                yield self._break(number, shown.at_s, shown.lasted_s, listed.describe(self._metrics.naming))
+
+    def _break(self, number: int, at_s: float, lasted_s: float, words: str) -> str:
+        text = str(number) if len(self._breaks) <= MOST_NUMBERS else ""
+        return self._box("lost", at_s, at_s + lasted_s, f"{number}. {words}", text, f"break{number}")
+
+    def _alarm(self, one: RaisedAlarm) -> str:
+        return self._box("raised", one.at_s, one.at_s + one.lasted_s, describe_alarm(one), one.cause)
 
     def _person(self, one: PersonFigures) -> Iterator[str]:
         """The contact of one person of a crew, while that person was inside."""
@@ -119,13 +150,9 @@ class Timeline:
             since_s = one.at_s + one.lasted_s
         if end_s - since_s > 1.0 / self._trace.control_hz:
             yield self._box("held", since_s, end_s, f"in contact from {since_s:.1f} s on")
-        numbered = listed_breaks(self._metrics)
-        for number, one in enumerate(numbered, 1):
-            if one in breaks:
-                text = str(number) if len(numbered) <= MOST_NUMBERS else ""
-                until_s = one.at_s + one.lasted_s
-                title = f"{number}. {describe_break(one, self._metrics.naming)}"
-                yield self._box("lost", one.at_s, until_s, title, text, f"break{number}")
+        for number, listed in enumerate(self._breaks, 1):
+            for one in (one for one in listed.true if one in breaks):
+                yield self._break(number, one.at_s, one.lasted_s, describe_break(one, self._metrics.naming))
 
     def _storeys(self, name: str, estimates: Sequence[tuple[float, Estimate]]) -> Iterator[str]:
         """A row for the storeys and flights on which a person was, and one for the storeys that the team named."""
@@ -144,7 +171,7 @@ class Timeline:
                 for (at_s, text, is_one), end_s in zip(changes, ends_s, strict=False)
             )
             if boxes:
-                yield _row(title, boxes, colour=self._colours[name] if whose else "")
+                yield draw_row(title, boxes, colour=self._colours[name] if whose else "")
 
     def _rooms(self, name: str) -> Iterator[str]:
         """The likeliest room of a person with steps, and when their track was lost."""
@@ -178,7 +205,7 @@ class Timeline:
             f'<i style="bottom:{100 * (power - low) / (high - low):.1f}%">{10.0**power:g} m²</i>'
             for power in range(low, high, max(1, (high - low + 1) // 2))
         )
-        return lines + _plot(f"Area of the estimate of {self._metrics.naming.the}", curves)
+        return lines + draw_plot(f"Area of the estimate of {self._metrics.naming.the}", curves)
 
     def _charges(self) -> Iterator[str]:
         """Each robot's charge, and when it was sent home."""
@@ -187,7 +214,7 @@ class Timeline:
         for name in self._metrics.batteries:
             own = np.array([(at_s, one.charge) for at_s, peer, one in self._trace.charges if peer == name])
             curves.append(self._curve(name, own[:, 0].tolist(), own[:, 1]))
-        yield _plot("Charge of each robot", "".join(curves))
+        yield draw_plot("Charge of each robot", "".join(curves))
         for name, battery in self._metrics.batteries.items():
             for at_s in battery.reliefs_s:
                 box = self._box("sent", at_s, at_s, f"{name} was sent home at {at_s:.0f} s")
@@ -227,47 +254,17 @@ class Timeline:
             if next_s - clear_s > ROOM * self._duration_s:
                 yield self._box("told", clear_s, next_s, text, mishap.text)
 
-    def _ticks(self) -> Iterator[str]:
-        for at_s in ticks_of(self._duration_s):
-            yield f'<i style="left:{100 * at_s / self._duration_s:.2f}%">{at_s} s</i>'
+
+def name_evidence(metrics: Metrics) -> str:
+    """The name of the row with the contact that the team reported."""
+    return "probes" if metrics.measured is not None and metrics.measured.by_probes else "reported"
 
 
-def ticks_of(duration_s: float) -> range:
-    """Round times in a mission, at most :data:`MOST_TICKS` after its beginning."""
-    step_s = next((step for step in STEPS_S if duration_s / step <= MOST_TICKS), STEPS_S[-1])
-    return range(0, int(duration_s) + 1, step_s)
-
-
-def estimates_of_one(trace: MissionTrace) -> list[tuple[float, Estimate]]:
-    """The estimates of one person who is inside, by the peer that recorded the most; all peers have equal sets."""
-    number = Counter(peer for _, peer, _ in trace.estimates)
-    if not number:
-        return []
-    (who, _), = number.most_common(1)  # fmt: skip
-    inside = trace.persons[trace.first_person].is_inside(np.array([at_s for at_s, _, _ in trace.estimates]))
-    return [(at_s, one) for at_s, peer, one in compress(trace.estimates, inside) if peer == who]
-
-
-def listed_breaks(metrics: Metrics) -> tuple[ChainBreak, ...]:
-    """The breaks that a page numbers, by time: those of all persons whose true tracks are known."""
-    breaks = (one for person in metrics.persons.values() for one in person.chain_breaks or ())
-    return metrics.chain_breaks or tuple(sorted(breaks, key=lambda one: one.at_s))
-
-
-def _in_lanes(intervals: Sequence[ActingInterval]) -> list[list[ActingInterval]]:
-    """Some intervals by time, in the fewest rows in which none overlap."""
-    lanes: list[list[ActingInterval]] = []
-    for one in intervals:
-        if (lane := next((lane for lane in lanes if lane[-1].until_s <= one.from_s), None)) is None:
+def _in_lanes(items: Sequence[_Item], span_s: Callable[[_Item], tuple[float, float]]) -> list[list[_Item]]:
+    """Some things by time, in the fewest rows in which none overlap. ``span_s`` gives the beginning and end of each."""
+    lanes: list[list[_Item]] = []
+    for one in items:
+        if (lane := next((lane for lane in lanes if span_s(lane[-1])[1] <= span_s(one)[0]), None)) is None:
             lanes.append(lane := [])
         lane.append(one)
     return lanes
-
-
-def _plot(label: str, curves: str) -> str:
-    return f'<svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label="{label}">{curves}</svg>'
-
-
-def _row(name: str, inside: str, kind: str = "", colour: str = "") -> str:
-    own = f' style="color:{colour};font-weight:600" title="{name}"' if colour else ""
-    return f'<div class="row {kind}"><span{own}>{name}</span><div>{inside}</div></div>'

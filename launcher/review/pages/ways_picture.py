@@ -5,26 +5,30 @@ from __future__ import annotations
 import math
 from collections.abc import Iterator, Mapping, Sequence
 from html import escape
-from itertools import cycle, groupby, product
+from itertools import cycle, product
 from typing import TYPE_CHECKING, Final
 
 import numpy as np
 
+from agents.peer.recording.margin_grades import GRADE_LABELS
 from agents.team.self_report import silence_s
 from launcher.review.pages.label_layout import Box, LabelLayout
 from launcher.review.pages.map_sheet import MapSheet
 from launcher.review.pages.moment_picture import RADIUS, draw_peer
 from launcher.review.pages.page_style import HUES, PERSON_HUES
 from launcher.review.pages.storey_sheet import sheets_of
-from launcher.review.pages.timeline import estimates_of_one, ticks_of
+from launcher.review.pages.strip import ticks_of
 from launcher.review.trace.published_tracks import tracks_of
 from launcher.wording import named_persons
 
 if TYPE_CHECKING:
-    from launcher.review.judging.chain_breaks import ChainBreak
+    from launcher.review.judging.listed_breaks import ListedBreak
     from launcher.review.pages.found_map import FoundMap
+    from launcher.review.trace.believed_path import BelievedPath
+    from launcher.review.trace.measured_links import MeasuredLinks
     from launcher.review.trace.mission_trace import MissionTrace, Trail
     from planning.environment import Environment
+    from protocol.messages import Point
 
 LONG_SIDE: Final = 960
 """Of the picture, in units of its own."""
@@ -47,29 +51,41 @@ class WaysPicture:
         trace: of the mission.
         environment: its map.
         colours: of the peers.
+        links: as the peers measured them.
+        paths: each person whom the team has located → their believed path.
         found: the team's last map, to be drawn as a whole instead of ``environment``.
     """
 
     def __init__(
-        self, trace: MissionTrace, environment: Environment, colours: Mapping[str, str], found: FoundMap | None = None
+        self,
+        trace: MissionTrace,
+        environment: Environment,
+        colours: Mapping[str, str],
+        links: MeasuredLinks,
+        paths: Mapping[str, BelievedPath],
+        found: FoundMap | None = None,
     ) -> None:
         self._found = found
         self._trace, self._environment, self._colours = trace, environment, colours
         self._trails = [trail for trail in trace.trails if len(trail.times_s)]
         self._persons = {trail.peer: trail for trail in self._trails if trail.role == "tracked_agent"}
-        views = (trace.for_person(name) for name in trace.persons)
-        self._believed = {
-            view.first_person: np.array([one.center for _, one in estimates_of_one(view)])
-            for view in views
-            if not view.are_persons_known and view.estimates
+        tracks = {name: tracks_of(trace, name) for name in trace.persons}
+        self.tracks = {name: own[-1][1] for name, own in tracks.items() if own}
+        """The last one of each person with steps."""
+        self.believed = {
+            name: path
+            for name, path in paths.items()
+            if name in self.tracks or trace.persons[name].is_probed or not trace.persons[name].is_known
         }
-        """Where the team took each person to be whose position nobody knew, or who had steps."""
-        tracks = {name: [one for _, one in tracks_of(trace, name)] for name in trace.persons}
-        self.tracks = {name: own for name, own in tracks.items() if own}
-        """Those of each person with steps, by time."""
-        self._believed |= {name: np.array([one.position for one in own]) for name, own in self.tracks.items()}
+        """The believed paths that are drawn. Beside a true path, one is drawn only for its steps or its margins."""
+        self._graded = [
+            one for name, path in self.believed.items() for one in path.list_graded(trace.for_person(name), links)
+        ]
         self._routers = [trail for trail in trace.routers if len(trail.times_s)]
-        ways = [*(trail.positions for trail in (*self._trails, *self._routers)), *self._believed.values()]
+        ways = [
+            *(trail.positions for trail in (*self._trails, *self._routers)),
+            *(path.positions for path in self.believed.values()),
+        ]
         west, south, east, north = environment.bounds
         places = np.concatenate(ways or [np.array([(west, south), (east, north)])])
         self._sheets: Sequence[MapSheet]
@@ -80,27 +96,29 @@ class WaysPicture:
         else:
             self._sheets = [MapSheet(environment, places, LONG_SIDE, math.inf, found.bounds(places))]
 
-    def draw(self, breaks: tuple[ChainBreak, ...]) -> str:
+    def draw(self, breaks: Sequence[ListedBreak]) -> str:
         """The picture, or one for each storey; where the agent was at each break is marked with its number."""
         return "".join(sheet.heading() + self._draw(sheet, breaks) for sheet in self._sheets)
 
-    def _draw(self, sheet: MapSheet, breaks: tuple[ChainBreak, ...]) -> str:
+    def _draw(self, sheet: MapSheet, breaks: Sequence[ListedBreak]) -> str:
         parts = [
             f'<svg class="ways" viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" role="img" '
             f'aria-label="The map, with the paths of the robots and {self._trace.naming.the}">',
             self._found.draw(sheet) if self._found else sheet.floor(self._environment),
             sheet.stairs(),
+            *(f'<path class="margin {grade}" d="{sheet.way(piece)}"/>' for grade, piece in self._graded),
             sheet.names(self._environment),
             *(f'<g class="of{place}">{self._way(sheet, trail)}</g>' for place, trail in enumerate(self._trails)),
         ]
-        parts += (part for name in self._believed for part in self._belief(sheet, name))
+        parts += (part for name in self.believed for part in self._belief(sheet, name))
         routers = (one for one in self._routers if sheet.has(one.positions[-1]))
         parts += [draw_peer(one.peer, sheet.point(one.positions[-1]), "router", "grey") for one in routers]
-        broken = [self._persons[one.agent].position_at(one.at_s) for one in breaks]
-        marked = [*broken, *(trail.positions[-1] for trail in (*self._trails, *self._routers))]
+        broken = {number: place for number, one in enumerate(breaks, 1) if (place := self._locate(one)) is not None}
+        marked = [*broken.values(), *(trail.positions[-1] for trail in (*self._trails, *self._routers))]
+        marked += (path.positions[-1] for name, path in self.believed.items() if name not in self._persons)
         symbols = [Box(*sheet.point(place), RADIUS, RADIUS) for place in marked if sheet.has(place)]
         layout = LabelLayout(sheet.width, sheet.height, [*sheet.written(self._environment), *symbols])
-        parts += [*self._marks(sheet, breaks, layout), *self._times(sheet, layout)]
+        parts += [*_marks(sheet, broken, layout), *self._times(sheet, layout)]
         for place, trail in enumerate(self._trails):
             if not sheet.has(trail.positions[-1]):
                 continue
@@ -121,18 +139,27 @@ class WaysPicture:
         rules = "".join(
             f".map:has(#of{place}:not(:checked)) .of{place}{{display:none}}" for place in range(len(self._trails))
         )
+        used = {grade for grade, _ in self._graded}
+        boxes += "".join(
+            f'<span class="grade {grade}">{escape(label)}</span>'
+            for grade, label in GRADE_LABELS.items()
+            if grade in used
+        )
         return f'<style>{rules}</style><div class="peers">{boxes}</div>'
 
+    def _locate(self, one: ListedBreak) -> Point | None:
+        """Where the team took the person to be at a measured break. Without that, where they truly were, if known."""
+        name, at_s = one.shown.agent, one.shown.at_s
+        believed = self.believed[name].position_at(at_s) if one.is_measured and name in self.believed else None
+        return believed or (self._persons[name].position_at(at_s) if name in self._persons else None)
+
     def _belief(self, sheet: MapSheet, name: str) -> Iterator[str]:
-        """Where the team took a person to be. The line of a track has a gap wherever that was lost."""
-        way, tracks, colour = self._believed[name], self.tracks.get(name), self._colours[name]
-        pieces = [way]
-        if tracks:
-            spells = groupby(tracks, lambda track: track.is_lost)
-            pieces = [np.array([one.position for one in spell]) for is_lost, spell in spells if not is_lost]
-        yield f'<path class="believed" style="--c:{colour}" d="{"".join(map(sheet.way, pieces))}"/>'
-        if tracks and sheet.has(way[-1]):
-            yield f'<circle class="believed" style="--c:{colour}" {sheet.circle(way[-1], tracks[-1].radius_m)}/>'
+        """Where the team took a person to be. The line has a gap wherever the track was lost, old or corrected."""
+        path, track, colour = self.believed[name], self.tracks.get(name), self._colours[name]
+        way = path.positions
+        yield f'<path class="believed" style="--c:{colour}" d="{"".join(map(sheet.way, path.list_pieces()))}"/>'
+        if track and sheet.has(way[-1]):
+            yield f'<circle class="believed" style="--c:{colour}" {sheet.circle(way[-1], track.radius_m)}/>'
         if sheet.has(way[-1]) and not self._trace.persons[name].is_known:
             yield draw_peer(name, sheet.point(way[-1]), "agent gone", colour)
 
@@ -149,22 +176,23 @@ class WaysPicture:
         return f'<path class="{kind}" {stroke} d="{path}"/>{start * sheet.has(trail.positions[0])}'
 
     def _times(self, sheet: MapSheet, layout: LabelLayout) -> Iterator[str]:
-        """When each person was where, at the ticks of the strip."""
+        """When each person was where, at the ticks of the strip: on the true path, or else on the believed one."""
         shown: list[tuple[float, float]] = []
-        for agent, at_s in product(self._persons.values(), ticks_of(self._trace.duration_s)[1:]):
-            if not sheet.has(place := agent.position_at(at_s)):
+        ways: dict[str, BelievedPath | Trail] = {**self.believed, **self._persons}
+        for (name, way), at_s in product(ways.items(), ticks_of(self._trace.duration_s)[1:]):
+            if (place := way.position_at(at_s)) is None or not sheet.has(place):
                 continue
             x, y = sheet.point(place)
-            if agent.times_s[0] <= at_s <= agent.times_s[-1] and all(math.dist((x, y), one) > APART for one in shown):
+            if way.times_s[0] <= at_s <= way.times_s[-1] and all(math.dist((x, y), one) > APART for one in shown):
                 shown.append((x, y))
-                yield f'<circle class="time" style="--c:{self._colours[agent.peer]}" cx="{x:.1f}" cy="{y:.1f}" r="3"/>'
+                yield f'<circle class="time" style="--c:{self._colours[name]}" cx="{x:.1f}" cy="{y:.1f}" r="3"/>'
                 yield _label(layout, f"{at_s} s", "time", 12.0, Box(x, y, 3.0, 3.0))
 
-    def _marks(self, sheet: MapSheet, breaks: tuple[ChainBreak, ...], layout: LabelLayout) -> Iterator[str]:
-        """Where the person was whose chain broke."""
-        for number, one in enumerate(breaks, 1):
-            if not sheet.has(place := self._persons[one.agent].position_at(one.at_s)):
-                continue
+
+def _marks(sheet: MapSheet, broken: Mapping[int, Point], layout: LabelLayout) -> Iterator[str]:
+    """A cross and the number at the position of each break."""
+    for number, place in broken.items():
+        if sheet.has(place):
             x, y = sheet.point(place)
             yield f'<a href="#break{number}"><path class="cross" d="M{x - 5:.1f} {y - 5:.1f}l10 10m0-10l-10 10"/>'
             yield _label(layout, str(number), "number", 15.0, Box(x, y, RADIUS, RADIUS)) + "</a>"

@@ -46,6 +46,7 @@ class KeptRecords:
         self.stepped = PackedList[tuple[float, str, Stepped]]()
         self.planned = PackedList[Planned]()
         self.told_estimates = PackedList[tuple[float, EstimateReport]]()
+        self.alarms = PackedList[tuple[float, AlarmReport]]()
         self.coverages = PackedList[tuple[float, CoverageReport]]()
         self.corrections = PackedList[tuple[float, MapCorrections]]()
         self._times_s = array("d")
@@ -81,6 +82,8 @@ class KeptRecords:
                 self.planned.append(record)
             case Told(body=EstimateReport() as estimate):
                 self.told_estimates.append((time_s, estimate))
+            case Told(body=AlarmReport() as report) if report.alarms:
+                self.alarms.append((time_s, report))
             case Told(body=CoverageReport() as coverage):
                 self.coverages.append((time_s, coverage))
             case Told(body=MapCorrections() as found):

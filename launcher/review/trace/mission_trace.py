@@ -12,7 +12,7 @@ import shapely
 from msgspec import structs
 from numpy.typing import ArrayLike
 
-from agents.mission import RULES, Mission
+from agents.mission import FIRST_RULES, RULES, Mission
 from agents.naming import Naming
 from agents.records import (
     AnyRecord,
@@ -51,6 +51,7 @@ from planning.footprint import Footprint
 from planning.radio.radio_model import RadioModel
 from planning.space import ONE_FLOOR, Space
 from protocol.messages import (
+    AlarmReport,
     ChainReport,
     CoverageReport,
     EstimateReport,
@@ -276,6 +277,8 @@ class MissionTrace:
     """What each peer has measured of its links; empty in older recordings."""
     stepped: Sequence[tuple[float, str, Stepped]] = ()
     """The steps that each person has published; empty in older recordings."""
+    alarms: Sequence[tuple[float, AlarmReport]] = ()
+    """The messages ``alarm`` that had an active alarm."""
 
     @property
     def first_person(self) -> str:
@@ -291,6 +294,11 @@ class MissionTrace:
     def are_persons_known(self) -> bool:
         """Whether the true tracks of all persons are known. The trail of a real person is empty."""
         return all(person.is_known for person in self.persons.values())
+
+    @property
+    def are_links_known(self) -> bool:
+        """Whether the true links are known: those of persons with known tracks, on one machine."""
+        return self.are_persons_known and not self.has_hosts
 
     @property
     def learned(self) -> LearnedRadio | None:
@@ -350,6 +358,7 @@ class MissionTrace:
         )
         if duration_s is None:
             duration_s = kept.ends_s
+        has_probes = mission.is_relayed and mission.rules > FIRST_RULES  # the oldest teams sent none
         return cls(
             trails=trails,
             decisions=tuple((time_s, record) for time_s, _, record in ordered if isinstance(record, Decision)),
@@ -361,7 +370,7 @@ class MissionTrace:
             failed_jobs=tuple((at_s, peer, record) for at_s, peer, record in ordered if isinstance(record, JobFailure)),
             lateness=kept.lateness,
             persons={
-                name: PersonTrace.of(ordered, name, traits, has_kit=mission.ranging.kit)
+                name: PersonTrace.of(ordered, name, traits, has_kit=mission.ranging.kit, has_probes=has_probes)
                 for name, traits in mission.person_traits.items()
             },
             control_hz=mission.control_hz,
@@ -374,6 +383,7 @@ class MissionTrace:
             obeyed=kept.obeyed,
             measured=kept.measured,
             stepped=kept.stepped,
+            alarms=kept.alarms,
             hearings=kept.hearings,
             carried=tuple((time_s, peer, record) for time_s, peer, record in ordered if isinstance(record, Carried)),
             chains=tuple(

@@ -31,6 +31,8 @@ class PersonTrace:
     """Whether the team locates the person by ranges alone."""
     is_robot: bool = False
     is_real_robot: bool = False
+    is_probed: bool = False
+    """Whether the base station probes the chain, and the person has a device that replies."""
 
     def is_inside(self, times_s: Floats) -> Bools:
         """Whether the person was in the building at mission times (t,): (t,) bool."""
@@ -38,7 +40,13 @@ class PersonTrace:
 
     @classmethod
     def of(
-        cls, ordered: Sequence[tuple[float, str, AnyRecord]], name: str, traits: PersonTraits, *, has_kit: bool = True
+        cls,
+        ordered: Sequence[tuple[float, str, AnyRecord]],
+        name: str,
+        traits: PersonTraits,
+        *,
+        has_kit: bool = True,
+        has_probes: bool = False,
     ) -> PersonTrace:
         """Pick a person's records from all records (mission time, peer, record) that are sorted by time."""
         own = [(time_s, record) for time_s, peer, record in ordered if peer == name]
@@ -56,4 +64,5 @@ class PersonTrace:
             is_ranged=has_kit and not traits.announces,
             is_robot=traits.is_robot,
             is_real_robot=traits.is_robot and not traits.simulated,
+            is_probed=has_probes and (traits.simulated or traits.device),
         )

@@ -50,7 +50,7 @@ def test_a_break_has_its_link_its_margin_and_the_task_of_that_moment():
             "What may help: add a robot or a router, since robot1 could not drive on without losing a link."
         )
     ]
-    assert "margin was 5 dB" in dict(tell_verdict({1: metrics}))["Reported"]
+    assert "margin was 5 dB" in dict(tell_verdict({1: metrics}))["Breaks"]
 
 
 @pytest.mark.parametrize(

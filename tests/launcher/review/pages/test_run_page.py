@@ -14,7 +14,8 @@ from agents.records import LogLine, Mishap, Told
 from launcher.cli import app
 from launcher.review.judging.conclusion import MeasuredRun
 from launcher.review.judging.report import measure
-from launcher.review.pages.run_page import MOST_PICTURED, RunPage
+from launcher.review.pages.break_cards import MOST_PICTURED
+from launcher.review.pages.run_page import RunPage
 from launcher.review.trace.mission_trace import MissionTrace
 from tests.agents.conftest import make_mission
 from tests.launcher.review.judging.test_report import CORNER, Records, decide, shown, tracks

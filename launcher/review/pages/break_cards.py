@@ -1,0 +1,118 @@
+"""The section of a report that explains each break of contact, with a picture of its moment."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from html import escape
+from typing import TYPE_CHECKING, Final
+
+from msgspec import structs
+
+from launcher.review.judging.beliefs import describe_belief
+from launcher.review.judging.break_causes import CAUSE_LABELS
+from launcher.review.judging.break_diagnosis import describe_diagnosis
+from launcher.review.judging.broken_moment import measured_moment, moment_at
+from launcher.review.judging.chain_breaks import ChainBreak, describe_break
+from launcher.review.judging.listed_breaks import ListedBreak, describe_truth
+from launcher.review.judging.measured_contact import MeasuredBreak, describe_place, name_truth
+from launcher.review.judging.reported_breaks import describe_reported_break
+from launcher.review.pages.found_map import FoundMap
+from launcher.review.pages.moment_picture import STOREY_KEY, draw_moment, explain_moment
+from launcher.review.pages.page_text import as_sentence
+from launcher.wording import counted
+
+if TYPE_CHECKING:
+    from launcher.review.judging.conclusion import MeasuredRun
+    from launcher.review.trace.believed_path import BelievedPath
+    from launcher.review.trace.measured_links import MeasuredLinks
+
+MOST_PICTURED: Final = 24
+"""Breaks of the chain that have a picture, the longest; all others are told."""
+
+
+class BreakCards:
+    """Writes the section.
+
+    Args:
+        run: what is known of it.
+        colours: of the peers.
+        links: as the peers measured them.
+        paths: each person whom the team has located → their believed path.
+    """
+
+    def __init__(
+        self, run: MeasuredRun, colours: Mapping[str, str], links: MeasuredLinks, paths: Mapping[str, BelievedPath]
+    ) -> None:
+        self._run, self._colours, self._links, self._paths = run, colours, links, paths
+        self._trace, self._metrics, self._naming = run.trace, run.metrics, run.metrics.naming
+
+    def write(self, breaks: Sequence[ListedBreak]) -> Iterator[str]:
+        """The section; nothing if contact is unknown."""
+        metrics = self._metrics
+        if metrics.chain_breaks is None and metrics.measured is None and not breaks:
+            return
+        yield "<section><h2>Why the chain broke</h2>"
+        if not breaks:
+            made_s = metrics.chain_made_s if metrics.measured is None else metrics.measured.began_s
+            yield f"<p>The chain {'was never made' if made_s is None else 'never broke after it had been made'}.</p>"
+            yield "</section>"
+            return
+        pictured = sorted(breaks, key=lambda one: -one.shown.lasted_s)[:MOST_PICTURED]
+        yield f"<div class='cards{' large' * (len(pictured) <= 2)}'>"
+        yield from (self._card(number, one) for number, one in enumerate(breaks, 1) if one in pictured)
+        yield f"</div><p class='note'>{' '.join(self._explain(pictured))}</p>"
+        if len(pictured) < len(breaks):
+            yield f"<details><summary>{counted(len(breaks) - len(pictured), 'shorter break')}</summary><ul>"
+            for number, one in enumerate(breaks, 1):
+                if one not in pictured:
+                    yield f'<li id="break{number}">{number}. {escape(one.describe(self._naming))}</li>'
+            yield "</ul></details>"
+        yield "</section>"
+
+    def _explain(self, pictured: Sequence[ListedBreak]) -> Iterator[str]:
+        key = explain_moment(self._naming, is_crew=bool(self._metrics.persons))
+        yield key if self._metrics.robots else key.replace("Numbers: robots.", "Others: routers.")
+        if any(one.is_measured for one in pictured):
+            yield f"A measured break shows the measured links, and where the team believed {self._naming.the} to be."
+        if self._run.environment.building:
+            yield STOREY_KEY
+
+    def _card(self, number: int, listed: ListedBreak) -> str:
+        one, naming = listed.shown, self._naming
+        if isinstance(one, MeasuredBreak):
+            words = describe_reported_break(structs.replace(one, diagnosis=None), naming=naming)
+            place, notes = describe_place(one, naming), []
+            if self._trace.persons[one.agent].is_known:
+                notes.append(describe_truth(self._metrics, listed.true))
+        else:
+            words = describe_break(structs.replace(one, believed=None, diagnosis=None), naming)
+            place, notes = "", [*self._remark_on(one)]
+        when, _, why = words.partition(": ")
+        label, findings = "", ""
+        if one.diagnosis is not None:
+            *found, remedy = map(escape, describe_diagnosis(one.diagnosis, naming=naming))
+            findings = f"<p>{' '.join(found)}</p><p><b>{remedy}</b></p>"
+            label = f" · {escape(CAUSE_LABELS[one.diagnosis.cause])}" * (one.diagnosis.cause != "unknown")
+        return (
+            f'<article id="break{number}">{self._picture(one)}<h3>{number}{label} <small>{escape(when)}</small></h3>'
+            f"<p>{escape(f'{as_sentence(why, self._trace.persons)} {place}'.rstrip())}</p>{findings}"
+            + "".join(f'<p class="note">{escape(note)}</p>' for note in notes)
+            + "</article>"
+        )
+
+    def _remark_on(self, one: ChainBreak) -> Iterator[str]:
+        if self._metrics.measured is not None:
+            yield f"The team did not measure this break. It is one {name_truth(self._metrics.reported)}."
+        if one.believed is not None:
+            yield as_sentence(describe_belief(one.believed, self._naming))
+
+    def _picture(self, one: MeasuredBreak | ChainBreak) -> str:
+        plan = self._run.environment
+        if isinstance(one, MeasuredBreak):
+            moment = measured_moment(self._trace, one, self._links, self._paths.get(one.agent))
+        else:
+            moment = moment_at(self._trace, one.at_s, plan, one.agent)
+        if not moment.places:
+            return ""
+        found = FoundMap.of(self._trace, plan, one.at_s)
+        return draw_moment(self._run.true_floor, moment, one.link, self._colours, found, self._naming)

@@ -1,0 +1,115 @@
+"""The section of a report with the signal and the delivery of each link over time."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Sequence
+from html import escape
+from typing import TYPE_CHECKING, Final
+
+import numpy as np
+
+from launcher.review.pages.strip import draw_box, draw_plot, draw_row, draw_ticks
+from launcher.review.trace.measured_links import STEP_S, LinkSeries, MeasuredLinks
+from launcher.wording import counted
+
+if TYPE_CHECKING:
+    from launcher.review.judging.listed_breaks import ListedBreak
+    from launcher.review.trace.mission_trace import MissionTrace
+    from planning.arrays import Bools, Floats
+
+MOST_OPEN: Final = 6
+"""So many links are shown at first. The others are folded away."""
+
+FINENESS: Final = 400
+"""So many points of a curve are drawn at most: the worst of each piece of time."""
+
+GRID_DB: Final = 20
+
+
+class LinkCurves:
+    """Draws the section. All links share one scale.
+
+    Args:
+        trace: of the mission.
+        links: as its peers measured them.
+        breaks: those that the page numbers.
+    """
+
+    def __init__(self, trace: MissionTrace, links: MeasuredLinks, breaks: Sequence[ListedBreak]) -> None:
+        self._naming, self._links, self._duration_s = trace.naming, links.links, max(trace.duration_s, 1e-3)
+        self._sensitivity_dbm = trace.radio.sensitivity_dbm
+        signals_dbm = np.concatenate([[self._sensitivity_dbm], *(one.signals_dbm for one in links.links)])
+        self._low_dbm, self._high_dbm = np.nanmin(signals_dbm) - 5.0, np.nanmax(signals_dbm) + 5.0
+        self._firsts = np.arange(0, len(links.times_s), max(math.ceil(len(links.times_s) / FINENESS), 1))
+        """The first sample of each piece of time."""
+        self._xs = 1000.0 * np.append(links.times_s[self._firsts], self._duration_s) / self._duration_s
+        """Where the pieces begin and end."""
+        self._breaks = "".join(
+            draw_box(self._duration_s, "gap", one.at_s, one.at_s + one.lasted_s, "no contact")
+            for one in (listed.shown for listed in breaks if listed.is_measured)
+        )
+
+    def draw(self) -> Iterator[str]:
+        """The section; nothing if no link was measured."""
+        if not self._links:
+            return
+        yield "<section><h2>Links</h2>"
+        yield self._strip(self._links[:MOST_OPEN])
+        if others := self._links[MOST_OPEN:]:
+            yield f"<details><summary>{counted(len(others), 'more link')}</summary>{self._strip(others)}</details>"
+        yield "<p class='note'>Each curve has the worse of the values that the link's two ends measured."
+        if any(np.isfinite(one.signals_dbm).any() for one in self._links):
+            yield f"Dashed: the sensitivity that the scenario states, {self._sensitivity_dbm:g} dBm."
+        else:
+            yield "No radio reported a signal strength."
+        yield "Delivery: from 0 to 100 % of the messages or ranges; green while the link was on the route."
+        yield f"{'Red: the breaks of contact.' * bool(self._breaks)}</p></section>"
+
+    def _strip(self, links: Sequence[LinkSeries]) -> str:
+        rows = "".join(row for one in links for row in self._link(one))
+        return f'<div class="strip links">{rows}{draw_ticks(self._duration_s)}</div>'
+
+    def _link(self, link: LinkSeries) -> Iterator[str]:
+        name = escape(" – ".join(self._naming.call(end).removeprefix("the ") for end in link.ends))
+        yield f"<h4>{name} <small>{_summarise(link)}</small></h4>"
+        if np.isfinite(link.signals_dbm).any():
+            heights = self._height(np.fmin.reduceat(link.signals_dbm, self._firsts))
+            lines = "".join(f'<polyline points="{points}"/>' for points in self._steps(heights, np.isfinite(heights)))
+            yield draw_row("signal", self._breaks + self._grid() + draw_plot(f"Signal of {name}", lines), "tall")
+        shares = np.fmin.reduceat(link.deliveries, self._firsts)
+        is_on_route = np.logical_or.reduceat(link.is_on_route, self._firsts)
+        areas = "".join(
+            f'<polygon class="{kind}" points="{points}"/>'
+            for kind, is_shown in (("routed", is_on_route), ("spare", ~is_on_route))
+            for points in self._steps(shares, is_shown & (shares > 0.0), is_closed=True)
+        )
+        yield draw_row("delivery", self._breaks + draw_plot(f"Delivery of {name}", areas), "flat")
+
+    def _height(self, signals_dbm: Floats) -> Floats:
+        return np.asarray((signals_dbm - self._low_dbm) / (self._high_dbm - self._low_dbm))
+
+    def _grid(self) -> str:
+        highest_dbm = int(self._high_dbm) - GRID_DB // 2  # its label stands above the line
+        levels_dbm = np.arange(self._sensitivity_dbm, max(highest_dbm, self._sensitivity_dbm + 1.0), GRID_DB)
+        return "".join(
+            f'<i class="{"" if row else "limit"}" style="bottom:{100.0 * height:.1f}%">{level_dbm:g} dBm</i>'
+            for row, (level_dbm, height) in enumerate(zip(levels_dbm, self._height(levels_dbm), strict=True))
+        )
+
+    def _steps(self, heights: Floats, is_shown: Bools, *, is_closed: bool = False) -> Iterator[str]:
+        """The points of each shown run of heights from 0 to 1, one for each piece. A closed run stands on the axis."""
+        for first, after in np.flatnonzero(np.diff(is_shown, prepend=False, append=False)).reshape(-1, 2):
+            changes = first + np.flatnonzero(np.diff(heights[first:after], prepend=np.inf))
+            xs, ys = np.repeat(self._xs[[*changes, after]], 2), np.repeat(100.0 - 100.0 * heights[changes], 2)
+            points = [f"{x:.1f},{y:.0f}" for x, y in zip(xs, (100.0, *ys, 100.0), strict=True)]
+            yield " ".join(points if is_closed else points[1:-1])
+
+
+def _summarise(link: LinkSeries) -> str:
+    """For how long the link was on a route, and its signal while it delivered."""
+    routed_s = STEP_S * link.is_on_route.sum()
+    text = f"on the route for {routed_s:.0f} s" if routed_s else "never on the route"
+    if len(signals_dbm := link.signals_dbm[np.isfinite(link.signals_dbm)]):
+        text += f"; median {np.median(signals_dbm):.0f} dBm, weakest {signals_dbm.min():.0f} dBm"
+    return text

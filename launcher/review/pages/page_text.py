@@ -1,0 +1,23 @@
+"""Sentences and tables of a report."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from html import escape
+
+
+def as_sentence(text: str, names: Collection[str] = ()) -> str:
+    """A text as a sentence. Names keep their spelling."""
+    return f"{text}." if text.partition(" ")[0] in names else f"{text[:1].upper()}{text[1:]}."
+
+
+def draw_table(heads: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
+    """A table of texts, whose first column has the heads of the rows."""
+    head = "".join(f"<th>{escape(text)}</th>" for text in heads)
+    body = "".join(
+        f"<tr><th>{escape(row[0])}</th>{''.join(f'<td>{escape(text)}</td>' for text in row[1:])}</tr>" for row in rows
+    )
+    return (
+        f'<div class="wide"><table class="words">{f"<thead><tr>{head}</tr></thead>" if heads else ""}'
+        f"<tbody>{body}</tbody></table></div>"
+    )

@@ -1,0 +1,67 @@
+"""When a team has reported contact. Where peers relay, it does that only while its probes come back."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import groupby, pairwise
+from typing import Final, Literal, NamedTuple, TypeAlias
+
+import numpy as np
+
+from launcher.review.trace.mission_trace import MissionTrace
+from planning.arrays import Bools, Floats
+from protocol.messages import ChainReport
+
+LASTS_S: Final = 2.0
+"""A report that has not been repeated for so long vouches for no contact."""
+
+ContactState: TypeAlias = Literal["measurements", "map", "lost", "outside"]
+"""Contact with the evidence on which it rests, no contact, or nobody in the building."""
+
+
+class ContactSpell(NamedTuple):
+    """An interval of mission time, seconds, with one state of the reported contact."""
+
+    from_s: float
+    until_s: float
+    state: ContactState
+
+    @property
+    def lasted_s(self) -> float:
+        """Its length."""
+        return self.until_s - self.from_s
+
+    @property
+    def holds(self) -> bool:
+        """Whether the team reported contact."""
+        return self.state in ("measurements", "map")
+
+
+def list_spells(trace: MissionTrace) -> list[ContactSpell]:
+    """The spells from the first report of contact with all persons inside to the end; none if there was no such."""
+    spells: list[ContactSpell] = []
+    for state, same in groupby((one for one in _follow_reports(trace) if one.lasted_s > 0.0), lambda one: one.state):
+        parts = list(same)
+        if spells or parts[0].holds:
+            spells.append(ContactSpell(parts[0].from_s, parts[-1].until_s, state))
+    return spells
+
+
+def is_in_contact(spells: Sequence[ContactSpell], times_s: Floats) -> Bools:
+    """Whether the team reported contact at mission times (t,): (t,) bool."""
+    holds = np.array([False, *(one.holds for one in spells)])
+    return np.asarray(holds[np.searchsorted([one.from_s for one in spells], times_s, side="right")])
+
+
+def _follow_reports(trace: MissionTrace) -> Iterator[ContactSpell]:
+    reports = [(at_s, chain) for at_s, chain in trace.chains if at_s < trace.duration_s]
+    for (from_s, chain), (until_s, _) in pairwise([*reports, *((trace.duration_s, last) for _, last in reports[-1:])]):
+        state = _state_of(chain)
+        old_s = until_s if state == "outside" else min(until_s, from_s + LASTS_S)
+        yield from (ContactSpell(from_s, old_s, state), ContactSpell(old_s, until_s, "lost"))
+
+
+def _state_of(chain: ChainReport) -> ContactState:
+    if chain.persons and all(person.state == "outside" for person in chain.persons):
+        return "outside"
+    return chain.rests_on if chain.holds else "lost"
