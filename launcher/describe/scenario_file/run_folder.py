@@ -32,7 +32,7 @@ import re
 import shutil
 from dataclasses import dataclass
 from datetime import datetime
-from importlib.metadata import version
+from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -149,7 +149,10 @@ class RunFolder:
             ScenarioFault: writing failed; the folder is removed again.
         """
         versions = {"sightline": version("sightline"), "python": platform.python_version()}
-        versions |= {"platform": platform.platform()} | {library: version(library) for library in _LIBRARIES}
+        versions["platform"] = platform.platform()
+        for library in _LIBRARIES:
+            with contextlib.suppress(PackageNotFoundError):  # a router lacks some
+                versions[library] = version(library)
         try:
             scenario = scenario_file.read_bytes() if scenario_text is None else scenario_text.encode()
             (self.path / "scenario.toml").write_bytes(scenario)
