@@ -160,7 +160,7 @@ def show(
         if save is not None:
             environment.save(save)
         if environment.building is not None:
-            _describe_building(named, file, environment, picture, as_json)
+            _describe_building(named, file, environment, patience_s, picture, as_json)
         elif details or as_json:
             _describe(file, environment, options, patience_s, question, picture, as_json)
         else:
@@ -222,7 +222,9 @@ def _load(file: Path, question: TeamQuestion | None, tolerance_m: float | None) 
     return Ground.around(file, file, "--base", question.base, tolerance_m).environment
 
 
-def _describe_building(named: str, file: Path, floor: Environment, picture: Path | None, as_json: bool) -> None:
+def _describe_building(
+    named: str, file: Path, floor: Environment, patience_s: float, picture: Path | None, as_json: bool
+) -> None:
     from launcher.commands.building_facts import state_building, tell_building
     from launcher.plan.building_picture import draw_building
     from planning.environment.building_floor import BuildingFloor
@@ -235,19 +237,29 @@ def _describe_building(named: str, file: Path, floor: Environment, picture: Path
         print_json(whole, facts)
         return
     tell_building(whole, facts, floor, picture)
-    if _is_scenario(file):
-        from launcher.describe.starter.first_scenario import open_scenario
-        from launcher.simulate.sizing.reach import ChainReach
+    for heading, text in _answer_for_building(named, file, floor, patience_s):
+        tell(f"  {heading:<10} {text}")
 
-        try:
-            with busy("Computing the coverage ..."):
-                opened = open_scenario(str(file))
-                lines = _describe_team(opened, ChainReach(opened))
-        except ScenarioFault as problem:
-            lines = [("team", f"not computed: {problem}")]
-        for heading, text in lines:
-            tell(f"  {heading:<10} {text}")
-    tell(f"  next       Simulated tours give the number of robots: sightline size {shlex.quote(named)}")
+
+def _answer_for_building(named: str, file: Path, floor: Environment, patience_s: float) -> list[tuple[str, str]]:
+    """The coverage of a scenario's team, and the next command, as lines with their headings."""
+    sizing = ("next", f"Simulated tours give the number of robots: sightline size {shlex.quote(named)}")
+    if not _is_scenario(file) or any(_leave_out_points(layer, patience_s) for layer in floor.layers):
+        return [sizing]
+    from launcher.describe.starter.first_scenario import open_scenario
+    from launcher.simulate.sizing.reach import ChainReach
+
+    try:
+        with busy("Computing the coverage ..."):
+            opened = open_scenario(str(file))
+            lines = _describe_team(opened, ChainReach(opened))
+    except ScenarioFault as problem:
+        return [("team", f"not computed: {problem}")]
+    return [*lines, sizing if opened.scenario.robot_count else _suggest_placing(named)]
+
+
+def _suggest_placing(named: str) -> tuple[str, str]:
+    return "next", f"For other positions of routers: sightline place {shlex.quote(named)}"
 
 
 def _list_maps(as_json: bool) -> None:
@@ -310,7 +322,7 @@ def _answer_roughly(named: str, file: Path, environment: Environment, patience_s
             reach = ChainReach(opened)
             own = _describe_team(opened, reach) if _is_scenario(file) else _name_scenario_beside(file)
             if not opened.scenario.robot_count:
-                return [*own, ("next", f"For other positions of routers: sightline place {shlex.quote(named)}")]
+                return [*own, _suggest_placing(named)]
             rough = reach.answer_roughly()
     except ScenarioFault as problem:
         return [("robots", f"not computed: {problem}")]

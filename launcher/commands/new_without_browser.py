@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Final
 
 from msgspec import structs
 
-from agents.wording import describe_position
 from launcher.commands.ending import print_failures, print_verdict
 from launcher.commands.size import USUAL_AIM
 from launcher.describe.scenario_file.fleet_reach import describe_reach
@@ -20,7 +19,13 @@ from launcher.describe.starter.first_scenario import OpenedScenario, read_bare_m
 from launcher.describe.starter.new_files import NewFiles
 from launcher.simulate.sizing.reach import ChainReach
 from launcher.simulate.sizing.router_facts import state_proposal
-from launcher.simulate.sizing.router_sentences import explain_proposal, explain_team, state_coverage
+from launcher.simulate.sizing.router_sentences import (
+    describe_walk,
+    explain_proposal,
+    explain_team,
+    locate_routers,
+    state_coverage,
+)
 from launcher.simulate.sizing.weak_walk import with_weak_walk
 from launcher.terminal import busy, err, tell
 
@@ -86,7 +91,10 @@ def write_first_files(named: str, folder: Path, team: WantedTeam, *, walks: bool
             plan = reach.plan_routers().judge_team()
             remarks = [*explain_team(plan, opened.scenario)]
         if walks:
-            opened = replace(opened, scenario=with_weak_walk(opened.scenario, reach, plan))
+            # The scenario for hosts names no barometer, so the simulated person must not profit from one.
+            person = structs.replace(opened.scenario.agent, barometer=False) if team.hosts else opened.scenario.agent
+            scenario = with_weak_walk(structs.replace(opened.scenario, agent=person), reach, plan)
+            opened = replace(opened, scenario=scenario)
         preparation = prepare(opened.file, lambda text: tell(text, err), opened.read)
     files.write(opened, team.kind, team.agent, hosts=team.hosts)
     for line in (*opened.chosen, *describe_reach(preparation)):
@@ -99,8 +107,8 @@ def write_first_files(named: str, folder: Path, team: WantedTeam, *, walks: bool
     if team.has_routers:
         from launcher.simulate.sizing.router_picture import draw_routers
 
-        draw_routers(plan, floor, files.beside(PICTURE), headline.removesuffix("."))
-        tell(f"  The picture {files.beside(PICTURE)} shows the routers and their coverage.")
+        draw_routers(plan, floor, files.beside(PICTURE), headline.removesuffix("."), opened.scenario.agent.start)
+        tell(f"  The picture {files.beside(PICTURE)} shows all positions, and the coverage.")
     if walks:
         _simulate_walk(preparation, files.beside(REPORT))
     tell(f"Wrote {' and '.join(map(str, files.written))}. The scenario is short and commented. Next:")
@@ -121,7 +129,7 @@ def _place_routers(
     proposal = state_proposal(plan, planner.find_needed_doors(plan), floor.space, scenario.persons)
     positions = {one.name: (x, y) for one, (x, y) in zip(proposal.routers, plan.members[1:].tolist(), strict=True)}
     routers = {name: RouterTable(position=one, sensors=scenario.base.sensors) for name, one in positions.items()}
-    remarks = [f"{name} lies {describe_position(one, floor.rooms)}." for name, one in positions.items()]
+    remarks = [*locate_routers(proposal, plan, floor)]
     remarks += explain_proposal(proposal, plan, opened, team.routers, USUAL_AIM, has_sites=planner.has_sites)
     return replace(opened, scenario=structs.replace(scenario, routers=routers)), plan, remarks
 
@@ -130,10 +138,8 @@ def _simulate_walk(preparation: Preparation, report: Path) -> None:
     """Simulate the scenario, and print its verdict as ``simulate`` does. A failure is no fault of the files."""
     from launcher.api import simulate_prepared
 
-    scenario, rooms = preparation.scenario, preparation.environment.rooms
-    goals = ", then ".join(describe_position(goal, rooms) for goal in scenario.agent.goals)
-    tell(f"A simulated walk of {scenario.duration_s:g} s tries the weakest places: {goals}.")
-    tell("  Its time in contact is not the coverage, which is a mean over the whole floor.")
+    scenario = preparation.scenario
+    tell(describe_walk(scenario, preparation.environment))
     with busy("Simulating ..."):
         metrics = simulate_prepared(preparation, scenario.seed, report=report)
     print_verdict({scenario.seed: metrics}, [("Report", str(report))], verbose=False)
@@ -145,7 +151,7 @@ def _list_next_commands(files: NewFiles, team: WantedTeam) -> list[str]:
     scenario = _as_word(files.scenario_file)
     commands = [f"map {scenario} --picture {_as_word(files.beside('.floor.png'))}"]
     if team.hosts:
-        return [*commands, f"keys init {scenario}", f"prepare {scenario} prepared"]
+        return [*commands, f"prepare {scenario} prepared"]
     if team.agent is not None and team.agent.pose_driver is not None:
         return [*commands, f"doctor {scenario}", f"run {scenario} --console"]
     commands += [f"place {scenario}"] * (not team.has_routers)

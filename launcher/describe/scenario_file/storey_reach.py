@@ -41,7 +41,7 @@ def check_storeys(scenario: Scenario, roadmap: Roadmap) -> tuple[str, ...]:
         for one in building.lifts
         if one.kind != "lift"
     ]
-    if storeys := reach.without(reach.driven):
+    if team.robots and (storeys := reach.without(reach.driven)):
         warnings.append(f"no robot can get to {_name(building, storeys)}; {', or '.join(reach.bring_robots(storeys))}")
     if storeys := reach.unlinked(range(len(building.storeys)), links, reach.driven):
         warnings.append(

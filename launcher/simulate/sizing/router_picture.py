@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Final
 import numpy as np
 
 from launcher.plan.building_picture import draw_storeys
-from launcher.plan.picture import BASE, ROUTER, SIGHT, draw_floor, draw_markers, write_picture
+from launcher.plan.picture import AGENT, BASE, ROUTER, SIGHT, draw_floor, draw_markers, write_picture
 from planning.environment.building_floor import BuildingFloor
 
 if TYPE_CHECKING:
@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 
     from launcher.simulate.sizing.router_plan import RouterPlan
     from planning.environment import Environment
+    from protocol.messages import Point
 
 SURE, LIKELY = 0.9, 0.5
 """The chances of a link at which the colour changes."""
@@ -30,8 +31,8 @@ _KINDS: Final = (
 """The label, the colour and the marker of each kind of spot."""
 
 
-def draw_routers(plan: RouterPlan, floor: Environment, file: Path, title: str) -> None:
-    """Draw a plan on its floor, or on each storey of its building.
+def draw_routers(plan: RouterPlan, floor: Environment, file: Path, title: str, start: Point | None = None) -> None:
+    """Draw a plan on its floor, or on each storey of its building, and the person's ``start`` if it is given.
 
     Raises:
         BadPicture: the file is no PNG, PDF or SVG by its suffix, or cannot be written.
@@ -44,9 +45,11 @@ def draw_routers(plan: RouterPlan, floor: Environment, file: Path, title: str) -
     legend: dict[str, Artist] = {}
     for storey, axes in panels.items():
         _draw_storey(axes, plan, floor, storey)
+        if start is not None and floor.space.are_on_storey(start, storey):
+            draw_markers(axes, np.array([floor.space.in_frame(start)]), "o", AGENT, "start", ["S"])
         legend |= {label: handle for handle, label in zip(*axes.get_legend_handles_labels(), strict=True)}
     below = (0.5, -0.5 / figure.get_figheight() if floor.building is None else 0.0)
-    figure.legend(handles=legend.values(), loc="upper center", bbox_to_anchor=below, ncols=7, frameon=False, fontsize=8)
+    figure.legend(handles=legend.values(), loc="upper center", bbox_to_anchor=below, ncols=8, frameon=False, fontsize=8)
     write_picture(figure, file)
 
 

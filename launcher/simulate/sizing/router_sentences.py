@@ -6,6 +6,7 @@ import math
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Final
 
+from agents.wording import describe_position
 from launcher.describe.scenario_file.radio_table import MOST_ROUTERS
 from launcher.describe.scenario_file.team_reach import explain_share
 from launcher.simulate.sizing.sentences import percent
@@ -38,6 +39,21 @@ def explain_team(plan: RouterPlan, scenario: Scenario) -> Iterator[str]:
     if plan.robots and plan.coverage > plan.chances.mean():
         yield _discount_robots(plan)
     yield from _tell_from_reach(plan, scenario)
+
+
+def locate_routers(proposal: RouterProposal, plan: RouterPlan, floor: Environment) -> Iterator[str]:
+    """A sentence for each router, with its room and position."""
+    for router, position in zip(proposal.routers, plan.members[1:], strict=True):
+        yield f"{router.name} lies {describe_position(position, floor.rooms)}."
+
+
+def describe_walk(scenario: Scenario, floor: Environment) -> str:
+    """Where the walk to the weakest rooms leads, and why its figure differs from the coverage."""
+    goals = ", then ".join(describe_position(goal, floor.rooms) for goal in scenario.agent.goals)
+    return (
+        f"A simulated walk of {scenario.duration_s:g} s tries the weakest places: {goals}. Its contact is a share of "
+        "that time, while coverage is a share of the whole floor."
+    )
 
 
 def _discount_robots(plan: RouterPlan) -> str:
@@ -89,10 +105,10 @@ def explain_proposal(
     yield from explain_links(proposal, plan, opened.ground.environment)
     if (radio := scenario.radio).links == "radio":
         wall_db = (radio.learned or radio).wall_db
-        yield f"This is not simulated, and holds only if each wall takes about {wall_db:.3g} dB. Measure your walls."
+        yield f"The coverage is computed, and holds only if each wall takes about {wall_db:.3g} dB. Measure your walls."
     else:
         remedy = 'set model = "path-loss" and links = "radio"' if opened.text is None else "add --radio 2.4ghz"
-        yield f"This is not simulated, and each link needs a line of sight. For Wi-Fi, {remedy}."
+        yield f"The coverage is computed, and each link needs a line of sight. For Wi-Fi, {remedy}."
 
 
 def explain_links(proposal: RouterProposal, plan: RouterPlan, floor: Environment) -> Iterator[str]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 import shlex
+import tomllib
 from ipaddress import ip_interface
 from pathlib import Path
 
@@ -80,6 +81,14 @@ def test_the_walk_ends_in_the_farthest_room_and_the_written_scenario_repeats_it(
     assert Path("rooms.html").stat().st_size and Path("rooms.routers.png").read_bytes().startswith(b"\x89PNG")
     (verdict,) = re.findall(r"Contact .* Report", told)
     assert verdict in run("simulate rooms.toml --report again.html")
+
+
+@pytest.mark.long
+def test_a_building_without_robots_gets_routers_with_storeys_and_no_warning_about_robots() -> None:
+    open_scenario("storeys").ground.environment.save("house.json")
+    done = sightline("new", "house.json", "--hosts", "--routers", "1", "--no-walk")
+    assert done.exit_code == 0 and "Warning" not in done.stderr
+    assert len(tomllib.loads(Path("house.toml").read_text())["routers"]["router1"]["position"]) == 3
 
 
 def write_team(routers: str) -> ChainReach:
