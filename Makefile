@@ -132,6 +132,9 @@ lock:
 	uv pip compile --universal --python-version 3.11 --generate-hashes --no-header --no-emit-index-url \
 		--no-annotate --constraint requirements.lock --group test --group lint --group build pyproject.toml \
 		-o requirements-dev.lock
+	uv pip compile --universal --python-version 3.11 --generate-hashes --no-header --no-emit-index-url \
+		--no-annotate --constraint requirements.lock --group router --group build \
+		-o launcher/run/hosts/services/router.lock
 	printf 'filterpy\ncodac\n' | uv pip compile --universal --python-version 3.11 --no-deps --generate-hashes --no-header \
 		--no-emit-index-url --no-annotate - -o tests/benchmarks/references.lock
 	printf 'atheris==3.0.0\n' | uv pip compile --universal --python-version 3.11 --no-deps --generate-hashes --no-header \

@@ -1,7 +1,8 @@
 #!/bin/sh
 # Joins a Wi-Fi adapter to the team's 802.11s mesh: now, at each boot, and whenever it is plugged in (docs/reference/hosts.md).
 #
-#     sh mesh.sh wlan1 10.0.0.11
+#     sh mesh.sh 10.0.0.11          with the only free USB adapter that has a mesh mode
+#     sh mesh.sh wlan1 10.0.0.11    with this adapter
 set -eu
 PATH=$PATH:/usr/sbin:/sbin
 
@@ -10,18 +11,34 @@ fail() {
     exit 1
 }
 
-[ $# -eq 2 ] || fail "give the adapter as 'iw dev' names it, and this host's address: sh mesh.sh wlan1 10.0.0.11"
-card=$1 address=$2
+phy_of() { iw dev "$1" info 2>/dev/null | sed -n 's/^[[:space:]]*wiphy //p'; }
+has_mesh_mode() { iw "phy#$(phy_of "$1")" info | grep -q '\* mesh point$'; }
+is_free() { iw dev "$1" info | grep -q 'type mesh point' || [ -z "$(ip -o address show dev "$1" scope global)" ]; }
+
+case $# in
+1) card='' address=$1 ;;
+2) card=$1 address=$2 ;;
+*) fail "give the adapter as 'iw dev' names it, and this host's address: sh mesh.sh wlan1 10.0.0.11" ;;
+esac
 octet='(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])'
 echo "$address" | grep -qxE "($octet\.){3}$octet" || fail "$address is no IPv4 address; give one such as 10.0.0.11"
 command -v iw >/dev/null || fail "iw is not found; install it, as by 'sudo apt install iw'"
-about=$(iw dev "$card" info 2>/dev/null) || fail "$card is no Wi-Fi card; name one that 'iw dev' shows"
-phy=$(echo "$about" | sed -n 's/^[[:space:]]*wiphy //p')
-iw "phy#$phy" info | grep -q '\* mesh point$' ||
-    fail "$card has no mesh mode; name an adapter for which 'iw list' shows 'mesh point'"
-if ! echo "$about" | grep -q 'type mesh point' && [ -n "$(ip -o address show dev "$card" scope global)" ]; then
-    fail "$card is in use, perhaps for your login; name another adapter, or disconnect this one first"
+
+# The mesh keeps its card for good, so a built-in card is taken only if the user names it.
+if [ -z "$card" ]; then
+    for one in $(iw dev | sed -n 's/^[[:space:]]*Interface //p'); do
+        if readlink -f "/sys/class/net/$one/device" | grep -q /usb && has_mesh_mode "$one" && is_free "$one"; then
+            [ -z "$card" ] || fail "$card and $one could both join the mesh; give one's name as the first argument"
+            card=$one
+        fi
+    done
+    [ -n "$card" ] || fail "no free USB adapter has a mesh mode; plug one in, disconnect it from other networks, \
+or give the name of another card as the first argument"
 fi
+phy=$(phy_of "$card")
+[ -n "$phy" ] || fail "$card is no Wi-Fi card; name one that 'iw dev' shows"
+has_mesh_mode "$card" || fail "$card has no mesh mode; name an adapter for which 'iw list' shows 'mesh point'"
+is_free "$card" || fail "$card is in use, perhaps for your login; name another adapter, or disconnect this one first"
 # The block is not lifted here: it may stand for a missing country, which decides what the adapter may send.
 blocks=$(rfkill list 2>/dev/null | sed -n "/^[0-9]*: phy$phy:/,/Hard blocked/p")
 case $blocks in

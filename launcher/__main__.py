@@ -6,6 +6,9 @@ import sys
 INTERRUPTED = 130
 """The exit status by which shells know an interruption."""
 
+ROUTERS_ENVIRONMENT = "sightline-router"
+"""The folder into which launcher/run/hosts/services/software.sh installs."""
+
 
 def main() -> None:
     """Run the console script."""
@@ -17,6 +20,13 @@ def main() -> None:
         cli.main()
     except KeyboardInterrupt:
         sys.exit(INTERRUPTED)
+    except ModuleNotFoundError as problem:
+        if not sys.prefix.endswith(ROUTERS_ENVIRONMENT):
+            raise
+        sys.exit(
+            f"sightline: {sys.prefix} has only what a router needs to join, and lacks {problem.name}; "
+            "for this command, install all of Sightline (docs/guides/start.md)"
+        )
 
 
 if __name__ == "__main__":

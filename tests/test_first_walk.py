@@ -15,6 +15,7 @@ from launcher.describe.scenario_file.scenario import find_scenario
 from launcher.review.judging.report import measure
 from launcher.run.hosts import robot_checks
 from launcher.simulate.virtual_team.simulation import simulate
+from planning.environment import Environment
 from tests.places import ROOT
 
 pytestmark = pytest.mark.long
@@ -58,10 +59,10 @@ def test_a_robot_notices_a_fall_a_metre_away(tmp_path):
     assert fall.at_s < min(at_s for at_s, _, line in trace.logs if "has a low tag" in line.text) < lies_s
 
 
-def real_scenario(name="lab"):
+def real_scenario():
     """The packaged scenario with the guide's changes."""
-    lines, place = find_scenario(name).read_text(encoding="utf-8").splitlines(), 0
-    for change in re.search(rf"as `{name}.toml`.*?```diff\n(.*?)```", GUIDES, re.DOTALL)[1].splitlines():
+    lines, place = find_scenario("lab").read_text(encoding="utf-8").splitlines(), 0
+    for change in re.search(r"as `lab.toml`.*?```diff\n(.*?)```", GUIDES, re.DOTALL)[1].splitlines():
         sign, line = change[0], change[1:]
         if sign != "+":
             place = lines.index(line, place)
@@ -76,13 +77,18 @@ def sightline(*words):
     return " ".join(CliRunner().invoke(app, words, catch_exceptions=False).output.split())
 
 
-def test_the_changes_for_real_laptops_give_two_folders_and_no_warning(tmp_path, monkeypatch):
+def test_two_commands_give_each_laptop_the_script_that_the_guide_starts(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    (tmp_path / "laptops.toml").write_text(real_scenario("laptops").replace('"10.0.0.', '"127.0.0.'))
-    sightline("keys", "init", "laptops.toml")
-    said = sightline("check", "laptops.toml") + sightline("prepare", "laptops.toml", "prepared")
-    assert "Warning" not in said
-    assert {folder.name for folder in (tmp_path / "prepared").iterdir()} == {"hall", "agent"}
+    Environment([(0, 0), (30, 0), (30, 20), (27, 20), (27, 3), (0, 3)]).save("floor.json")
+    laptops = GUIDES.partition("## Walk")[0].replace("floor.png", "floor.json")
+    new, prepared = (line.split() for line in re.findall(r"^    sightline ((?:new|prepare) .*)", laptops, re.MULTILINE))
+    said = sightline(*new, "--no-walk") + sightline(*prepared)
+    assert "Warning" not in said and "The base station's address is 10.0.0.10" in said
+    started = {
+        f"prepared/{one.removeprefix('prepared/')}" for one in re.findall(r"^    sh (\S+)", laptops, re.MULTILINE)
+    }
+    assert started == {str(one.relative_to(tmp_path)) for one in tmp_path.glob("prepared/*/start.sh")}
+    assert len(started) == 3
 
 
 def test_the_changes_for_real_hardware_give_a_folder_that_each_host_can_check(tmp_path, monkeypatch):
@@ -90,9 +96,8 @@ def test_the_changes_for_real_hardware_give_a_folder_that_each_host_can_check(tm
     (tmp_path / "lab.toml").write_text(real_scenario().replace('"10.0.0.', '"127.0.0.'))
     (tmp_path / "map.yaml").write_text(MAP)
     (tmp_path / "map.pgm").write_bytes(b"P5 152 82 255\n" + np.pad(np.full((80, 150), 254, np.uint8), 1).tobytes())
-    sightline("keys", "init", "lab.toml")
-    assert "is for `sightline run` only: 2 robots, 2 of them with drivers" in sightline("check", "lab.toml")
     said = sightline("prepare", "lab.toml", "prepared")
+    assert "is for `sightline run` only: 2 robots, 2 of them with drivers" in sightline("check", "lab.toml")
     assert (said.count("Warning"), said.count("no robot drives faster")) == (1, 1), said
     assert {folder.name for folder in (tmp_path / "prepared").iterdir()} == {"robot1", "robot2", "agent"}
 

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+import shlex
 from functools import partial
-from ipaddress import ip_address
 from pathlib import Path
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
@@ -14,12 +14,16 @@ from launcher.commands.options import ScenarioName
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
 from launcher.terminal import busy, out, plainly, tell
 
+if TYPE_CHECKING:
+    from agents.mission import Mission
+    from launcher.describe.scenario_file.preparation import Preparation
+
 
 def prepare(
     scenario: ScenarioName,
     folder: Annotated[Path, typer.Argument(help="Where to write a folder for each host.")],
 ) -> None:
-    """Write a folder for each other host of a scenario. Copy it to that host, and run `sightline join` there."""
+    """Make the team's credentials, and write a folder for each host. Copy it to that host, and start it there."""
     with plainly():
         from launcher.describe.scenario_file.ground import read_with_map
         from launcher.describe.starter.first_scenario import is_bare_map
@@ -39,38 +43,58 @@ def prepare(
             )
         from launcher.describe.scenario_file.drivers import check_real_time
         from launcher.describe.scenario_file.fleet_reach import warn_of_doors
+        from launcher.describe.scenario_file.keys import make_lacking_keys
         from launcher.describe.scenario_file.preparation import prepare as check
-        from launcher.run.hosts.host_folder import packages_to_install, write_host_folders
-        from launcher.run.hosts.host_kernels import parts_of_host, take_kernels
-        from launcher.run.hosts.services.units import SERVICES, write_services
+        from launcher.run.hosts.places import check_guessed_address
         from launcher.run.live.admission import check_network_table, on_network
 
         check_real_time(read[0], f"{file}: ")
+        if made := make_lacking_keys(file, read[0]):
+            tell(f"{file.parent / network.keys} has new credentials for {', '.join(made)}. Keep authority.key secret.")
         check_network_table(file, read[0])
         with busy("Checking ..."):
             preparation = check(file, tell, read)
         for warning in (*preparation.warnings, *warn_of_doors(preparation)):
             tell(f"Warning: {warning}", style="yellow")
         mission = on_network(file, preparation)
+        if not network.address:
+            check_guessed_address(mission)
         for router in sorted(mission.router_traits.keys() - network.hosts.keys()):
             text = f"the router {router} will run on this machine, where it adds no reach; add it to network.hosts"
             tell(f"Warning: {text}", style="yellow")
-        kinds: set[str] = set()
-        for name, peers in write_host_folders(
-            folder, file, mission, preparation.environment, preparation.casting.true_floor, preparation.casting.scenery
-        ).items():
-            kinds.update(take_kernels(folder / name, parts_of_host(mission, preparation.environment, peers)))
-            install = " and ".join(packages_to_install(mission, peers))
-            address = network.hosts[peers[0]]
-            todo = f"copy it to {address}, "
-            todo += f"install {install} there as it is here, " if install else ""
-            tell(f"{folder / name}: {todo}and run there: sightline join {name} {' '.join(peers)}")
-            services = ", ".join(write_services(folder / name, preparation, peers))
-            tell(f"  To start {services} at each boot, run there instead: sh {name}/{SERVICES}/install.sh")
-            if network.kind == "ad-hoc" and ip_address(address).version == 4:
-                tell(f"  To join the Wi-Fi mesh, run there: sh {name}/{SERVICES}/mesh.sh ADAPTER {address}")
-        if kinds:
-            tell(f"The folders hold kernels for {' and '.join(sorted(kinds))}. A host of another kind compiles once.")
+        _write_folders(folder, file, mission, preparation)
+
+
+def _write_folders(folder: Path, file: Path, mission: Mission, preparation: Preparation) -> None:
+    """Write the folders of all hosts, and say what to do with each."""
+    from launcher.run.hosts.host_folder import packages_to_install, write_host_folders
+    from launcher.run.hosts.host_kernels import parts_of_host, take_kernels
+    from launcher.run.hosts.places import address_of, are_routers
+    from launcher.run.hosts.services.scripts import SERVICES, START, write_main_scripts, write_scripts
+    from launcher.run.hosts.services.units import write_services
+
+    floor, casting = preparation.environment, preparation.casting
+    kinds: set[str] = set()
+    for name, peers in write_host_folders(folder, file, mission, floor, casting.true_floor, casting.scenery).items():
+        kinds.update(take_kernels(folder / name, parts_of_host(mission, floor, peers)))
+        services = ", ".join(write_services(folder / name, preparation, peers))
+        steps = write_scripts(folder / name, mission, peers)
+        install = " and ".join(packages_to_install(mission, peers))
+        todo = f"copy it to {address_of(mission.entry(name).endpoint)[0]}, "
+        todo += f"install {install} there as it is here, " if install else ""
+        tell(f"{folder / name}: {todo}and run there: sh {name}/{START}")
+        tell(f"  That {steps}: sightline join {name} {' '.join(peers)}")
+        tell(f"  To start {services} at each boot, run there: sh {name}/{SERVICES}/install.sh")
+        if are_routers(mission, peers):
+            tell(f"  To install only what a router needs, run there first: sh {name}/{SERVICES}/software.sh CLONE")
+    if kinds:
+        tell(f"The folders hold kernels for {' and '.join(sorted(kinds))}. A host of another kind compiles once.")
+    script, run = write_main_scripts(folder, mission, file), f"sightline run {shlex.quote(str(file))} --console"
+    base, main = (address_of(place)[0] for place in (mission.entry("base").endpoint, mission.meeting))
+    tell(f"The base station's address is {base}" + (", on this machine." if base == main else f", and yours {main}."))
+    tell(f"Run here: sh {shlex.quote(str(script))}" if script else f"Run here: {run}")
+    if script:
+        tell(f"  That joins the mesh, and calls: {run}")
 
 
 def join(

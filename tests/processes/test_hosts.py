@@ -27,6 +27,7 @@ from launcher.review.judging.report import Metrics
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment import Environment
 from protocol.carrying.notices import digest_of
+from tests.launcher.run.hosts.router_environment import make_router_environment
 from tests.places import ROOT
 from tests.processes.namespaces import HostNetwork, NoNamespaces
 from tests.processes.test_run import IN_SIGHT, ROOMS, SCENARIO, SIGHTLINE, processes_of, wait_for
@@ -252,9 +253,11 @@ def test_two_routers_carry_a_text_and_a_voice_and_the_far_one_rejoins_after_a_re
     assert [file.name for file in (prepared / "stairs").rglob("*.service")] == ["sightline.service"]
     assert [file.name for file in (prepared / "stairs").rglob("*.key")] == ["stairs.key"]
     said, heard = partial(output_of, tmp_path), partial(heard_by, tmp_path)
+    only_the_lock = make_router_environment(tmp_path / "router")
 
     def boot(host: int, peer: str) -> subprocess.Popen[bytes]:
-        return start(host, peer, SIGHTLINE, "join", prepared / peer, peer)
+        sightline = (SIGHTLINE,) if peer == "agent" else (only_the_lock, "-m", "launcher")
+        return start(host, peer, *sightline, "join", prepared / peer, peer)
 
     def latest(kind: str) -> dict:
         return next((json.loads(payload)["body"] for payload in heard("at_base", kind)[-1:]), {})

@@ -22,6 +22,32 @@ def driver_offices_of(scenario: Scenario) -> dict[str, Office]:
     return {f"{name}_driver": "driver" for name, one in scenario.persons.items() if one.pose_driver is not None}
 
 
+def make_lacking_keys(file: Path, scenario: Scenario) -> list[str]:
+    """Make credentials for the launcher and each peer that has never had any, and return these names.
+
+    An empty folder gets an authority first. Nothing is made if the scenario names no folder, or if the authority's key
+    is kept elsewhere. A revoked or expired certificate is not replaced.
+
+    Raises:
+        KeyFault: the folder cannot be written.
+    """
+    if not scenario.network.keys:
+        return []
+    from protocol.credentials.certificates import AUTHORITY
+    from protocol.credentials.key_folder import KeyFolder  # the library takes a while to load
+
+    folder, offices = KeyFolder(file.parent / scenario.network.keys), offices_of(scenario)
+    if not any(folder.path.glob("*.crt")) and not any(folder.path.glob("*.key")):
+        folder.create()
+    if not (folder.path / f"{AUTHORITY}.key").exists():
+        return []
+    known = {*folder.names(), *folder.revoked()}
+    lacking = [name for name in (*offices, LAUNCHER) if name not in known]
+    for name in lacking:
+        folder.add(name, office=offices.get(name))
+    return lacking
+
+
 def key_folder(file: Path, scenario: Scenario) -> str:
     """Folder of the keys that a scenario names; empty if it names none. Call it before anything that takes long.
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import socket
 from collections.abc import Mapping, Sequence
-from ipaddress import ip_address
+from ipaddress import ip_address, ip_network
 from pathlib import Path
 from typing import Final
 
@@ -25,6 +25,9 @@ _LAUNCHERS: Final = "the launchers"
 
 _ANY_PORT: Final = 9
 """To ask for a route a port is needed; nothing is sent there."""
+
+_USUAL_PREFIX: Final = {4: 24, 6: 64}
+"""Version of IP → addresses that share so many bits count as one network. A routed mesh gives its cards no mask."""
 
 
 def spread(mission: Mission, network: Network) -> Mission:
@@ -61,6 +64,29 @@ def own_address(other: str) -> str:
                 "network.address to an address of this machine that the other hosts can reach"
             ) from problem
         return str(probe.getsockname()[0])
+
+
+def check_guessed_address(mission: Mission) -> None:
+    """Raise ScenarioFault unless the address that :func:`spread` has found is in a network with another host.
+
+    A machine that has not joined the team's network yet finds the address of its default route.
+    """
+    here, *others = hosts_of(mission)
+    own = ip_address(here)
+    network = ip_network((own, min(_prefix_length(here), _USUAL_PREFIX[own.version])), strict=False)
+    if others and not any(ip_address(other) in network for other in others):
+        raise ScenarioFault(
+            f"this machine would reach {others[0]} from {here}, which is outside that host's network: connect it to "
+            "that network first, or set network.address to the address that it will have in the run"
+        )
+
+
+def _prefix_length(address: str) -> int:
+    """The number of leading bits that name the network of one of this machine's addresses."""
+    import psutil  # only `prepare` needs it
+
+    masks = (one.netmask for card in psutil.net_if_addrs().values() for one in card if one.address == address)
+    return min((int(ip_address(mask)).bit_count() for mask in masks if mask), default=ip_address(address).max_prefixlen)
 
 
 def endpoint(address: str, port: int) -> str:

@@ -10,6 +10,7 @@ from agents.peer.led_clock import LED_CLOCK
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.hosts.places import address_of, elsewhere
+from launcher.run.hosts.services.scripts import HOTSPOT
 from launcher.terminal import err, tell
 from launcher.watch.console.door import LOOPBACK, is_own_address
 from launcher.watch.device.phone_door import PhoneDoor
@@ -22,8 +23,7 @@ from protocol.credentials.holders import KeyFault, is_exposed
 def serve_device(folder: RunFolder, certificate: CertificateBundle | None = None) -> Iterator[None]:
     """Print the address of each person's page, and serve each page in a companion process until the block ends.
 
-    A person gets a page if they carry a device and their peer runs on this host. A robot gets none. The page listens
-    on that peer's address if other machines can reach it and the team has keys, and else on 127.0.0.1. If it cannot
+    A person gets a page if they carry a device and their peer runs on this host. A robot gets none. If a page cannot
     listen, a warning is printed and the run goes on.
 
     Args:
@@ -39,12 +39,22 @@ def serve_device(folder: RunFolder, certificate: CertificateBundle | None = None
             if traits.is_robot or not (traits.device and _runs_here(mission, person, folder)):
                 continue
             name = person.name
-            host = address_of(person.endpoint)[0] if mission.keys and is_exposed(person.endpoint) else LOOPBACK
+            host = _choose_address(mission, person)
             try:
                 stack.enter_context(page_served(PhoneDoor(folder, mission.team, name, host), None, certificate))
             except (ScenarioFault, KeyFault, OSError) as problem:
                 tell(f"Warning: {in_prose(name)} has no page: {problem}; `sightline device` serves it", err, "yellow")
         yield
+
+
+def _choose_address(mission: Mission, person: RosterEntry) -> str:
+    """Where a person's page listens: on this host's hotspot if that is up, and else on their peer's address.
+
+    The page stays on 127.0.0.1 unless the team has keys and other machines can reach that peer.
+    """
+    if not (mission.keys and is_exposed(person.endpoint)):
+        return LOOPBACK
+    return HOTSPOT if is_own_address(HOTSPOT) else address_of(person.endpoint)[0]
 
 
 def _runs_here(mission: Mission, person: RosterEntry, folder: RunFolder) -> bool:

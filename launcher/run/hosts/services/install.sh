@@ -10,7 +10,8 @@ fail() {
 
 services=$(cd "$(dirname "$0")" && pwd)
 [ -z "${SUDO_USER:-}" ] || fail "sudo hides your shell's settings; call this script without it"
-SIGHTLINE=$(command -v sightline || command -v "$HOME/sightline/bin/sightline") ||
+SIGHTLINE=$(command -v sightline || command -v "$HOME/sightline/bin/sightline" ||
+    command -v "$HOME/sightline-router/bin/sightline") ||
     fail "sightline is not found; activate its environment, and call this script again"
 if grep -qE '^ExecStart=.*( ros2 |--ros-args)' "$services"/*.service; then
     command -v ros2 >/dev/null || fail "ros2 is not found; source the setup.bash of ROS, and call this script again"

@@ -1,4 +1,4 @@
-"""Writes the systemd services of a host into its folder, with the scripts that install them and the mesh there.
+"""Writes the systemd services of a host into its folder, with the script that installs them there.
 
 Only the host knows its user, its paths and its settings of ROS. ``install.sh`` gives these to the services.
 """
@@ -9,7 +9,6 @@ import math
 import re
 import shutil
 from collections.abc import Sequence
-from importlib.resources import files
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -19,11 +18,10 @@ from agents.scanner_limits import BUILT_IN_SCANNER, ScannerLimits
 from launcher.describe.scenario_file.robot_tables import ROS_2
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_map
 from launcher.run.hosts.services.localiser import LAUNCH_FILE, locate_frames, write_localiser, write_localiser_map
+from launcher.run.hosts.services.scripts import SERVICES, copy_packaged
 
 if TYPE_CHECKING:
     from launcher.describe.scenario_file.preparation import Preparation
-
-SERVICES: Final = "services"
 
 _LOCALISER: Final = "sightline-localiser"
 """It is never restarted by itself, because it begins with the robot at its start."""
@@ -82,8 +80,7 @@ def write_services(home: Path, preparation: Preparation, peers: Sequence[str]) -
     try:
         shutil.rmtree(folder, ignore_errors=True)
         folder.mkdir()
-        _copy("install.sh", folder / "install.sh")
-        _copy("mesh.sh", folder / "mesh.sh")
+        copy_packaged("install.sh", folder / "install.sh")
         if len(in_ros) == 1:
             commands |= _equip_robot(folder, preparation, in_ros[0])
         for name, command in commands.items():
@@ -121,7 +118,7 @@ def _equip_robot(folder: Path, preparation: Preparation, options: Ros2Options) -
         if options.zenoh_router:
             commands["sightline-router"] = "ros2 run rmw_zenoh_cpp rmw_zenohd"
     if profile is None or profile.timeout_s is None:
-        _copy("watchdog.rclpy", folder / "ros2_watchdog.py")
+        copy_packaged("watchdog.rclpy", folder / "ros2_watchdog.py")
         arguments = f"-p timeout_s:={options.command_timeout_s:.2f} -r __ns:={options.prefix or '/'}"
         commands["sightline-watchdog"] = f"/usr/bin/python3 {_THERE}/ros2_watchdog.py --ros-args {arguments}"
     if options.cloud:
@@ -160,7 +157,3 @@ def _flatten_cloud(options: Ros2Options, profile: RobotProfile | None, scanner: 
         f"-p angle_max:={half_rad:.5f} -p range_min:={options.cloud_least_m:.3f} "
         f"-p range_max:={scanner.reach_m:.1f} -p scan_time:={1.0 / scanner.rate_hz:.3f}"
     )
-
-
-def _copy(packaged: str, to: Path) -> None:
-    to.write_bytes(files("launcher.run.hosts.services").joinpath(packaged).read_bytes())

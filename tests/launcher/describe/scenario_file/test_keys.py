@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
@@ -12,7 +13,7 @@ from agents.mission import Mission
 from agents.plug_ins import DriverChoice
 from launcher.cli import app
 from launcher.commands.doctor import check_scenario
-from launcher.describe.scenario_file.keys import with_keys
+from launcher.describe.scenario_file.keys import make_lacking_keys, with_keys
 from launcher.describe.scenario_file.scenario import ScenarioFault, read_scenario
 from tests.missions import make_mission
 
@@ -76,6 +77,24 @@ def test_the_commands_make_show_and_revoke(tmp_path: Path, monkeypatch: pytest.M
         ScenarioFault, match=r"network\.keys: .*robot2 was revoked; `sightline keys add robot2 .*/team` makes"
     ):
         with_keys(file, read_scenario(file), team())
+
+
+def test_only_a_peer_that_has_never_had_credentials_gets_them_unasked(tmp_path: Path) -> None:
+    file, keys = tmp_path / "trial.toml", tmp_path / "keys"
+
+    def make(more: str = "") -> list[str]:
+        file.write_text(SCENARIO + 'keys = "keys"\n' + more)
+        return make_lacking_keys(file, read_scenario(file))
+
+    assert make() == ["base", "robot1", "robot2", "agent", "launcher"]
+    sightline("keys", "revoke", "robot2", file)
+    (keys / "robot2.crt").unlink()
+    before = {one: one.read_bytes() for one in keys.iterdir()}
+    assert make("[routers.hall]\nposition = [3, 1]\n") == ["hall"]
+    assert all(one.read_bytes() == content for one, content in before.items())
+    assert re.search(r"hall +│ router", sightline("keys", "list", file))
+    (keys / "authority.key").unlink()
+    assert make("[routers.stairs]\nposition = [3, 1]\n") == []
 
 
 def test_the_doctor_says_first_that_keys_are_missing_and_what_makes_them(tmp_path: Path) -> None:

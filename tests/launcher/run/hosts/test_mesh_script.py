@@ -13,6 +13,7 @@ PROGRAMS = {
     "systemctl": "#!/bin/sh\n",
     "iw": r"""#!/bin/sh
 case "$*" in
+dev) printf '\tInterface wlan%s\n' 0 1 2 3 ;;
 "dev wlan"[0-5]" info") printf 'Interface %s\n\ttype managed\n\twiphy %s\n' "$2" "${2#wlan}" ;;
 "phy#0 info") printf '\t\t * managed\n' ;;
 phy*) printf '\t\t * managed\n\t\t * mesh point\n' ;;
@@ -20,6 +21,7 @@ phy*) printf '\t\t * managed\n\t\t * mesh point\n' ;;
 *) exit 237 ;;
 esac
 """,
+    "readlink": "#!/bin/sh\ncase $2 in */wlan[$USB]/device) echo /sys/devices/usb1/1-1 ;; esac\n",
     "rfkill": r"""#!/bin/sh
 printf '%s: Wireless LAN\n\tSoft blocked: %s\n\tHard blocked: %s\n' \
     "0: phy0" yes no "1: phy1" no no "2: phy4" yes no "3: phy5" no yes "4: phy11" yes no
@@ -35,12 +37,12 @@ esac
 wlan4 is blocked as on a Raspberry Pi without a country, and wlan5 by a switch."""
 
 
-def join(home, *arguments):
+def join(home, *arguments, usb="012"):
     (home / "bin").mkdir(parents=True)
     for name, text in PROGRAMS.items():
         (home / "bin" / name).write_text(text)
         (home / "bin" / name).chmod(0o755)
-    shell = {"HOME": str(home), "PATH": f"{home}/bin:/usr/bin:/bin"}
+    shell = {"HOME": str(home), "PATH": f"{home}/bin:/usr/bin:/bin", "USB": usb}
     return subprocess.run(["sh", ROOT / "examples" / "mesh.sh", *arguments], env=shell, capture_output=True, text=True)
 
 
@@ -66,6 +68,18 @@ def test_hosts_that_are_set_up_apart_know_each_others_hardware_addresses(tmp_pat
     first, second = ({address: own[address], **known[address]} for address in own)
     assert first == second and len(set(first.values())) == 254
     assert own["10.0.200.254"] == "02:53:0a:00:c8:fe"
+
+
+def test_without_a_name_it_takes_the_only_free_usb_adapter_with_a_mesh_mode(tmp_path):
+    assert join(tmp_path, "10.0.0.11").returncode == 0
+    assert "10.0.0.11/24 dev wlan1" in (tmp_path / "sightline-mesh.service").read_text()
+
+
+@pytest.mark.parametrize(("usb", "said"), [("02", "no free USB adapter"), ("13", "wlan1 and wlan3 could both")])
+def test_it_never_guesses_among_adapters_nor_takes_a_built_in_card(tmp_path, usb, said):
+    result = join(tmp_path, "10.0.0.11", usb=usb)
+    assert (result.returncode, said in result.stderr) == (1, True)
+    assert [file.name for file in tmp_path.iterdir()] == ["bin"]
 
 
 def test_a_system_that_cannot_skip_path_discovery_joins_with_a_warning(tmp_path):

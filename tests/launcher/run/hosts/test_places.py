@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
+
 import pytest
 from msgspec import structs
 
 from agents.mission import RosterEntry
 from launcher.describe.scenario_file.network_table import HOSTS_PORT, Network, misplaced
-from launcher.run.hosts.places import address_of, elsewhere, endpoint, hosts_of, spread
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.run.hosts.places import address_of, check_guessed_address, elsewhere, endpoint, hosts_of, spread
 from tests.missions import make_mission
 
 MISSION = make_mission((0.0, 0.0), (1.0, 0.0), [(2.0, 0.0), (3.0, 0.0), (4.0, 0.0)])
@@ -33,6 +36,30 @@ def test_a_router_moves_no_other_port() -> None:
 def test_the_address_of_this_machine_is_found() -> None:
     mission = spread(MISSION, Network(hosts={"robot1": "127.0.0.2"}))
     assert address_of(mission.meeting)[0] == "127.0.0.1"
+
+
+@pytest.mark.parametrize(
+    ("own", "mask", "other", "is_refused"),
+    [
+        ("192.168.1.7", "255.255.255.0", "10.0.0.11", True),
+        ("10.0.3.7", "255.255.255.0", "10.0.0.11", True),
+        ("10.0.3.7", "255.255.0.0", "10.0.0.11", False),
+        ("10.0.0.10", "255.255.255.255", "10.0.0.11", False),
+        ("fd00:1::7", "ffff:ffff:ffff:ffff::", "fd00::11", True),
+        ("fd00::7", "ffff:ffff:ffff:ffff::", "fd00::11", False),
+    ],
+)
+def test_an_address_outside_the_hosts_network_is_no_guess(
+    monkeypatch: pytest.MonkeyPatch, own: str, mask: str, other: str, is_refused: bool
+) -> None:
+    monkeypatch.setattr("launcher.run.hosts.places.own_address", lambda _: own)
+    monkeypatch.setattr("psutil.net_if_addrs", lambda: {"wlan0": [SimpleNamespace(address=own, netmask=mask)]})
+    mission = spread(MISSION, Network(hosts={"robot1": other}))
+    if is_refused:
+        with pytest.raises(ScenarioFault, match=rf"reach {other} from {own}, .* set network\.address"):
+            check_guessed_address(mission)
+    else:
+        check_guessed_address(mission)
 
 
 def test_addresses_of_both_kinds_become_endpoints_and_back() -> None:

@@ -53,10 +53,8 @@ def prepared(tmp_path_factory):
     folder = tmp_path_factory.mktemp("services")
     (folder / "hall.json").write_text('{"units": "metres", "outer": [[0, 0], [10, 0], [10, 6], [0, 6]], "holes": []}')
     (file := folder / "trial.toml").write_text(SCENARIO)
-    for words in (["keys", "init", file], ["prepare", file, folder / "for $my robots"]):
-        result = CliRunner().invoke(app, [*map(str, words)])
-        assert result.exit_code == 0, result.output
-    assert "sh robot2/services/mesh.sh ADAPTER 127.0.0.3" in " ".join(result.output.split())
+    result = CliRunner().invoke(app, ["prepare", str(file), str(folder / "for $my robots")])
+    assert result.exit_code == 0, result.output
     return folder / "for $my robots"
 
 

@@ -1,0 +1,103 @@
+"""Writes the scripts of a host's folder. ``start.sh`` does all that the host needs for a run, in one call.
+
+The scripts that it calls lie among the services: for the mesh, for a phone's hotspot, and for a router's software.
+"""
+
+from __future__ import annotations
+
+import os
+import shlex
+from collections.abc import Sequence
+from importlib.resources import files
+from ipaddress import ip_address
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from launcher.run.hosts.places import address_of, are_routers, hosts_of
+from protocol.credentials.holders import LAUNCHER
+
+if TYPE_CHECKING:
+    from agents.mission import Mission
+
+SERVICES: Final = "services"
+START: Final = "start.sh"
+
+HOTSPOT: Final = "192.168.83.1"
+"""The address of a person's device on its hotspot, as ``hotspot.sh`` sets it."""
+
+_HEAD: Final = """\
+#!/bin/sh
+# Starts this host for one run. If it asks for the name of the mesh's adapter, give that: sh start.sh wlan1
+set -eu
+here=$(cd "$(dirname "$0")" && pwd)
+PATH=$PATH:$HOME/sightline/bin:$HOME/sightline-router/bin:/usr/sbin:/sbin
+if ! command -v sightline >/dev/null; then
+    echo "sightline is not found; activate its environment, and call this script again" >&2
+    exit 1
+fi
+"""
+
+_JOIN_MESH: Final = '[ -n "$(ip -o address show to {address})" ] || sh "$here/services/mesh.sh" "$@" {address}\n'
+
+_OPEN_HOTSPOT: Final = 'sh "$here/services/hotspot.sh" || echo "The host goes on without a hotspot." >&2\n'
+
+
+def write_scripts(home: Path, mission: Mission, peers: Sequence[str]) -> str:
+    """Write the scripts of a host that joins. Returns what its ``start.sh`` does, as "joins the mesh, and calls".
+
+    Args:
+        home: the host's folder, which has its services already.
+        mission: with endpoints on several hosts.
+        peers: that run there.
+
+    Raises:
+        OSError: the folder cannot be written.
+    """
+    address, steps = address_of(mission.entry(peers[0]).endpoint)[0], {}
+    copy_packaged("mesh.sh", home / SERVICES / "mesh.sh")
+    if _is_in_mesh(mission, address):
+        steps["joins the mesh"] = _JOIN_MESH.format(address=address)
+    if any(name in peers and one.device and not one.is_robot for name, one in mission.person_traits.items()):
+        copy_packaged("hotspot.sh", home / SERVICES / "hotspot.sh")
+        if steps:  # a phone can join any other network of the hosts
+            steps["opens a hotspot for the phone"] = _OPEN_HOTSPOT
+    if are_routers(mission, peers):
+        for name in ("software.sh", "router.lock"):
+            copy_packaged(name, home / SERVICES / name)
+    join = f'exec sightline join "$here" {shlex.join(peers)}\n'
+    (home / START).write_text(_HEAD + "".join(steps.values()) + join, encoding="utf-8")
+    return ", ".join([*steps, "and calls"]) if steps else "calls"
+
+
+def write_main_scripts(folder: Path, mission: Mission, scenario: Path) -> Path | None:
+    """Write a folder for the machine that calls ``sightline run``, if that is in a mesh. Returns its ``start.sh``.
+
+    Args:
+        folder: holds the folders of all hosts.
+        mission: with endpoints on several hosts.
+        scenario: its file.
+
+    Raises:
+        OSError: the folder cannot be written.
+    """
+    address, peers = next(iter(hosts_of(mission).items()))
+    if not _is_in_mesh(mission, address):
+        return None
+    home = folder / (peers[0] if peers else LAUNCHER)
+    (home / SERVICES).mkdir(parents=True, exist_ok=True)
+    copy_packaged("mesh.sh", home / SERVICES / "mesh.sh")
+    beside = shlex.quote(os.path.relpath(scenario.parent.resolve(), home.resolve()))
+    run = f'exec sightline run "$(realpath "$here"/{beside})"/{shlex.quote(scenario.name)} --console\n'
+    (home / START).write_bytes(os.fsencode(_HEAD + _JOIN_MESH.format(address=address) + run))
+    return home / START
+
+
+def copy_packaged(name: str, to: Path) -> None:
+    """Copy a file of this package."""
+    to.write_bytes(files("launcher.run.hosts.services").joinpath(name).read_bytes())
+
+
+def _is_in_mesh(mission: Mission, address: str) -> bool:
+    """Whether ``mesh.sh`` can give a host of this mission its address."""
+    known = ip_address(address)
+    return mission.network_kind == "ad-hoc" and known.version == 4 and not known.is_loopback

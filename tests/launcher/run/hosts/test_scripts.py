@@ -1,0 +1,126 @@
+"""The scripts of a host's folder call what the host needs, in order. Stand-ins note the calls."""
+
+import shutil
+import subprocess
+
+import pytest
+from msgspec import structs
+
+from agents.mission import RosterEntry
+from launcher.describe.scenario_file.network_table import Network
+from launcher.run.hosts.places import spread
+from launcher.run.hosts.services.scripts import HOTSPOT, write_main_scripts, write_scripts
+from launcher.watch.device import beside
+from tests.missions import make_mission
+from tests.places import ROOT
+
+PROGRAMS = {
+    "sightline": 'printf "%s|" sightline "$@" >> "$HOME/calls"',
+    "sudo": 'echo "$@" >> "$HOME/calls"',
+    "ip": 'for last; do :; done; [ "$last" != "${HAS:-}" ] || echo "3: wlan0 inet $last/24"',
+    "nmcli": r"""case "$*" in
+*"STATE device") printf '%s\n' eth0:ethernet:connected wlan1:wifi:unmanaged wlan2:wifi:disconnected \
+    wlan0:wifi:connected ;;
+*"AP device show ${ACCESS_POINT-wlan0}" | *"AP device show wlan1") echo yes ;;
+"connection show "*) [ -n "${KNOWN:-}" ] ;;
+esac""",
+}
+"""wlan1 is the mesh's adapter, and wlan2 a card that can be no access point."""
+
+SERVICES = ROOT / "launcher" / "run" / "hosts" / "services"
+
+
+def make_team(kind="ad-hoc", network="10.0.0"):
+    team = make_mission((1, 1), (2, 1), [], keys="keys", agent_device=True)
+    team = structs.replace(team, roster=(*team.roster, RosterEntry(name="hall", role="router", start=(5.0, 0.0))))
+    hosts = {"agent": f"{network}.20", "hall": f"{network}.30"}
+    return spread(team, Network(address=f"{network}.10", hosts=hosts, kind=kind))
+
+
+def call(home, script, *arguments, **variables):
+    """The script's result, and the calls that it has made."""
+    (home / "bin").mkdir()
+    for name, text in PROGRAMS.items():
+        (home / "bin" / name).write_text(f"#!/bin/sh\n{text}\n")
+        (home / "bin" / name).chmod(0o755)
+    (home / "calls").touch()
+    shell = {"HOME": str(home), "PATH": f"{home}/bin:/usr/bin:/bin", **variables}
+    result = subprocess.run(["sh", script, *arguments], env=shell, capture_output=True, text=True, cwd="/")
+    return result, (home / "calls").read_text().splitlines()
+
+
+def prepare(home, mission, peer, hotspot_status=0):
+    (home / "services").mkdir(parents=True)
+    write_scripts(home, mission, [peer])
+    replace_scripts(home, hotspot_status)
+    return home / "start.sh"
+
+
+def replace_scripts(home, hotspot_status=0):
+    for name, status in ("mesh", 0), ("hotspot", hotspot_status):
+        if (script := home / "services" / f"{name}.sh").exists():
+            script.write_text(f'echo {name} "$@" >> "$HOME/calls"; exit {status}')
+
+
+@pytest.mark.parametrize(
+    ("team", "peer", "arguments", "has", "before"),
+    [
+        (make_team(), "hall", [], "", ["mesh 10.0.0.30"]),
+        (make_team(), "hall", ["wlan7"], "", ["mesh wlan7 10.0.0.30"]),
+        (make_team(), "hall", [], "10.0.0.30", []),
+        (make_team(), "agent", [], "", ["mesh 10.0.0.20", "hotspot"]),
+        (make_team("routed"), "agent", [], "", []),
+        (make_team(network="127.0.0"), "agent", [], "", []),
+    ],
+)
+def test_one_call_starts_a_host(tmp_path, team, peer, arguments, has, before):
+    script = prepare(tmp_path / "a $folder", team, peer)
+    result, calls = call(tmp_path, script, *arguments, HAS=has)
+    assert (result.returncode, calls) == (0, [*before, f"sightline|join|{script.parent}|{peer}|"])
+    assert (script.parent / "services" / "router.lock").exists() == (peer == "hall")
+
+
+def test_a_person_joins_even_without_a_hotspot(tmp_path):
+    result, calls = call(tmp_path, prepare(tmp_path / "agent", make_team(), "agent", hotspot_status=1))
+    assert "without a hotspot" in result.stderr and calls[-1].startswith("sightline|join")
+
+
+def test_the_base_station_finds_its_scenario_after_both_have_moved(tmp_path):
+    first, moved, name = tmp_path / "first", tmp_path / "moved", "my $(floor's).toml"
+    (first / "the plans").mkdir(parents=True)
+    assert write_main_scripts(first / "prepared", make_team("routed"), first / "the plans" / name) is None
+    script = write_main_scripts(first / "prepared", make_team(), first / "the plans" / name)
+    replace_scripts(script.parent)
+    shutil.move(first, moved)
+    calls = call(tmp_path, moved / "prepared" / "base" / "start.sh")[1]
+    assert calls == ["mesh 10.0.0.10", f"sightline|run|{moved / 'the plans' / name}|--console|"]
+
+
+def test_the_hotspot_has_the_address_of_the_page_and_another_channel_than_the_mesh(tmp_path, monkeypatch):
+    result, (made, addressed, up, shown) = call(tmp_path, SERVICES / "hotspot.sh")
+    assert "ifname wlan0 " in made and made.endswith("channel 11") and "show-password" in shown
+    assert addressed.endswith(f" {HOTSPOT}/24") and up == "nmcli connection up sightline-hotspot"
+    assert "mobile data off" in result.stdout
+    team = make_team()
+    for own, listens in (HOTSPOT, HOTSPOT), ("", "10.0.0.20"):
+        monkeypatch.setattr(beside, "is_own_address", own.__eq__)
+        assert beside._choose_address(team, team.entry("agent")) == listens
+    monkeypatch.setattr(beside, "is_own_address", HOTSPOT.__eq__)
+    assert beside._choose_address(structs.replace(team, keys=""), team.entry("agent")) == "127.0.0.1"
+
+
+def test_a_hotspot_that_is_up_keeps_its_password_and_its_phone(tmp_path):
+    calls = call(tmp_path, SERVICES / "hotspot.sh", "--at-boot", KNOWN="yes", HAS=HOTSPOT)[1]
+    assert len(calls) == 2 and "connection.autoconnect yes" in calls[0] and "show-password" in calls[1]
+
+
+@pytest.mark.parametrize(
+    ("variables", "said"),
+    [
+        ({"ACCESS_POINT": "none"}, "can be an access point"),
+        ({"SSH_CONNECTION": "192.0.2.1 50000 192.0.2.7 22", "HAS": "192.0.2.7"}, "carries your login"),
+    ],
+)
+def test_a_hotspot_takes_neither_the_mesh_nor_a_login(tmp_path, variables, said):
+    result, calls = call(tmp_path, SERVICES / "hotspot.sh", **variables)
+    assert (result.returncode, said in result.stderr, calls) == (1, True, [])
