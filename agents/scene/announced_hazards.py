@@ -5,6 +5,7 @@ come round the corners that hide them. A person who is lost in a radio shadow ma
 to. A robot there may creep, but not into where they last stood. Robots elsewhere drive on.
 
 An agent that is a robot also falls silent when its pose stops. If no shadow explains that, no robot creeps.
+Otherwise robots crawl at the corners where it was last heard, because it may come back there.
 """
 
 from __future__ import annotations
@@ -16,7 +17,7 @@ import numpy as np
 
 from agents.briefing import Person, Ranging, RobotTraits
 from agents.scene.flight_watch import may_have_walked_onto
-from agents.scene.hazards import AROUND, LOST_M, HazardFinder, PersonHazards
+from agents.scene.hazards import AROUND, GONE_S, LOST_M, HazardFinder, PersonHazards
 from agents.scene.passers_by import Mover
 from agents.scene.scan_view import ScanView
 from agents.scene.vicinity import Vicinity
@@ -33,6 +34,9 @@ SAME_M: Final = 0.35
 
 SWEPT_S: Final = 0.05
 """A body in a scan is about so much older than the scan."""
+
+LEFT_BY_M: Final = 2.0
+"""An agent that has fallen silent has left by a corner that is so near to its last position."""
 
 _RING: Final = np.column_stack([f(np.linspace(0.0, math.tau, 24, endpoint=False)) for f in (np.cos, np.sin)])
 
@@ -61,7 +65,9 @@ class AnnouncedHazards(HazardFinder):
         latest, position = self._source.latest, near.position
         is_lost = latest is None or 2.0 * self._speed_m_s * (now_s - latest[1]) >= LOST_M
         if self._has_shadows and is_lost and not self._has_failed(near, body, now_s):
-            return PersonHazards(self._unheard(position, now_s) if self._can_have_come(near, body, now_s) else ())
+            if not self._can_have_come(near, body, now_s):
+                return PersonHazards()
+            return PersonHazards((*self._unheard(position, now_s), *self._coming_back(near, body, now_s)))
         if latest is None:
             return PersonHazards((self._walking(position + AROUND, 0.0),))
         place, age_s = latest[0], now_s - latest[1]
@@ -127,3 +133,11 @@ class AnnouncedHazards(HazardFinder):
         if latest is None or (receding := self._source.receding(position, now_s)) is None or receding.away_m_s:
             return (anywhere,)
         return anywhere, self._walking(np.array([latest[0]]), 0.0, away_m_s=0.0)
+
+    def _coming_back(self, near: Vicinity, body: Body, now_s: float) -> tuple[Hazard, ...]:
+        """An agent that is a robot may return round the corner behind which it fell silent."""
+        if not self._person.is_robot or (latest := self._source.latest) is None or now_s < latest[1] + GONE_S:
+            return ()
+        corners = near.blind_corners(self._reach_m(body, self._period_s))
+        corners = corners[np.hypot(*(corners - latest[0]).T) <= LEFT_BY_M + self._person.pose_error_m]
+        return (self._turning_round(corners, 0.0, body),) if len(corners) else ()

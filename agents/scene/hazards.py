@@ -9,6 +9,7 @@ At the default rate of ranges, a robot creeps past a corner at about these speed
 
 - 0.3 m/s where it expects a lost person. A robot with a scanner does so only within about 3 m of the expected
   position, and otherwise slows to 0.8 m/s.
+- 0.3 m/s where an agent that is a robot was last heard, from 3 s after that.
 - 0.8 m/s at other corners that a lost person can have reached, if it has no scanner, or has lost them for over 20 s.
 - 0.3 m/s at each corner that the person can reach in time, while it ranges a worn tag within 6 m, unless its scanner
   has just shown them walking away. Near stairs, these corners allow 0.8 m/s, except where it expects the person.
@@ -31,7 +32,7 @@ from agents.scene.passers_by import Mover
 from agents.scene.scan_view import ScanView
 from agents.scene.vicinity import Vicinity
 from agents.sensing.lying_watch import BODY_M
-from planning.arrays import Floats
+from planning.arrays import Bools, Floats
 from planning.building import Building, Gate
 from planning.guard.body import Body
 from planning.guard.scene import Hazard
@@ -45,6 +46,9 @@ LOST_M: Final = 2.5
 
 CREEP_M: Final = 0.2
 """A robot that creeps covers so much between two of its ranges; near a person who may be gone, until it stands."""
+
+GONE_S: Final = 3.0
+"""A person whom a robot has not seen for so long may stand right behind any corner."""
 
 SHADOW_M: Final = np.array([0.0, 0.15, 0.3, 0.5, 0.8, 1.2, 1.8])
 """From a corner to the points that stand for the edge of its shadow."""
@@ -122,6 +126,16 @@ class HazardFinder(ABC):
     def _standing(self, places: Floats, behind_m: Floats | float, creep_m_s: float) -> Hazard:
         """A person who stays so far behind some places (n, 2)."""
         return self._walking(places, 0.0, behind_m, creep_m_s, 0.0)._replace(top_m_s=0.0)
+
+    def _turning_round(
+        self, corners: Floats, behind_m: Floats | float, body: Body, is_expected: Bools | bool = True
+    ) -> Hazard:
+        """A person so far behind some corners (n, 2), who may have turned round by now.
+
+        A robot that merely creeps would not stand before they are at it, so it slows further.
+        """
+        stops_s = self._period_s + body.stopping_m(0.5 * self._creep_m_s) / (0.5 * self._creep_m_s)
+        return self._standing(corners, behind_m - self._speed_m_s * stops_s * is_expected, CREEP_M / stops_s)
 
     def _round_corners(self, near: Vicinity, hidden: Floats, reach_m: float, age_s: float) -> Hazard:
         """A person who walks at the robot from any of some hidden places (n, 2).

@@ -38,7 +38,7 @@ import shapely
 
 from agents.briefing import Person, Ranging, RobotTraits
 from agents.scene.flight_watch import may_be_ranged_on
-from agents.scene.hazards import AROUND, CREEP_M, LOST_M, PITCH_M, HazardFinder, PersonHazards
+from agents.scene.hazards import AROUND, GONE_S, LOST_M, PITCH_M, HazardFinder, PersonHazards
 from agents.scene.passers_by import Mover
 from agents.scene.scan_view import ScanView
 from agents.scene.scanned_person import ScannedPerson
@@ -68,9 +68,6 @@ SPARSE: Final = 5.0
 
 LEFT_S: Final = 2.5
 """For so long after walking out of sight, a person is not expected back."""
-
-GONE_S: Final = 3.0
-"""A person whom a robot has not seen for so long may stand right behind any corner."""
 
 FOLLOWED_S: Final = 20.0
 """A track does not tell where to expect a person whom nobody has ranged for longer."""
@@ -341,9 +338,7 @@ class RangedHazards(HazardFinder):
         walking = self._walking(corners, self._period_s, behind_m, creep_m_s)
         if now_s < self._left_s + GONE_S or not body.late_s:
             return (walking,)
-        # By now they may have turned round. A robot that merely creeps would not stand before they are at it.
-        stops_s = self._period_s + body.stopping_m(0.5 * creep_m_s) / (0.5 * creep_m_s)
-        return walking, self._standing(corners, behind_m - self._speed_m_s * stops_s * is_expected, CREEP_M / stops_s)
+        return walking, self._turning_round(corners, behind_m, body, is_expected)
 
     def _is_expected_at(self, places: Floats, case: _Case, within_m: float = EXPECTED_M) -> Bools:
         stairs = None if case.near.is_level(EXPECTED_M) else case.near.unfolding

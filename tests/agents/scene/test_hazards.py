@@ -124,6 +124,20 @@ def test_no_robot_creeps_at_an_agent_whose_pose_has_stopped_in_plain_sight(place
     assert bool(hazard.creep_m_s) == creeps
 
 
+@pytest.mark.parametrize(
+    ("place", "age_s", "least_m_s", "most_m_s"),
+    [((4.4, 1.2), 4.0, 0.1, 0.4), ((4.4, 1.2), 2.0, 0.6, 0.8), ((5.0, 5.0), 4.0, 0.6, 0.8)],
+)
+def test_a_robot_crawls_at_the_corner_where_an_agent_may_come_back(place, age_s, least_m_s, most_m_s):
+    mission = structs.replace(MISSION, radio=RadioModel(model="sight"), agent_is_robot=True)
+    room, position = Environment([(-1, -1), (6, -1), (6, 12), (4, 12), (4, 1), (-1, 1)]), (3.3, 0.42)
+    finder = hazard_finder(mission, Mock(AnnouncedPlace, latest=(place, 0.0), receding=lambda *_: None))
+    near = Vicinity(SimpleNamespace(possible=room, corners=list_corners(room)), position)
+    hazards, speeds_m_s = finder.find(near, BODY, age_s).hazards, np.arange(0.1, 1.55, 0.1).tolist()
+    kept = (one for one in speeds_m_s if not permitted(scene_of(one, position, persons=hazards), one)[2])
+    assert least_m_s - 1e-9 <= max(kept) <= most_m_s + 1e-9
+
+
 def test_a_robot_that_rushes_past_a_corner_minds_a_hidden_person_on_the_straight_line():
     tee = Environment([(0, 0), (8, 0), (8, 1.6), (4.8, 1.6), (4.8, 5), (3.5, 5), (3.5, 1.6), (0, 1.6)])
     source, position = Mock(AnnouncedPlace, latest=((4.3, 2.4), 0.0), receding=lambda *_: None), (5.3, 1.25)
