@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import re
 from collections.abc import Iterable, Iterator, Mapping
 from html import escape
 from typing import TYPE_CHECKING
@@ -17,11 +18,26 @@ from launcher.review.pages.map_sheet import MapSheet
 from launcher.review.pages.moment_picture import draw_peer
 from launcher.review.pages.storey_sheet import sheets_of
 from launcher.review.pages.ways_picture import LONG_SIDE
+from launcher.review.survey.building_survey import survey_building
+from launcher.review.survey.survey_sentences import describe_survey
 from launcher.wording import counted
 
 if TYPE_CHECKING:
+    from agents.mission import Mission
     from launcher.review.trace.mission_trace import MissionTrace
     from planning.environment import Environment
+
+
+def write_survey(mission: Mission, floor: Environment, trace: MissionTrace) -> Iterator[str]:
+    """The section on the survey of the building; nothing unless links are by radio. ``floor`` is the team's map."""
+    if mission.radio.links != "radio":
+        return
+    survey = survey_building(mission, floor, trace)
+    said = [*describe_survey(survey)]
+    if survey.known is not None:
+        said.append("`sightline review --learned building.toml` saves the survey of a live run for `sightline place`.")
+    marked = re.sub("`(.+?)`", r"<code>\1</code>", escape(" ".join(said)))
+    yield f"<section><h2>Survey</h2><p>{marked}</p></section>"
 
 
 def draw_coverage(trace: MissionTrace, floor: Environment, colours: Mapping[str, str]) -> Iterator[str]:
@@ -37,17 +53,17 @@ def draw_coverage(trace: MissionTrace, floor: Environment, colours: Mapping[str,
     covered, lossy = covered_floor(report, floor.polygon), lossy_floor(report.learned)
     yield "<section class='map'><h2>Radio</h2>"
     yield f"<p>The team expected a wall to cost {believed.wall_db:.1f} dB."
-    yield f"After {counted(known.readings, 'measured link')} it takes {known.wall_db:.1f} dB,"
-    yield f"with a standard deviation of {known.wall_doubt_db:.1f} dB."
+    if known.readings > believed.readings:
+        yield f"After {counted(known.readings, 'measured link')} it planned with {known.wall_db:.1f} dB,"
+        yield f"and a standard deviation of {known.wall_doubt_db:.1f} dB. That fit can be several dB off."
     if floor.building is not None:
         yield f"It expected a floor between two storeys to cost {believed.floor_db:.1f} dB, and takes"
         yield f"{report.learned.floor_db:.1f} dB, with a standard deviation of {report.learned.floor_doubt_db:.1f} dB."
-    yield "That is a fit to the links of this run, and can be several dB off. Do not lower wall_db without measuring."
     if places := [describe_position(place, floor.rooms) for place in known.lossy_places]:
         yield f"It suspects something that radio passes badly {escape('; '.join(places))}."
     yield f"At {at_s:.0f} s the team covered {100.0 * shapely.area(covered) / floor.area:.0f} % of the floor."
     yield "That share counts only links that have a reserve, from where the team stood. The coverage of"
-    yield "<code>sightline place</code> also counts weaker links by their chance, and floor that robots can drive to.</p>"
+    yield "<code>sightline place</code> also counts weaker links by their chance, and floor that robots can reach.</p>"
     positions = {trail.peer: trail.position_at(at_s) for trail in trace.trails if len(trail.times_s)}
     for sheet in sheets:
         yield f'<figure>{sheet.heading()}<svg class="ways" viewBox="0 0 {sheet.width:.0f} {sheet.height:.0f}" '
