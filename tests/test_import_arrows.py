@@ -123,6 +123,8 @@ MAY_USE = {
     " planning/radio planning/world",
     "launcher/review/pages": "agents agents/peer agents/team planning/environment agents/mapping agents/situation"
     " planning/map_files planning/world protocol/messages",
+    "launcher/review/survey": "agents agents/leading agents/team agents/tracking planning/environment planning/paths"
+    " planning/radio planning/world protocol/messages",
     "launcher/review/trace": "agents/simulated agents planning/environment planning/radio protocol/carrying"
     " protocol/messages protocol/tree agents/situation",
     "launcher/run/hosts": "agents/peer agents/simulated agents agents/hardware agents/policies agents/ros2"

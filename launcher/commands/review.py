@@ -14,7 +14,7 @@ from launcher.terminal import busy, plainly, print_json, print_table, tell
 
 if TYPE_CHECKING:
     from launcher.describe.scenario_file.run_folder import RunFolder
-    from launcher.review.trace.mission_trace import MissionTrace
+    from launcher.review.judging.conclusion import MeasuredRun
 
 
 def review(
@@ -54,7 +54,7 @@ def review(
         typer.Option(
             "--learned",
             metavar="FILE.toml",
-            help="Save what the team has learned of radio in the building, for the next mission; "
+            help="Survey the walls by the signals of the run, and save that for `place` and the next mission; "
             "see docs/reference/radio.md.",
         ),
     ] = None,
@@ -116,8 +116,7 @@ def review(
 
             _, last = reviewed.trace.corrections[-1] if reviewed.trace.corrections else (0.0, MapCorrections())
             save_corrected_map(reviewed.environment, last, map_file, reviewed.mission.base_station.start)
-        if learned_file is not None:
-            _save_learned(reviewed.trace, learned_file)
+        surveyed = [] if learned_file is None else _save_learned(reviewed, learned_file)
         if tables is not None:
             from launcher.review.judging.csv_tables import export_run
 
@@ -136,6 +135,8 @@ def review(
         print_table(render(metrics))
         print_verdict({reviewed.mission.seed: metrics}, files, verbose=True)
         print_failures([f"failed: {failure}" for failure in metrics.failures], verbose=True)
+        for sentence in surveyed:
+            tell(sentence)
         if console:
             _play(folder, browser=show is not False)
         elif show if show is not None else not files:
@@ -166,15 +167,21 @@ def check_map_file(file: Path | None) -> None:
     check_folder(file, "--map")
 
 
-def _save_learned(trace: MissionTrace, file: Path) -> None:
+def _save_learned(run: MeasuredRun, file: Path) -> list[str]:
+    """Write the survey, or else what the team has learned during the mission. Return sentences on it."""
     from launcher.describe.scenario_file.learned_radio import save_learned
+    from launcher.review.survey.building_survey import survey_building
+    from launcher.review.survey.survey_sentences import describe_survey
 
-    if trace.learned is None:
-        raise ScenarioFault(
-            f"--learned {file}: this team has learned nothing of its radio; a team learns while it has a leader and "
-            'links = "radio" in [radio]'
-        )
-    save_learned(file, trace.learned, trace.radio.frequency_ghz, trace.space)
+    with busy("Surveying ..."):
+        survey = survey_building(run.mission, run.environment, run.trace)
+    said, learned = [*describe_survey(survey)], survey.learned or run.trace.learned
+    if learned is None or not (survey.learned or learned.readings > run.mission.radio.known.readings):
+        raise ScenarioFault(f"--learned {file} was not written. {' '.join(said)}")
+    save_learned(file, learned, run.trace.radio.frequency_ghz, run.trace.space)
+    if survey.learned is None:
+        said.append(f"The file has only what the team planned with at the end: {learned.wall_db:.1f} dB for a wall.")
+    return [*said, f'Put `learned = "{file.name}"` into [radio], keep the file beside the scenario, and call `place`.']
 
 
 def _export_alone(recording: Path, tables: Path) -> None:

@@ -25,7 +25,7 @@ from launcher.review.judging.listed_breaks import list_breaks
 from launcher.review.judging.measured_contact import describe_evidence, name_truth
 from launcher.review.judging.verdict import counted_shares
 from launcher.review.pages.break_cards import BreakCards
-from launcher.review.pages.coverage_picture import draw_coverage
+from launcher.review.pages.coverage_picture import draw_coverage, write_survey
 from launcher.review.pages.found_map import FoundMap
 from launcher.review.pages.link_curves import LinkCurves
 from launcher.review.pages.page_style import STYLE
@@ -74,6 +74,7 @@ class RunPage:
             *BreakCards(self._run, self._colours, self._links, self._paths).write(self._breaks),
             *self._alarms(),
             *LinkCurves(self._trace, self._links, self._breaks).draw(),
+            *write_survey(self._run.mission, self._run.environment, self._trace),
             *draw_coverage(self._trace, self._run.true_floor, self._colours),
             *self._faults(),
             *self._orders(),
@@ -250,7 +251,7 @@ class RunPage:
         elif picture.believed:
             yield f"Dashed: {self._metrics.naming.the}'s estimated path."
         elif not self._trace.are_persons_known:
-            yield "The team had no position of the person, so it has no path: that takes steps or a ranging kit."
+            yield "The person has no path here, because the team received neither steps nor ranges."
         if picture.believed and self._trace.chains:
             yield "The band along it has the measured margin of the best link, and is missing without contact."
         if self._breaks and (picture.believed or self._trace.are_persons_known):

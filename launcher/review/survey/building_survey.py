@@ -1,0 +1,114 @@
+"""Fits the loss of the walls to all links of a mission, those of the persons included (docs/reference/radio.md)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
+from typing import Final, Literal
+
+import numpy as np
+
+from agents.leading.radio_survey import MOST_READINGS
+from agents.leading.reading_book import ReadingBook
+from agents.mission import Mission
+from agents.team.known_radio import message_of
+from launcher.review.survey.link_histories import list_histories
+from launcher.review.survey.sensitivity import Sensitivity, find_sensitivity
+from launcher.review.survey.walked_legs import list_legs
+from launcher.review.survey.whereabouts import Whereabouts, locate_peers
+from launcher.review.trace.mission_trace import MissionTrace
+from planning.environment import Environment
+from planning.radio.learning import Reading, learn
+from planning.radio.radio_map import RadioMap
+from planning.radio.radio_model import RadioModel
+from planning.radio.tracked_fit import fit_legs
+from planning.world.start_floor import has_plan
+from protocol.messages import LearnedRadio, Point
+
+OPEN_OFFSET_DB: Final = 8.0
+OPEN_WALL_DB: Final = 12.0
+"""The prior standard deviations. Cards differ in their power, and walls range from glass to concrete."""
+
+TELLS_DB: Final = 3.5
+LEAST_READINGS: Final = 20
+"""A survey tells the loss of a wall if its standard deviation is no greater, and if it rests on so many readings."""
+
+LEAST_SUPPORT: Final = 5.0
+"""A track counts if it explains the signals e to this power times as well as paths anywhere do."""
+
+MOST_LEGS: Final = 200
+"""Of more legs, an even selection is fitted."""
+
+Lack = Literal["plan", "signals", "locating", "track", "walls"]
+"""What a walk lacks to tell the loss of a wall."""
+
+
+@dataclass(frozen=True)
+class Survey:
+    """What the links of a mission say."""
+
+    known: RadioMap | None
+    """The fit; None if ``lack`` says why there is none."""
+    lack: Lack | None
+    sensitivity: Sensitivity | None
+
+    @property
+    def learned(self) -> LearnedRadio | None:
+        """The fit as files hold it."""
+        return None if self.known is None else message_of(self.known)
+
+
+def survey_building(mission: Mission, floor: Environment, trace: MissionTrace) -> Survey:
+    """Survey a building by the records of a mission. The true track of a simulated person is not used.
+
+    Args:
+        mission: has the start of each person, and north.
+        floor: the team's map as it is drawn.
+        trace: of that mission.
+
+    Complexity: O(t) for t seconds of walking, with about 1.5 s of processor time for each minute.
+    """
+    histories = list_histories(trace)
+    if (sensitivity := find_sensitivity(histories)) is None:
+        return Survey(None, "signals", None)
+    if not has_plan(floor):
+        return Survey(None, "plan", sensitivity)
+    radio, located = replace(mission.radio, sensitivity_dbm=sensitivity.dbm), locate_peers(mission, floor, trace)
+    known = radio.learned or replace(radio.known, offset_doubt_db=OPEN_OFFSET_DB, wall_doubt_db=OPEN_WALL_DB)
+    earlier, legs = known.readings, [
+        leg
+        for person in trace.persons
+        for leg in list_legs(person, histories, located, floor, radio.power_dbm, sensitivity.dbm)
+    ]  # fmt: skip
+    lack: Lack = "walls" if legs else "locating"
+    if legs:
+        fit = fit_legs(radio, floor, known, legs[:: 1 + (len(legs) - 1) // MOST_LEGS])
+        if fit.support >= LEAST_SUPPORT:
+            known = fit.known
+        elif fit.known.wall_doubt_db <= TELLS_DB:
+            lack = "track"
+    exact = {name: one for name, one in located.items() if name not in {*trace.persons, *mission.carriers}}
+    for readings in _read_exact_links(mission.radio, floor, trace, exact):
+        known = learn(mission.radio, floor, known, readings)
+    if known.wall_doubt_db > TELLS_DB or known.readings < earlier + LEAST_READINGS:
+        return Survey(None, lack, sensitivity)
+    return Survey(known, None, sensitivity)
+
+
+def _read_exact_links(
+    radio: RadioModel, floor: Environment, trace: MissionTrace, exact: Mapping[str, Whereabouts]
+) -> Iterator[list[Reading]]:
+    """The readings of the links between peers that know their positions, in the batches that a leader would fit."""
+    positions: dict[str, Point] = {}
+    book, (low, high) = ReadingBook(radio, positions.get), np.reshape(floor.bounds, (2, 2))
+    for time_s, peer, measured in trace.measured:
+        positions.clear()
+        for name, one in exact.items():
+            if (position := one.find_position(time_s)) and (low <= position).all() and (position <= high).all():
+                positions[name] = position
+        book.note(peer, measured.links, has_routers=any(not one.is_peer for one in trace.routers))
+        if len(book.readings) >= MOST_READINGS:
+            yield book.readings
+            book.begin_anew()
+    if book.readings:
+        yield book.readings

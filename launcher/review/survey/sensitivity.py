@@ -1,0 +1,52 @@
+"""Estimates the weakest signal that the radios can use, from the signals at which their links lost packets."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Final, NamedTuple
+
+import numpy as np
+from numpy.lib.stride_tricks import sliding_window_view
+
+from launcher.review.survey.link_histories import LinkHistory
+from planning.radio.coverage import LIVE_SHARE
+
+STEADY: Final = 5
+"""A link has held at the median signal of so many reports in a row. A single weak one may be fading."""
+
+FADES_DB: Final = 6.0
+"""A link has faded out if its last signal was at most so much above the weakest that held. Others broke at a wall."""
+
+LEAST_BREAKS: Final = 2
+"""One break may have another cause than a weak signal."""
+
+JOINED_S: Final = 3.0
+"""Reports that are farther apart are not in a row."""
+
+
+class Sensitivity(NamedTuple):
+    """A value for ``radio.sensitivity_dbm``."""
+
+    dbm: float
+    """The weakest signal at which a link has steadily delivered half of its packets."""
+    breaks: int
+    """How often a link has faded out. With 0, ``dbm`` is only a bound: the radios may hear weaker signals."""
+
+
+def find_sensitivity(histories: Sequence[LinkHistory]) -> Sensitivity | None:
+    """The sensitivity, or a bound on it; None if no link has held with a signal for some seconds."""
+    held_dbm, last_dbm = [], []
+    for one in histories:
+        if len(one.times_s) < STEADY:
+            continue
+        in_a_row = sliding_window_view(np.diff(one.times_s), STEADY - 1).max(axis=1) <= JOINED_S
+        signals_dbm = sliding_window_view(one.signals_dbm, STEADY)
+        holds = in_a_row & (sliding_window_view(one.deliveries, STEADY).min(axis=1) > 0.0)
+        holds &= sliding_window_view(one.deliveries, STEADY).mean(axis=1) >= LIVE_SHARE
+        held_dbm += np.median(signals_dbm[holds], axis=1).tolist()
+        breaks = one.is_heard[:-1] & ~one.is_heard[1:] & (np.diff(one.times_s) <= JOINED_S)
+        last_dbm += one.signals_dbm[:-1][breaks].tolist()
+    if not held_dbm:
+        return None
+    faded = sum(dbm <= min(held_dbm) + FADES_DB for dbm in last_dbm)
+    return Sensitivity(float(np.ceil(min(held_dbm))), faded * (faded >= LEAST_BREAKS))

@@ -1,0 +1,110 @@
+"""Follows a person's recorded steps again, by the walls and the ranges alone.
+
+The team's own track also weighs signal strengths, by the walls that the team believes in. This one is made by the same
+particle filter without them. It is also smoothed: each position is drawn from the past of the particles that have
+outlasted the next steps, because a later turn shows which door the person had taken.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from functools import partial
+from typing import Final
+
+import numpy as np
+import shapely
+
+from agents.briefing import Person
+from agents.tracking.evidence import FIX_M, Allowed, Moment
+from agents.tracking.late_steps import START_M
+from agents.tracking.particle_filter import ParticleFilter
+from agents.tracking.samples import spread
+from agents.tracking.step_log import StepLog
+from agents.tracking.stepped_motion import Walked
+from agents.tracking.track import Gait
+from planning.arrays import Bools, Floats
+from planning.environment import Environment
+from planning.paths.geodesic import GeodesicMap
+from protocol.messages import Steps
+
+SAMPLES: Final = 32
+"""The number of equally likely paths."""
+
+LEG_S: Final = 8
+"""The paths are drawn anew at each multiple of this mission time."""
+
+LAG: Final = 20
+"""A position is drawn after so many further seconds of walking. Later, too few particles would differ in it."""
+
+LONGEST_S: Final = 1200
+"""So many seconds of walking are followed. Rests do not count."""
+
+
+def follow_steps(
+    person: Person, floor: Environment, steps: Sequence[tuple[float, Steps]], regions: Mapping[int, shapely.Geometry]
+) -> Iterator[tuple[float, Floats]]:
+    """Each whole second of mission time with the person's equally likely positions (:data:`SAMPLES`, 2), metres.
+
+    Args:
+        person: has the start and north.
+        floor: the map as it is drawn.
+        steps: the person's messages with their mission times, ascending; at least one.
+        regions: second → the feasible set by ranges, where there is one.
+    """
+    room = floor.inflated(person.radius_m, containing=person.start)
+    follower = ParticleFilter(floor, spread(GeodesicMap(room)), person.speed_m_s, 1.0)
+    track, chance = follower.begin_at(person.start, START_M, 0.0), np.random.default_rng(0)
+    assert track.gait is not None
+    # The filter carries each particle's trail through its resampling. Here it gets a position for every moment.
+    gait = replace(track.gait, trailed_m=-math.inf)
+    waiting, column = deque[tuple[int, int]](), 0  # the seconds that are still to be drawn, each with its moment
+    for second, walked in _list_walks(person, steps):
+        if walked is not None:
+            if column == LONGEST_S:
+                break
+            evidence = [Allowed(partial(_are_near, regions[second]))] if second in regions else []
+            track = follower.advance(replace(track, time_s=second - 1.0, gait=gait), Moment(second, evidence), walked)
+            assert track.gait is not None
+            trails = np.concatenate([track.gait.trails[:, -LAG - LEG_S :], track.places[:, None]], axis=1)
+            gait, column = replace(track.gait, trails=trails), column + 1
+        waiting.append((second, column))
+        while waiting[0][1] <= column - LAG - LEG_S:
+            yield from _draw_leg(gait, waiting, column, chance)
+    while waiting:
+        yield from _draw_leg(gait, waiting, column, chance)
+
+
+def _draw_leg(
+    gait: Gait, waiting: deque[tuple[int, int]], last: int, chance: np.random.Generator
+) -> Iterator[tuple[float, Floats]]:
+    """Take the seconds of the oldest leg from those that wait, with the positions of the same particles in each."""
+    trails, leg = gait.trails[chance.choice(len(gait.trails), SAMPLES, p=gait.weights)], waiting[0][0] // LEG_S
+    while waiting and waiting[0][0] // LEG_S == leg:
+        second, column = waiting.popleft()
+        yield float(second), trails[:, column - last - 1].copy()
+
+
+def _list_walks(person: Person, steps: Sequence[tuple[float, Steps]]) -> Iterator[tuple[int, Walked | None]]:
+    """Each whole second with the steps that led up to it; None if the person has rested."""
+    log, incarnation, count, second, is_regripped = StepLog(person.north_rad), 0, 0, None, False
+    for time_s, said in steps:
+        incarnation, count = incarnation + (said.count < count), said.count  # a new process counts anew
+        log.note(said, incarnation, time_s)
+        if log.stepped_s is None:
+            continue
+        second = math.floor(log.since_s) if second is None else second
+        while second + 1 <= log.until_s:
+            walked, second = log.walked(second, second + 1), second + 1
+            is_regripped |= walked.is_regripped
+            if walked.path_m is not None and not np.ptp(walked.path_m, axis=0).any():
+                yield second, None
+            else:
+                yield second, walked._replace(is_regripped=is_regripped)
+                is_regripped = False
+
+
+def _are_near(region: shapely.Geometry, positions: Floats) -> Bools:
+    return np.asarray(shapely.contains_xy(region.buffer(FIX_M, quad_segs=2), *positions.T))

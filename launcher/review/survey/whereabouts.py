@@ -1,0 +1,121 @@
+"""Where each peer was, by all that the records tell except signal strengths. Metres in the map frame, mission time."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable
+from typing import Final, NamedTuple
+
+import numpy as np
+import shapely
+
+from agents.mission import Mission, brief
+from launcher.review.survey.stepped_walk import SAMPLES, follow_steps
+from launcher.review.trace.mission_trace import MissionTrace, Trail
+from planning.arrays import Bools, Floats, Ints
+from planning.environment import Environment
+from planning.environment.certain_sight import pulled_inside
+from protocol.messages import Point
+
+FRESH_S: Final = 0.6
+"""A position counts for so long before and after its time."""
+
+REPORTED_M: Final = 0.4
+"""The standard deviation of a reported position along each axis, at the time of a signal."""
+
+TRIED: Final = 2000
+"""So many points around a feasible set are tried to find positions in it."""
+
+
+class Whereabouts(NamedTuple):
+    """Equally likely positions of one peer at t times."""
+
+    times_s: Floats
+    """(t,), ascending."""
+    positions: Floats
+    """(t, :data:`~launcher.review.survey.stepped_walk.SAMPLES`, 2)."""
+
+    @classmethod
+    def exactly(cls, times_s: Floats, positions: Floats) -> Whereabouts:
+        """The whereabouts of a peer whose positions (t, 2) are known."""
+        return cls(times_s, np.broadcast_to(positions.reshape(-1, 1, 2), (len(times_s), SAMPLES, 2)))
+
+    @classmethod
+    def of(cls, likely: Iterable[tuple[float, Floats]]) -> Whereabouts:
+        """The whereabouts from each time with its likely positions."""
+        kept = list(likely)
+        return cls(np.array([time_s for time_s, _ in kept]), np.reshape([one for _, one in kept], (-1, SAMPLES, 2)))
+
+    def find_rows(self, times_s: Floats) -> tuple[Ints, Bools]:
+        """The nearest row for each of some times (n,), and whether that row is near enough."""
+        if not len(self.times_s):
+            return np.zeros(len(times_s), np.int64), np.zeros(len(times_s), np.bool_)
+        rows = np.searchsorted(0.5 * (self.times_s[1:] + self.times_s[:-1]), times_s)
+        return rows, np.abs(self.times_s[rows] - times_s) <= FRESH_S
+
+    def find_position(self, time_s: float) -> Point | None:
+        """The first of the positions at a time; None if there is none."""
+        row = int(np.searchsorted(self.times_s, time_s - FRESH_S))
+        near_s = self.times_s[row : np.searchsorted(self.times_s, time_s + FRESH_S)]
+        if not len(near_s):
+            return None
+        x, y = self.positions[row + np.abs(near_s - time_s).argmin(), 0].tolist()
+        return x, y
+
+
+def locate_peers(mission: Mission, floor: Environment, trace: MissionTrace) -> dict[str, Whereabouts]:
+    """The whereabouts of each peer. The true track of a simulated person is never read."""
+    found = {name: _locate_person(name, mission, floor, trace) for name in trace.persons}
+    always_s = np.arange(0.0, trace.duration_s + FRESH_S, FRESH_S)
+    for name, position in {mission.base_station.name: mission.base_station.start, **mission.routers}.items():
+        found[name] = Whereabouts.exactly(always_s, np.tile(position, (len(always_s), 1)))
+    for trail in (*trace.trails, *trace.routers):
+        if (carrier := mission.carriers.get(trail.peer)) in trace.persons:
+            found[trail.peer] = _locate_put_down(trail, found[carrier])
+        elif trail.peer not in found:
+            found[trail.peer] = Whereabouts.exactly(trail.times_s, trail.positions)
+    return found
+
+
+def _locate_person(name: str, mission: Mission, floor: Environment, trace: MissionTrace) -> Whereabouts:
+    person, chance = brief(mission).team.persons[name], np.random.default_rng(0)
+    if person.announces:
+        told = {
+            time_s - one.age_s: one.center
+            for time_s, one in trace.told_estimates
+            if one.agent == name and one.center is not None and one.age_s is not None
+        }
+        errors_m = chance.normal(0.0, math.hypot(REPORTED_M, 0.5 * person.pose_error_m), (SAMPLES, 2))
+        return Whereabouts.of((time_s, pulled_inside(floor, errors_m + told[time_s])) for time_s in sorted(told))
+    regions = _find_regions(name, trace)
+    if steps := [(time_s, one.steps) for time_s, peer, one in trace.stepped if peer == name]:
+        return Whereabouts.of(follow_steps(person, floor, steps, regions))
+    drawn = ((float(second), _draw_within(region, chance)) for second, region in sorted(regions.items()))
+    return Whereabouts.of((time_s, one) for time_s, one in drawn if len(one) == SAMPLES)
+
+
+def _find_regions(name: str, trace: MissionTrace) -> dict[int, shapely.Geometry]:
+    """Each whole second → the smallest feasible set that a peer had about then. These rest on ranges alone."""
+    smallest: dict[int, tuple[float, tuple[tuple[Point, ...], ...]]] = {}
+    for time_s, _, one in trace.estimates:
+        second = round(time_s)
+        if one.agent == name and one.rings and abs(time_s - second) <= 0.5 * FRESH_S:
+            smallest[second] = min(smallest.get(second, (np.inf, one.rings)), (one.area_m2, one.rings))
+    regions = {
+        second: shapely.build_area(shapely.MultiLineString([(*ring, ring[0]) for ring in rings]))
+        for second, (_, rings) in smallest.items()
+    }
+    return {second: region for second, region in regions.items() if not region.is_empty}
+
+
+def _draw_within(region: shapely.Geometry, chance: np.random.Generator) -> Floats:
+    """Up to ``SAMPLES`` positions, evenly from a region. A region that is scattered widely gives fewer."""
+    points = chance.uniform(region.bounds[:2], region.bounds[2:], (TRIED, 2))
+    return np.asarray(points[shapely.contains_xy(region, *points.T)][:SAMPLES])
+
+
+def _locate_put_down(router: Trail, carrier: Whereabouts) -> Whereabouts:
+    """A router lies where its carrier was when it began to record there. Its own position may rest on signals."""
+    is_first = np.diff(router.times_s, prepend=-np.inf) > 2.0 * FRESH_S
+    rows, is_known = carrier.find_rows(router.times_s[is_first][np.cumsum(is_first) - 1])
+    return Whereabouts(router.times_s[is_known], carrier.positions[rows[is_known]])
