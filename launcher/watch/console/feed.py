@@ -17,7 +17,7 @@ REPLIES: Final = frozenset({"order_reply", "goal_reply"})
 
 KINDS: Final = REPLIES | {
     "heartbeat", "state", "intent", "deployment", "topology", "estimate", "chain", "alarm", "map", "advice",
-    "map_corrections", "battery", "relief", "coverage",
+    "map_corrections", "battery", "relief", "coverage", "links",
 }  # fmt: skip
 """Kinds of messages that pages draw from."""
 
@@ -33,9 +33,10 @@ class Feed:
 
     Args:
         names: on the roster. Nobody else is listened to.
+        kinds: of the messages that are given on.
     """
 
-    def __init__(self, names: Collection[str]) -> None:
+    def __init__(self, names: Collection[str], kinds: Collection[str] = KINDS) -> None:
         self.up: frozenset[str] = frozenset()
         """Whose tokens are there."""
         self.map: MapReport | None = None
@@ -44,7 +45,7 @@ class Feed:
         """The highest revision of the map that anybody has published."""
         self.latest: Gathered = {}
         """The latest message of each speaker and kind, replies aside."""
-        self._names = frozenset(names)
+        self._names, self._kinds = frozenset(names), kinds
         self._new: Gathered = {}
 
     def hear(self, event: BusEvent) -> Envelope | None:
@@ -65,7 +66,7 @@ class Feed:
 
     def _hear(self, key: str, payload: bytes) -> Envelope | None:
         address = parse(key)
-        if address is None or address.operator or address.speaker not in self._names or address.kind not in KINDS:
+        if address is None or address.operator or address.speaker not in self._names or address.kind not in self._kinds:
             return None
         try:
             envelope = decode(payload)

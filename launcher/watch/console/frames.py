@@ -16,6 +16,7 @@ from agents.hold_ups import name_hold_ups
 from agents.mission import Mission
 from launcher.run.live.fault_order import Action
 from launcher.run.live.person_view import Contact
+from launcher.watch.console.signal_scale import SignalScale
 from launcher.wording import is_named
 from protocol.carrying.notices import Capacity
 from protocol.messages import Envelope, Instruction, MapArea, MapBuilding, MapReport, Name, OrderIds, Point
@@ -61,6 +62,16 @@ class BuildingFrame(_Frame, frozen=True, kw_only=True, tag="building"):
     """Storeys and stairs, for a person's page, which gets no map."""
 
     building: MapBuilding
+
+
+class SignalFrame(_Frame, frozen=True, kw_only=True, tag="signal"):
+    """How well the team receives a person's device, for that person's page; until the next such frame."""
+
+    scale: SignalScale
+    radio: str
+    """The peer that has measured the signal."""
+    signal_dbm: float | None
+    """None: no peer has lately reported one."""
 
 
 class PlanFrame(_Frame, frozen=True, kw_only=True, tag="plan"):
@@ -230,6 +241,7 @@ ConsoleFrame: TypeAlias = (
     | MapFrame
     | OwnerFrame
     | BuildingFrame
+    | SignalFrame
     | PlanFrame
     | RevisionFrame
     | ContactFrame
@@ -333,6 +345,7 @@ def describe_mission(mission: Mission) -> dict[str, Any]:
     told = {field: msgspec.to_builtins(getattr(mission, field)) for field in SHOWN}
     told["roster"] = [{key: entry[key] for key in ("name", "role", "start")} for entry in told["roster"]]
     told["routers"], told["links"] = mission.routers, mission.radio.links
+    told["signal_scale"] = msgspec.to_builtins(SignalScale.of(mission.radio))
     told["footprints"] = mission.footprints
     told["radii_m"] = {robot.name: mission.build_of(robot.name).robot_radius_m for robot in mission.robots}
     told["built_in"] = [robot.name for robot in mission.robots if robot.name not in mission.drivers]

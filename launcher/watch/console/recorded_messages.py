@@ -22,6 +22,7 @@ from agents.records import (
     Connectivity,
     Decision,
     Estimate,
+    Measured,
     Mishap,
     Ordered,
     TermChange,
@@ -43,6 +44,7 @@ from protocol.messages import (
     Envelope,
     EstimateReport,
     Intent,
+    LinkReport,
     MapCorrections,
     MemberTree,
     State,
@@ -138,6 +140,8 @@ class _Remade:
             case Mishap(over=False) if record.kind in DEADLY:
                 for agent in self._advice.keys() & record.who:
                     yield agent, structs.replace(self._advice[agent], valid_for_s=0.0)
+            case Measured(links=links):
+                yield peer, LinkReport(links=links)
             case Charge(charge=charge, endurance_s=endurance_s, charging=charging):
                 yield peer, BatteryReport(charge=charge, endurance_s=endurance_s, charging=charging)
             case Decision(deployment=order):

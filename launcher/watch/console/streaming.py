@@ -42,7 +42,7 @@ def stream(folder: RunFolder, port: int, is_enough: Callable[[], bool]) -> None:
     recorder.log_blueprint(mission, UNTOLD)
     feed, records, inbox = Feed([entry.name for entry in mission.roster]), LiveRecords(mission), Inbox[None]()
     name, identity = LAUNCHER if mission.keys else "live_viewer", identity_of(mission, LAUNCHER, clock.unix_s)
-    bus = watch_team(mission, name, inbox.put, KINDS - {"map", "advice"}, identity)
+    bus = watch_team(mission, name, inbox.put, KINDS - {"map", "advice", "links"}, identity)
     drawn = feed.corrections
     try:
         while not is_enough():

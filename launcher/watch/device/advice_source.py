@@ -1,4 +1,4 @@
-"""What the person's page is shown besides the talk: the advice that the person's own peer publishes."""
+"""What the person's page is shown besides the talk: the advice of the person's own peer, and the signal."""
 
 from __future__ import annotations
 
@@ -15,6 +15,7 @@ from launcher.watch.console.feed import Feed
 from launcher.watch.console.frames import AnswerFrame, Ask, BuildingFrame, ConsoleFrame, MessagesFrame, OwnerFrame, Play
 from launcher.watch.console.source import Reply
 from launcher.watch.console.talk import Talk
+from launcher.watch.device.own_signal import SIGNAL_KINDS, OwnSignal
 from protocol.buses.inbox import Inbox
 from protocol.buses.zenoh_bus import ZenohBus
 from protocol.messages import Advice, MapBuilding
@@ -50,19 +51,22 @@ class AdviceSource:
         person = mission.entry(name)
         self._person, self._epoch_unix_s, self._now_s = person.name, mission.epoch_unix_s, now_s
         self._factor = mission.real_time_factor  # the page counts by the wall clock
-        self._feed, self._told_s = Feed([person.name]), -math.inf
+        self._feed, self._told_s = Feed([person.name], {"advice"}), -math.inf
+        self._reports = Feed([entry.name for entry in mission.roster], SIGNAL_KINDS)
+        self._signal = OwnSignal(mission, name)
+        self._told_signal = self._signal.frame(now_s())
         self._inbox: Inbox[None] = Inbox()
         self._bus = ZenohBus.open(
             mission.team, f"device_{secrets.token_hex(4)}", None, [person.endpoint], self._inbox.put,
-            operator=True, kinds={"advice"}, identity=identity,
+            operator=True, kinds={"advice", *SIGNAL_KINDS}, identity=identity,
         )  # fmt: skip
         self.talk = Talk(mission.team, person, now_s, identity)
         """Joins pages to the person's peer, for texts and voice."""
 
     def greeting(self) -> list[ConsoleFrame]:
-        """Whose page it is, the building if there is one, and the advice in force."""
+        """Whose page it is, the building if there is one, the signal, and the advice in force."""
         building = [] if self._building is None else [BuildingFrame(building=self._building)]
-        return [self._owner, *building, *self._in_force()]
+        return [self._owner, *building, self._told_signal, *self._in_force()]
 
     def _in_force(self) -> list[ConsoleFrame]:
         """The advice in force, with the time for which it is still valid; a frame without messages if there is none."""
@@ -76,14 +80,20 @@ class AdviceSource:
         return [MessagesFrame(time_s=now_s, messages=())]
 
     def look(self) -> list[ConsoleFrame]:
-        """The advice in force, whenever the peer has spoken, and once a second."""
+        """The signal when it changes, and the advice in force, whenever the peer has spoken and once a second."""
         for event in self._inbox.wait(0.0):
             if event is not None:
                 self._feed.hear(event)
-        if not self._feed.take() and self._now_s() < self._told_s + TELL_S:
-            return []
-        self._told_s = self._now_s()
-        return self._in_force()
+                if (report := self._reports.hear(event)) is not None:
+                    self._signal.hear(report, self._now_s())
+        now_s, frames = self._now_s(), list[ConsoleFrame]()
+        if (signal := self._signal.frame(now_s)) != self._told_signal:
+            self._told_signal = signal
+            frames.append(signal)
+        if self._feed.take() or now_s >= self._told_s + TELL_S:
+            self._told_s = now_s
+            frames += self._in_force()
+        return frames
 
     def ask(self, ask: Ask, reply: Reply) -> None:
         """Refuse."""

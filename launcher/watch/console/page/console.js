@@ -32,6 +32,7 @@ import { setPlaying, showPlayer } from "./player.js";
 import { Questions } from "./questions.js";
 import { Revisions } from "./revisions.js";
 import { showRoute } from "./route.js";
+import { showSignals } from "./signal_curves.js";
 import { Stack } from "./stack.js";
 import { OrderedAreas, showOrders } from "./standing_orders.js";
 import { StoreyChoice } from "./storey_choice.js";
@@ -324,6 +325,7 @@ export class OperatorConsole {
     /** @type {HTMLButtonElement} */ (part("go-on")).disabled = isFree ?? false;
     const [{ rooms }, calling] = [this.chart, past ? [] : this.mayday.persons];
     showFacts(part("facts"), shown, this.ledFor(shown), calling);
+    showSignals(part("signals"), shown, this.history);
     showAttention(part("alarms"), shown, past ? judge(past) : now, this.mayday.calls);
     this.questions.show(this.may.includes("order") ? this.revisions.at(latest.time_s) : [], rooms);
     showLinks(part("links"), shown);
@@ -365,6 +367,7 @@ export class OperatorConsole {
     const persons = this.isHeard ? (this.latest?.persons ?? []) : [];
     const regained = persons.filter(({ contact }) => contact?.holds && contact.since_s < PROBED_S);
     talk.regained = new Set(regained.map(({ name }) => name));
+    talk.pinned = this.mayday.lines;
     talk.show();
     showCapacity(talk, this.isHeard && !this.past ? this.latest : null);
   }
@@ -441,6 +444,7 @@ export class OperatorConsole {
     const { chain, peers, persons, isCrew } = moment;
     const [standing, crew] = [chain?.instructions ?? [], this.mission?.crew ?? {}];
     if (peer?.role === "tracked_agent") {
+      if (!isCrew) return []; // the orders about a person are about their place in a crew
       return choicesForPerson(peer, crew[peer.name], standing, this.may, Boolean(this.talk.chain));
     }
     if (peer || !place) return peer ? choicesFor(peer, standing, this.may) : [];

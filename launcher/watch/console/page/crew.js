@@ -1,6 +1,8 @@
 /** The persons of a crew: how each of them stands, in the page's head and in a list. */
 
+import { linkKey } from "./link_reports.js";
 import { fill, keep } from "./lists.js";
+import { describeReading } from "./signal_curves.js";
 import { whereIs } from "./whereabouts.js";
 import { ADVICE, counselOf, isWithheld, lasting, reasonOfAdvice, shortened } from "./words.js";
 
@@ -75,7 +77,7 @@ export function showPersons(list, moment, calling, selected, choose) {
         ["b", shortened(name, 14)],
         ["em", priority],
         ["span", words],
-        ["small", person.outside ? "" : details(person, calling.includes(name))],
+        ["small", person.outside ? "" : details(person, moment, calling.includes(name))],
       ]);
       button.className = `${standing} ${priority}`;
       button.ariaPressed = String(name === selected);
@@ -85,13 +87,22 @@ export function showPersons(list, moment, calling, selected, choose) {
   );
 }
 
-/** The person's link, advice and position. @param {Person} person @param {boolean} hasCalled */
-function details(person, hasCalled) {
-  const { contact } = person;
+/**
+ * The last link of a person's route, with its signal if that is measured; or for how long there has been no contact.
+ * @param {Person} person
+ * @param {Moment} moment
+ */
+export function describeLink({ contact }, { signals, signalScale }) {
+  if (!contact?.holds) return contact ? `for ${lasting(contact.since_s)}` : "";
+  if (!contact.route.length) return "";
+  const reading = signals.get(linkKey(contact.route.slice(-2)));
+  return `via ${contact.route.at(-2)}${reading ? ` (${describeReading(reading, signalScale)})` : ""}`;
+}
+
+/** The person's link, advice and position. @param {Person} person @param {Moment} moment @param {boolean} hasCalled */
+function details(person, moment, hasCalled) {
   const advice = hasCalled && isWithheld(person.advice?.body.what) ? null : person.advice;
-  const via = contact?.route.length ? `via ${contact.route.at(-2)}` : "";
-  const link = contact?.holds ? via : contact ? `for ${lasting(contact.since_s)}` : "";
   const told = advice ? `“${ADVICE[counselOf(advice.body)]}”${advice.onDevice ? "" : " not confirmed"}` : "";
   const why = reasonOfAdvice(advice?.body);
-  return [link, told, whereIs(person), why].filter((part) => part).join(" · ");
+  return [describeLink(person, moment), told, whereIs(person), why].filter((part) => part).join(" · ");
 }

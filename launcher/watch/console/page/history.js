@@ -43,6 +43,12 @@ export class History {
     return null;
   }
 
+  /** The moments of the whole seconds between two times, oldest first. @param {number} from_s @param {number} to_s */
+  between(from_s, to_s) {
+    const [first, end] = [Math.ceil(from_s), Math.floor(to_s)].map((second) => Math.max(0, second));
+    return this.#seconds.slice(first, end).filter((moment) => moment !== undefined);
+  }
+
   /**
    * Where somebody has been, oldest first; each place is the mean of three, as regions jump about.
    * @param {(moment: Moment) => Point | null | undefined} place

@@ -157,9 +157,7 @@ function changeStorey(page, down) {
 
 /** @param {OperatorConsole} page */
 function chooseNext(page) {
-  const names = [...(page.shown?.peers.values() ?? [])]
-    .filter((peer) => page.shown?.isCrew || peer.role !== "tracked_agent")
-    .map(({ name }) => name);
+  const names = [...(page.shown?.peers.keys() ?? [])];
   page.select(names[(names.indexOf(page.chart.selected ?? "") + 1) % names.length] ?? null);
 }
 

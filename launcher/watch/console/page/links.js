@@ -1,7 +1,7 @@
 /** The links of the chain: whether each holds, on what that rests, and what they carry together. */
 
 import { fill, keep, part, setText } from "./lists.js";
-import { called, sentence, shortened } from "./words.js";
+import { called, sentence, share, shortened } from "./words.js";
 
 /** @import {Talk} from "./talk/talk.js" */
 /** @import {Chain, ChainLink, Evidence, Moment} from "./types.js" */
@@ -81,11 +81,11 @@ export function showLinks(list, { chain, isCrew }) {
     ({ ends }) => ends.join(" "),
     (entry, link) => {
       const [holds, delivery] = [linkHolds(link), link.delivery ?? null];
-      const share = holds && delivery !== null ? `${Math.floor(100 * delivery + 1e-6)} %` : "holds";
+      const held = holds && delivery !== null ? share(delivery) : "holds";
       entry.className = chain ? kindOf(link, chain) : "";
       entry.style.setProperty("--depth", String(depths?.get(link) ?? 0));
       entry.title = delivery === null ? "" : "Share of the recent messages or ranges that got through";
-      const state = holds === null ? "unknown" : `${holds ? share : "broken"}, ${EVIDENCE[link.rests_on ?? "map"]}`;
+      const state = holds === null ? "unknown" : `${holds ? held : "broken"}, ${EVIDENCE[link.rests_on ?? "map"]}`;
       const isBypassed = entry.className === "planned";
       fill(entry, [
         ["b", link.ends.map(short).join(" – ")],

@@ -51,6 +51,11 @@ export class MaydayBanner {
     return this.#lastCalls.map(([, call]) => this.#personOf(call));
   }
 
+  /** The ids of their last calls. */
+  get lines() {
+    return this.#lastCalls.map(([, { id }]) => id);
+  }
+
   /** Each caller, and where the team believed them to be at their last call. @returns {[string, string][]} */
   get calls() {
     return this.#lastCalls.map(([caller, { id, at_s }]) => [

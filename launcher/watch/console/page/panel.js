@@ -1,6 +1,7 @@
 /** The lists beside the map. */
 
 import { describeOutlook, dutyOf, LOW, percent } from "./batteries.js";
+import { describeLink, standingOf } from "./crew.js";
 import { describeDriving, escortOf } from "./driving.js";
 import { absenceOf, closingOf, indispensableOf, listRobots } from "./gap.js";
 import { fill, keep } from "./lists.js";
@@ -8,7 +9,18 @@ import { isThere } from "./map/scene.js";
 import { hasPersons, theAgent } from "./naming.js";
 import { countRouters, describeNearness, describeRouter, statusOf } from "./routers.js";
 import { whereIs } from "./whereabouts.js";
-import { ADVICE, counselOf, isWithheld, lasting, MODES, reasonOf, reasonOfAdvice, shortened, within } from "./words.js";
+import {
+  ADVICE,
+  called,
+  counselOf,
+  isWithheld,
+  lasting,
+  MODES,
+  reasonOf,
+  reasonOfAdvice,
+  shortened,
+  within,
+} from "./words.js";
 
 /** @import {Rooms} from "./rooms.js" */
 /** @import {Mission, Moment, Peer, Person} from "./types.js" */
@@ -131,8 +143,10 @@ export function showFacts(list, moment, led_s, calling) {
  */
 export function showPeers(list, moment, rooms, holdUps, selected, choose) {
   const { peers, relays, chain, alarms } = moment;
-  const rank = (/** @type {Peer} */ { name, role }) => (role === "base_station" ? 0 : relays.has(name) ? 1 : 2);
-  const team = [...peers.values()].filter((peer) => peer.role !== "tracked_agent");
+  const rank = (/** @type {Peer} */ { name, role }) =>
+    role === "tracked_agent" ? 0 : role === "base_station" ? 1 : relays.has(name) ? 2 : 3;
+  // A crew has a list of its own.
+  const team = [...peers.values()].filter((peer) => peer.role !== "tracked_agent" || !moment.isCrew);
   team.sort((one, other) => rank(one) - rank(other));
   const gone = chain?.instructions.filter((order) => order.what === "leave" || order.what === "free");
   const out = new Set(gone?.map((order) => order.robot));
@@ -145,6 +159,7 @@ export function showPeers(list, moment, rooms, holdUps, selected, choose) {
       const button = /** @type {HTMLButtonElement} */ (entry.children[0]);
       button.ariaPressed = String(peer.name === selected);
       button.onclick = () => choose(peer, button);
+      if (peer.role === "tracked_agent") return showPerson(button, moment, moment.persons[0]);
       if (peer.role === "router") return showRouter(button, moment, peer, rooms);
       const [{ name, up }, fixed] = [peer, peer.role === "base_station"];
       const mode = fixed
@@ -170,6 +185,17 @@ export function showPeers(list, moment, rooms, holdUps, selected, choose) {
       button.className = isThere(peer) ? kind : peer.absence === "silent" ? "away silent" : "away";
     },
   );
+}
+
+/** @param {HTMLElement} button @param {Moment} moment @param {Person} person */
+function showPerson(button, moment, person) {
+  const { standing, words } = standingOf(person);
+  fill(button, [
+    ["b", shortened(called(person.name), 18)],
+    ["span", words],
+    ["small", describeLink(person, moment)],
+  ]);
+  button.className = standing === "broken" ? "person broken" : "person";
 }
 
 /** @param {HTMLElement} button @param {Moment} moment @param {Peer} router @param {Rooms} rooms */

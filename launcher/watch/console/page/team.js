@@ -1,6 +1,7 @@
 /** What the team has said, as one moment after the other. */
 
 import { Contacts } from "./contacts.js";
+import { LinkReports } from "./link_reports.js";
 import { reconcile } from "./one_state.js";
 import { PersonNews } from "./person_news.js";
 
@@ -51,6 +52,8 @@ export class Team {
   #routers;
   #isCrew;
   #isByRadio;
+  #signalScale;
+  #links;
   #epoch_unix_s;
 
   /** @param {Mission} mission */
@@ -59,6 +62,8 @@ export class Team {
     this.#isCrew = Object.keys(mission.crew).length > 0;
     this.#epoch_unix_s = mission.epoch_unix_s;
     this.#isByRadio = mission.links === "radio";
+    this.#signalScale = mission.signal_scale;
+    this.#links = new LinkReports(mission.signal_scale);
     for (const { name, role, start } of mission.roster) {
       const place = role === "tracked_agent" || role === "router" ? null : start;
       const unknown = { mode: null, heading_rad: null, driving: null, ground: [], battery: null };
@@ -87,6 +92,7 @@ export class Team {
     if (frame.time_s < this.#time_s) {
       this.#chain = this.#relief = this.#coverage = this.#alarms = this.#deployment = null; // wound back
       this.#batteries.clear();
+      this.#links.latest.clear();
       for (const news of this.#persons.values()) news.forget();
     }
     this.#time_s = frame.time_s;
@@ -132,6 +138,8 @@ export class Team {
       over: this.#alarms?.body.over ?? [],
       relief,
       coverage: this.#coverage && this.#time_s < this.#coverage.time_s + COVERS_S ? this.#coverage.body : null,
+      signals: this.#links.at(this.#time_s),
+      signalScale: this.#signalScale,
       isByRadio: this.#isByRadio,
     };
   }
@@ -153,7 +161,8 @@ export class Team {
   /** @param {Envelope} envelope @param {number} time_s from which it counts */
   #hear({ sender, body }, time_s) {
     const peer = this.#peers.get(sender);
-    if (!peer || peer.role === "router") return; // the report of the chain has all about routers
+    if (peer && body.kind === "links") this.#links.latest.set(sender, { body, time_s });
+    if (!peer || peer.role === "router") return; // the report of the chain has all else about routers
     this.#heard_s.set(sender, time_s);
     if (body.kind === "state" || body.kind === "intent") {
       const [x, y] = body.velocity;

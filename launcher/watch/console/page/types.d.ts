@@ -10,6 +10,7 @@ export interface Mission {
   roster: { name: string; role: Role; start: Point }[];
   routers: { [name: string]: Point };
   links: "sight" | "radio";
+  signal_scale: SignalScale;
   /** Of each robot. */
   radii_m: { [name: string]: number };
   footprints?: { [name: string]: Point[] };
@@ -354,8 +355,47 @@ export interface Coverage {
   covered: Strip[];
 }
 
+export interface LinkReport {
+  kind: "links";
+  links: { to: string; delivery: number; signal_dbm?: number | null }[];
+}
+
+export interface SignalScale {
+  sensitivity_dbm: number;
+  /** Any signal has one bar, and one more for each step that it reaches. */
+  steps_dbm: number[];
+  /** An older report says nothing. */
+  void_s: number;
+}
+
+/** How well the team receives a person's device. */
+export interface SignalFrame {
+  kind: "signal";
+  scale: SignalScale;
+  radio: string;
+  signal_dbm: number | null;
+}
+
+/** What the ends of a link have measured, and when the later of them reported a signal. */
+export interface Reading {
+  signal_dbm: number;
+  delivery: number;
+  time_s: number;
+}
+
 export type Body =
-  Heartbeat | State | Intent | Deployment | Estimate | Chain | Alarms | Advice | Battery | Relief | Coverage;
+  | Heartbeat
+  | State
+  | Intent
+  | Deployment
+  | Estimate
+  | Chain
+  | Alarms
+  | Advice
+  | Battery
+  | Relief
+  | Coverage
+  | LinkReport;
 
 export interface Envelope {
   sender: string;
@@ -457,6 +497,7 @@ export type Frame =
   | Answer
   | { kind: "map"; map: FloorMap }
   | { kind: "building"; building: MapBuilding }
+  | SignalFrame
   | PlanFrame
   | { kind: "past"; frames: MessagesFrame[] }
   | { kind: "peers"; up: string[] }
@@ -549,6 +590,9 @@ export interface Moment {
   relief: Relief | null;
   /** What a leader has lately said of the radio's reach. */
   coverage: Coverage | null;
+  /** Of each link whose signal is measured, by the key of link_reports.js. */
+  signals: ReadonlyMap<string, Reading>;
+  signalScale: SignalScale;
   /** Whether links pass walls. */
   isByRadio: boolean;
 }

@@ -58,6 +58,11 @@ export function lasting(duration_s) {
   return duration_s < 7200 ? `${Math.floor(duration_s / 60)} min` : `${Math.floor(duration_s / 3600)} h`;
 }
 
+/** A share from 0 to 1 in whole percent, rounded down. @param {number} part */
+export function share(part) {
+  return `${Math.floor(100 * part + 1e-6)} %`;
+}
+
 /** @param {Point} point */
 export function place([x, y]) {
   return `${x.toFixed(1)}, ${y.toFixed(1)}`;

@@ -6,6 +6,7 @@ import { Checks } from "./checks.js";
 import { Feed } from "./feed.js";
 import { part, setText } from "./lists.js";
 import { MaydayButton } from "./mayday_button.js";
+import { showMeter } from "./meter.js";
 import { RouterButton } from "./router_button.js";
 import { Signals } from "./signals.js";
 import { StepReadings } from "./step_readings.js";
@@ -13,7 +14,7 @@ import { Stillness } from "./stillness.js";
 import { Talk } from "./talk/talk.js";
 import { counselOf } from "./words.js";
 
-/** @import {Advice, Frame} from "./types.js" */
+/** @import {Advice, Frame, SignalFrame} from "./types.js" */
 
 const SHOW_MS = 200;
 
@@ -41,6 +42,8 @@ class Phone {
   building = new Building();
   /** @type {Advice | null} */
   advice = null;
+  /** @type {SignalFrame | null} */
+  signal = null;
   /** When the advice came, by both clocks: one stands while a phone sleeps, and the other can be set. */
   advised = { steady_ms: 0, wall_ms: 0 };
   heard_ms = performance.now();
@@ -60,7 +63,7 @@ class Phone {
   setConnected(connected) {
     this.heard_ms = performance.now();
     if (connected) this.talk.resend();
-    else this.advice = null;
+    else this.advice = this.signal = null;
     this.show();
   }
 
@@ -73,7 +76,8 @@ class Phone {
     }
     this.talk.take(frame);
     if (frame.kind === "building") this.building = new Building(frame.building);
-    if (frame.kind === "ended") [this.ended, this.advice] = [frame.text, null];
+    if (frame.kind === "ended") [this.ended, this.advice, this.signal] = [frame.text, null, null];
+    if (frame.kind === "signal") this.signal = frame;
     if (frame.kind === "messages") {
       const body = frame.messages[0]?.body;
       this.advice = body?.kind === "advice" ? body : null;
@@ -105,6 +109,7 @@ class Phone {
       talks,
       Boolean(progress),
     );
+    showMeter(this.signal, this.talk.capacity?.route.length === 0);
     this.checks.show();
     this.talk.show();
   }

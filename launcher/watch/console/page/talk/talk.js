@@ -37,6 +37,8 @@ export class Talk {
   to = null;
   /** @type {Set<string>} the persons whose contact has just come back, which the probes do not show yet */
   regained = new Set();
+  /** @type {string[] | null} ids of the lines that stand above the others, and never scroll; null: the page has none */
+  pinned = null;
   /** @type {TextLine[] | null} null: the server has told none yet */
   #told = null;
   /** @type {Map<string, {sending: Sending, refusal: string}>} what the peer is not known to have, by token */
@@ -148,18 +150,15 @@ export class Talk {
     const log = part("lines");
     const last = log.lastElementChild;
     const readsOlder = log.scrollTop + 4 < Math.min(this.#end_px, log.scrollHeight - log.clientHeight);
-    keep(
+    const { lines, pinned } = this;
+    if (pinned)
+      this.#list(
+        part("pinned"),
+        lines.filter(({ id }) => pinned.includes(id)),
+      );
+    this.#list(
       log,
-      this.lines,
-      ({ id }) => id,
-      (entry, line) => {
-        entry.className = `${line.state} ${line.channel}`;
-        entry.classList.toggle("aside", Boolean(this.to && line.agents.length && !line.agents.includes(this.to)));
-        fill(entry, [
-          ["span", line.text],
-          ["small", this.#describe(line)],
-        ]);
-      },
+      lines.filter(({ id }) => !pinned?.includes(id)),
     );
     if (!readsOlder || log.lastElementChild !== last) {
       log.scrollTop = log.scrollHeight;
@@ -179,6 +178,23 @@ export class Talk {
     const blocked = gap && `${sentence(gap)} Messages wait; voice is lost.`;
     setText(part("talk-fault"), this.microphone.fault || blocked || (fault ? sentence(fault) : ""));
     part("muted").hidden = !this.chain || !isMuted();
+  }
+
+  /** @param {HTMLElement} list @param {TextLine[]} lines */
+  #list(list, lines) {
+    keep(
+      list,
+      lines,
+      ({ id }) => id,
+      (entry, line) => {
+        entry.className = `${line.state} ${line.channel}`;
+        entry.classList.toggle("aside", Boolean(this.to && line.agents.length && !line.agents.includes(this.to)));
+        fill(entry, [
+          ["span", line.text],
+          ["small", this.#describe(line)],
+        ]);
+      },
+    );
   }
 
   /** @param {string} token @param {Sending} sending */

@@ -19,7 +19,7 @@ from tests.tower import tower
 
 pytestmark = [pytest.mark.timeout(240), pytest.mark.long]
 
-SCREENS = ((1366, 768), (1440, 900), (1024, 768), (768, 1024), (820, 1180))
+SCREENS = ((1366, 768), (1440, 900), (1024, 768), (768, 1024), (820, 1180), (1920, 950))
 
 WHERE = "Second storey, Laboratory (60 %), or Library, or Stair hall. Within 3.2 m of (10.0, 9.0). Last range 2 s ago."
 
@@ -33,13 +33,15 @@ MEASURE = """() => {
     const covers = [...document.querySelectorAll("#map > :not(canvas, .tools), #map .group")];
     const free = covers.reduce((rest, one) => rest - area(box(one)), area(box(document.getElementById("team"))));
     const urgent = [...document.querySelectorAll("#title, #mayday p, #callers b, #mayday button")];
+    if (innerWidth > 900) urgent.push(...document.querySelectorAll("#pinned li")); // else the pane is below the map
     return {
         share: free / (innerWidth * innerHeight),
         hidden: urgent.filter((one) => one.checkVisibility() && !isSeen(one)).map((one) => one.textContent),
+        texts: box(document.getElementById("lines")).height / box(document.querySelector("#lines li")).height,
         overflows: document.documentElement.scrollWidth > innerWidth,
     };
 }"""
-"""The share of the window that is map and lies under no button or label, and which urgent words are cut off."""
+"""The share of the window that is uncovered map, which urgent words are cut off, and how many texts have room."""
 
 
 def in_trouble(envelope: Envelope) -> Envelope:
@@ -76,7 +78,9 @@ class Troubled(Repeating):
             )
             for name in self.callers
         )  # fmt: skip
-        talk = TextsFrame(lines=calls), CapacityFrame(capacity=None, voice_refusal="")
+        texts = (TextLine(id=str(n), sender="anna", channel="text", text="Here.", at_s=21.0, state="received")
+                 for n in range(20))  # fmt: skip
+        talk = TextsFrame(lines=(*calls, *texts)), CapacityFrame(capacity=None, voice_refusal="")
         return [mission, MapFrame(map=describe_map(tower())), *contacts, *talk]
 
 
@@ -88,10 +92,12 @@ def test_the_map_keeps_half_of_the_screen_and_a_mayday_stays_in_full_view(page: 
             page.goto(door.address)
             expect(page.locator("#alarms li")).to_have_count(3 + len(team.callers))
             expect(page.locator("#callers b")).to_have_text([f"{name}: {WHERE}" for name in team.callers])
+            expect(page.locator("#pinned span")).to_have_text(["I need help. " * 20] * len(team.callers))
             for width, height in SCREENS:
                 page.set_viewport_size({"width": width, "height": height})
                 seen = page.evaluate(MEASURE)
                 assert seen["share"] >= 0.5 and not seen["hidden"] and not seen["overflows"], (case, width, seen)
+                assert seen["texts"] >= (1 if team.callers else 4), (case, width, seen)
             if team.callers:
                 edge = page.evaluate("() => getComputedStyle(document.getElementById('mayday'), '::after').position")
                 assert (edge == "fixed") is (team.acknowledgement is None)

@@ -81,7 +81,7 @@ def test_an_operator_sees_the_mission_and_the_team_obeys(page: Page, tmp_path: P
             page.wait_for_timeout(50)
 
         expect(facts).to_contain_text("Leaderbase")
-        page.locator("#peers button", has_text="base").click()
+        page.locator("#peers .base").click()
         page.keyboard.press("k")
         expect(notes.last).to_contain_text("Confirmed: Base is killed")
         expect(facts).to_contain_text("Leaderrobot")
@@ -179,7 +179,7 @@ def test_a_robot_of_a_live_team_is_killed_only_after_a_confirmation(page: Page, 
     team = Killable()
     with serving(team, tmp_path / "address") as door:
         page.goto(door.address)
-        robot, question = page.locator("#peers button", has_text="robot1"), page.get_by_role("alertdialog")
+        robot, question = page.locator("#peers b", has_text="robot1"), page.get_by_role("alertdialog")
         for declining in ("Enter", "Escape"):
             robot.click()
             page.keyboard.press("k")

@@ -1,0 +1,30 @@
+"""Grades signals for the console's curves and the phone's meter, by the margins that the team itself goes by."""
+
+from __future__ import annotations
+
+from typing import Final
+
+import msgspec
+
+from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB
+from agents.team.team_links import VOID_S
+from planning.radio.radio_model import RadioModel
+
+STRONG_DB: Final = 2.0 * AMPLE_DB
+"""The margin for the meter's last bar. Without that bar, the meter would stay full until the team warns."""
+
+
+class SignalScale(msgspec.Struct, frozen=True, kw_only=True):
+    """How a page reads the signals of the message ``links``."""
+
+    sensitivity_dbm: float
+    steps_dbm: tuple[float, ...]
+    """In rising order. Any signal has one bar, and one more for each step that it reaches."""
+    void_s: float
+    """An older report says nothing."""
+
+    @classmethod
+    def of(cls, radio: RadioModel) -> SignalScale:
+        """The scale of a team's radios."""
+        steps_dbm = tuple(radio.sensitivity_dbm + margin_db for margin_db in (FAILING_DB, GOOD_DB, AMPLE_DB, STRONG_DB))
+        return cls(sensitivity_dbm=radio.sensitivity_dbm, steps_dbm=steps_dbm, void_s=VOID_S)
