@@ -16,16 +16,16 @@ from agents.mission import Mission
 from agents.peer.recording.recorder import RerunRecorder
 from agents.peer.recording.recorder_account import Condition
 from agents.peer.recording.recorder_measured import MeasuredDrawing
+from launcher.review.judging.believed_path import BelievedPath
 from launcher.review.judging.chain_breaks import ways_from
 from launcher.review.judging.connection import members_with
+from launcher.review.judging.measured_links import MeasuredLinks
 from launcher.review.judging.mission_events import list_events, true_position
 from launcher.review.judging.radio_hops import record_hops
 from launcher.review.judging.referee import record_verdicts
 from launcher.review.judging.report import Metrics, add_routers, sample
 from launcher.review.judging.true_links import TrueLinks
 from launcher.review.judging.verdict import tell_verdict
-from launcher.review.trace.believed_path import BelievedPath
-from launcher.review.trace.measured_links import MeasuredLinks
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment import Environment
 from planning.environment.named_rooms import room_at

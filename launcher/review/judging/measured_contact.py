@@ -10,9 +10,9 @@ import msgspec
 from msgspec import structs
 
 from agents.naming import PERSONS, Naming
+from launcher.review.judging.believed_path import BelievedPath
 from launcher.review.judging.break_diagnosis import with_diagnosis
 from launcher.review.judging.reported_breaks import ReportedBreak, describe_reported_break, find_reported_breaks
-from launcher.review.trace.believed_path import BelievedPath
 from launcher.review.trace.contact_spells import list_spells
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.review.trace.shown_positions import on_storey

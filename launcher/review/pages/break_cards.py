@@ -22,9 +22,9 @@ from launcher.review.pages.page_text import as_sentence
 from launcher.wording import counted
 
 if TYPE_CHECKING:
+    from launcher.review.judging.believed_path import BelievedPath
     from launcher.review.judging.conclusion import MeasuredRun
-    from launcher.review.trace.believed_path import BelievedPath
-    from launcher.review.trace.measured_links import MeasuredLinks
+    from launcher.review.judging.measured_links import MeasuredLinks
 
 MOST_PICTURED: Final = 24
 """Breaks of the chain that have a picture, the longest; all others are told."""

@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING, Final
 
 import numpy as np
 
+from launcher.review.judging.measured_links import STEP_S, LinkSeries, MeasuredLinks
 from launcher.review.pages.strip import draw_box, draw_plot, draw_row, draw_ticks
-from launcher.review.trace.measured_links import STEP_S, LinkSeries, MeasuredLinks
 from launcher.wording import counted
 
 if TYPE_CHECKING:
@@ -38,7 +38,7 @@ class LinkCurves:
 
     def __init__(self, trace: MissionTrace, links: MeasuredLinks, breaks: Sequence[ListedBreak]) -> None:
         self._naming, self._links, self._duration_s = trace.naming, links.links, max(trace.duration_s, 1e-3)
-        self._sensitivity_dbm = trace.radio.sensitivity_dbm
+        self._sensitivity_dbm, self._has_hosts = trace.radio.sensitivity_dbm, trace.has_hosts
         signals_dbm = np.concatenate([[self._sensitivity_dbm], *(one.signals_dbm for one in links.links)])
         self._low_dbm, self._high_dbm = np.nanmin(signals_dbm) - 5.0, np.nanmax(signals_dbm) + 5.0
         self._firsts = np.arange(0, len(links.times_s), max(math.ceil(len(links.times_s) / FINENESS), 1))
@@ -51,8 +51,11 @@ class LinkCurves:
         )
 
     def draw(self) -> Iterator[str]:
-        """The section; nothing if no link was measured."""
+        """The section; nothing if a mission on one machine has measured no link."""
         if not self._links:
+            if self._has_hosts:
+                yield "<section><h2>Links</h2><p>No peer has recorded a measured link."
+                yield "For signal strengths, give each host <code>sensors.wifi</code>.</p></section>"
             return
         yield "<section><h2>Links</h2>"
         yield self._strip(self._links[:MOST_OPEN])

@@ -7,6 +7,7 @@ from datetime import UTC, datetime
 from html import escape
 from typing import TYPE_CHECKING
 
+from launcher.review.judging.believed_path import BelievedPath
 from launcher.review.judging.break_causes import CAUSE_LABELS
 from launcher.review.judging.figures_in_words import (
     CHANGES,
@@ -23,6 +24,7 @@ from launcher.review.judging.figures_in_words import (
 )
 from launcher.review.judging.listed_breaks import list_breaks
 from launcher.review.judging.measured_contact import describe_evidence, name_truth
+from launcher.review.judging.measured_links import MeasuredLinks
 from launcher.review.judging.verdict import counted_shares
 from launcher.review.pages.break_cards import BreakCards
 from launcher.review.pages.coverage_picture import draw_coverage, write_survey
@@ -33,9 +35,7 @@ from launcher.review.pages.page_text import as_sentence, draw_table
 from launcher.review.pages.run_style import RUN_STYLE
 from launcher.review.pages.timeline import Timeline, name_evidence
 from launcher.review.pages.ways_picture import WaysPicture, colours_of
-from launcher.review.trace.believed_path import BelievedPath
 from launcher.review.trace.maydays import describe_mayday
-from launcher.review.trace.measured_links import MeasuredLinks
 from launcher.wording import counted
 
 if TYPE_CHECKING:

@@ -11,10 +11,10 @@ from typing import TYPE_CHECKING, Final, TypeVar
 
 import numpy as np
 
+from launcher.review.judging.believed_path import estimates_of_one
 from launcher.review.judging.chain_breaks import ChainBreak, describe_break
 from launcher.review.judging.report_alarms import RaisedAlarm, describe_alarm
 from launcher.review.pages.strip import draw_box, draw_plot, draw_row, draw_ticks
-from launcher.review.trace.believed_path import estimates_of_one
 from launcher.review.trace.contact_spells import list_spells
 from launcher.review.trace.published_tracks import name_likeliest, tracks_of
 from launcher.wording import is_named

@@ -22,10 +22,10 @@ from launcher.review.trace.published_tracks import tracks_of
 from launcher.wording import named_persons
 
 if TYPE_CHECKING:
+    from launcher.review.judging.believed_path import BelievedPath
     from launcher.review.judging.listed_breaks import ListedBreak
+    from launcher.review.judging.measured_links import MeasuredLinks
     from launcher.review.pages.found_map import FoundMap
-    from launcher.review.trace.believed_path import BelievedPath
-    from launcher.review.trace.measured_links import MeasuredLinks
     from launcher.review.trace.mission_trace import MissionTrace, Trail
     from planning.environment import Environment
     from protocol.messages import Point

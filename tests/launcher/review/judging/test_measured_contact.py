@@ -1,4 +1,4 @@
-"""Verdict, page and recording rest on what the team measured. The records of these walks are written by hand."""
+"""Verdict, page and recording rest on what the team measured. Most walks here are staged records."""
 
 from __future__ import annotations
 
@@ -10,18 +10,19 @@ from msgspec import structs
 
 from agents.mission import Mission
 from agents.records import Measured, Told
+from launcher.review.judging.believed_path import BelievedPath
 from launcher.review.judging.conclusion import MeasuredRun
 from launcher.review.judging.listed_breaks import list_breaks
 from launcher.review.judging.measured_contact import describe_contact
+from launcher.review.judging.measured_links import MeasuredLinks
 from launcher.review.judging.report import measure
 from launcher.review.judging.verdict import tell_verdict
 from launcher.review.pages.run_page import RunPage
-from launcher.review.trace.believed_path import BelievedPath
-from launcher.review.trace.measured_links import MeasuredLinks
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.radio.radio_model import RadioModel
 from protocol.messages import Alarm, AlarmReport, ChainReport, EstimateReport, MeasuredLink, TrackReport
 from tests.agents.peer.recording.test_recorder import rows
+from tests.campaigns.measured_contact import walk
 from tests.launcher.review.judging.test_account import BASE, CORNER, events, finish
 from tests.launcher.review.judging.test_report import shown
 from tests.launcher.review.judging.two_storeys import FIRST, at, house, walks
@@ -143,17 +144,25 @@ def test_the_path_has_a_gap_where_the_estimate_jumped():
 
 def test_a_link_is_as_good_as_its_worse_end_and_a_robot_that_is_cut_off_gives_no_margin():
     said = [
+        *((at_s, "robot1", (link("base", -55.0), link("agent", -40.0))) for at_s in (0.0, 2.0)),
         (0.0, "base", (link("robot1", -50.0), link("agent", -75.0))),
-        (0.0, "robot1", (link("base", -55.0), link("agent", -40.0))),
-        (1.0, "base", (link("robot1", None), link("agent", -75.0))),
+        *((at_s, "base", (link("robot1", None), link("agent", -75.0))) for at_s in (1.0, 2.0)),
     ]
     records = [(at_s, peer, Measured(links=links)) for at_s, peer, links in said]
     found = MeasuredLinks.of(MissionTrace.of(records, make_mission(BASE, BASE, [BASE], radio=RADIO), 6.0))
-    moments = np.searchsorted(found.times_s, (0.5, 1.5, 5.0))
+    moments = np.searchsorted(found.times_s, (0.5, 1.5, 2.5))
     (trunk,) = (one for one in found.links if one.ends == ("base", "robot1"))
     np.testing.assert_equal(trunk.signals_dbm[moments], (-55.0, np.nan, np.nan))
     np.testing.assert_equal(trunk.deliveries[moments], (1.0, 0.0, np.nan))
     np.testing.assert_equal(found.margins_of("agent")[moments], (40.0, 5.0, np.nan))
+
+
+@pytest.mark.long
+def test_the_probes_measure_a_break_late_and_contact_within_three_points_of_the_truth():
+    metrics = walk("advice ignored", 2, 50.0)
+    (true,), (measured,) = metrics.chain_breaks, metrics.measured.breaks
+    assert true.at_s < measured.at_s < true.at_s + 1.5
+    assert metrics.measured.share == pytest.approx(metrics.whole_run.chain_connected, abs=0.03)
 
 
 def test_the_recording_of_a_real_walk_has_the_signals_the_path_and_the_events(tmp_path):

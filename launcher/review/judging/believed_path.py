@@ -13,8 +13,8 @@ import numpy as np
 
 from agents.peer.recording.margin_grades import MarginGrade, grade_margin
 from agents.records import Estimate
+from launcher.review.judging.measured_links import MeasuredLinks
 from launcher.review.trace.contact_spells import LASTS_S, is_in_contact, list_spells
-from launcher.review.trace.measured_links import MeasuredLinks
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.review.trace.published_tracks import tracks_of
 from planning.arrays import Bools, Floats

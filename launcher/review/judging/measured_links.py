@@ -10,7 +10,7 @@ from typing import Final
 
 import numpy as np
 
-from agents.team.link_margins import margin_db
+from agents.team.link_margins import AMPLE_DB, margin_db
 from agents.team.link_meter import REPEAT_S
 from launcher.review.trace.contact_spells import LASTS_S
 from launcher.review.trace.mission_trace import MissionTrace
@@ -21,7 +21,7 @@ STEP_S: Final = 0.25
 """Time between two samples. A peer reports a changed link about as often."""
 
 FRESH_S: Final = 2.0 * REPEAT_S
-"""A peer that has not repeated a reading for so long has stopped measuring that link."""
+"""A peer that has not repeated a reading for so long has stopped measuring that link, and its curve ends there."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -74,8 +74,8 @@ class MeasuredLinks:
     def margins_of(self, person: str) -> Floats:
         """The margin (t,), dB, of a person's best link to a member that measured links join to the base station.
 
-        It is -inf while none of these links delivers, inf for a link that delivers all without a measured signal, and
-        NaN while none is measured.
+        It is -inf while none of these links delivers, and NaN while none is measured. It is inf if a link delivers all
+        without a measured signal, and no other has an ample margin.
         """
         joined = defaultdict[str, Bools](lambda: np.zeros(len(self.times_s), dtype=np.bool_))
         joined[self.base] = ~joined[self.base]
@@ -86,7 +86,9 @@ class MeasuredLinks:
                 for end in one.ends:
                     joined[end] |= passes
         own = (np.where(joined[one.ends[0]], one.margins_db, np.nan) for one in self.links if one.ends[1] == person)
-        return np.asarray(np.fmax.reduce([np.full(len(self.times_s), np.nan), *own]))
+        margins_db = np.array([np.full(len(self.times_s), np.nan), *own])
+        by_signal_db = np.fmax.reduce(np.where(margins_db < np.inf, margins_db, np.nan))
+        return np.where(by_signal_db >= AMPLE_DB, by_signal_db, np.fmax.reduce(margins_db))
 
 
 def _collect_readings(trace: MissionTrace) -> dict[NamedEdge, list[tuple[float, ...]]]:
@@ -101,10 +103,12 @@ def _collect_readings(trace: MissionTrace) -> dict[NamedEdge, list[tuple[float, 
 
 
 def _sample(rows: list[tuple[float, ...]], times_s: Floats) -> Floats:
-    """The values (t, 3) of the latest row at each time; NaN if that is not fresh."""
+    """The values (t, 3) of the latest row at each time. A row that is not repeated counts for one sample only."""
     table = np.array([(-math.inf, math.nan, math.nan, math.nan), *rows])
-    latest = table[np.searchsorted(table[:, 0], times_s, side="right") - 1]
-    return np.where(times_s[:, None] <= latest[:, :1] + FRESH_S, latest[:, 1:], np.nan)
+    is_repeated = np.diff(table[:, 0], append=times_s.max(initial=0.0)) <= FRESH_S
+    latest = np.searchsorted(table[:, 0], times_s, side="right") - 1
+    counts = is_repeated[latest] | (times_s < table[latest, 0] + STEP_S)
+    return np.where(counts[:, None], table[latest, 1:], np.nan)
 
 
 def _sample_routes(trace: MissionTrace, times_s: Floats) -> dict[frozenset[str], Bools]:
