@@ -32,6 +32,9 @@ const FAULTS = new Set(["robot_lost", "robot_stuck", "link_dead", "router_silent
 
 /** @typedef {{from_s: number, to_s: number}} Span */
 
+/** Least distance between two times on the axis. */
+const TICK_PX = 60;
+
 export class Strip {
   /** @type {Span} */
   span = { from_s: 0, to_s: LEAST_S };
@@ -225,7 +228,8 @@ export class Strip {
   /** @param {CanvasRenderingContext2D} context @param {number} at_s @param {Palette} colours */
   #drawTimes(context, at_s, colours) {
     const { from_s, to_s } = this.span;
-    const step = [10, 15, 30, 60, 120, 300, 600, 1800, 3600].find((one) => (to_s - from_s) / one <= 8) ?? 7200;
+    const most = Math.min(8, this.#width / TICK_PX);
+    const step = [10, 15, 30, 60, 120, 300, 600, 1800, 3600].find((one) => (to_s - from_s) / one <= most) ?? 7200;
     context.fillStyle = colours.soft;
     for (let time_s = Math.ceil(from_s / step) * step; time_s <= to_s; time_s += step) {
       const text = clock(time_s);
