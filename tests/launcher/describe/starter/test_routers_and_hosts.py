@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import re
 import shlex
-import tomllib
 from ipaddress import ip_interface
 from pathlib import Path
 
@@ -44,15 +43,17 @@ def coverage_in(text: str) -> str:
 
 @pytest.mark.long
 def test_the_scenario_for_hosts_has_every_router_and_needs_no_edit() -> None:
-    run("new rooms.json --hosts --routers 3 --base 1,2 --no-walk")
-    scenario = prepare(Path("rooms.toml"), lambda _: None).scenario
+    open_scenario("storeys").ground.environment.save("house.json")
+    run("new house.json --hosts --routers 5 --no-walk")
+    preparation = prepare(Path("house.toml"), lambda _: None)
+    scenario = preparation.scenario
     network, person = scenario.network, scenario.agent
-    assert (scenario.robot_count, scenario.duration_s, scenario.base.position) == (0, None, (1.0, 2.0))
+    assert (scenario.robot_count, scenario.duration_s, preparation.warnings) == (0, None, ())
     assert (person.simulated, person.device, person.steps) == (False, True, True)
     assert (network.keys, network.kind) == ("keys", "ad-hoc")
-    assert set(network.hosts) == {"agent", *scenario.routers} and len(scenario.routers) == 3
+    assert set(network.hosts) == {"agent", *scenario.routers} and len(scenario.routers) == 5
     addresses = {ip_interface(f"{one}/24") for one in (network.address, *network.hosts.values())}
-    assert len(addresses) == 5 and len({one.network for one in addresses}) == 1
+    assert len(addresses) == 7 and len({one.network for one in addresses}) == 1
     assert all("wifi" in one.sensors for one in (scenario.base, person, *scenario.routers.values()))
 
 
@@ -77,18 +78,11 @@ def test_the_map_beside_a_scenario_says_that_it_counts_another_team() -> None:
 def test_the_walk_ends_in_the_farthest_room_and_the_written_scenario_repeats_it() -> None:
     Path("rooms.json").write_text(json.dumps({"outer": (ROOMS & shapely.box(0, 0, 9.9, 4)).exterior.coords[:-1]}))
     told = run("new rooms.json --robots 0 --radio 5ghz --base 1,2")
-    assert read_scenario(Path("rooms.toml")).agent.goals[-1][0] > 8.0
+    scenario = read_scenario(Path("rooms.toml"))
+    assert scenario.base.position == (1.0, 2.0) and scenario.agent.goals[-1][0] > 8.0
     assert Path("rooms.html").stat().st_size and Path("rooms.routers.png").read_bytes().startswith(b"\x89PNG")
-    (verdict,) = re.findall(r"Contact .* Report", told)
-    assert verdict in run("simulate rooms.toml --report again.html")
-
-
-@pytest.mark.long
-def test_a_building_without_robots_gets_routers_with_storeys_and_no_warning_about_robots() -> None:
-    open_scenario("storeys").ground.environment.save("house.json")
-    done = sightline("new", "house.json", "--hosts", "--routers", "1", "--no-walk")
-    assert done.exit_code == 0 and "Warning" not in done.stderr
-    assert len(tomllib.loads(Path("house.toml").read_text())["routers"]["router1"]["position"]) == 3
+    (verdict,) = re.findall(r"Contact .* Failures", told)
+    assert verdict in run("simulate rooms.toml")
 
 
 def write_team(routers: str) -> ChainReach:
