@@ -22,6 +22,7 @@ from agents.naming import PERSONS, Naming
 from agents.records import Mishap
 from launcher.review.judging.beliefs import TeamBelief, describe_belief
 from launcher.review.judging.break_diagnosis import BreakDiagnosis, diagnose, with_diagnosis
+from launcher.review.judging.break_evidence import BreakEvidence
 from launcher.review.judging.break_response import BreakResponse, describe_response
 from launcher.review.judging.contacts import STANDING_M_S
 from launcher.review.trace.mission_trace import MissionTrace, Trail
@@ -198,11 +199,11 @@ def _has_begun(mishap: Mishap, agent: str) -> bool:
 
 def find_diagnosis(trace: MissionTrace, one: ChainBreak) -> BreakDiagnosis | None:
     """The field ``diagnosis`` of a break."""
-    person = next(trail for trail in trace.trails if trail.peer == one.agent)
     failed = [name for name in (*one.gone, find_dead_radio(trace, one)) if name]
-    found = diagnose(trace, one.at_s, one.link, person.position_at(one.at_s), failed)
+    found = diagnose(BreakEvidence(trace, one.at_s, one.lasted_s, one.link), failed)
     if found is not None and lacks_pose(trace, one):
-        return msgspec.structs.replace(found, remedy="check its localiser, and the program that reports its pose")
+        remedy = "check its localiser, and the program that reports its pose"
+        return msgspec.structs.replace(found, cause="pose_missing", evidence="", remedy=remedy)
     return found
 
 

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterator
+from dataclasses import replace
 from itertools import pairwise
 from typing import Final
 
 import msgspec
 
 from agents.naming import PERSONS, Naming
-from launcher.review.judging.break_diagnosis import BreakDiagnosis, diagnose, recent_readings, with_diagnosis
+from launcher.review.judging.break_diagnosis import BreakDiagnosis, diagnose, with_diagnosis
+from launcher.review.judging.break_evidence import NOTICES_S, BreakEvidence, records_between
 from launcher.review.judging.chain_breaks import LEAST_S
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.wording import is_named
@@ -18,9 +21,6 @@ from protocol.messages import ChainReport, NamedEdge
 
 LASTS_S: Final = 2.0
 """A report that has not been repeated for so long vouches for no contact."""
-
-NOTICES_S: Final = 1.5
-"""The ends of a link may report its failure so much later than the team misses the person."""
 
 
 class ReportedBreak(msgspec.Struct, frozen=True, kw_only=True):
@@ -61,31 +61,23 @@ def _list_lapses(trace: MissionTrace) -> Iterator[tuple[ChainReport, float, floa
 
 
 def _explain(trace: MissionTrace, held: ChainReport, from_s: float, until_s: float) -> ReportedBreak:
-    noticed_s = min(from_s + NOTICES_S, until_s)
-    link = next(_list_broken(trace, held, from_s, noticed_s), None)
-    gone = tuple(
-        one.peer
-        for one in trace.trails
-        if one.peer in (link or ())
-        and (one.times_s < from_s).any()
-        and not ((from_s <= one.times_s) & (one.times_s <= from_s + NOTICES_S)).any()
-    )
+    seen = BreakEvidence(trace, from_s, until_s - from_s, None)
+    seen = replace(seen, link=next(_list_broken(seen, held), None))
     return ReportedBreak(
-        at_s=from_s, lasted_s=until_s - from_s, agent=trace.first_person, link=link, gone=gone,
-        diagnosis=diagnose(trace, from_s, link, held.last_place, gone),
+        at_s=from_s, lasted_s=seen.lasted_s, agent=trace.first_person, link=seen.link,
+        gone=tuple(one for one in seen.ends if one in seen.peers and seen.is_down(one)), diagnosis=diagnose(seen),
     )  # fmt: skip
 
 
-def _list_broken(trace: MissionTrace, held: ChainReport, from_s: float, until_s: float) -> Iterator[NamedEdge]:
+def _list_broken(seen: BreakEvidence, held: ChainReport) -> Iterator[NamedEdge]:
     """The links that had carried the contact, and then failed: first by their ends' records, then by the reports."""
     carried = [*pairwise(held.route)] or [one.ends for one in held.links if one.holds]
+    from_s, until_s = seen.at_s, seen.at_s + min(NOTICES_S, seen.lasted_s)
     for link in carried:
-        readings = (one for time_s, one in recent_readings(trace, link, until_s) if time_s >= from_s - NOTICES_S)
-        if any(one.delivery < LIVE_SHARE for one in readings):
+        if any(one.delivery < LIVE_SHARE for _, one in seen.readings(link, from_s - NOTICES_S, until_s)):
             yield link
-    for time_s, chain in trace.chains:
-        if from_s <= time_s <= until_s:
-            yield from (one.ends for one in chain.links if one.holds is False and one.ends in carried)
+    for _, chain in records_between(seen.trace.chains, math.nextafter(from_s, -math.inf), until_s):
+        yield from (one.ends for one in chain.links if one.holds is False and one.ends in carried)
 
 
 def describe_reported_break(one: ReportedBreak, *, is_brief: bool = False, naming: Naming = PERSONS) -> str:

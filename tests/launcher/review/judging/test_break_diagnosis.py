@@ -7,31 +7,37 @@ from dataclasses import replace
 import pytest
 from msgspec import structs
 
-from agents.records import Advised, Measured, Obeyed, Told
+from agents.records import Advised, Lateness, Measured, Obeyed, Told
 from launcher.review.judging.report import measure
 from launcher.review.judging.reported_breaks import describe_reported_break, find_reported_breaks
 from launcher.review.judging.verdict import tell_verdict
 from launcher.review.trace.mission_trace import MissionTrace
 from protocol.messages import ChainReport, DrivingReport, MeasuredLink, RobotTask
 from tests.agents.conftest import make_mission
+from tests.campaigns.break_causes.scoring import grade_scene
 from tests.launcher.review.judging.test_report import CORNER, tracks
 
 
-def real_run(source="leash", signal_dbm=-75.0, advice="go", robot_until_s=10.0) -> MissionTrace:
-    """From 5 to 8 s, robot1 does not hear the person, who is 6 m away. Its radio needs -80 dBm."""
-    resting, records = DrivingReport(activity="resting"), [*tracks("base", (2.0, 9.0))]
+def real_run(
+    source="leash", signal_dbm=-75.0, advice="go", robot_until_s=10.0, device_until_s=10.0, activity="resting",
+    goal=(1.0, 1.0), walks_m_s=1.0,
+) -> MissionTrace:  # fmt: skip
+    """From 5 to 8 s, robot1 does not hear the person, who is then 6 m away. Its radio needs -80 dBm."""
+    resting, records = DrivingReport(activity=activity), [*tracks("base", (2.0, 9.0))]
+    records += [(at_s, "agent", Lateness(late_s=(0.0,))) for at_s in range(11) if at_s <= device_until_s]
     for time_s, peer, track in tracks("robot1", (1.0, 1.0), end_s=robot_until_s):
         records.append((time_s, peer, structs.replace(track, driving=resting)))
+    to_base = MeasuredLink(to="base", by="heard", delivery=1.0)
     for time_s in range(10):
         holds = not 5 <= time_s < 8
         chain = ChainReport(
-            epoch=1, leader="base", holds=holds, since_s=0.0, links=(), text="", last_place=(7.0, 1.0),
-            route=("base", "robot1", "agent") * holds,
+            epoch=1, leader="base", holds=holds, since_s=0.0, links=(), text="",
+            route=("base", "robot1", "agent") * holds, last_place=(7.0 - walks_m_s * max(4.0 - time_s, 0.0), 1.0),
         )  # fmt: skip
         link = MeasuredLink(to="agent", by="heard", delivery=float(holds), signal_dbm=signal_dbm if holds else None)
-        records += [(time_s, "base", Told(body=chain)), (time_s, "robot1", Measured(links=(link,)))]
+        records += [(time_s, "base", Told(body=chain)), (time_s, "robot1", Measured(links=(link, to_base)))]
     for time_s, decided in ((1.0, "posts"), (4.0, source), (5.5, "mender")):
-        task = RobotTask(robot="robot1", goal=(1.0, 1.0), source=decided, reason="keeps its own link")
+        task = RobotTask(robot="robot1", goal=goal, source=decided, reason="keeps its own link")
         records.append((time_s, "robot1", Obeyed(task=task, leader="base")))
     records += [(at_s, "agent", Advised(what=advice, text="", is_own=False, source="margin")) for at_s in (2.0, 4.0)]
     mission = structs.replace(make_mission(), announces=False, agent_simulated=False, motion="steering")
@@ -44,28 +50,63 @@ def test_a_break_has_its_link_its_margin_and_the_task_of_that_moment():
     assert [*map(describe_reported_break, metrics.reported_breaks)] == [
         (
             "5.0 s, for 3.0 s: the link between robot1 and the person failed. "
+            "The chain was too short: robot1 could not drive on without losing a link. "
             "The link's last measured margin was 5 dB, 1.0 s before the break. "
             "robot1 was resting 6 m from the person (task from leash: keeps its own link). "
             'The advice had been "go on" for 3.0 s (margin). '
-            "What may help: add a robot or a router, since robot1 could not drive on without losing a link."
+            "What may help: add a robot, or put a router between robot1 at (1.0, 1.0) m and the person at "
+            "(7.0, 1.0) m."
         )
     ]
     assert "margin was 5 dB" in dict(tell_verdict({1: metrics}))["Breaks"]
 
 
 @pytest.mark.parametrize(
-    ("run", "remedy"),
+    ("run", "cause", "remedy"),
     [
-        ({"robot_until_s": 4.5}, "check the power and the radio of robot1"),
-        ({"source": "operator"}, "release robot1"),
-        ({"advice": "wait"}, "follow the advice"),
-        ({"source": "posts", "signal_dbm": -55.0}, "(7.0, 1.0) m, since a strong link failed at once"),
-        ({"source": "posts", "signal_dbm": None}, "between robot1 at (1.0, 1.0) m and the person at (7.0, 1.0) m"),
+        ({"robot_until_s": 4.5}, "robot_silent", "check the power and the radio of robot1"),
+        ({"device_until_s": 4.5}, "device_silent", "check the power and the radio of the person's device"),
+        ({"device_until_s": -1.0, "signal_dbm": -55.0}, "device_silent", "the person's device"),
+        ({"device_until_s": -1.0, "source": "posts"}, "out_of_reach", "put a router"),
+        ({"source": "operator"}, "robot_called_away", "release robot1"),
+        ({"source": "battery"}, "robot_called_away", "relieves robot1"),
+        ({"activity": "stuck", "advice": "wait"}, "robot_stuck", "free robot1"),
+        ({"advice": "wait"}, "advice_ignored", "follow the advice"),
+        ({"advice": "wait", "walks_m_s": 0.0}, "out_of_reach", "add a robot"),
+        ({"source": "posts", "signal_dbm": -55.0}, "obstacle", "put a router between robot1"),
+        ({"source": "posts", "signal_dbm": -70.0, "walks_m_s": 0.0}, "obstacle", "keep the doors there open"),
+        ({"source": "posts", "activity": "driving", "goal": (5.0, 1.0)}, "robots_behind", "walk more slowly"),
+        ({"source": "posts", "signal_dbm": None}, "unknown", "robot1 at (1.0, 1.0) m and the person at (7.0, 1.0) m"),
     ],
 )
-def test_the_remedy_fits_the_evidence(run, remedy):
+def test_the_cause_and_the_remedy_fit_the_evidence(run, cause, remedy):
     (found,) = find_reported_breaks(real_run(**run))
+    assert found.diagnosis.cause == cause
     assert remedy in found.diagnosis.remedy
+
+
+@pytest.mark.parametrize("advice", ["go", "wait"])
+def test_nobody_is_told_to_walk_more_slowly_for_a_robot_that_is_two_minutes_away(advice):
+    trace = real_run(source="posts", activity="driving", goal=(31.0, 1.0), advice=advice)
+    (found,) = find_reported_breaks(replace(trace, trails=tuple(replace(one, speed_m_s=0.25) for one in trace.trails)))
+    assert found.diagnosis.evidence == "At its top speed, robot1 needed at least 120 s more to arrive."
+    assert found.diagnosis.remedy.endswith("beforehand, or use faster robots")
+
+
+def test_the_true_track_of_a_simulated_person_changes_no_diagnosis():
+    trace = real_run(source="posts", advice="wait")
+    base = trace.trails[0]
+    trails = tuple(replace(base, peer=one.peer, role=one.role) if one.peer == "agent" else one for one in trace.trails)
+    assert find_reported_breaks(replace(trace, trails=trails, lateness=())) == find_reported_breaks(trace)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    "kind", ["a router goes off", "the person's device goes off", "the person ignores the advice", "a steel door shuts"]
+)
+def test_a_staged_break_gets_its_cause_without_the_truth(kind):
+    grade, words = grade_scene(kind, 0)
+    assert grade == "right", words
 
 
 def test_nothing_is_guessed_of_an_older_recording():

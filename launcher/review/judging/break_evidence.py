@@ -1,0 +1,224 @@
+"""What the peers' own records say about the seconds around a break of contact.
+
+Nothing here reads what only a simulation knows: faults, the true floor, or the person's true position and conduct.
+"""
+
+from __future__ import annotations
+
+import math
+from bisect import bisect_right
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from itertools import pairwise
+from typing import Any, Final, TypeVar
+
+import msgspec
+
+from agents.records import Advised, Obeyed
+from agents.team.link_margins import margin_db
+from launcher.review.judging.beliefs import track_at
+from launcher.review.trace.mission_trace import MissionTrace, Trail
+from protocol.messages import MeasuredLink, NamedEdge, Point
+
+FRESH_S: Final = 5.0
+"""An older measurement says nothing of a break."""
+
+NOTICES_S: Final = 1.5
+"""The ends of a link may report its failure so much later than the team misses the person."""
+
+PAUSE_S: Final = 2.0
+"""A peer that runs records something at least once a second. After this time without a record it is down."""
+
+STILL_M: Final = 0.5
+"""A peer that has moved less in :data:`FRESH_S` stands."""
+
+VAGUE_M: Final = 8.0
+"""A track with a greater radius does not tell where the person is."""
+
+_Entry = TypeVar("_Entry", bound=tuple[Any, ...])
+
+
+class RobotAtBreak(msgspec.Struct, frozen=True, kw_only=True):
+    """What a robot was doing when contact broke."""
+
+    robot: str
+    from_person_m: float | None
+    """As the crow flies; None if the person's position is unknown."""
+    from_goal_m: float | None = None
+    """As the crow flies; None for an escort, and without a task."""
+    activity: str
+    """As in :class:`protocol.messages.DrivingReport`."""
+    source: str = ""
+    reason: str = ""
+    """Source and reason are those of the task that the robot obeyed; empty without a task."""
+    leader: str | None = None
+    """The elected or acting leader that gave the task."""
+
+
+def records_between(records: Sequence[_Entry], from_s: float, until_s: float) -> list[_Entry]:
+    """The entries, which begin with a mission time and are sorted by it, after one time and up to another."""
+    first, last = (bisect_right(records, time_s, key=lambda one: one[0]) for time_s in (from_s, until_s))
+    return [records[row] for row in range(first, last)]
+
+
+@dataclass(frozen=True, eq=False)
+class BreakEvidence:
+    """The records around one break. Each question costs O(log n) for n records, besides those of some seconds."""
+
+    trace: MissionTrace
+    """Of one person."""
+    at_s: float
+    lasted_s: float
+    link: NamedEdge | None
+    """The link that failed, from the base station outward; None if it is unknown."""
+
+    @property
+    def ends(self) -> tuple[str, ...]:
+        """The ends of the link; empty if it is unknown."""
+        return self.link or ()
+
+    @cached_property
+    def peers(self) -> dict[str, Trail]:
+        """The members and routers that run Sightline, by name."""
+        return {one.peer: one for one in (*self.trace.trails, *self.trace.routers) if one.is_peer}
+
+    @cached_property
+    def _readings(self) -> dict[frozenset[str], list[tuple[float, MeasuredLink]]]:
+        found = defaultdict(list)
+        for time_s, peer, record in records_between(self.trace.measured, self.at_s - FRESH_S, self.at_s + FRESH_S):
+            for one in record.links:
+                found[frozenset((peer, one.to))].append((time_s, one))
+        return dict(found)
+
+    def readings(self, link: Sequence[str], from_s: float, until_s: float) -> list[tuple[float, MeasuredLink]]:
+        """What both ends have measured of a link between two mission times within :data:`FRESH_S` of the break."""
+        return [one for one in self._readings.get(frozenset(link), ()) if from_s <= one[0] <= until_s]
+
+    @cached_property
+    def last_margin(self) -> tuple[float, float] | None:
+        """The link's last margin in dB, and its age in seconds. A link by sight breaks whatever its margin."""
+        for time_s, reading in reversed(self._before):
+            if math.isfinite(found_db := margin_db(reading, self.trace.radio.sensitivity_dbm)):
+                return round(found_db, 1), round(self.at_s - time_s, 2)
+        return None
+
+    @cached_property
+    def signals_db(self) -> list[float]:
+        """The link's received power above the sensitivity, in the seconds before the break; the latest last."""
+        sensitivity_dbm = self.trace.radio.sensitivity_dbm
+        return [one.signal_dbm - sensitivity_dbm for _, one in self._before if one.delivery and one.signal_dbm]
+
+    @property
+    def _before(self) -> list[tuple[float, MeasuredLink]]:
+        return self.readings(self.ends, -math.inf, self.at_s) if self.trace.radio.links == "radio" else []
+
+    @cached_property
+    def links_before(self) -> set[frozenset[str]]:
+        """The links that delivered most of their packets shortly before the break."""
+        return self._list_links(self.at_s - FRESH_S, self.at_s, 0.8)
+
+    @cached_property
+    def links_after(self) -> set[frozenset[str]]:
+        """The links that still delivered anything when the break had been noticed."""
+        return self._list_links(self.at_s + 1.0, self.at_s + 1.0 + NOTICES_S, 0.0)
+
+    def _list_links(self, from_s: float, until_s: float, share: float) -> set[frozenset[str]]:
+        return {
+            link
+            for link in self._readings
+            if any(one.delivery > share for _, one in self.readings([*link], from_s, until_s))
+        }
+
+    def is_isolated(self, peer: str) -> bool:
+        """Whether a peer's links were measured after the break, and none of them delivered."""
+        is_measured = any(peer in link and self.readings([*link], self.at_s, math.inf) for link in self._readings)
+        return is_measured and not any(peer in link for link in self.links_after)
+
+    def has_recording(self, peer: str) -> bool:
+        """Whether any record of a peer has reached the review. A host that is off hands over none."""
+        return bool(len(self.peers[peer].times_s)) or any(one[1] == peer for one in self.trace.lateness)
+
+    def is_down(self, peer: str) -> bool:
+        """Whether a peer's records pause at the break, or have ended before it."""
+        from_s, until_s = self.at_s - PAUSE_S - 0.5, min(self.at_s + PAUSE_S + 0.5, self.trace.duration_s)
+        tracked_s = self.peers[peer].times_s  # only the times: a simulated person's positions are the truth
+        times_s = tracked_s[slice(*tracked_s.searchsorted([from_s, until_s]))].tolist()
+        times_s += (one[0] for one in records_between(self.trace.lateness, from_s, until_s) if one[1] == peer)
+        gaps = pairwise(sorted([from_s, *times_s, until_s]))
+        return any(end_s - begin_s > PAUSE_S for begin_s, end_s in gaps) and self.has_recording(peer)
+
+    def position(self, peer: str, before_s: float = 0.0) -> Point | None:
+        """Where the team took a peer to be, some seconds before the break; metres, map frame. None: it did not know."""
+        at_s = self.at_s - before_s
+        if peer == self.trace.first_person:
+            return next(self._locate_person(at_s), None)
+        trail = next((one for one in (*self.trace.trails, *self.trace.routers) if one.peer == peer), None)
+        if trail is not None and len(trail.times_s):
+            return trail.position_at(at_s)
+        chains = reversed(records_between(self.trace.chains, at_s - FRESH_S, at_s))
+        return next((one.position for _, chain in chains for one in chain.routers or () if one.name == peer), None)
+
+    def _locate_person(self, at_s: float) -> Iterator[Point]:
+        for _, chain in records_between(self.trace.chains, at_s - FRESH_S, at_s)[-1:]:
+            if chain.last_place is not None and (chain.last_place_s or 0.0) < FRESH_S:
+                yield chain.last_place
+        for _, told in reversed(records_between(self.trace.told_estimates, at_s - PAUSE_S, at_s)):
+            if told.agent == self.trace.first_person and told.track and told.track.radius_m < VAGUE_M:
+                yield told.track.position
+
+    def stands(self, peer: str) -> bool:
+        """Whether a peer is known to have stood in the seconds before the break."""
+        if peer not in self.peers or self.peers[peer].role in ("router", "base_station"):
+            return True
+        now, *before = (self.position(peer, share * FRESH_S) for share in (0.0, 0.3, 0.6))
+        return all(now and one and self.trace.space.distance_m(now, one) < STILL_M for one in before)
+
+    @cached_property
+    def _advised(self) -> list[tuple[float, Advised]]:
+        return [one for one in self.trace.persons[self.trace.first_person].advised if one[0] < self.at_s]
+
+    @property
+    def advice(self) -> Advised | None:
+        """What the person's device showed."""
+        return self._advised[-1][1] if self._advised else None
+
+    def advised_s(self, *what: str) -> float:
+        """For how long the device had shown nothing but these kinds of advice."""
+        since_s = self.at_s
+        for time_s, one in reversed(self._advised):
+            if one.what not in what:
+                break
+            since_s = time_s
+        return round(self.at_s - since_s, 2)
+
+    @cached_property
+    def robots(self) -> list[RobotAtBreak]:
+        """The robots that ran: those at the link's ends, and then those nearest to the person."""
+        return sorted(self._list_robots(), key=lambda one: (one.robot not in self.ends, one.from_person_m or 0.0))
+
+    def _list_robots(self) -> Iterator[RobotAtBreak]:
+        trace, person_at = self.trace, self.position(self.trace.first_person)
+        count = bisect_right(trace.obeyed, self.at_s, key=lambda one: one[0])
+        for robot in trace.steered:
+            if (track := track_at(trace, robot, self.at_s)) is None or track.driving is None or self.is_down(robot):
+                continue
+            latest_first = (trace.obeyed[row] for row in reversed(range(count)))
+            obeyed = next((one for _, peer, one in latest_first if peer == robot), Obeyed())
+            task, apart_m = obeyed.task, trace.space.distance_m
+            yield RobotAtBreak(
+                robot=robot,
+                from_person_m=None if person_at is None else round(apart_m(track.position, person_at), 1),
+                from_goal_m=None if task is None or task.escorts else round(apart_m(track.position, task.goal), 1),
+                activity=track.driving.activity,
+                source="" if task is None else task.source,
+                reason="" if task is None else task.reason,
+                leader=obeyed.leader,
+            )
+
+    def is_stuck(self, robot: str) -> bool:
+        """Whether a robot has lately reported that its wheels do not move it, and has not got away since."""
+        tracks = records_between(self.trace.steered[robot], self.at_s - 3.0 * FRESH_S, self.at_s)
+        stuck_at = (one.position for _, one in tracks if one.driving and one.driving.activity == "stuck")
+        return any(self.trace.space.distance_m(one, tracks[-1][1].position) < STILL_M for one in stuck_at)

@@ -1,0 +1,262 @@
+"""The rules that give a break its cause and its remedy. The first rule that fits decides.
+
+A rule states only what the records show. Where two causes leave the same records, the cause is ``unknown``, and the
+remedy covers both.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from itertools import pairwise
+from typing import Final, NamedTuple
+
+from agents.team.link_margins import AMPLE_DB, GOOD_DB
+from launcher.review.judging.break_causes import Cause
+from launcher.review.judging.break_evidence import BreakEvidence, RobotAtBreak
+from launcher.review.trace.shown_positions import tell_position
+
+REACTS_S: Final = 2.0
+"""A person who was warned less than this time before a break could hardly have prevented it."""
+
+RETURNS_S: Final = 5.0
+"""A person who turns back when told to is in contact again within this time."""
+
+UNDER_WAY_M: Final = 2.0
+"""A robot that is farther from its goal has not arrived."""
+
+SOON_S: Final = 10.0
+"""A slower walk makes up for a robot that arrives within this time."""
+
+STROLL_M_S: Final = 0.5
+"""Nobody is asked to keep pace with a slower robot."""
+
+PLUNGE_DB: Final = 15.0
+"""Neither distance nor fading takes so much between two readings."""
+
+BESIDE_M: Final = 3.0
+"""A router so near to another radio reaches no farther than that radio."""
+
+_SILENT: Final[dict[str, Cause]] = {
+    "router": "router_silent",
+    "robot": "robot_silent",
+    "tracked_agent": "device_silent",
+    "base_station": "base_silent",
+}
+
+
+class Finding(NamedTuple):
+    """The fields of the same names in a diagnosis."""
+
+    cause: Cause
+    evidence: str
+    remedy: str
+
+
+def find_cause(seen: BreakEvidence, failed: Sequence[str] = ()) -> Finding:
+    """The cause of a break. ``failed`` has the peers that are known to have failed, whatever their records say."""
+    for peer in failed:
+        if peer in seen.peers:
+            return _silent(seen, peer, f"No message of {_device(seen, peer)} arrived any more.")
+    unknown = Finding("unknown", "The records do not tell why.", _add_radio(seen))
+    found = next((one for rule in _RULES for one in rule(seen)), unknown)
+    if unnamed := [one for one in _list_dead_relays(seen) if one not in found.remedy.replace(",", " ").split()]:
+        return found._replace(remedy=f"{found.remedy}; also check {' and '.join(unnamed)}, which nobody heard then")
+    return found
+
+
+def _went_down(seen: BreakEvidence) -> Iterator[Finding]:
+    """The base station, the person's device or a relay in use stopped recording."""
+    needed = (name for name, trail in seen.peers.items() if trail.role in ("base_station", "tracked_agent"))
+    for peer in (*needed, *_list_suspects(seen)):
+        if seen.is_down(peer):
+            yield _silent(seen, peer, f"Nothing was recorded by {_device(seen, peer)}, so it was off or hung.")
+
+
+def _all_links_failed(seen: BreakEvidence) -> Iterator[Finding]:
+    """Interference leaves the same records as the dead radio of a team's only relay."""
+    has_all_failed = len(seen.links_before) > 1 and not seen.links_after
+    if has_all_failed and not _has_faded(seen) and all(map(seen.has_recording, _list_suspects(seen))):
+        suspects = " and ".join(_device(seen, one) for one in seen.ends) or "the hosts"
+        evidence = "All links of the team failed at once, and the records do not tell why."
+        yield Finding("unknown", evidence, f"look for interference, and check the radios of {suspects}")
+
+
+def _lost_own_links(seen: BreakEvidence) -> Iterator[Finding]:
+    """One peer lost all its links at once. No door does that to a relay with links on both sides."""
+    for peer in filter(seen.is_isolated, _list_suspects(seen)):
+        device, role, is_end = _device(seen, peer), seen.peers[peer].role, peer in seen.ends
+        relayed = role in ("router", "robot") and sum(peer in link for link in seen.links_before) > 1
+        if not seen.has_recording(peer) and (relayed or (is_end and (_is_cut_off(seen) or _stood_still(seen)))):
+            yield _silent(seen, peer, f"All links of {device} ended at once, and its recording is missing.")
+        elif relayed and not (is_end and _has_faded(seen)):
+            yield _silent(seen, peer, f"All links of {device} ended at once, although its program ran on.")
+        elif role == "base_station" and is_end and _stood_still(seen):
+            evidence = "The base station lost all its links at once. The records do not tell whether its radio failed."
+            yield Finding("unknown", evidence, f"check its radio; if a door has shut, {_add_router(seen)}")
+
+
+def _blocked_standing(seen: BreakEvidence) -> Iterator[Finding]:
+    """A good link failed between two peers that stood."""
+    if _stood_still(seen):
+        evidence = "A good link failed while both its ends stood still, as it does when a door shuts between them."
+        yield Finding("obstacle", evidence, f"keep the doors there open, or {_add_router(seen)}")
+
+
+def _robot_held(seen: BreakEvidence) -> Iterator[Finding]:
+    """A robot could not drive, or had other things to do."""
+    for one in seen.robots:
+        if seen.is_stuck(one.robot):
+            evidence = f"The wheels of {one.robot} were told to drive, and did not move it."
+            yield Finding("robot_stuck", evidence, f"free {one.robot}, and clear the floor{_at(seen, one.robot)}")
+    for one in seen.robots:
+        if one.source == "operator":
+            evidence = f"An operator's order kept {one.robot} from relaying."
+            yield Finding("robot_called_away", evidence, f"release {one.robot} from the operator's order")
+        if one.source == "battery":
+            evidence = f"The battery of {one.robot} had to be charged."
+            yield Finding("robot_called_away", evidence, f"add a robot that relieves {one.robot} while it charges")
+
+
+def _router_missing(seen: BreakEvidence) -> Iterator[Finding]:
+    """The person went on towards a router that had fallen silent before."""
+    person, apart_m = seen.trace.first_person, seen.trace.space.distance_m
+    if person not in seen.ends or (last_at := seen.position(seen.ends[0])) is None:
+        return
+    dead, person_at = _list_dead_relays(seen), seen.position(person)
+    alive = [at for one in seen.peers if one not in (*dead, person) and (at := seen.position(one))]
+    for router in dead:
+        if seen.peers[router].role != "router" or (at := seen.position(router)) is None:
+            continue
+        # Without the person's position, the router has to be the one that continues the chain from its last radio.
+        is_next = apart_m(at, last_at) <= min(apart_m(at, one) for one in alive)
+        is_nearer = is_next if person_at is None else apart_m(at, person_at) < apart_m(last_at, person_at)
+        if is_nearer and apart_m(at, last_at) > BESIDE_M:
+            last = seen.trace.naming.call(seen.ends[0])
+            yield _silent(seen, router, f"The next router beyond {last} was {router}, and it was silent.")
+
+
+def _far_behind(seen: BreakEvidence) -> Iterator[Finding]:
+    """No pace of the person would have let the robots keep up."""
+    for robot, left_m, speed_m_s in _list_under_way(seen):
+        if left_m / speed_m_s > SOON_S or speed_m_s < STROLL_M_S:
+            evidence = f"At its top speed, {robot} needed at least {left_m / speed_m_s:.0f} s more to arrive."
+            yield Finding("robots_behind", evidence, f"{_add_router(seen)} beforehand, or use faster robots")
+
+
+def _blocked_moving(seen: BreakEvidence) -> Iterator[Finding]:
+    """A strong link vanished without getting weak first."""
+    if _is_cut_off(seen):
+        evidence = (
+            "A strong link failed at once while both its ends ran on, as it does behind a steel door or a thick wall."
+        )
+        yield Finding("obstacle", evidence, f"{_add_router(seen)}; if nothing stands between them, check their radios")
+
+
+def _walked_on(seen: BreakEvidence) -> Iterator[Finding]:
+    """The person was told to stop in time. After a late warning, it shows in their not coming back."""
+    person, warned_s = seen.trace.naming.call(seen.trace.first_person), seen.advised_s("wait", "back")
+    is_in_time = warned_s >= (0.5 * REACTS_S if seen.lasted_s > RETURNS_S else REACTS_S)
+    if seen.trace.first_person in seen.ends and is_in_time and not seen.stands(seen.trace.first_person):
+        evidence = f"The advice to wait or go back came {warned_s:.1f} s before the break, and the link still faded."
+        yield Finding(
+            "advice_ignored", evidence, f"have {person} follow the advice; to reach farther, {_add_radio(seen)}"
+        )
+
+
+def _just_behind(seen: BreakEvidence) -> Iterator[Finding]:
+    """A robot came some seconds too late."""
+    naming = seen.trace.naming
+    slower = f"have {naming.call(seen.trace.first_person)} {'drive' if naming.robots else 'walk'} more slowly here"
+    for robot, left_m, _ in _list_under_way(seen):
+        yield Finding("robots_behind", f"{robot} still had {left_m:.0f} m to drive.", f"{slower}, or use faster robots")
+
+
+def _out_of_reach(seen: BreakEvidence) -> Iterator[Finding]:
+    """The chain was as long as it could get."""
+    for one in seen.robots:
+        if one.source == "leash":
+            evidence = f"The chain was too short: {one.robot} could not drive on without losing a link."
+            yield Finding("out_of_reach", evidence, _add_radio(seen))
+    signals_db = seen.signals_db
+    if any(before - after >= PLUNGE_DB for before, after in pairwise(signals_db[-3:])):
+        evidence = (
+            "The signal fell steeply. The records do not tell whether the plan has the wall or door that took it."
+        )
+        yield Finding("unknown", evidence, _add_router(seen))
+    if _has_faded(seen) and seen.trace.first_person in seen.ends:
+        evidence = f"The link's margin faded from {max(signals_db):z.0f} dB, and no other radio was in reach."
+        yield Finding("out_of_reach", evidence, _add_radio(seen))
+
+
+_RULES: Final[tuple[Callable[[BreakEvidence], Iterator[Finding]], ...]] = (
+    _went_down, _all_links_failed, _lost_own_links, _blocked_standing, _robot_held, _router_missing, _far_behind,
+    _blocked_moving, _walked_on, _just_behind, _out_of_reach,
+)  # fmt: skip
+
+
+def _is_cut_off(seen: BreakEvidence) -> bool:
+    """Whether the link's signal was ample to the last, and the link stayed dead."""
+    is_dead = frozenset(seen.ends) not in seen.links_after
+    return is_dead and bool(seen.signals_db) and seen.signals_db[-1] >= AMPLE_DB
+
+
+def _stood_still(seen: BreakEvidence) -> bool:
+    """Whether the link had been good, and then stayed dead although neither end had moved."""
+    link = frozenset(seen.ends)
+    was_good = link in seen.links_before and max(seen.signals_db, default=GOOD_DB) >= GOOD_DB
+    return was_good and link not in seen.links_after and all(map(seen.stands, seen.ends))
+
+
+def _has_faded(seen: BreakEvidence) -> bool:
+    """Whether the link's signal had been measured to be weak, while an end may have moved."""
+    return bool(seen.signals_db) and seen.signals_db[-1] < GOOD_DB and not all(map(seen.stands, seen.ends))
+
+
+def _list_suspects(seen: BreakEvidence) -> list[str]:
+    """The link's ends from the outside in, and then the peers that had just had a good link to one of them."""
+    near = sorted(one for link in seen.links_before if link & {*seen.ends} for one in link)
+    return [one for one in dict.fromkeys((*reversed(seen.ends), *near)) if one in seen.peers]
+
+
+def _list_dead_relays(seen: BreakEvidence) -> list[str]:
+    """The robots and routers that were down at the break, or that nobody heard and that have left no recording."""
+    relays = (name for name, trail in seen.peers.items() if trail.role in ("robot", "router"))
+    return [one for one in relays if seen.is_down(one) or (seen.is_isolated(one) and not seen.has_recording(one))]
+
+
+def _list_under_way(seen: BreakEvidence) -> Iterator[tuple[str, float, float]]:
+    """Each robot that drove to its post or after the person: its name, the metres left, and its top speed in m/s."""
+    for one in seen.robots:
+        if one.activity == "driving" and one.source != "leash" and (left_m := _left_m(one)) > UNDER_WAY_M:
+            yield one.robot, left_m, seen.peers[one.robot].speed_m_s
+
+
+def _left_m(one: RobotAtBreak) -> float:
+    return (one.from_person_m or 0.0) if one.from_goal_m is None else one.from_goal_m
+
+
+def _silent(seen: BreakEvidence, peer: str, evidence: str) -> Finding:
+    role = seen.peers[peer].role
+    backup = ", or keep a backup chain with spare robots and redundancy = 2"
+    remedy = f"check the power and the radio of {_device(seen, peer)}"
+    return Finding(_SILENT[role], evidence, remedy + backup * (role == "robot" and seen.trace.redundancy < 2))
+
+
+def _device(seen: BreakEvidence, peer: str) -> str:
+    """What sentences call the computer of a peer."""
+    person = seen.trace.persons.get(peer)
+    return seen.trace.naming.call(peer) + "'s device" * (person is not None and not person.is_robot)
+
+
+def _at(seen: BreakEvidence, peer: str) -> str:
+    position = seen.position(peer)
+    return "" if position is None else f" at {tell_position(position, seen.trace.space)}"
+
+
+def _add_router(seen: BreakEvidence) -> str:
+    places = (seen.trace.naming.call(one) + _at(seen, one) for one in seen.ends or [seen.trace.first_person])
+    return f"put a router {'between' if seen.ends else 'near'} {' and '.join(places)}"
+
+
+def _add_radio(seen: BreakEvidence) -> str:
+    return "add a robot, or " * any(one.role == "robot" for one in seen.trace.trails) + _add_router(seen)
