@@ -6,8 +6,6 @@ from collections.abc import Iterable
 from ipaddress import IPv4Address
 from typing import Final
 
-from protocol.keys import AGENT
-
 BASE_ADDRESS: Final = "10.0.0.10"
 
 PERSON_ADDRESS: Final = "10.0.0.20"
@@ -18,4 +16,4 @@ _BEFORE_ROUTERS: Final = IPv4Address("10.0.0.30")
 def assign_addresses(routers: Iterable[str]) -> dict[str, str]:
     """The address of each router and of the person's computer, by the names of their peers."""
     addresses = {name: str(_BEFORE_ROUTERS + number) for number, name in enumerate(routers, 1)}
-    return addresses | {AGENT: PERSON_ADDRESS}
+    return addresses | {"agent": PERSON_ADDRESS}
