@@ -135,7 +135,8 @@ class HazardFinder(ABC):
         A robot that merely creeps would not stand before they are at it, so it slows further.
         """
         stops_s = self._period_s + body.stopping_m(0.5 * self._creep_m_s) / (0.5 * self._creep_m_s)
-        return self._standing(corners, behind_m - self._speed_m_s * stops_s * is_expected, CREEP_M / stops_s)
+        nearest_m = np.asarray(behind_m - self._speed_m_s * stops_s * is_expected, dtype=np.float64)
+        return self._standing(corners, nearest_m, CREEP_M / stops_s)
 
     def _round_corners(self, near: Vicinity, hidden: Floats, reach_m: float, age_s: float) -> Hazard:
         """A person who walks at the robot from any of some hidden places (n, 2).
