@@ -131,9 +131,11 @@ def learn(radio: RadioModel, floor: Environment, before: RadioMap, readings: Seq
 def expected_loss_db(radio: RadioModel, floor: Environment, known: RadioMap, p: Floats, q: Floats) -> Floats:
     """The median loss by a map between ``p[i]`` and ``q[i]``, each (n, 2) metres: (n,) dB."""
     lengths_m, walls, floors, pieces = trace_links(floor, p, q)
-    cells, passes = _pass_places(pieces)
-    of_cell = {(math.floor(x / PLACE_M), math.floor(y / PLACE_M)): loss_db for x, y, loss_db in known.places}
-    places_db = passes @ [of_cell.get((column, row), 0.0) for column, row in cells.tolist()]
+    places_db = np.zeros(len(walls))
+    if known.places:  # finding the places on the way takes most of the time
+        cells, passes = _pass_places(pieces)
+        of_cell = {(math.floor(x / PLACE_M), math.floor(y / PLACE_M)): loss_db for x, y, loss_db in known.places}
+        places_db = passes @ [of_cell.get((column, row), 0.0) for column, row in cells.tolist()]
     by_distance_db = path_loss_db(radio, lengths_m, np.zeros_like(walls))
     return np.asarray(by_distance_db + known.offset_db + known.wall_db * walls + known.floor_db * floors + places_db)
 

@@ -20,6 +20,8 @@ FLOOR = Environment(
 ROUTER = np.array([1.0, 15.0])
 WALL_DB, OFFSET_DB = 17.0, 4.0
 
+pytestmark = pytest.mark.long
+
 
 def walk(off_m, most_db=np.inf, *, is_lost=False):
     """Legs across the floor. The track and each of its paths err by `off_m`, and weaker links are silent."""

@@ -112,6 +112,7 @@ def test_a_router_that_was_put_down_lies_where_its_carrier_was(office):
     assert found.positions[-1].mean(axis=0) == pytest.approx(office.walk[round(30.0 / STEP_S)], abs=0.5)
 
 
+@pytest.mark.long
 def test_a_walk_that_cannot_tell_says_what_walk_would(office, tmp_path):
     def tell(mission, trace):
         return next(describe_survey(survey_building(mission, office.environment, trace)))
