@@ -10,23 +10,18 @@ export function linkKey(ends) {
 export class LinkReports {
   /** @type {Map<string, {body: LinkReport, time_s: number}>} the latest of each peer */
   latest = new Map();
-  #void_s;
-
-  /** @param {SignalScale} scale */
-  constructor({ void_s }) {
-    this.#void_s = void_s;
-  }
 
   /**
    * The worse of what the two ends of each link have lately measured. A link that either end has lost has no signal.
    * @param {number} now_s
+   * @param {SignalScale} scale
    * @returns {Map<string, Reading>} by `linkKey`; only the links that have a signal
    */
-  at(now_s) {
+  at(now_s, scale) {
     /** @type {Map<string, Reading>} */
     const readings = new Map();
     for (const [sender, { body, time_s }] of this.latest) {
-      for (const { to, delivery, signal_dbm } of now_s <= time_s + this.#void_s ? body.links : []) {
+      for (const { to, delivery, signal_dbm } of now_s <= time_s + scale.void_s ? body.links : []) {
         const key = linkKey([sender, to]);
         const other = readings.get(key) ?? { signal_dbm: Infinity, delivery: 1, time_s: -Infinity };
         readings.set(key, {

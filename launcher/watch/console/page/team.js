@@ -53,7 +53,7 @@ export class Team {
   #isCrew;
   #isByRadio;
   #signalScale;
-  #links;
+  #links = new LinkReports();
   #epoch_unix_s;
 
   /** @param {Mission} mission */
@@ -63,7 +63,6 @@ export class Team {
     this.#epoch_unix_s = mission.epoch_unix_s;
     this.#isByRadio = mission.links === "radio";
     this.#signalScale = mission.signal_scale;
-    this.#links = new LinkReports(mission.signal_scale);
     for (const { name, role, start } of mission.roster) {
       const place = role === "tracked_agent" || role === "router" ? null : start;
       const unknown = { mode: null, heading_rad: null, driving: null, ground: [], battery: null };
@@ -138,7 +137,7 @@ export class Team {
       over: this.#alarms?.body.over ?? [],
       relief,
       coverage: this.#coverage && this.#time_s < this.#coverage.time_s + COVERS_S ? this.#coverage.body : null,
-      signals: this.#links.at(this.#time_s),
+      signals: this.#links.at(this.#time_s, this.#signalScale),
       signalScale: this.#signalScale,
       isByRadio: this.#isByRadio,
     };
