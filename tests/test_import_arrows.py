@@ -140,7 +140,7 @@ MAY_USE = {
     "launcher/simulate/studies": "agents agents/* planning/* estimation/* protocol protocol/messages",
     "launcher/simulate/virtual_team": "agents agents/* planning/environment planning/radio protocol protocol/*",
     "launcher/simulate/workers": "agents agents/* planning/environment",
-    "launcher/watch/console": "agents agents/mapping agents/peer agents/situation planning/environment"
+    "launcher/watch/console": "agents agents/mapping agents/peer agents/situation agents/team planning/environment"
     " planning/map_files protocol protocol/*",
     "launcher/watch/device": "agents/peer agents/situation agents protocol/buses protocol protocol/credentials"
     " protocol/messages",

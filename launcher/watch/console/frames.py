@@ -345,7 +345,7 @@ def describe_mission(mission: Mission) -> dict[str, Any]:
     told = {field: msgspec.to_builtins(getattr(mission, field)) for field in SHOWN}
     told["roster"] = [{key: entry[key] for key in ("name", "role", "start")} for entry in told["roster"]]
     told["routers"], told["links"] = mission.routers, mission.radio.links
-    told["signal_scale"] = msgspec.to_builtins(SignalScale.of(mission.radio))
+    told["signal_scale"] = msgspec.to_builtins(SignalScale.of(mission.radio.sensitivity_dbm))
     told["footprints"] = mission.footprints
     told["radii_m"] = {robot.name: mission.build_of(robot.name).robot_radius_m for robot in mission.robots}
     told["built_in"] = [robot.name for robot in mission.robots if robot.name not in mission.drivers]

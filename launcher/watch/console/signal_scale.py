@@ -8,7 +8,6 @@ import msgspec
 
 from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB
 from agents.team.team_links import VOID_S
-from planning.radio.radio_model import RadioModel
 
 STRONG_DB: Final = 2.0 * AMPLE_DB
 """The margin for the meter's last bar. Without that bar, the meter would stay full until the team warns."""
@@ -24,7 +23,7 @@ class SignalScale(msgspec.Struct, frozen=True, kw_only=True):
     """An older report says nothing."""
 
     @classmethod
-    def of(cls, radio: RadioModel) -> SignalScale:
-        """The scale of a team's radios."""
-        steps_dbm = tuple(radio.sensitivity_dbm + margin_db for margin_db in (FAILING_DB, GOOD_DB, AMPLE_DB, STRONG_DB))
-        return cls(sensitivity_dbm=radio.sensitivity_dbm, steps_dbm=steps_dbm, void_s=VOID_S)
+    def of(cls, sensitivity_dbm: float) -> SignalScale:
+        """The scale of radios with this sensitivity."""
+        steps_dbm = tuple(sensitivity_dbm + margin_db for margin_db in (FAILING_DB, GOOD_DB, AMPLE_DB, STRONG_DB))
+        return cls(sensitivity_dbm=sensitivity_dbm, steps_dbm=steps_dbm, void_s=VOID_S)

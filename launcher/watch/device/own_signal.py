@@ -8,7 +8,6 @@ from __future__ import annotations
 from typing import Final
 
 from agents.mission import Mission
-from agents.team.team_links import VOID_S
 from launcher.watch.console.frames import SignalFrame
 from launcher.watch.console.signal_scale import SignalScale
 from protocol.messages import Envelope, LinkReport, RouterDown
@@ -26,7 +25,8 @@ class OwnSignal:
     """
 
     def __init__(self, mission: Mission, person: str) -> None:
-        self._person, self._base, self._scale = person, mission.base_station.name, SignalScale.of(mission.radio)
+        self._person, self._base = person, mission.base_station.name
+        self._scale = SignalScale.of(mission.radio.sensitivity_dbm)
         self._persons, self._carriers = frozenset(mission.person_traits), dict(mission.carriers)
         self._reports: dict[str, tuple[LinkReport, float]] = {}
 
@@ -45,7 +45,7 @@ class OwnSignal:
         links = [
             (radio, link)
             for radio, (report, heard_s) in self._reports.items()
-            if now_s <= heard_s + VOID_S and radio not in self._carriers
+            if now_s <= heard_s + self._scale.void_s and radio not in self._carriers
             for link in report.links
             if link.delivery
         ]

@@ -18,7 +18,6 @@ from launcher.watch.console.recorded_film import RecordedFilm
 from launcher.watch.console.recorded_messages import make_reel
 from launcher.watch.console.signal_scale import SignalScale
 from launcher.watch.device.phone_page import FOLDERS
-from planning.radio.radio_model import RadioModel
 from protocol.carrying.notices import Capacity
 from protocol.messages import ChainReport, Envelope, LinkReport, MeasuredLink, PersonContact
 from tests.launcher.crew_messages import CREW
@@ -112,7 +111,7 @@ class Metering(Broken):
     route: tuple[str, ...] = ("agent", "hall", "base")
 
     def greeting(self) -> list[ConsoleFrame]:
-        scale = SignalScale.of(RadioModel(sensitivity_dbm=-90.0))
+        scale = SignalScale.of(sensitivity_dbm=-90.0)
         capacity = Capacity(route=self.route, round_trip_s=0.1, at_least_bit_s=100_000, waiting_bytes={})
         return [
             SignalFrame(scale=scale, radio="hall", signal_dbm=self.signal_dbm),
