@@ -58,7 +58,7 @@ class BelievedPath:
         if not rows:
             return None
         table = np.array(rows, dtype=np.float64)
-        positions, is_fresh = table[:, 1:3], ~table[:, 4:].any(axis=1)
+        positions, is_fresh = table[:, 1:3], np.asarray(~table[:, 4:].any(axis=1))
         is_walked = is_fresh[:-1] & is_fresh[1:] & (trace.space.step_lengths_m(positions) < JUMP_M)
         return cls(table[:, 0], positions, table[:, 3], table[:, 4] > 0.0, is_walked)
 

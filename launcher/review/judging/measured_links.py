@@ -88,7 +88,7 @@ class MeasuredLinks:
         own = (np.where(joined[one.ends[0]], one.margins_db, np.nan) for one in self.links if one.ends[1] == person)
         margins_db = np.array([np.full(len(self.times_s), np.nan), *own])
         by_signal_db = np.fmax.reduce(np.where(margins_db < np.inf, margins_db, np.nan))
-        return np.where(by_signal_db >= AMPLE_DB, by_signal_db, np.fmax.reduce(margins_db))
+        return np.asarray(np.where(by_signal_db >= AMPLE_DB, by_signal_db, np.fmax.reduce(margins_db)))
 
 
 def _collect_readings(trace: MissionTrace) -> dict[NamedEdge, list[tuple[float, ...]]]:

@@ -6,7 +6,6 @@ import math
 from collections.abc import Iterator
 from dataclasses import replace
 from itertools import pairwise
-from typing import Final
 
 import msgspec
 
@@ -14,13 +13,11 @@ from agents.naming import PERSONS, Naming
 from launcher.review.judging.break_diagnosis import BreakDiagnosis, diagnose, with_diagnosis
 from launcher.review.judging.break_evidence import NOTICES_S, BreakEvidence, records_between
 from launcher.review.judging.chain_breaks import LEAST_S
+from launcher.review.trace.contact_spells import LASTS_S
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.wording import is_named
 from planning.radio.coverage import LIVE_SHARE
 from protocol.messages import ChainReport, NamedEdge
-
-LASTS_S: Final = 2.0
-"""A report that has not been repeated for so long vouches for no contact."""
 
 
 class ReportedBreak(msgspec.Struct, frozen=True, kw_only=True):

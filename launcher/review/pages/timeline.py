@@ -63,8 +63,8 @@ class Timeline:
         metrics = self._metrics
         for name in self._trace.persons:
             yield from self._contact(name)
-        for lane in _in_lanes(metrics.alarms, lambda one: (one.at_s, one.at_s + one.lasted_s)):
-            yield draw_row("alarms", "".join(map(self._alarm, lane)))
+        for alarms in _in_lanes(metrics.alarms, lambda one: (one.at_s, one.at_s + one.lasted_s)):
+            yield draw_row("alarms", "".join(map(self._alarm, alarms)))
         regions = {name: estimates_of_one(self._trace.for_person(name)) for name in self._trace.persons}
         if self._trace.space.building is not None:
             for name, estimates in regions.items():

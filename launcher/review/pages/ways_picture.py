@@ -113,7 +113,7 @@ class WaysPicture:
         parts += (part for name in self.believed for part in self._belief(sheet, name))
         routers = (one for one in self._routers if sheet.has(one.positions[-1]))
         parts += [draw_peer(one.peer, sheet.point(one.positions[-1]), "router", "grey") for one in routers]
-        broken = {number: place for number, one in enumerate(breaks, 1) if (place := self._locate(one)) is not None}
+        broken = {number: cross for number, one in enumerate(breaks, 1) if (cross := self._locate(one)) is not None}
         marked = [*broken.values(), *(trail.positions[-1] for trail in (*self._trails, *self._routers))]
         marked += (path.positions[-1] for name, path in self.believed.items() if name not in self._persons)
         symbols = [Box(*sheet.point(place), RADIUS, RADIUS) for place in marked if sheet.has(place)]
