@@ -107,4 +107,4 @@ def _list_walks(person: Person, steps: Sequence[tuple[float, Steps]]) -> Iterato
 
 
 def _are_near(region: shapely.Geometry, positions: Floats) -> Bools:
-    return np.asarray(shapely.contains_xy(region.buffer(FIX_M, quad_segs=2), *positions.T))
+    return np.asarray(shapely.contains_xy(shapely.buffer(region, FIX_M, quad_segs=2), *positions.T))

@@ -70,7 +70,7 @@ def locate_peers(mission: Mission, floor: Environment, trace: MissionTrace) -> d
     for name, position in {mission.base_station.name: mission.base_station.start, **mission.routers}.items():
         found[name] = Whereabouts.exactly(always_s, np.tile(position, (len(always_s), 1)))
     for trail in (*trace.trails, *trace.routers):
-        if (carrier := mission.carriers.get(trail.peer)) in trace.persons:
+        if (carrier := mission.carriers.get(trail.peer, "")) in trace.persons:
             found[trail.peer] = _locate_put_down(trail, found[carrier])
         elif trail.peer not in found:
             found[trail.peer] = Whereabouts.exactly(trail.times_s, trail.positions)
@@ -110,7 +110,8 @@ def _find_regions(name: str, trace: MissionTrace) -> dict[int, shapely.Geometry]
 
 def _draw_within(region: shapely.Geometry, chance: np.random.Generator) -> Floats:
     """Up to ``SAMPLES`` positions, evenly from a region. A region that is scattered widely gives fewer."""
-    points = chance.uniform(region.bounds[:2], region.bounds[2:], (TRIED, 2))
+    low, high = np.reshape(shapely.bounds(region), (2, 2))
+    points = chance.uniform(low, high, (TRIED, 2))
     return np.asarray(points[shapely.contains_xy(region, *points.T)][:SAMPLES])
 
 
