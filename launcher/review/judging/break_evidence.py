@@ -1,6 +1,6 @@
 """What the peers' own records say about the seconds around a break of contact.
 
-Nothing here reads what only a simulation knows: faults, the true floor, or the person's true position and conduct.
+Nothing here looks up what only a simulation knows: faults, the true floor, or the person's true position and conduct.
 """
 
 from __future__ import annotations
@@ -73,6 +73,8 @@ class BreakEvidence:
     lasted_s: float
     link: NamedEdge | None
     """The link that failed, from the base station outward; None if it is unknown."""
+    true_position: Point | None = None
+    """The person's, for a true break of a simulation; metres, map frame. The robots' distances are taken from it."""
 
     @property
     def ends(self) -> tuple[str, ...]:
@@ -199,7 +201,7 @@ class BreakEvidence:
         return sorted(self._list_robots(), key=lambda one: (one.robot not in self.ends, one.from_person_m or 0.0))
 
     def _list_robots(self) -> Iterator[RobotAtBreak]:
-        trace, person_at = self.trace, self.position(self.trace.first_person)
+        trace, person_at = self.trace, self.true_position or self.position(self.trace.first_person)
         count = bisect_right(trace.obeyed, self.at_s, key=lambda one: one[0])
         for robot in trace.steered:
             if (track := track_at(trace, robot, self.at_s)) is None or track.driving is None or self.is_down(robot):

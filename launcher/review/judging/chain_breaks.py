@@ -199,8 +199,9 @@ def _has_begun(mishap: Mishap, agent: str) -> bool:
 
 def find_diagnosis(trace: MissionTrace, one: ChainBreak) -> BreakDiagnosis | None:
     """The field ``diagnosis`` of a break."""
+    person = next(trail for trail in trace.trails if trail.peer == one.agent)
     failed = [name for name in (*one.gone, find_dead_radio(trace, one)) if name]
-    found = diagnose(BreakEvidence(trace, one.at_s, one.lasted_s, one.link), failed)
+    found = diagnose(BreakEvidence(trace, one.at_s, one.lasted_s, one.link, person.position_at(one.at_s)), failed)
     if found is not None and lacks_pose(trace, one):
         remedy = "check its localiser, and the program that reports its pose"
         return msgspec.structs.replace(found, cause="pose_missing", evidence="", remedy=remedy)
