@@ -1,7 +1,7 @@
 """Campaign: how well does one walk of five minutes survey a building?
 
     python -m tests.campaigns.surveys                 # ten walks under the formula, and four under the traced radio
-    python -m tests.campaigns.surveys --whole-team    # simulates the peers too, which takes five times as long
+    python -m tests.campaigns.surveys --whole-team    # simulates the peers too, which takes several times as long
 
 The team is that of three laptops: a base station, one router that `place` has put down for the default walls, and a
 person with steps who tours the rooms. Every second walk knows north. The true walls take 5 to 20 dB, and the true

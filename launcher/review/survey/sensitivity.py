@@ -17,6 +17,9 @@ STEADY: Final = 5
 FADES_DB: Final = 6.0
 """A link has faded out if its last signal was at most so much above the weakest that held. Others broke at a wall."""
 
+LOSSY_SHARE: Final = 0.85
+"""It must also have delivered at most this share by then. Among thick walls, even the weakest link may be strong."""
+
 LEAST_BREAKS: Final = 2
 """One break may have another cause than a weak signal."""
 
@@ -45,7 +48,7 @@ def find_sensitivity(histories: Sequence[LinkHistory]) -> Sensitivity | None:
         holds &= sliding_window_view(one.deliveries, STEADY).mean(axis=1) >= LIVE_SHARE
         held_dbm += np.median(signals_dbm[holds], axis=1).tolist()
         breaks = one.is_heard[:-1] & ~one.is_heard[1:] & (np.diff(one.times_s) <= JOINED_S)
-        last_dbm += one.signals_dbm[:-1][breaks].tolist()
+        last_dbm += one.signals_dbm[:-1][breaks & (one.deliveries[:-1] <= LOSSY_SHARE)].tolist()
     if not held_dbm:
         return None
     faded = sum(dbm <= min(held_dbm) + FADES_DB for dbm in last_dbm)

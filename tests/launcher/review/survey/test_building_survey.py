@@ -137,3 +137,9 @@ def test_the_sensitivity_is_only_a_bound_unless_links_fade_out(signals_dbm, expe
     signals_dbm = np.array(signals_dbm, dtype=float)
     history = LinkHistory("hall", "agent", np.arange(len(signals_dbm)), signals_dbm, 0.8 * ~np.isnan(signals_dbm))
     assert find_sensitivity([history]) == expected
+
+
+def test_a_link_that_breaks_without_losing_packets_before_gives_only_a_bound():
+    signals_dbm = np.array([*[-64.0] * 5, np.nan, np.nan] * 3)
+    history = LinkHistory("hall", "agent", np.arange(len(signals_dbm)), signals_dbm, 1.0 * ~np.isnan(signals_dbm))
+    assert find_sensitivity([history]) == (-64.0, 0)
