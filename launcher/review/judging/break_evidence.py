@@ -149,7 +149,7 @@ class BreakEvidence:
         times_s = tracked_s[slice(*tracked_s.searchsorted([from_s, until_s]))].tolist()
         times_s += (one[0] for one in records_between(self.trace.lateness, from_s, until_s) if one[1] == peer)
         gaps = pairwise(sorted([from_s, *times_s, until_s]))
-        return any(end_s - begin_s > PAUSE_S for begin_s, end_s in gaps) and self.has_recording(peer)
+        return any(end_s > max(begin_s + PAUSE_S, self.at_s) for begin_s, end_s in gaps) and self.has_recording(peer)
 
     def position(self, peer: str, before_s: float = 0.0) -> Point | None:
         """Where the team took a peer to be, some seconds before the break; metres, map frame. None: it did not know."""
