@@ -19,7 +19,7 @@ from tests.figures.table import conclude
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--first", type=int, default=104, help="the first seed")
-    parser.add_argument("--seeds", type=int, default=6, help="how many walks")
+    parser.add_argument("--seeds", type=int, default=8, help="how many walks")
     options = parser.parse_args()
     seeds = range(options.first, options.first + options.seeds)
     scenes = ((kind, seed) for seed in seeds for kind in (*ROUTER_KINDS, *(() if seed % 2 else ROBOT_KINDS)))
