@@ -145,7 +145,7 @@ def _far_behind(seen: BreakEvidence) -> Iterator[Finding]:
 
 def _blocked_moving(seen: BreakEvidence) -> Iterator[Finding]:
     """A strong link vanished without getting weak first."""
-    if _is_cut_off(seen):
+    if _is_cut_off(seen) and not _had_one_wall_left(seen):
         evidence = (
             "A strong link failed at once while both its ends ran on, as it does behind a steel door or a thick wall."
         )
@@ -186,6 +186,9 @@ def _out_of_reach(seen: BreakEvidence) -> Iterator[Finding]:
     if _has_faded(seen) and seen.trace.first_person in seen.ends:
         evidence = f"The link's margin faded from {max(signals_db):z.0f} dB, and no other radio was in reach."
         yield Finding("out_of_reach", evidence, _add_radio(seen))
+    if _is_cut_off(seen) and _had_one_wall_left(seen):
+        evidence = f"The signal had only {seen.signals_db[-1]:z.0f} dB to spare, and one more wall takes most of that."
+        yield Finding("out_of_reach", evidence, _add_radio(seen))
 
 
 _RULES: Final[tuple[Callable[[BreakEvidence], Iterator[Finding]], ...]] = (
@@ -198,6 +201,13 @@ def _is_cut_off(seen: BreakEvidence) -> bool:
     """Whether the link's signal was ample to the last, and the link stayed dead."""
     is_dead = frozenset(seen.ends) not in seen.links_after
     return is_dead and bool(seen.signals_db) and seen.signals_db[-1] >= AMPLE_DB
+
+
+def _had_one_wall_left(seen: BreakEvidence) -> bool:
+    """Whether the link of a person who moved was losing packets, and its signal could not spare an ordinary wall."""
+    is_moving = seen.trace.first_person in seen.ends and not seen.stands(seen.trace.first_person)
+    was_weak = seen.last_margin is not None and seen.last_margin[0] < GOOD_DB
+    return is_moving and was_weak and bool(seen.signals_db) and seen.signals_db[-1] - seen.trace.radio.wall_db < GOOD_DB
 
 
 def _stood_still(seen: BreakEvidence) -> bool:

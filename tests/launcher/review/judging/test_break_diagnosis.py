@@ -20,7 +20,7 @@ from tests.launcher.review.judging.test_report import CORNER, tracks
 
 def real_run(
     source="leash", signal_dbm=-75.0, advice="go", robot_until_s=10.0, device_until_s=10.0, activity="resting",
-    goal=(1.0, 1.0), walks_m_s=1.0,
+    goal=(1.0, 1.0), walks_m_s=1.0, delivery=1.0,
 ) -> MissionTrace:  # fmt: skip
     """From 5 to 8 s, robot1 does not hear the person, who is then 6 m away. Its radio needs -80 dBm."""
     resting, records = DrivingReport(activity=activity), [*tracks("base", (2.0, 9.0))]
@@ -34,7 +34,7 @@ def real_run(
             epoch=1, leader="base", holds=holds, since_s=0.0, links=(), text="",
             route=("base", "robot1", "agent") * holds, last_place=(7.0 - walks_m_s * max(4.0 - time_s, 0.0), 1.0),
         )  # fmt: skip
-        link = MeasuredLink(to="agent", by="heard", delivery=float(holds), signal_dbm=signal_dbm if holds else None)
+        link = MeasuredLink(to="agent", by="heard", delivery=delivery * holds, signal_dbm=signal_dbm if holds else None)
         records += [(time_s, "base", Told(body=chain)), (time_s, "robot1", Measured(links=(link, to_base)))]
     for time_s, decided in ((1.0, "posts"), (4.0, source), (5.5, "mender")):
         task = RobotTask(robot="robot1", goal=goal, source=decided, reason="keeps its own link")
@@ -74,6 +74,7 @@ def test_a_break_has_its_link_its_margin_and_the_task_of_that_moment():
         ({"advice": "wait"}, "advice_ignored", "follow the advice"),
         ({"advice": "wait", "walks_m_s": 0.0}, "out_of_reach", "add a robot"),
         ({"source": "posts", "signal_dbm": -55.0}, "obstacle", "put a router between robot1"),
+        ({"source": "posts", "signal_dbm": -67.0, "delivery": 0.5}, "out_of_reach", "add a robot"),
         ({"source": "posts", "signal_dbm": -70.0, "walks_m_s": 0.0}, "obstacle", "keep the doors there open"),
         ({"source": "posts", "activity": "driving", "goal": (5.0, 1.0)}, "robots_behind", "walk more slowly"),
         ({"source": "posts", "signal_dbm": None}, "unknown", "robot1 at (1.0, 1.0) m and the person at (7.0, 1.0) m"),
