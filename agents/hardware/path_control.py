@@ -22,7 +22,7 @@ AHEAD_M: Final = 0.6
 CUTS_M: Final = 0.045
 """Greatest distance between the way and the line to the point that it aims at."""
 
-THERE_M: Final = 0.01
+AT_END_M: Final = 0.01
 """Nearer than this to the end it stands."""
 
 BRAKES: Final = 0.85
@@ -113,7 +113,7 @@ def steer(
     """
     ahead = rest(way, here)
     end_m = math.dist(here, ahead[-1])
-    if len(ahead) <= 2 and end_m < THERE_M:
+    if len(ahead) <= 2 and end_m < AT_END_M:
         return REST
     aim = _aim(ahead, here)
     error, forth = _wrap(math.atan2(aim[1] - here[1], aim[0] - here[0]) - heading_rad), 1.0

@@ -16,17 +16,19 @@ import numpy as np
 
 from agents.briefing import Briefing
 from agents.leading.request_maker import RequestMaker
+from agents.policies.assignment import Assignment
 from agents.policies.covering.covering import is_left_behind
 from agents.policies.request import PlanRequest
+from agents.policies.robot_modes import Mode
 from agents.team.link_margins import AMPLE_DB, GOOD_DB
 from agents.tracking.likely_place import state_radius_m
 from agents.tracking.track import ParticleTrack
 from planning.environment.certain_sight import pulled_inside
 from planning.world.router_spots import ROUTER_RADIUS_M, WALKS_M, bars_path, choose_spots, list_wall_spots
-from protocol.messages import DeploymentOrder, Plan, Point, RobotTask, Router
+from protocol.messages import DeploymentOrder, Plan, Point, Router
 
-THERE_M: Final = 0.5
-"""A robot that is so near to its goal has arrived."""
+STANDING_RELAY_M: Final = 0.5
+"""A relay that is so near to its goal stands, so a router may take its place."""
 
 APART_M: Final = 2.0
 """A router is not dropped nearer to another one."""
@@ -130,11 +132,11 @@ class NodeDrops:
             return None
         return Router(name=name, position=(round(x, 2), round(y, 2)), error_m=round(error_m, 1))
 
-    def consider(self, request: PlanRequest, plan: Plan, tasks: Sequence[RobotTask], now_s: float) -> None:
+    def consider(self, request: PlanRequest, plan: Plan, tasks: Sequence[Assignment], now_s: float) -> None:
         """Have a robot drop a router if a new plan, made for a request, needs that robot elsewhere."""
         if not self._carried.names or self._drops or dict(request.links.routers) != self.routers:
             return
-        is_urgent = not plan.serves or any(one.source == "leash" for one in tasks) or _has_weak_link(request)
+        is_urgent = not plan.serves or any(one.mode is Mode.HELD for one in tasks) or _has_weak_link(request)
         if not is_urgent and not any(is_left_behind(request, one) for one in request.targets):
             return
         for robot in self._list_needed(request, plan, tasks):
@@ -145,17 +147,17 @@ class NodeDrops:
                 self._drops, self._asked_s[name] = Router(name=name, position=request.onset.places[robot]), now_s
                 return
 
-    def _list_needed(self, request: PlanRequest, plan: Plan, tasks: Sequence[RobotTask]) -> Iterator[str]:
+    def _list_needed(self, request: PlanRequest, plan: Plan, tasks: Sequence[Assignment]) -> Iterator[str]:
         """The robots that stand as relays, and are needed farther on."""
         places = request.onset.places
         goals = {one.robot: one.position for one in plan.relays} | {one.robot: one.goal for one in tasks}
         left_m = {robot: math.dist(goal, places[robot]) for robot, goal in goals.items() if robot in places}
-        standing = {robot for robot, way_m in left_m.items() if way_m <= THERE_M}
+        standing = {robot for robot, way_m in left_m.items() if way_m <= STANDING_RELAY_M}
         if not any(one.spare for one in plan.placements):
             fixed = {self._team.base, *self.routers}
             yield from (far for near, far in plan.edges if near in fixed and far in standing)
         late = [goals[robot] for robot, way_m in left_m.items() if way_m > RELIEF_S * self._team.speed_of(robot)]
-        for task in (one for one in tasks if one.source == "leash" and one.robot in standing):
+        for task in (one for one in tasks if one.mode is Mode.HELD and one.robot in standing):
             if any(math.dist(task.goal, goal) < APART_M for goal in late):
                 yield task.robot
 

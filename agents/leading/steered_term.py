@@ -19,10 +19,12 @@ from agents.leading.bodies_in_the_way import find_by_ground, find_by_sight
 from agents.leading.operator_desk import HOLD
 from agents.leading.planner.mender import close_gap
 from agents.leading.term_of_office import PACE_S, TermOfOffice
+from agents.policies.assignment import Assignment, describe_changes, rebuild
 from agents.policies.onset import Onset
 from agents.policies.request import PlanRequest
+from agents.records import LogLine
 from agents.rhythm import EARLY_S
-from agents.role import JobDone, Publish
+from agents.role import JobDone, Publish, Record
 from agents.steering.held_ground import HeldGround
 from agents.team.direction import Direction
 from agents.team.silences import Silences
@@ -48,8 +50,9 @@ class SteeredTerm(TermOfOffice):
         super().__init__(*arguments, now_s=now_s, complete_by_s=complete_by_s)
         self._held, self._direction, self._silences, self._planned_on = held, direction, silences, self._requests.world
         before = direction.last or self._order
-        self._tasks, self._gap, self._paths = before.tasks, before.gap, dict[str, tuple[Point, ...]]()
-        """The robots go on with the tasks of the leader before."""
+        self._tasks = tuple(rebuild(one, now_s) for one in before.tasks)
+        """The state of each robot. The robots go on with the tasks of the leader before."""
+        self._gap, self._paths = before.gap, dict[str, tuple[Point, ...]]()
         self._latest: Plan | None = self._plan
         """The plan that the tasks come from."""
         self._states: dict[str, State] = {}
@@ -112,13 +115,13 @@ class SteeredTerm(TermOfOffice):
                 elif name in self._stuck_s and now_s > self._stuck_s[name] + RETRY_S and activity != "blocked":
                     del self._stuck_s[name]
 
-    def _list_closers(self, available: Collection[str]) -> Iterator[RobotTask]:
+    def _list_closers(self, available: Collection[str], now_s: float) -> Iterator[Assignment]:
         """The tasks of robots that have driven into hearing, to a goal that their own part gave them."""
         tasked = {one.robot for one in self._tasks}
         for name in (one for one in available if one not in tasked and self._direction.drives_in_parts):
             state = self._states[name]
             if state.mode == "moving" and state.target and state.driving and not state.driving.escorts:
-                yield close_gap(name, state.target, insists=True)
+                yield structs.replace(close_gap(name, state.target, insists=True), since_s=now_s)
 
     def _available(self, now_s: float) -> list[str]:
         """The robots that can be given a task."""
@@ -167,7 +170,7 @@ class SteeredTerm(TermOfOffice):
         return replace(
             self._requests.make(targets, Onset(0, 0, 0, places), self._nodes.routers, now_s),
             previous=self._latest,
-            tasks=(*self._tasks, *self._list_closers(available)),
+            tasks=(*self._tasks, *self._list_closers(available, now_s)),
             lost=lost,
             blocked=blocked,
             unheard=unheard,
@@ -181,6 +184,8 @@ class SteeredTerm(TermOfOffice):
         """Act on the result of a planning job: give its tasks, and decide on its tree or propose that."""
         if (result := self._read(done, now_s)) is None:
             return
+        changes = describe_changes(result.tasks, self._tasks, now_s)
+        self._effects += (Record(LogLine(level="debug", text=one)) for one in changes)
         self._tasks, self._paths, self._gap = result.tasks, dict(result.paths), result.gap
         self._complain("info", "", "" if result.gap is None else name_gap(result.gap))
         if result.gap is None:
@@ -214,7 +219,8 @@ class SteeredTerm(TermOfOffice):
     def _tasks_to_give(self, now_s: float) -> tuple[RobotTask, ...]:
         """A robot that has fallen silent keeps its task until the next plan, and needs it if it is heard again."""
         held = {*self._desk.excused, *(name for name, until_s in self._stuck_s.items() if now_s <= until_s)}
-        return () if HOLD in self._instructions else tuple(one for one in self._tasks if one.robot not in held)
+        tasks = () if HOLD in self._instructions else self._tasks
+        return tuple(one.message for one in tasks if one.robot not in held)
 
     def _give_order(self, now_s: float) -> None:
         tasks, self._order = self._tasks_to_give(now_s), structs.replace(self._order, gap=self._gap)

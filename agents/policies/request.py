@@ -9,7 +9,9 @@ from functools import cached_property
 from typing import Any, Literal
 
 from agents.briefing import RobotTraits
+from agents.policies.assignment import Assignment, rebuild
 from agents.policies.onset import Onset
+from agents.policies.robot_modes import Mode, Transition
 from agents.policies.whereabouts import Aim
 from agents.team.link_belief import LinkBelief
 from agents.team.link_margins import Margins
@@ -65,6 +67,8 @@ class PlanMemory:
     """What the last plan of posts has handed on."""
     posts_until_s: float = -math.inf
     """Until when the robots take posts (:mod:`agents.leading.planner.who_plans`)."""
+    posts_why: Transition = Transition.POSTS_KEPT
+    """Why they take posts."""
     held_s: float = math.inf
     """Since when the leash has left the persons without an escort."""
 
@@ -139,6 +143,15 @@ class PlanRequest:
     def belief(self) -> LinkBelief:
         """The margin between any two positions, by the model and by what is measured."""
         return LinkBelief(self.links, self.world.likely, self.margins)
+
+    @cached_property
+    def assignments(self) -> tuple[Assignment, ...]:
+        """:attr:`tasks`, each with its robot's mode."""
+        return tuple(rebuild(one, self.time_s) for one in self.tasks)
+
+    def in_mode(self, mode: Mode) -> list[Assignment]:
+        """The assignments of the robots that are in a mode."""
+        return [one for one in self.assignments if one.mode is mode]
 
     @property
     def target(self) -> Target:

@@ -111,8 +111,6 @@ class PlannedPosts(Posts):
     """Robot → name of each cost term → its cost of the chosen move. The recording shows them."""
     memory: object = None
     """Comes back in the next request, as ``memory.of_policy``."""
-    source: str = "policy"
-    """Who has planned, as the tasks will name it."""
 
     @classmethod
     def of(

@@ -71,7 +71,7 @@ AT_LIMIT_S: Final = 10.0
 MOST_NAMED: Final = 3
 """An alarm counts robots instead of naming them if there are more."""
 
-THERE_M: Final = 0.5
+AT_PLACE_M: Final = 0.5
 """A robot that is this near to its place is there."""
 
 
@@ -257,7 +257,7 @@ def way_concerns(
     concerns, distance_m = [], space_of(rooms).distance_m
     for robot, goal in goals.items():
         place = standing.get(robot)
-        if place is None or distance_m(place, goal) < THERE_M or distance_m(place, last.center) > BESIDE_M:
+        if place is None or distance_m(place, goal) < AT_PLACE_M or distance_m(place, last.center) > BESIDE_M:
             continue
         where, there = describe_position(place, rooms), describe_place(goal, rooms)
         text = f"{robot} is on its way to {there}, but has stopped {where} and cannot get past {agent}"

@@ -24,7 +24,7 @@ from protocol.messages import Point
 
 Activity: TypeAlias = Literal["resting", "driving", "waiting", "blocked", "stuck"]
 
-THERE_M: Final = 0.15
+NO_PATH_LEFT_M: Final = 0.15
 """A robot with no more way left is where it should be."""
 
 GOT_ON_M: Final = 0.3
@@ -94,7 +94,7 @@ class ActivityWatch:
             manoeuvre.left_m <= self._far_m or holder is not None or _has_reason(command, manoeuvre, drives=drives)
         )
         self._idle_s = max(self._idle_s - passed_s, 0.0) if may_wait else min(self._idle_s + passed_s, self._patience_s)
-        is_there = manoeuvre.left_m <= THERE_M
+        is_there = manoeuvre.left_m <= NO_PATH_LEFT_M
         if rests := is_there and not drives:
             self._jams.forget()
         if rests or math.dist(position, self._place) > self._far_m:

@@ -41,7 +41,7 @@ SOON: Final = 3
 PRESENT: Final = 0.25
 """A person is still there if that is so likely."""
 
-THERE_M: Final = 0.4
+IN_BAY_M: Final = 0.4
 """A robot is so near to its bay, or to the end of its way straight off the flight, when it counts as there."""
 
 AT_GATE_M: Final = 0.8
@@ -101,7 +101,7 @@ class FlightClearing:
             here = around.position if around.layer == reason.gate.storey else reason.gate.at(reason.gate.storey)
             bays = list_bays(routes, around.building, reason.gate, body.clear_m)
             self._bay = choose_bay(routes, bays, here, body.ground_m, teammates), now_s
-        self._is_aside = math.dist(around.position, self._bay[0]) <= THERE_M
+        self._is_aside = math.dist(around.position, self._bay[0]) <= IN_BAY_M
         goal = _straight_on(routes, reason.gate, around) or self._bay[0]
         said = FlightCleared(direction=direction_to(around.building, reason.gate), person=reason.who)
         return Clearing(reason.gate, reason.who, goal, said if now_s <= reason.seen_s + HOLDS_S else None)
@@ -165,5 +165,5 @@ def _straight_on(routes: GeodesicMap, gate: Gate, around: Unfolding) -> Point | 
     line = np.array([gate.at(gate.storey, -out_m) for out_m in np.arange(0.0, WAITS_M + 0.05, 0.1)])
     x, y = line[max(int(np.argmin([*routes.environment.contains(line), False])) - 1, 0)].tolist()
     inside_m, left_m = gate.measure(around.position, around.layer)
-    is_on_way = gate.measure((x, y), gate.storey)[0] + THERE_M < inside_m and abs(left_m) < 0.5 * gate.width_m
+    is_on_way = gate.measure((x, y), gate.storey)[0] + IN_BAY_M < inside_m and abs(left_m) < 0.5 * gate.width_m
     return (x, y) if is_on_way and around.layer == gate.storey else None

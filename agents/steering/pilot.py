@@ -59,7 +59,7 @@ FADES_S, STRAIGHT_RAD_S = 3.0, 0.35
 ESCORT_M, FILE_M = 1.0, 1.4
 """The first escort wants to be so near to its person, and each further one so much farther."""
 
-THERE_M: Final = 1.0
+ESCORT_SLACK_M: Final = 1.0
 """An escort that is no more than this behind its place has no way left. The right of way keeps it from the rest."""
 
 STAYS_M, STAYS_S = 0.5, 3.0
@@ -228,7 +228,7 @@ class Pilot:
         totals = add_up(costs.values())
         totals[0] -= SETTLED if self._stays and is_settled else STEADY
         rows = np.array(sorted(sorted({0, 1, *totals.argsort()[:OPTIONS].tolist()}), key=totals.item))
-        left_m = max(length(course.path) - float(enough_m[0]) - THERE_M * bool(task.escorts), 0.0)
+        left_m = max(length(course.path) - float(enough_m[0]) - ESCORT_SLACK_M * bool(task.escorts), 0.0)
         wished = dict.fromkeys(TERM_NAMES, 0.0) | {name: cost.item(rows[0]) for name, cost in costs.items()}
         self._proposal = _Proposal(aims[rows], tracks[rows[0]], course, left_m, wished, defers(costs, rows[0]))
         tracks = tracks[rows]
@@ -288,7 +288,7 @@ class Pilot:
         if math.dist(path[0], self._followed[0]) > STAYS_M:
             self._followed = (float(path[0, 0]), float(path[0, 1])), snapshot.time_s
         if snapshot.time_s > self._followed[1] + STAYS_S:
-            return self._followed[0], np.full(len(PROGRESS_MOMENTS), gap_m + THERE_M)
+            return self._followed[0], np.full(len(PROGRESS_MOMENTS), gap_m + ESCORT_SLACK_M)
         space = snapshot.floor.possible.space
         if self._flanks and task.behind == 1 and task.escorts in snapshot.forecasts and not space.spans_levels(path):
             flank = find_flank(path, snapshot.position, snapshot.floor.routes.environment)

@@ -34,8 +34,11 @@ PITCH_M, MOST_POINTS = 0.1, 60
 ROOM_M: Final = 1.0
 """A robot lets go of its trail from where a teammate wants to come so near, beyond the radius of its own ground."""
 
-AHEAD_M, THERE_M = 0.35, 0.15
-"""A robot that retreats heads for the first point of its trail that is so far away, and ends so near to the last."""
+AHEAD_M: Final = 0.35
+"""A robot that retreats heads for the first point of its trail that is so far away."""
+
+AT_TRAIL_END_M: Final = 0.15
+"""A retreat ends so near to the last point of the trail."""
 
 
 class RetreatTrail:
@@ -88,6 +91,6 @@ class RetreatTrail:
         points = self._points
         if now_s < self._led_s + self._after_s or (points and not self._space.share_level(points[0][0], position)):
             return None
-        while points and math.dist(position, points[0][0]) < (AHEAD_M if len(points) > 1 else THERE_M):
+        while points and math.dist(position, points[0][0]) < (AHEAD_M if len(points) > 1 else AT_TRAIL_END_M):
             points.popleft()
         return points[0][0] if points else None

@@ -24,9 +24,14 @@ BREAK_S, RESTS_S, KEPT_S = 1.25, 4.0, 60.0
 """A break counts after the first time. The person stands by the second time after it. A record is forgotten when the
 link has been ample for the third, because the building may have changed."""
 
-THERE_M, SAME_M, LEFT_M = 0.7, 4.0, 6.0
-"""Within the first distance a person is at a place, and within the second two breaks are the same. Beyond the third
-the person has left; beyond twice that unless their link has gained, as tracks jump."""
+AT_LOSS_M: Final = 0.7
+"""A person who is so near to where they were lost is at that place."""
+
+SAME_M: Final = 4.0
+"""Two breaks that are so near to each other are at the same place."""
+
+LEFT_M: Final = 6.0
+"""A person beyond this distance has left a place; beyond twice that unless their link has gained, as tracks jump."""
 
 NEARER_M: Final = 2.0
 """Earlier breaks no longer count when a radio has come so much nearer, or two fifths of its way."""
@@ -78,5 +83,5 @@ def follow_failure(
         state="holds" if margin_db >= GOOD_DB or state == "holds" else "weak",
         rested_db=max(last.rested_db, margin_db) if now_s < last.stopped_s + RESTS_S else last.rested_db,
         breaks_s=() if now_m < max(then_m - NEARER_M, 0.6 * then_m) else last.breaks_s,
-        lost_at=last.lost_at if apart_m(person, last.lost_at) > THERE_M else None,
+        lost_at=last.lost_at if apart_m(person, last.lost_at) > AT_LOSS_M else None,
     )

@@ -8,6 +8,7 @@ import pytest
 
 from agents.leading.planner.going_back import send_back
 from agents.naming import PERSONS, Naming
+from agents.policies.robot_modes import Transition
 from agents.situation.concerns import chain_concerns
 from agents.situation.open_calls import alarm_of
 from agents.wording import describe_hold_up
@@ -37,7 +38,7 @@ def test_in_a_crew_only_the_robot_is_no_person() -> None:
 
 
 def test_reasons_name_the_robot_and_leave_a_rooms_name() -> None:
-    assert send_back("robot1", (0.0, 0.0), "agent", UNNAMED).reason == "goes back for the link of the agent"
+    assert send_back("robot1", Transition.ROUTE_FAILED, (0.0, 0.0), "agent", UNNAMED).reason.endswith("of the agent")
     waits = DrivingReport(activity="waiting", limit="person", waits_for="agent")
     text = describe_hold_up("robot1", waits, "the person's office", naming=UNNAMED)
     assert text == "robot1 waits for the agent in the person's office"

@@ -41,7 +41,7 @@ RECENT_ROLLS: Final = 30
 ASSUMED_S: Final = 600.0
 """A battery of unknown endurance is planned as if it lasted only so long. The outlook then stays unknown."""
 
-THERE_M: Final = 0.8
+AT_CHARGER_M: Final = 0.8
 """A robot that is this near to its charging position has arrived."""
 
 MOVED_M: Final = 0.2
@@ -209,8 +209,8 @@ class ReliefDesk:
         if self._heard[name].report.charging:
             return True
         if known is not None and known.duty == "charging":  # it may be making way for somebody
-            return math.dist(position, self._team.base_position) <= NEAR_M + THERE_M
-        return known is not None and known.place is not None and math.dist(position, known.place) <= THERE_M
+            return math.dist(position, self._team.base_position) <= NEAR_M + AT_CHARGER_M
+        return known is not None and known.place is not None and math.dist(position, known.place) <= AT_CHARGER_M
 
     def _choose_places(
         self, spots: tuple[Point, ...], before: Mapping[str, RobotDuty], positions: Mapping[str, Point]

@@ -39,7 +39,7 @@ DOUBT_S_DB: Final = 1.0
 """Each decibel of doubt about the link across the gap counts as so long a drive. A closer stops as soon as its route is
 good, so a surer post in the same direction costs nothing, while a link that fails costs a second drive."""
 
-THERE_M: Final = 0.3
+AT_POST_M: Final = 0.3
 """A robot that is so near to its post has taken it."""
 
 KEPT: Final = 0.85
@@ -154,7 +154,7 @@ class GapStops:
             return None
         drives_s = {name: self._drives_s(name, robots[name]).item(self._rows[post]) for name, post in posts.items()}
         apart_m = self._roadmap.graph.free.space.from_above_m
-        drives_s = {name: time_s for name, time_s in drives_s.items() if apart_m(robots[name], posts[name]) > THERE_M}
+        drives_s = {name: time_s for name, time_s in drives_s.items() if apart_m(robots[name], posts[name]) > AT_POST_M}
         return GapChain(dict(posts), drives_s, end, True)
 
     def nearest_link(

@@ -12,22 +12,20 @@ from typing import Final
 
 import numpy as np
 
-from agents.leading.planner.tasks import drive_m, name_member
+from agents.leading.planner.tasks import drive_m
 from agents.naming import PERSONS, Naming
-from agents.policies.covering import demand
+from agents.policies.assignment import Assignment, assign
 from agents.policies.covering.memory import is_driving
 from agents.policies.fleet import KEEPS_UP
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
+from agents.policies.robot_modes import AWAITS_PERSON_S, MISSED_S, RETURNS_S, Mode, Transition
 from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB, MOVED_M
 from planning.paths.polyline import walk
-from protocol.messages import Point, RobotTask
+from protocol.messages import Point
 
-RETURNS_S, RETURNS_M = 4.0, 4.0
-"""The robots of a route get this time, and that for this drive, before the plan goes on."""
-
-MISSED_S: Final = 3.0
-"""A person who has lost contact is told to go back. Slow robots return too, if that has not helped within this time."""
+RETURNS_M: Final = 4.0
+"""The robots of a failed route get the time for so long a drive, beside a fixed time."""
 
 BEYOND_M: Final = 1.0
 """A robot returns to a place that is so much farther from the base station only if its relay returns too."""
@@ -36,10 +34,10 @@ FADES_M: Final = 1.0
 """A robot that is cut off by radio so near to its last good place returns so much farther."""
 
 
-def send_back(robot: str, goal: Point, lost: str, naming: Naming = PERSONS) -> RobotTask:
+def send_back(robot: str, why: Transition, goal: Point, lost: str, naming: Naming = PERSONS) -> Assignment:
     """The task of a robot that goes back for the route of some member, which may be itself."""
-    whose = "its own link" if lost == robot else f"the link of {name_member(lost, naming)}"
-    return RobotTask(robot=robot, goal=goal, insists=True, source="return", reason=f"goes back for {whose}")
+    whose = "its own link" if lost == robot else f"the link of {naming.call(lost)}"
+    return assign(robot, why, goal, whose, insists=True)
 
 
 def find_good_place(roadmap: Roadmap, request: PlanRequest, robot: str) -> Point:
@@ -74,7 +72,7 @@ def has_driven_out(roadmap: Roadmap, request: PlanRequest, member: str) -> bool:
     return bool(((has_moved[:-1] | has_moved[1:]) & ~is_safe).any())
 
 
-def go_back(roadmap: Roadmap, request: PlanRequest, tasks: Sequence[RobotTask]) -> tuple[RobotTask, ...]:
+def go_back(roadmap: Roadmap, request: PlanRequest, tasks: Sequence[Assignment]) -> tuple[Assignment, ...]:
     """Some tasks of a part that hears the base station, in which the robots of a route that has just failed go back."""
     routes = request.margins.good_routes
     awaited = (name for name in routes if _is_awaited(roadmap, request, name))
@@ -86,6 +84,7 @@ def go_back(roadmap: Roadmap, request: PlanRequest, tasks: Sequence[RobotTask]) 
     back = {
         name: send_back(
             name,
+            Transition.ROUTE_FAILED,
             find_good_place(roadmap, request, name) if name == lost else roadmap.park(name, at),
             lost,
             roadmap.team.naming,
@@ -107,14 +106,17 @@ def _is_awaited(roadmap: Roadmap, request: PlanRequest, member: str) -> bool:
     if not speeds_m_s or not 0.0 <= passed_s < RETURNS_S + RETURNS_M / min(speeds_m_s) or member in request.sent:
         return False
     lost = _list_lost(request)
-    returns = [one for one in request.tasks if one.source == "return" and one.robot in route.robots]
+    returns = [one for one in request.in_mode(Mode.RETURNING) if one.robot in route.robots]
     if member in team.persons:
         is_slow = max(speeds_m_s) < KEEPS_UP * team.person_speed_m_s
         if not (is_slow and passed_s > MISSED_S and member in lost and member == request.targets[0].name):
             return False
-        if passed_s > demand.RETURNS_S:  # a robot that waits there for a person who does not come bars the others' way
+        if passed_s > AWAITS_PERSON_S:  # a robot that waits for a person who does not come bars the others' way
             return any(is_driving(one, request) for one in returns)
-    elif not lost if member in request.unheard else margins.routes_db.get(member, -math.inf) >= GOOD_DB:
+    elif member in request.unheard:
+        if not lost:
+            return False
+    elif margins.routes_db.get(member, -math.inf) >= GOOD_DB:
         return False
     # A robot that has got back no longer shows that it had moved.
     return bool(returns) or has_driven_out(roadmap, request, member)

@@ -30,31 +30,27 @@ from msgspec import structs
 from agents.leading.planner.going_back import find_good_place, has_driven_out, send_back
 from agents.leading.planner.mender import AT_BASE_M, Mending, doubt_closers, is_on_this_side, list_silent, mend
 from agents.leading.planner.tasks import drive_m
+from agents.policies.assignment import assign
+from agents.policies.covering.memory import AT_GOAL_M
 from agents.policies.request import PlanRequest, Rung
 from agents.policies.roadmap import Roadmap
-from protocol.messages import Gap, Point, RobotTask
-
-STALLED_S, STALLED_BY_SIGHT_S = 5.0, 15.0
-"""The mender's plan is given up when no robot has got nearer to its post for so long. By sight its model
-is more reliable, and it may rightly wait for a robot that was on its way when it fell silent."""
+from agents.policies.robot_modes import LISTENS_S, OUTAGE_S, STALLED_BY_SIGHT_S, STALLED_S, Transition
+from protocol.messages import Gap, Point
 
 FEW_ROBOTS: Final = 4
 """So small a team has no spare to wait for."""
 
-MENDS_S, MENDS_M = 20.0, 30.0
-"""It is given up in any case after this time, plus the time in which the slowest robot drives so far."""
+MENDS_S: Final = 20.0
+"""The mender's plan is given up after this time in any case, plus the time for a drive."""
 
-LISTENS_S: Final = 2.0
-"""A robot listens for so long at the end of a rung."""
+MENDS_M: Final = 30.0
+"""That drive is so long, at the slowest robot's speed."""
 
-WINDING, SPARE_S = 2.0, 5.0
-"""A robot is late after this multiple of its shortest drive, plus so many seconds."""
+WINDING: Final = 2.0
+"""A robot is late after this multiple of the time for its shortest path."""
 
-THERE_M: Final = 0.4
-
-OUTAGE_S: Final = 60.0
-"""If the base station has failed, robots without a person or a majority stand for so long before they go home. Where
-peers relay nothing, every short outage looks like that."""
+SPARE_S: Final = 5.0
+"""A robot gets so much more time than that."""
 
 
 def climb(roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) -> tuple[Mending | None, Rung | None]:
@@ -95,7 +91,7 @@ class _Ladder:
             return self._judge_mending(rung, mending, heard_s)
         if rung.robot not in self._robots:  # it has driven on beyond this part's hearing
             return Rung("mending", until_s=self._now_s + self._stalled_s)
-        is_there = self._way_m(rung.robot, rung.goal) <= THERE_M
+        is_there = self._way_m(rung.robot, rung.goal) <= AT_GOAL_M
         if self._now_s < rung.until_s:
             return replace(rung, until_s=min(rung.until_s, self._now_s + LISTENS_S)) if is_there else rung
         if rung.name == "returning":  # if that was the first try, a relay may have died, which the mender knows to mend
@@ -111,7 +107,7 @@ class _Ladder:
         left_m = sum(self._way_m(one.robot, one.goal) for one in posts if one.robot in self._robots)
         others_come = mending is not None and mending.gap.is_assumed and bool(mending.gap.closes_in_s)
         others_come &= self._request.links.radio is None  # by radio, only the model says that their link will hold
-        if others_come or abs(left_m - rung.left_m) > THERE_M:
+        if others_come or abs(left_m - rung.left_m) > AT_GOAL_M:
             rung = replace(rung, left_m=left_m, until_s=self._now_s + self._stalled_s)
         last_s = heard_s + MENDS_S + MENDS_M / self._team.least_robot_speed_m_s
         homes_m = {name: self._way_m(name, self._team.base_position) for name in self._robots}
@@ -136,12 +132,13 @@ class _Ladder:
     def lead_back(self, rung: Rung, mending: Mending | None) -> Mending:
         """An escort stays with its person. The others take their last good places, or that of the robot before."""
         assert rung.goal is not None
-        given = {one.robot: one for one in (self._request.tasks if mending is None else mending.tasks)}
-        # Its links by the model have failed. To keep them, it would stop where it last sees the person, as in a door.
-        first = structs.replace(send_back(rung.robot, rung.goal, rung.robot), ignores_links=True)
+        given = {one.robot: one for one in (self._request.assignments if mending is None else mending.tasks)}
         if rung.name == "going_home":
-            first = structs.replace(first, source="ladder", reason="seeks the base station")
-        tasks, ahead = [first], rung.robot
+            first = assign(rung.robot, Transition.RETURN_FAILED, rung.goal, insists=True)
+        else:
+            first = send_back(rung.robot, Transition.MENDING_STALLED, rung.goal, rung.robot)
+        # Its links by the model have failed. To keep them, it would stop where it last sees the person, as in a door.
+        tasks, ahead = [structs.replace(first, ignores_links=True)], rung.robot
         names = self._by_nearness()
         for name in (one for one in names if one != rung.robot):
             if name in given and (given[name].escorts or name in self._request.homeward):
@@ -150,10 +147,10 @@ class _Ladder:
             place = self._request.margins.good_places.get(ahead if rung.name == "going_home" else name)
             if names.index(name) < names.index(rung.robot):  # it has come back into hearing, and is in front already
                 place = None
-            tasks.append(RobotTask(robot=name, goal=place or self._robots[name], source="ladder", reason="closes up"))
+            tasks.append(assign(name, Transition.TEAMMATE_RETURNS, place or self._robots[name]))
             ahead = name
         left_m = self._way_m(rung.robot, rung.goal)
-        left_s, closers = left_m / self._team.speed_of(rung.robot), (rung.robot,) if left_m > THERE_M else ()
+        left_s, closers = left_m / self._team.speed_of(rung.robot), (rung.robot,) if left_m > AT_GOAL_M else ()
         is_hopeful = rung.name == "returning" and left_s < math.inf
         gap = structs.replace(
             Gap(position=self._team.base_position) if mending is None else mending.gap,
@@ -166,15 +163,10 @@ class _Ladder:
         if team.voters.is_majority(self._robots) or any(is_on_this_side(one, request, team) for one in request.targets):
             return None
         is_over = self._now_s > max(one.heard_s for one in request.unheard.values()) + OUTAGE_S
+        goals = {name: team.starts[name] if is_over else at for name, at in self._robots.items()}
         tasks = (
-            RobotTask(
-                robot=name,
-                goal=request.homeward.get(name, team.starts[name] if is_over else at),
-                insists=is_over,
-                source="ladder",
-                reason="takes the base station for failed",
-            )
-            for name, at in self._robots.items()
+            assign(name, Transition.BASE_FAILED, request.homeward.get(name, goal), insists=is_over)
+            for name, goal in goals.items()
         )
         return Mending(tuple(tasks), Gap(position=team.base_position, silent=list_silent(request, team)), {})
 

@@ -9,15 +9,23 @@ from typing import Final
 import numpy as np
 
 from agents.leading.planner.tasks import locate
+from agents.policies.assignment import Assignment, assign
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
+from agents.policies.robot_modes import Mode, Transition
 from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB
 from planning.arrays import Floats
 from planning.paths.polyline import walk
-from protocol.messages import Point, RobotTask
+from protocol.messages import Point
 
-AHEAD_S, AHEAD_M, STEPS = 2.0, 0.6, 10
-"""A robot's path is judged for this time plus this distance, in so many steps."""
+AHEAD_S: Final = 2.0
+"""A robot's path is judged as far as the robot drives in this time."""
+
+AHEAD_M: Final = 0.6
+"""The path is judged so much farther."""
+
+STEPS: Final = 10
+"""The path is judged in so many steps."""
 
 SLACK_DB: Final = 1.0
 """A route that is weak already may get so much weaker."""
@@ -27,8 +35,8 @@ LOST_COVER: Final = 0.25
 
 
 def hold_on_leash(
-    roadmap: Roadmap, request: PlanRequest, tasks: Sequence[RobotTask], relays: Collection[str], *persons: Floats
-) -> tuple[RobotTask, ...]:
+    roadmap: Roadmap, request: PlanRequest, tasks: Sequence[Assignment], relays: Collection[str], *persons: Floats
+) -> tuple[Assignment, ...]:
     """The tasks, in which a robot that would lose a link has the place where it must wait.
 
     Args:
@@ -49,7 +57,7 @@ def hold_on_leash(
     relays = {*relays, *(name for one in request.targets for name in request.margins.fewest_hops.get(one.name, ()))}
     located = {*names, *request.links.working_routers}
     for task in tasks:
-        if task.robot not in heard or task.robot in request.sent or task.source == "return":
+        if task.robot not in heard or task.robot in request.sent or task.mode is Mode.RETURNING:
             continue
         row, ahead = names.index(task.robot), _look_ahead(roadmap, request, task)
         if now_db[row] < FAILING_DB and _regains_route(request, task, here[now_db >= GOOD_DB]):
@@ -78,7 +86,7 @@ def hold_on_leash(
                 "its own link" if task.robot in weak else f"the link of {weak[0] if weak else roadmap.team.naming.the}"
             )
             goal = _find_wait(roadmap, task.robot, ahead[: max(steps - 1, 1)])  # it may overrun by a step
-            held[task.robot] = RobotTask(robot=task.robot, goal=goal, source="leash", reason=f"keeps {kept_link}")
+            held[task.robot] = assign(task.robot, Transition.LINK_AT_RISK, goal, kept_link)
         # The robots that follow must not count on a link that this one is about to give up.
         worse_db = np.minimum(margins_db, np.minimum.accumulate(trials_db[:steps]))
         is_joined = (_find_routes_db(worse_db, base)[:, : len(names)] >= least_db).all(axis=1)
@@ -86,7 +94,7 @@ def hold_on_leash(
     return tuple(held.get(one.robot, one) for one in tasks)
 
 
-def _regains_route(request: PlanRequest, task: RobotTask, joined: Floats) -> bool:
+def _regains_route(request: PlanRequest, task: Assignment, joined: Floats) -> bool:
     """Whether a robot with a weak route by radio has a goal that is linked to one of some positions (n, 2).
 
     A failing route is not worth keeping. Each step adds doubt, so the leash would hold that robot there for good.
@@ -95,7 +103,7 @@ def _regains_route(request: PlanRequest, task: RobotTask, joined: Floats) -> boo
     return is_weak and not task.escorts and bool(request.belief.between(np.array([task.goal]), joined).holds.any())
 
 
-def _look_ahead(roadmap: Roadmap, request: PlanRequest, task: RobotTask) -> Floats:
+def _look_ahead(roadmap: Roadmap, request: PlanRequest, task: Assignment) -> Floats:
     """The steps (n, 2) of a robot's path that are judged, from its position on. A door is judged whole."""
     kind, start = roadmap.fleet[task.robot], request.onset.places[task.robot]
     goal = next((locate(one) for one in request.targets if one.name == task.escorts and one.position), task.goal)

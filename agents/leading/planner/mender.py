@@ -31,14 +31,16 @@ from typing import Final, NamedTuple
 from msgspec import structs
 
 from agents.briefing import Team
-from agents.leading.planner.gap_stops import THERE_M, GapChain, GapStops
+from agents.leading.planner.gap_stops import AT_POST_M, GapChain, GapStops
 from agents.leading.planner.tasks import choose_escort, follow, locate, send
 from agents.leading.planner.unblocking import find_task_swaps
+from agents.policies.assignment import Assignment, assign
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
+from agents.policies.robot_modes import FINISHES_S, Mode, Transition
 from agents.team.link_margins import FAILING_DB, GOOD_DB
 from agents.tracking.target import Target
-from protocol.messages import Gap, Point, RobotTask, SilentRobot
+from protocol.messages import Gap, Point, SilentRobot
 
 TOGETHER_S: Final = 1.5
 """A robot that fell silent so near in time to a person's last range was on that person's side."""
@@ -49,8 +51,11 @@ PURSUED_S: Final = 8.0
 GRACE_S: Final = 6.0
 """The other side gets so much more time than it seems to need."""
 
-QUICK_S, QUICKER = 6.0, 0.6
-"""The base station's side moves if it needs no more than this time, or this share of the other side's."""
+QUICK_S: Final = 6.0
+"""The base station's side moves if it needs no more than this time."""
+
+QUICKER: Final = 0.6
+"""It also moves if it needs no more than this share of the other side's time."""
 
 EARLY_S: Final = 2.5
 """A relay sets off so much earlier than it needs to."""
@@ -67,16 +72,11 @@ NEAR_M: Final = 6.0
 AT_BASE_M: Final = 3.0
 """A base station that is missed from so near has failed. Until then a door may have shut on the link."""
 
-FINISHES_S: Final = 30.0
-"""A closer drives on for at most so long after its route has failed."""
-
-CLOSES: Final = "closes the gap"
-
 
 class Mending(NamedTuple):
     """What a part does about a gap."""
 
-    tasks: tuple[RobotTask, ...]
+    tasks: tuple[Assignment, ...]
     gap: Gap
     closing: Mapping[str, tuple[Mapping[str, Point], Point]]
     """For the next request's memory."""
@@ -101,26 +101,26 @@ def mend(roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) ->
     return _Mender(roadmap, request, heard).mend() if request.unheard else None
 
 
-def close_gap(robot: str, post: Point, *, insists: bool) -> RobotTask:
+def close_gap(robot: str, post: Point, *, insists: bool) -> Assignment:
     """The task of a robot that closes a gap at a post; metres, map frame."""
-    return RobotTask(robot=robot, goal=post, insists=insists, source="mender", reason=CLOSES)
+    return assign(robot, Transition.GAP_OPEN, post, insists=insists)
 
 
-def finish_closing(request: PlanRequest, tasks: Sequence[RobotTask]) -> tuple[RobotTask, ...]:
+def finish_closing(request: PlanRequest, tasks: Sequence[Assignment]) -> tuple[Assignment, ...]:
     """Some tasks, in which closers drive on until their routes are good. A first packet comes metres before that."""
     margins, places = request.margins, request.onset.places
     kept = {
-        one.robot: one
-        for one in request.tasks
-        if one.reason == CLOSES
-        and one.robot not in {*request.sent, *request.homeward, *request.held_up}
-        and all(other.robot == one.robot or math.dist(other.goal, one.goal) > THERE_M for other in tasks)
+        one.robot: structs.replace(one, why=Transition.GAP_UNFINISHED)
+        for one in request.in_mode(Mode.CLOSING_GAP)
+        if one.robot not in {*request.sent, *request.homeward, *request.held_up}
+        and all(other.robot == one.robot or math.dist(other.goal, one.goal) > AT_POST_M for other in tasks)
         and margins.routes_db.get(one.robot, -math.inf) < GOOD_DB
-        and math.dist(places.get(one.robot, one.goal), one.goal) > THERE_M
+        and math.dist(places.get(one.robot, one.goal), one.goal) > AT_POST_M
         and (route := margins.good_routes.get(one.robot)) is not None
         and 0.0 <= request.time_s - route.failed_s < FINISHES_S
     }
-    return tuple(one if one.source == "mender" else kept.get(one.robot, one) for one in tasks)
+    of_mender = (Mode.CLOSING_GAP, Mode.STANDING_BY)
+    return tuple(one if one.mode in of_mender else kept.get(one.robot, one) for one in tasks)
 
 
 def is_on_this_side(person: Target, request: PlanRequest, team: Team) -> bool:
@@ -169,7 +169,7 @@ class _Mender:
         self._relays = {one.robot for one in (() if request.previous is None else request.previous.relays)}
         self._posts: dict[str, Point] = {}
         self._closing: dict[str, tuple[Mapping[str, Point], Point]] = {}
-        self._escorts: dict[str, RobotTask] = {}
+        self._escorts: dict[str, Assignment] = {}
 
     def mend(self) -> Mending | None:
         persons = [one for one in self._request.targets if one.position is not None and not one.is_meeting_place]
@@ -337,7 +337,7 @@ class _Mender:
         _, _, ends, within_m = self._base_side(stops)
         for name, position in [*self._free.items()]:
             before = self._before.get(name)
-            if before is not None and before.insists and math.dist(before.goal, position) > THERE_M:
+            if before is not None and before.insists and math.dist(before.goal, position) > AT_POST_M:
                 self._take(GapChain({name: before.goal}, {}, ends[0], True))  # it was sent to close the gap
             elif (post := stops.nearest_link(name, position, ends, self._posts.values(), within_m)) is not None:
                 self._take(GapChain({name: post}, {}, ends[0], True))
@@ -354,7 +354,7 @@ class _Mender:
                 file.append(follow(name, file[0].goal, before.escorts, len(file)))
             else:
                 goal = self._roadmap.park(name, self._robots[name])
-                spares.append(RobotTask(robot=name, goal=goal, source="mender", reason="leaves the gap to others"))
+                spares.append(assign(name, Transition.GAP_LEFT, goal))
         homeward = [
             send(name, at, self._request) for name, at in self._request.homeward.items() if name in self._robots
         ]
@@ -362,7 +362,7 @@ class _Mender:
         gap = structs.replace(gap, silent=list_silent(self._request, self._team), agents=tuple(agents))
         return self._swap([*self._escorts.values(), *posts, *followers, *homeward, *spares], gap)
 
-    def _swap(self, tasks: Sequence[RobotTask], gap: Gap) -> Mending:
+    def _swap(self, tasks: Sequence[Assignment], gap: Gap) -> Mending:
         """The result, in which no two robots have to pass each other in a narrow corridor."""
         heirs = find_task_swaps(tasks, self._request, self._roadmap.fleet)
         swapped = (

@@ -7,8 +7,9 @@ from dataclasses import dataclass, field
 
 from msgspec import structs
 
+from agents.policies.assignment import Assignment
 from agents.policies.request import PlanMemory
-from protocol.messages import Gap, OrderedMotion, Placement, Plan, Point, RobotTask
+from protocol.messages import Gap, OrderedMotion, Placement, Plan, Point
 
 
 @dataclass(frozen=True, eq=False)
@@ -59,7 +60,7 @@ class PlanResult:
     minute."""
     memory: PlanMemory = field(default_factory=PlanMemory)
     """For the next request."""
-    tasks: tuple[RobotTask, ...] = ()
+    tasks: tuple[Assignment, ...] = ()
     """For robots that steer themselves, in place of a motion."""
     paths: Mapping[str, tuple[Point, ...]] = field(default_factory=dict)
     """The shortest path of each such robot to its goal."""

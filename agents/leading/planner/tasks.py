@@ -14,25 +14,28 @@ from typing import Final
 
 import numpy as np
 
+from agents.leading.planner.gap_stops import AT_POST_M
 from agents.naming import PERSONS, Naming
+from agents.policies.assignment import Assignment, assign, rebuild
 from agents.policies.detours import Blocked, find_detours
 from agents.policies.fleet import KEEPS_UP, Fleet, RobotKind
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
+from agents.policies.robot_modes import Transition
 from agents.tracking.target import Target
 from protocol.messages import Plan, Point, RobotTask
 
-NEAR_M, FILE_M = 4.0, 2.0
-"""A spare follows if its goal is so near to the person, and so much farther for each escort before it."""
+NEAR_M: Final = 4.0
+"""A spare follows a person if its goal is so near to them."""
+
+FILE_M: Final = 2.0
+"""Its goal may be so much farther for each escort before it."""
 
 SOON_S: Final = 0.4
 """Tasks reach the robots so long after the estimate that they are made from."""
 
 LOYAL_M: Final = 0.6
 """A robot keeps its place in the file until another is so much nearer."""
-
-THERE_M: Final = 0.3
-"""A relay that is so near to its goal has taken its post."""
 
 
 def make_tasks(
@@ -42,9 +45,9 @@ def make_tasks(
     speeds_m_s: Mapping[str, float],
     sent: Collection[str],
     attended: Collection[str],
-    source: str = "policy",
+    source: Transition | str = Transition.POLICY_PLANS,
     naming: Naming = PERSONS,
-) -> tuple[RobotTask, ...]:
+) -> tuple[Assignment, ...]:
     """The task of each robot of a plan, by falling right of way.
 
     Args:
@@ -54,11 +57,11 @@ def make_tasks(
         speeds_m_s: the greatest speed of each person.
         sent: the robots that operators, or empty batteries, have sent somewhere.
         attended: the persons beside whom the policy posts robots itself.
-        source: who has made the plan.
+        source: the transition of the robots that simply drive to their goals, or the name of their planner.
         naming: of the agents, for the reasons.
     """
     goals = {one.robot: one.position for one in plan.placements}
-    escorts: dict[str, RobotTask] = {}
+    escorts: dict[str, Assignment] = {}
     # Some robots are needed at their posts: for a second chain, or as relays of a person with a higher priority.
     needed = set(plan.second)
     if plan.second and all(not one.spare or one.robot in plan.second for one in plan.placements):
@@ -80,13 +83,13 @@ def make_tasks(
         relays = {one.robot for one in plan.relays}
         escorts |= {one.robot: one for one in _line_up(target, able, relays, goals, request, fleet)}
     places = request.onset.places
-    if any(one.robot not in escorts and math.dist(places[one.robot], one.position) > THERE_M for one in plan.relays):
+    if any(one.robot not in escorts and math.dist(places[one.robot], one.position) > AT_POST_M for one in plan.relays):
         # The policy has planned without the robots that are to charge, so they keep their posts until it has a chain.
         goals |= {name: places[name] for name in sent if name in request.homeward}
     others = (
         send(name, goal, request)
         if name in sent or name in request.homeward
-        else RobotTask(robot=name, goal=goal, source=source, reason=_explain(name, plan, naming))
+        else _deploy(name, goal, source, _explain(name, plan, naming))
         for name, goal in goals.items()
         if name not in escorts
     )
@@ -95,20 +98,20 @@ def make_tasks(
     return (*sorted(escorts.values(), key=lambda one: one.behind), *reversed(relays_last))
 
 
-def send(robot: str, goal: Point, request: PlanRequest) -> RobotTask:
+def send(robot: str, goal: Point, request: PlanRequest) -> Assignment:
     """The task of a robot that its battery or an operator sends somewhere."""
     if robot in request.homeward:
-        return RobotTask(robot=robot, goal=goal, source="battery", reason="has to charge")
-    return RobotTask(robot=robot, goal=goal, insists=True, source="operator", reason="was sent")
+        return assign(robot, Transition.BATTERY_LOW, goal)
+    return assign(robot, Transition.ORDERED, goal, insists=True)
 
 
-def follow(robot: str, goal: Point, person: str | None, behind: int) -> RobotTask:
+def follow(robot: str, goal: Point, person: str | None, behind: int) -> Assignment:
     """The task of an escort that has so many others before it."""
-    reason = "follows as a spare" if behind else "follows as the first escort"
-    return RobotTask(robot=robot, goal=goal, escorts=person, behind=behind, source="escort", reason=reason)
+    place = "a spare" if behind else "the first escort"
+    return assign(robot, Transition.PERSON_NEAR, goal, place, escorts=person, behind=behind)
 
 
-def close_files(tasks: Sequence[RobotTask]) -> tuple[RobotTask, ...]:
+def close_files(tasks: Sequence[Assignment]) -> tuple[Assignment, ...]:
     """Some tasks, in which escorts have moved up in place of those that have left their files."""
     return tuple(
         follow(one.robot, one.goal, one.escorts, sum(other.escorts == one.escorts for other in tasks[:row]))
@@ -123,6 +126,12 @@ def name_member(name: str, naming: Naming = PERSONS) -> str:
     return naming.call(name)
 
 
+def _deploy(robot: str, goal: Point, source: Transition | str, reason: str) -> Assignment:
+    if isinstance(source, str):
+        return rebuild(RobotTask(robot=robot, goal=goal, source=source, reason=reason), 0.0)
+    return assign(robot, source, goal, reason)
+
+
 def _explain(robot: str, plan: Plan, naming: Naming) -> str:
     if served := [far for near, far in plan.edges if near == robot]:
         return f"relays to {name_member(served[0], naming)}"
@@ -133,7 +142,7 @@ def _explain(robot: str, plan: Plan, naming: Naming) -> str:
     return "extends the chain" if any(one.robot == robot for one in plan.relays) else "gets ready as a spare"
 
 
-def choose_escort(target: Target, robots: Collection[str], request: PlanRequest, roadmap: Roadmap) -> RobotTask | None:
+def choose_escort(target: Target, robots: Collection[str], request: PlanRequest, roadmap: Roadmap) -> Assignment | None:
     """The task of that one of some robots which is to stay with a person; None if none can, or none is needed."""
     speed_m_s, fleet, places = roadmap.team.persons[target.name].speed_m_s, roadmap.fleet, request.onset.places
     able = [
@@ -174,7 +183,7 @@ def _line_up(
     goals: Mapping[str, Point],
     request: PlanRequest,
     fleet: Fleet,
-) -> list[RobotTask]:
+) -> list[Assignment]:
     """The tasks of those of some robots that escort a person."""
     person = locate(target)
     before = {one.robot: one.behind for one in request.tasks if one.escorts == target.name}
@@ -182,7 +191,7 @@ def _line_up(
     def away_m(name: str, position: Point) -> float:
         return drive_m(fleet[name], person, position, request.blocked)
 
-    file: list[RobotTask] = []
+    file: list[Assignment] = []
     for name in sorted(
         robots, key=lambda one: away_m(one, request.onset.places[one]) + LOYAL_M * before.get(one, len(before))
     ):

@@ -25,6 +25,7 @@ from agents.leading.planner.result import PlanResult, last_relay, with_sent_robo
 from agents.leading.planner.tasks import close_files, make_tasks, send
 from agents.leading.planner.unblocking import hand_over_posts, swap_posts
 from agents.leading.planner.who_plans import Planner, is_long_missed, list_planners, note_need_of_posts
+from agents.policies.assignment import date_modes
 from agents.policies.checked_posts import ask_policy
 from agents.policies.covering.covering import Covering
 from agents.policies.covering.memory import list_covered
@@ -33,8 +34,9 @@ from agents.policies.loading import policy_of
 from agents.policies.policy import Policy, build_policy
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
+from agents.policies.robot_modes import Transition
 from agents.policies.site import Site
-from agents.policies.situation import PlannedPosts, Situation
+from agents.policies.situation import Situation
 from agents.tracking.search_map import SearchMap
 from agents.tracking.target import Target
 from agents.wording import describe_place
@@ -103,6 +105,7 @@ class TeamPlanner:
             tasks = close_files(finish_closing(request, hold_on_leash(self.roadmap, request, tasks, relays, *covered)))
         if keeps_links:  # a first escort still minds its sight of the person, for the ranges
             tasks = tuple(structs.replace(one, ignores_links=not one.is_first_escort) for one in tasks)
+        tasks = date_modes(tasks, request.assignments, request.time_s)
         memory = replace(result.memory, rung=rung, keeps_links=keeps_links)
         return replace(result, left_out=left_out, tasks=tasks, paths=self._find_paths(tasks, request), memory=memory)
 
@@ -110,15 +113,15 @@ class TeamPlanner:
         request, memory = situation.plan_request, replace(situation.plan_request.memory, closing={}, of_policy=None)
         if planner == "policy" or not situation.robots:
             posts = ask_policy(self._policy, self._site, situation)
-            memory = replace(memory, of_policy=posts.memory)
+            memory, why = replace(memory, of_policy=posts.memory), Transition.POLICY_PLANS
         elif planner == "posts":
             posts = self._covering.plan(situation)
-            memory = replace(memory, of_posts=posts.memory)
+            memory, why = replace(memory, of_posts=posts.memory), memory.posts_why
         else:
             keeps_relays = request.has_contact or not is_long_missed(self.roadmap, request)
-            posts = self._site.search(situation, keeps_relays=keeps_relays)
+            posts, why = self._site.search(situation, keeps_relays=keeps_relays), Transition.PERSON_LOST
         in_sight_s = min(self._time_in_sight(posts.plan.for_person(one.name), request, one) for one in request.targets)
-        result = self._move(situation, _without_last_link(posts.plan, request), sent, replace(posts, source=planner))
+        result = self._move(situation, _without_last_link(posts.plan, request), sent, posts.attended, why)
         return replace(result, costs=posts.costs, in_sight_s=in_sight_s, memory=memory)
 
     def situation_of(self, request: PlanRequest) -> Situation:
@@ -175,18 +178,15 @@ class TeamPlanner:
             request = replace(request, memory=note_need_of_posts(self._covering, request, robots))
         return Situation(whereabouts, robots, request.previous, obstacles, notes, request, space), sent
 
-    def _move(self, situation: Situation, plan: Plan, sent: Mapping[str, Point], posts: PlannedPosts) -> PlanResult:
+    def _move(
+        self, situation: Situation, plan: Plan, sent: Mapping[str, Point], attended: Collection[str], why: Transition
+    ) -> PlanResult:
         """The plan with the robots' tasks."""
         request, fleet = situation.plan_request, self.roadmap.fleet
         plan = with_sent_robots(swap_posts(hand_over_posts(plan, request, fleet), request, fleet), sent)
         speeds_m_s = {name: one.speed_m_s for name, one in self._team.persons.items()}
-        return PlanResult(
-            plan,
-            None,
-            tasks=make_tasks(
-                plan, request, fleet, speeds_m_s, sent, posts.attended, posts.source, self.roadmap.team.naming
-            ),
-        )
+        tasks = make_tasks(plan, request, fleet, speeds_m_s, sent, attended, why, self._team.naming)
+        return PlanResult(plan, None, tasks=tasks)
 
     def _close_gap(self, mending: Mending, request: PlanRequest, sent: Mapping[str, Point]) -> PlanResult:
         ordered = (send(name, at, request) for name, at in sent.items())

@@ -1,4 +1,4 @@
-"""The one place that says who plans. ``docs/reference/policies.md`` has the diagram."""
+"""The one place that says who plans. :mod:`agents.policies.robot_modes` has the table."""
 
 from __future__ import annotations
 
@@ -11,17 +11,10 @@ from agents.policies.covering.covering import MOST_FAST, Covering, is_left_behin
 from agents.policies.covering.memory import is_driving
 from agents.policies.request import PlanMemory, PlanRequest
 from agents.policies.roadmap import Roadmap
+from agents.policies.robot_modes import HELD_S, HELD_WITH_SPARE_S, STAYS_BY_SIGHT_S, STAYS_S, Mode, Transition
 from agents.tracking.constants import SEARCH
 
 Planner: TypeAlias = Literal["ladder", "mender", "search", "posts", "policy"]
-
-STAYS_S, STAYS_BY_SIGHT_S = 10.0, 2.0
-"""Robots keep to posts for so long after the last reason for them, so that two planners do not take turns. By
-sight, a person is lost at the next corner unless an escort follows soon."""
-
-HELD_S, SPARE_S = 3.0, 12.0
-"""A team whose escort the leash has held so long, and far from the person, cannot spare one. The second time
-applies while a spare is on its way."""
 
 
 def list_planners(roadmap: Roadmap, request: PlanRequest) -> list[Planner]:
@@ -58,18 +51,31 @@ def is_long_missed(roadmap: Roadmap, view: PlanRequest) -> bool:
 
 def note_need_of_posts(covering: Covering, request: PlanRequest, robots: Collection[str]) -> PlanMemory:
     """The request's memory, with the time until which the default policy's robots take posts."""
-    memory, now_s, sources = request.memory, request.time_s, {one.source for one in request.tasks}
+    memory, now_s = request.memory, request.time_s
     had_posts = now_s < memory.posts_until_s
-    is_inherited = "posts" in sources and memory.posts_until_s == -math.inf
-    is_held = not had_posts and "leash" in sources and not any(one.escorts for one in request.tasks)
-    is_held = is_held and any(is_left_behind(request, one) for one in request.targets)
-    spares = {one.robot for one in (request.previous.placements if request.previous else ()) if one.spare}
-    waits_s = SPARE_S if any(one.robot in spares and is_driving(one, request) for one in request.tasks) else HELD_S
-    held_s = min(memory.held_s, now_s) if is_held else math.inf
+    is_inherited = bool(request.in_mode(Mode.AT_POST)) and memory.posts_until_s == -math.inf
     is_broken = had_posts and any(now_s < one.heard_s + STAYS_S for one in request.unheard.values())
-    is_due = (
-        is_inherited or is_broken or now_s > held_s + waits_s or covering.is_due(request, robots, has_begun=had_posts)
-    )
+    held_s = min(memory.held_s, now_s) if not had_posts and _is_escort_held(request) else math.inf
+    if is_inherited or is_broken:
+        need = Transition.POSTS_KEPT
+    elif now_s > held_s + (HELD_WITH_SPARE_S if _is_spare_coming(request) else HELD_S):
+        need = Transition.ESCORT_HELD
+    elif covering.is_due(request, robots, has_begun=had_posts):
+        need = Transition.NO_SPARE_ESCORT
+    else:
+        need = None
+    if need is None or not covering.has_posts:
+        return replace(memory, posts_why=Transition.POSTS_KEPT, held_s=held_s)
     stays_s = STAYS_BY_SIGHT_S if request.links.radio is None else STAYS_S
-    until_s = now_s + stays_s if is_due and covering.has_posts else memory.posts_until_s
-    return replace(memory, posts_until_s=until_s, held_s=held_s)
+    return replace(memory, posts_until_s=now_s + stays_s, posts_why=need, held_s=held_s)
+
+
+def _is_escort_held(request: PlanRequest) -> bool:
+    """Whether the leash has left a person without an escort, and without any robot near."""
+    has_no_escort = bool(request.in_mode(Mode.HELD)) and not any(one.escorts for one in request.tasks)
+    return has_no_escort and any(is_left_behind(request, one) for one in request.targets)
+
+
+def _is_spare_coming(request: PlanRequest) -> bool:
+    spares = {one.robot for one in (request.previous.placements if request.previous else ()) if one.spare}
+    return any(one.robot in spares and is_driving(one, request) for one in request.tasks)

@@ -7,6 +7,7 @@ from typing import Final
 
 import numpy as np
 
+from agents.policies.robot_modes import AWAITS_PERSON_S
 from agents.tracking.target import Target
 from planning.arrays import Floats
 from planning.paths.geodesic import NO_WAY_M, GeodesicMap
@@ -34,9 +35,6 @@ STOPPED_M: Final = 6.0
 FADES_S: Final = 1.0
 """The demand is the mean of about so long a time, which evens out the noise of the track."""
 
-RETURNS_S: Final = 10.0
-"""A person who has lost contact is told to go back. The robots wait so long for that."""
-
 
 @dataclass(frozen=True, eq=False)
 class Demand:
@@ -61,7 +59,7 @@ class Demand:
     @property
     def is_overdue(self) -> bool:
         """Whether the person has been out of contact for longer than it takes to go back."""
-        return self.time_s > self.linked_s + RETURNS_S
+        return self.time_s > self.linked_s + AWAITS_PERSON_S
 
     @property
     def kept(self) -> tuple[Floats, ...]:

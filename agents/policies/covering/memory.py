@@ -10,18 +10,26 @@ from typing import Final
 
 from agents.policies.covering.demand import Demand, guess_positions
 from agents.policies.request import PlanRequest
+from agents.policies.robot_modes import Mode
 from agents.team.link_margins import FAILING_DB
 from agents.tracking.target import Target
 from planning.arrays import Floats
 from protocol.messages import Point, RobotTask
 
-STALLS_S, AVOIDED_S = 3.0, 40.0
-"""Posts count as unreachable when the leash has held all robots for the first time, and are avoided for the second."""
+STALLS_S: Final = 3.0
+"""Posts count as unreachable when the leash has held all robots for so long."""
 
-LEFT_M, LEFT_S = 8.0, 10.0
-"""A post that a robot gives up for one so far away is remembered for this time."""
+AVOIDED_S: Final = 40.0
+"""Unreachable posts are avoided for so long."""
 
-THERE_M: Final = 0.4
+LEFT_M: Final = 8.0
+"""A post is remembered if its robot gives it up for one that is so far away."""
+
+LEFT_S: Final = 10.0
+"""It is remembered for so long."""
+
+AT_GOAL_M: Final = 0.4
+"""A robot that is so near to the goal of its task has arrived."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -45,7 +53,7 @@ def recall(request: PlanRequest) -> CoverMemory:
     """The memory of the last plan of posts, with the posts that the robots have really been given."""
     memory = request.memory.of_posts if isinstance(request.memory.of_posts, CoverMemory) else CoverMemory()
     if not any(request.time_s < one.time_s + STALLS_S for one in memory.demands.values()):  # another has planned since
-        posts = {one.robot: one.goal for one in request.tasks if one.source == "posts"}
+        posts = {one.robot: one.goal for one in request.in_mode(Mode.AT_POST)}
         return CoverMemory(posts=posts, barred=memory.barred, moved_s=request.time_s)
     # Robots that cannot pass each other may have swapped their posts.
     placements = () if request.previous is None else request.previous.placements
@@ -62,7 +70,7 @@ def is_linked(person: Target, request: PlanRequest) -> bool:
 
 def is_driving(task: RobotTask, request: PlanRequest) -> bool:
     """Whether a robot has yet to reach the goal of its task."""
-    return math.dist(task.goal, request.onset.places.get(task.robot, task.goal)) > THERE_M
+    return math.dist(task.goal, request.onset.places.get(task.robot, task.goal)) > AT_GOAL_M
 
 
 def all_stand(request: PlanRequest) -> bool:
@@ -81,7 +89,7 @@ def bar_posts(memory: CoverMemory, request: PlanRequest) -> CoverMemory:
     """The memory with the posts that cannot be reached: those of robots which the leash holds while no other drives."""
     now_s = request.time_s
     barred = {post: at_s for post, at_s in memory.barred.items() if now_s < at_s + AVOIDED_S}
-    held = [memory.posts[one.robot] for one in request.tasks if one.source == "leash" and one.robot in memory.posts]
+    held = [memory.posts[one.robot] for one in request.in_mode(Mode.HELD) if one.robot in memory.posts]
     if not held or not all_stand(request):
         return replace(memory, barred=barred, moved_s=now_s)
     if now_s > memory.moved_s + STALLS_S:

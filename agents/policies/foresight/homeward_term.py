@@ -15,7 +15,7 @@ from planning.trees.relays import count_links
 METRE: Final = 1.0
 """Cost of each metre that is left. A whole move outweighs turns and crowding, and not a second of broken chain."""
 
-THERE_M: Final = 0.6
+AT_HOME_M: Final = 0.6
 """Nearer goals cost nothing: goals lie on a lattice."""
 
 NEEDED: Final = 0.2
@@ -36,8 +36,8 @@ class WayHome(CostTerm):
         if home is None or any(robot.row in one.team.relays for one in self.scene.crew):
             return None
         geodesics = self.scene.model.graph.geodesics
-        left_m = np.maximum(geodesics.lengths(geodesics.nearest(home), robot.goals), THERE_M)
-        if left_m[0] > THERE_M and any(_is_needed(one, robot) for one in self.scene.crew):
+        left_m = np.maximum(geodesics.lengths(geodesics.nearest(home), robot.goals), AT_HOME_M)
+        if left_m[0] > AT_HOME_M and any(_is_needed(one, robot) for one in self.scene.crew):
             return None
         return np.asarray(METRE * (left_m - left_m.min()))
 

@@ -15,6 +15,8 @@ import numpy as np
 from msgspec import structs
 
 from agents.briefing import Person, Team
+from agents.policies.assignment import rebuild
+from agents.policies.robot_modes import Mode
 from agents.radio import Radio
 from agents.rhythm import Rhythm
 from agents.role import Compute, Effect, Event, JobDone, Publish, Woken
@@ -49,11 +51,14 @@ CALM_S: Final = 1.0
 LAG_S: Final = 0.2
 """What estimate, job and message add to the time in which a person reacts."""
 
-DRIVES_S, DRIVES_M = 3.0, 0.4
-"""A robot gets on if it has come so far within this time."""
+DRIVES_S: Final = 3.0
+"""Whether a robot gets on is judged over this time."""
 
-THERE_M: Final = 1.0
-"""A robot that is so near to its goal has arrived."""
+DRIVES_M: Final = 0.4
+"""A robot gets on if it has come so far in that time."""
+
+AWAITED_M: Final = 1.0
+"""A person waits only for a robot that is farther than this from its goal."""
 
 WALKS: Final = 0.6
 """Share of their speed from which on a person's course counts."""
@@ -172,7 +177,8 @@ class Advisor:
         gap = directed.gap if directed and directed.gap and name in directed.gap.agents else None
         states = {robot: state for robot in self._team.robots if (state := self._state_of(robot))}
         late = {robot: goal for robot, one in states.items() if (goal := _find_unreached(one, tasks.get(robot)))}
-        drives, margin_db = self._note_robots(states, now_s), self._measure_link(tasks.values())
+        modes = {rebuild(one, now_s).mode for one in tasks.values()}
+        drives, margin_db = self._note_robots(states, now_s), self._measure_link(modes)
         members = [MemberCourse((self._team.base_position,)), *self._courses(is_measured=margin_db is not None)]
         velocity, warning = self._measure_velocity(person), last.warning if now_s < self._warned_s + SETTLED_S else ""
         pace = math.hypot(*velocity) / self._person.speed_m_s
@@ -203,11 +209,11 @@ class Advisor:
             hopeful_s=last.hopeful_s if gap and gap.closes_in_s is None else now_s,
         )  # fmt: skip
 
-    def _measure_link(self, tasks: Iterable[RobotTask]) -> float | None:
+    def _measure_link(self, modes: set[Mode]) -> float | None:
         margins, name = self._margins(), self._person.name
         if self._radio.links_by_radio:  # a silence without a record is not the fault of the person's link
             return None if (db := margins.joining_db(name)) == -math.inf and name not in margins.failures else db
-        if any(one.source in ("posts", "leash", "return") for one in tasks) and self._holds() is not None:
+        if modes & {Mode.AT_POST, Mode.HELD, Mode.RETURNING} and self._holds() is not None:
             return math.inf if self._holds() else -math.inf
         return None
 
@@ -296,7 +302,7 @@ def _find_unreached(state: State, task: RobotTask | None) -> Point | None:
         goal = task.goal
     elif state.driving and not state.driving.limit and state.driving.activity not in ("driving", "stuck"):
         return None
-    return goal if math.dist(goal, state.position) > THERE_M else None
+    return goal if math.dist(goal, state.position) > AWAITED_M else None
 
 
 def _sets_off(state: State) -> bool:

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from agents.records import Track
     from launcher.review.trace.mission_trace import MissionTrace
 
-THERE_M: Final = 0.3
+AT_POST_M: Final = 0.3
 """A relay that is no farther from its place has arrived."""
 
 
@@ -62,7 +62,7 @@ def belief_at(trace: MissionTrace, at_s: float) -> TeamBelief | None:
                 # A robot that steers itself may have a newer task than the last decision.
                 goal = steered[relay.robot].target if relay.robot in steered else None
                 short_m = trace.space.distance_m(trails[relay.robot].position_at(at_s), goal or relay.position)
-                missing |= {relay.robot: short_m} if short_m > THERE_M else {}
+                missing |= {relay.robot: short_m} if short_m > AT_POST_M else {}
     agent = trails.get(trace.first_person)
     inside = off_m = None
     if believed is not None and agent is not None:

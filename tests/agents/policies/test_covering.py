@@ -9,8 +9,10 @@ from msgspec import structs
 
 from agents.leading.planner.leash import hold_on_leash
 from agents.peer.composition import Casting
+from agents.policies.assignment import assign
 from agents.policies.covering.demand import find_demand
 from agents.policies.covering.memory import recall
+from agents.policies.robot_modes import Transition
 from agents.records import Obeyed
 from agents.team.link_margins import Margins, Reading
 from agents.tracking.target import Target
@@ -20,7 +22,7 @@ from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.radio.coverage import LIVE_SHARE, Coverage
 from planning.radio.radio_model import RadioModel
-from protocol.messages import Placement, RobotTask
+from protocol.messages import Placement
 from tests.agents.thesis.stages.test_motion_planner import stand
 from tests.campaigns.ordinary import judge_mission, run_mission
 from tests.missions import make_mission
@@ -78,7 +80,7 @@ def test_a_robot_keeps_the_way_back_of_a_person_who_has_just_lost_contact(team):
     linked = find(None, 0.0, GOAL, True)
     request, task = (
         make_request(team, stand(BASE, robot1=(21.3, 1.5)), [GOAL]),
-        RobotTask(robot="robot1", goal=(5.0, 1.5)),
+        assign("robot1", Transition.POLICY_PLANS, (5.0, 1.5)),
     )
     (soon,), (late,) = (
         hold_on_leash(team.roadmap, request, [task], (), *find(linked, now_s, (3.0, 1.5), False).kept)
@@ -99,7 +101,7 @@ def test_a_person_whom_a_failed_link_has_sent_back_still_wants_to_go_on(team, fa
 
 @pytest.mark.parametrize(("goal", "is_held"), [((22.5, 1.5), False), ((22.5, 20.0), True)])
 def test_a_robot_on_a_failing_link_may_drive_only_to_a_good_one(team, goal, is_held):
-    ends, task = (BASE, (22.5, 8.0)), RobotTask(robot="robot1", goal=goal)
+    ends, task = (BASE, (22.5, 8.0)), assign("robot1", Transition.POLICY_PLANS, goal)
     margins = Margins("base", {frozenset(("base", "robot1")): 1.0}, readings=(Reading(ends, ends, 1.0),))
     request = replace(make_request(team, stand(BASE, robot1=ends[1]), [GOAL]), margins=margins)
     assert (hold_on_leash(team.roadmap, request, [task], ["robot1"]) != (task,)) == is_held

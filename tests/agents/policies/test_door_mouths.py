@@ -11,7 +11,9 @@ import shapely
 from agents.leading.planner.gap_stops import GapStops
 from agents.leading.planner.leash import hold_on_leash
 from agents.peer.composition import Casting
+from agents.policies.assignment import assign
 from agents.policies.foresight.uncrossing import uncross
+from agents.policies.robot_modes import Transition
 from agents.team.link_margins import Margins, Reading
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import find_scenario
@@ -19,7 +21,6 @@ from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from planning.trees.deployment import NO_CHAIN
 from planning.world.door_mouths import DoorMouths
-from protocol.messages import RobotTask
 from tests.agents.thesis.stages.test_motion_planner import stand
 from tests.missions import make_mission
 from tests.plan_requests import make_request
@@ -71,7 +72,9 @@ def test_a_robot_that_may_not_drive_beyond_the_door_waits_in_front_of_it(start):
     request = make_request(team, stand(BASE, robot1=start), [PERSON])
     here, broken = (BASE, start), (BASE, (5.0, 4.6 - start[1]))  # the belief changes halfway, just beyond the door
     request = replace(request, margins=Margins(readings=(Reading(here, here, 40.0), Reading(broken, broken, -20.0))))
-    goal = hold_on_leash(team.roadmap, request, [RobotTask(robot="robot1", goal=(5.0, 5.0))], ["robot1"])[0].goal
+    goal = hold_on_leash(team.roadmap, request, [assign("robot1", Transition.POLICY_PLANS, (5.0, 5.0))], ["robot1"])[
+        0
+    ].goal
     assert goal[1] < 2.0 and not bars(goal)
 
 

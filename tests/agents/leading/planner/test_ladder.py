@@ -9,9 +9,10 @@ import pytest
 from msgspec import structs
 
 from agents.gap_words import advise_at_gap
-from agents.leading.planner.ladder import OUTAGE_S, climb, keep_rung
+from agents.leading.planner.ladder import climb, keep_rung
 from agents.peer.composition import Casting
 from agents.policies.request import PlanMemory, Rung
+from agents.policies.robot_modes import OUTAGE_S
 from agents.team.link_margins import Margins
 from agents.team.silences import Unheard
 from agents.tracking.target import Target

@@ -10,11 +10,12 @@ from msgspec import structs
 
 from agents.leading.planner.going_back import find_good_place, has_driven_out
 from agents.leading.planner.leash import hold_on_leash
-from agents.leading.planner.mender import CLOSES
-from agents.leading.planner.who_plans import STAYS_S
+from agents.leading.planner.mender import close_gap
 from agents.peer.composition import Casting
+from agents.policies.assignment import assign
 from agents.policies.covering.covering import Covering, is_left_behind
 from agents.policies.request import PlanMemory
+from agents.policies.robot_modes import STAYS_S, Mode, Transition
 from agents.sensing.target_set import describe
 from agents.team.link_margins import FAILING_DB
 from agents.team.silences import Unheard
@@ -29,7 +30,7 @@ from tests.missions import make_mission
 from tests.plan_requests import make_request
 
 RADIO, WALK = RadioModel(model="path-loss", links="radio", wall_db=18.0), [(6.0, 1.5), (21.3, 2.7), GOAL]
-ONWARD, GONE_DB = RobotTask(robot="robot1", goal=(22.0, 1.5)), -20.0
+ONWARD, GONE_DB = assign("robot1", Transition.POLICY_PLANS, (22.0, 1.5)), -20.0
 
 
 def cast(count=2, speed_m_s=0.3, **changes):
@@ -176,9 +177,12 @@ def test_a_link_whose_signal_has_just_vanished_is_not_taken_for_perfect(team):
 def test_a_robot_that_takes_no_part_in_the_plan_still_relays_and_is_not_left_behind(team):
     watch, places = MeasuredTeam(team.roadmap.team), {"robot1": (21.3, 1.5), "robot2": GOAL}
     margins = watch.measure(3.0, {"base robot1": 25.0, "robot1 robot2": 25.0}, **places)
-    for robot, source in (("robot1", "leash"), ("robot2", "")):
+    for robot, source in (("robot1", "leash"), ("robot2", "policy")):
         request = make_request(team, stand(BASE, **{robot: places[robot]}), WALK, margins=margins)
-        assert hold_on_leash(team.roadmap, request, [RobotTask(robot=robot, goal=WALK[0])], ())[0].source == source
+        assert (
+            hold_on_leash(team.roadmap, request, [assign(robot, Transition.POLICY_PLANS, WALK[0])], ())[0].source
+            == source
+        )
 
 
 def test_the_weak_link_of_a_spare_does_not_call_back_the_relay_of_the_person(team):
@@ -195,11 +199,11 @@ def test_a_link_to_an_invented_name_is_ignored(team):
 
 @pytest.mark.parametrize(("margin_db", "for_s", "goes_on"), [(1.0, 1.0, True), (20.0, 1.0, False), (1.0, 40.0, False)])
 def test_a_robot_that_closes_a_gap_does_not_stop_at_the_first_packet(team, margin_db, for_s, goes_on):
-    watch, task = MeasuredTeam(team.roadmap.team), RobotTask(robot="robot1", goal=(9.0, 1.5), reason=CLOSES)
+    watch, task = MeasuredTeam(team.roadmap.team), close_gap("robot1", (9.0, 1.5), insists=False)
     watch.measure(3.0, {"base robot1": 30.0}, robot1=(15.0, 1.5))
     watch.measure(2.0, {"base robot1": GONE_DB}, ["base"])
     request = ask(team, watch, watch.measure(for_s, {"base robot1": margin_db}), tasks=(task,))
-    assert (team.team_planner().plan(request).tasks[0].reason == CLOSES) == goes_on
+    assert (team.team_planner().plan(request).tasks[0].mode is Mode.CLOSING_GAP) == goes_on
 
 
 def test_a_person_with_a_tag_is_left_behind_although_their_set_is_centred_on_a_robot(team):

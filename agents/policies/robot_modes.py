@@ -1,0 +1,120 @@
+"""The modes of a robot as its leader sees them, and the one table of their transitions and timers.
+
+The leader plans twice a second. In each plan, a robot takes the first transition whose condition holds. A row says
+which mode follows, and what the task then tells others as its ``source`` and ``reason``. The planners that test the
+conditions are in :mod:`agents.leading.planner`. ``make docs`` makes the manual's table and diagram from this table.
+"""
+
+from __future__ import annotations
+
+from enum import Enum
+from typing import Any, Final, NamedTuple, Self
+
+from agents.tracking.constants import SEARCH
+
+LISTENS_S: Final = 2.0
+"""A robot that has driven back listens for the base station for so long."""
+
+STALLED_S: Final = 5.0
+"""Robots give up closing a gap when none has got nearer to its post for so long."""
+
+STALLED_BY_SIGHT_S: Final = 15.0
+"""The same for a large team by sight, which may rightly wait for a robot that was on its way when it fell silent."""
+
+OUTAGE_S: Final = 60.0
+"""If the base station has failed, robots without a person or a majority stand for so long before they go home. Where
+peers relay nothing, every short outage looks like that."""
+
+FINISHES_S: Final = 30.0
+"""A robot that closes a gap drives on for at most so long after its route has failed."""
+
+RETURNS_S: Final = 4.0
+"""The robots of a failed route get this time to return, beside the time for a short drive."""
+
+MISSED_S: Final = 3.0
+"""A person who has lost contact is told to go back. Slow robots return too, if that has not helped within this time."""
+
+AWAITS_PERSON_S: Final = 10.0
+"""The robots wait for so long for a person who is told to go back."""
+
+HELD_S: Final = 3.0
+"""A team whose escort the leash has held for so long, and far from the person, cannot spare an escort."""
+
+HELD_WITH_SPARE_S: Final = 12.0
+"""The same while a spare is on its way."""
+
+STAYS_S: Final = 10.0
+"""Robots keep to posts for so long after the last reason for them, so that two planners do not take turns."""
+
+STAYS_BY_SIGHT_S: Final = 2.0
+"""The same by sight, where a person is lost at the next corner unless an escort follows soon."""
+
+
+class Mode(Enum):
+    """What a robot is doing for the team."""
+
+    SENT = "sent"
+    CHARGING = "going to charge"
+    WITHOUT_BASE = "without a base station"
+    SEEKING_BASE = "seeking the base station"
+    CLOSING_UP = "closing up"
+    CLOSING_GAP = "closing a gap"
+    STANDING_BY = "standing by"
+    RETURNING = "returning"
+    HELD = "held"
+    ESCORTING = "escorting"
+    SEARCHING = "searching"
+    AT_POST = "at a post"
+    DEPLOYED = "deployed"
+
+
+class Row(NamedTuple):
+    """One transition."""
+
+    mode: Mode
+    """The mode that follows."""
+    source: str
+    reason: str
+    """How the task's reason begins; empty if the plan words all of it."""
+    condition: str
+    before: Mode | None = None
+    """The only mode from which the transition leads; None: it leads from any."""
+
+
+class Transition(Enum):
+    """Why a robot is in its mode. The first row that applies counts."""
+
+    row: Row
+
+    # fmt: off
+    ORDERED = Row(Mode.SENT, "operator", "was sent", "an operator has sent the robot somewhere")
+    BASE_FAILED = Row(Mode.WITHOUT_BASE, "ladder", "takes the base station for failed",
+        f"the base station is silent even from beside it, and no person is near; it goes home after {OUTAGE_S:g} s")
+    RETURN_FAILED = Row(Mode.SEEKING_BASE, "ladder", "seeks the base station",
+        f"neither closing the gap, nor returning and listening for {LISTENS_S:g} s, has brought the base station back")
+    MENDING_STALLED = Row(Mode.RETURNING, "return", "goes back for", "the robot has driven out of the base station's "
+        f"reach, or closing the gap has stalled for {STALLED_S:g} s ({STALLED_BY_SIGHT_S:g} s by sight)")
+    GAP_UNFINISHED = Row(Mode.CLOSING_GAP, "mender", "closes the gap",
+        f"the robot is heard again, but its route is still weak; for up to {FINISHES_S:g} s", before=Mode.CLOSING_GAP)
+    ROUTE_FAILED = Row(Mode.RETURNING, "return", "goes back for", "driving has broken a route of the robot; for "
+        f"{RETURNS_S:g} s and a short drive, or for a person's route from {MISSED_S:g} to {AWAITS_PERSON_S:g} s")
+    LINK_AT_RISK = Row(Mode.HELD, "leash", "keeps", "the next metres would cut off a teammate, a person or the robot")
+    BATTERY_LOW = Row(Mode.CHARGING, "battery", "has to charge", "the robot's battery is low")
+    PERSON_NEAR = Row(Mode.ESCORTING, "escort", "follows as", "a person needs an escort, and the robot is near")
+    TEAMMATE_RETURNS = Row(Mode.CLOSING_UP, "ladder", "closes up", "a teammate returns, or seeks the base station")
+    GAP_OPEN = Row(Mode.CLOSING_GAP, "mender", "closes the gap", "a gap has opened, and the robot is needed in it")
+    GAP_LEFT = Row(Mode.STANDING_BY, "mender", "leaves the gap to others", "a gap has opened, and others close it")
+    PERSON_LOST = Row(Mode.SEARCHING, "search", "", f"nobody has located the person for {SEARCH.pursued_s:g} s")
+    ESCORT_HELD = Row(Mode.AT_POST, "posts", "", f"the escort has been held far from the person for {HELD_S:g} s "
+        f"({HELD_WITH_SPARE_S:g} s while a spare is on its way)")
+    NO_SPARE_ESCORT = Row(Mode.AT_POST, "posts", "", "the robots are too few or too slow to spare an escort")
+    POSTS_KEPT = Row(Mode.AT_POST, "posts", "", f"posts were needed within the last {STAYS_S:g} s "
+        f"({STAYS_BY_SIGHT_S:g} s by sight), or a robot has fallen silent since, or the leader is new")
+    POLICY_PLANS = Row(Mode.DEPLOYED, "policy", "", "no other row applies, so the policy gives the goal")
+    # fmt: on
+
+    def __new__(cls, *row: Any) -> Self:
+        """Number the rows from 1, as the manual does."""
+        member = object.__new__(cls)
+        member._value_, member.row = len(cls.__members__) + 1, Row(*row)
+        return member
