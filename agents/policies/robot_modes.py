@@ -100,7 +100,7 @@ class Transition(Enum):
         f"{RETURNS_S:g} s and a short drive, or for a person's route from {MISSED_S:g} to {AWAITS_PERSON_S:g} s")
     LINK_AT_RISK = Row(Mode.HELD, "leash", "keeps", "the next metres would cut off a teammate, a person or the robot")
     BATTERY_LOW = Row(Mode.CHARGING, "battery", "has to charge", "the robot's battery is low")
-    PERSON_NEAR = Row(Mode.ESCORTING, "escort", "follows as", "a person needs an escort, and the robot is near")
+    PERSON_NEAR = Row(Mode.ESCORTING, "escort", "follows", "a person needs an escort, and the robot is near")
     TEAMMATE_RETURNS = Row(Mode.CLOSING_UP, "ladder", "closes up", "a teammate returns, or seeks the base station")
     GAP_OPEN = Row(Mode.CLOSING_GAP, "mender", "closes the gap", "a gap has opened, and the robot is needed in it")
     GAP_LEFT = Row(Mode.STANDING_BY, "mender", "leaves the gap to others", "a gap has opened, and others close it")

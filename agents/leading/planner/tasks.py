@@ -23,6 +23,7 @@ from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.policies.robot_modes import Transition
 from agents.tracking.target import Target
+from protocol.keys import AGENT
 from protocol.messages import Plan, Point, RobotTask
 
 NEAR_M: Final = 4.0
@@ -81,7 +82,7 @@ def make_tasks(
             if one.robot not in busy and _can_follow(one.robot, target, speeds_m_s[target.name], request, fleet)
         ]
         relays = {one.robot for one in plan.relays}
-        escorts |= {one.robot: one for one in _line_up(target, able, relays, goals, request, fleet)}
+        escorts |= {one.robot: one for one in _line_up(target, able, relays, goals, request, fleet, naming)}
     places = request.onset.places
     if any(one.robot not in escorts and math.dist(places[one.robot], one.position) > AT_POST_M for one in plan.relays):
         # The policy has planned without the robots that are to charge, so they keep their posts until it has a chain.
@@ -105,16 +106,16 @@ def send(robot: str, goal: Point, request: PlanRequest) -> Assignment:
     return assign(robot, Transition.ORDERED, goal, insists=True)
 
 
-def follow(robot: str, goal: Point, person: str | None, behind: int) -> Assignment:
+def follow(robot: str, goal: Point, person: str | None, behind: int, naming: Naming = PERSONS) -> Assignment:
     """The task of an escort that has so many others before it."""
-    place = "a spare" if behind else "the first escort"
-    return assign(robot, Transition.PERSON_NEAR, goal, place, escorts=person, behind=behind)
+    whom = "as a spare" if behind else naming.about(person or AGENT)
+    return assign(robot, Transition.PERSON_NEAR, goal, whom, escorts=person, behind=behind)
 
 
-def close_files(tasks: Sequence[Assignment]) -> tuple[Assignment, ...]:
+def close_files(tasks: Sequence[Assignment], naming: Naming = PERSONS) -> tuple[Assignment, ...]:
     """Some tasks, in which escorts have moved up in place of those that have left their files."""
     return tuple(
-        follow(one.robot, one.goal, one.escorts, sum(other.escorts == one.escorts for other in tasks[:row]))
+        follow(one.robot, one.goal, one.escorts, sum(other.escorts == one.escorts for other in tasks[:row]), naming)
         if one.escorts
         else one
         for row, one in enumerate(tasks)
@@ -148,7 +149,7 @@ def choose_escort(target: Target, robots: Collection[str], request: PlanRequest,
     able = [
         one for one in robots if _needs_escort(target, request) and _can_follow(one, target, speed_m_s, request, fleet)
     ]
-    return next(iter(_line_up(target, able, able, places, request, fleet)), None)
+    return next(iter(_line_up(target, able, able, places, request, fleet, roadmap.team.naming)), None)
 
 
 def _needs_escort(target: Target, request: PlanRequest) -> bool:
@@ -183,6 +184,7 @@ def _line_up(
     goals: Mapping[str, Point],
     request: PlanRequest,
     fleet: Fleet,
+    naming: Naming,
 ) -> list[Assignment]:
     """The tasks of those of some robots that escort a person."""
     person = locate(target)
@@ -196,7 +198,7 @@ def _line_up(
         robots, key=lambda one: away_m(one, request.onset.places[one]) + LOYAL_M * before.get(one, len(before))
     ):
         if not file or (name not in relays and away_m(name, goals[name]) < NEAR_M + FILE_M * len(file)):
-            file.append(follow(name, goals[name], target.name, len(file)))
+            file.append(follow(name, goals[name], target.name, len(file), naming))
     return file
 
 

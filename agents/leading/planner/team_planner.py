@@ -102,7 +102,8 @@ class TeamPlanner:
         if keeps_links or (hears_base and planner == "posts"):
             covered = list_covered(request, result.memory.of_posts if planner == "posts" else None)
             tasks, relays = go_back(self.roadmap, request, tasks), [one.robot for one in result.plan.relays]
-            tasks = close_files(finish_closing(request, hold_on_leash(self.roadmap, request, tasks, relays, *covered)))
+            tasks = hold_on_leash(self.roadmap, request, tasks, relays, *covered)
+            tasks = close_files(finish_closing(request, tasks), self._team.naming)
         if keeps_links:  # a first escort still minds its sight of the person, for the ranges
             tasks = tuple(structs.replace(one, ignores_links=not one.is_first_escort) for one in tasks)
         tasks = date_modes(tasks, request.assignments, request.time_s)

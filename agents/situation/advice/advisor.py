@@ -200,7 +200,7 @@ class Advisor:
             drives=drives, before=self._advice, has_robots=bool(self._team.robots), called=self._person.called,
             changed_s=last.now_s if self._given.since_s >= last.now_s else last.changed_s,
             freed_s=last.now_s if self._advice and PACES[self._advice.what] else last.freed_s,
-            risked_s=last.now_s if self._advice and self._advice.reason == STRANDED else last.risked_s,
+            risked_s=last.now_s if self._advice and self._advice.reason.endswith(STRANDED) else last.risked_s,
             promised_s=last.now_s if self._advice and self._advice.for_s is not None else last.promised_s,
             moved_s=now_s if any(one.speed_m_s for one in members) else last.moved_s,
             drove_s=now_s if drives else last.drove_s, late_s=now_s if late else last.late_s,

@@ -14,6 +14,7 @@ from typing import Final, TypeAlias
 from msgspec import structs
 
 from agents.gap_words import CLOSING, advise_at_gap, name_gap
+from agents.naming import PERSON
 from agents.situation.advice import advice_words as words
 from agents.situation.advice.advice_words import BY_STRICTNESS, make_advice
 from agents.situation.advice.pace_choice import choose_pace, choose_pace_by_radio, choose_return
@@ -51,7 +52,8 @@ STRANDED_S, TRIES_S = 15.0, 6.0
 """A person who still stands at the limit after ``STRANDED_S`` may have no other way. If their link has failed there
 only briefly, they may try that place again, and have ``TRIES_S`` to reach it."""
 
-STRANDED: Final = "there may be no other path, and the link has not broken for long here"
+STRANDED: Final = "link has not broken for long here"
+"""How the reason of that advice ends."""
 
 
 def door(now: AdviceSnapshot) -> Iterator[Advice]:
@@ -83,10 +85,11 @@ def gap(now: AdviceSnapshot) -> Iterator[Advice]:
 
 def crew(now: AdviceSnapshot) -> Iterator[Advice]:
     """A person stops or returns if the robots are needed for others."""
+    others = "other persons" if now.called == PERSON else "others"
     if now.branch == "at_risk":
-        yield make_advice("wait", "others need the robots", words.NEEDED_ELSEWHERE)
+        yield make_advice("wait", f"{others} need the robots", words.NEEDED_ELSEWHERE)
     elif now.branch == "given_up":
-        yield make_advice("back", "the robots follow others", words.GIVEN_UP)
+        yield make_advice("back", f"the robots follow {others}", words.GIVEN_UP)
 
 
 def failed_link(now: AdviceSnapshot) -> Iterator[Advice]:
@@ -99,7 +102,8 @@ def failed_link(now: AdviceSnapshot) -> Iterator[Advice]:
     is_stranded = now.before is not None and now.before.is_at_limit and now.now_s >= failure.stopped_s + STRANDED_S
     if not failure.breaks_s and (is_stranded or now.now_s < now.risked_s + TRIES_S):
         if is_stranded or failure.state != "holds":
-            yield make_advice("slow", STRANDED, words.RISKY)
+            whose = "their" if now.called == PERSON else "its"
+            yield make_advice("slow", f"{now.called} has not turned back, and {whose} {STRANDED}", words.RISKY)
         return
     if failure.state == "failing" and now.margin_db is not None:
         yield make_advice("back", f"{now.called}'s link is failing")
