@@ -104,7 +104,7 @@ class Transition(Enum):
     TEAMMATE_RETURNS = Row(Mode.CLOSING_UP, "ladder", "closes up", "a teammate returns, or seeks the base station")
     GAP_OPEN = Row(Mode.CLOSING_GAP, "mender", "closes the gap", "a gap has opened, and the robot is needed in it")
     GAP_LEFT = Row(Mode.STANDING_BY, "mender", "leaves the gap to others", "a gap has opened, and others close it")
-    PERSON_LOST = Row(Mode.SEARCHING, "search", "", f"nobody has located the person for {SEARCH.pursued_s:g} s")
+    PERSON_LOST = Row(Mode.SEARCHING, "search", "", f"the person is not found yet, or lost for {SEARCH.pursued_s:g} s")
     ESCORT_HELD = Row(Mode.AT_POST, "posts", "", f"the escort has been held far from the person for {HELD_S:g} s "
         f"({HELD_WITH_SPARE_S:g} s while a spare is on its way)")
     NO_SPARE_ESCORT = Row(Mode.AT_POST, "posts", "", "the robots are too few or too slow to spare an escort")

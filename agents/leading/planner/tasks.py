@@ -23,7 +23,6 @@ from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.policies.robot_modes import Transition
 from agents.tracking.target import Target
-from protocol.keys import AGENT
 from protocol.messages import Plan, Point, RobotTask
 
 NEAR_M: Final = 4.0
@@ -108,7 +107,7 @@ def send(robot: str, goal: Point, request: PlanRequest) -> Assignment:
 
 def follow(robot: str, goal: Point, person: str | None, behind: int, naming: Naming = PERSONS) -> Assignment:
     """The task of an escort that has so many others before it."""
-    whom = "as a spare" if behind else naming.about(person or AGENT)
+    whom = "as a spare" if behind else naming.about(person) if person else naming.the
     return assign(robot, Transition.PERSON_NEAR, goal, whom, escorts=person, behind=behind)
 
 

@@ -36,7 +36,7 @@ from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.policies.robot_modes import Transition
 from agents.policies.site import Site
-from agents.policies.situation import Situation
+from agents.policies.situation import PlannedPosts, Situation
 from agents.tracking.search_map import SearchMap
 from agents.tracking.target import Target
 from agents.wording import describe_place
@@ -122,7 +122,7 @@ class TeamPlanner:
             keeps_relays = request.has_contact or not is_long_missed(self.roadmap, request)
             posts, why = self._site.search(situation, keeps_relays=keeps_relays), Transition.PERSON_LOST
         in_sight_s = min(self._time_in_sight(posts.plan.for_person(one.name), request, one) for one in request.targets)
-        result = self._move(situation, _without_last_link(posts.plan, request), sent, posts.attended, why)
+        result = self._move(situation, _without_last_link(posts.plan, request), sent, replace(posts, why=why))
         return replace(result, costs=posts.costs, in_sight_s=in_sight_s, memory=memory)
 
     def situation_of(self, request: PlanRequest) -> Situation:
@@ -179,14 +179,12 @@ class TeamPlanner:
             request = replace(request, memory=note_need_of_posts(self._covering, request, robots))
         return Situation(whereabouts, robots, request.previous, obstacles, notes, request, space), sent
 
-    def _move(
-        self, situation: Situation, plan: Plan, sent: Mapping[str, Point], attended: Collection[str], why: Transition
-    ) -> PlanResult:
+    def _move(self, situation: Situation, plan: Plan, sent: Mapping[str, Point], posts: PlannedPosts) -> PlanResult:
         """The plan with the robots' tasks."""
         request, fleet = situation.plan_request, self.roadmap.fleet
         plan = with_sent_robots(swap_posts(hand_over_posts(plan, request, fleet), request, fleet), sent)
         speeds_m_s = {name: one.speed_m_s for name, one in self._team.persons.items()}
-        tasks = make_tasks(plan, request, fleet, speeds_m_s, sent, attended, why, self._team.naming)
+        tasks = make_tasks(plan, request, fleet, speeds_m_s, sent, posts.attended, posts.why, self._team.naming)
         return PlanResult(plan, None, tasks=tasks)
 
     def _close_gap(self, mending: Mending, request: PlanRequest, sent: Mapping[str, Point]) -> PlanResult:

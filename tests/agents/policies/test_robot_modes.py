@@ -6,8 +6,8 @@ import msgspec
 import pytest
 
 from agents.policies.assignment import assign, date_modes, describe_changes, rebuild
+from agents.policies.mode_reference import with_modes
 from agents.policies.robot_modes import Mode, Transition
-from launcher.mode_reference import with_modes
 from protocol.messages import RobotTask
 from tests.places import ROOT
 

@@ -65,7 +65,7 @@ def test_no_feature_switches_posts_and_leash_off(feature):
 
 def test_a_new_leader_keeps_the_posts_for_a_while_also_on_another_map():
     team, memory, sources = cast(speed_m_s=2.0), PlanMemory(), []
-    planner, tasks = team.team_planner(), (structs.replace(ONWARD, source="posts"),)
+    planner, tasks = team.team_planner(), (structs.replace(ONWARD.message, source="posts"),)
     for time_s in (0.0, STAYS_S - 1.0, STAYS_S + 1.0):
         result = planner.plan(at_starts(team, tasks=tasks, memory=memory, time_s=time_s))
         tasks, memory = result.tasks, result.memory.on_another_map

@@ -1,4 +1,4 @@
-"""Writes the table of a robot's modes, and its diagram, into the manual: ``python -m launcher.mode_reference PAGE``."""
+"""Writes the modes' table and diagram into the manual: ``python -m agents.policies.mode_reference PAGE``."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ from pathlib import Path
 from typing import Final
 
 from agents.policies.robot_modes import Mode, Transition
-from protocol.state_diagrams import END
 
 BEGIN: Final = "<!-- made from agents/policies/robot_modes.py: change it there -->\n"
+END: Final = "<!-- end -->\n"
 
 
 def write_table() -> str:
