@@ -89,7 +89,7 @@ class Transition(Enum):
     # fmt: off
     ORDERED = Row(Mode.SENT, "operator", "was sent", "an operator has sent the robot somewhere")
     BASE_FAILED = Row(Mode.WITHOUT_BASE, "ladder", "takes the base station for failed",
-        f"the base station is silent even from beside it, and no person is near; it goes home after {OUTAGE_S:g} s")
+        f"the base station is silent even from beside it, and no agent is near; it goes home after {OUTAGE_S:g} s")
     RETURN_FAILED = Row(Mode.SEEKING_BASE, "ladder", "seeks the base station",
         f"neither closing the gap, nor returning and listening for {LISTENS_S:g} s, has brought the base station back")
     MENDING_STALLED = Row(Mode.RETURNING, "return", "goes back for", "the robot has driven out of the base station's "
@@ -97,15 +97,15 @@ class Transition(Enum):
     GAP_UNFINISHED = Row(Mode.CLOSING_GAP, "mender", "closes the gap",
         f"the robot is heard again, but its route is still weak; for up to {FINISHES_S:g} s", before=Mode.CLOSING_GAP)
     ROUTE_FAILED = Row(Mode.RETURNING, "return", "goes back for", "driving has broken a route of the robot; for "
-        f"{RETURNS_S:g} s and a short drive, or for a person's route from {MISSED_S:g} to {AWAITS_PERSON_S:g} s")
-    LINK_AT_RISK = Row(Mode.HELD, "leash", "keeps", "the next metres would cut off a teammate, a person or the robot")
+        f"{RETURNS_S:g} s and a short drive, or for an agent's route from {MISSED_S:g} to {AWAITS_PERSON_S:g} s")
+    LINK_AT_RISK = Row(Mode.HELD, "leash", "keeps", "the next metres would cut off a teammate, an agent or the robot")
     BATTERY_LOW = Row(Mode.CHARGING, "battery", "has to charge", "the robot's battery is low")
-    PERSON_NEAR = Row(Mode.ESCORTING, "escort", "follows", "a person needs an escort, and the robot is near")
+    PERSON_NEAR = Row(Mode.ESCORTING, "escort", "follows", "an agent needs an escort, and the robot is near")
     TEAMMATE_RETURNS = Row(Mode.CLOSING_UP, "ladder", "closes up", "a teammate returns, or seeks the base station")
     GAP_OPEN = Row(Mode.CLOSING_GAP, "mender", "closes the gap", "a gap has opened, and the robot is needed in it")
     GAP_LEFT = Row(Mode.STANDING_BY, "mender", "leaves the gap to others", "a gap has opened, and others close it")
-    PERSON_LOST = Row(Mode.SEARCHING, "search", "", f"the person is not found yet, or lost for {SEARCH.pursued_s:g} s")
-    ESCORT_HELD = Row(Mode.AT_POST, "posts", "", f"the escort has been held far from the person for {HELD_S:g} s "
+    PERSON_LOST = Row(Mode.SEARCHING, "search", "", f"the agent is not found yet, or lost for {SEARCH.pursued_s:g} s")
+    ESCORT_HELD = Row(Mode.AT_POST, "posts", "", f"the escort has been held far from the agent for {HELD_S:g} s "
         f"({HELD_WITH_SPARE_S:g} s while a spare is on its way)")
     NO_SPARE_ESCORT = Row(Mode.AT_POST, "posts", "", "the robots are too few or too slow to spare an escort")
     POSTS_KEPT = Row(Mode.AT_POST, "posts", "", f"posts were needed within the last {STAYS_S:g} s "

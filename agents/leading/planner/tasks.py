@@ -107,7 +107,7 @@ def send(robot: str, goal: Point, request: PlanRequest) -> Assignment:
 
 def follow(robot: str, goal: Point, person: str | None, behind: int, naming: Naming = PERSONS) -> Assignment:
     """The task of an escort that has so many others before it."""
-    whom = "as a spare" if behind else naming.about(person) if person else naming.the
+    whom = "as a spare" if behind else naming.the
     return assign(robot, Transition.PERSON_NEAR, goal, whom, escorts=person, behind=behind)
 
 
