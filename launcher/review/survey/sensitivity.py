@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 
@@ -38,7 +39,7 @@ class Sensitivity(NamedTuple):
 
 def find_sensitivity(histories: Sequence[LinkHistory]) -> Sensitivity | None:
     """The sensitivity, or a bound on it; None if no link has held with a signal for some seconds."""
-    held_dbm, last_dbm = [], []
+    held_dbm, last_dbm = [], {}
     for one in histories:
         if len(one.times_s) < STEADY:
             continue
@@ -48,8 +49,11 @@ def find_sensitivity(histories: Sequence[LinkHistory]) -> Sensitivity | None:
         holds &= sliding_window_view(one.deliveries, STEADY).mean(axis=1) >= LIVE_SHARE
         held_dbm += np.median(signals_dbm[holds], axis=1).tolist()
         breaks = one.is_heard[:-1] & ~one.is_heard[1:] & (np.diff(one.times_s) <= JOINED_S)
-        last_dbm += one.signals_dbm[:-1][breaks & (one.deliveries[:-1] <= LOSSY_SHARE)].tolist()
+        last_dbm[one.peer, one.other] = one.signals_dbm[:-1][breaks & (one.deliveries[:-1] <= LOSSY_SHARE)]
     if not held_dbm:
         return None
-    faded = sum(dbm <= min(held_dbm) + FADES_DB for dbm in last_dbm)
+    by_link = Counter[frozenset[str]]()
+    for ends, own_dbm in last_dbm.items():  # both ends report the same breaks, so the greater count stands
+        by_link |= Counter({frozenset(ends): int(np.count_nonzero(own_dbm <= min(held_dbm) + FADES_DB))})
+    faded = by_link.total()
     return Sensitivity(float(np.ceil(min(held_dbm))), faded * (faded >= LEAST_BREAKS))

@@ -28,7 +28,8 @@ def describe_survey(survey: Survey) -> Iterator[str]:
         yield (
             f"By the survey of this run, a wall takes {known.wall_db:.1f} dB, with a standard deviation of "
             f"{known.wall_doubt_db:.1f} dB. Every link loses {abs(known.offset_db):.0f} dB "
-            f"{'more' if known.offset_db >= 0.0 else 'less'} than distance and walls explain."
+            f"{'more' if known.offset_db >= 0.0 else 'less'} than distance and walls explain, with a standard "
+            f"deviation of {known.offset_doubt_db:.0f} dB."
         )
     if survey.sensitivity is not None:
         yield _describe_sensitivity(survey.sensitivity)

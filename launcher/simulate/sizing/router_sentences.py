@@ -105,8 +105,10 @@ def explain_proposal(
     yield from explain_links(proposal, plan, opened.ground.environment)
     if (radio := scenario.radio).links == "radio":
         wall_db = (radio.learned or radio).wall_db
-        source = "A survey has found that." if radio.learned else "Measure your walls: `review --learned` after a walk."
-        yield f"The coverage is computed, and holds only if each wall takes about {wall_db:.3g} dB. {source}"
+        source = (
+            "That is the learned loss." if radio.learned else "Measure your walls: `review --learned` after a walk."
+        )
+        yield f"The coverage is computed, and holds only if each wall takes about {round(wall_db, 1):g} dB. {source}"
     else:
         remedy = 'set model = "path-loss" and links = "radio"' if opened.text is None else "add --radio 2.4ghz"
         yield f"The coverage is computed, and each link needs a line of sight. For Wi-Fi, {remedy}."

@@ -143,3 +143,11 @@ def test_a_link_that_breaks_without_losing_packets_before_gives_only_a_bound():
     signals_dbm = np.array([*[-64.0] * 5, np.nan, np.nan] * 3)
     history = LinkHistory("hall", "agent", np.arange(len(signals_dbm)), signals_dbm, 1.0 * ~np.isnan(signals_dbm))
     assert find_sensitivity([history]) == (-64.0, 0)
+
+
+def test_a_break_that_both_ends_report_counts_once():
+    signals_dbm = np.array([*[-88.0] * 5, np.nan, np.nan])
+    reports = np.arange(len(signals_dbm)), signals_dbm, 0.8 * ~np.isnan(signals_dbm)
+    there, back, other = (LinkHistory(*ends.split(), *reports) for ends in ("hall agent", "agent hall", "base agent"))
+    assert find_sensitivity([there, back]) == (-88.0, 0)
+    assert find_sensitivity([there, back, other]) == (-88.0, 2)
