@@ -32,7 +32,7 @@ class BreakDiagnosis(msgspec.Struct, frozen=True, kw_only=True):
     robots: tuple[RobotAtBreak, ...] = ()
     """The robots at the link's ends, and then those nearest to the person."""
     advice: Advised | None = None
-    """What the person's device showed."""
+    """What the person's device showed, before it reacted to the break by itself."""
     advised_s: float | None = None
     """For how long it had told the person to do that."""
     cause: Cause = "unknown"
@@ -52,14 +52,15 @@ def diagnose(seen: BreakEvidence, failed: Sequence[str] = ()) -> BreakDiagnosis 
     """
     if not seen.trace.obeyed and not seen.trace.measured:
         return None
-    found, advice = find_cause(seen, failed), seen.advice
+    found = find_cause(seen, failed)
+    advice, advised_s = seen.advice or (None, None)
     margin_db, age_s = (None if found.cause.endswith("_silent") else seen.last_margin) or (None, None)
     return BreakDiagnosis(
         margin_db=margin_db,
         margin_age_s=age_s,
         robots=tuple(one for one in seen.robots if one.robot not in failed)[:MOST_ROBOTS],
         advice=advice,
-        advised_s=None if advice is None else seen.advised_s(advice.what),
+        advised_s=advised_s,
         cause=found.cause,
         evidence=found.evidence,
         remedy=found.remedy,

@@ -63,6 +63,16 @@ def records_between(records: Sequence[_Entry], from_s: float, until_s: float) ->
     return [records[row] for row in range(first, last)]
 
 
+def _shown_s(advised: Sequence[tuple[float, Advised]], until_s: float, what: Sequence[str]) -> float:
+    """For how long the last of some advice, which ends at a mission time, was of these kinds."""
+    since_s = until_s
+    for time_s, one in reversed(advised):
+        if one.what not in what:
+            break
+        since_s = time_s
+    return round(until_s - since_s, 2)
+
+
 @dataclass(frozen=True, eq=False)
 class BreakEvidence:
     """The records around one break. Each question costs O(log n) for n records, besides those of some seconds."""
@@ -182,18 +192,19 @@ class BreakEvidence:
         return [one for one in self.trace.persons[self.trace.first_person].advised if one[0] < self.at_s]
 
     @property
-    def advice(self) -> Advised | None:
-        """What the person's device showed."""
-        return self._advised[-1][1] if self._advised else None
+    def advice(self) -> tuple[Advised, float] | None:
+        """What the person's device showed, and for how many seconds.
+
+        The device may notice a break before the team does. What it then advises by itself is left out.
+        """
+        shown, until_s = [*self._advised], self.at_s
+        while self.true_position is None and shown and shown[-1][1].is_own and shown[-1][0] > self.at_s - NOTICES_S:
+            until_s, _ = shown.pop()
+        return (shown[-1][1], _shown_s(shown, until_s, [shown[-1][1].what])) if shown else None
 
     def advised_s(self, *what: str) -> float:
         """For how long the device had shown nothing but these kinds of advice."""
-        since_s = self.at_s
-        for time_s, one in reversed(self._advised):
-            if one.what not in what:
-                break
-            since_s = time_s
-        return round(self.at_s - since_s, 2)
+        return _shown_s(self._advised, self.at_s, what)
 
     @cached_property
     def robots(self) -> list[RobotAtBreak]:

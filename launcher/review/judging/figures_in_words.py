@@ -146,7 +146,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
             f"{metrics.total_distance_m:.1f} m in total{_describe_effort(metrics)}: "
             + ", ".join(f"{peer} {metres:.1f} m" for peer, metres in metrics.distance_m.items()),
         ),
-        (distance, UNKNOWN if metrics.agent_distance_m is None else f"{metrics.agent_distance_m:.1f} m"),
+        *([] if metrics.agent_distance_m is None else [(distance, f"{metrics.agent_distance_m:.1f} m")]),
         *((f"battery of {name}", describe_battery(one)) for name, one in metrics.batteries.items()),
         ("planning", _describe_planning(metrics)),
         *_describe_lateness(metrics.lateness),

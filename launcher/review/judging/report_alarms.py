@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Sequence
 from typing import Final
 
 import msgspec
 from msgspec import structs
 
+from agents.situation.alarm_book import TOGETHER_S
 from launcher.review.trace.contact_spells import LASTS_S
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.wording import printable
@@ -28,14 +30,26 @@ class RaisedAlarm(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def list_alarms(trace: MissionTrace) -> tuple[RaisedAlarm, ...]:
-    """The alarms by time. As on the console, one that only follows from a silent peer's alarm is left out."""
+    """The alarms by time.
+
+    As on the console, one that only follows from a silent peer's alarm is left out. It counts only if it outlasts that
+    silence for some seconds, because a chain needs a moment to carry again.
+    """
     raised: list[RaisedAlarm] = []
     latest: dict[tuple[str, str | None], tuple[int, float]] = {}
     """Cause and subject → the row of the latest such alarm, and when a message last had it."""
+    followed_s: dict[tuple[str, str | None], float] = {}
+    """Cause and subject → when such an alarm last followed from a silence."""
     for time_s, report in trace.alarms:
-        for alarm in (one for one in report.alarms if one.follows_from is None and time_s <= trace.duration_s):
+        for alarm in report.alarms if time_s <= trace.duration_s else ():
+            if alarm.follows_from is not None:
+                followed_s[alarm.cause, alarm.who] = time_s
+            if time_s <= followed_s.get((alarm.cause, alarm.who), -math.inf) + TOGETHER_S:
+                continue
             row, told_s = latest.get((alarm.cause, alarm.who), (None, time_s))
             if row is None or time_s > told_s + LASTS_S:
+                if alarm.abated and (alarm.cause, alarm.who) in followed_s:
+                    continue
                 row = len(raised)
                 raised.append(RaisedAlarm(at_s=time_s, lasted_s=0.0, cause=alarm.cause, who=alarm.who, text=alarm.text))
             elif not alarm.abated:
@@ -46,7 +60,12 @@ def list_alarms(trace: MissionTrace) -> tuple[RaisedAlarm, ...]:
 
 def describe_alarm(one: RaisedAlarm) -> str:
     """When the alarm was raised, for how long, and its text."""
-    return f"{one.at_s:.1f} s, for {one.lasted_s:.1f} s: {printable(one.text)}"
+    return f"{one.at_s:.1f} s, for {describe_length(one)}: {printable(one.text)}"
+
+
+def describe_length(one: RaisedAlarm) -> str:
+    """How long an alarm lasted. One that only a single message had has no measured length."""
+    return f"{one.lasted_s:.1f} s" if round(one.lasted_s, 1) else "a moment"
 
 
 def describe_alarms(alarms: Sequence[RaisedAlarm]) -> str:

@@ -25,6 +25,7 @@ from launcher.review.judging.figures_in_words import (
 from launcher.review.judging.listed_breaks import list_breaks
 from launcher.review.judging.measured_contact import describe_evidence, name_truth
 from launcher.review.judging.measured_links import MeasuredLinks
+from launcher.review.judging.report_alarms import describe_length
 from launcher.review.judging.verdict import counted_shares
 from launcher.review.pages.break_cards import BreakCards
 from launcher.review.pages.coverage_picture import draw_coverage, write_survey
@@ -263,9 +264,7 @@ class RunPage:
 
     def _alarms(self) -> Iterator[str]:
         """What the operator was told."""
-        if rows := [
-            (f"{one.at_s:.1f} s", f"{one.lasted_s:.1f} s", one.cause, one.text) for one in self._metrics.alarms
-        ]:
+        if rows := [(f"{one.at_s:.1f} s", describe_length(one), one.cause, one.text) for one in self._metrics.alarms]:
             yield f"<section><h2>Alarms</h2>{draw_table(('time', 'lasted', 'alarm', 'first message'), rows)}</section>"
 
     def _faults(self) -> Iterator[str]:

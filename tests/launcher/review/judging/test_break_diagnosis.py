@@ -113,3 +113,11 @@ def test_a_staged_break_gets_its_cause_without_the_truth(kind):
 def test_nothing_is_guessed_of_an_older_recording():
     (found,) = find_reported_breaks(replace(real_run(), obeyed=(), measured=()))
     assert describe_reported_break(found) == "5.0 s, for 3.0 s: the records do not show which link failed"
+
+
+def test_the_advice_of_a_break_is_not_the_reaction_of_the_device_to_it():
+    trace = real_run()
+    person, alone = trace.persons["agent"], Advised(what="back", text="", is_own=True, source="device")
+    trace = replace(trace, persons={"agent": replace(person, advised=(*person.advised, (4.5, alone)))})
+    (found,) = find_reported_breaks(trace)
+    assert 'The advice had been "go on" for 2.5 s (margin).' in describe_reported_break(found)

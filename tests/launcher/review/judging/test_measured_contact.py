@@ -12,10 +12,12 @@ from agents.mission import Mission
 from agents.records import Measured, Told
 from launcher.review.judging.believed_path import BelievedPath
 from launcher.review.judging.conclusion import MeasuredRun
+from launcher.review.judging.figures_in_words import tell_figures
 from launcher.review.judging.listed_breaks import list_breaks
 from launcher.review.judging.measured_contact import describe_contact
 from launcher.review.judging.measured_links import MeasuredLinks
 from launcher.review.judging.report import measure
+from launcher.review.judging.report_alarms import list_alarms
 from launcher.review.judging.verdict import tell_verdict
 from launcher.review.pages.run_page import RunPage
 from launcher.review.trace.mission_trace import MissionTrace
@@ -175,3 +177,20 @@ def test_the_recording_of_a_real_walk_has_the_signals_the_path_and_the_events(tm
     assert rows(file, "/world/measured/person/breaks", "Points2D:positions")[0][1] == [[4.5, 1.0]]
     assert [at_s for at_s, _ in events(file, "contact")] == [0.0, 4.0, 6.0]
     assert events(file, "alarm") == [(5.0, "Alarm at 5.0 s, for 1.0 s: no <b>contact")]
+
+
+@pytest.mark.parametrize(("broken_until_s", "causes"), [(4, ["router_silent"]), (9, ["router_silent", "chain_broken"])])
+def test_a_chain_that_carries_soon_after_its_router_returns_has_no_alarm_of_its_own(broken_until_s, causes):
+    def report(at_s: int) -> Told:
+        silent = Alarm(cause="router_silent", who="hall", text="", remedy="", since_s=0.0)
+        broken = Alarm(cause="chain_broken", text="", remedy="", since_s=0.0, abated=at_s > broken_until_s)
+        alarms = (silent, structs.replace(broken, follows_from="hall")) if at_s <= 3 else (broken,)
+        return Told(body=AlarmReport(epoch=1, alarms=alarms * (at_s <= broken_until_s + 3)))
+
+    records = [*walks(base=BASE), *((float(at_s), "base", report(at_s)) for at_s in range(10))]
+    assert [one.cause for one in list_alarms(MissionTrace.of(records, a_walk(is_real=True)[0], 10.0))] == causes
+
+
+def test_only_a_simulated_walk_has_a_distance_among_its_figures():
+    real, simulated = (dict(tell_figures(review(*a_walk(is_real=one)).metrics)) for one in (True, False))
+    assert "distance walked" in simulated.keys() - real.keys()
