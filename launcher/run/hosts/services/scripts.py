@@ -1,4 +1,4 @@
-"""Writes the scripts of a host's folder. ``start.sh`` does all that the host needs for a run, in one call.
+"""Writes the scripts of a host's folder. ``start.sh`` starts Sightline there for one run, in one call.
 
 The scripts that it calls lie among the services: for the mesh, for a phone's hotspot, and for a router's software.
 """
