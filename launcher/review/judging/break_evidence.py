@@ -203,7 +203,9 @@ class BreakEvidence:
         return (shown[-1][1], _shown_s(shown, until_s, [shown[-1][1].what])) if shown else None
 
     def advised_s(self, *what: str) -> float:
-        """For how long the device had shown nothing but these kinds of advice."""
+        """For how long the device had shown nothing but these kinds of advice; 0 if they only followed the break."""
+        if (advice := self.advice) is None or advice[0].what not in what:
+            return 0.0
         return _shown_s(self._advised, self.at_s, what)
 
     @cached_property

@@ -8,6 +8,8 @@ import pytest
 from msgspec import structs
 
 from agents.records import Advised, Lateness, Measured, Obeyed, Told
+from launcher.review.judging.break_evidence import BreakEvidence
+from launcher.review.judging.break_rules import find_cause
 from launcher.review.judging.report import measure
 from launcher.review.judging.reported_breaks import describe_reported_break, find_reported_breaks
 from launcher.review.judging.verdict import tell_verdict
@@ -121,3 +123,11 @@ def test_the_advice_of_a_break_is_not_the_reaction_of_the_device_to_it():
     trace = replace(trace, persons={"agent": replace(person, advised=(*person.advised, (4.5, alone)))})
     (found,) = find_reported_breaks(trace)
     assert 'The advice had been "go on" for 2.5 s (margin).' in describe_reported_break(found)
+
+
+def test_nobody_is_blamed_for_ignoring_advice_that_came_after_the_link_had_died():
+    trace = real_run(source="posts")
+    person, alone = trace.persons["agent"], Advised(what="back", text="", is_own=True, source="device")
+    trace = replace(trace, persons={"agent": replace(person, advised=(person.advised[0], (3.8, alone)))})
+    seen = BreakEvidence(trace, 5.0, 8.0, ("robot1", "agent"))
+    assert (seen.advised_s("wait", "back"), find_cause(seen).cause) == (0.0, "out_of_reach")
