@@ -67,10 +67,10 @@ class PlanMemory:
     """What the last plan of posts has handed on."""
     posts_until_s: float = -math.inf
     """Until when the robots take posts (:mod:`agents.leading.planner.who_plans`)."""
-    posts_why: Transition = Transition.POSTS_KEPT
-    """Why they take posts."""
     held_s: float = math.inf
     """Since when the leash has left the persons without an escort."""
+    posts_why: Transition = Transition.POSTS_KEPT
+    """Why the robots take posts."""
 
     @property
     def on_another_map(self) -> PlanMemory:

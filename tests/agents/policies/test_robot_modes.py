@@ -51,7 +51,7 @@ def test_every_mode_has_a_transition():
 def test_no_planning_code_reads_the_words_of_a_task():
     files = [*(ROOT / "agents/leading").rglob("*.py"), *(ROOT / "agents/policies").rglob("*.py")]
     reading = {one.name for one in files if re.search(r"\.(source|reason)\b", one.read_text(encoding="utf-8"))}
-    assert reading == {"assignment.py"}
+    assert reading == {"assignment.py", "mode_reference.py"}  # the second prints the table
 
 
 def test_the_manual_shows_the_table():

@@ -43,7 +43,7 @@ def test_says_its_way_and_takes_no_goals() -> None:
     assert intent.path[1:] == tuple(place[1:] for place in TRACK[1:]) and intent.goal == TRACK[-1][1:]
     life.hear(ask((2.0, 2.0), "1"))
     ((_, reply),) = life.all_said(GoalReply)
-    assert not reply.accepted and "replays a recorded track" in reply.reason
+    assert not reply.accepted and "a recorded track is replayed" in reply.reason
 
 
 def test_a_process_that_starts_again_follows_the_rest_of_the_track() -> None:
