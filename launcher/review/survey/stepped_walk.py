@@ -19,8 +19,6 @@ import shapely
 
 from agents.briefing import Person
 from agents.tracking.evidence import FIX_M, Allowed, Moment
-from agents.tracking.late_steps import START_M
-from agents.tracking.particle_filter import ParticleFilter
 from agents.tracking.samples import spread
 from agents.tracking.step_log import StepLog
 from agents.tracking.stepped_motion import Walked
@@ -54,6 +52,10 @@ def follow_steps(
         steps: the person's messages with their mission times, ascending; at least one.
         regions: second → the feasible set by ranges, where there is one.
     """
+    # A review without steps does not load the estimators.
+    from agents.tracking.late_steps import START_M
+    from agents.tracking.particle_filter import ParticleFilter
+
     room = floor.inflated(person.radius_m, containing=person.start)
     follower = ParticleFilter(floor, spread(GeodesicMap(room)), person.speed_m_s, 1.0)
     track, chance = follower.begin_at(person.start, START_M, 0.0), np.random.default_rng(0)
