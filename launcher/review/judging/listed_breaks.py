@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from agents.naming import Naming
 from agents.team.probes import COUNTS_S
 from launcher.review.judging.break_diagnosis import BreakDiagnosis
-from launcher.review.judging.chain_breaks import ChainBreak, describe_break, describe_cause
+from launcher.review.judging.chain_breaks import ChainBreak, describe_break, describe_cause, describe_closers
 from launcher.review.judging.measured_contact import MeasuredBreak, describe_measured_break, name_truth
 from launcher.review.judging.report import Metrics
 
@@ -67,6 +67,7 @@ def describe_truth(metrics: Metrics, true: Sequence[ChainBreak]) -> str:
     basis = name_truth(metrics.reported).capitalize()
     if not true:
         return f"{basis}, the links allowed contact."
-    lasted_s, cause = sum(one.lasted_s for one in true), describe_cause(true[0], metrics.naming)
+    lasted_s, naming = sum(one.lasted_s for one in true), metrics.naming
+    cause = "; ".join(filter(None, (describe_cause(true[0], naming), describe_closers(true[-1], naming))))
     pieces = f" in {len(true)} breaks" * (len(true) > 1)
     return f"{basis}, contact broke at {true[0].at_s:.1f} s, for {lasted_s:.1f} s{pieces}: {cause}."
