@@ -59,9 +59,8 @@ def test_the_review_tells_who_died_whom_the_team_sent_and_who_acted() -> None:
     assert text.count("closed the gap") == 1 and "; robot3 closed the gap" in text
     assert one.response is not None and "base" in one.response.acting and "robot3" in one.response.sent
     assert "robot2 was down; robot3 closed the gap" in dict(tell_verdict({1: metrics}))["Breaks"]
-    assert any(
-        event.text == "Contact came back: robot3 closed the gap." for event in list_events(trace, WINDING, metrics)
-    )
+    told = [event.text for event in list_events(trace, WINDING, metrics)]
+    assert "In truth, contact came back: robot3 closed the gap." in told
     assert not metrics.failures and not trace.leader_terms.broken
     assert "base acted from" in RunPage("team", MeasuredRun(MISSION, WINDING, trace, metrics), True).write()
 
