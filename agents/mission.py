@@ -118,7 +118,7 @@ class Remark(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     at_s: Annotated[float, msgspec.Meta(ge=0, le=86400)]
     """The mission time at which the text is sent."""
     text: Annotated[str, msgspec.Meta(min_length=1, max_length=500)]
-    """The text, of up to 500 characters."""
+    """The text, of up to 500 characters. "I am leaving" sends the person to their start, until "I am staying"."""
     mayday: bool = False
     """Whether the text is a call for help."""
 

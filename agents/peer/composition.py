@@ -41,6 +41,7 @@ from agents.simulated.physics import Physics
 from agents.simulated.scenery import NO_SCENERY, Scenery
 from agents.simulated.stage import Stage
 from agents.situation.advice.device import Device
+from agents.situation.advice.leaving_taps import LeavingTaps
 from agents.situation.advice.router_taps import RouterTaps
 from agents.team.allegiance import Allegiance
 from agents.team.carried_routers import CarriedRouters
@@ -169,13 +170,14 @@ class Casting:
         team, radio = briefing.team, briefing.radio
         sensors, has_kits = (None, False) if equipment is None else (equipment.sensors, equipment.plays_kits)
         if (person := team.persons.get(name)) is not None:
-            carried = CarriedRouters(team)
-            parts = self._person_parts(briefing, person, carried, incarnation, now_s, has_kit=has_kits)
+            carried, routes = CarriedRouters(team), DataRoutes(team, radio, briefing.channels, name)
+            taps = LeavingTaps(routes.past_texts)
+            parts = self._person_parts(briefing, person, carried, taps, incarnation, now_s, has_kit=has_kits)
             if person.has_steps and not person.simulated and equipment is not None:
                 opens_s = OPENS_S if incarnation == 0 else 0.0
                 parts.append(StepReporter(name, equipment.read_steps, now_s, LATE_S, opens_s))
             parts += [Probes(team, name)] if radio.is_relayed else []
-            parts.append(routes := DataRoutes(team, radio, briefing.channels, name))
+            parts += [routes, taps]
             parts += [RouterTaps(name, carried, routes.past_texts)] if carried.next_of(name) else []
             parts += [carried] if mission.carriers else []
         elif name in team.routers:
@@ -263,6 +265,7 @@ class Casting:
         briefing: Briefing,
         person: Person,
         carried: CarriedRouters,
+        taps: LeavingTaps,
         incarnation: int,
         now_s: float,
         *,
@@ -276,6 +279,7 @@ class Casting:
             now_s,
             by_radio=briefing.radio.links_by_radio,
             carried=lambda: carried.names,
+            is_leaving=lambda: taps.is_leaving,
         )
         parts: list[Part] = [device]
         has_radio = person.name in self._mission.drivers or senses(self._mission, person.name, "ranges")

@@ -451,6 +451,7 @@ class VoterBuilder:
                 team, one.person, radio, self.tables, self.allegiance, self.orders, self.reports, one.tracker,
                 self.robot, partial(situation.holds, person), partial(attendance.is_inside, person),
                 self.known_radio.inform, self.direction, self.margins, carried=self.carried,
+                is_leaving=partial(attendance.is_leaving, person),
             )
             for person, one in self.senses.items()
             if advised is None or person in advised

@@ -256,10 +256,11 @@ class GroundTruth:
             walking = [ReplayedAgent(person, briefing.rates, person.behaviour, now_s, heeding)]
         else:
             walking = self._walker(briefing, name, person, now_s, heeding)
+        walker = next((one for one in walking if isinstance(one, TrackedAgent)), None)
+        leave = None if walker is None else partial(walker.leave, briefing.team.starts[name])
         if person.manners.puts_routers_down and name in mission.carriers.values():
-            walker = next((one for one in walking if isinstance(one, TrackedAgent)), None)
             walking.insert(0, RouterErrand(self.floor, shown, walker))
-        talker: list[Part] = [Remarks(person.says, 0.0 if is_first else now_s)] if person.says else []
+        talker: list[Part] = [Remarks(person.says, 0.0 if is_first else now_s, leave)] if person.says else []
         radio: list[Part] = [] if person.announces or has_kit or not mission.is_ranged else [self._tag(mission, name)]
         radio += self.barometer(mission, name) if person.barometer else []
         radio += [self._phone(mission.seed, briefing.team.persons[name], now_s)] if person.steps else []

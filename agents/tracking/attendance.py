@@ -1,4 +1,4 @@
-"""Which persons are in the building, as one voter believes it.
+"""Which persons are in the building, and which are on their way out, as one voter believes it.
 
 A person with ``enters_s`` counts from that time on, or as soon as somebody hears them. A person has left when an
 instruction says so. The leader gives that itself for a person with ``leaves_s`` who falls silent at their start after
@@ -12,10 +12,10 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Final
 
 from agents.briefing import Person
-from agents.role import Effect, Event, Woken
+from agents.role import Effect, Event, Heard, Woken
 from agents.sensing.announced_place import AnnouncedPlace
 from agents.sensing.shared_estimate import SharedEstimate
-from protocol.messages import Instruction
+from protocol.messages import Instruction, Leaving
 
 AT_THE_DOOR_M: Final = 4.0
 """A person whose whole set lies within this distance of their start is there."""
@@ -38,7 +38,7 @@ class Attendance:
         instructions: returns the operators' instructions that stand.
     """
 
-    hears = frozenset[str]()
+    hears = frozenset({"leaving"})
     next_s = math.inf
 
     def __init__(
@@ -52,9 +52,13 @@ class Attendance:
         self._leaves_s = {name: one.leaves_s for name, one in persons.items() if one.leaves_s is not None}
         self._at_door: set[str] = set()
         """The persons who were at their start when they were last heard."""
+        self._is_leaving: dict[str, bool] = {}
+        """Peer → what its last message ``leaving`` has said."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Note where the persons are who are about to leave."""
+        """Note who says that they are leaving, and where the persons are whose time to leave has come."""
+        if isinstance(event, Heard) and isinstance(said := event.envelope.body, Leaving):
+            self._is_leaving[event.envelope.sender] = said.is_leaving
         for name, leaves_s in self._leaves_s.items() if isinstance(event, Woken) else ():
             if self._has_left(name):
                 self._at_door.discard(name)  # so that an operator can take the instruction back
@@ -71,6 +75,10 @@ class Attendance:
             return False
         enters_s = self._persons[person].enters_s
         return not enters_s or now_s >= enters_s or self._heard_s[person]() > -math.inf
+
+    def is_leaving(self, person: str) -> bool:
+        """Whether a person has said that they are leaving, and has not taken that back."""
+        return self._is_leaving.get(person, False)
 
     def _has_left(self, person: str) -> bool:
         return any(one.what == "leave" and one.agent == person for one in self._instructions())

@@ -42,8 +42,8 @@ class CrewTracker:
         self._persons, self._trackers, self.attendance = persons, trackers, attendance
 
     def goal(self) -> object:
-        """A value that changes when anybody announces another goal."""
-        return tuple(tracker.goal() for tracker in self._trackers.values())
+        """A value that changes when anybody announces another goal, or says that they are leaving."""
+        return tuple((tracker.goal(), self.attendance.is_leaving(name)) for name, tracker in self._trackers.items())
 
     def latest(self, person: str, now_s: float) -> Target | None:
         """One person as last worked out; None if neither a track nor a path is known."""
@@ -64,4 +64,5 @@ class CrewTracker:
         if not inside:
             return (Target(name=ranked[0], announced_path=(self._persons[ranked[0]].start,), is_meeting_place=True),)
         found = (self._trackers[name].target(now_s) for name in inside)
-        return tuple(replace(one, is_urgent=one.name in urgent) for one in found if one is not None)
+        exits = {name: self._persons[name].start for name in inside if self.attendance.is_leaving(name)}
+        return tuple(replace(one, is_urgent=one.name in urgent, leaves_at=exits.get(one.name)) for one in found if one)

@@ -25,6 +25,7 @@ from planning.paths.geodesic_table import GeodesicTable
 from planning.paths.polyline import length, walk
 from planning.readiness.moves import drive
 from planning.space import ONE_FLOOR, Space
+from protocol.messages import Point
 
 STARTS: Final = 4
 """Number of particles that represent the estimate of the person's position and velocity."""
@@ -102,8 +103,15 @@ class Forecaster:
         self._goals, self._geodesics, self._speed_m_s = goals, goals.geodesics, speed_m_s
         self._space = goals.geodesics.environment.space
 
-    def of_track(self, course: ParticleTrack, times_s: Floats, *, seen: bool = True) -> PathForecast:
-        """The forecast for a person who announces nothing, at these times (t,) after the track's time. O(p n)."""
+    def of_track(
+        self, course: ParticleTrack, times_s: Floats, *, seen: bool = True, goal: Point | None = None
+    ) -> PathForecast:
+        """The forecast for a person who announces no path, at these times (t,) after the track's time. O(p n).
+
+        ``goal`` is where they have said that they are going, metres; None: they may go anywhere.
+        """
+        if goal is not None:
+            return self._of_walk_to(goal, course, times_s)
         places, velocities, shares = _gather(course)
         starts = [self._geodesics.nearest(place) for place in places]
         away_m = np.array([self._measure_m(start) for start in starts])
@@ -153,6 +161,18 @@ class Forecaster:
             rested_s=np.vstack([driven.rested_s, times_s]),
             stands=self._chance_of_standing(track),
         )
+
+    def _of_walk_to(self, goal: Point, track: ParticleTrack, times_s: Floats) -> PathForecast:
+        """From each likely position, the person takes the shortest path to the goal, or stays."""
+        places, _, shares = _gather(track)
+        starts = [self._geodesics.nearest(place) for place in places]
+        end = self._measure_m(self._geodesics.nearest(goal)).argmin(keepdims=True)
+        paths = [self._walk(start, end, times_s)[0] for start in starts]
+        paths += [np.tile(start, (len(times_s), 1)) for start in starts]
+        ends_s = np.concatenate([*(self._measure_m(start)[end] / self._speed_m_s for start in starts), 0.0 * shares])
+        chances = np.concatenate([(1.0 - FORECAST.stays) * shares, FORECAST.stays * shares])
+        rested_s, stands = np.maximum(times_s - ends_s[:, None], 0.0), self._chance_of_standing(track)
+        return PathForecast(np.array(paths), chances, rested_s, purpose=1.0, stands=stands, space=self._space)
 
     def _chance_of_standing(self, track: ParticleTrack) -> float:
         pace = math.hypot(*track.velocities.mean(axis=0)) / self._speed_m_s

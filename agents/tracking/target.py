@@ -50,6 +50,8 @@ class Target:
     """Whether the person has called for help, or an operator prefers them. A search for them comes before others."""
     has_called: bool = False
     """Whether the person has called for help, and has not walked on. Robots then make sure of the room."""
+    leaves_at: Point | None = None
+    """The entrance, if the person has said that they are leaving. They are expected on the shortest path there."""
 
     @property
     def has_route(self) -> bool:

@@ -104,7 +104,8 @@ class Advice(MessageBody, frozen=True, kw_only=True, tag="advice"):
     way: Annotated[tuple[Point, ...], msgspec.Meta(max_length=64)] = ()
     """With ``back``, the path from the person to the last position in contact, or away from a robot that has to leave a
     door; empty: the person retraces their steps. With ``wait``, the path to the place where the person is to wait, on
-    a landing or out of a robot's way; empty: wait here."""
+    a landing or out of a robot's way; empty: wait here. With ``go`` and ``slow``, the way out of the building, if that
+    is what the advice is about."""
     valid_for_s: Seconds
     """The advice is void after this time, unless it has been repeated."""
     text: Text
@@ -139,6 +140,17 @@ class RouterDown(MessageBody, frozen=True, kw_only=True, tag="router_down"):
     """Where the router lies; null: the sender does not know, and the leader estimates it."""
     age_s: Seconds = 0.0
     """How long ago the router was put down."""
+
+
+class Leaving(MessageBody, frozen=True, kw_only=True, tag="leaving"):
+    """The sender has said that they are leaving the building, or has taken that back."""
+
+    traffic = Traffic(
+        Urgency.LEADING, Audience.VOTERS, "a person's peer", "with each tap, and then once a second", is_periodic=True
+    )
+
+    is_leaving: bool = True
+    """Whether the team is to expect the person on the shortest path to their start, and is not to hold them up."""
 
 
 class Mayday(MessageBody, frozen=True, kw_only=True, tag="mayday"):

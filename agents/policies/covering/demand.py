@@ -91,8 +91,8 @@ def find_demand(
     if not waits and np.linalg.norm(middle - trail[1]) > TRAIL_M + apart_m.min():
         trail = trail[1], middle
     away_m = measure_m(middle)
-    if person.has_route:
-        chances = np.exp(-measure_m(np.array(person.announced_path[-1])) / DETOUR_M) + 1e-4
+    if goal := person.announced_path[-1] if person.has_route else person.leaves_at:
+        chances = np.exp(-measure_m(np.array(goal)) / DETOUR_M) + 1e-4
     else:
         detours_m = (measure_m(np.array(failed_at)) if waits else away_m) - measure_m(trail[0])
         chances = np.exp((detours_m.min() - detours_m) / DETOUR_M) + TURNS

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import math
 from collections import deque
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 
 from agents.mission import Remark
 from agents.role import Effect, Event, SendData, Woken
+from agents.situation.advice.leaving_taps import says_leaving
 from protocol.carrying.channels import MAYDAY, TEXT
 
 
@@ -17,11 +18,13 @@ class Remarks:
     Args:
         remarks: what the person says.
         since_s: earlier ones were an earlier process's to send.
+        leave: is told when the person says that they are leaving (True), or staying.
     """
 
     hears = frozenset[str]()
 
-    def __init__(self, remarks: Sequence[Remark], since_s: float) -> None:
+    def __init__(self, remarks: Sequence[Remark], since_s: float, leave: Callable[[bool], None] | None = None) -> None:
+        self._leave = leave
         self._coming = deque(sorted((one for one in remarks if one.at_s >= since_s), key=lambda one: one.at_s))
 
     @property
@@ -33,5 +36,7 @@ class Remarks:
         """Send a text that is due."""
         if isinstance(event, Woken) and now_s >= self.next_s:
             remark = self._coming.popleft()
+            if self._leave and (is_leaving := says_leaving(remark.text)) is not None:
+                self._leave(is_leaving)
             return (SendData(MAYDAY if remark.mayday else TEXT, remark.text.encode()),)
         return ()

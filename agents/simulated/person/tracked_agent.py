@@ -132,6 +132,8 @@ class TrackedAgent:
         """Where the person has to stand for a moment, whatever their goal and the advice; None: nowhere."""
         self._aside = PathFollower(routes, person.speed_m_s, free.building)
         self._called: Point | None = None
+        self._is_leaving = False
+        """Whether the person has said that they are leaving, and so chooses no goals."""
 
     @property
     def next_s(self) -> float:
@@ -160,6 +162,15 @@ class TrackedAgent:
         """Let the person walk to a goal, as an operator's goal would, unless they are on their way there already."""
         if self._errand == "own" or self._mode != "moving":
             self._ordered = goal
+
+    def leave(self, entrance: Point, is_leaving: bool) -> None:
+        """Let the person walk to the entrance and stay there, or else take up their own goals again."""
+        if is_leaving:
+            self._ordered = entrance
+        elif self._is_leaving:
+            self._follower.stop()
+            self._mode, self._ordered, self._postponed, self._turned_from = "arrived", None, None, None
+        self._is_leaving = is_leaving
 
     def path_from(self, position: Point) -> Sequence[Point]:
         """The rest of the person's path to their goal."""
@@ -319,7 +330,8 @@ class TrackedAgent:
                     self._set_out(position, other, now_s)
         elif now_s >= self._idle_until_s - EARLY_S:
             self._errand = "own" if self._postponed is None else "ordered"
-            chosen, self._postponed = self._postponed or self._routine.choose(position), None
+            chosen = self._postponed or (None if self._is_leaving else self._routine.choose(position))
+            self._postponed = None
             if chosen is None:
                 self._idle_until_s = now_s + self._asks_again_s
             else:

@@ -32,8 +32,16 @@ OUT_OF_REACH: Final = "Wait here, or turn back. The radios reach no farther."
 LATE: Final = "Wait here, or turn back. The robots are late."
 NEEDED_ELSEWHERE: Final = "Wait here, or turn back. The robots are too few, and others need them."
 GIVEN_UP: Final = "Go back. The robots are too few, and have to follow others."
+LEAVE: Final = "Go on. Take the shortest way out."
+LEAVE_SLOWLY: Final = "Slow down. Contact may break on the way out."
+LEAVE_ALONE: Final = "Out of contact. Go on by the shortest way out."
+LONG_NO_BASE: Final = "Wait here, or leave the building. The robots have no contact with the base station."
+LONG_UNLED: Final = "Wait here, or leave the building. The team gives no advice at present."
 
-WITHOUT_CONTACT: Final = (OUT_OF_CONTACT, WAY_OUT, INTERRUPTED, NO_BASE)
+OPEN_ENDED: Final = (AT_THE_END, OUT_OF_REACH, LATE, NEEDED_ELSEWHERE)
+"""The leader's waits that may never end."""
+
+WITHOUT_CONTACT: Final = (OUT_OF_CONTACT, WAY_OUT, INTERRUPTED, NO_BASE, LONG_NO_BASE, LEAVE_ALONE)
 """What a device advises by itself for lack of contact."""
 
 

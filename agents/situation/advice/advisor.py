@@ -23,7 +23,7 @@ from agents.role import Compute, Effect, Event, JobDone, Publish, Woken
 from agents.situation.advice.advice_words import PACES, REACTS_S
 from agents.situation.advice.breaks_ahead import AdviceRequest, BreaksAhead, MemberCourse
 from agents.situation.advice.given_advice import GivenAdvice
-from agents.situation.advice.rules import IDLE_S, STRANDED, choose_advice
+from agents.situation.advice.rules import IDLE_S, STRANDED, choose_advice, headway
 from agents.situation.advice.snapshot import AdviceSnapshot
 from agents.situation.advice.stairs_advice import warn_of_robot
 from agents.situation.advice.waiting import CRAWLS
@@ -110,6 +110,7 @@ class Advisor:
         direction: has the gap, if there is one, and says whether this peer acts; None: only a leader advises.
         margins: returns what is measured of the links.
         carried: knows which routers the person still carries; None: all that they had.
+        is_leaving: says whether the person has said that they are leaving.
     """
 
     hears = frozenset[str]()
@@ -132,8 +133,9 @@ class Advisor:
         direction: Direction | None = None,
         margins: Callable[[], Margins] = Margins,
         carried: CarriedRouters | None = None,
+        is_leaving: Callable[[], bool] = lambda: False,
     ) -> None:
-        self._carried = carried or CarriedRouters(team)
+        self._carried, self._is_leaving = carried or CarriedRouters(team), is_leaving
         self._inform, self._direction, self._margins = inform, direction, margins
         self._team, self._person, self._radio, self._job = team, person, radio, f"{ADVISING} {person.name}"
         self._tables, self._links, self._allegiance, self._orders = tables, tables().nominal_links, allegiance, orders
@@ -188,6 +190,7 @@ class Advisor:
             warning, self._warned_s = text, now_s  # it stays for a while, as the track's velocity wavers
         cornered = (one.position for one in states.values() if one.driving and one.driving.cornered_by == name)
         stops = ("hold",) if gap else ("hold", "meet")
+        is_free = self._advice and PACES[self._advice.what] and self._advice.source != headway.__name__
         return AdviceSnapshot(
             now_s=now_s, breaks=self._tables().breaks[name], request=request, velocity=velocity, gap=gap,
             in_contact=self._holds() is not False, margin_db=margin_db, failure=self._margins().failures.get(name),
@@ -199,7 +202,8 @@ class Advisor:
             cornered=next(cornered, None), climb_m_s=self._team.envelope.climb_m_s, warning=warning,
             drives=drives, before=self._advice, has_robots=bool(self._team.robots), called=self._person.called,
             changed_s=last.now_s if self._given.since_s >= last.now_s else last.changed_s,
-            freed_s=last.now_s if self._advice and PACES[self._advice.what] else last.freed_s,
+            freed_s=last.now_s if is_free else last.freed_s, released_s=self._given.released_s,
+            by_radio=self._radio.links_by_radio, is_leaving=self._is_leaving(),
             risked_s=last.now_s if self._advice and self._advice.reason.endswith(STRANDED) else last.risked_s,
             promised_s=last.now_s if self._advice and self._advice.for_s is not None else last.promised_s,
             moved_s=now_s if any(one.speed_m_s for one in members) else last.moved_s,
@@ -262,6 +266,8 @@ class Advisor:
         if track is not None and self._course is not None and lately < 1.0 and pace < STRIDES:
             velocities = np.tile(speed_m_s * np.array(self._course), (len(track.places), 1))
             person = replace(person, track=replace(track, velocities=velocities))
+        if self._is_leaving():
+            person = replace(person, leaves_at=self._person.start)
         ignores = pace >= STRIDES and lately <= PACES["slow"] and now_s > given.since_s + SETTLED_S
         links, routers = self._tables().nominal_links, tuple(self._radio.known_routers(self._orders.latest).items())
         if self._links.sight is not links.sight or self._links.routers != routers:  # else its tables are kept

@@ -205,6 +205,10 @@ class BreaksAhead:
         path = geodesics.path(geodesics.nearest(start), geodesics.nearest(end))
         return tuple((x, y) for x, y in path.round(2).tolist())
 
+    def way_out(self, position: Point) -> tuple[Point, ...]:
+        """The person's shortest path from a position to where they came in."""
+        return self.way_back(position, self._person.start)
+
     @cached_property
     def _forecaster(self) -> Forecaster:
         return Forecaster(self._roadmap.destinations, self._person.speed_m_s)
@@ -213,5 +217,5 @@ class BreaksAhead:
         """The positions (p, m, 2) at m distances along each likely path, and the chances (p,) of the paths."""
         if person.track is None or person.has_route:
             return walk(np.array(person.announced_path), along_m)[None], np.ones(1)
-        forecast = self._forecaster.of_track(person.track, along_m / self._person.speed_m_s)
+        forecast = self._forecaster.of_track(person.track, along_m / self._person.speed_m_s, goal=person.leaves_at)
         return forecast.places, forecast.chances

@@ -32,7 +32,10 @@ TELLS_S: Final = 0.5
 RETRACES_S: Final = 3.0
 """A link by radio that has not returned after so long a walk back was not lost by walking. A relay may have died."""
 
-_ALONE, _STRANDED, _SILENT, _NO_BASE, _UNLED = (
+WAITS_S: Final = 60.0
+"""A person who has had no leader's advice for so long is told that they may leave instead of waiting."""
+
+_ALONE, _STRANDED, _SILENT, _NO_BASE, _UNLED, _LONG_NO_BASE, _LONG_UNLED, _LEAVES, _LEAVES_ALONE = (
     structs.replace(one, valid_for_s=3.0 * TELLS_S, source="device")
     for one in (
         words.make_advice("back", "the device has no working link", words.OUT_OF_CONTACT),
@@ -40,6 +43,10 @@ _ALONE, _STRANDED, _SILENT, _NO_BASE, _UNLED = (
         words.make_advice("wait", "the device has just stopped hearing the team", words.INTERRUPTED),
         words.make_advice("wait", "the device does not hear the base station", words.NO_BASE),
         words.make_advice("wait", "no leader's advice arrives", words.UNLED),
+        words.make_advice("wait", "the device does not hear the base station", words.LONG_NO_BASE),
+        words.make_advice("wait", "no leader's advice arrives", words.LONG_UNLED),
+        words.make_advice("go", "the person is leaving", words.LEAVE),
+        words.make_advice("go", "the person is leaving, and has no contact", words.LEAVE_ALONE),
     )
 )
 _NEWS: Final = (
@@ -62,6 +69,7 @@ class Device:
         now_s: the present time.
         by_radio: whether links are by radio, so that no robot need be near.
         carried: returns the routers that are still carried. A link to one of them is no contact.
+        is_leaving: says whether the person has said that they are leaving. The team may not know that yet.
     """
 
     hears = frozenset({"advice", "state", "heartbeat", "probe"})
@@ -75,8 +83,9 @@ class Device:
         *,
         by_radio: bool = False,
         carried: Callable[[], Collection[str]] = tuple,
+        is_leaving: Callable[[], bool] = lambda: False,
     ) -> None:
-        self._carried = carried
+        self._carried, self._is_leaving = carried, is_leaving
         self.advice = _UNLED
         """What the person should do now."""
         self._silent_s = max(SILENT_S, 1.4 / max(rates.control_hz, rates.heartbeat_hz))
@@ -84,7 +93,7 @@ class Device:
         self._escorted_s, self._linked_s = -math.inf, now_s
         self._by_radio, self._is_failing = by_radio, False
         """Whether links are by radio, and whether the best one that this device measures loses most of its frames."""
-        self._is_leaving = False
+        self._is_sent_out = False
         """Whether the person has been sent towards the entrance. A link that flickers must not turn them round."""
         self._beats = not (person.simulated or person.is_robot)
         """Whether it shows that this peer is alive. An agent that reports its body does so itself."""
@@ -93,7 +102,7 @@ class Device:
         """The base station, and when it was last heard."""
         self._given: Advice | None = None
         self._advisor = ""
-        self._void_s, self._heard_s, self._tells_s = -math.inf, now_s, now_s
+        self._void_s, self._heard_s, self._tells_s = now_s, now_s, now_s
         self.next_s = now_s
         """When the advice is repeated, or runs out."""
 
@@ -132,16 +141,20 @@ class Device:
         is_alone = now_s >= silent_s + found_s or self._is_failing
         self._linked_s = self._linked_s if is_alone and self._by_radio else now_s
         if is_alone:
-            was_cut_off = self._by_radio and self._given is not None and self._given.source == "gap"
-            self._is_leaving |= was_cut_off or now_s > self._linked_s + RETRACES_S
-            self.advice, ends_s = _STRANDED if self._is_leaving else _ALONE, math.inf
+            source = "" if self._given is None else self._given.source
+            is_no_use_back = source == "way_out" or (self._by_radio and source == "gap")
+            self._is_sent_out |= is_no_use_back or now_s > self._linked_s + RETRACES_S
+            self.advice, ends_s = _STRANDED if self._is_sent_out else _ALONE, math.inf
         elif now_s >= silent_s:
             self.advice, ends_s = _SILENT, silent_s + found_s
         elif self._given is None or now_s >= self._void_s:
-            self.advice, ends_s = _NO_BASE if now_s > self._base_s + 2.0 * self._silent_s else _UNLED, silent_s
+            no_base, unled = (_LONG_NO_BASE, _LONG_UNLED) if now_s > self._void_s + WAITS_S else (_NO_BASE, _UNLED)
+            self.advice, ends_s = no_base if now_s > self._base_s + 2.0 * self._silent_s else unled, silent_s
         else:
             self.advice, ends_s = self._given, min(silent_s, self._void_s)
-        self._is_leaving &= not words.PACES[self.advice.what]
+        if self._is_leaving() and not words.PACES[self.advice.what] and self.advice.source != "door":
+            self.advice = _LEAVES_ALONE if self.advice.text in words.WITHOUT_CONTACT else _LEAVES
+        self._is_sent_out &= not words.PACES[self.advice.what]
         effects: list[Effect] = []
         is_news = self.advice.text != before.text and self.advice.text in _NEWS
         is_news |= self.advice.text.startswith(CLOSING) and not before.text.startswith(CLOSING)

@@ -18,11 +18,15 @@ class GivenAdvice:
         self.counsel: Counsel = "go"
         self.since_s = -math.inf
         """The advice that stands, and since when."""
+        self.released_s = -math.inf
+        """When a person who had to wait or go back was last told to walk on, at any pace."""
         self._changes = deque([(self.since_s, 1.0)], maxlen=16)
 
     def give(self, counsel: Counsel, now_s: float) -> None:
         """Note an advice."""
         if counsel != self.counsel:
+            if PACES[counsel] and not PACES[self.counsel]:
+                self.released_s = now_s
             self.counsel, self.since_s = counsel, now_s
             self._changes.append((now_s, PACES[counsel]))
 

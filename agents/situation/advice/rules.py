@@ -1,5 +1,7 @@
 """The rules of advice. Each is a pure function of one snapshot. The strictest wins, and the advice names it.
 
+A *relief* overrules them: it sees what they have found, and lets a person walk whom they would hold.
+
 Two breaks count as being at one place if the uncertainty of the person's position can explain the distance between
 them. After a break, the person waits until the robots gain no more there, or have gained 12 dB and cover the floor
 around.
@@ -8,7 +10,7 @@ around.
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from typing import Final, TypeAlias
 
 from msgspec import structs
@@ -16,19 +18,24 @@ from msgspec import structs
 from agents.gap_words import CLOSING, advise_at_gap, name_gap
 from agents.naming import PERSON
 from agents.situation.advice import advice_words as words
-from agents.situation.advice.advice_words import BY_STRICTNESS, make_advice
+from agents.situation.advice.advice_words import BY_STRICTNESS, PACES, make_advice
 from agents.situation.advice.pace_choice import choose_pace, choose_pace_by_radio, choose_return
 from agents.situation.advice.router_request import ask_for_router
 from agents.situation.advice.snapshot import AdviceSnapshot
 from agents.situation.advice.stairs_advice import advise_at_stairs
 from agents.situation.advice.stepping_back import COMES_M, find_step_back, list_passing
 from agents.situation.advice.waiting import SETTLED_S, await_robots, wait
+from agents.situation.advice.way_out import leaving, way_out
 from agents.team.link_failure import GAINED_DB
-from agents.team.link_margins import AMPLE_DB, GOOD_DB, LinkFailure
+from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB, LinkFailure
 from planning.paths.polyline import head
 from protocol.messages import Advice, Point
 
 Rule: TypeAlias = Callable[[AdviceSnapshot], Iterator[Advice]]
+Relief: TypeAlias = Callable[[AdviceSnapshot, Sequence[Advice]], Iterator[Advice]]
+
+HEADWAY_S: Final = 5.0
+"""By radio, a person who has been told to walk on is stopped within this time only for a pressing cause."""
 
 HOLDS_S, SLOW_HOLDS_S = 0.7, 2.0
 """No milder advice follows within this time; within the second, if a measured link has slowed the person down."""
@@ -205,16 +212,32 @@ def steadiness(now: AdviceSnapshot) -> Iterator[Advice]:
             yield make_advice("wait" if before.source == "door" else before.what, before.reason)
 
 
+def headway(now: AdviceSnapshot, found: Sequence[Advice]) -> Iterator[Advice]:
+    """By radio, a person who has just set off slows down, and does not wait, for a weak link or a foreseen break."""
+    has_set_off = now.before is not None and PACES[now.before.what] and now.now_s < now.released_s + HEADWAY_S
+    is_failing = not now.in_contact or (now.margin_db is not None and now.margin_db < FAILING_DB)
+    holding = [one for one in found if not PACES[one.what]]
+    can_be_put_off = all(one.what == "wait" and one.source in ("failed_link", "forecast") for one in holding)
+    if now.by_radio and has_set_off and not is_failing and holding and can_be_put_off:
+        yield make_advice("slow", f"{now.called} has only just set off", words.RISKY)
+
+
 CUT_OFF_RULES: Final[tuple[Rule, ...]] = (door, gap)
 RULES: Final[tuple[Rule, ...]] = (door, crew, failed_link, stairs, contact, margin, forecast, steadiness)
 """For a person who is cut off, and for any other. If several are equally strict, the first is named."""
 
+RELIEFS: Final[tuple[Relief, ...]] = (leaving, way_out, headway)
+"""The first that applies decides. None overrules ``door``, because a robot in a door bars the person's way too."""
+
 
 def choose_advice(now: AdviceSnapshot) -> Advice | None:
-    """The strictest advice; None if no rule applies, so that the person's device speaks for itself."""
+    """The advice of a relief, or else the strictest; None if none applies, so that the device speaks for itself."""
     rules = CUT_OFF_RULES if now.is_cut_off else RULES
-    found = (structs.replace(one, source=rule.__name__) for rule in rules for one in rule(now))
+    found = [structs.replace(one, source=rule.__name__) for rule in rules for one in rule(now)]
     advice = max(found, key=lambda one: BY_STRICTNESS.index(one.what), default=None)
+    if advice is None or advice.source != "door":
+        relieved = (structs.replace(one, source=relief.__name__) for relief in RELIEFS for one in relief(now, found))
+        advice = next(relieved, advice)
     if advice and advice.what != "back" and not now.warning and (why := ask_for_router(now)):
         return structs.replace(advice, put_down=now.router, reason=f"{now.router} is to be put down: {why}")
     if advice and now.warning and advice.source not in ("door", "gap"):  # a device shows a time in place of the text

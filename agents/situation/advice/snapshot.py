@@ -23,7 +23,11 @@ class AdviceSnapshot:
     called: str = PERSON
     """What the reasons call the person, or the robot in their place."""
     velocity: Point = (0.0, 0.0)
+    is_leaving: bool = False
+    """Whether the person has said that they are leaving the building."""
     in_contact: bool = True
+    by_radio: bool = False
+    """Whether links are by radio, and not by sight."""
     margin_db: float | None = None
     """Of the person's link; None if it is not measured, or is by sight to robots that follow."""
     failure: LinkFailure | None = None
@@ -55,7 +59,9 @@ class AdviceSnapshot:
     changed_s: float = -math.inf
     """The time of the snapshot that first led to that advice."""
     freed_s: float = -math.inf
-    """When the person was last allowed to walk on."""
+    """When the person was last allowed to walk on. A wait that is only put off does not count."""
+    released_s: float = -math.inf
+    """When their last wait, or walk back, has ended."""
     risked_s: float = -math.inf
     """When they were last allowed to try a place where their link has failed."""
     promised_s: float = -math.inf

@@ -4,6 +4,7 @@ import { showAdvice, showMayday, showRouterRequest } from "./advice.js";
 import { Building } from "./building.js";
 import { Checks } from "./checks.js";
 import { Feed } from "./feed.js";
+import { LeavingButton } from "./leaving_button.js";
 import { part, setText } from "./lists.js";
 import { MaydayButton } from "./mayday_button.js";
 import { showMeter } from "./meter.js";
@@ -35,6 +36,7 @@ class Phone {
   });
   mayday = new MaydayButton(this.talk);
   router = new RouterButton(this.talk);
+  leaving = new LeavingButton(this.talk);
   stillness = new Stillness();
   steps = new StepReadings(this.feed);
   checks = new Checks(this.talk, this.steps);
@@ -110,6 +112,7 @@ class Phone {
       Boolean(progress),
     );
     showMeter(this.signal, this.talk.capacity?.route.length === 0);
+    this.leaving.show(advice);
     this.checks.show();
     this.talk.show();
   }

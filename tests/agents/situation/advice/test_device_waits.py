@@ -3,10 +3,10 @@
 import pytest
 
 from agents.role import Heard, Woken
-from agents.situation.advice.advice_words import OUT_OF_CONTACT, WAY_OUT
+from agents.situation.advice.advice_words import LEAVE, LONG_UNLED, OUT_OF_CONTACT, UNLED, WAY_OUT
 from agents.situation.advice.device import Device
 from protocol.keys import Address
-from protocol.messages import DrivingReport, Envelope, State
+from protocol.messages import Advice, DrivingReport, Envelope, State
 from tests.agents.team.parted_team import BRIEFING
 
 
@@ -56,3 +56,21 @@ def test_a_carried_router_hides_no_failing_link():
     carried.clear()
     device.handle(woken, 0.2)
     assert device.advice.text != OUT_OF_CONTACT
+
+
+def hear(device, body, now_s):
+    envelope = Envelope(sender="base", incarnation=0, sequence=0, sent_at_s=now_s, body=body)
+    device.handle(Heard(Address("team", "base", "advice"), envelope), now_s)
+    return device.advice.text
+
+
+@pytest.mark.parametrize(("source", "shown"), [("failed_link", LEAVE), ("door", "Go back.")])
+def test_a_leader_who_lacks_the_tap_does_not_send_the_person_back(source, shown):
+    device = Device(BRIEFING.team, BRIEFING.team.first_person, BRIEFING.rates, 0.0, is_leaving=lambda: True)
+    assert hear(device, Advice(epoch=1, what="back", valid_for_s=1.0, text="Go back.", source=source), 0.1) == shown
+
+
+def test_a_person_without_advice_is_not_told_to_wait_for_good():
+    device = Device(BRIEFING.team, BRIEFING.team.first_person, BRIEFING.rates, 0.0)
+    state = State(position=(1.0, 1.0), velocity=(0.0, 0.0), mode="waiting")
+    assert [hear(device, state, now_s) for now_s in (59.0, 61.0)] == [UNLED, LONG_UNLED]

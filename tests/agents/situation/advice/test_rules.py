@@ -8,7 +8,8 @@ import pytest
 import shapely
 
 from agents.peer.composition import Casting
-from agents.situation.advice.advice_words import AT_THE_END, LATE, RISKY, STEP_ASIDE
+from agents.policies.covering.demand import find_demand
+from agents.situation.advice.advice_words import AT_THE_END, LATE, LEAVE_ALONE, RISKY, STEP_ASIDE
 from agents.situation.advice.breaks_ahead import AdviceRequest, BreaksAhead, MemberCourse
 from agents.situation.advice.rules import choose_advice
 from agents.situation.advice.snapshot import AdviceSnapshot
@@ -264,3 +265,56 @@ def test_the_map_spends_no_router_before_steps_tell_where_the_person_is_going(ro
     )
     now = AdviceSnapshot(now_s=0.0, breaks=breaks, request=request, margin_db=30.0, router="spare")
     assert choose_advice(now).put_down == router
+
+
+@pytest.mark.parametrize(
+    ("margin_db", "facts", "then"),
+    [
+        (5.0, {}, "slow"),
+        (5.0, {"released_s": 4.9}, "wait"),
+        (5.0, {"by_radio": False}, "wait"),
+        (5.0, {"branch": "at_risk"}, "wait"),
+        (5.0, {"in_contact": False}, "wait"),
+        (1.0, {}, "back"),
+        (25.0, {"cornered": (21.5, 4.0)}, "back"),
+    ],
+)
+def test_a_person_who_has_just_set_off_is_stopped_only_for_a_pressing_cause(advise, look, margin_db, facts, then):
+    go = advise(5.1, 25.0, ROBOT)
+    assert look(10.0, margin_db, ROBOT, **{"before": go, "by_radio": True, "released_s": 5.1} | facts) == then
+
+
+@pytest.mark.parametrize(
+    "facts",
+    [{}, {"in_contact": False}, {"branch": "given_up"}, {"is_cut_off": True, "gap": Gap(position=BASE)}],
+)
+def test_a_person_who_is_leaving_is_shown_the_way_and_never_held(advise, facts):
+    for now_s, margin_db in enumerate((25.0, 5.0, -math.inf, -math.inf, 25.0, 25.0)):
+        told = advise(4.0 * now_s, margin_db, ROBOT, person=(22.5, 15.0), is_leaving=True, **facts)
+        assert told.what in ("go", "slow") and (told.source, told.way[-1]) == ("leaving", PERSON)
+        assert (told.text == LEAVE_ALONE) == ("in_contact" in facts or "gap" in facts)
+
+
+@pytest.mark.parametrize(("broke_at_m", "then"), [(10.0, "slow"), (14.0, "limit")])
+def test_a_person_who_is_held_for_long_may_pass_a_break_only_on_the_way_out(advise, look, broke_at_m, then):
+    """The person came in at the corner, and stands 9 m from it."""
+    for now_s in (0.0, 2.0):
+        advise(now_s, -math.inf, ROBOT, person=(22.5, broke_at_m), freed_s=0.0)
+    limit = advise(8.0, 9.0, ROBOT, person=(22.5, 12.0))
+    assert look(14.0, 9.0, ROBOT, person=(22.5, 12.0), before=limit) == "limit"
+    assert look(16.0, 9.0, ROBOT, person=(22.5, 12.0)) == then
+    told = advise(16.5, 9.0, ROBOT, person=(22.5, 12.0))
+    assert look(18.0, 1.0, ROBOT, person=(22.5, 10.0), before=told) == ("slow" if then == "slow" else "back")
+    assert look(24.0, 1.0, ROBOT, person=(22.5, 17.0)) == "back", "they have walked farther in"
+
+
+def test_the_planners_expect_a_person_who_is_leaving_on_the_way_out(roadmap):
+    """The person still walks north, away from the entrance in the west."""
+    track = ParticleTrack(0.0, np.tile((22.5, 8.0), (40, 1)), np.tile((0.0, 1.0), (40, 1)))
+    breaks, spots, outward = BreaksAhead(roadmap, roadmap.team.first_person), roadmap.destinations, []
+    for person in (Target(name="agent", track=track, leaves_at=one) for one in (None, BASE)):
+        paths, chances = breaks.forecast_paths(person, np.array([0.0, 12.0]))
+        weights = find_demand(spots, person, None, 0.0, is_linked=True).weights
+        outward.append((chances @ (paths[:, 1, 0] < 18.0), weights @ (spots.places[:, 1] < 8.0)))
+    (forecast, demand), (told_forecast, told_demand) = outward
+    assert told_forecast > max(0.8, 2.0 * forecast) and told_demand > max(0.8, demand)

@@ -15,6 +15,7 @@ from msgspec import structs
 from playwright.sync_api import Browser, Page, expect
 from typer.testing import CliRunner
 
+from agents.situation.advice.leaving_taps import LEAVING, STAYING
 from agents.situation.advice.router_taps import confirmation_of
 from agents.situation.map_report import describe_building
 from launcher.cli import app
@@ -416,3 +417,10 @@ def test_text_mayday_and_voice_pass_between_phone_and_console_over_a_live_chain(
         expect(console.locator("#mayday")).to_be_hidden()
         expect(phone.locator("#call")).to_contain_text("An operator has ended")
         expect(console.locator("#links")).to_contain_text("%, by messages")
+
+        phone.get_by_role("button", name=LEAVING).click()
+        expect(console.locator("body")).to_contain_text("leaving: the person is leaving")
+        phone.reload()
+        phone.get_by_role("button", name="Leaving. Tap to stay").click()
+        expect(console.locator("#lines .received").last).to_contain_text(STAYING)
+        expect(console.locator("body")).not_to_contain_text("the person is leaving")

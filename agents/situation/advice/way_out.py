@@ -1,0 +1,82 @@
+"""The reliefs that keep the advice from standing between a person and the way out of the building.
+
+The way out is the shortest path to where the person came in. Contact is worth less than getting out.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+import numpy as np
+
+from agents.naming import PERSON
+from agents.situation.advice import advice_words as words
+from agents.situation.advice.advice_words import make_advice
+from agents.situation.advice.breaks_ahead import AdviceRequest
+from agents.situation.advice.snapshot import AdviceSnapshot
+from planning.paths.polyline import length, walk
+from protocol.messages import Advice, Point
+
+HELD_S: Final = 15.0
+"""A person who has been held for so long before the way out may take it. Until then, robots may still come."""
+
+AHEAD_S: Final = 1.0
+"""The person's course is followed for this time to see where it leads."""
+
+AHEAD_M: Final = 1.0
+"""An announced route is followed so far."""
+
+TURNED_M: Final = 3.0
+"""A person is not taking the way out if it has grown by so much, beyond the error of their position."""
+
+
+def leaving(now: AdviceSnapshot, found: Sequence[Advice]) -> Iterator[Advice]:
+    """A person who has said that they are leaving never waits or goes back. They slow down if that keeps contact."""
+    if not now.is_leaving:
+        return
+    reason, way = f"{now.called} is leaving", now.breaks.way_out(now.request.position) if now.request else ()
+    if now.is_cut_off or not now.in_contact:
+        yield make_advice("go", reason, words.LEAVE_ALONE, way=way)
+    elif any(one.what != "go" and one.source not in ("crew", "failed_link") for one in found):
+        yield make_advice("slow", reason, words.LEAVE_SLOWLY, way=way)
+    else:
+        yield make_advice("go", reason, words.LEAVE, way=way)
+
+
+def way_out(now: AdviceSnapshot, found: Sequence[Advice]) -> Iterator[Advice]:
+    """A person who has said nothing, and is held for long before the way out, may walk through the break on it.
+
+    That lasts until the break lies behind them, or they walk farther in. The advice keeps the shortest way out so far.
+    """
+    if (request := now.request) is None or (before := now.before) is None or now.called != PERSON:
+        return
+    if before.source == way_out.__name__:
+        way, guess = now.breaks.way_out(request.position), request.person.best_guess
+        grown_m = _length_m(way) - _length_m(before.way)
+        has_turned = now.in_contact and guess is not None and grown_m > TURNED_M + guess[1]
+        if has_turned or (now.failure is None and all(one.what == "go" for one in found)):
+            return
+        way = way if now.in_contact and grown_m < 0.0 else before.way
+    elif now.now_s >= now.freed_s + HELD_S and any(one.text in words.OPEN_ENDED for one in found):
+        way = now.breaks.way_out(request.position)
+        if _length_m(now.breaks.way_out(_find_barred(now, request))) >= _length_m(way):
+            return
+    else:
+        return
+    yield make_advice("slow", "the team cannot cover the way out", words.LEAVE_SLOWLY, way=way)
+
+
+def _find_barred(now: AdviceSnapshot, request: AdviceRequest) -> Point:
+    """The position from which the advice keeps the person: where their link broke, or else just ahead of them."""
+    if now.failure is not None and now.failure.has_broken and now.failure.place is not None:
+        return now.failure.place
+    if (track := request.person.track) is None:
+        x, y = walk(np.array(request.person.announced_path), np.array([AHEAD_M]))[0].tolist()
+    else:
+        x, y = (request.position + AHEAD_S * track.velocities.mean(axis=0)).tolist()
+    return x, y
+
+
+def _length_m(way: Sequence[Point]) -> float:
+    return length(np.array(way))

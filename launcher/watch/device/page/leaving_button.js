@@ -1,0 +1,39 @@
+/** The button with which the person says that they are leaving the building, and takes that back. */
+
+import { part, setText } from "./lists.js";
+
+/** @import {Talk} from "./talk/talk.js" */
+/** @import {Advice} from "./types.js" */
+
+// The person's peer looks for these words (agents/situation/advice/leaving_taps.py).
+const LEAVING = "I am leaving";
+const STAYING = "I am staying";
+
+export class LeavingButton {
+  #isLeaving = false;
+  #talk;
+
+  /** @param {Talk} talk */
+  constructor(talk) {
+    this.#talk = talk;
+    part("leaving").onclick = () => {
+      talk.write("text", this.#isLeaving ? STAYING : LEAVING);
+      this.show(null);
+    };
+  }
+
+  /**
+   * Show what the person has said last. The texts outlast a reload, and the advice outlasts old texts.
+   * @param {Advice | null} advice null: none is in force
+   */
+  show(advice) {
+    const last = this.#talk.lines
+      .filter(({ state }) => state !== "received" && state !== "refused")
+      .map(({ text }) => text.toLowerCase().replace(/^[ .!]+|[ .!]+$/g, ""))
+      .filter((text) => text === LEAVING.toLowerCase() || text === STAYING.toLowerCase())
+      .pop();
+    this.#isLeaving = last ? last === LEAVING.toLowerCase() : advice?.source === "leaving";
+    setText(part("leaving"), this.#isLeaving ? "Leaving. Tap to stay" : LEAVING);
+    part("leaving").classList.toggle("on", this.#isLeaving);
+  }
+}
