@@ -59,7 +59,9 @@ def corrected_floor(plan: Environment, areas: Collection[MapArea]) -> CorrectedF
         solid, low = (*solid, *building.across_gates(solid)), (*low, *building.across_gates(low))
     if plan.walkable is not None:  # the overlap leaves no hairline of floor along the see-through areas
         low += tuple(shapely.buffer(plan.walkable.see_through, 1e-3, join_style="mitre"))
-    return CorrectedFloor(plan, added, solid, low, walls, shapes_of(areas, {"opened"}))
+    closed, seen = shapes_of(areas, {"closed"}), shapes_of((one for one in areas if not one.since_s), {"obstacle"})
+    scanned = tuple(one for one in seen if not any(map(one.intersects, closed)))
+    return CorrectedFloor(plan, added, solid, low, walls, shapes_of(areas, {"opened"}), scanned)
 
 
 def _ring(ring: BaseGeometry) -> tuple[Point, ...]:

@@ -43,6 +43,20 @@ class Rung:
     """The robots that have not got home in time."""
 
 
+@dataclass(frozen=True)
+class DoorTimer:
+    """When a shut door may be checked (:mod:`agents.leading.planner.door_check`)."""
+
+    middle: Point
+    """The middle of the door; metres, map frame."""
+    due_s: float
+    """The mission time from which a spare may be sent."""
+    checks: int = 0
+    """How often a spare has been sent."""
+    seen_s: float = math.inf
+    """Since when the spare that was sent last has had the door in view."""
+
+
 @dataclass(frozen=True, eq=False)
 class PlanMemory:
     """What one plan hands on to the next. A new leader begins with an empty memory."""
@@ -71,6 +85,8 @@ class PlanMemory:
     """Since when the leash has left the persons without an escort."""
     posts_why: Transition = Transition.POSTS_KEPT
     """Why the robots take posts."""
+    doors: tuple[DoorTimer, ...] = ()
+    """The timer of each shut door."""
 
     @property
     def on_another_map(self) -> PlanMemory:

@@ -49,6 +49,18 @@ STAYS_S: Final = 10.0
 STAYS_BY_SIGHT_S: Final = 2.0
 """The same by sight, where a person is lost at the next corner unless an escort follows soon."""
 
+DOOR_WAITS_S: Final = 20.0
+"""A shut door is left alone for so long. Each check doubles that time, so a door that stays shut costs few drives."""
+
+SPARED_S: Final = 10.0
+"""A robot checks a door only while the others make a chain to wherever the person can be within this time."""
+
+LOOKS_S: Final = 3.0
+"""A robot looks at a shut door for so long. It takes eight scans to clear an obstacle."""
+
+CHECKS_S: Final = 60.0
+"""A robot gives up a check after this time. It sets out only if the drive takes at most half as long."""
+
 
 class Mode(Enum):
     """What a robot is doing for the team."""
@@ -62,6 +74,7 @@ class Mode(Enum):
     STANDING_BY = "standing by"
     RETURNING = "returning"
     HELD = "held"
+    CHECKING_DOOR = "checking a door"
     ESCORTING = "escorting"
     SEARCHING = "searching"
     AT_POST = "at a post"
@@ -100,6 +113,9 @@ class Transition(Enum):
         f"{RETURNS_S:g} s and a short drive, or for an agent's route from {MISSED_S:g} to {AWAITS_PERSON_S:g} s")
     LINK_AT_RISK = Row(Mode.HELD, "leash", "keeps", "the next metres would cut off a teammate, an agent or the robot")
     BATTERY_LOW = Row(Mode.CHARGING, "battery", "has to charge", "the robot's battery is low")
+    DOOR_SHUT = Row(Mode.CHECKING_DOOR, "door", "checks a shut door", f"a door that has been shut for {DOOR_WAITS_S:g} "
+        f"s (doubled by each check) would shorten a chain or a way, and the team can spare the robot for {SPARED_S:g} "
+        f"s; until it has looked for {LOOKS_S:g} s, and for up to {CHECKS_S:g} s")
     PERSON_NEAR = Row(Mode.ESCORTING, "escort", "follows", "an agent needs an escort, and the robot is near")
     TEAMMATE_RETURNS = Row(Mode.CLOSING_UP, "ladder", "closes up", "a teammate returns, or seeks the base station")
     GAP_OPEN = Row(Mode.CLOSING_GAP, "mender", "closes the gap", "a gap has opened, and the robot is needed in it")

@@ -44,6 +44,8 @@ class CorrectedFloor:
     """(w, 2, 2) float: the borders of the added floor at which walls were seen."""
     opened: tuple[BaseGeometry, ...] = ()
     """Those of the added shapes that an operator has ordered. Scanners have found the others."""
+    scanned: tuple[BaseGeometry, ...] = ()
+    """Those of the solid shapes that rays may clear, except where an operator has closed the floor."""
 
     @cached_property
     def ground(self) -> BaseGeometry:

@@ -31,7 +31,7 @@ def corrected_world(
     is_own = shapely.dwithin(free.polygon, shapely.points(floor.frontier.mean(axis=1)), SEAM_M)
     frontier = floor.frontier[is_own]
     guessed = _guess(free, frontier, anchor) if len(frontier) else None
-    return World(free, anchor, revision, drivable, frontier, guessed, floor.added)
+    return World(free, anchor, revision, drivable, frontier, guessed, floor.added, floor)
 
 
 def _guess(free: Environment, frontier: Floats, anchor: tuple[float, float]) -> Environment:

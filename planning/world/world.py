@@ -20,6 +20,7 @@ from planning.world.door_radii import DoorRadii
 
 if TYPE_CHECKING:
     from planning.placements.compiled_map import CompiledMap
+    from planning.world.corrected_floor import CorrectedFloor
 
 
 @dataclass(frozen=True, eq=False)
@@ -36,6 +37,7 @@ class World:
         frontier: (f, 2, 2) float: the borders of a revised floor beyond which nothing is known.
         guessed: ``free`` and some metres behind its frontier; None if it has none.
         found: the pieces of floor that scanners have added to the plan.
+        corrected: the shapes that a revised floor is made of; None for the plan.
     """
 
     free: Environment
@@ -45,6 +47,7 @@ class World:
     frontier: Floats = field(default_factory=lambda: np.empty((0, 2, 2)))
     guessed: Environment | None = None
     found: tuple[BaseGeometry, ...] = ()
+    corrected: CorrectedFloor | None = None
     _sights: dict[tuple[float, bool], Environment] = field(default_factory=dict, init=False, repr=False)
     _spaces: list[CompiledMap] = field(default_factory=list, init=False, repr=False)
 

@@ -338,7 +338,7 @@ class RobotTask(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """True if the robot ignores links when it steers: the leader has checked them, or they have failed already."""
     source: Text = ""
     """Who has decided: ``operator``, ``battery``, ``ladder``, ``mender``, ``search``, ``posts``, ``policy``,
-    ``escort``, ``return`` or ``leash``. Later versions may name others."""
+    ``escort``, ``door``, ``return`` or ``leash``. Later versions may name others."""
     reason: Text = ""
     """Why, in a few words that follow the robot's name, such as "keeps its own link"."""
 

@@ -16,6 +16,7 @@ import numpy as np
 import shapely
 from msgspec import structs
 
+from agents.leading.planner.door_check import DoorCheck
 from agents.leading.planner.going_back import go_back
 from agents.leading.planner.ladder import climb, keep_rung
 from agents.leading.planner.leash import hold_on_leash
@@ -62,6 +63,7 @@ class TeamPlanner:
 
     def __init__(self, roadmap: Roadmap) -> None:
         self.roadmap, self._team, self._covering = roadmap, roadmap.team, Covering(roadmap)
+        self._door_check = DoorCheck(roadmap)
 
     @cached_property
     def _site(self) -> Site:
@@ -123,7 +125,8 @@ class TeamPlanner:
             posts, why = self._site.search(situation, keeps_relays=keeps_relays), Transition.PERSON_LOST
         in_sight_s = min(self._time_in_sight(posts.plan.for_person(one.name), request, one) for one in request.targets)
         result = self._move(situation, _without_last_link(posts.plan, request), sent, replace(posts, why=why))
-        return replace(result, costs=posts.costs, in_sight_s=in_sight_s, memory=memory)
+        result = replace(result, costs=posts.costs, in_sight_s=in_sight_s, memory=memory)
+        return result if planner == "search" else self._door_check.send_spare(request, result)
 
     def situation_of(self, request: PlanRequest) -> Situation:
         """What :meth:`plan` would tell the policy."""

@@ -237,7 +237,7 @@ def _list_dead_relays(seen: BreakEvidence) -> list[str]:
 def _list_under_way(seen: BreakEvidence) -> Iterator[tuple[str, float, float]]:
     """Each robot that drove to its post or after the person: its name, the metres left, and its top speed in m/s."""
     for one in seen.robots:
-        if one.activity == "driving" and one.source != "leash" and (left_m := _left_m(one)) > UNDER_WAY_M:
+        if one.activity == "driving" and one.source not in ("leash", "door") and (left_m := _left_m(one)) > UNDER_WAY_M:
             yield one.robot, left_m, seen.peers[one.robot].speed_m_s
 
 
