@@ -21,6 +21,7 @@ COLUMNS = {
     "progress, m/min": column("progress_m_min"),
     "goals given up": column("goals_given_up", sum, "d"),
     "of these, coverable": column("goals_coverable", sum, "d"),
+    "further goals given up at a limit": column("goals_at_limit", sum, "d"),
     "goal jumps": column("goal_jumps", sum, "d"),
     "right room, %": column("right_room", form=".0%"),
     "hold-up, s": column("hold_up_s", max),
@@ -66,6 +67,8 @@ def compare(before: Results, now: Results) -> Table:
     notes = [f"Of these {len(now)} tours, {len(judged)} ran in both commits."]
     if lacking := len(now) - len(paired):
         notes.append(f"The other commit lacks {lacking}; measure them there to pool them.")
+    if any((before[name].goals_at_limit is None) != (now[name].goals_at_limit is None) for name in judged):
+        notes.append("Only one of the commits counts the goals given up at a limit apart from the others.")
     if misses:
         notes.append("After a first miss, run both commits once with `SEEDS=1`. All their tours are then pooled.")
     elif not failures:

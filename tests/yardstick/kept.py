@@ -30,6 +30,8 @@ class Result(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """The metres that the person has gained towards their goals in a minute."""
     goals_reached: int | None = None
     goals_given_up: int | None = None
+    goals_at_limit: int | None = None
+    """The goals given up without a step, at a limit already reached. None: `goals_given_up` includes them."""
     goals_coverable: int | None = None
     """How many of the goals given up the true radio would have let the team cover; None with links by sight."""
     goal_jumps: int | None = None

@@ -75,6 +75,7 @@ PERSON = {
     "person's progress towards goals, m/min": column("progress_m_min"),
     "goals reached": column("goals_reached", sum, "d"),
     "goals given up": column("goals_given_up", sum, "d"),
+    "further goals given up at a limit, without a step": column("goals_at_limit", sum, "d"),
     "longest hold-up by a robot, s": column("hold_up_s", max),
     "estimate in the correct room, % of the time": column("right_room", form=".1%"),
     "median position error, m": column("error_median_m", form=".2f"),
@@ -89,6 +90,7 @@ DRIVEN = {
     "progress towards goals, m/min": column("progress_m_min", form=".0f"),
     "goals reached": column("goals_reached", sum, "d"),
     "goals given up": column("goals_given_up", sum, "d"),
+    "further goals given up at a limit, without a step": column("goals_at_limit", sum, "d"),
 }
 DEATHS = {
     "walks with failures of a relay": lambda tours: str(len(tours)),

@@ -8,7 +8,8 @@ import numpy as np
 import pytest
 import shapely
 
-from agents.records import Aimed, Obeyed, Track
+from agents.records import Advised, Aimed, Obeyed, Track
+from agents.situation.advice.advice_words import AT_THE_END
 from launcher.api import simulate_scenario
 from launcher.describe.scenario_file.fault_timetable import Kill, Timetable
 from launcher.describe.scenario_file.preparation import prepare
@@ -79,9 +80,24 @@ def test_progress_counts_the_path_round_a_corner_and_nothing_for_steps_aside():
         track = Track(role="tracked_agent", position=at, velocity=(0, 0), radius_m=0.2, mode="moving", target=at)
         walk.record(time_s, "agent", track)
     assert walk.gained_m(GeodesicMap(floor)) == pytest.approx(5.0 + 5.0 - 1.0)
-    assert walk.goals == (0, 1)
+    assert walk.goals == (0, 1, 0)
     walk.record(9.0, "agent", Aimed(goal=None, position=(8, 8)))
-    assert walk.goals == (1, 1)
+    assert walk.goals == (1, 1, 0)
+
+
+def test_goals_given_up_without_a_step_at_a_limit_count_apart():
+    walk = WalkRecorder()
+
+    def give_up(goal, start, end):
+        walk.record(0.0, "agent", Aimed(goal=goal, position=start))
+        walk.record(0.0, "agent", Aimed(goal=None, position=end))
+
+    give_up((9, 1), (1, 1), (5, 1))
+    walk.record(0.0, "agent", Advised(what="wait", text=AT_THE_END, is_own=False))
+    give_up((9, 2), (5, 1), (5, 1))
+    give_up((9, 3), (5, 1), (5, 1))
+    give_up((1, 9), (5, 1), (1, 5))
+    assert walk.goals == (0, 2, 2) and walk.given_up == [(9, 1), (1, 9)]
 
 
 @pytest.mark.parametrize(

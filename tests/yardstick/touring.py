@@ -50,12 +50,11 @@ def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None 
         (person,) = (one for one in trace.trails if one.role == "tracked_agent")
         alone, dropped = baselines(person.positions_at(np.arange(0.0, trace.duration_s, STEP_S)))
     if trace.radio.links == "radio" and scenario.robot_count:
-        base, given_up = scenario.base.position, [leg.goal for leg in walk.ended if not leg.is_reached]
         robot = next(one for one in trace.trails if one.role == "robot")
         half_width_m = max((abs(y) for _, y in robot.footprint), default=robot.radius_m)
         driven = floor.inflated(half_width_m, containing=robot.position(0))
         air = true_radio(scenario, floor, trace.seed)
-        coverable = count_coverable(air.margins_db, driven, base, given_up, scenario.robot_count)
+        coverable = count_coverable(air.margins_db, driven, scenario.base.position, walk.given_up, scenario.robot_count)
     if pictures is not None:
         draw_tour(trace, metrics, floor, pictures / f"{tour.name.replace('/', '-')}.png")
     return Result(
@@ -64,6 +63,7 @@ def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None 
         progress_m_min=round(60.0 * walk.gained_m(GeodesicMap(floor)) / trace.duration_s, 1),
         goals_reached=walk.goals[0],
         goals_given_up=walk.goals[1],
+        goals_at_limit=walk.goals[2],
         goals_coverable=coverable,
         goal_jumps=count_goal_jumps(trace.obeyed),
         hold_up_s=round(float(metrics.longest_hold_up.lasted_s), 1) if metrics.longest_hold_up else 0.0,
