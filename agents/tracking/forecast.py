@@ -166,7 +166,7 @@ class Forecaster:
         """From each likely position, the person takes the shortest path to the goal, or stays."""
         places, _, shares = _gather(track)
         starts = [self._geodesics.nearest(place) for place in places]
-        end = self._measure_m(self._geodesics.nearest(goal)).argmin(keepdims=True)
+        end = np.array([self._measure_m(self._geodesics.nearest(goal)).argmin()])
         paths = [self._walk(start, end, times_s)[0] for start in starts]
         paths += [np.tile(start, (len(times_s), 1)) for start in starts]
         ends_s = np.concatenate([*(self._measure_m(start)[end] / self._speed_m_s for start in starts), 0.0 * shares])
