@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import statistics
 from collections.abc import Mapping, Sequence
 
 import numpy as np
@@ -39,6 +40,8 @@ ORDERS_OF_MAGNITUDE = 100
 """Smaller ratios are not mentioned."""
 NEAR_M = 0.5
 """A robot this near to the target stands on it, give or take a step."""
+NEARLY_RIGHT_DEG = 75
+"""A median angle of this size counts as about 90°."""
 
 
 def sum_up(runs: Runs, through: Sequence[RangingRun], corrupt: Sequence[RangingRun]) -> str:
@@ -150,12 +153,14 @@ def _right_angles(runs: Runs) -> str:
         for law in (THESIS, "covariance", "5 steps ahead"):
             angles = [float(np.median(run["angle_deg"][STEPS // 2 :])) for run in runs[name][law]]
             told.append(f"{title}, {law} {_quartiles(angles)}°")
-            if np.median(angles) >= 75:
+            if np.median(angles) >= NEARLY_RIGHT_DEG:
                 seen.append(f"{title}, {law}")
+    verdict = f"not reproduced, as no median reaches {NEARLY_RIGHT_DEG}°"
+    if seen:
+        verdict = f"the median reaches {NEARLY_RIGHT_DEG}° with {'; '.join(seen)}"
     return (
-        "**About 90° between the robots emerges (figs. 15, 17)**: above 75° in the median with "
-        f"{'; '.join(seen) or 'none'}. Over the second half of the runs, opposite counted as 0°: {'; '.join(told)}. It "
-        "is no measure of quality: compare the steps above."
+        f"**About 90° between the robots emerges (figs. 15, 17)**: {verdict}. Over the second half of the runs, "
+        f"opposite counted as 0°: {'; '.join(told)}. The angle is no measure of quality: compare the steps above."
     )
 
 
@@ -180,7 +185,10 @@ def _ratio(values: Sequence[float]) -> str:
 
 
 def _quartiles(values: Sequence[float]) -> str:
-    low, middle, high = (_number(float(np.quantile(values, q, method="higher"))) for q in (0.25, 0.5, 0.75))
+    """Median and middle half. The quartiles are not interpolated, because values may be infinite."""
+    low = _number(float(np.quantile(values, 0.25, method="lower")))
+    middle = _number(statistics.median(values))
+    high = _number(float(np.quantile(values, 0.75, method="higher")))
     return middle if low == middle == high else f"{middle} ({low}–{high})"
 
 

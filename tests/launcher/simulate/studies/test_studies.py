@@ -13,7 +13,7 @@ from typer.testing import CliRunner
 
 from launcher.cli import app
 from launcher.simulate.studies import drawing
-from launcher.simulate.studies.localization import ranging_run
+from launcher.simulate.studies.localization import ranging_run, summary
 from launcher.simulate.studies.localization import study as localization
 from launcher.simulate.studies.localization.figures import snapshot_steps, split_steps
 from launcher.simulate.studies.localization.ranging_run import (
@@ -210,6 +210,14 @@ def test_a_corrupt_measurement_breaks_the_thesis_filter_and_not_ours():
     assert run.scenes[CORRUPT_STEP].thesis is None
     assert run["inside"].all()
     assert run["tight_inside"][-1] == 1
+
+
+@pytest.mark.parametrize(
+    ("values", "told"),
+    [([60, 88], "74 (60–88)"), ([5, 1, 4, 2, 3], "3 (2–4)"), ([3, 3], "3"), ([2, 4, np.inf], "4 (2–never)")],
+)
+def test_the_summary_gives_the_true_median_of_few_runs(values, told):
+    assert summary._quartiles(values) == told
 
 
 @pytest.mark.long
