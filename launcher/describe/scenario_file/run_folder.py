@@ -122,7 +122,10 @@ class RunFolder:
         if run in (None, LATEST, str(RUNS / LATEST)) and not (RUNS / LATEST).exists():
             if (RUNS / LATEST).is_symlink():
                 raise ScenarioFault(f"the latest run was removed or renamed: name the folder of a run in {RUNS}/")
-            raise ScenarioFault("there is no run in runs/: start one with `sightline run SCENARIO`, or name its folder")
+            raise ScenarioFault(
+                "there is no run in runs/: start one with `sightline run SCENARIO`, or name its folder. "
+                "A simulation leaves no run, but `review` takes the file of its `--record`"
+            )
         for path in (Path(run or LATEST), RUNS / (run or LATEST)):
             if (path / "mission.json").is_file():
                 return cls(path)

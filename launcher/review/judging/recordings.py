@@ -136,7 +136,7 @@ def read_records(
 def stream_records(rrd: Path) -> Iterator[tuple[float, str, AnyRecord]]:
     """Yield what :func:`read_records` returns, and raise what it raises. The records to come stay compressed."""
     if not rrd.is_file():
-        raise RecordingFault(f"{rrd}: there is no such recording; name the folder of a run")
+        raise RecordingFault(f"{rrd}: there is no such recording; name a run's run.rrd, or the file of `--record`")
     try:
         spans = _read_spans(rrd)
         numbers = sorted(spans)
