@@ -21,11 +21,12 @@ from agents.leading.planner.result import PlanResult
 from agents.leading.planner.tasks import close_files, drive_m, locate
 from agents.policies.assignment import Assignment, assign
 from agents.policies.covering.memory import is_linked
+from agents.policies.kept_links import find_break
 from agents.policies.request import DoorTimer, PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.policies.robot_modes import CHECKS_S, DOOR_WAITS_S, LOOKS_S, SPARED_S, Mode, Transition
 from agents.tracking.target import Target
-from planning.arrays import Bools, Floats
+from planning.arrays import Floats
 from planning.environment.certain_sight import pulled_inside
 from planning.environment.inflation import NothingLeft
 from planning.environment.polygon_validation import InvalidEnvironment
@@ -103,7 +104,8 @@ class DoorCheck:
         if not door.is_seen_from(goal)[0]:  # its door has left the map, and this is another one
             return None, timer
         timer = _wait(timer, request)
-        if check.robot not in self._list_spares(request, result) or not self._has_link(goal, request, result.plan)[0]:
+        is_spare = check.robot in self._list_spares(request, result)
+        if not (is_spare and self._has_link(check.goal, request, result.plan)):
             return None, timer
         if door.is_seen_from(np.array([request.onset.places[check.robot]]))[0]:
             timer = replace(timer, seen_s=min(timer.seen_s, now_s))
@@ -152,17 +154,18 @@ class DoorCheck:
             if way_m > 0.5 * CHECKS_S * kind.speed_m_s:
                 return
             path = _sample(kind.graph.geodesics.path(kind.graph.geodesics.nearest(start), goal))
-            if (cdist(path, persons) >= least_m).all() and self._has_link(path, request, result.plan).all():
+            is_fit = (cdist(path, persons) >= least_m).all() and self._has_link(goal, request, result.plan)
+            if is_fit and find_break(roadmap, request, {robot: goal}) is None:
                 yield way_m, robot, goal
                 return
 
-    def _has_link(self, spots: Floats, request: PlanRequest, plan: Plan) -> Bools:
-        """Which of some positions (n, 2) have a sure link to a member of the chain, planned or measured: (n,)."""
+    def _has_link(self, spot: Point, request: PlanRequest, plan: Plan) -> bool:
+        """Whether a position has a sure link to a member of the chain, planned or measured."""
         names = {self._team.base, *(one.robot for one in plan.relays), *_find_forwarders(request)}
         names -= {one.robot for one in request.in_mode(Mode.CHECKING_DOOR)}
         members = (at for name, at in request.onset.places.items() if name in names)
         chain = np.array([*members, *(one.position for one in plan.routers)])
-        return np.asarray(request.belief.between(spots, chain).holds.any(axis=1))
+        return bool(request.belief.between(np.array([spot]), chain).holds.any())
 
     def _would_shorten(self, door: ShutDoor, target: Target, request: PlanRequest) -> bool:
         """Whether the open door would shorten a person's way to the base station or to their goal, or their chain."""

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Final, NamedTuple
 
 import numpy as np
 from scipy.spatial.distance import cdist
 
 from agents.policies.detours import find_detours
+from agents.policies.kept_links import TRIES, find_break
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.team.link_margins import AMPLE_DB, FAILING_DB
@@ -18,7 +19,7 @@ from planning.environment.certain_sight import pulled_inside
 from planning.method_cache import cache_method
 from planning.placements.wider_placements import WiderPlacements
 from planning.segments import find_clear
-from planning.trees.quickest_chain import quickest_chain
+from planning.trees.quickest_chain import QuickChain, quickest_chain
 from planning.trees.relays import count_links
 from planning.world.doorways import find_doors
 from protocol.messages import Point
@@ -38,6 +39,9 @@ LOSES_S2: Final = 25.0
 DOUBT_S_DB: Final = 1.0
 """Each decibel of doubt about the link across the gap counts as so long a drive. A closer stops as soon as its route is
 good, so a surer post in the same direction costs nothing, while a link that fails costs a second drive."""
+
+BESIDE_S: Final = SETS_OFF_S + 1.0
+"""A stop lies beyond a break if the path over the break takes at most so much longer than the shortest."""
 
 AT_POST_M: Final = 0.3
 """A robot that is so near to its post has taken it."""
@@ -133,10 +137,11 @@ class GapStops:
             if name in kept:
                 costs[row, self._rows[kept[name]]] *= KEPT**2
         rows = [self._rows[one] for one in robots.values()]
-        orders = (np.argsort(ranks[rows]).tolist() for ranks in (begin_m, -end_m, begin_m - end_m))
+        orders = [np.argsort(ranks[rows]).tolist() for ranks in (begin_m, -end_m, begin_m - end_m)]
         short = np.where(lacking > 0, LACKING_S2 * lacking + SHORT_S2_M * end_m, np.where(lacking < 0, math.inf, 0.0))
         short += self._price_doubt(ends)
-        if (found := quickest_chain(self._linked, first, short, costs, orders)) is None:
+        found = self._keep_links(robots, costs, lambda: quickest_chain(self._linked, first, short, costs, orders))
+        if found is None:
             return GapChain({}, {}, self.nearest(begins[0], ends), False)
         stop = found.posts[-1][1]
         reached = [one for one in ends if last[stop] and self._linked[stop, self._rows[one]]]
@@ -146,6 +151,30 @@ class GapStops:
             self.nearest(self._places[stop], reached or ends),
             bool(reached),
         )
+
+    def _keep_links(
+        self, robots: Mapping[str, Point], costs: Floats, search: Callable[[], QuickChain | None]
+    ) -> QuickChain | None:
+        """The first chain of a search that the leash would permit; if there is none, the first of all.
+
+        Between two searches, the stops beyond the break get an infinite cost in the robot's row of ``costs`` (k, n).
+        """
+        names, quickest = [*robots], search()
+        found = quickest
+        for _ in range(TRIES if self._request.links.radio is not None else 0):
+            if found is None:
+                break
+            posts = {names[row]: self._places[stop] for row, stop in found.posts}
+            if (barred := find_break(self._roadmap, self._request, posts)) is None:
+                return found
+            drives_s = self._drives_s(barred.robot, robots[barred.robot])
+            onward_s = self._find_drives_s(barred.robot, barred.beyond)
+            is_beyond = (drives_s > 0.0) & (
+                onward_s[self._rows[robots[barred.robot]]] + onward_s <= drives_s + BESIDE_S
+            )
+            costs[names.index(barred.robot), is_beyond] = math.inf
+            found = search()
+        return quickest
 
     def resume(self, posts: Mapping[str, Point], end: Point, robots: Mapping[str, Point]) -> GapChain | None:
         """An earlier chain, with the times that robots at some positions still need; None if its links are gone."""
@@ -218,7 +247,8 @@ class GapStops:
             lengths_m[_within(self._stops, np.array([[*path[0], *path[-1], 0.0]]), self._roadmap.apart_m)] = math.inf
         drives_s = lengths_m / kind.speed_m_s + SETS_OFF_S
         drives_s += HELD_UP_S * (robot in self._request.held_up)
-        drives_s[self._rows[position]] = 0.0
+        if position in self._rows:
+            drives_s[self._rows[position]] = 0.0
         drives_s[self._roadmap.mouths.contain(self._stops)] = math.inf
         return drives_s
 

@@ -6,7 +6,8 @@ robot follows as far as its own link allows. A slow robot goes ahead, and stays.
 
 When a person loses contact, their path back stays covered for 10 s. While their link is weak, the robots move up as far
 as their own links allow. In a crew, covering a person has half the value of covering the one with the next higher
-priority. A robot that has to charge gets no post, and the leash holds it until the others have taken over.
+priority. No post lies where the leash would not let its robot go (:mod:`agents.policies.kept_links`). A robot that has
+to charge gets no post, and the leash holds it until the others have taken over.
 
 A person whom a failed link has sent back still wants to go on, so the robots keep to that direction. For 10 s after a
 robot has set off for a distant post, it turns back only if that would cover much more.
@@ -18,7 +19,7 @@ import math
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 from functools import cached_property
-from itertools import accumulate, compress, pairwise
+from itertools import compress
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -26,11 +27,12 @@ from scipy.optimize import linear_sum_assignment
 from scipy.spatial.distance import cdist
 
 from agents.policies.covering.demand import Demand, find_demand
-from agents.policies.covering.memory import CoverMemory, all_stand, bar_posts, is_linked, note_posts, recall
+from agents.policies.covering.memory import CoverMemory, all_stand, is_linked, note_posts, recall
 from agents.policies.covering.tables import CoverTables, choose_posts, find_in_the_way
 from agents.policies.covering.tree import read_tree
 from agents.policies.detours import find_detours
 from agents.policies.fleet import KEEPS_UP
+from agents.policies.kept_links import TRIES, find_break
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.policies.situation import PlannedPosts, Situation
@@ -38,9 +40,7 @@ from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB
 from agents.tracking.target import Target
 from planning.arrays import Bools, Floats, Ints
 from planning.links.best_cover import CoverProblem, improve_cover, price_cover
-from planning.links.joined_drive import drive_joined
 from planning.paths.geodesic import NO_WAY_M
-from planning.paths.polyline import length, walk
 from planning.placements.wider_placements import WiderPlacements
 from protocol.messages import Point
 
@@ -97,14 +97,8 @@ BESIDE, BESIDE_M = 0.15, 2.5
 STANDS_M_S: Final = 0.3
 """A slower person will still be there when the robot arrives."""
 
-AVOIDED_M: Final = 1.5
-"""Plans keep this distance from a post that cannot be reached."""
-
-TRIES: Final = 3
-"""Posts that lie beyond a break are ruled out so often. Then the robots keep their posts."""
-
-STEP_M, BEYOND = 1.0, 4
-"""Paths are checked for breaks at this spacing, and a post may lie fewer than so many steps beyond one."""
+BESIDE_BREAK_M: Final = 1.5
+"""A post lies beyond a break if the path over the break is at most so much longer than the shortest."""
 
 
 class _Needs(NamedTuple):
@@ -195,7 +189,7 @@ class Covering:
         }  # fmt: skip
         is_weak = max(request.margins.of(first).values(), default=math.inf) < AMPLE_DB
         is_weak &= now_s < before.weak_s + MOVES_UP_S or all_stand(request)  # else they may only be late
-        memory = replace(bar_posts(before, request), demands=demands, weak_s=now_s if is_weak else before.weak_s)
+        memory = replace(before, demands=demands, weak_s=now_s if is_weak else before.weak_s)
         homes = {name: at for name, at in request.homeward.items() if name in situation.robots}
         robots = {name: at for name, at in situation.robots.items() if name not in homes}
         posts = self._choose(situation, robots, tables, memory) if robots else {}
@@ -237,8 +231,7 @@ class Covering:
             if name in memory.left:
                 from_left_m = cdist([memory.left[name][0]], stops)[0]
                 costs[row] += BACK * ((from_left_m[1 + count + row] - from_left_m) / BACK_M).clip(0.0, 1.0)
-            barred = np.reshape([*memory.barred], (-1, 2))
-            is_unfit = np.asarray(is_taken.any(axis=1) | (cdist(stops, barred) < AVOIDED_M).any(axis=1))
+            is_unfit = np.asarray(is_taken.any(axis=1))
             is_unfit[: 1 + count] = np.arange(1 + count) != 1 + row
             costs[row, is_unfit] = math.inf
         linked, is_apart = (
@@ -247,20 +240,20 @@ class Covering:
         )
         is_apart[1 : 1 + count, 1 : 1 + count] = True
         problem, so_far = CoverProblem(linked, is_apart, misses, costs, weights), [*range(1 + count, len(own))]
+        # One poor reading must not turn a robot round, so posts that are being driven to are not judged again.
+        gets_on = bool(memory.posts) and not all_stand(request)
         for _ in range(TRIES):
             chosen = improve_cover(problem, so_far) or improve_cover(problem, range(1, 1 + count))
             if chosen is None:
                 break
             handed = stops[_hand_out(problem, np.array(drives_s)[:, chosen], chosen)].tolist()
             posts = {name: (x, y) for name, (x, y) in zip(robots, handed, strict=True)}
-            # The paths to the posts so far have been judged. The leash bars those posts if that was wrong.
-            if chosen == so_far or (found := self._find_break(request, robots, posts)) is None:
+            if (gets_on and chosen == so_far) or (found := find_break(self._roadmap, request, posts)) is None:
                 return posts
-            # A post at the break is worth a try, because the others then take posts that reach it.
-            row, name = [*robots].index(found[0]), found[0]
-            onward_s = self._measure_ways_m(name, found[1], own, request) / self._team.speed_of(name)
-            is_beyond = onward_s[1 + row] + onward_s <= drives_s[row] + AVOIDED_M / self._team.speed_of(name)
-            is_beyond[: len(own)] = False
+            row, name = [*robots].index(found.robot), found.robot
+            onward_s = self._measure_ways_m(name, np.array(found.beyond), own, request) / self._team.speed_of(name)
+            is_beyond = onward_s[1 + row] + onward_s <= drives_s[row] + BESIDE_BREAK_M / self._team.speed_of(name)
+            is_beyond[: len(own) if gets_on else 1 + count] = False
             costs[:, is_beyond] = math.inf
         stays = {name: self._roadmap.park(name, at) for name, at in robots.items()}
         return stays | {name: kept[row] for row, name in enumerate(robots) if costs[row, so_far[row]] < math.inf}
@@ -285,23 +278,6 @@ class Covering:
         weights = np.concatenate([demand.weights[columns], HERE * each, ranged * each]) * (1.0 - covers[0])
         due_s = np.append(demand.away_m[columns] / self._team.person_speed_m_s, np.zeros(2 * len(each)))
         return _Needs(covers, weights, due_s)
-
-    def _find_break(
-        self, request: PlanRequest, robots: Mapping[str, Point], posts: Mapping[str, Point]
-    ) -> tuple[str, Floats] | None:
-        """A robot that cannot stay joined on its way to its post, and a place just beyond the break."""
-        steps = [np.array([self._team.base_position])]
-        for name, position in robots.items():
-            paths = self._roadmap.fleet[name].graph.geodesics
-            path = paths.path(paths.nearest(position), paths.nearest(posts[name]))
-            steps.append(walk(path, np.arange(0.0, length(path) + STEP_M, STEP_M)))
-        stops, rows = np.vstack(steps), [range(*ends) for ends in pairwise(accumulate(map(len, steps)))]
-        reaches = _reach_routers(request, stops, FAILING_DB)
-        linked = (request.belief.between(stops, stops).sure_db >= FAILING_DB) | (reaches.T @ reaches)
-        left, name, end = max(
-            (own[-1] - end, name, end) for name, own, end in zip(robots, rows, drive_joined(linked, rows), strict=True)
-        )
-        return (name, stops[end + BEYOND]) if left >= BEYOND else None
 
     def _price_standing(self, stops: Floats, demand: Demand, away: float) -> Floats:
         """The cost (s,) of being in the person's way, or far from them, where each metre costs ``away``."""

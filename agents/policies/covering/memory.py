@@ -1,4 +1,4 @@
-"""What one plan of posts hands on to the next: which posts to keep, which to avoid, and whom to keep covered."""
+"""What one plan of posts hands on to the next: which posts to keep, and whom to keep covered."""
 
 from __future__ import annotations
 
@@ -16,11 +16,8 @@ from agents.tracking.target import Target
 from planning.arrays import Floats
 from protocol.messages import Point, RobotTask
 
-STALLS_S: Final = 3.0
-"""Posts count as unreachable when the leash has held all robots for so long."""
-
-AVOIDED_S: Final = 40.0
-"""Unreachable posts are avoided for so long."""
+RECALLED_S: Final = 3.0
+"""An older memory is void, because another planner has given the goals since."""
 
 LEFT_M: Final = 8.0
 """A post is remembered if its robot gives it up for one that is so far away."""
@@ -41,10 +38,6 @@ class CoverMemory:
     posts: Mapping[str, Point] = field(default_factory=dict)
     left: Mapping[str, tuple[Point, float]] = field(default_factory=dict)
     """Robot → the post that it has lately given up for a distant one, and when."""
-    barred: Mapping[Point, float] = field(default_factory=dict)
-    """A post that a robot could not reach without a break → when."""
-    moved_s: float = 0.0
-    """When the leash last let the team get on."""
     weak_s: float = -math.inf
     """When the first person's own link last had no margin to spare."""
 
@@ -52,9 +45,8 @@ class CoverMemory:
 def recall(request: PlanRequest) -> CoverMemory:
     """The memory of the last plan of posts, with the posts that the robots have really been given."""
     memory = request.memory.of_posts if isinstance(request.memory.of_posts, CoverMemory) else CoverMemory()
-    if not any(request.time_s < one.time_s + STALLS_S for one in memory.demands.values()):  # another has planned since
-        posts = {one.robot: one.goal for one in request.in_mode(Mode.AT_POST)}
-        return CoverMemory(posts=posts, barred=memory.barred, moved_s=request.time_s)
+    if not any(request.time_s < one.time_s + RECALLED_S for one in memory.demands.values()):
+        return CoverMemory(posts={one.robot: one.goal for one in request.in_mode(Mode.AT_POST)})
     # Robots that cannot pass each other may have swapped their posts.
     placements = () if request.previous is None else request.previous.placements
     taken = {one.robot: one.position for one in placements if one.robot in memory.posts}
@@ -83,18 +75,6 @@ def note_posts(memory: CoverMemory, posts: Mapping[str, Point], now_s: float) ->
     left = {name: one for name, one in memory.left.items() if now_s < one[1] + LEFT_S}
     left |= {name: (at, now_s) for name, at in memory.posts.items() if math.dist(at, posts.get(name, at)) > LEFT_M}
     return replace(memory, posts=posts, left=left)
-
-
-def bar_posts(memory: CoverMemory, request: PlanRequest) -> CoverMemory:
-    """The memory with the posts that cannot be reached: those of robots which the leash holds while no other drives."""
-    now_s = request.time_s
-    barred = {post: at_s for post, at_s in memory.barred.items() if now_s < at_s + AVOIDED_S}
-    held = [memory.posts[one.robot] for one in request.in_mode(Mode.HELD) if one.robot in memory.posts]
-    if not held or not all_stand(request):
-        return replace(memory, barred=barred, moved_s=now_s)
-    if now_s > memory.moved_s + STALLS_S:
-        return replace(memory, barred=barred | dict.fromkeys(held, now_s), moved_s=now_s)
-    return memory
 
 
 def list_covered(request: PlanRequest, memory: object) -> list[Floats]:

@@ -7,16 +7,17 @@ as they stand. That finds no optimum, but the next plan goes on from this one.
 from __future__ import annotations
 
 import math
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import NamedTuple
 
 import numpy as np
 
 from agents.policies.foresight import cost_terms
-from agents.policies.foresight.cost_term import CostTerm
+from agents.policies.foresight.cost_term import FORBIDDEN, CostTerm
 from agents.policies.foresight.moves import SAME_M, RobotMoves
 from agents.policies.foresight.scene import MoveScene
 from agents.policies.foresight.uncrossing import uncross
+from agents.policies.kept_links import TRIES, KeptLinks
 from planning.arrays import Bools, Floats
 from planning.readiness.moves import drive_apart
 
@@ -53,8 +54,10 @@ class _ForEachPerson(CostTerm):
             term.note_choice(robot)
 
 
-def choose_moves(scene: MoveScene) -> list[ChosenMove]:
+def choose_moves(scene: MoveScene, leash: Callable[[], KeptLinks] | None = None) -> list[ChosenMove]:
     """The move of each robot, by its row in the lineup, given the scene of the first person.
+
+    ``leash`` returns the team's present links, if a leash will follow the plan.
 
     Complexity: O(k e M) for k robots, e links among the stops, and M positions of the forecast.
     """
@@ -69,6 +72,8 @@ def choose_moves(scene: MoveScene) -> list[ChosenMove]:
         if _was_ousted(scene, robot):
             _choose(robot, following)
     _keep_joined(scene, following)
+    if leash is not None:
+        _keep_links(scene, following, leash)
     chosen = [
         ChosenMove(robot.goals[robot.chosen], {name: float(cost[robot.chosen]) for name, cost in robot.costs.items()})
         for robot in scene.moves
@@ -107,6 +112,25 @@ def _keep_joined(scene: MoveScene, terms: Mapping[str, CostTerm]) -> None:
     for robot in scene.turns:
         if _find_cut_off(scene).any():
             _choose(robot, terms)
+
+
+def _keep_links(scene: MoveScene, terms: Mapping[str, CostTerm], leash: Callable[[], KeptLinks]) -> None:
+    """A robot whose move the leash would bar chooses another. The cost terms know only the model's links."""
+    names = [*scene.team.names]
+    for _ in range(TRIES):
+        links, goals = leash(), [robot.goals[robot.chosen].tolist() for robot in scene.moves]
+        if (found := links.drive({name: (x, y) for name, (x, y) in zip(names, goals, strict=True)})) is None:
+            break
+        robot = scene.moves[names.index(found.robot)]
+        steps = np.concatenate([robot.tracks, robot.goals[:, None]], axis=1)
+        is_weak = links.try_steps(found.robot, steps.reshape(-1, 2)).is_weak
+        is_barred = np.asarray(is_weak.reshape(len(steps), -1).any(axis=1))
+        is_barred[robot.chosen] = True
+        is_barred[0] = False  # it can always stay
+        robot.costs["leash"] = np.where(is_barred, FORBIDDEN, robot.costs.get("leash", 0.0))
+        _choose(robot, terms)
+    for robot in scene.moves:
+        robot.costs.pop("leash", None)
 
 
 def _find_cut_off(scene: MoveScene) -> Bools:

@@ -17,6 +17,7 @@ from agents.policies.foresight.moves import Lineup, MoveModel, RobotMoves, Stops
 from agents.policies.foresight.network import StopNetwork
 from agents.policies.foresight.ranging_posts import aim_at_posts, choose_posts
 from agents.policies.foresight.scene import MoveScene, RangingPosts
+from agents.policies.kept_links import KeptLinks
 from agents.policies.request import PlanRequest
 from agents.policies.site import Site
 from agents.policies.situation import Situation
@@ -58,6 +59,7 @@ class SceneMaker:
     def __init__(self, site: Site) -> None:
         briefing = site.roadmap.briefing
         self._team, self._radio, self._ranging = briefing.team, briefing.radio, briefing.ranging
+        self._roadmap = site.roadmap
         self._forecaster = lru_cache(partial(Forecaster, site.roadmap.destinations))
         self.model = MoveModel(
             site.roadmap.graph,
@@ -123,7 +125,9 @@ class SceneMaker:
                 maker = self._itinerary_maker(network.links, network.target_links, scene.target_speed_m_s)
                 path, before = np.array(target.announced_path), before if isinstance(before, Itinerary) else None
                 scene.itinerary = maker.draft(path, self.model.lead_s, scene.members, before)
-        chosen = choose_moves(scenes[0])
+        request, relays = situation.plan_request, [scenes[0].team.names[row] for one in scenes for row in one.relays]
+        has_leash = request.links.radio is not None and self._team.base not in request.unheard
+        chosen = choose_moves(scenes[0], partial(KeptLinks, self._roadmap, request, relays) if has_leash else None)
         for scene in scenes:
             chosen = aim_at_posts(scene, chosen)
         return dict(zip(situation.robots, chosen, strict=True))
