@@ -15,7 +15,8 @@ from protocol.messages import Envelope, LedgerEntry, LedgerReport, OperatorOrder
 from protocol.orders.notary import Notary
 from tests.agents.orders.split_team import KEY, ROBOTS, VOTERS, SplitTeam
 
-BEGAN_S = float(round(time.time()) + 600)
+BEGAN_S = float(round(time.time()) + 86_400)
+"""After the keys are made, however long the tests before these take."""
 RUN = f"team-{BEGAN_S:.6f}"
 
 

@@ -165,7 +165,7 @@ def test_a_robot_that_would_stay_in_the_only_way_of_another_goes_instead(monkeyp
     team = Casting(make_mission((0.3, 0.4), (8.0, 0.4), [behind, before], motion="stages"), alley)
     monkeypatch.setattr(
         "agents.policies.foresight.scene_maker.choose_moves",
-        lambda _: [ChosenMove(np.array(one), {}) for one in (goal, before)],
+        lambda *_: [ChosenMove(np.array(one), {}) for one in (goal, before)],
     )
     onset = Onset(0, 0, 0, {"base": (0.3, 0.4), "robot1": behind, "robot2": before})
     answer = team.team_planner().plan(make_request(team, onset, [(8.0, 0.4)]))
