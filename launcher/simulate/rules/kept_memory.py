@@ -10,6 +10,7 @@ from typing import Any, Final, TypeAlias
 
 from agents.mission import Mission
 from agents.peer.composition import Casting
+from agents.tracking.evidence import Moment
 from protocol.election.roster import Roster
 from protocol.orders.ledger import Ledger
 
@@ -46,6 +47,8 @@ def count_kept(root: object) -> int:
 @cache
 def _how_to_look(kind: type[Any]) -> tuple[bool, Look | None]:
     """Whether things of a type are containers, and what gives all that they keep; None: that is not looked for."""
+    if kind is Moment:  # it has a fixed size, and a tracker keeps two minutes of them while a person's steps are late
+        return False, None
     if issubclass(kind, Mapping):
         return True, lambda thing: chain(thing.keys(), thing.values())
     if issubclass(kind, (list, tuple, Set, deque)):

@@ -13,6 +13,7 @@ from agents.sensing.step_counter import OPENS_S
 from agents.sensing.step_reporter import StepReporter
 from agents.tracking.late_steps import LateSteps
 from agents.tracking.step_log import StepLog
+from launcher.simulate.rules.kept_memory import count_kept
 from protocol.messages import MOST_MARKS, StepMark, Steps
 from tests.agents.tracking.stepped_walk import FLOOR, ExactPhone, SteppedWalk, filter_on, person_at
 
@@ -96,6 +97,15 @@ def test_a_person_who_waits_at_the_start_for_their_phone_is_tracked_from_there()
 def test_ranges_bring_a_track_back_from_the_wrong_room():
     walk = SteppedWalk([(4.0, 6.0), (4.0, 6.1)], start=(11.0, 6.0), evidence=range_from((1.0, 1.0), (6.0, 3.0), (1, 7)))
     assert walk.until(8.0) < 1.0
+
+
+def test_a_voter_keeps_only_the_latest_moments_while_steps_stay_away(monkeypatch):
+    monkeypatch.setattr("agents.tracking.late_steps.KEPT_S", 3.0)
+    walk, kept = SteppedWalk(INTO_A_ROOM, arrives=lambda now_s: now_s < 1.0), []
+    for end_s in (5.0, 9.0):
+        walk.until(end_s)
+        kept.append(count_kept(walk.voter._moments))
+    assert kept == [6, 6], "two a second, and each counts as one thing"
 
 
 def test_an_operator_puts_the_person_in_the_right_room():
