@@ -92,7 +92,7 @@ gazebo: $(DEVELOPED)
 # by radio; `python -m tests.campaigns.chaos --help` explains the other kinds.
 # Then small and large teams set off, each of some faults breaks a chain, a person turns round in a room, and pilots ram.
 # Last, persons fall and call mayday, and all views of packaged scenarios are compared.
-# It takes an estimated 55 minutes on two cores. `make chaos FULL=1` takes the second value of each `size`: three hours.
+# It takes about two hours of processor time. `make chaos FULL=1` takes the second value of each `size`: many hours.
 size = $(if $(FULL),$(2),$(1))
 chaos: $(DEVELOPED)
 	$(PYTEST) -m further

@@ -1,7 +1,7 @@
 """The one test of whether a drive keeps the team's links.
 
 The leash applies it to the next metres of each robot (:mod:`agents.leading.planner.leash`). The posts, the mender and
-the default policy apply it to whole drives, so that they give no goal that the leash would bar.
+the default policy apply it to whole drives, and avoid goals that the leash would bar.
 
 A step is permitted if each member's best route to the base station stays good by the team's belief, or about as good
 as it is, but for a short dip. A robot that carries others keeps the doubt that its drive adds as a reserve.

@@ -169,9 +169,8 @@ class GapStops:
                 return found
             drives_s = self._drives_s(barred.robot, robots[barred.robot])
             onward_s = self._find_drives_s(barred.robot, barred.beyond)
-            is_beyond = (drives_s > 0.0) & (
-                onward_s[self._rows[robots[barred.robot]]] + onward_s <= drives_s + BESIDE_S
-            )
+            over_break_s = onward_s[self._rows[robots[barred.robot]]] + onward_s
+            is_beyond = (drives_s > 0.0) & (over_break_s <= drives_s + BESIDE_S)
             costs[names.index(barred.robot), is_beyond] = math.inf
             found = search()
         return quickest

@@ -6,8 +6,8 @@ robot follows as far as its own link allows. A slow robot goes ahead, and stays.
 
 When a person loses contact, their path back stays covered for 10 s. While their link is weak, the robots move up as far
 as their own links allow. In a crew, covering a person has half the value of covering the one with the next higher
-priority. No post lies where the leash would not let its robot go (:mod:`agents.policies.kept_links`). A robot that has
-to charge gets no post, and the leash holds it until the others have taken over.
+priority. No new post lies where the leash would not let a robot go (:mod:`agents.policies.kept_links`). A robot that
+has to charge gets no post, and the leash holds it until the others have taken over.
 
 A person whom a failed link has sent back still wants to go on, so the robots keep to that direction. For 10 s after a
 robot has set off for a distant post, it turns back only if that would cover much more.

@@ -1,4 +1,4 @@
-"""One test says whether a drive keeps its links, and the planners give no goal that it bars."""
+"""One test says whether a drive keeps its links, and the planners avoid goals that it bars."""
 
 import math
 from dataclasses import replace
