@@ -4,7 +4,7 @@
     python -m tests.campaigns.demo_story --first 20 --seeds 3
 
 A relay of the route that the team shows dies, and a gap opens. The other robot closes it. The person then puts a router
-down, and ends the walk in contact over that robot and that router. The last estimate names the room that the
+down, and reaches the last room in contact over that robot and that router. The last estimate names the room that the
 person is truly in. The command ends with status 1 if fewer than nine seeds in ten tell the story, or name that room.
 """
 
@@ -23,6 +23,8 @@ from launcher.simulate.virtual_team.listening import run_listening
 from protocol.messages import ChainReport, Envelope, RouterDown
 
 AIM = 0.9
+
+LAST_ROOM = "Laboratory"
 
 NOTICED_S, CLOSED_S = 2.0, 15.0
 """The gap has to last long enough to be seen, and no longer than a viewer waits."""
@@ -61,6 +63,7 @@ def follow_story(seed: int) -> Story:
         "a gap opens": gap and gap.lasted_s >= NOTICED_S,
         "the other robot closes it": gap and gap.lasted_s <= CLOSED_S and other in gap.closed_by,
         "then the router is put down": down_s and min(down_s.values()) > death.at_s,
+        "the person reaches the last room": last.true_room == LAST_ROOM,
         "the last route has both": routes[-1][1] == ("base", other, *preparation.scenario.routers, "agent"),
         "the run passes": not metrics.failures,
     }

@@ -1,8 +1,8 @@
 """The rule that asks a person to put a router down. It adds to the advice of the other rules, which stays in force.
 
 A router has the link that the person has where they put it, so they are asked while that link is still good. The map
-shows where it will end, and which of the spots before that covers most floor. The measured margin decides if the
-person's position is in doubt, and whenever the map has been wrong.
+shows where it will end, and which of the spots before that covers most of the person's likely paths. The measured
+margin decides if the person's position is in doubt, and whenever the map has been wrong.
 """
 
 from __future__ import annotations
@@ -36,8 +36,11 @@ map then chooses no spot."""
 LIKELY: Final = 0.6
 """A router is spent on a break that has this chance if the person walks on."""
 
-AROUND_M, NEARLY = 25.0, 0.9
-"""A spot is worth the floor that it adds within this walk. This share of a later spot's worth is enough."""
+BEYOND_M: Final = np.arange(1.0, 25.1, 2.0)
+"""A spot is worth the positions that it adds to the team's reach, at these distances along the likely paths."""
+
+NEARLY: Final = 0.9
+"""This share of a later spot's worth is enough."""
 
 WAITS_S: Final = 4.0
 """No router is spent on a link that the robots will improve within this time."""
@@ -99,6 +102,13 @@ def _is_best_spot(now: AdviceSnapshot, request: AdviceRequest) -> bool:
     path = paths[(chances * ends).argmax()]
     spots = choose_spots(request.links.sight, path, request.person.trail, path, HERE_M).positions
     is_linked = np.logical_and.accumulate(_best_db(request, spots, 0.0) >= GOOD_DB)
-    floor = now.breaks.spots_near(request.position, AROUND_M)
-    gains = request.belief.cover(spots, floor) @ (_best_db(request, floor, WAITS_S) < GOOD_DB) * is_linked
-    return bool(gains[0] >= max(NEARLY * gains.max(), 1.0))
+    gains = _measure_gains(now, request, spots) * is_linked
+    return bool(gains[0] > 0.0 and gains[0] >= NEARLY * gains.max())
+
+
+def _measure_gains(now: AdviceSnapshot, request: AdviceRequest, spots: Floats) -> Floats:
+    """The worth (n,) of a router at some spots (n, 2). The rooms that the person has passed add nothing to it."""
+    paths, chances = now.breaks.forecast_paths(request.person, BEYOND_M)
+    ahead = paths.reshape(-1, 2)
+    weights = np.repeat(chances, len(BEYOND_M)) * (_best_db(request, ahead, WAITS_S) < GOOD_DB)
+    return np.asarray(request.belief.cover(spots, ahead) @ weights)

@@ -20,6 +20,7 @@ from planning.environment import Environment
 from planning.paths.polyline import walk
 from planning.radio.radio_model import RadioModel
 from protocol.messages import Gap
+from tests.figures.furnishing import walled
 from tests.missions import make_mission
 from tests.planning.buildings.houses import house
 
@@ -264,6 +265,22 @@ def test_the_map_spends_no_router_before_steps_tell_where_the_person_is_going(ro
         np.ones(1),
     )
     now = AdviceSnapshot(now_s=0.0, breaks=breaks, request=request, margin_db=30.0, router="spare")
+    assert choose_advice(now).put_down == router
+
+
+@pytest.mark.parametrize(("x_m", "router"), [(16.0, None), (20.5, "spare")])
+def test_a_router_is_kept_for_the_corner_whatever_rooms_it_would_cover_before(x_m, router):
+    """A hall lies behind the corridor's wall. Its door is where the person has come from."""
+    hall = shapely.box(4, -12, 19, -0.2) | shapely.box(12, -1, 13, 1)
+    floor, radio = walled(CORNER.polygon | hall), RadioModel(model="path-loss", links="radio", wall_db=18.0)
+    roadmap = Casting(make_mission(BASE, PERSON, [ROBOT], radio=radio), floor).roadmap
+    request = AdviceRequest(
+        person=Target(name="agent", announced_path=((x_m, 1.5), POST, (22.5, 19.0))), walked_m=0.0, pace=1.0,
+        reacts_s=0.9, robot_speed_m_s=0.3, members=[MemberCourse((BASE,))],
+        links=roadmap.briefing.radio.nominal_links(floor),
+    )  # fmt: skip
+    breaks = BreaksAhead(roadmap, roadmap.team.first_person)
+    now = AdviceSnapshot(now_s=0.0, breaks=breaks, request=request, margin_db=30.0, router="spare", velocity=(1.3, 0.0))
     assert choose_advice(now).put_down == router
 
 
