@@ -34,7 +34,7 @@ from agents.policies.assignment import assign
 from agents.policies.covering.memory import AT_GOAL_M
 from agents.policies.request import PlanRequest, Rung
 from agents.policies.roadmap import Roadmap
-from agents.policies.robot_modes import LISTENS_S, OUTAGE_S, STALLED_BY_SIGHT_S, STALLED_S, Transition
+from agents.policies.robot_modes import LISTENS_S, OUTAGE_S, STALLED_BY_SIGHT_S, STALLED_S, Mode, Transition
 from protocol.messages import Gap, Point
 
 FEW_ROBOTS: Final = 4
@@ -70,7 +70,11 @@ def climb(roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) -
 def keep_rung(request: PlanRequest) -> Rung | None:
     """The rung of robots that hear the base station. One packet does not end the ladder, but a good route does."""
     rung = request.memory.rung
-    return rung if rung and rung.robot not in ("", *request.margins.steady) and request.time_s < rung.until_s else None
+    if rung is None or request.time_s >= rung.until_s:
+        return None
+    # A ladder that began anew would send a robot that has nearly closed a gap back to where it had the dead relay.
+    movers = [rung.robot] if rung.robot else [one.robot for one in request.in_mode(Mode.CLOSING_GAP)]
+    return None if request.margins.steady.issuperset(movers) else rung
 
 
 class _Ladder:

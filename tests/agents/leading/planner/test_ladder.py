@@ -11,8 +11,9 @@ from msgspec import structs
 from agents.gap_words import advise_at_gap
 from agents.leading.planner.ladder import climb, keep_rung
 from agents.peer.composition import Casting
+from agents.policies.assignment import assign
 from agents.policies.request import PlanMemory, Rung
-from agents.policies.robot_modes import OUTAGE_S
+from agents.policies.robot_modes import OUTAGE_S, Transition
 from agents.team.link_margins import Margins
 from agents.team.silences import Unheard
 from agents.tracking.target import Target
@@ -82,6 +83,17 @@ def test_one_packet_does_not_end_the_ladder(steady, goes_on):
     team, rung = cast(radio=RADIO), Rung("returning", "robot1", GOOD, until_s=9.0)
     request = make_request(team, stand(BASE, robot1=FAR), memory=PlanMemory(rung=rung), margins=Margins(steady=steady))
     assert keep_rung(request) == (rung if goes_on else None)
+
+
+@pytest.mark.parametrize(("why", "then"), [(Transition.GAP_OPEN, "mending"), (Transition.POLICY_PLANS, "returning")])
+def test_a_robot_that_hears_the_base_station_for_a_moment_goes_on_closing_the_gap(why, then):
+    """Its last good place was good by a relay that has died. Once the gap is closed, a new break starts anew."""
+    team, rung = cast(radio=RADIO), Rung("mending", until_s=9.0)
+    heard = make_request(team, stand(BASE, robot1=GOOD), time_s=5.0, memory=PlanMemory(rung=rung))
+    heard = replace(heard, tasks=(assign("robot1", why, BASE),), margins=Margins(good_places={"robot1": FAR}))
+    unheard = {"base": Unheard(BASE, 5.0, BASE)}
+    again = replace(heard, time_s=6.0, unheard=unheard, memory=PlanMemory(rung=keep_rung(heard)))
+    assert climb(team.roadmap, again, {"robot1": GOOD})[1].name == then
 
 
 def waiting(name, position):
