@@ -24,13 +24,22 @@ from agents.tracking.evidence import Moment
 from agents.tracking.likely_place import LOST_M
 from launcher.simulate.studies.steps.log import read_marks, read_motion_log
 from launcher.simulate.studies.steps.replay import Misses, WalkReplay, compare_with_marks
+from launcher.simulate.workers.mission_pool import run_seeds
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
+from tests.figures.table import Table
 from tests.places import SHARED
 
 WALKS = SHARED / "data" / "phone_walks"
 MISSING = f"no walks in {WALKS}: set SIGHTLINE_DATA to the folder that holds data/phone_walks"
+
+TUNED_ON = ("site1_F4", "site2_F2")
+
+TITLES = (
+    "floor", "tuned on", "walks", "marks", "median error, m", "95th percentile, m", "within the radius, %",
+    "median radius, m", f"radius above {LOST_M:g} m, %",
+)  # fmt: skip
 
 REACH_M = 15.0
 NOISE_M = 0.15
@@ -83,29 +92,36 @@ def track_walks(replay: WalkReplay, files: Sequence[Path], seeds: Sequence[int])
     return Misses(*map(np.concatenate, zip(*found, strict=True)))
 
 
+def list_floors() -> list[Path]:
+    return sorted(one.parent for one in WALKS.glob("*/floor.json"))
+
+
+def measure_floors(folders: Sequence[Path], seeds: int, *, has_north: bool = True) -> Table:
+    """A row for the folder of each floor."""
+
+    def measure(number: int) -> tuple[str, ...]:
+        name, files = folders[number].name, sorted(folders[number].glob("*_motion.csv"))
+        misses = track_walks(open_floor(folders[number], has_north=has_north), files, range(seeds))
+        (median_m, high_m), marks = np.quantile(misses.errors_m, (0.5, 0.95)), len(misses.errors_m)
+        return (
+            f"`{name}`", "yes" if name in TUNED_ON else "no", str(len(files)), str(marks // seeds),
+            f"{median_m:.1f}", f"{high_m:.1f}", f"{100 * misses.held / marks:.0f}",
+            f"{np.median(misses.radii_m):.1f}", f"{100 * np.mean(misses.radii_m > LOST_M):.0f}",
+        )  # fmt: skip
+
+    return Table(TITLES, [*run_seeds(measure, range(len(folders)))], [f"The errors are pooled over {seeds} seeds."])
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument(
-        "floors", nargs="*", type=Path, default=sorted(one.parent for one in WALKS.glob("*/floor.json"))
-    )
+    parser.add_argument("floors", nargs="*", type=Path, default=list_floors())
     parser.add_argument("--seeds", type=int, default=5)
     parser.add_argument("--no-north", action="store_true", help="leave the direction of north unknown")
     asked = parser.parse_args()
-    if not asked.floors:
+    if asked.floors:
+        print(measure_floors(asked.floors, asked.seeds, has_north=not asked.no_north).markdown())
+    else:
         print(f"Skipped: {MISSING}")
-        return
-    print("| floor | walks | marks | median, m | 95th percentile, m | held, % | median radius, m | above 10 m, % |")
-    print("|---" * 8 + "|")
-    for folder in asked.floors:
-        files = sorted(folder.glob("*_motion.csv"))
-        misses = track_walks(open_floor(folder, has_north=not asked.no_north), files, range(asked.seeds))
-        (median_m, high_m), number = np.quantile(misses.errors_m, (0.5, 0.95)), len(misses.errors_m)
-        print(
-            f"| {folder.name} | {len(files)} | {number // asked.seeds} | {median_m:.1f} | {high_m:.1f} "
-            f"| {100 * misses.held / number:.0f} | {np.median(misses.radii_m):.1f} "
-            f"| {100 * np.mean(misses.radii_m > LOST_M):.0f} |",
-            flush=True,
-        )
 
 
 if __name__ == "__main__":

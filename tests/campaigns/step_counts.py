@@ -18,10 +18,13 @@ import numpy as np
 
 from estimation import MotionReading, StepDetector
 from planning.arrays import Floats
+from tests.figures.table import Table
 from tests.places import SHARED
 
 LOGS = SHARED / "data" / "oxford_steps"
 MISSING = "no copy of github.com/Oxford-step-counter/DataSet in {}"
+
+TITLES = ("tuned on", "where the phone is", "logs", "mean absolute error of the count, %", "worst error, %")
 
 BOUNCE_S = 0.7
 """A foot's switch that closes again so soon has bounced."""
@@ -61,18 +64,27 @@ def count_optimisation(folder: Path) -> Iterator[Count]:
         yield Count(walk.name.split("_")[3].lower(), count_steps(table[:, 0], table[:, 2:5]), true)
 
 
+def measure_logs(folder: Path) -> Table:
+    """A row for each way to carry the phone in the test's logs, and one for all logs of each part."""
+    tested = [*count_validation(folder)]
+    ways = sorted({one.carried for one in tested})
+    rows = [_sum_up("no", way, [one for one in tested if one.carried == way]) for way in ways]
+    return Table(TITLES, [*rows, _sum_up("no", "all", tested), _sum_up("yes", "all", [*count_optimisation(folder)])])
+
+
+def _sum_up(tuned_on: str, carried: str, counts: list[Count]) -> tuple[str, ...]:
+    errors = [one.error_percent for one in counts]
+    return tuned_on, carried, str(len(errors)), f"{np.abs(errors).mean():.1f}", f"{max(errors, key=abs):+.1f}"
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("folder", nargs="?", type=Path, default=LOGS)
     folder = parser.parse_args().folder
-    if not (folder / "validation").is_dir():
+    if (folder / "validation").is_dir():
+        print(measure_logs(folder).markdown())
+    else:
         print(f"Skipped: {MISSING.format(folder)}")
-        return
-    print("| part | carried | logs | mean absolute error, % | worst, % |\n" + "|---" * 5 + "|")
-    for part, counts in (("validation", [*count_validation(folder)]), ("optimisation", [*count_optimisation(folder)])):
-        for carried in (*sorted({one.carried for one in counts}), "all"):
-            errors = [one.error_percent for one in counts if carried in (one.carried, "all")]
-            print(f"| {part} | {carried} | {len(errors)} | {np.abs(errors).mean():.1f} | {max(errors, key=abs):+.1f} |")
 
 
 if __name__ == "__main__":

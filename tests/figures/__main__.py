@@ -17,9 +17,9 @@ import sys
 from tests.figures.making import MEASUREMENTS, RATIOS, WRITTEN, make_tables
 from tests.figures.table import Size
 from tests.figures.trees import ONE_THREAD
-from tests.places import ROOT
+from tests.places import ROOT, SHARED
 from tests.yardstick.kept import RESULTS
-from tests.yardstick.tables import write_headline
+from tests.yardstick.tables import WRITTEN_SEEDS, write_headline
 
 
 def main() -> int:
@@ -46,7 +46,8 @@ def main() -> int:
     )
     if "thesis" in names and not options.print:
         write_headline(ROOT, RESULTS)
-    yardstick = [sys.executable, "-m", "tests.yardstick", *([] if options.print else ["--write"])]
+    yardstick = [sys.executable, "-m", "tests.yardstick", f"--seeds={WRITTEN_SEEDS}"]
+    yardstick += ["--fetched"] * (SHARED / "maps").is_dir() + ["--write"] * (not options.print)
     if "yardstick" in asked and subprocess.run(yardstick, cwd=ROOT, check=False).returncode:
         failed.append("yardstick")
     if failed:

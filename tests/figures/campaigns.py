@@ -9,7 +9,7 @@ import sys
 from pathlib import Path
 
 from agents.hardware.profiles import PROFILES
-from tests.campaigns import hostile_pilot, placed_routers, router_cost, slow_hosts
+from tests.campaigns import hostile_pilot, placed_routers, real_walks, router_cost, slow_hosts, step_counts
 from tests.campaigns.keeping_up.barn import measure_worlds
 from tests.campaigns.keeping_up.chase import SCENARIOS, measure_chases
 from tests.campaigns.keeping_up.doors import Doors, measure_doors
@@ -33,6 +33,18 @@ def _seeds(first: int, usual: int, size: Size) -> range:
 
 def routers(size: Size, _folder: Path) -> Table:
     return placed_routers.measure_floors(placed_routers.FLOORS[: size.count(3)], size.seconds(150.0))
+
+
+def phone_walks(size: Size, _folder: Path) -> Table:
+    if not (floors := real_walks.list_floors()):
+        raise MissingInput(real_walks.MISSING)
+    return real_walks.measure_floors(floors, size.count(5))
+
+
+def counted_steps(_size: Size, _folder: Path) -> Table:
+    if not (step_counts.LOGS / "validation").is_dir():
+        raise MissingInput(step_counts.MISSING.format(step_counts.LOGS))
+    return step_counts.measure_logs(step_counts.LOGS)
 
 
 def hostile(size: Size, _folder: Path) -> Table:

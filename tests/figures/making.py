@@ -11,11 +11,12 @@ from multiprocessing import get_context
 from pathlib import Path
 from pkgutil import resolve_name
 
-from tests.figures.page import THESIS_PAGE, describe_commit, describe_machine, write_block
+from tests.figures.page import MEASUREMENTS_PAGE, THESIS_PAGE, describe_commit, describe_machine, write_block
 from tests.figures.table import MissingInput, Size, Table
 
 OF_CAMPAIGNS = (
-    "routers", "hostile", "doors", "barn", "queues", "hold-ups", "chase", "gazebo", "slow-host", "router-host",
+    "routers", "phone-walks", "counted-steps", "hostile", "doors", "barn", "queues", "hold-ups", "chase", "gazebo",
+    "slow-host", "router-host",
 )  # fmt: skip
 """The tables that campaigns return, at the sizes of :mod:`tests.figures.campaigns`."""
 
@@ -78,5 +79,5 @@ def _publish(name: str, table: Table, size: Size, when: str, root: Path | None) 
     origin = f"Measured by `{command}` {when}, on {describe_machine()}.{trial}"
     print(f"\n{table.markdown()}\n\n{origin}\n", flush=True)
     if root is not None:
-        page = THESIS_PAGE if name == "thesis" else "docs/reference/measurements.md"
+        page = THESIS_PAGE if name == "thesis" else MEASUREMENTS_PAGE
         write_block(root / page, name, f"\n{table.for_manual().markdown()}\n\n{origin}\n")

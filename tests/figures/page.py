@@ -10,6 +10,8 @@ from pathlib import Path
 
 from tests.places import ROOT
 
+MEASUREMENTS_PAGE = "docs/reference/measurements.md"
+
 THESIS_PAGE = "docs/guides/thesis.md"
 """It has the table of the thesis' maps, which the README repeats."""
 

@@ -11,12 +11,13 @@ from launcher.api import simulate_scenario
 from tests.figures import references
 from tests.figures.demo import leaders_lost
 from tests.figures.making import MEASUREMENTS, TABLES, make_tables
-from tests.figures.page import blocks
+from tests.figures.page import MEASUREMENTS_PAGE, THESIS_PAGE, blocks
 from tests.figures.simulation_cost import compare
 from tests.figures.table import MissingInput, Size, Table, conclude, contact_of, judged, seeded
 from tests.figures.timed_missions import TimedMission, simulator
 from tests.figures.trees import export
 from tests.places import ROOT
+from tests.yardstick.tables import BLOCKS
 
 TABLE_MODULE = """
 import os
@@ -54,17 +55,18 @@ def test_a_table_that_crashes_or_lacks_its_input_stays_and_the_others_are_writte
 
 def test_the_page_has_every_table_and_no_other_table_seed_or_campaign():
     page = (ROOT / "docs" / "reference" / "measurements.md").read_text(encoding="utf-8")
-    assert set(blocks(page)) == {"yardstick", *TABLES}
+    assert set(blocks(page)) == {*BLOCKS, *TABLES}
     assert not re.search(r"seeds? \d|tests\.campaigns", page)
     prose = re.sub(r"<!-- figures.*?<!-- end -->", "", page, flags=re.DOTALL)
     assert not re.search(r"\|---|\b[0-9a-f]{8}\b", prose)
 
 
-def test_all_tables_of_the_page_are_measured_in_full_at_one_commit():
-    written = blocks((ROOT / "docs" / "reference" / "measurements.md").read_text(encoding="utf-8"))
+def test_all_tables_of_the_manual_are_measured_in_full_at_one_commit():
+    written = blocks("".join((ROOT / page).read_text(encoding="utf-8") for page in (MEASUREMENTS_PAGE, THESIS_PAGE)))
     commits = {}
     for name, text in written.items():
-        origin = re.search(rf"Measured by `make (?:figures ONLY=)?{name}[^`]*` at commit (\w+),", text)
+        command = "yardstick" if name in BLOCKS else f"figures ONLY={name}"
+        origin = re.search(rf"Measured by `make {command}[^`]*` at commit (\w+),", text)
         commits.setdefault(origin[1] if origin and "shortened trial" not in text else None, []).append(name)
     assert len(commits) == 1 and None not in commits, f"run `make figures` in a clean checkout: {commits}"
 

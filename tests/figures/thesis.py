@@ -16,7 +16,7 @@ TITLES = ("map", "figure of the thesis", "robots", "in sight as printed, %", "in
 
 
 def measure(size: Size, folder: Path) -> Table:
-    seeds, duration_s = size.count(2), size.seconds(90.0)
+    seeds, duration_s = size.count(4), size.seconds(90.0)
     walk, team = read_walk(WALK), read_size("k")
     found = run_cells(
         {name: (prepare_cell(read_floor(name), walk, "foresight", team, duration_s), seeds) for name in PRINTED}

@@ -15,7 +15,7 @@ from tests.yardstick.comparing import compare
 from tests.yardstick.kept import RESULTS, read_results
 from tests.yardstick.measuring import measure_tours
 from tests.yardstick.rows import ROWS, STEP_ROWS, list_tours
-from tests.yardstick.tables import PAGES, list_failures, of_rows, show_in_full, write_headline, write_page
+from tests.yardstick.tables import WRITTEN_SEEDS, list_failures, of_rows, show_in_full, write_headline, write_manual
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
@@ -41,17 +41,16 @@ def main(arguments: Sequence[str] | None = None) -> int:
         print(f"\n{comparison.markdown()}")
         failures = comparison.failures
     if options.write:
-        _write(rows, options.results, commit)
+        _write(options.results, commit)
     return int(bool(failures))
 
 
-def _write(rows: Sequence[str], folder: Path, commit: str) -> None:
-    """Write the pages that show any of these rows, and the README."""
-    kept, pages = read_results(folder, commit), {page: own for page, own in PAGES.items() if set(own) & set(rows)}
-    if lacking := [tour.name for own in pages.values() for tour in list_tours(own) if tour.name not in kept]:
-        sys.exit(f"No table is written, because {commit} lacks {lacking[0]}; run that row, or name only other rows.")
-    for page, own in pages.items():
-        write_page(ROOT / page, of_rows(kept, own), commit)
+def _write(folder: Path, commit: str) -> None:
+    """Write the manual and the README."""
+    kept = read_results(folder, commit)
+    if lacking := [tour.name for tour in list_tours(ROWS, WRITTEN_SEEDS) if tour.name not in kept]:
+        sys.exit(f"No table is written, because {commit} lacks {lacking[0]}; run all rows with SEEDS={WRITTEN_SEEDS}.")
+    write_manual(ROOT, kept, commit)
     write_headline(ROOT, folder)
 
 

@@ -56,7 +56,7 @@ _HEEDS, _DEATHS_AT = "; the person follows advice", (0.4, 0.8)
 _WITH_STEPS = _find("steps_floor11"), _find("steps_floor12_as_it_is")
 
 FETCHED = {SCENARIOS / "steps_hospital.toml": False, SCENARIOS / "steps_hotel.toml": True}
-"""The scenarios on other people's floors, which each row with steps can add → whether the radio is traced."""
+"""The scenarios on other people's floors → whether the radio is traced. A row with steps can add one walk of each."""
 
 ROWS = {
     "turtlebots": Row(
@@ -164,7 +164,7 @@ def list_tours(
         for file, is_traced in (
             dict.fromkeys(ROWS[row].files, False)
             | dict.fromkeys(ROWS[row].traced, True)
-            | (FETCHED if adds_fetched and ROWS[row].has_steps else {})
+            | (FETCHED if adds_fetched and ROWS[row].has_steps and not seed else {})
         ).items()
     ]
 

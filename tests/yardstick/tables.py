@@ -1,8 +1,4 @@
-"""The yardstick's tables: a short one for the README, and the full ones for the manual.
-
-The rows with steps, the row of a driven robot and the other rows each have a page of the manual, which names the commit
-of their results.
-"""
+"""The yardstick's tables: a short one for the README, and the full ones for the page of measurements."""
 
 from __future__ import annotations
 
@@ -12,7 +8,7 @@ from pathlib import Path
 from statistics import mean
 
 from launcher.wording import counted
-from tests.figures.page import THESIS_PAGE, blocks, write_block
+from tests.figures.page import MEASUREMENTS_PAGE, THESIS_PAGE, blocks, write_block
 from tests.figures.table import Table
 from tests.yardstick.kept import DEATH_S, Result, read_results
 from tests.yardstick.rows import DRIVEN_ROWS, NO_STEPS, PLAIN_ROWS, ROWS, STEP_ROWS, by_row, is_fetched
@@ -21,17 +17,11 @@ Results = Mapping[str, Result]
 Column = Callable[[Results], str]
 """Makes a cell of the results of a row's tours."""
 
-PAGES = {
-    "docs/reference/measurements.md": PLAIN_ROWS,
-    "docs/design/locating.md": STEP_ROWS,
-    "docs/design/reported_pose.md": DRIVEN_ROWS,
-}
+BLOCKS = {"yardstick": PLAIN_ROWS, "steps": STEP_ROWS, "driven": DRIVEN_ROWS}
+"""A block of the page of measurements → its rows."""
 
-ORIGINS = {
-    "without": "The rows of a person without steps are of commit {}.",
-    "with": "The rows with steps are of commit {}.",
-    "driven": "The row of a driven robot is of commit {}.",
-}
+WRITTEN_SEEDS = 1
+"""The documents show so many further seeds of each scenario, which gives each row at least four walks."""
 
 
 def column(field: str, combine: Callable = mean, form: str = ".1f") -> Column:
@@ -102,7 +92,6 @@ DEATHS = {
 LOCATED = {
     "simulated walks": lambda tours: str(len(tours)),
     "right room, % of the time": column("right_room", form=".1%"),
-    "on other people's floors, %": lambda tours: column("right_room", form=".1%")(_pick(tours, is_fetched)),
     "median error, m": column("error_median_m"),
     "95th percentile, m": column("error_p95_m"),
     "person within the radius, %": column("within_radius", form=".1%"),
@@ -127,22 +116,13 @@ def list_failures(results: Results) -> list[str]:
 
 
 def show_headline(root: Path, folder: Path) -> str:
-    """The README's table: walks on our floors and the thesis' maps, at the commits that pages below ``root`` name."""
-    results, commits = {}, {}
-    for page, rows in PAGES.items():
-        if commit := find_commit(root / page):
-            own = _pick(read_results(folder, commit), lambda name: not is_fetched(name) and NO_STEPS not in name)
-            results |= of_rows(own, rows)
-            commits["with" if rows is STEP_ROWS else "driven" if rows is DRIVEN_ROWS else "without"] = commit
+    """The README's table: the walks on our floors and on the thesis' maps that the pages below ``root`` show."""
+    kept = read_results(folder, find_commit(root))
+    results = _pick(kept, lambda name: not is_fetched(name) and NO_STEPS not in name)
     failed = sum(bool(one.all_failures) for one in results.values())
     failures = [f"{failed} of the {len(results)} walks; the full tables say why."] if failed else []
-    notes = _note_refusals(results)
-    if len(set(commits.values())) > 1:
-        notes += [ORIGINS[group].format(commit) for group, commit in commits.items()]
     thesis = blocks((root / THESIS_PAGE).read_text(encoding="utf-8")).get("thesis", "")
-    if measured := re.search(r"at commit (\w+)", thesis):
-        notes.append(f"The rows of the thesis' maps are of commit {measured[1]}.")
-    return _tabulate(HEADLINE, results, _list_thesis_rows(thesis), notes=notes, failures=failures)
+    return _tabulate(HEADLINE, results, _list_thesis_rows(thesis), notes=_note_refusals(results), failures=failures)
 
 
 def _list_thesis_rows(table: str) -> list[tuple[str, ...]]:
@@ -158,10 +138,10 @@ def write_headline(root: Path, folder: Path) -> None:
     write_block(root / "README.md", "yardstick", f"\n{show_headline(root, folder)}\n")
 
 
-def find_commit(page: Path) -> str | None:
-    """The commit of the yardstick's results on a page; None if it has none yet."""
-    found = re.search(r"at commit (\w+)", blocks(page.read_text(encoding="utf-8"))["yardstick"])
-    return found and found[1]
+def find_commit(root: Path) -> str:
+    """The commit of the yardstick's results in the manual below ``root``; empty if it has none yet."""
+    found = re.search(r"at commit (\w+)", blocks((root / MEASUREMENTS_PAGE).read_text(encoding="utf-8"))["yardstick"])
+    return found[1] if found else ""
 
 
 def show_in_full(results: Results) -> str:
@@ -179,29 +159,28 @@ def show_in_full(results: Results) -> str:
 
 
 def _show_located(results: Results) -> str:
-    """Each row with steps, and below it the same team without them."""
+    """Each row with steps. Its walks on other people's floors, and those without steps, have lines of their own."""
     lines = []
     for row, names in by_row(results).items():
-        without = {name: results[name] for name in names if NO_STEPS in name}
-        stepped = {name: results[name] for name in names if name not in without}
-        is_paired = {name.replace(NO_STEPS, "") for name in without} == stepped.keys()
-        other = "the same walks without steps" if is_paired else f"without steps: {ROWS[row].title}"
-        for title, tours in ((ROWS[row].title, stepped), (other, without)):
-            lines += [(title, *(cell(tours) for cell in LOCATED.values()))] if tours else []
+        groups: dict[str, dict[str, Result]] = {}
+        for name in names:
+            variant = "; other people's floors" * is_fetched(name) + "; without the steps" * (NO_STEPS in name)
+            groups.setdefault(ROWS[row].title + variant, {})[name] = results[name]
+        lines += [(title, *(cell(groups[title]) for cell in LOCATED.values())) for title in sorted(groups)]
     refused = [f"`sightline check` refuses the team of `{name}`." for name, one in results.items() if one.refusal]
     return Table(("team and conditions", *LOCATED), lines, refused, list_failures(results)).markdown()
 
 
-def write_page(page: Path, results: Results, commit: str) -> None:
-    """Write the full tables of some results of a commit into a page of the manual."""
-    minutes = sum(one.processor_s for one in results.values()) / 60.0
-    machines = " and ".join(sorted({one.machine for one in results.values()}))
-    command = "make yardstick" + " ROWS=steps" * bool(of_rows(results, STEP_ROWS))
-    command += " ROWS=driven" * bool(of_rows(results, DRIVEN_ROWS))
-    command += " FETCHED=1" * any(map(is_fetched, results))
-    again = ", with and without `NO_STEPS=1`" * any(NO_STEPS in name for name in results)
-    origin = f"Measured by `{command}` at commit {commit}{again}, in {minutes:.0f} minutes of processor time"
-    write_block(page, "yardstick", f"\n{show_in_full(results)}\n\n{origin}, on {machines}.\n")
+def write_manual(root: Path, results: Results, commit: str) -> None:
+    """Write the full tables of a commit's results into the manual below ``root``."""
+    for block, rows in BLOCKS.items():
+        own = of_rows(results, rows)
+        minutes = sum(one.processor_s for one in own.values()) / 60.0
+        machines = " and ".join(sorted({one.machine for one in own.values()}))
+        command = f"make yardstick SEEDS={WRITTEN_SEEDS}" + " FETCHED=1" * any(map(is_fetched, own))
+        again = ", with and without `NO_STEPS=1`" * any(NO_STEPS in name for name in own)
+        origin = f"Measured by `{command}` at commit {commit}{again}, in {minutes:.0f} minutes of processor time"
+        write_block(root / MEASUREMENTS_PAGE, block, f"\n{show_in_full(own)}\n\n{origin}, on {machines}.\n")
 
 
 def _tabulate(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from statistics import mean
 
 import numpy as np
@@ -19,7 +20,7 @@ from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 from protocol.messages import RobotTask
 from tests.figures.furnishing import walled
-from tests.figures.page import THESIS_PAGE, blocks
+from tests.figures.page import MEASUREMENTS_PAGE, THESIS_PAGE, blocks
 from tests.figures.table import Table
 from tests.figures.thesis import TITLES as THESIS_TITLES
 from tests.places import ROOT
@@ -32,11 +33,12 @@ from tests.yardstick.decisions import count_coverable, count_goal_jumps
 from tests.yardstick.kept import RESULTS, Death, Result, read_results
 from tests.yardstick.progress import WalkRecorder
 from tests.yardstick.rows import PLAIN_ROWS, ROWS, STEP_ROWS, Tour, list_tours
-from tests.yardstick.tables import PAGES, find_commit, of_rows, show_headline, show_in_full
+from tests.yardstick.tables import BLOCKS, WRITTEN_SEEDS, find_commit, of_rows, show_headline, show_in_full
 from tests.yardstick.touring import run_tour
 from tests.yardstick.without_robots import contact_without_robots, walk_alone
 
-DOCUMENTS = (*PAGES, "README.md")
+DOCUMENTS = (MEASUREMENTS_PAGE, "README.md")
+WRITTEN = list_tours(ROWS, WRITTEN_SEEDS)
 REFUSED = Result(contact=0.1, refusal="the door is too narrow")
 
 
@@ -170,7 +172,7 @@ def run(tmp_path, monkeypatch):
 def read_documents(tmp_path):
     for name in (*DOCUMENTS, THESIS_PAGE):
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
-        (tmp_path / name).write_text("<!-- figures: yardstick -->\n<!-- end -->\n")
+        (tmp_path / name).write_text("".join(f"<!-- figures: {one} -->\n<!-- end -->\n" for one in BLOCKS))
     return lambda: [(tmp_path / name).read_text() for name in DOCUMENTS]
 
 
@@ -178,30 +180,28 @@ def test_an_interrupted_run_goes_on_and_its_tables_are_written_from_what_is_kept
     with pytest.raises(KeyboardInterrupt):
         run("abc", [result(lost_s=[3.0]), REFUSED], *PLAIN_ROWS)
     run("abc with uncommitted changes", [result(0.0)] * len(list_tours()))
+    assert run("abc", [result()] * (len(list_tours()) - 2)) == 0
     with pytest.raises(SystemExit, match="No table is written"):
         run("def", [], "--stored", "abc", "--write")
-    assert run("abc", [result()] * (len(list_tours()) - 2)) == 0
+    assert run("abc", [result()] * (len(WRITTEN) - len(list_tours())), "--seeds", "1") == 0
     assert run("def", [], "--stored", "abc", "--write") == 0
-    manual, locating, _, readme = read_documents()
-    assert "| 63.3 | – | – | 60 | 3 |" in readme and "refuses the team in 1 of the 3 walks of row 8" in readme
-    assert "at commit abc" in manual and "at commit abc" in locating and "commit" not in readme
+    manual, readme = read_documents()
+    assert "| 76.7 | – | – | 60 | 3 |" in readme and "refuses the team in 1 of the 6 walks of row 8" in readme
+    assert manual.count("at commit abc") == len(BLOCKS)
 
 
-def test_the_rows_with_steps_are_written_alone_and_each_table_names_its_commit(
+def test_walks_on_other_floors_or_without_steps_have_their_own_lines_and_stay_out_of_the_readme(
     run, read_documents, tmp_path, monkeypatch
 ):
     monkeypatch.setattr(command, "SHARED", tmp_path)
     (tmp_path / "maps").mkdir()
-    run("old", [result(right_room=0.8)] * len(list_tours(PLAIN_ROWS)), *PLAIN_ROWS, "--write")
-    before = read_documents()[0]
-    run("new", [result(right_room=0.9)] * 6, "steps")
-    run("new", [result(right_room=0.5)] * 6, "steps", "--fetched")
-    run("new", [result(right_room=0.4)] * 12, "steps", "--fetched", "--no-steps", "--write")
-    manual, locating, _, readme = read_documents()
-    assert manual == before and "at commit new" in locating
-    assert locating.count("| 4 | 70.0 | 50.0 |") == locating.count("the same walks without steps | 4 | 40.0 |") == 3
-    assert (readme.count("| 80 |"), readme.count("| 90 |")) == (len(PLAIN_ROWS), len(STEP_ROWS))
-    assert "without steps are of commit old." in readme and "with steps are of commit new." in readme
+    run("abc", [result(right_room=0.9)] * len(WRITTEN), "--seeds", "1")
+    run("abc", [result(right_room=0.5)] * 6, "steps", "--fetched", "--seeds", "1")
+    run("abc", [result(right_room=0.4)] * 6, "steps", "--no-steps", "--write")
+    manual, readme = read_documents()
+    for line in ("advice | 4 | 90.0 |", "other people's floors | 2 | 50.0 |", "without the steps | 2 | 40.0 |"):
+        assert blocks(manual)["steps"].count(line) == len(STEP_ROWS)
+    assert readme.count("| 90 |") == len(ROWS)
 
 
 def test_fresh_seeds_are_pooled_with_the_tours_that_missed(run):
@@ -211,23 +211,25 @@ def test_fresh_seeds_are_pooled_with_the_tours_that_missed(run):
     assert run("new", [], "jackals", "--against", "old") == 0
 
 
-@pytest.mark.parametrize("page", PAGES)
-def test_the_readme_and_the_manual_show_all_kept_tours_of_the_commit_that_they_name(page):
-    manual, readme = (blocks((ROOT / name).read_text(encoding="utf-8"))["yardstick"] for name in (page, "README.md"))
-    commit = find_commit(ROOT / page)
-    assert commit, "run `make yardstick WRITE=1`"
-    results = of_rows(read_results(RESULTS, commit), PAGES[page])
-    assert results.keys() >= {tour.name for tour in list_tours(PAGES[page])}
-    assert show_in_full(results) in manual and show_headline(ROOT, RESULTS) == readme.strip()
+def test_the_readme_and_the_manual_show_all_kept_tours_of_the_commit_that_they_name():
+    manual, readme = (blocks((ROOT / name).read_text(encoding="utf-8")) for name in DOCUMENTS)
+    results = read_results(RESULTS, find_commit(ROOT))
+    assert results.keys() >= {tour.name for tour in WRITTEN}, "run `make figures ONLY=yardstick`"
+    assert all(show_in_full(of_rows(results, rows)) in manual[block] for block, rows in BLOCKS.items())
+    assert show_headline(ROOT, RESULTS) == readme["yardstick"].strip()
+
+
+def test_each_row_of_the_readme_has_at_least_four_walks():
+    thesis = blocks((ROOT / THESIS_PAGE).read_text(encoding="utf-8"))["thesis"]
+    assert int(re.search(r"Missions on each map: (\d+)", thesis)[1]) >= 4
+    assert min(sum(tour.row == row for tour in WRITTEN) for row in ROWS) >= 4
 
 
 def test_the_readme_repeats_the_contact_on_the_maps_of_the_thesis(run, read_documents, tmp_path):
     table = Table(THESIS_TITLES, [("`maze`", "74", "2", "79", "93.7", "92.3")]).markdown()
-    (tmp_path / THESIS_PAGE).write_text(f"<!-- figures: thesis -->\n{table}\nMeasured at commit abc.\n<!-- end -->")
-    run("def", [result()] * len(list_tours(PLAIN_ROWS)), *PLAIN_ROWS, "--write")
-    readme = read_documents()[-1]
-    assert "| 2 robots on the thesis' map `maze`, line-of-sight links | 92.3 | – | – | – | – |" in readme
-    assert "The rows of the thesis' maps are of commit abc." in readme
+    (tmp_path / THESIS_PAGE).write_text(f"<!-- figures: thesis -->\n{table}\n<!-- end -->")
+    run("abc", [result()] * len(WRITTEN), "--seeds", "1", "--write")
+    assert "| 2 robots on the thesis' map `maze`, line-of-sight links | 92.3 | – | – | – | – |" in read_documents()[-1]
 
 
 def staged(folder, shape, text):
