@@ -56,43 +56,81 @@ LEFT_M: Final = 4.0
 SPOTS: Final = 200
 """So many spots count: those with the greatest demand that the base station does not meet."""
 
-HERE, RANGED, CALLED = 1.0, 0.08, 0.5
-"""Beside 1 for all the floor ahead: the worth of covering the person where they are, of ranging them, and of ranging
-one who has called for help."""
+HERE: Final = 1.0
+"""The worth of covering the person where they are, beside 1 for all the floor ahead."""
 
-RANGES, NEAREST_M, RANGES_M = 0.8, 1.5, 10.0
-"""One robot gains this share of the worth of ranging from the first distance, and 1/e of that from the second."""
+RANGED: Final = 0.08
+"""The worth of ranging the person."""
+
+CALLED: Final = 0.5
+"""The worth of ranging a person who has called for help."""
+
+RANGES: Final = 0.8
+"""One robot gains at most this share of the worth of ranging."""
+
+NEAREST_M: Final = 1.5
+"""A robot gains that share from this distance to the person."""
+
+RANGES_M: Final = 10.0
+"""A robot gains 1/e of that share from this distance."""
 
 NEXT_PERSON: Final = 0.5
 """Each person of a crew counts so much beside the one before."""
 
-LATE_S, SLOW_LATE_S = 8.0, 150.0
-"""A spot that is covered so long after the person could be there is worth 1/e; the second time is for slow robots."""
+LATE_S: Final = 8.0
+"""A spot that is covered so long after the person could be there is worth 1/e."""
 
-METRE, CHANGE, SLOW_CHANGE = 0.001, 0.025, 0.04
-"""The cost of each metre to a post, and of giving a post up; the latter for a slow robot."""
+SLOW_LATE_S: Final = 150.0
+"""That time for slow robots."""
 
-BACK, BACK_M = 0.2, 8.0
-"""The cost of a post that lies so much nearer to one that the robot has just given up. The first metres of a long
-drive gain nothing, so a robot that follows each change of the estimate arrives nowhere."""
+METRE: Final = 0.001
+"""The cost of each metre to a post."""
 
-LOYAL, EXCHANGE = 0.05, 0.15
-"""Robots exchange their posts if that saves this share of their squared driving times, and costs no more than this."""
+CHANGE: Final = 0.025
+"""The cost of giving a post up."""
+
+SLOW_CHANGE: Final = 0.04
+"""That cost for a slow robot."""
+
+BACK: Final = 0.2
+"""The cost of turning back towards a post that the robot has just given up. The first metres of a long drive gain
+nothing, so a robot that follows each change of the estimate arrives nowhere."""
+
+BACK_M: Final = 8.0
+"""That is the cost of a post which lies so much nearer to the one given up."""
+
+LOYAL: Final = 0.05
+"""Robots exchange their posts if that saves this share of their squared driving times."""
+
+EXCHANGE: Final = 0.15
+"""Such an exchange may cost so much."""
 
 AWAY: Final = 0.002
 """The cost of each metre from the person. So a robot that covers nothing yet moves up."""
 
-MOVES_UP, MOVES_UP_S = 0.015, 10.0
-"""That cost for so long after the person's link has been weak. A shorter link gains, whatever the model says."""
+MOVES_UP: Final = 0.015
+"""That cost after the person's link has been weak. A shorter link gains, whatever the model says."""
+
+MOVES_UP_S: Final = 10.0
+"""The higher cost holds for so long."""
 
 KEPT_DB: Final = 3.0
 """A link between present positions or posts may lack so much."""
 
-IN_DOOR, AT_CORNER, CORNER_M = 0.15, 0.02, 0.4
-"""The cost of a post in line with a door, and of one that leaves less than this room at a corner, where paths pass."""
+IN_DOOR: Final = 0.15
+"""The cost of a post in line with a door."""
 
-BESIDE, BESIDE_M = 0.15, 2.5
-"""The cost of a new post so near to the person. The guard may not let a robot turn there when it has to leave."""
+AT_CORNER: Final = 0.02
+"""The cost of a post at a corner, where paths pass."""
+
+CORNER_M: Final = 0.4
+"""A post is at a corner if it leaves less than this room there."""
+
+BESIDE: Final = 0.15
+"""The cost of a new post beside the person. The guard may not let a robot turn there when it has to leave."""
+
+BESIDE_M: Final = 2.5
+"""A post is beside the person within this distance."""
 
 STANDS_M_S: Final = 0.3
 """A slower person will still be there when the robot arrives."""

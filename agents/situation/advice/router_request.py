@@ -45,8 +45,11 @@ NEARLY: Final = 0.9
 WAITS_S: Final = 4.0
 """No router is spent on a link that the robots will improve within this time."""
 
-SHOWN_S, JOINS_S = 3.0, 4.0
-"""A request stands at least for the first time. The links of a new router have been measured after the second."""
+SHOWN_S: Final = 3.0
+"""A request stands for at least this time."""
+
+JOINS_S: Final = 4.0
+"""The links of a new router have been measured after this time."""
 
 
 def ask_for_router(now: AdviceSnapshot) -> str:
