@@ -61,14 +61,14 @@ bench: $(DEVELOPED)
 	-@$(INSTALL_REFERENCES)
 	$(BIN)/python -m $(if $(ONLY),tests.figures --print $(FIGURES),tests.benchmarks)
 
-# Contact on fixed tours, beside the kept results of the commit AGAINST: about a quarter of an hour on two cores.
+# Contact on fixed tours, beside the kept results of the commit AGAINST: about half an hour on two cores.
 yardstick: $(DEVELOPED)
 	OMP_NUM_THREADS=1 $(BIN)/python -m tests.yardstick $(ROWS) $(if $(AGAINST),--against $(AGAINST)) \
 		$(if $(SEEDS),--seeds $(SEEDS)) $(if $(PICTURES),--pictures $(PICTURES)) \
 		$(if $(FETCHED),--fetched) $(if $(NO_STEPS),--no-steps) \
 		$(if $(STORED),--stored $(STORED)) $(if $(RESULTS),--results $(RESULTS)) $(if $(WRITE),--write)
 
-# Measures and writes the tables of docs/reference/measurements.md: about an hour and a quarter on two idle cores.
+# Measures and writes the tables of docs/reference/measurements.md: about two hours on two idle cores.
 # `make figures ONLY=tags SCALE=3` makes one table, with three times as many missions.
 figures: $(DEVELOPED)
 	-@$(INSTALL_REFERENCES)
