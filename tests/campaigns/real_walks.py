@@ -6,6 +6,8 @@
 The walks are from github.com/location-competition/indoor-location-competition-20, folder `data`. The folder of a floor
 holds floor.json, and NAME_motion.csv and NAME_path.csv for each walk. North is +y. The errors are those at the
 surveyors' marks after the first, which is the start. The radio stands there, and ranges twice a second within 15 m.
+The manual's table also has site1_F2 and site2_F5, on which nothing is tuned: of each, the six longest files below 4 MiB
+that cover 45 m or more.
 """
 
 from __future__ import annotations
