@@ -11,6 +11,8 @@ from typing import Any, Final
 
 import msgspec
 
+from agents.scenario_modules import look_beside
+
 _NO_DDS_WHEEL: Final = "no wheel fits this machine, so build it (docs/reference/hosts.md#a-robots-computer)"
 _HAS_DDS_WHEEL: Final = platform.machine() == "x86_64" and sys.version_info < (3, 14)
 
@@ -94,8 +96,8 @@ class Socket:
         if "/" in place or place.endswith(".py"):
             plain = place.removeprefix("./").removesuffix(".py").replace("/", ".")
             raise UnfitPlugIn(f"names a file instead of a module; write {plain}:{name}")
-        if folder and folder not in sys.path:
-            sys.path.append(folder)  # last: no file there can hide a module of ours
+        if folder:
+            look_beside(folder)
         try:
             module = import_module(place)
         except ModuleNotFoundError as problem:

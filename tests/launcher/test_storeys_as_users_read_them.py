@@ -131,9 +131,8 @@ def test_a_mission_shows_no_shifted_position_and_its_journal_has_the_true_ones(w
 
 @pytest.mark.long
 @pytest.mark.filterwarnings("ignore:.*some positions on this map need")
-def test_a_policy_and_a_listener_get_storeys_and_true_positions(write, tmp_path, monkeypatch):
+def test_a_policy_and_a_listener_get_storeys_and_true_positions(write, tmp_path):
     (tmp_path / "off_the_map.py").write_text(POLICY, encoding="utf-8")
-    monkeypatch.delitem(sys.modules, "off_the_map", raising=False)
     file = write("duration_s = 6", 'duration_s = 4\nplanning = { policy = "off_the_map:OffTheMap" }')
     heard, record = [], tmp_path / "run.rrd"
     figures = simulate_scenario(file, record=record, on_message=lambda _, message: heard.append(message))

@@ -93,6 +93,17 @@ def heard_by(folder: Path, program: str, part: str) -> list[str]:
     return [payload for key, payload in map(json.loads, output_of(folder, program).split("\n")[:-1]) if part in key]
 
 
+def await_run(folder: Path, launchers: dict[str, subprocess.Popen[bytes]]) -> None:
+    """Wait until the run begins. It would wait for ever for a launcher that has ended, so that fails at once."""
+
+    def has_begun() -> bool:
+        for name, launcher in launchers.items():
+            assert launcher.poll() is None, output_of(folder, name)
+        return "Processes: " in output_of(folder)
+
+    wait_for(has_begun, "the run to begin", PATIENT_S)
+
+
 def prepare_hosts(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Write the scenario, its keys, and the folders ``copied2`` to ``copied4``."""
     (tmp_path / "rooms.json").write_text(ROOMS)
@@ -137,8 +148,7 @@ def test_a_team_on_four_hosts_in_a_row_gets_over_a_cut(
     def receipts() -> list[tuple[str, str]]:
         return [(one["digest"], one["state"]) for one in map(json.loads, heard("at_person", "/receipt/"))]
 
-    wait_for(lambda: "Processes: " in said() or run.poll() is not None, "the run to begin", PATIENT_S)
-    assert run.poll() is None, said()
+    await_run(tmp_path, {"run": run, **guests})
     assert "agent joined from 10.77.0.4 over robot1, then robot2;" in " ".join(said().split())
     mission = files.read_mission()
     assert not mission.dials, "no radio is modelled"
@@ -273,10 +283,9 @@ def test_two_routers_carry_a_text_and_a_voice_and_the_far_one_rejoins_after_a_re
         return heard("at_base", "/data/agent/voice").count(voice) >= 10
 
     hall, stairs = boot(2, "hall"), boot(3, "stairs")
-    boot(4, "agent")
+    agent = boot(4, "agent")
     run = start(1, "run", SIGHTLINE, "run", scenario, "--name", "trial")
-    wait_for(lambda: "Processes: " in said() or run.poll() is not None, "the run to begin", PATIENT_S)
-    assert run.poll() is None, said()
+    await_run(tmp_path, {"run": run, "hall": hall, "stairs": stairs, "agent": agent})
     files = RunFolder(tmp_path / "run" / "runs" / "trial")
     mission = files.read_mission()
     program = "env", f"PYTHONPATH={ROOT}", sys.executable, "-m", "tests.processes.talking_program", mission.team

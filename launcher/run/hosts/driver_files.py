@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-import sys
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
+
+from agents.scenario_modules import imported_modules
 
 _OURS: Final = {"agents", "estimation", "launcher", "maps", "planning", "protocol"}
 """Every host has these packages."""
@@ -13,16 +14,8 @@ _OURS: Final = {"agents", "estimation", "launcher", "maps", "planning", "protoco
 
 def driver_files(folder: Path) -> list[Path]:
     """Modules and whole packages in this folder that are imported by now."""
-    found = set()
-    for name, module in tuple(sys.modules.items()):
-        top = name.partition(".")[0]
-        file = getattr(module, "__file__", None)
-        if file is None or top in _OURS:
-            continue
-        stem = folder.joinpath(*name.split("."))
-        if Path(file) in (stem.with_name(f"{stem.name}.py"), stem / "__init__.py"):
-            found.add(folder / top if (folder / top).is_dir() else Path(file))
-    return sorted(found)
+    tops = {name.partition(".")[0] for name, home in imported_modules() if home == folder} - _OURS
+    return sorted(folder / top if (folder / top).is_dir() else folder / f"{top}.py" for top in tops)
 
 
 def installed_package(folder: Path, module: str) -> str:

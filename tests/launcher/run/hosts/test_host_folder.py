@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
+import inspect
 import json
 import shutil
-import sys
 import time
 from pathlib import Path
 
@@ -71,11 +71,24 @@ def test_drivers_come_with_all_that_they_import_from_beside_the_scenario(tmp_pat
     (home / "rover_parts" / "data" / "table.csv").write_text("1,3\n")
     assert digest_mission(there, ROOM) != digest_mission(spread(team, network), ROOM), "its driver is an old one"
     shutil.rmtree(home)
-    for name in [name for name in sys.modules if name.startswith("rover_")]:
-        del sys.modules[name]
-    sys.path.remove(str(home))
-    assert load(there.drivers["robot1"]).__name__ == "Rover"
-    sys.path.remove(str(moved / "drivers"))
+    assert inspect.getfile(load(there.drivers["robot1"])) == str(moved / "drivers" / "rover_driver.py")
+
+
+def test_two_scenarios_with_drivers_of_one_name_each_give_their_hosts_their_own(tmp_path: Path) -> None:
+    for home in (tmp_path / "first", tmp_path / "second"):
+        (home / "rover_parts").mkdir(parents=True)
+        (home / "scenario.toml").write_text("")
+        (home / "rover_driver.py").write_text(DRIVER)
+        (home / "rover_tools.py").write_text(f"# {home.name}")
+        (home / "rover_parts" / "wheels.py").write_text("")
+        choice = DriverChoice(driver="rover_driver:Rover", folder=str(home))
+        load(choice)
+        team = make_mission((1, 1), (2, 1), [(3, 1)], drivers={"robot1": choice})
+        mission = spread(team, Network(address="10.0.0.10", hosts={"robot1": "10.0.0.11"}))
+        write_host_folders(home / "out", home / "scenario.toml", mission, ROOM)
+        taken = home / "out" / "robot1" / "drivers"
+        assert {file.name for file in taken.iterdir()} == {"rover_driver.py", "rover_tools.py", "rover_parts"}
+        assert (taken / "rover_tools.py").read_text() == f"# {home.name}"
 
 
 def test_every_host_gets_the_policy_for_any_robot_may_lead(tmp_path: Path) -> None:
@@ -94,8 +107,6 @@ def test_every_host_gets_the_policy_for_any_robot_may_lead(tmp_path: Path) -> No
         assert (Path(there.policy.folder) / "hosted_policy.py").exists()
         assert digest_mission(there, ROOM) == digest_mission(mission, ROOM)
     assert packages_to_install(mission, ["robot1"]) == []
-    del sys.modules["hosted_policy"]
-    sys.path.remove(str(home))
 
 
 def test_a_driver_of_an_installed_package_has_to_be_installed_there_too(

@@ -1,0 +1,51 @@
+"""Lets Python import the modules that lie beside a scenario, also in a process that loads several scenarios."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+_added: set[str] = set()
+"""The folders that :func:`look_beside` has put on the Python path."""
+
+
+def look_beside(folder: str) -> None:
+    """Have imports look in a scenario's folder: after the Python path, but before the folders of other scenarios.
+
+    Python imports each name only once. So if this folder repeats the name of another scenario's module, that
+    scenario's modules are forgotten, and imported anew when it is loaded again.
+    """
+    if folder not in sys.path:
+        _added.add(folder)
+        sys.path.append(folder)  # last: no file there can hide a module of ours
+    order = [place for place in sys.path if place in _added]
+    if folder not in order[1:]:
+        return
+    order.remove(folder)
+    sys.path[:] = [*(place for place in sys.path if place not in _added), folder, *order]
+    others = set(map(Path, order)) - {Path(folder)}
+    theirs = [(name, home) for name, home in imported_modules() if home in others]
+    rivals = {home for name, home in theirs if _holds(folder, name)}
+    packages = {name.partition(".")[0] for name, home in theirs if home in rivals}
+    for name in [name for name in sys.modules if name.partition(".")[0] in packages]:
+        del sys.modules[name]
+
+
+def imported_modules() -> Iterator[tuple[str, Path]]:
+    """The name of each module that has been imported from a source file, and the folder in which it was found."""
+    for name, module in tuple(sys.modules.items()):
+        file = getattr(module, "__file__", None)
+        for source in _sources(name):
+            if isinstance(file, str) and file.endswith(f"/{source}"):
+                yield name, Path(file.removesuffix(source))
+
+
+def _holds(folder: str, name: str) -> bool:
+    return any(Path(folder, source).is_file() for source in _sources(name))
+
+
+def _sources(name: str) -> tuple[str, str]:
+    """The files that can hold a module, relative to a folder of the Python path."""
+    stem = name.replace(".", "/")
+    return f"{stem}.py", f"{stem}/__init__.py"
