@@ -64,6 +64,8 @@ class BarometerOffset:
         self._calibrated_m = self._followed_m = self._height_m = math.nan
         self._recent: deque[tuple[float, float]] = deque()
         """The times of the last readings, and their elevations by the followed offset."""
+        self._drawn_m = 0.0
+        """What has been taken up as drift since the height was last level with a storey."""
         self._jumped_s, self._contradictions = -math.inf, 0
         self._proven_m: set[float] | None = None
         """The known elevations at which the barometers have been right since the set refuted them."""
@@ -121,9 +123,18 @@ class BarometerOffset:
         self._recent = deque([(now_s, before_m)])
 
     def _take_up_drift(self, passed_s: float) -> None:
+        """Draw a height towards the storey that it is near. If it leaves all the same, that was a climb's beginning."""
         off_m = min((self._height_m - self._followed_m - storey_m for storey_m in self._storeys_m), key=abs)
         if abs(off_m) <= LEVEL_M:
-            self._followed_m += math.copysign(min(abs(off_m), DRIFTS_M_S * passed_s), off_m)
+            step_m = math.copysign(min(abs(off_m), DRIFTS_M_S * passed_s), off_m)
+            self._followed_m += step_m
+            goes_on = step_m != off_m and step_m * self._drawn_m >= 0.0
+            self._drawn_m = self._drawn_m + step_m if goes_on else 0.0
+        elif self._drawn_m:
+            # A quick drift also leaves at last, and most of it has to stay taken up.
+            back_m = math.copysign(min(abs(self._drawn_m), LEVEL_M), self._drawn_m)
+            self._followed_m, self._drawn_m = self._followed_m - back_m, 0.0
+            self._recent = deque((at_s, elevation_m + back_m) for at_s, elevation_m in self._recent)
 
     def _keep_to_set(self, reach: Reach, now_s: float) -> None:
         """A person cannot skip the elevations that the set lacks, unless readings were missing meanwhile."""
