@@ -64,11 +64,11 @@ class CommandLog:
         while told and told[0].until_s < now_s - self.body.stands_after_s - KEPT_S:
             told.popleft()
 
-    def rest_of_turn(self, now_s: float) -> tuple[float, float]:
-        """The turning rate of the last command, and for how long that would still be obeyed."""
-        if not self._told or now_s >= (last := self._told[-1]).until_s:
-            return 0.0, 0.0
-        return last.turning_rad_s, last.until_s - now_s
+    def rest_of_command(self, time_s: float) -> tuple[float, float, float]:
+        """The speed and the turning rate of the last command, and for how long that is obeyed after a time."""
+        if not self._told or time_s >= (last := self._told[-1]).until_s:
+            return 0.0, 0.0, 0.0
+        return last.speed_m_s, last.turning_rad_s, last.until_s - time_s
 
     def turnings_rad_s(self, since_s: float) -> float:
         """By how much the turning rates differ that have been told since a time, standing included."""

@@ -14,15 +14,17 @@ does not arrive            is blocked. It makes a trial step, and waits again
 Wheels that slip also show less than was commanded. So each possible delay is fitted with a gain of its own, by least
 squares, and missing travel counts only if a long delay explains the poses much better than any permitted one.
 
-A missing turn counts by how far it moves the end of the stopping track. A base whose delay varies can lose short
-commands, so a robot that inches along may also be stopped for a moment.
+A missing turn counts by how far it moves the end of the stopping track.
+
+A robot that inches through a door is told to go and to stop in turn. A *hesitant* base gets each command to go a little
+late, and so loses most of its speed. Poses that do not hang count only if they also lack the motion of such a base.
 """
 
 from __future__ import annotations
 
 import math
 from collections import deque
-from typing import Final, Literal, NamedTuple
+from typing import Final, Literal, NamedTuple, TypeAlias
 
 import numpy as np
 
@@ -62,8 +64,18 @@ STILL_S: Final = 0.3
 STILL_M: Final = 0.03
 """Motion is over when the poses have moved less far within that time."""
 
+HESITATES_S: Final = 0.03
+"""A command to go may reach the base so much later than one to stop, since the peer takes longer to choose it."""
+
+HANGING_SHARE: Final = 0.02
+"""Poses that show a smaller share of the commanded motion hang. Not even a hesitant base is so slow."""
+
 UNANSWERED_S: Final = 1.4
 """A robot counts as stuck so long after it was stopped. That is about 2 s after it set off, as for jammed wheels."""
+
+
+_Series: TypeAlias = deque[tuple[float, float, float]]
+"""Times, each with the travel (m) and the turn (rad) since any beginning."""
 
 
 class _Fit(NamedTuple):
@@ -75,6 +87,16 @@ class _Fit(NamedTuple):
     """(p, n, 2): by the commands, with each permitted delay."""
     errors: Floats
     """(d, 2): the sum of squares that each of :data:`DELAYS_S` leaves. The permitted ones come first."""
+
+    @property
+    def until_now(self) -> tuple[Floats, Floats]:
+        """(n, 2) each: the least motion that is due from each pose to the last one, and the motion that is shown."""
+        return np.abs(self.due[:, -1:] - self.due).min(axis=0), np.abs(self.shown[-1] - self.shown)
+
+    def missing_m(self, share: float) -> float:
+        """The most travel that is missing since a pose after which less than this share of it has been shown."""
+        due, shown = self.until_now
+        return float(((due - shown) * (shown < share * due))[:, 0].max())
 
     @property
     def is_late(self) -> Bools:
@@ -97,9 +119,10 @@ class OdometryCheck:
         self._phase: Literal["drives", "waits", "pauses", "tries"] = "drives"
         self._since_s = self._moved_s = self._doubted_s = -math.inf
         """When the phase began, when the commands last moved the body, and since when the robot has been held back."""
-        self._told: deque[tuple[float, float, float]] = deque()
-        self._shown: deque[tuple[float, float, float]] = deque()
-        """Time, travel and turn since any beginning: by the commands without a delay, and by the poses."""
+        self._told: _Series = deque()
+        self._shown: _Series = deque()
+        """The motion by the commands without a delay, and by the poses."""
+        self._hesitant_log, self._hesitant = CommandLog(log.body), _Series()
         self._asked_s = -math.inf
         """The robot waits for the answer to its commands from this time on."""
 
@@ -132,13 +155,15 @@ class OdometryCheck:
 
     def see(self, forth_m: float, turn_rad: float, now_s: float) -> None:
         """Take the pose of a control period, as its step along the heading and its turn since the pose before."""
-        told_m, told_rad = self._log.undelayed(self._told[-1][0] if self._told else now_s, now_s)
+        from_s = self._told[-1][0] if self._told else now_s
+        told_m, told_rad = self._log.undelayed(from_s, now_s)
+        self._follow_hesitant(from_s, now_s)
         self._moved_s = now_s if told_m or told_rad else self._moved_s
         _extend(self._told, told_m, told_rad, now_s)
         _extend(self._shown, forth_m, turn_rad, now_s)
         if self._phase == "drives":
             has_moved = now_s < self._moved_s + self._log.body.late_s + WATCHED_S
-            if has_moved and self._unconfirmed_m(now_s) > self._margin_m:
+            if has_moved and self._lacks_motion(now_s):
                 self._phase, self._since_s, self._doubted_s = "waits", now_s, now_s
                 self._asked_s = now_s - self._log.body.late_s
         elif self._phase == "waits":
@@ -155,13 +180,29 @@ class OdometryCheck:
     def _margin_m(self) -> float:
         return max(self._log.body.wall_m - self._log.body.radius_m, LEAST_MARGIN_M)
 
-    def _unconfirmed_m(self, now_s: float) -> float:
+    def _follow_hesitant(self, from_s: float, now_s: float) -> None:
+        """Give the last period's command to the hesitant base, and note that base's motion."""
+        log, (speed_m_s, turning_rad_s, for_s) = self._hesitant_log, self._log.rest_of_command(from_s)
+        log.body = self._log.body
+        late_s = min(HESITATES_S, for_s, now_s - from_s) if speed_m_s and not log.rest_of_command(from_s)[0] else 0.0
+        log.tell(speed_m_s, turning_rad_s, for_s - late_s, from_s + late_s)
+        _extend(self._hesitant, *log.undelayed(from_s, now_s), now_s)
+
+    def _lacks_motion(self, now_s: float) -> bool:
+        """Whether the poses lack more motion than the margin, and a hesitant base does not explain that."""
+        fit = self._fit(self._told, now_s - WATCHED_S)
+        if self._unconfirmed_m(fit, now_s) <= self._margin_m:
+            return False
+        if fit.missing_m(HANGING_SHARE) - self._log.body.pose_error_m > self._margin_m:
+            return True
+        return self._unconfirmed_m(self._fit(self._hesitant, now_s - WATCHED_S), now_s) > self._margin_m
+
+    def _unconfirmed_m(self, fit: _Fit, now_s: float) -> float:
         """How far the body may end from its stopping track, if it has made the motion that its poses lack."""
-        body, fit = self._log.body, self._fit(now_s - WATCHED_S)
-        due, shown = np.abs(fit.due[:, -1:] - fit.due).min(axis=0), np.abs(fit.shown[-1] - fit.shown)
+        body, (due, shown) = self._log.body, fit.until_now
         lacks_m, lacks_rad = ((due - shown).max(axis=0) * fit.is_late).tolist()
         # At a steady speed all delays fit alike, and only a pose that stands still is evidence.
-        frozen_m = ((due - shown) * (shown < LEAST_SHARE * due))[:, 0].max() - body.pose_error_m
+        frozen_m = fit.missing_m(LEAST_SHARE) - body.pose_error_m
         speed_m_s = self._log.fastest_m_s(now_s, body.dynamics.brake_m_s2, body.late_s)
         return float(max(lacks_m, frozen_m) + lacks_rad * (body.radius_m + body.stopping_m(speed_m_s)))
 
@@ -170,7 +211,7 @@ class OdometryCheck:
         if now_s > max(self._moved_s, self._since_s) + LONGEST_S + STILL_S:
             self._phase, self._asked_s = "tries", now_s
         elif now_s >= due_s and self._has_arrived(now_s):
-            fit, weights = self._fit(self._asked_s), np.array([1.0, self._log.body.radius_m**2])
+            fit, weights = self._fit(self._told, self._asked_s), np.array([1.0, self._log.body.radius_m**2])
             errors, variance = fit.errors @ weights, len(fit.shown) * fit.shown.var(axis=0) @ weights
             best, is_explained = int(errors.argmin()), errors <= UNEXPLAINED * variance
             if best >= len(fit.due) and fit.is_late.any():
@@ -194,8 +235,8 @@ class OdometryCheck:
         """How far some travels and turns (n, 2) move the body's rim."""
         return float(np.ptp(motion, axis=0) @ (1.0, self._log.body.radius_m))
 
-    def _fit(self, from_s: float) -> _Fit:
-        poses, told = _since(self._shown, from_s), np.array(self._told)
+    def _fit(self, commanded: _Series, from_s: float) -> _Fit:
+        poses, told = _since(self._shown, from_s), np.array(commanded)
         times_s, shown = poses[:, 0] - DELAYS_S[:, None], poses[:, 1:] - poses[:, 1:].mean(axis=0)
         due = np.stack([np.interp(times_s, told[:, 0], told[:, part]) for part in (1, 2)], axis=2)
         due -= due.mean(axis=1, keepdims=True)
@@ -204,13 +245,13 @@ class OdometryCheck:
         return _Fit(shown, due[: np.searchsorted(DELAYS_S, self._log.body.late_s - 1e-6) + 1], errors)
 
 
-def _extend(series: deque[tuple[float, float, float]], forth_m: float, turn_rad: float, now_s: float) -> None:
+def _extend(series: _Series, forth_m: float, turn_rad: float, now_s: float) -> None:
     _, travel_m, turned_rad = series[-1] if series else (now_s, 0.0, 0.0)
     series.append((now_s, travel_m + forth_m, turned_rad + turn_rad))
     while series[0][0] < now_s - KEPT_S:
         series.popleft()
 
 
-def _since(series: deque[tuple[float, float, float]], from_s: float) -> Floats:
+def _since(series: _Series, from_s: float) -> Floats:
     """The rows (n, 3) of a series from a time on."""
     return np.array([row for row in series if row[0] >= from_s])

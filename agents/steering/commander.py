@@ -90,7 +90,7 @@ class Commander:
         A base with a timeout is not told the rest of a turn, because it might keep that for the whole timeout.
         """
         body = self._log.body
-        turning_rad_s, for_s = self._log.rest_of_turn(now_s) if body.obeys_s == body.lasts_s else (0.0, 0.0)
+        turning_rad_s, for_s = self._log.rest_of_command(now_s)[1:] if body.obeys_s == body.lasts_s else (0.0, 0.0)
         self._log.tell(0.0, turning_rad_s, for_s, now_s)
         if turning_rad_s:
             return Drive((0.0, 0.0), for_s, wheels=(0.0, turning_rad_s))

@@ -67,6 +67,39 @@ def test_wheels_that_slip_are_not_late(share):
     assert np.isinf(drive(5.0, share=lambda _: share)[2]).all()
 
 
+def inch(shorter_s, delay_s=lambda _: 0.0):
+    """A base gets up to speed, and is then told to go and to stop in turn. Each command to go reaches it late.
+
+    Returns its true positions, a hundred a second, for 6 s or until the check stops it.
+    """
+    watch, told, speed_m_s, track_m = MotionWatch(BODY), deque([0.0] * 10), 0.0, [0.0]
+    for period in range(60):
+        now_s = 0.1 * period
+        position = track_m[max(len(track_m) - 1 - round(100 * delay_s(now_s)), 0)], 0.0
+        if watch.see(position, 0.0, now_s).trusted_m_s == 0.0:
+            break
+        watch.log.tell(wished_m_s := 0.8 * (period < 5 or period % 2 == 0), 0.0, BODY.lasts_s, now_s)
+        for tick in range(10):
+            told.append(0.0 if period > 5 and tick < round(100 * shorter_s) else wished_m_s)
+            speed_m_s += max(-0.03, min(told.popleft() - speed_m_s, 0.03))
+            track_m.append(track_m[-1] + 0.01 * speed_m_s)
+    return track_m
+
+
+@pytest.mark.parametrize("shorter_s", [0.0, 0.01, 0.02, 0.03, 0.04])
+def test_a_robot_that_inches_along_is_not_stopped_although_its_base_loses_speed_to_short_commands(shorter_s):
+    assert len(inch(shorter_s)) == 601
+
+
+@pytest.mark.parametrize("shorter_s", [0.0, 0.03])
+@pytest.mark.parametrize("hangs_s", [0.0, 1.0, 3.0])
+def test_a_robot_that_inches_along_gets_no_allowance_when_its_pose_hangs(hangs_s, shorter_s):
+    track_m = inch(shorter_s, lambda now_s: max(now_s - hangs_s, 0.0))
+    stopped_s = 0.01 * (len(track_m) - 1)
+    assert hangs_s < stopped_s <= hangs_s + BODY.late_s + 0.5
+    assert track_m[-1] - track_m[round(100 * hangs_s)] < 0.3
+
+
 def test_a_pose_that_falls_behind_at_full_speed_stops_the_robot():
     _, track_m, allowed_m_s, named_s = drive(10.0, lambda now_s: min(max(now_s - 3.0, 0.0), 2.0))
     assert track_m[50] - track_m[30] < 0.4 * 1.5 + BODY.stopping_m(1.5)
