@@ -125,7 +125,7 @@ def measure_team(scenario: str, share: float, folder: Path) -> Table:
     planning = (str(plans["count"]), f"{plans['median_s']:.2f}", f"{plans['max_s']:.2f}") if plans else ("0", "–", "–")
     row = (
         f"{share:g}", str(len(spare_s)), str(len(late_s)), f"{max(late_s, default=0.0):.2f}", *planning, str(lost),
-        str(count_lapses(folder)), judged("nothing late or lost", met=not (lost or late_s)),
+        str(count_lapses(folder)), judged("nothing late or lost", met=bool(spare_s) and not (lost or late_s)),
     )  # fmt: skip
     note = (
         f"This is one run of {metrics['duration_s']:.0f} s, on cores like those of a {2.0 * host.speed:.1f} GHz Xeon. "
