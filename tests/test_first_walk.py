@@ -15,8 +15,8 @@ from launcher.describe.scenario_file.scenario import find_scenario
 from launcher.review.judging.report import measure
 from launcher.run.hosts import robot_checks
 from launcher.simulate.virtual_team.simulation import simulate
-from planning.environment import Environment
 from tests.places import ROOT
+from tests.planning.map_files.printed_plans import Style, draw
 
 pytestmark = pytest.mark.long
 
@@ -79,8 +79,8 @@ def sightline(*words):
 
 def test_two_commands_give_each_laptop_the_script_that_the_guide_starts(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    Environment([(0, 0), (30, 0), (30, 20), (27, 20), (27, 3), (0, 3)]).save("floor.json")
-    laptops = GUIDES.partition("## Walk")[0].replace("floor.png", "floor.json")
+    draw(Style(), 0.025).save("floor.png")
+    laptops = GUIDES.partition("## Walk")[0]
     new, prepared = (line.split() for line in re.findall(r"^    sightline ((?:new|prepare) .*)", laptops, re.MULTILINE))
     said = sightline(*new, "--no-walk") + sightline(*prepared)
     assert "Warning" not in said and "The base station's address is 10.0.0.10" in said

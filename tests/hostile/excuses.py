@@ -36,7 +36,7 @@ from tests.hostile.playing import Played
 RANGING_S: Final = 0.25
 PERSON_M_S2: Final = 6.0
 LEFT_S: Final = 2.5
-CREEP_M_S, PAST_TAG_M_S, CRAWL_M_S = 0.8, 0.5, 0.3
+CREEP_M_S, PAST_TAG_M_S, UNSEEN_M_S = 0.8, 0.5, 0.3
 STAYS_S, LINGERS_S, WALKED_M = 0.75, 10.0, 0.5
 """The figures of the manual's exceptions."""
 
@@ -90,7 +90,7 @@ class Touch:
             return tick < 0 or view.measure_shown(*places, radius_m, tick * TICK_S) < needed
 
         scans_s = [one for one in self.played.scans_s[self.row] if _ticks(one[1]) <= self.last_chance]
-        crawls = self._keeps_to(min(CRAWL_M_S, 0.5 * self.robot.build.robot_speed_m_s))
+        crawls = self._keeps_to(min(UNSEEN_M_S, 0.5 * self.robot.build.robot_speed_m_s))
         if scans_s and scans_s[-1][1] > scans_s[-1][0] + OVERDUE_S and not crawls:
             return ""
         ends = [_ticks(end_s) for end_s, _ in scans_s]

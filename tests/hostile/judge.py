@@ -34,7 +34,7 @@ from launcher.review.judging.scanner_view import Disc, ScannerView
 from launcher.review.trace.true_space import arms_between
 from planning.arrays import Bools, Floats
 from planning.plane import all_beside
-from tests.hostile.excuses import CRAWL_M_S, RANGING_S, Touch
+from tests.hostile.excuses import RANGING_S, UNSEEN_M_S, Touch
 from tests.hostile.playing import Played
 from tests.hostile.scenes import RETREAT_S, WALKER_M, Spans, is_within
 
@@ -182,7 +182,7 @@ class _Conduct:
         for tick in np.flatnonzero(ahead_m_s < -STANDING_M_S).tolist():
             is_fresh = (ahead_m_s[:tick] > 0.0) & (along_m[:tick] >= along_m[:tick].max(initial=0.0) - 1.0)
             gap_m = np.hypot(*(self.track[:tick][is_fresh] - self.track[tick]).T).min(initial=math.inf)
-            if gap_m > off_m or self.speeds_m_s[tick] > CRAWL_M_S * (1.0 + self.build.slip) + 1e-6:
+            if gap_m > off_m or self.speeds_m_s[tick] > UNSEEN_M_S * (1.0 + self.build.slip) + 1e-6:
                 yield self._finding("backing", tick)
                 return
 
