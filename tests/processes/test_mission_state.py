@@ -49,6 +49,7 @@ def test_it_shows_an_alarm_once_and_its_end(tmp_path: Path) -> None:
         say_until("nobody leads; held for 2.0 s; person not found yet", unknown, chain)
         known = EstimateReport(epoch=1, agent="ann", center=(3.5, 4.0), area_m2=1.24, age_s=0.2)
         alarms = AlarmReport(epoch=1, alarms=(ALARM,))
+        say_until("look for it", alarms)  # each subscription begins at its own time
         say_until("person in a region of 1.2 m² around (3.5, 4.0), heard 0.2 s ago", known, alarms, alarms, chain)
         say_until("over: robot_silent robot3", AlarmReport(epoch=1, alarms=()))
     finally:
