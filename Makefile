@@ -30,11 +30,11 @@ unexport PYTHONDONTWRITEBYTECODE
 demo: $(READY)
 	$(BIN)/sightline demo
 
-# Every kind of test, one live team included: about six minutes on two cores.
+# Every kind of test, one live team included: six to ten minutes on two cores.
 test: $(DEVELOPED)
 	$(PYTEST) -m "not long"
 
-# The long tests, but for their further cases, which `make chaos` runs: about 25 minutes.
+# The long tests, but for their further cases, which `make chaos` runs: 25 to 50 minutes.
 test-long: $(DEVELOPED)
 	$(PYTEST) -m "long and not further"
 
