@@ -123,7 +123,7 @@ class BarometerOffset:
         self._recent = deque([(now_s, before_m)])
 
     def _take_up_drift(self, passed_s: float) -> None:
-        """Draw a height towards the storey that it is near. If it leaves all the same, that was a climb's beginning."""
+        """Draw a height towards a near storey. If it leaves that storey anyway, a climb has begun: undo that."""
         off_m = min((self._height_m - self._followed_m - storey_m for storey_m in self._storeys_m), key=abs)
         if abs(off_m) <= LEVEL_M:
             step_m = math.copysign(min(abs(off_m), DRIFTS_M_S * passed_s), off_m)
@@ -131,7 +131,7 @@ class BarometerOffset:
             goes_on = step_m != off_m and step_m * self._drawn_m >= 0.0
             self._drawn_m = self._drawn_m + step_m if goes_on else 0.0
         elif self._drawn_m:
-            # A quick drift also leaves at last, and most of it has to stay taken up.
+            # A drift that is too quick to follow also leaves the storey in the end, so only a part is given back.
             back_m = math.copysign(min(abs(self._drawn_m), LEVEL_M), self._drawn_m)
             self._followed_m, self._drawn_m = self._followed_m - back_m, 0.0
             self._recent = deque((at_s, elevation_m + back_m) for at_s, elevation_m in self._recent)
