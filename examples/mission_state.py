@@ -34,7 +34,7 @@ with zenoh.open(config) as session:
         elif body["kind"] == "alarm":
             alarms = {(alarm["cause"], alarm["who"]): alarm for alarm in body["alarms"]}
             for new in alarms.keys() - known:
-                print("\rALARM: {text}\033[K\n       {remedy}".format(**alarms[new]))
+                print("\rALARM: {text}\033[K\n       {remedy}".format(**alarms[new]), flush=True)
             for over in known - alarms.keys():
-                print("\rover:", *filter(None, over), "\033[K")
+                print("\rover:", *filter(None, over), "\033[K", flush=True)
             known = alarms.keys()

@@ -22,7 +22,8 @@ EXAMPLE = ROOT / "examples" / "mission_state.py"
 ALARM = Alarm(cause="robot_silent", who="robot3", text="robot3 is not heard", remedy="look for it", since_s=3.0)
 
 
-def test_it_shows_an_alarm_once_and_its_end(tmp_path: Path) -> None:
+def test_it_shows_an_alarm_once_and_its_end(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.delenv("PYTHONUNBUFFERED", raising=False)  # the example has to flush by itself
     (endpoint,) = free_endpoints(1)
     mission = {"team": "office", "roster": [{"name": "base", "endpoint": endpoint}, {"name": "ann", "endpoint": ""}]}
     (tmp_path / "mission.json").write_text(json.dumps(mission), encoding="utf-8")
@@ -49,7 +50,7 @@ def test_it_shows_an_alarm_once_and_its_end(tmp_path: Path) -> None:
         say_until("nobody leads; held for 2.0 s; person not found yet", unknown, chain)
         known = EstimateReport(epoch=1, agent="ann", center=(3.5, 4.0), area_m2=1.24, age_s=0.2)
         alarms = AlarmReport(epoch=1, alarms=(ALARM,))
-        say_until("look for it", alarms)  # each subscription begins at its own time
+        say_until("look for it", alarms)
         say_until("person in a region of 1.2 m² around (3.5, 4.0), heard 0.2 s ago", known, alarms, alarms, chain)
         say_until("over: robot_silent robot3", AlarmReport(epoch=1, alarms=()))
     finally:
