@@ -24,6 +24,7 @@ from dataclasses import dataclass, field
 from typing import Final, NamedTuple, Protocol
 
 import numpy as np
+import shapely
 
 from agents.sensing.target_set import TargetSet
 from agents.tracking.track import ParticleTrack, RadioBias
@@ -85,6 +86,8 @@ class Moment(NamedTuple):
     """The feasible set, from which fresh particles are drawn; None if there is none."""
     anchors: Sequence[Point] = ()
     """Where each radio last was that has ranged the person within the last second; metres, map frame."""
+    shape: shapely.Geometry | None = None
+    """The exact shape of the feasible set. A track without steps that lies far outside it begins anew."""
 
 
 class Fix(NamedTuple):

@@ -57,13 +57,17 @@ class Observations:
         if estimate is not None and region is not None:
             heard, ranged_by = estimate.latest(time_s), estimate.seen_by(time_s)
             evidence += model.list_evidence(heard, self._find_silent(estimate, ranged_by))
-            # Silence alone would keep the particles behind the wrong wall. A worn tag's track is renewed instead.
-            anchors, shape = heard.anchors, None if self._has_tag or ranged_by else estimate.state_at(time_s).region
+            anchors = heard.anchors
+            shape = None if self._has_tag else estimate.state_at(time_s).region  # a worn tag's track is renewed instead
         evidence += [self._signals() if len(ranged_by) < 2 else None, *scanned]
-        if shape is not None or height is not None:
+
+        # Silence alone would keep the particles behind the wrong wall.
+        bound = None if ranged_by else shape
+        if bound is not None or height is not None:
             heights = None if height is None else (height.building, *height.bounds_m(time_s))
-            evidence.append(Allowed(partial(_allows, shape, heights)))
-        return Moment(time_s, [one for one in evidence if one is not None], region, anchors)
+            evidence.append(Allowed(partial(_allows, bound, heights)))
+
+        return Moment(time_s, [one for one in evidence if one is not None], region, anchors, shape)
 
     def _find_silent(self, estimate: SharedEstimate, ranged_by: frozenset[str]) -> Floats:
         """The positions (k, 2) of the voters that have asked in vain twice."""

@@ -95,7 +95,7 @@ class ParticleFilter:
         is_stepped = before is not None and before.is_stepped
         if fix := next((one for one in moment.evidence if isinstance(one, Fix)), None):
             return replace(self.on_floor(fix.seen), is_stepped=is_stepped)
-        if before is None or not (is_stepped or 0.0 <= moment.time_s - before.time_s <= STALE_S):
+        if before is None or not (is_stepped or renewal.can_go_on(before, moment, self._speed_m_s)):
             assert moment.region is not None
             before = self._draw(moment.region, PARTICLES, chance)
         return self._advance_freely(before, moment, chance)

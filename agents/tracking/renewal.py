@@ -1,7 +1,8 @@
 """Fresh particles, by which a track that has gone wrong finds the person again.
 
-A track without steps draws them from the feasible set at every moment, and counts on them while a worn tag is lost. A
-track with steps knows better than that set. It counts on fresh particles only as far as it has come to doubt itself.
+A track without steps draws them from the feasible set at every moment, and counts on them while a worn tag is lost. If
+the set rules the track out, it is drawn anew as a whole. A track with steps knows better than that set. It counts on
+fresh particles only as far as it has come to doubt itself.
 """
 
 from __future__ import annotations
@@ -11,6 +12,7 @@ from dataclasses import replace
 from typing import Final, NamedTuple
 
 import numpy as np
+import shapely
 
 from agents.tracking.evidence import Moment
 from agents.tracking.stepped_motion import draw_offsets_rad
@@ -43,6 +45,12 @@ BASELINE_M: Final = 4.0
 
 STALE_S: Final = 3.0
 """A track without steps that is older than this is dropped, and a worn tag that is silent for longer is lost."""
+
+LAG_M: Final = 1.0
+"""Greatest distance by which a sound track lags behind the feasible set."""
+
+JUDGED: Final = 20
+"""Number of particles by which a track is compared with that set."""
 
 NEAR: Final = 100
 FAR: Final = 100
@@ -85,6 +93,24 @@ def weigh_fresh(places: Floats, middle: Point, space: Space) -> Floats:
     """The usual weights (k,) of fresh particles at positions (k, 2), given the middle of the others."""
     off_m = np.hypot(*(space.as_seen_from(middle, places) - middle).T)
     return np.asarray(FRESH_WEIGHT / (1.0 + (off_m / FRESH_M) ** 4))
+
+
+def can_go_on(before: ParticleTrack, moment: Moment, speed_m_s: float) -> bool:
+    """Whether a track without steps is recent, and most of its particles can walk to the feasible set of a moment.
+
+    Any other track has to be drawn anew, because fresh particles do not replace it in time. The filter takes a lone
+    range that contradicts all particles for an outlier. A moment later the set has grown, and holds the edge of the
+    wrong track again.
+    """
+    lasts_s = moment.time_s - before.time_s
+    if not 0.0 <= lasts_s <= STALE_S:
+        return False
+    if moment.shape is None:
+        return True
+
+    some = shapely.points(before.places[:: max(len(before.places) // JUDGED, 1)])
+    is_near = shapely.dwithin(moment.shape, some, LAG_M + speed_m_s * lasts_s)
+    return bool(is_near.mean() > 0.5)
 
 
 def follow_tag(before: ParticleTrack, moment: Moment, middle: Point, lasts_s: float, space: Space) -> LostTag:

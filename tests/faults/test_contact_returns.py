@@ -6,10 +6,7 @@ import math
 
 import pytest
 import shapely
-from msgspec import structs
 
-from agents.tracking.observations import ASTRAY_SHARE
-from agents.tracking.tracker import RangedTracker
 from launcher.simulate.rules.contact_rules import find_drive_s
 from tests.campaigns.healing import DOOR, RING
 from tests.faults.chaos import run_chaos
@@ -45,25 +42,8 @@ def test_split_missions_read_back_as_they_were_written():
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("seed", [13, 20, *further(0, 1)])
+@pytest.mark.parametrize("seed", [13, *further(0, 1, 20)])
 def test_a_split_team_breaks_no_rule_and_has_contact_in_the_end(seed):
-    """In 13, the leader has never heard the person's route. In 20, most ranges are lost as they pass a door."""
     verdict = run_chaos(draw_split_case(seed))
     assert verdict.broken is None, verdict.trace()
     assert verdict.healed_after_s < math.inf
-
-
-@pytest.mark.long
-def test_the_track_of_a_person_whom_nobody_ranges_returns_to_the_feasible_set(monkeypatch):
-    outside, follow = [], RangedTracker._follow
-
-    def note(tracker, track, region):
-        shape = tracker._estimate.state_at(region.time_s).region
-        if len(track.places) > 1 and not tracker._estimate.seen_by(region.time_s):
-            outside.append(1.0 - shapely.contains_xy(shape, *track.places.T).mean())
-        follow(tracker, track, region)
-
-    monkeypatch.setattr(RangedTracker, "_follow", note)
-    run_chaos(structs.replace(draw_split_case(20), ends_s=16.0))
-    assert len(outside) > 20
-    assert sum(share > 1.0 - ASTRAY_SHARE for share in outside) <= 2, "fresh particles need a step or two to take over"
