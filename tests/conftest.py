@@ -1,4 +1,4 @@
-"""Before the first test: kernels are compiled, so that no test pays for it or runs a stale one; examples are seeded.
+"""Before the first test, kernels are compiled (:mod:`tests.once`), and examples are seeded.
 
 Compiled maps are kept in a folder of the session's own, which its processes share: nothing of the user's is read or
 written.
@@ -13,9 +13,7 @@ import tempfile
 import pytest
 from hypothesis import settings
 
-from launcher.kernels import warm_up
-
-pytest_plugins = ["tests.real_time"]
+pytest_plugins = ["tests.once", "tests.real_time"]
 
 # The same examples every time; a new one that fails is printed with what is needed to run it again.
 settings.register_profile("sightline", deadline=None, derandomize=True, print_blob=True)
@@ -29,11 +27,6 @@ def pytest_configure(config: pytest.Config) -> None:
     os.environ["SIGHTLINE_CACHE"] = folder.name
     config.add_cleanup(folder.cleanup)
     os.environ["SIGHTLINE_REAL_TIME_FACTOR"] = "1"  # the same missions on any host
-
-
-def pytest_sessionstart(session: pytest.Session) -> None:
-    reporter = session.config.pluginmanager.get_plugin("terminalreporter")
-    warm_up(reporter.write_line if reporter is not None else print)
 
 
 def pytest_collection_finish() -> None:

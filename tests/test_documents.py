@@ -18,7 +18,6 @@ from typing import Any, get_args, get_type_hints
 
 import msgspec
 import pytest
-import typer
 
 from launcher.api import simulate_scenario
 from launcher.cli import app
@@ -26,6 +25,7 @@ from launcher.describe.scenario_file.fault_timetable import Fault, timetable_of
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.router_tables import RouterTable
 from launcher.describe.scenario_file.scenario import Scenario
+from tests.once import command_of
 from tests.places import ROOT
 
 DOCUMENTS = sorted(
@@ -130,7 +130,7 @@ def _options(command: Any) -> set[str]:
 
 def _misread_command(words: list[str], *, whole: bool) -> str:
     """What is wrong with a command line of ``sightline``; ``whole``: it can be typed as it stands."""
-    command: Any = typer.main.get_command(app)
+    command: Any = command_of(app)
     context = command.make_context("sightline", [], resilient_parsing=True)
     rest = words[1:]
     while rest and hasattr(command, "commands") and not rest[0].startswith("-"):
@@ -176,7 +176,7 @@ def _all_options() -> frozenset[str]:
     """Of ``sightline``, of the campaigns and of the examples."""
     files = [*(ROOT / "tests" / "campaigns").rglob("*.py"), *(ROOT / "examples").glob("*.py")]
     others = "".join(file.read_text(encoding="utf-8") for file in files)
-    return frozenset(_options(typer.main.get_command(app))) | set(re.findall(r'add_argument\("(--[\w-]+)"', others))
+    return frozenset(_options(command_of(app))) | set(re.findall(r'add_argument\("(--[\w-]+)"', others))
 
 
 # --- Scenario keys

@@ -282,6 +282,7 @@ def imports(file: str) -> list[tuple[int, str, bool]]:
     return found
 
 
+@cache
 def folder_of(name: str) -> str:
     """The folder that a module, or a name in one, lives in."""
     return folder_at(name.split(".")[:-1] or [name])
@@ -339,6 +340,7 @@ def test_the_wings_of_launcher_stand_in_their_order_and_its_folders_form_no_circ
     TopologicalSorter(needs).prepare()
 
 
+@cache
 def module_file(name: str) -> str:
     """The file of a module, or of a name in one."""
     path = ROOT.joinpath(*name.split("."))

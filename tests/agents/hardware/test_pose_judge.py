@@ -18,6 +18,7 @@ from planning.mapping.expectation import Expectation
 from planning.mapping.scan_grid import ScanGrid
 from tests.agents.hardware.wrong_walls import DRIVES, MAPS, drive, floor_of
 from tests.agents.ros2.virtual_turtlebot import VirtualTurtleBot, virtual_time
+from tests.further import further
 from tests.missions import make_mission
 
 ROOM = floor_of(shapely.box(0, 0, 5, 4) - shapely.box(3.5, 3, 5, 4))
@@ -102,7 +103,7 @@ def test_a_robot_that_is_carried_away_stops_within_two_seconds_until_it_gets_its
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("deep_m", [0.4, 0.6])
+@pytest.mark.parametrize("deep_m", [*further(0.4), 0.6])
 @pytest.mark.parametrize("start", [(6.0, 1.5), (1.5, 1.5)], ids=["beside them", "driving up to them"])
 def test_a_row_of_cabinets_is_not_taken_for_the_wall(deep_m, start):
     hall = shapely.box(0, 0, 12, 10)
@@ -137,7 +138,7 @@ def test_an_unsure_localiser_is_a_sign_of_trouble_even_if_the_scans_fit():
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("plan", [BARE, OFFICES], ids=["bare", "doors that are shut"])
+@pytest.mark.parametrize("plan", [*further(BARE), OFFICES], ids=["bare", "doors that are shut"])
 def test_along_a_bare_corridor_the_bound_grows_with_the_distance_driven(plan):
     peer = Peer(plan, (1.0, 1.0), BARE, DRIVING_M=0.01, TURNING_M=0.01)
     peer.run(60.0, 0.2)
@@ -158,13 +159,13 @@ def test_open_doors_keep_the_bound_small_among_things_that_the_plan_lacks():
 @pytest.mark.long
 @pytest.mark.parametrize("kind", MAPS)
 @pytest.mark.parametrize("place", DRIVES)
-def test_the_claimed_bound_holds_on_a_map_whose_walls_are_off(place, kind):
-    for seed in range(3):
-        true_m, bound_m = drive(place, kind, seed)
-        assert (true_m <= bound_m).all()
-        assert true_m.max() < 0.25
-        if place != "corridor" and kind != "thin":
-            assert bound_m.max() <= 0.3, "the robot is never lost"
+@pytest.mark.parametrize("seed", [0, *further(1, 2)])
+def test_the_claimed_bound_holds_on_a_map_whose_walls_are_off(place, kind, seed):
+    true_m, bound_m = drive(place, kind, seed)
+    assert (true_m <= bound_m).all()
+    assert true_m.max() < 0.25
+    if place != "corridor" and kind != "thin":
+        assert bound_m.max() <= 0.3, "the robot is never lost"
 
 
 @pytest.mark.parametrize("kind", ["thick", "uneven", "ragged"])
@@ -192,7 +193,7 @@ def changed_tiles(for_s, timing):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("timing", laser.TIMINGS)
+@pytest.mark.parametrize("timing", [laser.TIMINGS[0], *further(*laser.TIMINGS[1:])])
 def test_a_minute_of_turning_and_driving_in_an_exact_map_changes_no_tile(timing):
     tiles, peer = changed_tiles(60.0, timing)
     assert (tiles, peer.said) == (set(), "")

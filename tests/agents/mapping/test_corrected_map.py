@@ -14,6 +14,7 @@ from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from planning.world.start_floor import start_floor
 from tests.agents.mapping.mapped_team import RING, WHEELS, MappedTeam, box, walks
+from tests.further import further
 
 BASE, BEHIND_THE_CORE = (1.0, 1.0), (11.0, 3.0)
 DOOR = 6.0, 0.0, 6.06, 2.0
@@ -27,7 +28,12 @@ def in_ring(*things, person=BEHIND_THE_CORE, robots=((3.0, 1.0), (1.0, 2.0)), **
 @pytest.mark.long
 @pytest.mark.parametrize(
     "settings",
-    [{}, WHEELS, {"policy": PolicyChoice(policy="thesis")}, {"topology": "auction"}, {"placements": "cells"}],
+    [
+        *further({}),
+        WHEELS,
+        {"policy": PolicyChoice(policy="thesis")},
+        *further({"topology": "auction"}, {"placements": "cells"}),
+    ],
     ids=["discs", "wheels", "thesis", "auction", "cells"],
 )
 def test_the_team_finds_a_shut_door_and_goes_round(settings):
@@ -40,7 +46,7 @@ def test_the_team_finds_a_shut_door_and_goes_round(settings):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("settings", [{}, WHEELS], ids=["discs", "wheels"])
+@pytest.mark.parametrize("settings", [*further({}), WHEELS], ids=["discs", "wheels"])
 def test_a_robot_without_a_scanner_tells_where_it_was_blocked(settings):
     team = in_ring(box(*DOOR), scanner=False, **{"robot_speed_m_s": 1.5, **settings}).until(22.0)
     assert len(shapely.get_parts(shapely.box(0, 0, 12, 2) - team.shape("blocked"))) == 2
@@ -192,7 +198,7 @@ def test_furniture_does_not_shrink_where_the_person_may_be():
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("announces", [False, True])
+@pytest.mark.parametrize("announces", [*further(False), True])
 def test_a_team_without_a_plan_follows_the_person_round_two_corners(announces):
     robots = [(1.0, 2.0), (2.0, 0.6), (2.0, 1.4)]
     team = MappedTeam(

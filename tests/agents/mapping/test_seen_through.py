@@ -11,6 +11,7 @@ from planning.world.corrected_world import corrected_world
 from tests import corrected_maps
 from tests.agents.mapping.mapped_team import WHEELS, MappedTeam, box, walks
 from tests.corrected_maps import GAP, HALF_EXPLORED, NO_PLAN, PLAN
+from tests.further import further
 
 area = corrected_maps.box
 
@@ -127,7 +128,7 @@ def test_robots_stay_out_of_a_stairwell_that_their_scanners_look_over():
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("only_seen", [True, False], ids=["answer", "area"])
+@pytest.mark.parametrize("only_seen", [True, *further(False)], ids=["answer", "area"])
 def test_robots_drive_through_once_an_operator_opens_it_whoever_leads(only_seen):
     team = before_the_stairwell().until(3.0)
     team.peers[leader := team.team.leader()].kill()

@@ -17,6 +17,7 @@ from protocol.election.promises import add_instructions, encode_promise, read_in
 from protocol.messages import Authority, Instructed, Instruction, Term
 from protocol.orders.ledger import KEPT, Ledger
 from tests.agents.orders.split_team import ROBOTS, VOTERS, WALKS, SplitTeam
+from tests.further import further
 
 CORRIDOR = (6.0, -1.0), (7.0, -1.0), (7.0, 4.0), (6.0, 4.0)
 
@@ -50,7 +51,7 @@ def test_a_go_on_in_one_part_ends_the_hold_everywhere_and_a_returning_robot_revi
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("motion", ["steering", "stages"])
+@pytest.mark.parametrize("motion", ["steering", *further("stages")])
 def test_a_robot_without_a_leader_stops_when_it_is_held_and_does_not_retreat(motion):
     def moves(*, is_held):
         settings = {"motion": motion, "retreat_after_s": 1.0 if motion == "stages" else 10.0}

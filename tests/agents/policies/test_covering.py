@@ -25,6 +25,7 @@ from planning.radio.radio_model import RadioModel
 from protocol.messages import Placement
 from tests.agents.thesis.stages.test_motion_planner import stand
 from tests.campaigns.ordinary import judge_mission, run_mission
+from tests.further import further
 from tests.missions import make_mission
 from tests.plan_requests import make_request
 from tests.yardstick.decisions import count_goal_jumps
@@ -124,7 +125,8 @@ radio = { model = "path-loss", links = "radio", wall_db = 18 }
     assert trace.chains[-1][1].holds and not trace.failed_jobs
 
 
-@pytest.mark.parametrize("seed", [0, pytest.param(1, marks=pytest.mark.long), pytest.param(2, marks=pytest.mark.long)])
+@pytest.mark.long
+@pytest.mark.parametrize("seed", [0, *further(1, 2)])
 def test_the_first_ordinary_missions_keep_the_rules(seed):
     assert not run_mission(seed, duration_s=45.0).problems
 

@@ -22,6 +22,8 @@ def test_a_robot_stays_with_the_person(name):
     assert follow(name, 2.0) < 4.0
 
 
+@pytest.mark.long
+@pytest.mark.further
 def test_a_robot_mostly_stays_with_the_person_round_a_corner():
     """Now and then, the escort waits behind the corner to keep its link."""
     assert np.median([follow("corner", corridor_m) for corridor_m in (1.7, 1.9, 2.0, 2.1, 2.3)]) < 4.0

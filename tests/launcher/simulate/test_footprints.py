@@ -116,6 +116,7 @@ def test_the_review_finds_the_corner_that_touches_a_wall():
 
 
 @pytest.mark.long
+@pytest.mark.further
 def test_two_go2_follow_a_person_over_stairs(tmp_path):
     packaged = find_scenario("storeys")
     text = packaged.read_text().replace("townhouse/", f"{packaged.parent}/townhouse/")

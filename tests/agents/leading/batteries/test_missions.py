@@ -14,6 +14,7 @@ from launcher.review.judging.report import measure
 from launcher.review.judging.verdict import counted_shares
 from launcher.simulate.virtual_team import simulate
 from protocol.messages import AlarmReport, ReliefReport
+from tests.further import further
 from tests.launcher.simulate.virtual_team.test_operator_orders import Trial
 
 FLOOR = {"type": "Polygon", "coordinates": [[[0, 0], [12, 0], [12, 9], [9, 9], [9, 3], [0, 3], [0, 0]]]}
@@ -72,7 +73,9 @@ KILL_LEADER = '[[faults]]\nkind = "kill"\nat_s = 2.5\nfor_s = 1.0\nwho = "leader
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("more", ["", '[planning]\npolicy = "convoy"', KILL_LEADER], ids=["default", "convoy", "kill"])
+@pytest.mark.parametrize(
+    "more", [*further("", '[planning]\npolicy = "convoy"'), KILL_LEADER], ids=["default", "convoy", "kill"]
+)
 def test_a_relay_is_relieved_at_its_post_and_charges(tmp_path, more):
     heard, contact = run(tmp_path, 21.0, THREE, 0.4, more)
     assert [duty for duty in heard.duties if duty != "in_use"][:3] == ["being_relieved", "going_home", "charging"]

@@ -7,13 +7,15 @@ from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
+from tests.further import FURTHER
 
 BENDS = Environment([(0, 0), (16, 0), (16, 14), (0, 14), (0, 11.5), (13.5, 11.5), (13.5, 2.5), (0, 2.5)])
 
 
 @pytest.mark.long
 @pytest.mark.parametrize(
-    ("profile", "start", "announces"), [("turtlebot4", [13.0, 1.2], "true"), ("jackal", [9.0, 12.6], "false")]
+    ("profile", "start", "announces"),
+    [("turtlebot4", [13.0, 1.2], "true"), pytest.param("jackal", [9.0, 12.6], "false", marks=FURTHER)],
 )
 def test_a_robot_replaces_a_dead_router(tmp_path, profile, start, announces):
     BENDS.save(tmp_path / "bends.json")

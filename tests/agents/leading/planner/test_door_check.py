@@ -19,6 +19,7 @@ from protocol.messages import MapCorrections
 from tests.agents.mapping import mapped_team
 from tests.agents.mapping.mapped_team import RING, MappedTeam
 from tests.corrected_maps import box
+from tests.further import further
 from tests.missions import make_mission
 from tests.plan_requests import make_request
 
@@ -142,6 +143,7 @@ def test_a_door_opens_unseen_and_a_spare_finds_the_shorter_way(stage):
 
 
 @pytest.mark.long
+@pytest.mark.further
 def test_a_spare_looks_at_a_door_that_stays_shut_and_comes_back(stage):
     team = stage(opens_s=None).until(26.0)
     assert len(team.logged("robot1 is checking a door")) == len(team.logged(" s checking a door:")) == 1
@@ -153,7 +155,9 @@ def test_a_spare_looks_at_a_door_that_stays_shut_and_comes_back(stage):
 
 @pytest.mark.long
 @pytest.mark.parametrize(
-    "scene", [{"person": (6.0, 6.0), "others": ((1.0, 5.8),)}, {"others": ((10.8, 6.0),)}], ids=["no gain", "no spare"]
+    "scene",
+    [{"person": (6.0, 6.0), "others": ((1.0, 5.8),)}, *further({"others": ((10.8, 6.0),)})],
+    ids=["no gain", "no spare"],
 )
 def test_a_door_stays_shut_in_the_map_if_no_robot_has_a_reason_or_the_time_to_look(stage, scene):
     team = stage(**scene).until(11.5)

@@ -23,6 +23,7 @@ def test_a_closer_drives_on_when_the_base_station_takes_it_over():
 
 
 @pytest.mark.long
+@pytest.mark.further
 def test_a_closer_takes_the_corridor_and_no_nearer_room_whose_link_passes_three_walls():
     posts = [task.goal for _, task in list_tasks(simulate_scene(18).trace) if task.source == "mender"]
     assert posts and all(5.0 < x < 7.0 for x, _ in posts)

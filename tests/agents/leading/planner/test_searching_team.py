@@ -8,6 +8,7 @@ from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.environment.connectivity import component_labels
 from planning.radio.radio_model import RadioModel
+from tests.further import further
 from tests.missions import make_mission
 
 COMB = Environment([(0, 0), (9, 0), (9, 9), (0, 9), (0, 7), (7, 7), (7, 5.5), (0, 5.5), (0, 3.5), (7, 3.5), (7, 2),
@@ -36,7 +37,7 @@ def test_a_searcher_leaves_the_sight_of_the_team_where_radio_passes_walls(motion
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("motion", ["steering", "stages"])
+@pytest.mark.parametrize("motion", ["steering", *further("stages")])
 def test_enough_searchers_find_the_person_without_parting_where_radio_ends_at_walls(motion):
     figures, has_parted = search([(5.5, 0.5), (5.5, 1.3), (6.3, 0.9)], "sight", motion)
     assert figures.chain_made_s is not None and not has_parted

@@ -25,6 +25,7 @@ from planning.world.door_mouths import DoorMouths
 from tests.agents.policies.foresight.test_foresight import BASE, BENDS, GOAL, MISSION, casting
 from tests.campaigns.healing import DOOR
 from tests.contact import ends_in_contact
+from tests.further import further
 from tests.missions import make_mission
 from tests.plan_requests import make_request
 
@@ -40,7 +41,7 @@ EVERYTHING = {
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("announces", [True, False])
+@pytest.mark.parametrize("announces", [*further(True), False])
 def test_all_features_together_keep_the_chain_with_the_same_planner(announces):
     mission = structs.replace(MISSION, announces=announces, **EVERYTHING)
     trace = simulate(mission, BENDS, duration_s=19.0)
@@ -66,7 +67,7 @@ def tunnel_walk(robots, announces, **radio):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("announces", [True, False])
+@pytest.mark.parametrize("announces", [True, *further(False)])
 def test_robots_spread_along_a_tunnel_that_is_longer_than_a_link(announces):
     trace = simulate(tunnel_walk(3, announces, max_link_m=10.0), TUNNEL, duration_s=19.0)
     figures = measure(trace, TUNNEL)

@@ -159,6 +159,7 @@ def test_folders_as_people_have_them(tmp_path: Path, monkeypatch: pytest.MonkeyP
 
 
 @pytest.mark.long
+@pytest.mark.further
 def test_the_maps_of_a_folder_have_rows_of_their_own(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     folder = Path("[b]halls<i>")

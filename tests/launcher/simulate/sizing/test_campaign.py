@@ -50,6 +50,7 @@ def test_a_tour_is_simulated_once_and_another_route_anew(tmp_path: Path, monkeyp
 
 
 @pytest.mark.long
+@pytest.mark.further
 def test_the_search_on_kept_tours_names_the_team_of_the_reference(capsys: pytest.CaptureFixture[str]) -> None:
     if not find_map(case := "floor11/2.4ghz").exists():
         pytest.skip("shared data not present (set SIGHTLINE_DATA)")

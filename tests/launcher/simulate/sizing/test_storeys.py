@@ -118,6 +118,7 @@ def test_plan_refuses_a_scenario_with_storeys(tmp_path: Path) -> None:
 
 
 @pytest.mark.long
+@pytest.mark.further
 @pytest.mark.processes
 def test_evaluate_compares_the_policies_that_can_plan_in_a_building(tmp_path: Path) -> None:
     words = "evaluate", write_halls(tmp_path, STRAIGHT), "--output", tmp_path, "--robots", "k", "--seeds", 1

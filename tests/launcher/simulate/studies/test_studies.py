@@ -76,6 +76,7 @@ def test_plaza():
 
 
 @pytest.mark.long
+@pytest.mark.further
 def test_lias(monkeypatch):
     # Who is told nothing of the radios is followed on the same ranges by the tests of learned bounds.
     monkeypatch.setattr(findings, "_follow_untold", lambda *_: (1.0, np.array([True]), np.array([0.0])))

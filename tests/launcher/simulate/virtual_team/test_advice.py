@@ -14,6 +14,7 @@ from launcher.review.judging.verdict import tell_verdict
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
+from tests.further import FURTHER, further_but
 from tests.missions import make_mission
 
 BEND = Environment([(0, 0), (9, 0), (9, 9), (6, 9), (6, 3), (0, 3)], name="bend")
@@ -54,7 +55,10 @@ def test_who_ignores_the_advice_loses_contact_and_has_been_warned():
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("behaviour", "announces"), [("script", False), ("script", True), ("replay", False)])
+@pytest.mark.parametrize(
+    ("behaviour", "announces"),
+    [("script", False), pytest.param("script", True, marks=FURTHER), pytest.param("replay", False, marks=FURTHER)],
+)
 def test_who_heeds_arrives_later_and_in_contact(behaviour, announces):
     trace, metrics = run(behaviour, heeds=True, announces=announces)
     # Without an announced route, the team may let the person go round the corner a moment too early.
@@ -82,7 +86,7 @@ def test_the_person_reacts_late():
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("behaviour", sorted(BEHAVIOURS))
+@pytest.mark.parametrize("behaviour", further_but(["script"], sorted(BEHAVIOURS)))
 def test_a_person_whose_device_hears_nobody_goes_back_the_way_they_came(behaviour):
     cut = (("kind", "partition"), ("at_s", 3.0), ("for_s", 20.0), ("group", ("agent",)))
     trace, metrics = run(behaviour, heeds=True, speed_m_s=1.5, faults=(cut,), duration_s=11.0)

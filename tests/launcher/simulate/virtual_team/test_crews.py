@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import math
-from functools import cache
 
 import pytest
 import shapely
@@ -16,6 +15,7 @@ from launcher.review.trace.mission_trace import MissionTrace
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from tests.contact import ends_in_contact
+from tests.further import further
 from tests.missions import make_mission
 
 FORK = Environment(
@@ -52,14 +52,9 @@ def states(trace, person):
     return [state for before, state in zip([None, *told], told, strict=False) if state != before]
 
 
-@cache
-def parting() -> MissionTrace:
-    return run({"anna": walker(WEST), "ben": walker(EAST, announces=True)}, ROBOTS, 22.0)
-
-
 @pytest.mark.long
 def test_two_who_part_stay_in_contact_over_a_tree_with_a_trunk():
-    trace = parting()
+    trace = run({"anna": walker(WEST), "ben": walker(EAST, announces=True)}, ROBOTS, 22.0)
     metrics = measure(trace, FORK)
     assert not metrics.failures
     assert ends_in_contact(metrics)
@@ -71,10 +66,7 @@ def test_two_who_part_stay_in_contact_over_a_tree_with_a_trunk():
     assert not {one for one, _ in plan.edges} & {"anna", "ben"}
     assert [one.holds for one in trace.chains[-1][1].persons] == [True, True]
 
-
-def test_only_the_silent_person_is_estimated_and_the_set_holds_that_person():
-    trace = parting()
-    assert {estimate.agent for _, _, estimate in trace.estimates} == {"anna"}
+    assert {estimate.agent for _, _, estimate in trace.estimates} == {"anna"}, "only the silent person is estimated"
     *_, last = trace.estimates[-1]
     assert any(shapely.Polygon(ring).buffer(0.01).contains(shapely.Point(WEST)) for ring in last.rings)
 
@@ -88,7 +80,7 @@ def test_only_the_silent_person_is_estimated_and_the_set_holds_that_person():
     ],
     ids=["by priority", "a mayday comes first"],
 )
-@pytest.mark.parametrize("announces", [True, False])
+@pytest.mark.parametrize("announces", [True, *further(False)])
 def test_too_few_robots_keep_the_first_person_and_warn_the_other_before_they_leave(anna, ben, kept, left, announces):
     """Both start at their corners, in sight of the two robots. Only an announced route makes the warning certain."""
     crew = {"anna": walker(WEST, announces=announces, **anna), "ben": walker(EAST, announces=announces, **ben)}
