@@ -1,7 +1,8 @@
 """The folders that ``sightline prepare`` of earlier commits wrote for a host still work, with keys and services.
 
-The host is a TurtleBot 3 with ROS 2 and a ranging kit. Its folder is stored without the compiled kernels. The tests
-take the time of each commit's run for the present, so no certificate expires.
+The host is a TurtleBot 3 with ROS 2. It has a ranging kit, except at e8502518, where the agent is a robot with a folder
+of its own. The folders are stored without the compiled kernels. The tests take the time of each commit's run for the
+present, so no certificate expires.
 """
 
 from __future__ import annotations
@@ -20,8 +21,11 @@ from tests.promises.commits import FOLDERS
 from tests.promises.joining import join_as_service
 from tests.promises.stored_json import without_news
 
+ROUTERS = {"afe5d3ba": (), "2c477553": (), "e0890404": ("hall", "spare"), "e8502518": ("hall",)}
+"""Each commit that has stored a host → the routers of its team."""
 
-@pytest.fixture(params=["afe5d3ba", "2c477553", "e0890404"])
+
+@pytest.fixture(params=ROUTERS)
 def folder(request):
     return FOLDERS[request.param]
 
@@ -46,7 +50,7 @@ def test_the_keys_of_the_main_host_keep_their_offices_and_the_revoked_one_stays_
     keys = KeyFolder(folder / "test_keys")
     peers, operators = ("agent", "base", "robot1", "robot2"), ("ada", "eve", "launcher")
     offices = dict.fromkeys(peers, "peer") | dict.fromkeys(operators, "operator")
-    offices |= dict.fromkeys(("hall", "spare") if folder.name == "e0890404" else (), "router")
+    offices |= dict.fromkeys(ROUTERS[folder.name], "router")
     assert {name: keys.office(name) for name in keys.names()} == offices
     assert [name for name in keys.names() if keys.doubt(name, then_s)] == ["eve"]
 
@@ -64,3 +68,17 @@ def test_the_host_and_the_main_host_accept_each_others_signatures(home, folder, 
 def test_the_command_of_the_stored_service_gets_the_host_ready(home, then_s, monkeypatch):
     pytest.importorskip("cyclonedds")
     assert join_as_service(home, then_s, monkeypatch).mission.team == "flat"
+
+
+@pytest.mark.long
+def test_the_command_of_the_stored_service_gets_a_robot_ready_that_is_the_agent(tmp_path, monkeypatch):
+    folder = FOLDERS["e8502518"]
+    home = shutil.copytree(folder / "rover_host", tmp_path / "agent")
+    then_s = read_mission(folder / "run" / "mission.json").epoch_unix_s
+
+    mission = join_as_service(home, then_s, monkeypatch).mission
+
+    assert mission.person_traits["agent"].is_robot
+    stored = json.loads((home / "mission.json").read_bytes()) | {"rules": RULES}
+    write_mission(home / "again.json", read_host_folder(home))
+    assert without_news(json.loads((home / "again.json").read_bytes()), stored) == stored

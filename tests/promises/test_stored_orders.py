@@ -56,7 +56,9 @@ def test_the_restarted_robot_obeys_the_orders_that_were_not_ended(ledger):
     assert [{*area.outline} for area in closed_areas(orders.book.ledger)] == [{(1, 6), (2, 6), (2, 7), (1, 7)}]
 
 
-@pytest.mark.parametrize(("commit", "epoch", "leader"), [("2c477553", 2, "robot2"), ("e0890404", 4, "robot1")])
+@pytest.mark.parametrize(
+    ("commit", "epoch", "leader"), [("2c477553", 2, "robot2"), ("e0890404", 4, "robot1"), ("e8502518", 2, "robot2")]
+)
 def test_the_hold_of_a_later_run_keeps_its_signature_and_binds(commit, epoch, leader, tmp_path):
     run = FOLDERS[commit] / "run"
     shutil.copytree(run / "promises", tmp_path / "promises")

@@ -11,21 +11,20 @@ import pytest
 
 from launcher.review import read_records
 from launcher.review.judging.recordings import _rerun
-from tests.promises.commits import COMMITS, FOLDERS, WITH_RUNS
+from tests.promises.commits import FOLDERS, RUNS
 
-RECORDINGS = {
-    commit: folder / ("run/run.rrd" if commit in WITH_RUNS else "recording.rrd") for commit, folder in FOLDERS.items()
-}
+SYNTHETIC = {commit: folder / "recording.rrd" for commit, folder in FOLDERS.items() if commit not in RUNS}
+RECORDINGS = SYNTHETIC | {name: folder / "run.rrd" for name, folder in RUNS.items()}
 SYNTHETIC_RECORDS = 618
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("commit", COMMITS)
-def test_the_viewer_can_load_and_interpret_the_recording(commit: str) -> None:
-    done = subprocess.run([_rerun(), "rrd", "verify", RECORDINGS[commit]], capture_output=True, text=True)
+@pytest.mark.parametrize("name", RECORDINGS)
+def test_the_viewer_can_load_and_interpret_the_recording(name: str) -> None:
+    done = subprocess.run([_rerun(), "rrd", "verify", RECORDINGS[name]], capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
 
 
-@pytest.mark.parametrize("commit", [commit for commit in COMMITS if commit not in WITH_RUNS])
+@pytest.mark.parametrize("commit", SYNTHETIC)
 def test_the_whole_journal_of_the_synthetic_mission_is_read(commit: str) -> None:
     assert len(read_records(RECORDINGS[commit])) == SYNTHETIC_RECORDS

@@ -1,6 +1,7 @@
-"""The folder that ``sightline prepare`` of commit e0890404 wrote for the router ``hall`` still works.
+"""The folders that ``sightline prepare`` of earlier commits wrote for the router ``hall`` still work.
 
-The tests take the time of that commit's run for the present, so no certificate expires.
+They are stored without the list of packages, ``router.lock``. The tests take the time of each commit's run for the
+present, so no certificate expires.
 """
 
 from __future__ import annotations
@@ -19,13 +20,20 @@ from tests.promises.commits import FOLDERS
 from tests.promises.joining import join_as_service
 from tests.promises.stored_json import without_news
 
-STORED = FOLDERS["e0890404"]
-THEN_S = read_mission(STORED / "run" / "mission.json").epoch_unix_s
+
+@pytest.fixture(params=["e0890404", "e8502518"])
+def folder(request):
+    return FOLDERS[request.param]
 
 
 @pytest.fixture
-def home(tmp_path):
-    return shutil.copytree(STORED / "router", tmp_path / "hall")
+def then_s(folder):
+    return read_mission(folder / "run" / "mission.json").epoch_unix_s
+
+
+@pytest.fixture
+def home(folder, tmp_path):
+    return shutil.copytree(folder / "router", tmp_path / "hall")
 
 
 def test_the_mission_is_written_again_with_all_its_values(home):
@@ -34,17 +42,17 @@ def test_the_mission_is_written_again_with_all_its_values(home):
     assert without_news(json.loads((home / "again.json").read_bytes()), stored) == stored
 
 
-def test_the_router_and_a_robot_agree_on_the_mission_and_the_map(home):
+def test_the_router_and_a_robot_agree_on_the_mission_and_the_map(home, folder):
     """The router compares the stored bytes of the map, and the robot those that today's code writes."""
-    mission = read_host_folder(STORED / "host")
-    floor = load_floors(STORED / "host", mission)[0]
+    mission = read_host_folder(folder / "host")
+    floor = load_floors(folder / "host", mission)[0]
     assert digest_router_folder(read_host_folder(home), home) == digest_mission(mission, floor)
 
 
-def test_the_routers_credentials_sign_its_reports_but_no_vote(home):
+def test_the_routers_credentials_sign_its_reports_but_no_vote(home, folder, then_s):
     mission = read_host_folder(home)
-    router = identity_of(mission, "hall", lambda: THEN_S)
-    base = identity_of(msgspec.structs.replace(mission, keys=str(STORED / "test_keys")), "base", lambda: THEN_S)
+    router = identity_of(mission, "hall", lambda: then_s)
+    base = identity_of(msgspec.structs.replace(mission, keys=str(folder / "test_keys")), "base", lambda: then_s)
 
     def is_accepted(speaker, listener, kind):
         key = f"flat/v1/{speaker.name}/{kind}"
@@ -56,5 +64,5 @@ def test_the_routers_credentials_sign_its_reports_but_no_vote(home):
 
 
 @pytest.mark.long
-def test_the_command_of_the_stored_service_gets_the_router_ready_without_a_map(home, monkeypatch):
-    assert join_as_service(home, THEN_S, monkeypatch) is None
+def test_the_command_of_the_stored_service_gets_the_router_ready_without_a_map(home, then_s, monkeypatch):
+    assert join_as_service(home, then_s, monkeypatch) is None

@@ -1,9 +1,12 @@
 """Live runs that earlier commits stored open whole: mission, journal, figures, report and replay.
 
-In each run, two robots follow a ranged person, and their leader is killed on the way. Those of 8d885418 drive in stages
-into the next room. Those of 342f85a7 steer themselves and have scanners. Their person takes the stairs of a building
-with a bystander, and with a thing that its plan lacks. The later ones are TurtleBots with keys, which get orders.
+In each commit's first run, two robots follow a ranged person, and their leader is killed on the way. Those of 8d885418
+drive in stages into the next room. Those of 342f85a7 steer themselves and have scanners. Their person takes the stairs
+of a building with a bystander, and with a thing that its plan lacks. The later robots have keys, and get orders.
 Those of e0890404 also have a carried router and a placed one, which is killed. Their host was too slow for them.
+
+The person of e8502518 also has steps. In that commit's rover run, the agent is the robot of ``examples/own_robot.py``.
+In its survey run, a person with steps walks round two walls, and the team has a router but no robot.
 """
 
 from __future__ import annotations
@@ -22,7 +25,7 @@ from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review import read_records
 from launcher.review.judging.recordings import merge
 from launcher.watch.console.recorded_film import RecordedFilm
-from tests.promises.commits import FOLDERS, WITH_RUNS
+from tests.promises.commits import FOLDERS, RUNS, WITH_RUNS
 from tests.promises.stored_json import without_news
 
 RECORDS = {
@@ -31,31 +34,38 @@ RECORDS = {
     "afe5d3ba": {"track", "decision", "office", "estimate", "hearing", "directed", "channel_use"},
     "2c477553": {"track", "decision", "office", "estimate", "hearing", "directed", "channel_use"},
     "e0890404": {"track", "decision", "office", "estimate", "hearing", "directed", "channel_use", "measured"},
+    "e8502518": {"track", "decision", "office", "estimate", "measured", "told", "stepped", "order_received"},
+    "e8502518-rover": {"track", "decision", "office", "measured", "told"},
+    "e8502518-survey": {"track", "office", "measured", "told", "stepped"},
 }
-"""Some kinds of records that the run of each commit has."""
+"""Some kinds of records that each run has."""
 
 RESTED = {"342f85a7": ("person", 0.322663, 0.028446), "afe5d3ba": ("ground", 0.006955, 0.265885)}
 """These commits counted a resting robot's limit as waiting. Each has that limit, its right share, and that of rest."""
 
+REPORTED = {"e8502518-rover": "by the poses that the agent reported", "e8502518-survey": "By the survey of this run"}
+"""Words in the report of each run that has no takeover."""
 
-@pytest.fixture(params=WITH_RUNS)
-def commit(request: pytest.FixtureRequest) -> str:
+
+@pytest.fixture(params=RUNS)
+def name(request: pytest.FixtureRequest) -> str:
     return request.param
 
 
 @pytest.fixture
-def run(commit: str) -> RunFolder:
-    return RunFolder(FOLDERS[commit] / "run")
+def run(name: str) -> RunFolder:
+    return RunFolder(RUNS[name])
 
 
 def test_the_mission_is_read_with_all_its_values(run: RunFolder) -> None:
-    stored = json.loads(run.mission_file.read_bytes())
-    if stored.get("keys"):
-        stored["keys"] = str((run.path / stored["keys"]).resolve())
+    def resolve_paths(table: dict) -> dict:
+        return table | {key: str((run.path / table[key]).resolve()) for key in ("keys", "folder") if table.get(key)}
+
+    stored = json.loads(run.mission_file.read_bytes(), object_hook=resolve_paths)
     assert without_news(json.loads(msgspec.json.encode(run.read_mission())), stored) == stored
 
 
-def test_every_record_is_read_with_all_its_values(commit: str, run: RunFolder) -> None:
+def test_every_record_is_read_with_all_its_values(name: str, run: RunFolder) -> None:
     reader, stored = RrdReader(run.recording), []
     for store in reader.recordings():
         for chunk in reader.stream(store=store).filter(content="/journal/**", components="TextDocument:text"):
@@ -64,7 +74,7 @@ def test_every_record_is_read_with_all_its_values(commit: str, run: RunFolder) -
             for time_ns, texts in zip(times_ns, batch.column("TextDocument:text").to_pylist(), strict=True):
                 stored += [[time_ns * 1e-9, peer, json.loads(text)] for text in texts]
     stored.sort(key=lambda entry: entry[:2])
-    assert RECORDS[commit] <= {one["record"] for *_, one in stored}
+    assert RECORDS[name] <= {one["record"] for *_, one in stored}
     assert without_news(json.loads(msgspec.json.encode(read_records(run.recording))), stored) == stored
 
 
@@ -82,16 +92,18 @@ def _rounded(text: str | bytes) -> dict:
     return json.loads(text, parse_float=lambda number: round(float(number), 6))
 
 
-def test_a_review_finds_the_stored_figures_and_writes_the_report(commit: str, run: RunFolder, tmp_path: Path) -> None:
+def test_a_review_finds_the_stored_figures_and_writes_the_report(name: str, run: RunFolder, tmp_path: Path) -> None:
     done = CliRunner().invoke(app, ["review", str(run.path), "--json", "--report", str(tmp_path / "report.html")])
     assert done.exit_code == 0, done.output
     stored = _rounded(run.metrics_file.read_bytes()) | {"run": str(run.path), "recording": str(run.recording)}
-    if commit in RESTED:
-        driving, (limit, waiting, resting) = stored["driving"], RESTED[commit]
+    if name in RESTED:
+        driving, (limit, waiting, resting) = stored["driving"], RESTED[name]
         assert waiting + resting == pytest.approx(driving["waiting"][limit] + driving["resting"])
         driving["waiting"][limit], driving["resting"] = waiting, resting
     assert without_news(_rounded(done.stdout), stored) == stored
-    assert stored["takeovers"][0]["what"] in (tmp_path / "report.html").read_text(encoding="utf-8")
+
+    report = (tmp_path / "report.html").read_text(encoding="utf-8")
+    assert (stored["takeovers"][0]["what"] if name in WITH_RUNS else REPORTED[name]) in report
 
 
 def test_the_console_replays_it_to_the_end(run: RunFolder) -> None:

@@ -1,0 +1,33 @@
+#!/bin/sh
+# Installs Sightline into ~/sightline-router, with only the libraries that a router runs (docs/guides/routers.md).
+#
+#     sh software.sh CLONE    CLONE is the folder of Sightline's source, in the version of the other hosts
+set -eu
+
+fail() {
+    echo "$1" >&2
+    exit 1
+}
+
+[ $# -eq 1 ] && [ -f "$1/launcher/run/hosts/services/router.lock" ] ||
+    fail "give the folder of Sightline's source: sh software.sh ~/src/sightline"
+clone=$(cd "$1" && pwd)
+lock=$(dirname "$0")/router.lock
+place=$HOME/sightline-router
+python=${PYTHON:-python3}
+
+cmp -s "$lock" "$clone/launcher/run/hosts/services/router.lock" ||
+    fail "$1 is another version of Sightline than the one that has written this folder; check out that version"
+"$python" -c 'import sys; sys.exit(sys.version_info < (3, 11))' ||
+    fail "Sightline needs Python 3.11 or newer; install it, and call: PYTHON=python3.12 sh $0 $1"
+[ ! -e "$place" ] || { [ -f "$place/pyvenv.cfg" ] && [ ! -e "$place/pyproject.toml" ]; } ||
+    fail "$place holds other files than an environment of Python; move it away"
+"$python" -m venv --clear "$place" || fail "Python's venv module is missing; on Debian: sudo apt install python3-venv"
+
+# Python compiles what a router imports, which is a small part of these libraries.
+install() { "$place/bin/python" -m pip install --quiet --disable-pip-version-check --no-compile --no-deps "$@"; }
+install --no-cache-dir --require-hashes --requirement "$lock"
+install --no-build-isolation "$clone"
+# A router records with rerun's library, and never opens the viewer of 0.3 GB that comes with it.
+rm -f "$place"/lib/python3*/site-packages/rerun_cli/rerun
+echo "Sightline is installed in $place, for \`sightline join\` on a router: $(du -sm "$place" | cut -f 1) MB."

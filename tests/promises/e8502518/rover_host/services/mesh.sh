@@ -1,0 +1,108 @@
+#!/bin/sh
+# Joins a Wi-Fi adapter to the team's 802.11s mesh: now, at each boot, and whenever it is plugged in (docs/reference/hosts.md).
+#
+#     sh mesh.sh 10.0.0.11          with the only free USB adapter that has a mesh mode
+#     sh mesh.sh wlan1 10.0.0.11    with this adapter
+set -eu
+PATH=$PATH:/usr/sbin:/sbin
+
+fail() {
+    echo "$1" >&2
+    exit 1
+}
+
+phy_of() { iw dev "$1" info 2>/dev/null | sed -n 's/^[[:space:]]*wiphy //p'; }
+has_mesh_mode() { iw "phy#$(phy_of "$1")" info | grep -q '\* mesh point$'; }
+is_free() { iw dev "$1" info | grep -q 'type mesh point' || [ -z "$(ip -o address show dev "$1" scope global)" ]; }
+
+case $# in
+1) card='' address=$1 ;;
+2) card=$1 address=$2 ;;
+*) fail "give the adapter as 'iw dev' names it, and this host's address: sh mesh.sh wlan1 10.0.0.11" ;;
+esac
+octet='(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])'
+echo "$address" | grep -qxE "($octet\.){3}$octet" || fail "$address is no IPv4 address; give one such as 10.0.0.11"
+command -v iw >/dev/null || fail "iw is not found; install it, as by 'sudo apt install iw'"
+
+# The mesh keeps its card for good, so a built-in card is taken only if the user names it.
+if [ -z "$card" ]; then
+    for one in $(iw dev | sed -n 's/^[[:space:]]*Interface //p'); do
+        if readlink -f "/sys/class/net/$one/device" | grep -q /usb && has_mesh_mode "$one" && is_free "$one"; then
+            [ -z "$card" ] || fail "$card and $one could both join the mesh; give one's name as the first argument"
+            card=$one
+        fi
+    done
+    [ -n "$card" ] || fail "no free USB adapter has a mesh mode; plug one in, disconnect it from other networks, \
+or give the name of another card as the first argument"
+fi
+phy=$(phy_of "$card")
+[ -n "$phy" ] || fail "$card is no Wi-Fi card; name one that 'iw dev' shows"
+has_mesh_mode "$card" || fail "$card has no mesh mode; name an adapter for which 'iw list' shows 'mesh point'"
+is_free "$card" || fail "$card is in use, perhaps for your login; name another adapter, or disconnect this one first"
+# The block is not lifted here: it may stand for a missing country, which decides what the adapter may send.
+blocks=$(rfkill list 2>/dev/null | sed -n "/^[0-9]*: phy$phy:/,/Hard blocked/p")
+case $blocks in
+*"Hard blocked: yes"*) fail "$card is blocked by a switch or by the firmware (rfkill); switch Wi-Fi on there" ;;
+*"Soft blocked: yes"*)
+    fail "$card is blocked (rfkill); set the Wi-Fi country, on a Raspberry Pi with 'sudo raspi-config', \
+or else call 'sudo rfkill unblock wifi'"
+    ;;
+esac
+
+# Cards can swap their names at a boot, so the service touches only the card that has this hardware address.
+hardware=$(ip -o link show dev "$card" | sed -E 's/.*(link\/ether|permaddr) ([0-9a-f:]+).*/\2/')
+device=sys-subsystem-net-devices-$(echo "$card" | sed 's/-/\\x2d/g').device
+
+if systemctl is-active --quiet NetworkManager; then
+    printf '[device-sightline-mesh]\nmatch-device=mac:%s\nmanaged=0\n' "$hardware" |
+        sudo tee /etc/NetworkManager/conf.d/sightline-mesh.conf >/dev/null
+    sudo nmcli general reload conf
+    sudo nmcli device set "$card" managed no
+fi
+
+# ARP asks by broadcast, which Wi-Fi does not retry, and waits a second for each answer. So each adapter gets a hardware
+# address that follows from its IP address, and knows those of the whole /24 network. A new host changes no other host.
+hardware_of() (
+    IFS=.
+    printf '02:53:%02x:%02x:%02x:%02x' $1
+)
+own=$(hardware_of "$address")
+for other in $(seq -f "${address%.*}.%g" 254); do
+    [ "$other" = "$address" ] || echo "neighbour replace $other lladdr $(hardware_of "$other") dev $card nud permanent"
+done | sudo tee /etc/sightline-mesh.neighbours >/dev/null
+
+# Power saving delays frames. Ten beacons a second, instead of one, let two hosts find each other sooner.
+# With mesh_fwding=0, the mesh leaves the routes to the team. With mesh_nolearn=1, a frame to a neighbour does not wait
+# for path discovery, which often fails on a weak link.
+sudo tee /etc/systemd/system/sightline-mesh.service >/dev/null <<END
+[Unit]
+Description=sightline-mesh
+BindsTo=$device
+After=$device
+Before=sightline.service
+
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=sh -c 'ip link show dev $card | grep -q -e $hardware -e $own'
+ExecStart=ip link set dev $card down
+ExecStart=iw dev $card set type mp
+ExecStart=ip link set dev $card address $own
+ExecStart=ip link set dev $card up
+ExecStart=-iw dev $card set power_save off
+ExecStart=iw dev $card mesh join sightline freq 2412 HT20 beacon-interval 100 mesh_fwding=0
+ExecStart=-iw dev $card set mesh_param mesh_nolearn=1
+ExecStart=ip address flush dev $card
+ExecStart=ip address add $address/24 dev $card
+ExecStart=ip -batch /etc/sightline-mesh.neighbours
+
+[Install]
+WantedBy=$device
+END
+sudo systemctl daemon-reload
+sudo systemctl reenable sightline-mesh
+sudo systemctl restart sightline-mesh ||
+    fail "$card has not joined the mesh; if 'journalctl -u sightline-mesh' names RF-kill, set the Wi-Fi country"
+iw dev "$card" get mesh_param mesh_nolearn 2>/dev/null | grep -qx 1 ||
+    echo "$card has not taken mesh_nolearn=1, so weak links may fall silent for seconds; upgrade Linux and iw" >&2
+echo "$card is in the mesh as $address; its neighbours: iw dev $card station dump"

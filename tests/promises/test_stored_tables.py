@@ -1,0 +1,29 @@
+"""``review --csv`` writes the tables that commit e8502518 wrote of its runs. It may add columns."""
+
+from __future__ import annotations
+
+import csv
+from pathlib import Path
+
+import pytest
+from typer.testing import CliRunner
+
+from launcher.cli import app
+from tests.promises.commits import RUNS
+from tests.promises.stored_json import without_news
+
+
+def read_table(file: Path) -> list[dict[str, str]]:
+    with file.open(encoding="utf-8", newline="") as lines:
+        return list(csv.DictReader(lines))
+
+
+@pytest.mark.parametrize("name", ["e8502518", "e8502518-rover"])
+def test_each_table_has_its_stored_rows_columns_and_values(name: str, tmp_path: Path) -> None:
+    done = CliRunner().invoke(app, ["review", str(RUNS[name]), "--csv", str(tmp_path)])
+    assert done.exit_code == 0, done.output
+
+    for table in ("contact.csv", "estimates.csv", "tracks.csv"):
+        stored = read_table(RUNS[name] / "tables" / table)
+        assert stored
+        assert without_news(read_table(tmp_path / table), stored) == stored
