@@ -10,7 +10,7 @@ import pytest
 from launcher.api import simulate_scenario
 from tests.figures import references
 from tests.figures.demo import leaders_lost
-from tests.figures.making import MEASUREMENTS, TABLES, make_tables
+from tests.figures.making import MEASUREMENTS, TABLES, WRITTEN, _publish, make_tables
 from tests.figures.page import MEASUREMENTS_PAGE, THESIS_PAGE, blocks
 from tests.figures.simulation_cost import compare
 from tests.figures.table import MissingInput, Size, Table, conclude, contact_of, judged, seeded
@@ -61,14 +61,38 @@ def test_the_page_has_every_table_and_no_other_table_seed_or_campaign():
     assert not re.search(r"\|---|\b[0-9a-f]{8}\b", prose)
 
 
-def test_all_tables_of_the_manual_are_measured_in_full_at_one_commit():
+def is_measured_in_full_at_a_commit(name, text):
+    command = "yardstick" if name in BLOCKS else f"figures ONLY={name}"
+    origin = re.search(rf"Measured by `make {command}[^`]*` at commit [0-9a-f]{{8,}},", text)
+    return origin is not None and "shortened trial" not in text
+
+
+def test_each_table_of_the_manual_is_measured_in_full_and_names_its_commit():
     written = blocks("".join((ROOT / page).read_text(encoding="utf-8") for page in (MEASUREMENTS_PAGE, THESIS_PAGE)))
-    commits = {}
-    for name, text in written.items():
-        command = "yardstick" if name in BLOCKS else f"figures ONLY={name}"
-        origin = re.search(rf"Measured by `make {command}[^`]*` at commit (\w+),", text)
-        commits.setdefault(origin[1] if origin and "shortened trial" not in text else None, []).append(name)
-    assert len(commits) == 1 and None not in commits, f"run `make figures` in a clean checkout: {commits}"
+    assert written.keys() == {*BLOCKS, *WRITTEN}
+
+    refused = [name for name, text in written.items() if not is_measured_in_full_at_a_commit(name, text)]
+    assert not refused, "measure these tables at their full size, in a clean checkout"
+
+
+@pytest.mark.parametrize(
+    ("commit", "scale", "is_accepted"),
+    [
+        ("commit 0123abcd", 1.0, True),
+        ("commit 4567cdef", 3.0, True),
+        ("commit 0123abcd", 0.5, False),
+        ("commit 0123abcd with uncommitted changes", 1.0, False),
+        ("an unknown commit", 1.0, False),
+    ],
+)
+def test_a_shortened_trial_or_a_table_without_a_clean_commit_is_refused(commit, scale, is_accepted, tmp_path):
+    page = tmp_path / MEASUREMENTS_PAGE
+    page.parent.mkdir(parents=True)
+    page.write_text("<!-- figures: doors -->\n<!-- end -->\n")
+
+    _publish("doors", Table(["missions"], [["4"]]), Size(scale), f"at {commit}, in 9 s", tmp_path)
+
+    assert is_measured_in_full_at_a_commit("doors", blocks(page.read_text())["doors"]) == is_accepted
 
 
 def test_a_failure_is_printed_with_its_seed_and_written_without_it(capsys):
