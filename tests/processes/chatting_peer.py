@@ -1,6 +1,6 @@
 """A peer for the tests: says a heartbeat 20 times a second until it is killed or told to close by the end of its input.
 
-python chatting_peer.py TEAM NAME ENDPOINT ENDPOINTS [forget]
+python chatting_peer.py TEAM NAME ENDPOINT ENDPOINTS [forget] [restarted]
 """
 
 from __future__ import annotations
@@ -25,9 +25,11 @@ def main(team: str, name: str, endpoint: str, endpoints: str, *how: str) -> None
     ctypes.CDLL(None).prctl(1, signal.SIGKILL, 0, 0, 0)  # die with the test
     bus = ZenohBus.open(team, name, endpoint, endpoints.split(","), hear)
     key, sequence = Address(team, name, "heartbeat").key, 0
+    incarnation = int("restarted" in how)
     while not select.select([sys.stdin], [], [], 0.05)[0]:
         body = Heartbeat(role="robot", mode="waiting")
-        bus.publish(key, encode(Envelope(sender=name, incarnation=0, sequence=sequence, sent_at_s=0.0, body=body)))
+        envelope = Envelope(sender=name, incarnation=incarnation, sequence=sequence, sent_at_s=0.0, body=body)
+        bus.publish(key, encode(envelope))
         sequence += 1
     if "forget" not in how:
         bus.close()

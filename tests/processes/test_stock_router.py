@@ -7,7 +7,7 @@ import subprocess
 import sys
 import threading
 import time
-from collections import Counter, defaultdict
+from collections import defaultdict
 from contextlib import ExitStack
 from pathlib import Path
 
@@ -123,6 +123,12 @@ def test_the_manuals_program_sees_a_peer_killed_and_back_in_a_team_that_does_not
         stack.callback(process.kill)
         return process
 
+    def payloads():
+        return [one.payload for one in [*heard] if isinstance(one, Received)]
+
+    def lives_heard():
+        return [json.loads(payload)["incarnation"] for payload in payloads()]
+
     with ExitStack() as stack:
         base = ZenohBus.open("team", "base", endpoints["base"], list(endpoints.values()), heard.append)
         stack.callback(base.close)
@@ -133,15 +139,16 @@ def test_the_manuals_program_sees_a_peer_killed_and_back_in_a_team_that_does_not
         threading.Thread(target=lambda: [lines.append(line) for line in manual.stdout], daemon=True).start()
         program = Program(stack, listen, "team", "@own1")
         wait_for(lambda: lines, "the program has started")
-        for life in (1, 2):
-            robot = start(*chat, ",".join(endpoints.values()), cwd=ROOT)
-            wait_for(lambda: len(program.numbers["robot1", 0]) >= 10, "heartbeats")
+
+        for life, options in enumerate([(), ("restarted",)]):
+            robot = start(*chat, ",".join(endpoints.values()), *options, cwd=ROOT)
+            wait_for(lambda life=life: len(program.numbers["robot1", life]) >= 10, "the program gets heartbeats")
+            wait_for(lambda life=life: lives_heard().count(life) >= 10, "the base station gets heartbeats")
             robot.kill()
-            wait_for(lambda life=life: program.changes["robot1"] == [True, False] * life, "it is down")
-            assert has_no_gap(program.numbers.pop(("robot1", 0)))
-            # Both lives send the same bytes, and the last messages of one may arrive after it has ended.
-            payloads = Counter(one.payload for one in [*heard] if isinstance(one, Received))
-            assert 0 < max(payloads.values()) <= life, "the router gives the peers no copies"
+            wait_for(lambda life=life: program.changes["robot1"] == [True, False] * (life + 1), "it is down")
+            assert has_no_gap(program.numbers["robot1", life])
+        assert len(payloads()) == len(set(payloads())), "the router gives the peers no copies"
+
         program.session.put(key := "team/v1/operator/ada/order", text(1))
         wait_for(lambda: Received(key, text(1)) in heard, "an order passes the router")
         wait_for(lambda: "".join(lines).count("robot1 is down") == 2, lines)
