@@ -41,6 +41,8 @@ class TrueRobot:
         self._commands: deque[tuple[float, Drive]] = deque()
         self._lateness = self._chance.choice(((1.0, 1.0), (1.0, 1.0), (0.0, 0.0), (0.6, 1.0), (0.0, 1.0)))
         """Between which shares of the allowed delay its commands are late."""
+        self.lost_s: list[float] = []
+        """When a command to move has reached its driver together with the next one, and so has moved nothing."""
         self._at = 0j
         """Where the driver has the body. Its frame begins at the start."""
         self._driver: DiscDriver | DifferentialDriver | Base | Omni
@@ -93,7 +95,11 @@ class TrueRobot:
         self._pass_on()
 
     def _pass_on(self) -> None:
+        wheels = None
         while self._commands and self._commands[0][0] <= self._now_s + 1e-9:
+            if wheels is not None and any(wheels):
+                self.lost_s.append(self._now_s)
+
             drive, driver = self._commands.popleft()[1], self._driver
             wheels = (0.0, 1.0) if drive.may_turn and self.wheels else drive.wheels
             if isinstance(driver, DiscDriver):

@@ -19,6 +19,7 @@ from agents.hardware.wheel_limits import TICK_S
 from agents.mission import brief
 from agents.rhythm import EARLY_S
 from agents.role import Drive, Heard, Scanned, Woken
+from agents.scene.odometry_check import WATCHED_S
 from agents.simulated.legs import Legs
 from agents.simulated.scanner_ranges import find_ranges
 from agents.steering.ground_accounts import ground_needs
@@ -69,6 +70,8 @@ class Played:
     """For each robot and each of its scans, when the sweep ended and when the robot got it."""
     said: Counter[str]
     """How often robots have named each limit, or said that they retreat or brake badly. No verdict rests on this."""
+    false_stops: list[str]
+    """The robots that have begun to stop for their odometry although they had not just lost a command."""
 
 
 @dataclass(eq=False)
@@ -87,6 +90,15 @@ class _Peer:
     """Its last pose."""
     room: TurningRoom | None = None
     """What the shell of a robot with a footprint asks before it lets that turn without a pose."""
+    doubted_s: float | None = None
+    """When it first named its odometry as its limit."""
+
+    @property
+    def has_stopped_falsely(self) -> bool:
+        """All poses of a scene are on time, so only a lost command can leave motion unconfirmed."""
+        if self.doubted_s is None:
+            return False
+        return not any(0.0 <= self.doubted_s - lost_s <= WATCHED_S for lost_s in self.body.lost_s)
 
 
 class _Play:
@@ -169,7 +181,8 @@ class _Play:
             headings_rad.append([one.heading_rad or 0.0 for one in bodies])
         tracks, count = np.array(places).swapaxes(0, 1), len(bodies)
         scans_s = [peer.scans_s for peer in self.peers]
-        return Played(scene, tracks[:count], tracks[count:], np.array(headings_rad).T, scans_s, self.said)
+        false_stops = [peer.robot.name for peer in self.peers if peer.has_stopped_falsely]
+        return Played(scene, tracks[:count], tracks[count:], np.array(headings_rad).T, scans_s, self.said, false_stops)
 
     def discs(self, own: TrueRobot, legs: list[Legs] | None = None) -> list[tuple[float, float, float]]:
         robots = [(*peer.body.place, peer.body.radius_m) for peer in self.peers if peer.body is not own]
@@ -280,6 +293,8 @@ class _Play:
         peer.body.tell(drive)
         self.send(robot.name, state, to_leader=True)
         self.said.update(_words_of(state))
+        if state.driving.limit == "odometry" and peer.doubted_s is None:
+            peer.doubted_s = now_s
 
     def read_range(self, anchor: Point) -> float | None:
         """A range to the person within the stated bounds. A worn tag reads as much too long as it may, or less."""

@@ -23,6 +23,8 @@ class Tally:
     flights_entered: int = 0
     stood_for: int = 0
     said: Counter[str] = field(default_factory=Counter)
+    false_stops: list[tuple[int, str]] = field(default_factory=list)
+    """The seed and the robot of each stop for odometry that no lost command explains."""
 
     def add(self, seed: int) -> list[Finding]:
         """Play the scene of a seed. Returns the promises that were broken in it."""
@@ -37,6 +39,7 @@ class Tally:
         self.flights_entered += judged.flights_entered
         self.stood_for += judged.stood_for
         self.said += played.said
+        self.false_stops += [(seed, name) for name in played.false_stops]
         return judged.breaches
 
     @property

@@ -71,23 +71,17 @@ def is_cheap(seed):
     return is_plain and not (others or is_ranged or robot.build.scanner)
 
 
-def may_lose_commands(scene):
-    """A command that is late by more than a period may arrive together with the next, and so move nothing."""
-    return any(one.late_s > 1.0 / scene.control_hz for one in scene.robots)
-
-
 def assert_kept_and_tried(seeds):
     tally = Tally()
     for seed in seeds:
-        stops = tally.said["odometry"]
         tally.add(seed)
-        assert tally.said["odometry"] == stops or may_lose_commands(draw_scene(seed)), f"{seed}: all poses are on time"
     assert not tally.breaches, "\n".join(f"scene {seed}: {breach}" for seed, breach in tally.breaches)
     assert not tally.said["slides"], "all bodies brake as stated"
     assert np.mean(tally.driven_m) > 1.0 and tally.fast_share > 0.5, str(tally)
     assert all(tally.closest_m[kind] < near_m for kind, near_m in NEAR_M.items()), str(tally)
     assert tally.flights_entered and tally.stood_for >= 20, str(tally)
     assert TRIED_LIMITS | {"passer-by", "retreating"} <= tally.said.keys(), str(tally)
+    assert not tally.false_stops, "all poses are on time"
     assert tally.excused.total() <= 0.03 * tally.scenes, str(tally)
 
 
