@@ -8,6 +8,7 @@ import pytest
 
 from agents.peer.person_senses import PersonSenses
 from agents.simulated import ground_truth
+from agents.simulated.person import phone
 from agents.simulated.person.phone import SimulatedPhone
 from agents.simulated.person.router_errand import RouterErrand
 from agents.situation.advice.advice_words import REACTS_S
@@ -102,16 +103,49 @@ def test_a_team_without_robots_or_kit_locates_the_person_and_guarantees_nothing(
     assert math.dist(last.track.position, truth) < last.track.radius_m < 6.0
 
 
+def swing_in_the_stair_hall(monkeypatch, swing_deg):
+    """Let the phone point aside from the head of the stairs to the corridor, and take its errors by chance away.
+
+    Returns a list that gets the steps which it counts meanwhile.
+    """
+    for error in ("LENGTH_SHARE", "COURSE_RAD", "WOBBLES_RAD", "GAIN_SHARE", "DRIFT_RAD_S", "MISSED_SHARE"):
+        monkeypatch.setattr(phone, error, 0.0)
+    for interval in ("FIDGETS_S", "TURNED_S"):
+        monkeypatch.setattr(phone, interval, math.inf)
+    swung = []
+
+    class SwungPhone(SimulatedPhone):
+        def read(self, position, now_s):
+            is_in_hall = self._space.name_level(position) == "first" and self._space.in_frame(position)[0] > 14.1
+            self._held_rad = math.radians(swing_deg) if is_in_hall else 0.0
+            (strides,) = super().read(position, now_s)
+            swung.extend(strides.steps if is_in_hall else ())
+            return [strides]
+
+    monkeypatch.setattr(ground_truth, "SimulatedPhone", SwungPhone)
+    return swung
+
+
 @pytest.mark.long
-@pytest.mark.parametrize("barometer", ["true", "false"])
-def test_the_track_follows_the_person_upstairs(tmp_path, monkeypatch, barometer):
-    """The phone points ahead. One that swings aside by 30° just after the stairs leaves the track in the stair hall."""
-    monkeypatch.setattr("agents.simulated.person.phone.COURSE_RAD", 0.0)
+@pytest.mark.parametrize(
+    ("barometer", "swing_deg"),
+    [
+        ("true", 30),
+        ("false", -30),
+        pytest.param("true", -30, marks=pytest.mark.further),
+        pytest.param("false", 30, marks=pytest.mark.further),
+    ],
+)
+def test_the_track_follows_the_person_upstairs(tmp_path, monkeypatch, barometer, swing_deg):
+    """The track may name the stair hall, as docs/design/locating.md says, but its radius holds the person."""
+    swung = swing_in_the_stair_hall(monkeypatch, swing_deg)
     trace, metrics, told = run(tmp_path, f"{UPSTAIRS}barometer = {barometer}")
+    assert len(swung) >= 6
     assert not metrics.failures
     assert (told[0][1].track.storey, told[-1][1].track.storey) == ("ground", "first")
     assert any(one.track.likely[0].is_flight for _, one, _ in told)
     assert trace.space.distance_m(told[-1][1].track.position, told[-1][2]) < told[-1][1].track.radius_m < 8.0
+    assert {room.name for room in told[-1][1].track.likely[:2]} == {"Stair hall", "Corridor"}
 
 
 @pytest.mark.long
