@@ -85,6 +85,7 @@ def assert_kept_and_tried(seeds):
     assert tally.excused.total() <= 0.03 * tally.scenes, str(tally)
 
 
+@pytest.mark.long
 def test_hostile_pilots_drive_fast_and_get_close_and_break_no_promise():
     """Fifty scenes as they come, one close to a passer-by, some that need a scanner, and cheap ones."""
     seeds = [*range(50), 71, *FOUND_OUT["scan"][1], *FOUND_OUT["passers_by"][1], *FOUND_OUT["unseen"][1]]

@@ -132,6 +132,7 @@ def test_the_first_ordinary_missions_keep_the_rules(seed):
 
 
 @pytest.mark.long
+@pytest.mark.further
 def test_the_person_of_lab_tour_reaches_rooms_and_the_team_keeps_the_rules():
     outcome = judge_mission(prepare(find_scenario("lab_tour"), lambda _: None), 0, 90.0)
     assert not outcome.problems and outcome.goals > outcome.given_up

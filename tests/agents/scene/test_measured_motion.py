@@ -14,6 +14,7 @@ from agents.scene.measured_motion import MotionWatch
 from planning.guard.stopping import track_velocities
 from planning.plane import PITCH_M
 from planning.space import Space
+from tests.further import further
 from tests.missions import steered_body
 from tests.planning.guard.scenes import BODY, MISSION
 from tests.small_building import HOUSE
@@ -34,7 +35,7 @@ def stop_hard(body, brake_m_s2, seed, *, pushed_m=0.0):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("body", [BODY, steered_body(MISSION)], ids=["velocities", "paths"])
+@pytest.mark.parametrize("body", [BODY, *further(steered_body(MISSION))], ids=["velocities", "paths"])
 @pytest.mark.parametrize("brake_m_s2", [0.75, 1.5])
 def test_one_hard_stop_shows_weak_brakes_and_never_flatters_them(body, brake_m_s2):
     for seed in range(20):

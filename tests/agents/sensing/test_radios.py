@@ -29,6 +29,7 @@ from planning.environment import Environment
 from protocol.keys import Address
 from protocol.messages import Envelope, KnownRadios, Point, RangeRequest, Ranges, SharedError, State
 from tests.agents.sensing.estimate_team import CORNER, LightCasting, make_mission
+from tests.further import FURTHER
 
 SCENARIO = """
 map = "room3"
@@ -171,11 +172,11 @@ def test_what_is_known_of_radios_travels_exactly() -> None:
 @pytest.mark.parametrize(
     ("radio", "said"),
     [
-        ("", None),
+        pytest.param("", None, marks=FURTHER),
         ("outliers = 0.03", None),
-        ("bias_m = 0.35", "read 0.3"),
+        pytest.param("bias_m = 0.35", "read 0.3", marks=FURTHER),
         ("bias_m = { robot2 = -0.6, agent = 0.6 }", "robot2's ranges read 0."),
-        ("through_walls = true\nwall_m = 0.3", None),
+        pytest.param("through_walls = true\nwall_m = 0.3", None, marks=FURTHER),
     ],
     ids=["honest", "outliers", "long", "one_short_and_the_agents_long", "walls"],
 )

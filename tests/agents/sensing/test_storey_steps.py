@@ -10,6 +10,7 @@ from agents.slant import horizontal
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import length, walk
 from planning.plane import all_beside
+from tests.further import further
 from tests.planning.buildings.houses import draw, house
 
 STEP_M, BOUND_M = 0.45, 0.2
@@ -36,7 +37,7 @@ def follow(ranging, seed, *, lift):
 @pytest.mark.long
 @pytest.mark.parametrize("lift", [False, True])
 @pytest.mark.parametrize("ranging", [Ranging(bound_m=BOUND_M), Ranging(bound_m=BOUND_M, needs_sight=True)])
-@pytest.mark.parametrize("seed", [0, 1])
+@pytest.mark.parametrize("seed", [0, *further(1)])
 def test_the_set_always_holds_the_person_and_stays_small(ranging, seed, lift):
     areas_m2 = []
     for position, held in follow(ranging, seed, lift=lift):

@@ -11,6 +11,7 @@ from agents.simulated.scanner_ranges import find_ranges
 from launcher.review.judging.scanner_view import ScannerView
 from planning.plane import step_m
 from tests.agents.mapping.mapped_team import MappedTeam, walks
+from tests.further import FURTHER
 from tests.small_building import HOUSE, house_floor
 from tests.tower import tower
 
@@ -74,7 +75,7 @@ def test_a_sweep_across_a_gate_lies_in_one_layer():
     assert math.dist(scan.origin, places[-1]) < 0.1 and np.ptp(scan.origins, axis=0).max() < 0.11
 
 
-@pytest.mark.parametrize("until_s", [3.0, pytest.param(25.0, marks=pytest.mark.long)])
+@pytest.mark.parametrize("until_s", [3.0, pytest.param(25.0, marks=FURTHER)])
 def test_a_robot_that_looks_along_the_stairs_and_takes_them_finds_no_fault_in_the_map(until_s):
     upstairs = walks(HOUSE.place((2.0, 8.0), 1), after_s=0.0)
     starts = [(8.0, 0.6), (7.0, 0.9)]

@@ -35,6 +35,7 @@ from protocol.messages import (
     decode,
     encode,
 )
+from tests.further import further
 from tests.missions import make_mission
 
 TURNS = Environment([(0, 0), (12, 0), (12, 12), (9, 12), (9, 3), (3, 3), (3, 12), (0, 12)], name="turns")
@@ -81,7 +82,7 @@ def causes(report: AlarmReport) -> set[tuple[str, str | None]]:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("announces", [True, False])
+@pytest.mark.parametrize("announces", [*further(True), False])
 def test_one_robot_cannot_follow_around_two_corners_and_all_is_told_as_it_is(announces: bool) -> None:
     mission = make_mission(
         BASE, (1.5, 9.0), [(0.7, 11.0)], agent_speed_m_s=2.0, seed=1, announces=announces,
@@ -257,7 +258,7 @@ def test_a_robot_that_is_blocked_by_a_teammate_is_a_concern() -> None:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("base_returns", [False, True])
+@pytest.mark.parametrize("base_returns", [*further(False), True])
 def test_the_acting_leader_of_the_base_stations_part_speaks_alone_and_raises_what_a_leader_does(
     base_returns: bool,
 ) -> None:

@@ -10,6 +10,7 @@ from planning.steering.costs import measure_swerving
 from planning.steering.rollouts import STEPS, roll_out
 from planning.steering.routes import Room
 from tests.campaigns.keeping_up.doors import GIVEN_UP_S, PASSAGES, PROFILES, pass_door
+from tests.further import FURTHER
 
 
 @pytest.mark.parametrize("robot", PROFILES.values(), ids=PROFILES)
@@ -34,7 +35,13 @@ def test_ending_a_turn_is_free_and_turning_back_is_not():
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("profile", "reach_m"), [*((name, None) for name in PROFILES), ("go2", 20.0)])
+@pytest.mark.parametrize(
+    ("profile", "reach_m"),
+    [
+        *(pytest.param(name, None, marks=() if name == "jackal" else FURTHER) for name in PROFILES),
+        pytest.param("go2", 20.0, marks=FURTHER),
+    ],
+)
 def test_a_robot_passes_a_narrow_door_in_one_go(profile, reach_m):
     passages = pass_door(profile, seed=1, reach_m=reach_m)  # 0.02 m wider than it has to be
     assert [one.is_slow or bool(one.breaches) for one in passages] == [False] * PASSAGES
@@ -42,7 +49,7 @@ def test_a_robot_passes_a_narrow_door_in_one_go(profile, reach_m):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("profile", "reach_m"), [("jackal", None), ("go2", 20.0)])
+@pytest.mark.parametrize(("profile", "reach_m"), [("jackal", None), pytest.param("go2", 20.0, marks=FURTHER)])
 def test_a_long_robot_passes_an_ordinary_door_with_a_leaf_on_a_coarse_map_with_a_noisy_pose(profile, reach_m):
     passages = pass_door(profile, seed=0, rough_m=0.75, reach_m=reach_m)
     assert [one.took_s < 0.25 * GIVEN_UP_S and not one.breaches for one in passages] == [True] * PASSAGES

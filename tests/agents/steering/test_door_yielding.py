@@ -78,6 +78,7 @@ def test_a_jackal_does_not_follow_so_closely_that_the_person_can_stop_it_just_be
     assert tracks["agent"][-1].real < -1.0 and longest_hold_up_s(trace) <= 3.0
 
 
+@pytest.mark.further
 def test_the_phone_asks_the_person_to_step_back_for_a_jackal_that_is_caught_there_all_the_same(tmp_path, monkeypatch):
     monkeypatch.setattr(terms, "CAUGHT", 0.0)
     trace, tracks = play(tmp_path, 8.8, agent="heeds = true", duration_s=18)

@@ -15,6 +15,7 @@ from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from tests.agents.ros2.stand_ins import FakeNode
 from tests.contact import ends_in_contact
+from tests.further import further
 from tests.places import ROOT
 
 pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")
@@ -59,7 +60,10 @@ def run(folder, monkeypatch, keys):
 @pytest.mark.long
 @pytest.mark.parametrize(
     "keys",
-    ['driver = "two_wheels:TwoWheels"', OURS % "Omni", OURS % "Omni" + "latency_s = 0.4\noptions.late_s = 0.38"],
+    [
+        *further('driver = "two_wheels:TwoWheels"', OURS % "Omni"),
+        OURS % "Omni" + "latency_s = 0.4\noptions.late_s = 0.38",
+    ],
     ids=["example", "no heading", "late"],
 )
 def test_a_driver_gets_paths_on_held_ground_and_keeps_them_for_a_while(tmp_path, monkeypatch, keys):
@@ -81,7 +85,7 @@ def test_a_driver_gets_paths_on_held_ground_and_keeps_them_for_a_while(tmp_path,
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("late_s", [0.05, 0.25])
+@pytest.mark.parametrize("late_s", [*further(0.05), 0.25])
 def test_a_driver_that_takes_velocities_gets_them_within_its_limits(tmp_path, monkeypatch, late_s):
     for commands in run(tmp_path, monkeypatch, OURS % "Base" + f"latency_s = 0.3\noptions.late_s = {late_s}"):
         assert any(command.wheels for _, command, _ in commands)

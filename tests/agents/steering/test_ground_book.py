@@ -15,6 +15,7 @@ from planning.steering.grounds import grant_claim
 from protocol.election.roster import Roster
 from protocol.messages import Authority, Term
 from tests.agents.steering.ground_model import BODY, GROUND_M, GroundModel, excess_m, overlap_m
+from tests.further import further
 
 STARTS = {"robot1": (0.0, 0.0), "robot2": (1.0, 0.0)}
 EAST = np.linspace((0.0, 0.0), (1.8, 0.0), 7)
@@ -29,7 +30,9 @@ def run_model(seeds):
         yield model.driven_m
 
 
-@pytest.mark.parametrize("seeds", [range(2), pytest.param(range(2, 60), marks=pytest.mark.long)], ids=str)
+@pytest.mark.parametrize(
+    "seeds", [range(2), pytest.param(range(2, 12), marks=pytest.mark.long), *further(range(12, 60))], ids=str
+)
 def test_no_two_robots_hold_the_same_ground(seeds):
     assert np.mean([*run_model(seeds)]) > 20.0
 

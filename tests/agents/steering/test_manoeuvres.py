@@ -5,6 +5,7 @@ import pytest
 
 from tests.campaigns.manoeuvres import MANOEUVRES, WALKS_S, run_manoeuvre, write_manoeuvre
 from tests.campaigns.tours import draw_breaks, run_one, sum_up
+from tests.further import further_but
 
 
 def follow(name, corridor_m):
@@ -17,7 +18,9 @@ def follow(name, corridor_m):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("name", [name for name in MANOEUVRES if name != "corner"])
+@pytest.mark.parametrize(
+    "name", further_but(["side_door", "turning_round"], [name for name in MANOEUVRES if name != "corner"])
+)
 def test_a_robot_stays_with_the_person(name):
     assert follow(name, 2.0) < 4.0
 
@@ -30,6 +33,7 @@ def test_a_robot_mostly_stays_with_the_person_round_a_corner():
 
 
 @pytest.mark.long
+@pytest.mark.further
 def test_equal_tours_repeat_and_are_summed_up(tmp_path):
     file = write_manoeuvre("side_door", 1.2, 0.8, tmp_path)
     first, again, other = (run_one((file, more, None)) for more in (0, 0, 1))

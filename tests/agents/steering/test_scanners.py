@@ -8,6 +8,7 @@ from agents.hardware.differential import DifferentialDriver
 from agents.scene.doorway import find_doorway
 from planning.environment import Environment
 from tests.agents.mapping.mapped_team import WHEELS, MappedTeam, box
+from tests.further import further
 from tests.launcher.describe.starter.test_narrow_doors import rooms
 from tests.launcher.describe.starter.test_places import floor_of
 
@@ -19,7 +20,7 @@ def on_the_way(*things, robots=((2.0, 2.0),)):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("takes_paths", [False, True])
+@pytest.mark.parametrize("takes_paths", [False, *further(True)])
 @pytest.mark.parametrize("appears_s", [(0.0,), (1.35, 1.5, 1.6)], ids=["a thing", "a stranger"])
 def test_a_robot_goes_round_what_only_its_own_scanner_knows(monkeypatch, takes_paths, appears_s):
     monkeypatch.setattr("agents.mapping.map_maker.MapMaker.observe", lambda *_: None)

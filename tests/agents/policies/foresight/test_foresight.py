@@ -23,6 +23,7 @@ from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from tests.contact import ends_in_contact
+from tests.further import FURTHER, further
 from tests.missions import make_mission
 from tests.plan_requests import make_request
 
@@ -63,7 +64,7 @@ def test_a_plan_is_a_chain_or_its_beginning_and_leaves_room_for_everybody(seed):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("motion", ["steering", "stages"])
+@pytest.mark.parametrize("motion", ["steering", *further("stages")])
 def test_a_silent_agent_as_fast_as_the_robots_is_held_round_two_corners_where_radio_ends_at_walls(motion):
     """Only the stages certify that the team stays connected."""
     mission = structs.replace(MISSION, announces=False, radio=RadioModel(model="sight"), motion=motion)
@@ -98,7 +99,7 @@ def test_nobody_drives_where_the_base_station_sees_everything():
 
 @pytest.mark.long
 @pytest.mark.parametrize("fault", [Kill, Stuck])
-@pytest.mark.parametrize("motion", ["steering", "stages"])
+@pytest.mark.parametrize("motion", ["steering", *further("stages")])
 def test_the_others_take_over_from_the_robot_in_front(fault, motion):
     mission = structs.replace(MISSION, motion=motion)
     trace = simulate(mission, BENDS, duration_s=22.0, faults=Timetable(faults=(fault(at_s=2.0, who="robot1"),)))
@@ -126,18 +127,20 @@ def test_nobody_tries_to_pass_an_agent_that_stands_where_there_is_no_room(motion
 
 
 @pytest.mark.long
-def test_the_demo_finds_the_person_before_they_set_off_and_runs_through_its_faults_without_a_failure():
+@pytest.mark.parametrize(("duration_s", "dead"), [(14.0, []), pytest.param(75.0, ["relay"], marks=FURTHER)])
+def test_the_demo_finds_the_person_before_they_set_off_and_runs_through_its_faults_without_a_failure(duration_s, dead):
     """What the faults cost varies with the seed. The tests of healing stage a relay's death and a leader's."""
     ready = prepare(find_scenario("rescue"), lambda _: None)
     faults = Timetable(faults=ready.scenario.faults)
-    trace = simulate(ready.mission, ready.environment, casting=ready.casting, faults=faults)
+    trace = simulate(ready.mission, ready.environment, casting=ready.casting, faults=faults, duration_s=duration_s)
     figures = measure(trace, ready.environment)
-    assert figures.duration_s == 75.0 and not figures.failures
+    assert figures.duration_s == duration_s and not figures.failures
     assert 0.0 < figures.found_s <= figures.chain_made_s < ready.scenario.agent.start_after_s
-    assert trace.corrections and [one.role for one in figures.role_faults] == ["relay"]
+    assert [one.role for one in figures.role_faults] == dead
+    assert trace.corrections or not dead, "the team has found the fire door by then"
     lost_s = figures.chain_made_s - figures.found_s + sum(one.lasted_s for one in figures.chain_breaks)
     said = re.search(r"connected for ([\d.]+) ?% of the time since", dict(tell_figures(figures))["person found"])
-    assert float(said[1]) == pytest.approx(100.0 * (1.0 - lost_s / (75.0 - figures.found_s)), abs=0.3)
+    assert float(said[1]) == pytest.approx(100.0 * (1.0 - lost_s / (duration_s - figures.found_s)), abs=0.3)
 
 
 def test_an_agent_that_is_joined_over_a_router_has_been_found():

@@ -11,15 +11,14 @@ from planning.environment import Environment
 from tests.campaigns.healing import CASES, RING, Case, fault, simulate_case
 from tests.further import further
 
-LONG = ("no_scanners", "door_shuts", "own_policy")
-FURTHER = further("dead_in_door", "storeys", "too_few", "4_jackal_dies")
+OTHERS = ("no_scanners", "door_shuts", "own_policy", "dead_in_door", "storeys", "too_few", "4_jackal_dies")
 ADVICE = {
     "dies": r"Wait here\. A robot is closing the gap, about \d+ s\.",
     "too_few": r"Go back\. The robots are too few to close the gap from here\.",
 }
 
 
-@pytest.mark.parametrize("name", ["dies", *(pytest.param(name, marks=pytest.mark.long) for name in LONG), *FURTHER])
+@pytest.mark.parametrize("name", ["dies", *further(*OTHERS)])
 def test_contact_breaks_and_returns(name):
     healed_s, failures, trace = simulate_case(name)
     assert not failures
@@ -59,7 +58,7 @@ def test_with_a_second_chain_a_death_causes_no_break_above_two_seconds():
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("seed", [0, 2])
+@pytest.mark.parametrize("seed", [0, *further(2)])
 def test_a_spare_stays_far_enough_from_a_standing_tag_to_turn_round_and_close_a_gap(seed):
     outcome = simulate_case("2_jackal_dies", seed)
     assert not outcome.failures and outcome.healed_s <= CASES["2_jackal_dies"].within_s

@@ -15,6 +15,7 @@ def test_a_person_who_turns_round_behind_a_door_is_not_held_up():
 
 
 @pytest.mark.long
+@pytest.mark.further
 def test_right_behind_a_narrow_door_they_are_held_up_for_no_longer_on_average():
     """Chance decides whether two robots stop abreast in the corridor, so one mission says little."""
     held_s, failures = zip(*(hold_up(Visit("scanners", 0.9, 0.0, 1.0, seed)) for seed in range(4)), strict=True)

@@ -15,6 +15,7 @@ from launcher.review.trace.hold_ups import find_hold_ups, longest_hold_up_s
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.space import ONE_FLOOR
+from tests.further import further
 from tests.missions import make_mission
 
 ROOMS = Environment(
@@ -24,7 +25,7 @@ ROOMS = Environment(
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("announces", [False, True])
+@pytest.mark.parametrize("announces", [False, *further(True)])
 def test_the_relay_in_the_door_lets_the_person_out_of_the_room(announces: bool) -> None:
     goal = (2.0, 1.0)
     mission = make_mission(

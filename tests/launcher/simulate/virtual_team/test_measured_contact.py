@@ -17,6 +17,7 @@ from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from tests.figures.claims import STEP_S, Listener, judge_claims, true_contact
+from tests.further import FURTHER
 from tests.missions import make_mission
 
 OUTER, SHELF = [(0, 0), (16, 0), (16, 9), (0, 9)], [(7, 3), (8, 3), (8, 8.9), (7, 8.9)]
@@ -35,7 +36,7 @@ def listen(duration_s, robots, true_floor=TRUE, **settings):
 @pytest.mark.long
 @pytest.mark.parametrize(
     ("radio", "announces", "evidence"),
-    [("sight", False, "heard"), ("sight", True, "heard"), ("ideal", False, "ranged")],
+    [("sight", False, "heard"), pytest.param("sight", True, "heard", marks=FURTHER), ("ideal", False, "ranged")],
 )
 def test_a_simulated_person_behind_a_shelf_is_soon_missed(radio, announces, evidence):
     listener, trace = listen(
@@ -117,8 +118,8 @@ def sees(one, other, has_shelf):
     ("walk", "shelf_s", "robot", "tells", "needs_sight"),
     [
         (WALK, 0.0, (1.0, 6.0), "nothing", False),
-        (WALK, 0.0, (1.0, 6.0), "nothing", True),
-        (((0.0, 12.0, 6.0),), 7.0, (10.0, 7.0), "ranges", True),
+        pytest.param(WALK, 0.0, (1.0, 6.0), "nothing", True, marks=FURTHER),
+        pytest.param(((0.0, 12.0, 6.0),), 7.0, (10.0, 7.0), "ranges", True, marks=FURTHER),
         (((0.0, 12.0, 6.0),), 7.0, (10.0, 7.0), "qualities", True),
     ],
 )

@@ -12,6 +12,7 @@ from agents.peer.composition import Casting
 from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team.simulation import SimulatedTeam, simulate
 from planning.radio.radio_model import RadioModel
+from tests.further import further
 from tests.launcher.simulate.virtual_team.test_routers import SNAKE
 from tests.missions import make_mission
 
@@ -23,7 +24,7 @@ MISSION = make_mission(
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("motion", ["steering", "stages"])
+@pytest.mark.parametrize("motion", ["steering", *further("stages")])
 def test_one_robot_with_a_node_does_for_two(motion: str) -> None:
     trace = simulate(structs.replace(MISSION, motion=motion), SNAKE, duration_s=24.0)
     assert Casting(MISSION, SNAKE).planner().relays_needed((12.0, 2.0)) == 2

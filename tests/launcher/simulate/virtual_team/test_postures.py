@@ -10,6 +10,7 @@ from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team.simulation import simulate
 from planning.environment import Environment
+from tests.further import further
 
 SCENARIO = """
 map = "hall.json"
@@ -72,7 +73,7 @@ def test_without_the_rule_the_robot_drives_over_the_legs_and_the_verdict_says_so
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("ranging", [WORN, f"{WORN}\nat_tag = true"], ids=["at the robots", "at the tag"])
+@pytest.mark.parametrize("ranging", [WORN, *further(f"{WORN}\nat_tag = true")], ids=["at the robots", "at the tag"])
 def test_the_set_holds_a_worn_tag_in_every_posture(tmp_path, ranging):
     postures = '{ at_s = 4, posture = "kneel", for_s = 3 }, { at_s = 7, posture = "crawl", for_s = 4 }, '
     metrics, places, _ = play(

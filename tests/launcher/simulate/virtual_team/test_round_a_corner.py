@@ -8,7 +8,7 @@ from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
 from tests.contact import ends_in_contact
-from tests.launcher.simulate.virtual_team.test_simulation import CORNER, digest
+from tests.launcher.simulate.virtual_team.test_simulation import CORNER
 
 AROUND_THE_CORNER = """\
 map = "corner.json"
@@ -61,12 +61,6 @@ def test_a_robot_with_a_head_start_takes_the_corner_before_contact_breaks(tour):
 
 
 @pytest.mark.long
-def test_equal_seeds_give_equal_traces_and_other_seeds_do_not(tour):
-    first, again, other = (digest(tour(seed=seed, duration_s=3.0)[0]) for seed in (1, 1, 2))
-    assert first == again != other
-
-
-@pytest.mark.long
 def test_robots_that_are_too_slow_lose_the_person(tour):
     _, figures = tour(("speed_m_s = 1.5", "speed_m_s = 0.1"))
     assert figures.chain_breaks and not ends_in_contact(figures)
@@ -82,6 +76,7 @@ def test_a_person_who_heeds_waits_for_slow_robots(tour):
 
 
 @pytest.mark.long
+@pytest.mark.further
 def test_scanners_put_a_box_on_the_map_that_the_plan_lacks(tour):
     box = "[[world.things]]\nbox = [0.0, 4.0, 0.8, 4.8]\n"
     trace, figures = tour(("[robots]", "[robots]\nscanner = true"), more=box)
@@ -90,6 +85,7 @@ def test_scanners_put_a_box_on_the_map_that_the_plan_lacks(tour):
 
 
 @pytest.mark.long
+@pytest.mark.further
 def test_each_person_of_a_crew_is_kept_in_contact(tour):
     second = '[agents.ben]\nstart = [1.5, 8.0]\nbehaviour = "script"\ngoals = [[1.5, 5.0]]\n[robots]'
     _, figures = tour(("[agent]", "[agents.ann]"), ("[robots]", second), ("count = 2", "count = 3"))

@@ -17,6 +17,7 @@ from launcher.simulate.virtual_team.simulation import simulate
 from planning.environment import Environment
 from planning.radio.coverage import Coverage
 from planning.radio.radio_model import RadioModel
+from tests.further import further
 from tests.missions import make_mission
 
 SNAKE = Environment(
@@ -42,7 +43,7 @@ def trace_of(routers: tuple[tuple[float, float], ...], *, announces: bool) -> Mi
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("announces", [True, False])
+@pytest.mark.parametrize("announces", [*further(True), False])
 def test_one_robot_and_two_routers_hold_what_needs_two_relays(announces: bool) -> None:
     planner = Casting(mission((), announces=announces), SNAKE).planner()
     assert planner.relays_needed((12.0, 2.0)) == 2
@@ -70,7 +71,7 @@ class WithoutTheFirst(Coverage):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("announces", [True, False])
+@pytest.mark.parametrize("announces", [True, *further(False)])
 def test_a_router_that_passes_nothing_on_is_named_and_a_robot_takes_its_place(
     monkeypatch: pytest.MonkeyPatch, announces: bool
 ) -> None:

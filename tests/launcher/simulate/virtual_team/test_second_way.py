@@ -14,6 +14,7 @@ from launcher.review.trace.mission_trace import MissionTrace
 from launcher.simulate.virtual_team.simulation import simulate
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
+from tests.further import further
 from tests.missions import WHOLE_DEPLOYMENTS, make_mission
 
 CORNER = Environment([(0, 0), (12, 0), (12, 4), (4, 4), (4, 12), (0, 12)], name="corner")
@@ -42,7 +43,7 @@ def ways_in_the_end(trace: MissionTrace) -> int:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("motion", ["steering", "stages"])
+@pytest.mark.parametrize("motion", ["steering", *further("stages")])
 def test_the_chain_outlives_its_relay(motion: str) -> None:
     trace, figures = run(2, motion=motion)
     last = trace.decisions[-1][1].deployment

@@ -20,6 +20,7 @@ from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from protocol.messages import Point
 from tests.contact import ends_in_contact
+from tests.further import FURTHER, further
 from tests.hash_seeds import printed_with_other_hashes
 from tests.missions import WHOLE_DEPLOYMENTS, make_mission
 
@@ -65,7 +66,8 @@ class Keeper:
 @pytest.mark.long
 def test_a_chain_of_one_relay_follows_the_agent_around_a_corner() -> None:
     mission = around_the_corner()
-    trace = simulate(mission, CORNER)
+    keeper = Keeper()
+    trace = simulate(mission, CORNER, recorder=keeper)
     trails = {trail.peer: trail for trail in trace.trails}
     assert tuple(trails["agent"].positions[-1]) == pytest.approx((11.0, 1.5))
     _, last = trace.decisions[-1]
@@ -81,9 +83,14 @@ def test_a_chain_of_one_relay_follows_the_agent_around_a_corner() -> None:
     assert metrics.first_deployment_s < 1.0
     assert ends_in_contact(metrics)
 
+    believed = [record.chain_connected for _, _, record in keeper.records if isinstance(record, Connectivity)]
+    true_share = measure(trace, CORNER).whole_run.chain_connected
+    assert np.mean(believed) == pytest.approx(true_share, abs=0.02), "the base station believes what the tracks say"
+    assert [record for _, peer, record in keeper.records if peer == "base"]
+
 
 @pytest.mark.long
-@pytest.mark.parametrize("announces", [True, False])
+@pytest.mark.parametrize("announces", [True, *further(False)])
 def test_robots_that_know_their_places_inexactly_follow_around_a_corner(announces: bool) -> None:
     """With errors of 2 cm, jumps of 10 cm, and a bound of 15 cm: judged by where the bodies truly are."""
     mission = structs.replace(
@@ -109,16 +116,9 @@ def test_robots_with_wheels_follow_the_agent_around_a_corner_and_keep_apart() ->
 
 
 @pytest.mark.long
-def test_what_the_base_believes_of_the_chain_is_what_the_tracks_say() -> None:
-    keeper = Keeper()
-    trace = simulate(around_the_corner(), CORNER, recorder=keeper)
-    believed = [record.chain_connected for _, _, record in keeper.records if isinstance(record, Connectivity)]
-    assert np.mean(believed) == pytest.approx(measure(trace, CORNER).whole_run.chain_connected, abs=0.02)
-    assert [record for _, peer, record in keeper.records if peer == "base"]
-
-
-@pytest.mark.long
-@pytest.mark.parametrize(("name", "seed"), [("office", 1), ("room3", 2), ("maze", 3)])
+@pytest.mark.parametrize(
+    ("name", "seed"), [pytest.param("office", 1, marks=FURTHER), ("room3", 2), pytest.param("maze", 3, marks=FURTHER)]
+)
 def test_bodies_keep_to_free_space_and_to_their_speed(name: str, seed: int) -> None:
     environment = Environment.load(maps.path(name))
     free = environment.inflated(0.2)
@@ -147,7 +147,7 @@ def test_bodies_keep_to_free_space_and_to_their_speed(name: str, seed: int) -> N
 
 def test_equal_seeds_give_equal_traces_to_the_last_bit() -> None:
     mission = around_the_corner(Wandering(start_after_s=0.5))
-    traces = [simulate(mission, CORNER, duration_s=10.0, seed=seed) for seed in (5, 5, 6)]
+    traces = [simulate(mission, CORNER, duration_s=4.0, seed=seed) for seed in (5, 5, 6)]
     assert digest(traces[0]) == digest(traces[1]) != digest(traces[2])
 
 

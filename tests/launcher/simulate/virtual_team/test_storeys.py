@@ -8,6 +8,7 @@ from launcher.review.judging.report import measure
 from launcher.review.judging.verdict import counted_shares
 from launcher.simulate.virtual_team import simulate
 from tests.campaigns.stairs import play, write_tour
+from tests.further import further_but
 from tests.launcher.describe.scenario_file.test_storeys import STAIRS, write
 
 pytestmark = pytest.mark.long
@@ -30,6 +31,7 @@ def run(folder, duration_s, *changes):
     return trace, figures, {peer: own[np.diff(own, prepend=-1) != 0].tolist() for peer, own in layers.items()}
 
 
+@pytest.mark.further
 def test_by_sight_the_person_waits_at_the_top_until_a_robot_has_climbed(tmp_path):
     trace, figures, layers = run(tmp_path, 36.0, *RANGED, "barometer = true", "heeds = true")
     assert layers["agent"] == [0, 2, 1]
@@ -56,6 +58,7 @@ def test_a_person_rides_the_lift_and_the_robots_stay_out_of_it(tmp_path):
     assert (figures.estimate.contained, figures.estimate.sure_and_wrong) == (1.0, 0)
 
 
+@pytest.mark.further
 def test_scanners_correct_the_map_of_an_upper_storey_for_a_person_who_announces_the_way(tmp_path):
     cart = "[radio]", '[[world.things]]\nbox = [4.0, 5.0, 5.0, 6.0, "first"]\n[radio]'
     team = "count = 4", "count = 3\nscanner = true\nspeed_m_s = 1.5"
@@ -72,7 +75,7 @@ KINDS = {
 }
 
 
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("kind", further_but(["three steps"], KINDS))
 def test_a_robot_whose_scanner_sees_the_steps_follows_the_person_over_each_kind_of_flight(tmp_path, kind):
     end, rise_m, climbs = KINDS[kind]
     flight = '[8.0, 6.0, "first"]]', end, "[[stairs]]", f"elevation_m = {rise_m}\n[[stairs]]"
@@ -115,6 +118,7 @@ barometer = true
 """
 
 
+@pytest.mark.further
 def test_a_lone_robot_without_a_scanner_follows_a_person_whose_tag_falls_silent_at_a_turn(tmp_path):
     (tmp_path / "floor.json").write_text('{"outer": [[0, 0], [12, 0], [12, 11], [0, 11]]}')
     (tmp_path / "turning.toml").write_text(TURNING)

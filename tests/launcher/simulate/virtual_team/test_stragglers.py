@@ -7,6 +7,7 @@ import pytest
 
 from agents.records import LogLine, Ordered
 from launcher.describe.scenario_file.fault_timetable import Fault, Slow, Stuck
+from tests.further import further
 from tests.launcher.simulate.virtual_team.test_team_motion import Stage
 from tests.missions import WHOLE_DEPLOYMENTS
 
@@ -25,7 +26,9 @@ def _plans(stage: Stage) -> list[tuple[float, set[str]]]:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("fault", [Stuck(at_s=STUCK_S, who="robot2"), Slow(at_s=STUCK_S, who="robot2", pace=0.1)])
+@pytest.mark.parametrize(
+    "fault", [Stuck(at_s=STUCK_S, who="robot2"), *further(Slow(at_s=STUCK_S, who="robot2", pace=0.1))]
+)
 def test_a_robot_that_does_not_get_on_is_named_and_the_others_go_on_without_it(fault: Fault) -> None:
     stage = Stage(3, fault, **WHOLE_DEPLOYMENTS)
     stage.run(20.0)

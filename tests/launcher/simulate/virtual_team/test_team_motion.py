@@ -22,6 +22,7 @@ from launcher.review.judging.report import Metrics, measure
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.simulate.virtual_team import SimulatedTeam, simulate
 from planning.environment import Environment
+from tests.further import further
 from tests.launcher.simulate.virtual_team.test_simulation import team
 
 STARTS = [(1.0, 10.0), (1.5, 10.0), (2.0, 10.0), (2.5, 10.0)]
@@ -96,7 +97,7 @@ CRASH = Kill(at_s=6.0, for_s=7.0, who="robot2")
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("harm", [CUT_OFF, CRASH])
+@pytest.mark.parametrize("harm", [CUT_OFF, *further(CRASH)])
 def test_a_robot_that_is_lost_is_in_nobodys_way_and_taken_in_again(harm: Fault) -> None:
     stage = Stage(4, harm)
     stage.run(17.0)
@@ -112,7 +113,7 @@ def test_a_robot_that_is_lost_is_in_nobodys_way_and_taken_in_again(harm: Fault) 
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("deaths", [1, 2])
+@pytest.mark.parametrize("deaths", [*further(1), 2])
 def test_a_leader_that_dies_in_motion_is_replaced_and_the_team_drives_on(deaths: int) -> None:
     """Nobody touches anybody, the chain holds all the same, and each epoch's plans begin from a standstill."""
     faults = [Kill(at_s=at_s, for_s=1.0, who="leader") for at_s in (5.0, 9.0)[:deaths]]
@@ -151,7 +152,7 @@ def test_the_chain_follows_an_agent_that_is_only_measured() -> None:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("loss", [0.1, 0.3])
+@pytest.mark.parametrize("loss", [*further(0.1), 0.3])
 def test_messages_may_be_lost(loss: float) -> None:
     """Who has not heard of a release or of another's progress waits for the next time that it is said."""
     stage = Stage(5, loss=loss)

@@ -18,6 +18,7 @@ from launcher.describe.scenario_file.fault_timetable import Kill, Stuck, Timetab
 from launcher.simulate.virtual_team import SimulatedTeam
 from planning.environment import Environment
 from protocol.messages import Point
+from tests.further import further
 from tests.missions import WHOLE_DEPLOYMENTS, make_mission
 
 APART_M = 0.4
@@ -73,7 +74,7 @@ def _resting(starts: list[Point], motion: str) -> Watched:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("name", ["office", "maze"])
+@pytest.mark.parametrize("name", ["office", *further("maze")])
 @BOTH
 def test_two_that_touch_part_and_drive_on(name: str, motion: str) -> None:
     x, y = BASE[name]
@@ -89,6 +90,7 @@ def test_two_that_touch_part_and_drive_on(name: str, motion: str) -> None:
 
 
 @pytest.mark.long
+@pytest.mark.further
 @BOTH
 def test_one_that_is_carried_to_another_parts_from_it(motion: str) -> None:
     watched = _wandering("office", [(1.0, 10.0), (1.5, 10.0), (2.0, 10.0)], motion=motion)

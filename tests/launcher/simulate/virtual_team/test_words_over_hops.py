@@ -10,6 +10,7 @@ from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
+from tests.further import further_but
 from tests.missions import make_mission
 
 SIGHT = RadioModel(model="sight")
@@ -21,7 +22,7 @@ STAIRS = Environment(
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", further_but([0], range(3)))
 def test_over_four_hops_a_lost_leader_is_replaced_within_two_seconds(seed):
     corners = [(8.5, 0.5), (8.5, 8.5), (16.5, 8.5), (16.5, 16.5)]
     mission = make_mission((0.5, 0.5), (24.5, 16.5), [(2.0, 0.5), *corners], radio=SIGHT)

@@ -17,6 +17,7 @@ from planning.radio.radio_model import RadioModel
 from protocol.buses.bus import Received
 from protocol.keys import parse
 from protocol.relaying.relay import LONGEST_S
+from tests.further import further
 from tests.missions import make_mission
 
 ROOM = Environment([(0, 0), (10, 0), (10, 8), (0, 8)])
@@ -61,7 +62,7 @@ def stand(monkeypatch, radio, loss=0.0, motion="steering"):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("radio", ["ideal", "sight"])
+@pytest.mark.parametrize("radio", [*further("ideal"), "sight"])
 @pytest.mark.parametrize("motion", ["steering", "stages"])
 def test_peers_hear_a_standing_robot_twice_a_second_and_programs_ten_times(monkeypatch, radio, motion):
     among, outside, plans = stand(monkeypatch, radio, motion=motion)

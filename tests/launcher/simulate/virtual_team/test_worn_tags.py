@@ -13,6 +13,7 @@ from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
 from tests.campaigns import maydays
 from tests.campaigns.manoeuvres import write_manoeuvre
+from tests.further import further
 
 pytestmark = pytest.mark.long
 
@@ -58,7 +59,7 @@ def in_hall(folder, more, *, starts=None, stands=False):
     return file
 
 
-@pytest.mark.parametrize("tag", ["helmet", "body"])
+@pytest.mark.parametrize("tag", [*further("helmet"), "body"])
 @pytest.mark.parametrize("name", ["side_door", "turning_round"])
 def test_no_robot_drives_into_the_person_and_the_position_is_near(tmp_path, name, tag):
     file = write_manoeuvre(name, 1.2, 0.0, tmp_path)
