@@ -21,6 +21,7 @@ from launcher.cli import app
 from launcher.review.judging.contacts import Overlap
 from planning.environment import Environment
 from planning.map_files.text_file import MOST_CORNERS
+from tests.further import further
 from tests.places import ROOT
 
 SQUARE = {"type": "Polygon", "coordinates": [[[-5, -5], [5, -5], [5, 5], [-5, 5], [-5, -5]]]}
@@ -252,18 +253,22 @@ def test_there_is_no_live_console_of_a_run_that_is_over(tmp_path: Path, monkeypa
 
 
 def test_simulate_prints_figures_and_json_the_same_twice(scenario: Path, tmp_path: Path) -> None:
-    once, again = (json.loads(sightline("simulate", str(scenario), "--json").stdout) for _ in range(2))
+    once, again = (
+        json.loads(sightline("simulate", str(scenario), "--duration", "2", "--json").stdout) for _ in range(2)
+    )
     assert once["missions"] == again["missions"]
     assert [mission["seed"] for mission in once["missions"]] == [3]
     recording = tmp_path / "simulated.rrd"
-    table = sightline("simulate", str(scenario), "--seeds", "2", "--record", str(recording), "--verbose")
+    table = sightline(
+        "simulate", str(scenario), "--duration", "2", "--seeds", "2", "--record", str(recording), "--verbose"
+    )
     assert table.exit_code == 0, table.output
     assert "times as fast as real time" in table.stdout
     assert recording.stat().st_size > 0
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("seeds", ["1", "2"])
+@pytest.mark.parametrize("seeds", [*further("1"), "2"])
 def test_simulate_ends_with_a_verdict_and_writes_the_page_of_its_first_mission(
     scenario: Path, tmp_path: Path, seeds: str
 ) -> None:

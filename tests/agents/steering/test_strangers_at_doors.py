@@ -12,6 +12,7 @@ from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
 from protocol.messages import RobotTask
+from tests.further import further
 
 pytestmark = pytest.mark.long
 
@@ -44,8 +45,8 @@ starts = {starts}
     return trace
 
 
-@pytest.mark.parametrize("robots", ["", WHEELS, JACKALS], ids=["discs", "wheels", "jackals"])
-@pytest.mark.parametrize("corridor_x", [5.5, 10.5])
+@pytest.mark.parametrize("robots", [*further("", WHEELS), JACKALS], ids=["discs", "wheels", "jackals"])
+@pytest.mark.parametrize("corridor_x", [5.5, *further(10.5)])
 def test_one_drives_home_out_of_the_room_and_the_other_gets_in(tmp_path, monkeypatch, robots, corridor_x):
     goals = {"robot1": (3.0, 1.0), "robot2": (6.0, 6.0)}
     trace = swap(tmp_path, monkeypatch, robots, [[8.0, 5.5], [corridor_x, 1.0]], goals)

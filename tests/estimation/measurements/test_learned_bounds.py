@@ -14,6 +14,7 @@ from estimation.exact_sets.tight_set import TightSet
 from estimation.measurements.common_error import Correction, Middle
 from estimation.measurements.learned_bounds import ENOUGH, LATE_M, AnchoredRange, Check, LearnedBounds
 from tests.estimation.test_real_data import positions, read
+from tests.further import FURTHER, further
 
 Floats = np.typing.NDArray[np.float64]
 
@@ -118,7 +119,9 @@ class Log:
 
 @pytest.mark.long
 @pytest.mark.parametrize(
-    ("name", "speed_m_s", "seconds"), [("lias_fast", 1.0, 60.0), ("plaza1", 2.0, 700.0)], ids=["lias_fast", "plaza1"]
+    ("name", "speed_m_s", "seconds"),
+    [pytest.param("lias_fast", 1.0, 60.0, marks=FURTHER), ("plaza1", 2.0, 700.0)],
+    ids=["lias_fast", "plaza1"],
 )
 def test_real_radios_that_nobody_has_calibrated(name: str, speed_m_s: float, seconds: float) -> None:
     """Half of one set's ranges, and nearly all of the other's, are off by more than 0.2 m."""
@@ -164,7 +167,7 @@ def test_a_target_whose_own_radio_is_wrong_is_not_lost(bias_m: float) -> None:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("bias_m", [-0.5, 0.0, 0.35, 0.8])
+@pytest.mark.parametrize("bias_m", [-0.5, *further(0.0, 0.35), 0.8])
 def test_a_mirror_image_does_not_hide_what_a_radio_is_like(bias_m: float) -> None:
     """Behind the wall that all anchors hang on, ranges are the same. So the set has two parts for good."""
     log = walk(ALONG_A_WALL, bias_m)

@@ -11,6 +11,7 @@ from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.guard.tracks import PERSON_M_S2
+from tests.further import further_but
 from tests.missions import make_mission
 
 CORRIDOR = Environment([(0, 1.2), (30, 1.2), (30, 2.8), (0, 2.8)])
@@ -42,7 +43,7 @@ def turn_round(at_s, gain_m_s2):
 @pytest.mark.long
 @pytest.mark.parametrize("announces", [False, True])
 @pytest.mark.parametrize("person", ["simulated", "recorded"])
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", further_but([0], range(3)))
 def test_a_robot_close_behind_stands_before_a_person_who_turns_round_reaches_it(monkeypatch, seed, person, announces):
     """Today's simulated person turns in no time, but stops before a robot. The recorded one walks through it."""
     monkeypatch.setattr(cost_terms, "COST_TERMS", (Tailgate, *cost_terms.COST_TERMS))

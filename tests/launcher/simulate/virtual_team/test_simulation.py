@@ -84,7 +84,7 @@ def test_a_chain_of_one_relay_follows_the_agent_around_a_corner() -> None:
     assert ends_in_contact(metrics)
 
     believed = [record.chain_connected for _, _, record in keeper.records if isinstance(record, Connectivity)]
-    true_share = measure(trace, CORNER).whole_run.chain_connected
+    true_share = metrics.whole_run.chain_connected
     assert np.mean(believed) == pytest.approx(true_share, abs=0.02), "the base station believes what the tracks say"
     assert [record for _, peer, record in keeper.records if peer == "base"]
 
