@@ -1,8 +1,9 @@
-"""``device`` serves the page for the person's phone."""
+"""``device`` serves the page for the person's phone, and ``hotspot-code`` shows that phone the hotspot."""
 
 from __future__ import annotations
 
 import signal
+import sys
 import threading
 import time
 from pathlib import Path
@@ -26,7 +27,8 @@ def device(
     run: Annotated[str | None, typer.Argument(help="Folder or name of the run; the latest run if not given.")] = None,
     listen: Listen = "127.0.0.1",
     port: Annotated[
-        int | None, typer.Option(min=1, max=65535, help="Port of the page from now on. Default: that of the last run.")
+        int | None,
+        typer.Option(min=1, max=65535, help="Port of the page from now on. Default: the last run's, at first 17431."),
     ] = None,
     person: Annotated[str | None, typer.Option(metavar="NAME", help="In a crew: the person whose page it is.")] = None,
     certificate: CertificateFile = None,
@@ -57,6 +59,18 @@ def device(
         own, ended = read_certificate(certificate, key), threading.Event()
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
             signal.signal(number, lambda *_: ended.set())
-        with page_served(PhoneDoor(folder, mission.team, name, listen), port, own):
+        person_number = mission.persons.index(mission.entry(name))
+        with page_served(PhoneDoor(folder, mission.team, name, listen, person_number), port, own):
             while not (ended.is_set() or folder.recording.is_file()):  # the next run needs the port
                 time.sleep(0.2)
+
+
+def hotspot_code() -> None:
+    """Print a hotspot's QR code. hotspot.sh gives its name and its password as two lines of standard input."""
+    with plainly():
+        from launcher.watch.device.qr_codes import print_hotspot_code
+
+        lines = sys.stdin.read().splitlines()
+        if len(lines) != 2 or not all(lines):
+            raise ScenarioFault("the hotspot's QR code needs its name and its password; give each on a line of input")
+        print_hotspot_code(*lines)

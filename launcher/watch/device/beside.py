@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 from collections.abc import Iterator
+from typing import Final
 
 from agents.mission import Mission, RosterEntry
 from agents.peer.led_clock import LED_CLOCK
@@ -17,6 +18,11 @@ from launcher.watch.device.phone_door import PhoneDoor
 from launcher.wording import in_prose
 from protocol.credentials.certificate_files import CertificateBundle
 from protocol.credentials.holders import KeyFault, is_exposed
+
+_NO_HOTSPOT: Final = (
+    "this host has no hotspot, and a phone cannot join a mesh; call services/hotspot.sh of this host's folder, and "
+    "start the host again"
+)
 
 
 @contextlib.contextmanager
@@ -34,14 +40,16 @@ def serve_device(folder: RunFolder, certificate: CertificateBundle | None = None
 
     mission = folder.read_mission()
     with contextlib.ExitStack() as stack:
-        for person in mission.persons:
+        for number, person in enumerate(mission.persons):
             traits = mission.person_traits[person.name]
             if traits.is_robot or not (traits.device and _runs_here(mission, person, folder)):
                 continue
             name = person.name
             host = _choose_address(mission, person)
+            if mission.network_kind == "ad-hoc" and host not in (HOTSPOT, LOOPBACK):
+                tell(f"Warning: {_NO_HOTSPOT}", err, "yellow")
             try:
-                stack.enter_context(page_served(PhoneDoor(folder, mission.team, name, host), None, certificate))
+                stack.enter_context(page_served(PhoneDoor(folder, mission.team, name, host, number), None, certificate))
             except (ScenarioFault, KeyFault, OSError) as problem:
                 tell(f"Warning: {in_prose(name)} has no page: {problem}; `sightline device` serves it", err, "yellow")
         yield

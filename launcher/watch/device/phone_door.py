@@ -18,6 +18,7 @@ from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.terminal import err, tell
 from launcher.watch.console.door import Door, open_door
 from launcher.watch.console.showing import protect, tell_fingerprint
+from launcher.watch.device.qr_codes import print_code
 from protocol.credentials.certificate_files import read_own_certificate
 from protocol.credentials.holders import KeyFault
 from protocol.credentials.web_certificate import check_dates, load_page_certificate, names_for
@@ -28,6 +29,9 @@ if TYPE_CHECKING:
 
 PASSWORD: Final = "SIGHTLINE_CERTIFICATE_PASSWORD"
 """Environment variable with the password of the user's certificate."""
+
+PAGE_PORTS: Final = range(17431, 17439)
+"""The ports that the pages prefer, one for each person of a crew. ``hotspot.sh`` opens them in the firewall."""
 
 
 def read_certificate(file: Path | None, key_file: Path | None) -> CertificateBundle | None:
@@ -55,18 +59,21 @@ class PhoneDoor:
         team: its name.
         person: whose page it is.
         host: IP address of this machine. The caller checks that a team without keys stays on loopback.
+        number: of the person among those of the team, from 0. It chooses the port that the page prefers.
     """
 
     folder: RunFolder
     team: str
     person: str
     host: str
+    number: int = 0
 
     def open(self, port: int | None = None, certificate: CertificateBundle | None = None) -> tuple[Door, socket.socket]:
-        """Listen for the person's phone, and print the address.
+        """Listen for the person's phone, and print the address. If a phone can reach it, also print its QR code.
 
         Args:
-            port: to listen on from now on; None: the one that the page had before, or a free one.
+            port: to listen on from now on; None: the one that the page had before, or else the person's of
+                :data:`PAGE_PORTS`. If that is taken, the page takes a free one for this run, and warns.
             certificate: the user's own, to be used from now on; None: the one that the page had before.
 
         Raises:
@@ -81,6 +88,10 @@ class PhoneDoor:
         tell(f"Device     {door.address}" + ("" if self.person == AGENT else f"  for {self.person}"))
         if not names:
             tell_fingerprint(protect(door, self._made_certificate)[1])
+        if door.exposed:
+            print_code(door.address)
+            if door.port not in PAGE_PORTS:
+                tell(f"If this computer has a firewall, open the TCP port {door.port} for the phone.")
         return door, listener
 
     def protection(self, door: Door) -> ssl.SSLContext | None:
@@ -118,14 +129,17 @@ class PhoneDoor:
         note, known = self.folder.device / f"{self.team}.{self.person}.{self.host}.json", None
         with contextlib.suppress(OSError, msgspec.DecodeError):
             known = msgspec.json.decode(note.read_bytes(), type=Door)
-        if known is not None and port is None:
-            try:
-                return known, open_door(self.host, known.port)[1]
-            except ScenarioFault:  # the note stays, for the next run
-                door, listener = open_door(self.host)
-                tell(f"Warning: the page's usual port {known.port} is taken, so it has another address", err, "yellow")
-                return door, listener
-        door, listener = open_door(self.host, port)
+
+        usual = PAGE_PORTS[self.number] if known is None else known.port
+        try:
+            door, listener = open_door(self.host, port or usual)
+        except ScenarioFault:
+            if port is not None:
+                raise
+            door, listener = open_door(self.host)  # it is not noted, so the next run tries the usual port again
+            tell(f"Warning: the page's usual port {usual} is taken, so it has another address", err, "yellow")
+            return door, listener
+
         door = door if known is None else structs.replace(door, secret=known.secret)
         with os.fdopen(os.open(note, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb") as file:
             file.write(msgspec.json.encode(door))

@@ -1,7 +1,6 @@
 /** Tries at the start what the person will rely on, and says what does not work. */
 
 import { fill, keep, part, setText } from "./lists.js";
-import { askForMotion } from "./motion_sensors.js";
 import { ScreenLock } from "./screen.js";
 import { canSpeak, say } from "./speech.js";
 import { audio, isMuted, signal } from "./talk/sound.js";
@@ -73,7 +72,7 @@ export class Checks {
   async #run() {
     [this.#isBegun, this.#isOpen, this.#played, this.#deafness] = [true, true, null, null];
     say("Sound check.");
-    const asked = Promise.all([askForMotion(), this.#screen.keepAwake()]);
+    const asked = Promise.all([this.#steps.ask(), this.#screen.keepAwake()]);
     this.show();
     this.#played = await plays();
     await asked; // one question at a time

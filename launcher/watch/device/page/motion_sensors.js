@@ -10,10 +10,14 @@
 
 const RAD = Math.PI / 180;
 
-/** An iPhone gives readings only if it is asked during a touch. */
+/** An iPhone gives readings only if it is asked during a touch. Returns whether the person has refused them. */
 export async function askForMotion() {
   const { DeviceMotionEvent, DeviceOrientationEvent } = /** @type {any} */ (window);
-  await Promise.allSettled([DeviceMotionEvent?.requestPermission?.(), DeviceOrientationEvent?.requestPermission?.()]);
+  const [motion] = await Promise.allSettled([
+    DeviceMotionEvent?.requestPermission?.(),
+    DeviceOrientationEvent?.requestPermission?.(),
+  ]);
+  return motion.status === "fulfilled" && motion.value === "denied";
 }
 
 export class MotionSensors {

@@ -4,7 +4,7 @@
  * One batch is under way at a time, and the page keeps it until the radio has taken it. So a stall loses nothing.
  */
 
-import { MotionSensors } from "./motion_sensors.js";
+import { askForMotion, MotionSensors } from "./motion_sensors.js";
 
 /** @import {Feed} from "./feed.js" */
 /** @import {Reading} from "./motion_sensors.js" */
@@ -31,6 +31,7 @@ export class StepReadings {
   /** @type {Reading[]} those that the radio has not taken yet, the oldest first */
   #kept = [];
   #read_ms = -Infinity;
+  #isDenied = false;
   /** @type {string | null} why the radio has not taken the last batch; null: none was sent */
   #refusal = null;
   #feed;
@@ -41,13 +42,20 @@ export class StepReadings {
     this.#send();
   }
 
+  /** Ask for the sensors. Call it during a touch. */
+  async ask() {
+    this.#isDenied = await askForMotion();
+  }
+
   /** Why no steps are counted; empty if they are, and null while that is unknown. */
   get fault() {
     if (this.#sensors.lacksGyroscope)
       return "This phone has no gyroscope, so the team cannot follow you. Take another.";
-    if (performance.now() > this.#read_ms + SILENT_MS)
-      return "The phone gives no readings, so the team cannot follow you. Allow motion sensors for this page.";
-    return this.#refusal;
+    if (performance.now() <= this.#read_ms + SILENT_MS) return this.#refusal;
+    // Safari keeps a refusal until it ends, and has no setting for it.
+    if (this.#isDenied)
+      return "The motion sensors were refused, so the team cannot follow you. Quit the browser, open this page again, and allow them.";
+    return "The phone gives no readings, so the team cannot follow you. Allow motion sensors for this page.";
   }
 
   /** @param {Reading} reading */

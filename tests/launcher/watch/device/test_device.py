@@ -5,8 +5,10 @@ from __future__ import annotations
 import json
 import os
 import signal
+import socket
 import ssl
 import time
+from contextlib import nullcontext
 from pathlib import Path
 from typing import Any
 from urllib.error import HTTPError
@@ -21,6 +23,9 @@ from agents.mission import write_mission
 from agents.peer.led_clock import LED_CLOCK
 from launcher.cli import app
 from launcher.describe.scenario_file.run_folder import RunFolder
+from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.run.hosts.services.scripts import HOTSPOT
+from launcher.watch.console.door import Door
 from launcher.watch.device.beside import serve_device
 from launcher.watch.device.phone_door import PhoneDoor, read_certificate
 from protocol.buses.zenoh_bus import ZenohBus, free_endpoints
@@ -29,6 +34,7 @@ from protocol.keys import Address
 from protocol.messages import Advice, Envelope, encode
 from tests.certificates import issue_certificate
 from tests.missions import make_mission
+from tests.qr_scanner import scan_codes
 
 PATIENCE_S = 45.0
 
@@ -128,6 +134,62 @@ def test_the_page_gets_only_valid_advice_of_its_own_peer_and_gives_no_orders(
     finally:
         peer.close()
     assert folder.device.stat().st_mode & 0o077 == 0
+
+
+@pytest.fixture(autouse=True)
+def page_ports(monkeypatch: pytest.MonkeyPatch) -> list[int]:
+    """Free ports in the place of the usual ones, for which tests that run side by side would compete."""
+    ports = [int(endpoint.rpartition(":")[2]) for endpoint in free_endpoints(2)]
+    monkeypatch.setattr("launcher.watch.device.phone_door.PAGE_PORTS", ports)
+    return ports
+
+
+def test_each_person_has_a_port_unless_it_is_taken_or_another_was_chosen(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], page_ports: list[int]
+) -> None:
+    def port_of(person: str, number: int, chosen: int | None = None) -> int:
+        door, listener = PhoneDoor(make_run(tmp_path), "team", person, "127.0.0.1", number).open(chosen)
+        listener.close()
+        return door.port
+
+    with socket.create_server(("127.0.0.1", page_ports[0])):
+        assert (free := port_of("anna", 0)) != page_ports[0]
+        assert f"usual port {page_ports[0]} is taken" in capsys.readouterr().err
+        with pytest.raises(ScenarioFault, match="cannot listen"):
+            port_of("anna", 0, page_ports[0])
+    assert [port_of("anna", 0), port_of("ben", 1)] == page_ports
+    assert [port_of("anna", 0, free), port_of("anna", 0)] == [free, free]
+
+
+def test_a_page_that_a_phone_can_reach_has_its_address_as_a_qr_code(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    address_in_a_new_run(tmp_path)
+    assert not scan_codes(capsys.readouterr().out)
+    monkeypatch.setattr(Door, "exposed", True)
+    address = address_in_a_new_run(tmp_path)
+    assert scan_codes(printed := capsys.readouterr().out) == [address]
+    assert "firewall" not in printed
+
+    (port,) = (int(endpoint.rpartition(":")[2]) for endpoint in free_endpoints(1))
+    address_in_a_new_run(tmp_path, port=port)
+    assert f"open the TCP port {port}" in capsys.readouterr().out
+
+
+def test_the_qr_code_of_a_hotspot_has_its_name_and_its_password() -> None:
+    result = CliRunner().invoke(app, ["hotspot-code"], input="sightline-büro\nsemi;colon\n")
+    assert scan_codes(result.stdout) == ["WIFI:T:WPA;S:sightline-büro;P:semi\\;colon;;"]
+    assert CliRunner().invoke(app, ["hotspot-code"], input="sightline-büro\n\n").exit_code == 2
+
+
+@pytest.mark.parametrize(("host", "warns"), [("10.0.0.20", True), (HOTSPOT, False)])
+def test_a_page_in_the_mesh_is_said_to_be_out_of_a_phones_reach(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch, host: str, warns: bool
+) -> None:
+    monkeypatch.setattr("launcher.watch.device.beside._choose_address", lambda *_: host)
+    monkeypatch.setattr("launcher.watch.device.phone_page.page_served", lambda *_: nullcontext())
+    with serve_device(make_run(tmp_path, agent_device=True, network_kind="ad-hoc")):
+        assert ("a phone cannot join a mesh" in capsys.readouterr().err) == warns
 
 
 def address_in_a_new_run(runs: Path, person: str = "agent", **given: Any) -> str:

@@ -86,6 +86,10 @@ def test_the_page_keeps_readings_until_they_are_taken_and_says_why_they_are_not(
     with showing(page, tmp_path):
         page.get_by_role("button", name="check steps, sound").click()
         expect(steps).to_contain_text("✕ Steps The phone gives no readings")
+        page.evaluate("() => { window.DeviceMotionEvent = { requestPermission: async () => 'denied' }; }")
+        page.locator("#check").dispatch_event("click")
+        page.clock.run_for(250)
+        expect(steps).to_contain_text("Quit the browser")
         assert not sent_after(page, "move([0, 0, 9.8], [null, null, null])")
         expect(steps).to_contain_text("no gyroscope")
         (first,) = sent_after(page, rests)
