@@ -1,5 +1,6 @@
 #!/bin/sh
-# Joins a Wi-Fi adapter to the team's 802.11s mesh: now, at each boot, and whenever it is plugged in (docs/reference/hosts.md).
+# Joins a Wi-Fi adapter to the team's 802.11s mesh: now, at each boot, whenever it is plugged in, and after a sleep or
+# flight mode (docs/reference/hosts.md).
 #
 #     sh mesh.sh 10.0.0.11          with the only free USB adapter that has a mesh mode
 #     sh mesh.sh wlan1 10.0.0.11    with this adapter
@@ -49,6 +50,13 @@ or else call 'sudo rfkill unblock wifi'"
     ;;
 esac
 
+case $(readlink -f "/sys/class/net/$card/device/driver") in
+*/rtw_8[78]* | */rtw88*)
+    echo "$card has Realtek's driver rtw88, whose mesh mode does not work properly; if the hosts do not find each \
+other, take an adapter with the chip MT7612U, RT5370 or AR9271" >&2
+    ;;
+esac
+
 # Cards can swap their names at a boot, so the service touches only the card that has this hardware address.
 hardware=$(ip -o link show dev "$card" | sed -E 's/.*(link\/ether|permaddr) ([0-9a-f:]+).*/\2/')
 device=sys-subsystem-net-devices-$(echo "$card" | sed 's/-/\\x2d/g').device
@@ -62,13 +70,11 @@ fi
 
 # ARP asks by broadcast, which Wi-Fi does not retry, and waits a second for each answer. So each adapter gets a hardware
 # address that follows from its IP address, and knows those of the whole /24 network. A new host changes no other host.
-hardware_of() (
-    IFS=.
-    printf '02:53:%02x:%02x:%02x:%02x' $1
-)
-own=$(hardware_of "$address")
-for other in $(seq -f "${address%.*}.%g" 254); do
-    [ "$other" = "$address" ] || echo "neighbour replace $other lladdr $(hardware_of "$other") dev $card nud permanent"
+own=$(IFS=. && printf '02:53:%02x:%02x:%02x:%02x' $address)
+for last in $(seq 254); do
+    [ "$last" = "${address##*.}" ] ||
+        printf 'neighbour replace %s.%d lladdr %s:%02x dev %s nud permanent\n' \
+            "${address%.*}" "$last" "${own%:*}" "$last" "$card"
 done | sudo tee /etc/sightline-mesh.neighbours >/dev/null
 
 # Power saving delays frames. Ten beacons a second, instead of one, let two hosts find each other sooner.
@@ -80,6 +86,7 @@ Description=sightline-mesh
 BindsTo=$device
 After=$device
 Before=sightline.service
+StartLimitIntervalSec=0
 
 [Service]
 Type=oneshot
@@ -98,11 +105,28 @@ ExecStart=ip -batch /etc/sightline-mesh.neighbours
 
 [Install]
 WantedBy=$device
+Also=sightline-mesh-watch.service
+END
+
+# Linux leaves the mesh at a suspend and in flight mode, and does not return. The adapter keeps its address, but it has
+# a carrier only while it is in the mesh, with or without neighbours (net/mac80211/mesh.c).
+sudo tee /etc/systemd/system/sightline-mesh-watch.service >/dev/null <<END
+[Unit]
+Description=sightline-mesh-watch
+BindsTo=$device
+After=$device sightline-mesh.service
+
+[Service]
+ExecStart=sh -c 'while sleep 2; do ip link show dev $card | grep -q LOWER_UP || systemctl restart sightline-mesh || sleep 3; done'
+
+[Install]
+WantedBy=$device
 END
 sudo systemctl daemon-reload
 sudo systemctl reenable sightline-mesh
 sudo systemctl restart sightline-mesh ||
     fail "$card has not joined the mesh; if 'journalctl -u sightline-mesh' names RF-kill, set the Wi-Fi country"
+sudo systemctl restart sightline-mesh-watch
 iw dev "$card" get mesh_param mesh_nolearn 2>/dev/null | grep -qx 1 ||
     echo "$card has not taken mesh_nolearn=1, so weak links may fall silent for seconds; upgrade Linux and iw" >&2
 echo "$card is in the mesh as $address; its neighbours: iw dev $card station dump"

@@ -26,6 +26,11 @@ OUT_OF_DATE: Final = (9, 10)
 
 ANEW: Final = "run `sightline prepare` again, and copy the new folder to that host"
 
+REJOIN: Final = (
+    "If that host or this one has slept or been in flight mode, call its start.sh again, or "
+    "`sudo systemctl restart sightline-mesh`"
+)
+
 
 def knock(mission: Mission, name: str) -> Finding:
     """Find out why a peer has not joined: is its host there, and does anybody listen?"""
@@ -46,12 +51,13 @@ def knock(mission: Mission, name: str) -> Finding:
     except ConnectionRefusedError:
         return Finding(name, f"has not joined, although {address} is reachable", join)
     except OSError as problem:
+        rejoin = f". {REJOIN}" if mission.network_kind == "ad-hoc" else ""
         return Finding(
             name,
             f"no answer from {where} ({problem.strerror or problem})",
             f"check cable or Wi-Fi, the address in network.hosts, and the firewall there; then {join}. If it is in "
             f"range of other hosts only, these must have joined, and their port {address_of(mission.meeting)[1]} must "
-            "be open",
+            f"be open{rejoin}",
         )
 
 

@@ -25,6 +25,9 @@ START: Final = "start.sh"
 HOTSPOT: Final = "192.168.83.1"
 """The address of a person's device on its hotspot, as ``hotspot.sh`` sets it."""
 
+INHIBIT_SLEEP: Final = "systemd-inhibit --what=sleep:handle-lid-switch --who=Sightline --why=mission"
+"""Keeps a host awake while the command after it runs. A lock on sleep alone would not hold against a closed lid."""
+
 _HEAD: Final = """\
 #!/bin/sh
 # Starts this host for one run. If it asks for the name of the mesh's adapter, give that: sh start.sh wlan1
@@ -37,7 +40,20 @@ if ! command -v sightline >/dev/null; then
 fi
 """
 
-_JOIN_MESH: Final = '[ -n "$(ip -o address show to {address})" ] || sh "$here/services/mesh.sh" "$@" {address}\n'
+_JOIN_MESH: Final = """\
+# An adapter that has left the mesh keeps its address, and loses its carrier.
+ip address show to {address} | grep -q LOWER_UP || sh "$here/services/mesh.sh" "$@" {address}
+"""
+
+_STAY_AWAKE: Final = f"""\
+# The lock lasts as long as this process, which Sightline takes over.
+if {INHIBIT_SLEEP} true 2>/dev/null; then
+    ({INHIBIT_SLEEP} tail --pid=$$ -f /dev/null >/dev/null 2>&1 &)
+else
+    echo "Nothing keeps this host awake, as systemd refuses that over SSH, or is absent. If it is a laptop, leave \\
+its lid open and switch automatic suspend off, or call this script at its own keyboard." >&2
+fi
+"""
 
 _OPEN_HOTSPOT: Final = 'sh "$here/services/hotspot.sh" || echo "The host goes on without a hotspot." >&2\n'
 
@@ -65,7 +81,7 @@ def write_scripts(home: Path, mission: Mission, peers: Sequence[str]) -> str:
         for name in ("software.sh", "router.lock"):
             copy_packaged(name, home / SERVICES / name)
     join = f'exec sightline join "$here" {shlex.join(peers)}\n'
-    (home / START).write_text(_HEAD + "".join(steps.values()) + join, encoding="utf-8")
+    (home / START).write_text(_HEAD + "".join(steps.values()) + _STAY_AWAKE + join, encoding="utf-8")
     return ", ".join([*steps, "and calls"]) if steps else "calls"
 
 
@@ -88,7 +104,7 @@ def write_main_scripts(folder: Path, mission: Mission, scenario: Path) -> Path |
     copy_packaged("mesh.sh", home / SERVICES / "mesh.sh")
     beside = shlex.quote(os.path.relpath(scenario.parent.resolve(), home.resolve()))
     run = f'exec sightline run "$(realpath "$here"/{beside})"/{shlex.quote(scenario.name)} --console\n'
-    (home / START).write_bytes(os.fsencode(_HEAD + _JOIN_MESH.format(address=address) + run))
+    (home / START).write_bytes(os.fsencode(_HEAD + _JOIN_MESH.format(address=address) + _STAY_AWAKE + run))
     return home / START
 
 

@@ -18,7 +18,7 @@ from agents.scanner_limits import BUILT_IN_SCANNER, ScannerLimits
 from launcher.describe.scenario_file.robot_tables import ROS_2
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_map
 from launcher.run.hosts.services.localiser import LAUNCH_FILE, locate_frames, write_localiser, write_localiser_map
-from launcher.run.hosts.services.scripts import SERVICES, copy_packaged
+from launcher.run.hosts.services.scripts import INHIBIT_SLEEP, SERVICES, copy_packaged
 
 if TYPE_CHECKING:
     from launcher.describe.scenario_file.preparation import Preparation
@@ -58,6 +58,19 @@ RestartSec=1
 WantedBy=multi-user.target
 """
 
+_AWAKE_UNIT: Final = f"""\
+[Unit]
+Description=sightline-awake
+After=systemd-logind.service
+
+[Service]
+ExecStart={INHIBIT_SLEEP} sleep infinity
+
+[Install]
+WantedBy=multi-user.target
+"""
+"""It runs as root, because systemd gives that lock to no other user outside a login. So it gets no user's settings."""
+
 
 def write_services(home: Path, preparation: Preparation, peers: Sequence[str]) -> list[str]:
     """Write the services of one host, in place of its former ones, and return their names.
@@ -88,9 +101,10 @@ def write_services(home: Path, preparation: Preparation, peers: Sequence[str]) -
             order = _AFTER_MESH if name == "sightline" else _AFTER_NETWORK
             unit = _UNIT.format(name=name, order=order, restart=restart, command=command, rights=rights.get(name, ""))
             (folder / f"{name}.service").write_text(unit, encoding="utf-8")
+        (folder / "sightline-awake.service").write_text(_AWAKE_UNIT, encoding="utf-8")
     except OSError as problem:
         raise ScenarioFault(f"{folder} cannot be written ({problem.strerror}); make room there") from problem
-    return list(commands)
+    return [*commands, "sightline-awake"]
 
 
 def _rights(preparation: Preparation, peers: Sequence[str]) -> str:

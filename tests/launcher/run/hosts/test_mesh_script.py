@@ -21,7 +21,9 @@ phy*) printf '\t\t * managed\n\t\t * mesh point\n' ;;
 *) exit 237 ;;
 esac
 """,
-    "readlink": "#!/bin/sh\ncase $2 in */wlan[$USB]/device) echo /sys/devices/usb1/1-1 ;; esac\n",
+    "readlink": """#!/bin/sh
+case $2 in */wlan[$USB]/device) echo /sys/devices/usb1/1-1 ;; */driver) echo /sys/bus/usb/drivers/$DRIVER ;; esac
+""",
     "rfkill": r"""#!/bin/sh
 printf '%s: Wireless LAN\n\tSoft blocked: %s\n\tHard blocked: %s\n' \
     "0: phy0" yes no "1: phy1" no no "2: phy4" yes no "3: phy5" no yes "4: phy11" yes no
@@ -37,12 +39,17 @@ esac
 wlan4 is blocked as on a Raspberry Pi without a country, and wlan5 by a switch."""
 
 
-def join(home, *arguments, usb="012"):
+def join(home, *arguments, usb="012", driver="mt76x2u"):
     (home / "bin").mkdir(parents=True)
     for name, text in PROGRAMS.items():
         (home / "bin" / name).write_text(text)
         (home / "bin" / name).chmod(0o755)
-    shell = {"HOME": str(home), "PATH": f"{home}/bin:/usr/bin:/bin", "USB": usb}
+    shell = {
+        "HOME": str(home),
+        "PATH": f"{home}/bin:/usr/bin:/bin",
+        "USB": usb,
+        "DRIVER": driver,
+    }
     return subprocess.run(["sh", ROOT / "examples" / "mesh.sh", *arguments], env=shell, capture_output=True, text=True)
 
 
@@ -53,6 +60,23 @@ def test_the_mesh_returns_with_its_adapter_and_forwards_nothing(tmp_path):
         assert part in unit
     assert "mac:02:00:00:00:00:11\n" in (tmp_path / "sightline-mesh.conf").read_text()
     assert "reenable sightline-mesh" in (tmp_path / "calls").read_text()
+
+
+def test_a_service_joins_the_mesh_again_whenever_the_adapter_has_no_carrier(tmp_path):
+    join(tmp_path, "wlan1", "10.0.0.11")
+    assert "restart sightline-mesh-watch" in (tmp_path / "calls").read_text()
+    assert "Also=sightline-mesh-watch.service" in (tmp_path / "sightline-mesh.service").read_text()
+    (watch,) = re.findall(r"^ExecStart=sh -c '(.*)'$", (tmp_path / "sightline-mesh-watch.service").read_text(), re.M)
+    stand_ins = 'sleep() { read -r flags; }; ip() { echo "<$flags>"; }; systemctl() { echo "$flags: $*"; }; '
+    looks = "UP,LOWER_UP\nNO-CARRIER,UP\nUP,LOWER_UP\nBROADCAST\n"
+    calls = subprocess.run(["sh", "-c", stand_ins + watch], input=looks, capture_output=True, text=True).stdout
+    assert calls.splitlines() == ["NO-CARRIER,UP: restart sightline-mesh", "BROADCAST: restart sightline-mesh"]
+
+
+@pytest.mark.parametrize(("driver", "warns"), [("rtw_8821cu", True), ("rtw88_8822bu", True), ("rtw89_8852bu", False)])
+def test_a_driver_whose_mesh_mode_does_not_work_joins_with_a_warning(tmp_path, driver, warns):
+    result = join(tmp_path, "wlan1", "10.0.0.11", driver=driver)
+    assert (result.returncode, "MT7612U" in result.stderr) == (0, warns)
 
 
 def test_hosts_that_are_set_up_apart_know_each_others_hardware_addresses(tmp_path):

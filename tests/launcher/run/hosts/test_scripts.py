@@ -1,23 +1,37 @@
 """The scripts of a host's folder call what the host needs, in order. Stand-ins note the calls."""
 
+import re
 import shutil
 import subprocess
+import time
 
 import pytest
 from msgspec import structs
 
 from agents.mission import RosterEntry
 from launcher.describe.scenario_file.network_table import Network
+from launcher.describe.scenario_file.person_tables import MOST_PERSONS
+from launcher.run.hosts.knocking import knock
 from launcher.run.hosts.places import spread
 from launcher.run.hosts.services.scripts import HOTSPOT, write_main_scripts, write_scripts
 from launcher.watch.device import beside
+from launcher.watch.device.phone_door import PAGE_PORTS
 from tests.missions import make_mission
 from tests.places import ROOT
 
 PROGRAMS = {
     "sightline": 'printf "%s|" sightline "$@" >> "$HOME/calls"',
-    "sudo": 'echo "$@" >> "$HOME/calls"',
-    "ip": 'for last; do :; done; [ "$last" != "${HAS:-}" ] || echo "3: wlan0 inet $last/24"',
+    "sudo": r"""case "$*" in
+*"-g 802-11-wireless.ssid "*) echo sightline-lab ;;
+*"-g 802-11-wireless-security.psk "*) echo secret ;;
+*"ufw status") echo "Status: ${UFW:-inactive}" ;;
+"firewall-cmd --state") [ -n "${FIREWALLD:-}" ] ;;
+*) echo "$@" >> "$HOME/calls"; [ "${3:-}" != "${FAILS:-nothing}" ] ;;
+esac""",
+    "ip": 'for last; do :; done; [ "$last" != "${HAS:-}" ] || echo "3: wlan0: <${FLAGS:-UP,LOWER_UP}> inet $last/24"',
+    "systemd-inhibit": '[ -z "${SSH_CONNECTION:-}" ] && echo "$@" >> "$HOME/locks"',
+    "firewall-cmd": "",
+    "ufw": "",
     "nmcli": r"""case "$*" in
 *"STATE device") printf '%s\n' eth0:ethernet:connected wlan1:wifi:unmanaged wlan2:wifi:disconnected \
     wlan0:wifi:connected ;;
@@ -80,6 +94,29 @@ def test_one_call_starts_a_host(tmp_path, team, peer, arguments, has, before):
     assert (script.parent / "services" / "router.lock").exists() == (peer == "hall")
 
 
+@pytest.mark.parametrize("flags", ["BROADCAST", "NO-CARRIER,UP"], ids=["flight mode", "suspend"])
+def test_an_adapter_that_has_kept_only_its_address_joins_again(tmp_path, flags):
+    calls = call(tmp_path, prepare(tmp_path / "hall", make_team(), "hall"), HAS="10.0.0.30", FLAGS=flags)[1]
+    assert calls[0] == "mesh 10.0.0.30"
+
+
+@pytest.mark.parametrize("host", ["hall", "base"])
+def test_a_host_stays_awake_with_its_lid_shut_while_sightline_runs(tmp_path, monkeypatch, host):
+    monkeypatch.setitem(PROGRAMS, "sightline", "echo $$")
+    prepare(tmp_path / "hall", make_team(), "hall")
+    write_main_scripts(tmp_path, make_team(), tmp_path / "floor.toml")
+    replace_scripts(tmp_path / "base")
+    result = call(tmp_path, tmp_path / host / "start.sh")[0]
+    while len(locks := (tmp_path / "locks").read_text().splitlines()) < 2:  # the second is taken in the background
+        time.sleep(0.01)
+    assert re.fullmatch(rf"--what=sleep:handle-lid-switch .* tail --pid={int(result.stdout)} -f /dev/null", locks[1])
+
+
+def test_a_host_that_gets_no_lock_joins_with_a_warning(tmp_path):
+    result, calls = call(tmp_path, prepare(tmp_path / "hall", make_team(), "hall"), SSH_CONNECTION="192.0.2.1")
+    assert "leave its lid open" in result.stderr and calls[-1].startswith("sightline|join")
+
+
 def test_a_person_joins_even_without_a_hotspot(tmp_path):
     result, calls = call(tmp_path, prepare(tmp_path / "agent", make_team(), "agent", hotspot_status=1))
     assert "without a hotspot" in result.stderr and calls[-1].startswith("sightline|join")
@@ -98,7 +135,8 @@ def test_the_base_station_finds_its_scenario_after_both_have_moved(tmp_path):
 
 def test_the_hotspot_has_the_address_of_the_page_and_another_channel_than_the_mesh(tmp_path, monkeypatch):
     result, (made, addressed, up, shown) = call(tmp_path, SERVICES / "hotspot.sh")
-    assert "ifname wlan0 " in made and made.endswith("channel 11") and "show-password" in shown
+    assert re.search(r"connection add .*ifname wlan0 .*channel 11 .*psk \w{12} ", made)
+    assert shown == "sightline|hotspot-code|" and "sightline-lab, with the password secret" in result.stdout
     assert addressed.endswith(f" {HOTSPOT}/24") and up == "nmcli connection up sightline-hotspot"
     assert "mobile data off" in result.stdout
     team = make_team()
@@ -111,7 +149,39 @@ def test_the_hotspot_has_the_address_of_the_page_and_another_channel_than_the_me
 
 def test_a_hotspot_that_is_up_keeps_its_password_and_its_phone(tmp_path):
     calls = call(tmp_path, SERVICES / "hotspot.sh", "--at-boot", KNOWN="yes", HAS=HOTSPOT)[1]
-    assert len(calls) == 2 and "connection.autoconnect yes" in calls[0] and "show-password" in calls[1]
+    assert len(calls) == 2 and "connection.autoconnect yes" in calls[0] and "--temporary" not in calls[0]
+
+
+@pytest.mark.parametrize("known", ["", "yes"], ids=["new", "left by an earlier call"])
+def test_a_hotspot_comes_up_without_protected_frames_and_returns_after_a_sleep(tmp_path, known):
+    *_, changed, up, _ = call(tmp_path, SERVICES / "hotspot.sh", KNOWN=known)[1]
+    assert re.search(r"modify --temporary .* wifi-sec.pmf disable .*autoconnect yes", changed)
+    assert up == "nmcli connection up sightline-hotspot"
+
+
+def test_a_hotspot_that_does_not_start_says_why_and_does_not_keep_trying(tmp_path):
+    result, calls = call(tmp_path, SERVICES / "hotspot.sh", FAILS="up")
+    remedy = "journalctl" if shutil.which("dnsmasq", path="/usr/bin:/bin:/usr/sbin:/sbin") else "dnsmasq-base"
+    assert (result.returncode, remedy in result.stderr) == (1, True)
+    assert calls[-1].endswith("connection.autoconnect no")
+
+
+@pytest.mark.parametrize(("arguments", "options"), [([], [""]), (["--at-boot"], ["", "--permanent "])])
+def test_the_firewall_lets_the_phone_reach_the_page_of_each_person(tmp_path, arguments, options):
+    result, calls = call(tmp_path, SERVICES / "hotspot.sh", *arguments, FIREWALLD="runs", UFW="active")
+    first, last = PAGE_PORTS[0], PAGE_PORTS[MOST_PERSONS - 1]
+    opened = [f"firewall-cmd --quiet {one}--zone=nm-shared --add-port={first}-{last}/tcp" for one in options]
+    assert [one for one in calls if one.startswith("firewall-cmd")] == opened
+    assert f"sudo ufw allow in on wlan0 to any port {first}:{last} proto tcp" in result.stderr
+
+
+def test_doctor_names_the_remedy_for_a_host_that_has_left_the_mesh(monkeypatch):
+    def connect(*_, **__):
+        raise TimeoutError
+
+    monkeypatch.setattr("socket.create_connection", connect)
+    assert "call its start.sh again" in knock(make_team(), "hall").remedy
+    assert "start.sh" not in knock(make_team("routed"), "hall").remedy
 
 
 @pytest.mark.parametrize(

@@ -78,11 +78,12 @@ def test_each_host_starts_what_its_robot_lacks(prepared):
     def services(host):
         return {file.stem.removeprefix("sightline-") for file in (prepared / host / "services").glob("*.service")}
 
-    assert services("robot1") == {"sightline", "base", "router", "watchdog", "scan", "localiser"}
+    assert services("robot1") == {"sightline", "awake", "base", "router", "watchdog", "scan", "localiser"}
     words = set((prepared / "robot1/services/sightline-scan.service").read_text().split())
     assert {"cloud_in:=/red/dots", "scan:=/red/scan", "target_frame:=red/base_link", "range_max:=3.5"} <= words
-    assert services("robot2") == {"sightline", "localiser"}
-    assert services("robot3") == {"sightline"}
+    assert services("robot2") == {"sightline", "awake", "localiser"}
+    assert services("robot3") == {"sightline", "awake"}
+    assert "handle-lid-switch" in (prepared / "robot3/services/sightline-awake.service").read_text()
     own = prepared / "robot1" / "services"
     assert (own / "ros2_watchdog.py").read_text() == (ROOT / "examples" / "ros2_watchdog.py").read_text()
     assert (own / "mesh.sh").read_text() == (ROOT / "examples" / "mesh.sh").read_text()
@@ -98,7 +99,7 @@ def test_each_host_starts_what_its_robot_lacks(prepared):
 @pytest.mark.long
 def test_only_ros_nodes_wait_for_the_network(prepared):
     for unit in prepared.glob("*/services/*.service"):
-        assert ("network-online" in unit.read_text()) == (unit.stem != "sightline")
+        assert ("network-online" in unit.read_text()) == (unit.stem not in ("sightline", "sightline-awake"))
 
 
 def equip_go2(home, **options):
@@ -157,7 +158,7 @@ def test_the_services_get_the_settings_of_the_shell_that_installs_them(prepared,
     assert settings.items() >= (ros | {"SIGHTLINE_FOLDER": str(prepared / "robot1")}).items()
     assert "PASSWORD" not in settings
     units = sorted(tmp_path.glob("*.service"))
-    assert len(units) == (tmp_path / "calls").read_text().count("systemctl enable") == 6
+    assert len(units) == (tmp_path / "calls").read_text().count("systemctl enable") == 7
     assert not any("nobody" in unit.read_text() for unit in units)
     if shutil.which("systemd-analyze"):
         verdict = subprocess.run(["systemd-analyze", "verify", *units], capture_output=True, text=True)
