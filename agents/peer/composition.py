@@ -33,7 +33,7 @@ from agents.plug_ins import DriverChoice
 from agents.role import Role
 from agents.sensing.height import Barometer, HeightWatch
 from agents.sensing.sighted_set import AgentSight
-from agents.sensing.step_counter import LATE_S, OPENS_S
+from agents.sensing.step_counter import LATE_S
 from agents.sensing.step_reporter import StepReporter
 from agents.sensing.tag_side import TagSide
 from agents.simulated.ground_truth import GroundTruth
@@ -174,8 +174,7 @@ class Casting:
             taps = LeavingTaps(routes.past_texts)
             parts = self._person_parts(briefing, person, carried, taps, incarnation, now_s, has_kit=has_kits)
             if person.has_steps and not person.simulated and equipment is not None:
-                opens_s = OPENS_S if incarnation == 0 else 0.0
-                parts.append(StepReporter(name, equipment.read_steps, now_s, LATE_S, opens_s))
+                parts.append(StepReporter(name, equipment.read_steps, now_s, LATE_S, waits=True))
             parts += [Probes(team, name)] if radio.is_relayed else []
             parts += [routes, taps]
             parts += [RouterTaps(name, carried, routes.past_texts)] if carried.next_of(name) else []

@@ -18,9 +18,6 @@ from estimation.steps.step import MotionReading, Strides
 LATE_S: Final = 20.0
 """Readings may arrive so late. That covers a stall of the phone's Wi-Fi, and the page's new connection after it."""
 
-OPENS_S: Final = 120.0
-"""A person has so long after the start of their peer to open the page, while they stand at their start."""
-
 BATCHES: Final = 12
 """The offset of a clock rests on so many batches."""
 

@@ -39,8 +39,8 @@ class StepReporter:
             Its times are mission time.
         now_s: the present time.
         late_s: by how much the sensor's findings may be late. It counts as dark only after so long.
-        opens_s: for how long the person may wait at their start before the sensor's first reading. Nothing is
-            published meanwhile, so the team's track begins with that reading.
+        waits: whether nothing is published before the sensor's first reading, however late that comes. The team's
+            track then begins with that reading.
     """
 
     hears = frozenset({"estimate"})
@@ -52,13 +52,14 @@ class StepReporter:
         read: Callable[[Point, float], Sequence[Strides]],
         now_s: float,
         late_s: float = DARK_S,
-        opens_s: float = 0.0,
+        *,
+        waits: bool = False,
     ) -> None:
         self._person, self._read, self._reckoning = person, read, DeadReckoning(now_s)
         self._marks = [Mark(now_s, 0.0, 0.0)]
         """From the last one that the team has confirmed."""
         self._sent_s, self._read_s, self._late_s = -math.inf, now_s, late_s
-        self._opens_until_s = now_s + opens_s
+        self._waits = waits
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Note what the team has received; read the sensor, and publish when that is due."""
@@ -70,11 +71,13 @@ class StepReporter:
         if not isinstance(event, Woken):
             return ()
         found = self._read(event.position, now_s)
-        if now_s < self._opens_until_s:
+        if self._waits:
             if not found:
                 return ()
-            self._opens_until_s, begun_s = -math.inf, found[0].since_s
-            self._reckoning, self._marks = DeadReckoning(begun_s), [Mark(begun_s, 0.0, 0.0)]
+            begun_s = found[0].since_s
+            self._waits = False
+            self._reckoning = DeadReckoning(begun_s)
+            self._marks = [Mark(begun_s, 0.0, 0.0)]
         reckoning = self._reckoning
         for strides in found:
             self._marks += reckoning.add(strides)

@@ -18,6 +18,7 @@ from agents.situation.likely_disc import LikelyDisc
 from agents.situation.nearest_radio import describe_nearest
 from agents.situation.situation_words import describe_region, describe_time
 from agents.situation.whereabouts import describe_likely
+from agents.tracking.likely_place import LikelyPlace
 from agents.wording import (
     PERSON,
     building_of,
@@ -73,6 +74,12 @@ MOST_NAMED: Final = 3
 
 AT_PLACE_M: Final = 0.5
 """A robot that is this near to its place is there."""
+
+OPENS_S: Final = 120.0
+"""The time that a person usually needs to open the phone's page. The operator is told of later first steps."""
+
+LATE_START_TOLD_S: Final = 60.0
+"""Duration of the alarm about a track that has begun late. Nothing ends it otherwise if the start was right."""
 
 
 def chain_concerns(
@@ -177,9 +184,34 @@ def track_concerns(agent: str, track: TrackReport | None) -> list[Concern]:
     """That the team has lost the track of a person with steps."""
     if track is None or not track.is_lost:
         return []
+    return [Concern("track_lost", f"the team has lost the track of {agent}", _ask_where(agent))]
+
+
+def late_track_concerns(agent: str, place: LikelyPlace | None, enters_s: float, now_s: float) -> list[Concern]:
+    """That a real person's first steps are overdue, or have come so late that the person may have left their start.
+
+    Args:
+        agent: what the person is called.
+        place: by their track; None while they have none.
+        enters_s: the mission time at which they have entered.
+        now_s: the present mission time.
+    """
+    due_s = enters_s + OPENS_S
+    if place is None and now_s > due_s:
+        text = f"no steps have come from {agent}, so the team has no track of them"
+        remedy = f"let {agent} open the phone's page at their start, and tap the bar under the advice"
+        return [Concern("track_late", text, remedy, patience_s=10.0)]  # a new leader needs a moment for its track
+
+    if place is None or place.started_s is None or place.started_s <= max(due_s, now_s - LATE_START_TOLD_S):
+        return []
+    text = f"the first steps of {agent} have come after {describe_time(place.started_s - enters_s)}"
+    remedy = f"if they were elsewhere by then, {_ask_where(agent)}"
+    return [Concern("track_from_start", f"{text}, and the track begins at their start", remedy)]
+
+
+def _ask_where(agent: str) -> str:
     command = "sightline order locate X,Y" if agent == PERSON else f"sightline order locate {agent} X,Y"
-    remedy = f"ask {agent} where they are, and click there on the console's map, or run `{command}`"
-    return [Concern("track_lost", f"the team has lost the track of {agent}", remedy)]
+    return f"ask {agent} where they are, and click there on the console's map, or run `{command}`"
 
 
 def _nearness(place: Point, person: Point, rooms: Sequence[Room]) -> tuple[float, float]:

@@ -17,6 +17,7 @@ from agents.situation.believed_links import BelievedLinks, Connection
 from agents.situation.chain_watch import ChainWatch, Probed
 from agents.situation.concerns import (
     chain_concerns,
+    late_track_concerns,
     limit_concerns,
     priority_concerns,
     track_concerns,
@@ -45,7 +46,9 @@ from protocol.messages import (
     TrackReport,
 )
 
-OF_THE_PERSON: Final = frozenset({"chain_broken", "agent_unheard", "out_of_reach", "at_limit", "track_lost"})
+OF_THE_PERSON: Final = frozenset(
+    {"chain_broken", "agent_unheard", "out_of_reach", "at_limit", "track_lost", "track_late", "track_from_start"}
+)
 """Causes of which each person of a crew can have an alarm."""
 
 
@@ -75,6 +78,8 @@ class PersonWatch:
         likely_place: Callable[[float], LikelyPlace | None] = lambda _: None,
     ) -> None:
         self._likely_place = likely_place
+        self._person = person
+        self._place: LikelyPlace | None = None
         self._track: TrackReport | None = None
         """Where a person with steps probably was when they were last located."""
         self._last_track: tuple[float, TrackReport] | None = None
@@ -137,7 +142,8 @@ class PersonWatch:
 
     def locate(self, now_s: float) -> AgentRegion | None:
         """Where the person may be now. That is dear; it also notes where they were last."""
-        self._track = None if (place := self._likely_place(now_s)) is None else report_track(place, self._rooms)
+        self._place = self._likely_place(now_s)
+        self._track = None if self._place is None else report_track(self._place, self._rooms)
         if self.chain.holds or (self._track is not None and self._track.age_s < OLD_S):
             self._last_track = None if self._track is None or self._track.is_lost else (now_s, self._track)
         region, heard_s = self._in_view.region(now_s), self._in_view.heard_s
@@ -222,6 +228,8 @@ class PersonWatch:
         else:
             found = unlocated_concerns(self.chain, self._called, self._nearest, text)
         found += [*scarce, *self._in_view.concerns(now_s), *track_concerns(self._called, self._track)]
+        if self._person.has_steps and not self._person.simulated:
+            found += late_track_concerns(self._called, self._place, self._person.enters_s, now_s)
         if not scarce:
             found += limit_concerns(self._called, now_s - at_limit_s, instructions, has_robots=self._has_robots)
         if self._is_named:

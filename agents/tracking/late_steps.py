@@ -19,6 +19,7 @@ from agents.briefing import Person
 from agents.tracking.evidence import Moment
 from agents.tracking.likely_place import LOST_M
 from agents.tracking.particle_filter import ParticleFilter
+from agents.tracking.start_watch import StartWatch
 from agents.tracking.step_log import KEPT_S, StepLog
 from agents.tracking.track import ParticleTrack
 from protocol.messages import Point, TrackReport
@@ -61,6 +62,10 @@ class LateSteps:
         self.settled: ParticleTrack | None = None
         self.read_s = -math.inf
         """The time of the last settled track that has moved by steps."""
+        self.started_s: float | None = None
+        """When the track has begun at the person's start; None if it has not, or an operator has placed them since."""
+        self.start_watch = StartWatch(person.start)
+        """Takes the ranges while no track can begin, so that a late track does not contradict them."""
         self._present: ParticleTrack | None = None
         self._moments: deque[Moment] = deque()
         """Those after the settled track."""
@@ -112,6 +117,7 @@ class LateSteps:
             now_s - KEPT_S if published is None else published.time_s - BEHIND_S
         ):
             self.read_s = min(placed.time_s, now_s)
+            self.started_s = None
             return _walk_as(follower.begin_at(placed.position, PLACED_M, self.read_s), settled)
         if published is not None:
             time_s, report = published
@@ -119,10 +125,13 @@ class LateSteps:
             return _resume(follower.begin_at(position, min(report.radius_m, LOST_M) / RADII, time_s), report)
         if settled is not None:
             return None
-        if self.log.is_whole:
-            self.read_s = self.log.since_s
-            return follower.begin_at(self._start, START_M, self.read_s)
-        return follower.begin_at(None if guess is None else guess.middle, PLACED_M, now_s)
+        if not self.log.is_whole:
+            return follower.begin_at(None if guess is None else guess.middle, PLACED_M, now_s)
+        if (ranged := self.start_watch.elsewhere(self.log.since_s)) is not None:
+            self.read_s = now_s
+            return follower.begin_at(ranged, START_M, now_s)
+        self.read_s = self.started_s = self.log.since_s
+        return follower.begin_at(self._start, START_M, self.read_s)
 
     def _settle(self, follower: ParticleFilter, now_s: float) -> bool:
         """Run the settled track through the moments that steps cover; return whether it has been through all."""

@@ -53,6 +53,8 @@ class LikelyPlace:
     offset_rad: float | None = None
     stride: float = 1.0
     stepped_s: float | None = None
+    started_s: float | None = None
+    """The mission time at which the track has taken the person to be at their start; None if it has not."""
 
     def moved_to(self, position: Point, space: Space) -> LikelyPlace:
         """The same around another position, with the radius that it has there."""

@@ -129,17 +129,18 @@ class ParticleFilter:
         """The estimate at the time of a feasible set if nothing else is known."""
         return self._draw(target, PARTICLES, _chance_at(target.time_s))
 
-    def begin_at(self, position: Point | None, spread_m: float, time_s: float) -> ParticleTrack:
+    def begin_at(self, position: Point | Floats | None, spread_m: float, time_s: float) -> ParticleTrack:
         """A track with a gait, of a person whose stride and heading are unknown.
 
         Args:
-            position: where they are, metres; None: anywhere.
+            position: where they are, or (k, 2) equally likely positions; metres. None: anywhere.
             spread_m: the standard deviation of its error along each axis. The error leads through no wall.
             time_s: the mission time.
         """
         number, chance = STEPPED_PARTICLES, _chance_at(time_s)
         middles = self._anywhere[chance.integers(len(self._anywhere), size=number)]
-        middles = middles if position is None else pulled_inside(self._room, position).repeat(number, axis=0)
+        if position is not None:
+            middles = np.resize(pulled_inside(self._room, position), (number, 2))
         places = middles + chance.normal(0.0, spread_m, (number, 2))
         for _ in range(4):
             hidden = ~np.asarray(self._room.line_of_sight(middles, places))

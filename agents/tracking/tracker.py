@@ -16,6 +16,7 @@ from __future__ import annotations
 import math
 from collections import deque
 from collections.abc import Callable, Iterable
+from dataclasses import replace
 from typing import Final
 
 import numpy as np
@@ -192,6 +193,8 @@ class RangedTracker:
                     self._update(now_s)
             elif region is not None and region is not self._standby:
                 self._stand_by(region)
+                if self.steps is not None and not self.steps.can_begin:
+                    self.steps.start_watch.note(region, self.track if self._standby is None else None)
         return ()
 
     def goal(self) -> None:
@@ -253,7 +256,8 @@ class RangedTracker:
             return None
         late_s = now_s - max(steps.read_s, self._person.enters_s)
         age_s = late_s if late_s > ON_TIME_S else 0.0
-        return find_likely_place(self.track, steps.settled, self._space, age_s, steps.log.stepped_s)
+        place = find_likely_place(self.track, steps.settled, self._space, age_s, steps.log.stepped_s)
+        return replace(place, started_s=steps.started_s)
 
     def likely_positions(self, region: TargetSet) -> Floats | None:
         """Some of the particles that lie in the present set: (n, 2), metres. None while no filter follows it."""

@@ -3,7 +3,7 @@
 import pytest
 
 from agents.role import Woken
-from agents.sensing.step_counter import LATE_S, OPENS_S, StepCounter
+from agents.sensing.step_counter import LATE_S, StepCounter
 from agents.sensing.step_reporter import StepReporter
 from tests.phone_walks import STEPS_HZ, made_up_walk, step_times_s
 
@@ -11,7 +11,7 @@ from tests.phone_walks import STEPS_HZ, made_up_walk, step_times_s
 def walk(sends, lasts_s=20.0):
     """The last message of a person who walks east. ``sends`` gives name and clock of a page that sends at a time."""
     counter, sent_s = StepCounter(), {}
-    reporter = StepReporter("agent", lambda *_: counter.take(), 0.0, LATE_S, OPENS_S)
+    reporter = StepReporter("agent", lambda *_: counter.take(), 0.0, LATE_S, waits=True)
     for tick in range(1, round(4 * lasts_s) + 1):
         now_s = tick / 4
         for name, ahead_s, since_s in sends(now_s):
@@ -60,10 +60,10 @@ def test_a_phone_that_stays_away_is_dark_since_its_last_reading():
     assert said.marks[-1].dark_s > LATE_S
 
 
-def test_the_path_begins_with_the_first_reading_unless_that_comes_too_late():
-    said = walk(lambda now_s: [("a", 0.0, 15.0)] * (now_s > 15.0))
-    assert (said.marks[0].time_s, said.marks[0].x_m, said.marks[-1].dark_s) == pytest.approx((15.0, 0.0, 0.0), abs=0.1)
-    assert walk(lambda _: [], OPENS_S + 1.0).marks[-1].dark_s > OPENS_S - 5.0
+@pytest.mark.parametrize("opens_s", [15.0, 600.0])
+def test_the_path_begins_with_the_first_reading_however_late(opens_s):
+    marks = walk(lambda now_s: [("a", 0.0, opens_s)] * (now_s > opens_s), opens_s + 5.0).marks
+    assert (marks[0].time_s, marks[0].x_m, marks[-1].dark_s) == pytest.approx((opens_s, 0.0, 0.0), abs=0.1)
 
 
 def test_a_batch_that_comes_again_or_from_the_future_adds_nothing():

@@ -9,7 +9,6 @@ import pytest
 import shapely
 
 from agents.sensing.latest_ranges import LatestRanges, ReadRange
-from agents.sensing.step_counter import OPENS_S
 from agents.sensing.step_reporter import StepReporter
 from agents.tracking.late_steps import LateSteps
 from agents.tracking.step_log import StepLog
@@ -88,7 +87,7 @@ def test_the_radius_holds_a_person_whose_phone_has_gone_dark(dark_s, walks_on):
 @pytest.mark.long
 def test_a_person_who_waits_at_the_start_for_their_phone_is_tracked_from_there():
     walk = SteppedWalk(INTO_A_ROOM)
-    walk.reporter = StepReporter("agent", ExactPhone(is_dark=lambda now_s: now_s < 15.0).read, 0.0, opens_s=OPENS_S)
+    walk.reporter = StepReporter("agent", ExactPhone(is_dark=lambda now_s: now_s < 15.0).read, 0.0, waits=True)
     walked = walk.truth
     walk.truth = lambda now_s: walked(max(now_s - 16.0, 0.0))
     assert walk.until(31.0) < 1.5

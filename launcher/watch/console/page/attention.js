@@ -16,6 +16,7 @@ const ENDED = {
   out_of_reach: (who) => `The chain reaches ${who} again`,
   agent_unheard: (who) => `The team has located ${who}`,
   track_lost: (who) => `The team tracks ${who} again`,
+  track_late: (who) => `The team tracks ${who}`,
   agent_in_way: (who) => `${theAgent("The")} no longer blocks ${who}`,
   robot_silent: (who) => `${who} is heard again`,
   router_silent: (who) => `${who === theAgent() ? "The router" : who} is heard again`,
@@ -92,6 +93,7 @@ function withoutAlarm({ peers }, { standing, title }) {
 function isMended({ cause, who }, { peers, chain }) {
   const robot = peers.get(who ?? "");
   if (cause === "at_limit") return false; // the person may as well have walked on
+  if (cause === "track_from_start") return false; // it also ends by time alone
   if (cause === "team_split") return Boolean(chain?.holds);
   return cause === "nobody_leads" ? Boolean(chain?.leader) : !isGone(robot) && !robot?.lost;
 }
