@@ -72,7 +72,7 @@ def write_first_files(named: str, folder: Path, team: WantedTeam, *, walks: bool
     """
     files = NewFiles.choose(named, folder, [PICTURE] * team.has_routers + [REPORT] * walks)
     with busy("Reading the map ..."):
-        floor = read_bare_map(named)
+        floor = read_bare_map(named, team.base)
     with busy("Choosing positions ..."):
         opened = start_scenario(
             named,

@@ -175,7 +175,7 @@ def open_with_options(
     if climbs and not is_bare_map(named):
         raise ScenarioFault("--climbs is for a bare map; in the scenario, write climbs = true under [robots]")
     kind = KINDS[profile] if profile else GENERIC
-    opened = open_scenario(named, kind.climbing if climbs else kind, radio=RADIOS[radio or "sight"])
+    opened = open_scenario(named, kind.climbing if climbs else kind, radio=RADIOS[radio or "sight"], containing=base)
     if seed is not None:
         opened = dataclasses.replace(opened, scenario=msgspec.structs.replace(opened.scenario, seed=seed))
     if base is None:

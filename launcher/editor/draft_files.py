@@ -16,6 +16,7 @@ from launcher.editor.survey import name_rooms
 from launcher.editor.team_choice import complete_team, kind_of
 from planning.environment import Environment
 from planning.environment.original_plan import OriginalPlan
+from planning.map_files.names.numbering import with_numbered_rooms
 from planning.map_files.text_file import is_plan
 
 
@@ -35,10 +36,18 @@ def make_files(draft: PlanDraft, name: str, picture: Path) -> dict[str, bytes]:
     if reading.bounds is not None and is_plan(Path(draft.file)):
         plan = OriginalPlan(picture, reading.bounds)  # the original may take long to open again
     files = {f"{name}.toml": _scenario_text(draft, floor, f"{name}.json")}
-    named = to_save(floor, name)
+    named = to_save(floor, name).with_rooms(name_rooms(floor, draft.names)).with_plan(plan)
+    if needs_numbers(draft):
+        named = with_numbered_rooms(named)
     with tempfile.TemporaryDirectory() as folder:
-        named.with_rooms(name_rooms(floor, draft.names)).with_plan(plan).save(Path(folder) / f"{name}.json")
+        named.save(Path(folder) / f"{name}.json")
         return files | {file.name: file.read_bytes() for file in sorted(Path(folder).iterdir())}
+
+
+def needs_numbers(draft: PlanDraft) -> bool:
+    """Whether a draft is of a picture in which no name could be read. The rooms that the user leaves get numbers."""
+    read = read_draft(draft).floor
+    return is_plan(Path(draft.file)) and not (read and read.rooms)
 
 
 def _scenario_text(draft: PlanDraft, floor: Environment, map_name: str) -> bytes:

@@ -74,6 +74,11 @@ class RoomOutlines:
             return None
         return outline_of(shapely.union_all(self._triangles[self._rooms == number]), self._floor)
 
+    def shapes(self) -> list[shapely.Polygon]:
+        """The floor of each room, in no certain order. Metres, map frame."""
+        numbers = np.unique(self._rooms[self._rooms >= 0])
+        return [_largest(shapely.coverage_union_all(self._triangles[self._rooms == number])) for number in numbers]
+
 
 def outline_of(room: BaseGeometry, floor: BaseGeometry) -> Floats:
     """One open ring (n, 2) around the largest part of a room, rounded to millimetres.

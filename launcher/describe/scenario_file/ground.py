@@ -75,11 +75,7 @@ class Ground:
             ScenarioFault: the point is in a wall or off the map.
             ValueError: the map cannot be read.
         """
-        try:
-            ground = cls(file, load_map(file, map_file, point, tolerance_m), which)
-        except BadGrid:
-            # An occupancy grid is a map only around free floor. Any other fault of the grid is raised again here.
-            ground = cls(file, load_map(file, map_file, None, tolerance_m), which)
+        ground = cls(file, load_part(file, map_file, point, tolerance_m), which)
         ground.check_inside(place, point)
         return ground
 
@@ -314,6 +310,17 @@ def load_map(file: Path, map_file: Path, containing: Point | None, tolerance_m: 
             "leave it out"
         )
     return read_map(map_file, None if containing is None else np.array(containing, dtype=np.float64), tolerance_m)
+
+
+def load_part(file: Path, map_file: Path, containing: Point | None, tolerance_m: float | None) -> Environment:
+    """As :func:`load_map`, but a point off the floor is no fault of the map. The caller checks that point."""
+    try:
+        return load_map(file, map_file, containing, tolerance_m)
+    except BadGrid:
+        if containing is None:
+            raise
+        # An occupancy grid is a map only around free floor. Any other fault of the grid is raised again here.
+        return load_map(file, map_file, None, tolerance_m)
 
 
 def is_grid(map_file: Path) -> bool:

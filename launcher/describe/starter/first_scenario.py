@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Final
 from msgspec import structs
 
 import maps
-from launcher.describe.scenario_file.ground import Ground, check_corners, load_map, read_with_map
+from launcher.describe.scenario_file.ground import Ground, check_corners, load_part, read_with_map
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import (
     Scenario,
@@ -67,7 +67,11 @@ class OpenedScenario:
 
 
 def open_scenario(
-    named: str, kind: OfferedKind = GENERIC, count: int | None = None, radio: OfferedRadio = BY_SIGHT
+    named: str,
+    kind: OfferedKind = GENERIC,
+    count: int | None = None,
+    radio: OfferedRadio = BY_SIGHT,
+    containing: Point | None = None,
 ) -> OpenedScenario:
     """Read a scenario, or make one under field conditions for a bare map. A name of both means the scenario.
 
@@ -77,13 +81,14 @@ def open_scenario(
         count: of these robots. None: six as under field conditions, fewer if the floor has no room for six, and more
             if its longest chain needs more.
         radio: of the team on a bare map.
+        containing: a position in the part of a bare map that is to be the floor; metres, map frame.
 
     Raises:
         ScenarioFault: there is no such file, the scenario is faulty, or the map has no room.
         ValueError: the map cannot be read.
     """
     if is_bare_map(named):
-        return start_scenario(named, read_bare_map(named), kind, count, radio)
+        return start_scenario(named, read_bare_map(named, containing), kind, count, radio)
     file = find_scenario(named)
     return OpenedScenario(file, *read_with_map(file))
 
@@ -101,15 +106,15 @@ def is_bare_map(named: str) -> bool:
     return False
 
 
-def read_bare_map(named: str) -> Environment:
-    """Read the largest part of a map that a command line names.
+def read_bare_map(named: str, base: Point | None = None) -> Environment:
+    """Read a map that a command line names: the part in which the base station stands, or else its reader's choice.
 
     Raises:
         ScenarioFault: there is no such map, or it is too large for missions.
         ValueError: the map cannot be read.
     """
     map_file = find_map(named, Path())
-    floor = load_map(map_file, map_file, None, None)
+    floor = load_part(map_file, map_file, base, None)
     for layer in floor.layers:
         check_corners(f"{named}: ", layer)
     return floor

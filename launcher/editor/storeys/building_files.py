@@ -13,11 +13,13 @@ from PIL import Image
 from launcher.describe.starter.radios import RADIOS
 from launcher.describe.starter.scenario_text import write_scenario
 from launcher.editor.draft import EditRefused
+from launcher.editor.draft_files import needs_numbers
 from launcher.editor.reading import read_draft
 from launcher.editor.storeys.building_draft import BuildingDraft, StoreyDraft
 from launcher.editor.storeys.building_team import choose_team, kind_in
 from launcher.editor.storeys.laying import stack_draft
 from planning.environment.original_plan import OriginalPlan
+from planning.map_files.names.numbering import with_numbered_rooms
 
 
 def make_building_files(draft: BuildingDraft, name: str) -> dict[str, bytes]:
@@ -40,7 +42,8 @@ def make_building_files(draft: BuildingDraft, name: str) -> dict[str, bytes]:
     )  # fmt: skip
     with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryDirectory() as pictures:
         for storey, drawn in zip(draft.storeys, floor.drawn, strict=True):
-            drawn.with_plan(_lay_plan(storey, Path(pictures) / "plan.png")).save(Path(folder) / maps[storey.name])
+            named = with_numbered_rooms(drawn) if needs_numbers(storey.plan) else drawn
+            named.with_plan(_lay_plan(storey, Path(pictures) / "plan.png")).save(Path(folder) / maps[storey.name])
         saved = {file.name: file.read_bytes() for file in sorted(Path(folder).iterdir())}
     return {f"{name}.toml": text.encode()} | saved
 

@@ -7,6 +7,7 @@ user gives one behind its name: ``plan.png#resolution=0.025``, ``plan.jpg#length
 from __future__ import annotations
 
 import shlex
+from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
@@ -22,9 +23,11 @@ from planning.map_files.choices import LEAST_SHARE, Choices
 from planning.map_files.floor_polygon import Label
 from planning.map_files.grid_file import GridFile
 from planning.map_files.names.naming import with_lettered_rooms
+from planning.map_files.names.numbering import with_numbered_rooms
 from planning.map_files.names.pdf_labels import read_pdf_labels
 from planning.map_files.occupancy_grid import TOLERANCE_CELLS, outline_grid
 from planning.map_files.outer_walls import describe_openings, enclose
+from planning.map_files.pictures.courtyard import split_off_courtyards
 from planning.map_files.pictures.laser_map import is_laser_map, measure_floor, read_laser_cells
 from planning.map_files.pictures.sheet import in_cells, open_page, open_picture
 from planning.map_files.pictures.svg_drawing import SvgDrawing
@@ -69,10 +72,13 @@ class PictureReading:
 def read_plan(path: Path, wanted: str | None, containing: Floats | None) -> Environment:
     """The floor of the largest building in a picture, with the places at which it is in doubt.
 
+    If no lettering names its rooms, they get numbers.
+
     Args:
         path: an image, a PDF or an SVG.
         wanted: the choices behind ``#``; `maps/README.md` lists them.
-        containing: (2,) metres: take the part of the floor that holds this point, else the largest.
+        containing: (2,) metres: take the part of the floor that holds this point; else the largest that is no
+            courtyard.
 
     Raises:
         UnreadableMap: the file cannot be read, has no scale, or shows no building; or the floor is far smaller or
@@ -86,12 +92,15 @@ def read_plan(path: Path, wanted: str | None, containing: Floats | None) -> Envi
             f"{path}: {reading.grave_doubt}: {reading.remedy}correct the floor by clicks with `sightline new "
             f"{named}`, or take it as it is with {choices.spell(part='largest')}"
         )
-    return reading.floor
+    return reading.floor if reading.floor.rooms else with_numbered_rooms(reading.floor)
 
 
 @np.errstate(invalid="ignore", divide="ignore")  # raised within buffers whose result is right
 def read_picture(path: Path, wanted: str | None, containing: Floats | None = None) -> PictureReading:
-    """As :func:`read_plan`, but a floor that is in grave doubt is a result, for a user who will correct it."""
+    """As :func:`read_plan`, but a floor that is in grave doubt is a result, for a user who will correct it.
+
+    Its rooms have no numbers, because a correction may join or part them.
+    """
     choices = Choices(path, wanted, *_KEYS)
     picture, pixel_m, said, is_laser = _open_to_scale(choices)
     if is_laser:
@@ -103,19 +112,23 @@ def read_picture(path: Path, wanted: str | None, containing: Floats | None = Non
     walls, solid = _read_walls(choices, picture, pixel_m)
     printed = floor_within(walls, solid)
     check_corners(path, int(shapely.get_num_coordinates(printed.space)), "cut out the part of the plan that you need")
+    is_chosen = containing is not None or choices.accepts_part
+    space, yards = (printed.space, []) if is_chosen else split_off_courtyards(printed.space)
     try:
-        part = find_part(printed.space, containing, least_width_m=2 * GAP_M)
+        part = find_part(space, containing, least_width_m=2 * GAP_M)
     except NoSpace:
         raise _no_building(choices) from None
     area = shapely.Polygon(part.outer, part.holes)
     assumptions = [said, *_describe(walls, area.area, part.share), *describe_openings(printed.openings)]
+    assumptions += map(_describe_yard, yards)
+    cut_off = (*part.rest, *yards)
     floor = Environment(
-        part.outer, part.holes, path.stem, source=f"plan {path.name}", assumptions=assumptions, cut_off=part.rest
-    ).with_doubts(find_doubts(walls, printed, area, part.rest))
+        part.outer, part.holes, path.stem, source=f"plan {path.name}", assumptions=assumptions, cut_off=cut_off
+    ).with_doubts(find_doubts(walls, printed, area, cut_off))
     plan = _place_plan(choices, picture, pixel_m)
     sheet_m2 = plan.bounds[2] * plan.bounds[3]
     floor = with_lettered_rooms(floor, _read_labels(plan), are_names=False).with_plan(plan)
-    grave = None if choices.accepts_part else _doubt_gravely(choices, walls, floor, containing, sheet_m2)
+    grave = None if choices.accepts_part else _doubt_gravely(choices, walls, floor, containing, sheet_m2, yards)
     return PictureReading(floor, *(grave or ("", "")), walls.others)
 
 
@@ -142,13 +155,18 @@ def _place_plan(choices: Choices, picture: Image.Image, pixel_m: float) -> Origi
 
 
 def _doubt_gravely(
-    choices: Choices, walls: PrintedWalls, floor: Environment, containing: Floats | None, sheet_m2: float
+    choices: Choices,
+    walls: PrintedWalls,
+    floor: Environment,
+    containing: Floats | None,
+    sheet_m2: float,
+    yards: Sequence[BaseGeometry],
 ) -> tuple[str, str] | None:
     """Why a floor cannot be right, and which choices may mend it; None if it may be right."""
     cell_m = walls.grid.cell_m
     drawn_m2 = floor.area + sum(part.area for part in floor.cut_off)
     drawn_m2 += max(walls.beyond_m2, sum(it.size for it in floor.doubts if it.kind == "area" and _is_beside(it, floor)))
-    if containing is None and floor.area < LEAST_SHARE * drawn_m2:
+    if containing is None and floor.area < LEAST_SHARE * (drawn_m2 - sum(yard.area for yard in yards)):
         thicker = choices.spell(walls=f"{walls.thinnest_m + 2 * cell_m:.2g}")
         return (
             f"the largest connected floor has only {floor.area:,.0f} m² of the {drawn_m2:,.0f} m² that are drawn",
@@ -262,6 +280,14 @@ def _no_building(choices: Choices) -> UnreadableMap:
 
 def _no_white(choices: Choices) -> UnreadableMap:
     return UnreadableMap(f"{choices.path}: a laser map shows its floor in white, and this has none: leave kind= out")
+
+
+def _describe_yard(yard: BaseGeometry) -> str:
+    inside = yard.representative_point()
+    return (
+        f"left out: a closed area of {yard.area:,.0f} m² amid the rooms, as a courtyard; to take it instead, put the "
+        f"base station there, as at {inside.x:.1f},{inside.y:.1f}"
+    )
 
 
 def _describe(walls: PrintedWalls, area_m2: float, share: float) -> list[str]:

@@ -143,7 +143,7 @@ def test_a_picture_becomes_a_running_mission_by_clicks(page: Page, tmp_path: Pat
         assert scenario["base"]["position"] == pytest.approx([5, 6], abs=0.2)
         assert scenario["agent"]["start"] == pytest.approx([9, 10], abs=0.2)
         assert floor.area == pytest.approx(floor_of(Style()).area, rel=0.05)
-        assert [room.name for room in floor.rooms] == [MARKUP]
+        assert [room.name for room in floor.rooms[:2]] == [MARKUP, "Room 1"]
         assert "m per pixel" in floor.source
 
         page.click("#size-team")

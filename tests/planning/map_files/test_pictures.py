@@ -113,7 +113,7 @@ def test_a_second_storey_on_the_sheet_is_named(tmp_path: Path) -> None:
     picture.paste(rooms(3), (0, 340))
     environment = read(tmp_path, picture)
     assert environment.area == pytest.approx(4 * 2.8 * 3.8 + 3 * 0.18, rel=0.02)
-    assert "left out: another building or storey" in environment.assumptions[-1]
+    assert any("left out: another building or storey" in line for line in environment.assumptions)
 
 
 @pytest.mark.parametrize(
