@@ -15,6 +15,7 @@ from launcher.describe.scenario_file.fault_timetable import Timetable
 from launcher.describe.scenario_file.ground import read_with_map
 from launcher.describe.scenario_file.preparation import Preparation, prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
+from launcher.describe.scenario_file.stand_ins import with_stand_ins
 from launcher.review.judging.recorded_simulation import record_simulation
 from launcher.review.judging.report import Metrics
 from launcher.simulate.virtual_team.listening import Listener, run_listening
@@ -39,7 +40,8 @@ def simulate_scenario(
 ) -> Metrics:
     """Run a scenario in virtual time, as ``sightline simulate`` does. Equal arguments give equal results.
 
-    A risk that ``sightline check`` warns of becomes a ``UserWarning``.
+    A risk that ``sightline check`` warns of becomes a ``UserWarning``. So does the note that a simulated person takes
+    the place of a real one, as in a scenario for real hosts.
 
     Args:
         scenario: path of a scenario file, or the name of a packaged one.
@@ -64,9 +66,11 @@ def simulate_scenario(
     if duration_s is not None and not 0.0 < duration_s <= LONGEST_S:
         raise ScenarioFault(f"duration_s is {duration_s}; give more than 0 and at most {LONGEST_S:g} seconds")
     file = find_scenario(fspath(scenario))
-    preparation = prepare(file, lambda _: None)
+    written, ground = read_with_map(file)
+    replaced: list[str] = []
+    preparation = prepare(file, lambda _: None, (with_stand_ins(file, written, replaced.append), ground))
     check_virtual(file, preparation.mission)
-    for warning in preparation.warnings:
+    for warning in (*replaced, *preparation.warnings):
         warnings.warn(f"{file}: {warning}", stacklevel=2)
     if on_message is not None and (building := preparation.environment.building) is not None:
         on_message = partial(_tell_in_layers, on_message, building)

@@ -79,6 +79,9 @@ def simulate(
         if console and (seeds != 1 or as_json or cluster):
             raise ScenarioFault("--console shows a single mission; leave out --seeds, --json and --cluster")
         opened = _with_options(open_and_tell(scenario, choose_teller(as_json)), seed, policy)
+        from launcher.describe.scenario_file.stand_ins import with_stand_ins
+
+        opened = replace(opened, scenario=with_stand_ins(opened.file, opened.scenario, choose_teller(as_json)))
         with machines_of(cluster) as machines:
             _simulate(
                 opened, seeds, duration_s, record, report, faults, loss or 0.0, as_json, machines, console=console,

@@ -155,12 +155,7 @@ def checked_policy(file: Path, scenario: Scenario) -> PolicyChoice | None:
 
 
 def check_virtual(file: Path, mission: Mission) -> None:
-    """Raise ScenarioFault if a driver cannot live in virtual time, or a real person needs sensors."""
-    if mission.sensors and not all(one.simulated or one.is_robot for one in mission.person_traits.values()):
-        raise ScenarioFault(
-            f"{file}: sensors follow a real person, and `sightline simulate` opens no sensor; let the person be "
-            "simulated, or use `sightline run`"
-        )
+    """Raise ScenarioFault if a driver cannot live in virtual time."""
     for robot, choice in mission.drivers.items():
         if not follows_clock(load(choice, ())):
             raise ScenarioFault(
