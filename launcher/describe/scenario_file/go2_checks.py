@@ -21,6 +21,11 @@ GO2: Final = PROFILES["go2"]
 LYING_M: Final = -0.2
 """The top of a lying person, counted from ``base_link`` in the cloud of go2_ros2_sdk."""
 
+_NAMESPACED: Final = (
+    "the launch file of go2_ros2_sdk gives a Go2's topics no namespace, so the robot would have neither pose nor scan; "
+    "give each Go2 its own option domain, and no namespace"
+)
+
 _Table = TypeVar("_Table", Robots, OwnTable)
 
 
@@ -71,6 +76,8 @@ def check_go2(scenario: Scenario, drivers: Mapping[str, DriverChoice]) -> Iterat
         faults = [*_check_body(one.robots)]
         if (choice := drivers.get(name)) and choice.driver in ROS_2 and not choice.options.get("use_sim_time"):
             faults += _check_package(one.robots, choice.options)
+            if choice.options.get("namespace", name).strip("/"):
+                faults.append(_NAMESPACED)
         for fault in faults:
             concerned.setdefault(fault, []).append(name)
     return (f"{', '.join(names)}: {fault}" for fault, names in concerned.items())

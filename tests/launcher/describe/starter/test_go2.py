@@ -21,7 +21,8 @@ from tests.launcher.describe.starter.test_profiles import FILE, read
 from tests.launcher.describe.starter.test_ros_profiles import options_of
 from tests.places import ROOT
 
-REAL = 'profile = "go2"\ndriver = "ros2"\noptions.zenoh_router = "tcp/127.0.0.1:7447"\n'
+ONE_DOMAIN = 'profile = "go2"\ndriver = "ros2"\noptions.zenoh_router = "tcp/127.0.0.1:7447"\n'
+REAL = ONE_DOMAIN + "".join(f"robot{number}.options.domain = {number}\n" for number in (1, 2, 3))
 STARTS = (1.0, 1.0), (3.0, 1.0), (5.0, 1.0)
 
 
@@ -80,6 +81,7 @@ def test_it_keeps_a_command_for_a_second_and_takes_no_stairs(keys: str) -> None:
         ("speed_m_s = 2", "own lidar allows 0.4 m/s"),
         ("command_timeout_s = 0.5", "keeps a command for 1 s"),
         ('options.command = "path"', "has no velocity"),
+        ('options.namespace = "dog"', "its own option domain"),
         ("climbs = true", "rated for steps of 0.15 m"),
         ("radius_m = 0.383", "legs may touch jambs"),
     ],
@@ -88,6 +90,12 @@ def test_what_is_wrong_for_a_stock_robot_gives_one_warning(keys: str, said: str)
     scenario = read(REAL + keys)
     warnings = [*check_go2(scenario, checked_drivers(FILE, scenario))]
     assert [one.startswith("robot1, robot2, robot3: ") and said in one for one in warnings] == [True] * bool(said)
+
+
+def test_robots_in_one_domain_get_namespaces_that_their_package_lacks() -> None:
+    scenario = read(ONE_DOMAIN)
+    (warning,) = check_go2(scenario, checked_drivers(FILE, scenario))
+    assert "give each Go2 its own option domain" in warning
 
 
 @pytest.mark.long
