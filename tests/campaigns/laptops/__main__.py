@@ -1,8 +1,8 @@
-"""Campaign: the walk of docs/guides/routers.md with three laptops, whose router is switched off for a while.
+"""Campaign: the walk of docs/guides/routers.md with three laptops, a late phone, and a router that fails twice.
 
     SIGHTLINE_DATA=... python -m tests.campaigns.laptops --folder /tmp/walk
 
-It needs root, and takes five minutes. The laptops are network namespaces. Their signals and losses follow the walk, by
+It needs root, and takes ten minutes. The laptops are network namespaces. Their signals and losses follow the walk, by
 the path-loss formula with walls that the team does not know. The phone plays a recorded walk (see real_walks.py), or
 made-up steps without the data. The campaign prints the commands, the review and the truth, and fails if they differ.
 """
@@ -34,8 +34,17 @@ def conclude(outcome: Outcome) -> list[str]:
     print(f"In truth, with {phone} phone, there was contact for {100.0 * share:.1f} % of that time, but not")
     print(*(f"    {one}" for one in list_breaks(outcome.truth)), sep="\n")
     mistakes = [*find_mistakes(outcome.truth, measured)]
-    if (states := [one["state"] for one in outcome.texts]) != ["delivered"] * 2:
-        mistakes.append(f"the person's two texts are {states}")
+    if (states := [one["state"] for one in outcome.texts]) != ["delivered"] * 3:
+        mistakes.append(f"the person's two texts and their mayday are {states}")
+    if sum(one.cause == "router" for one in list_breaks(outcome.truth)) < 2:
+        mistakes.append("the router's two failures have not both broken the contact")
+    if "the track begins at their start" not in outcome.base_printed:
+        mistakes.append("the base station has not said that the track begins late")
+    wheres = [call.where for call in outcome.metrics.maydays]
+    print(f"The mayday came from {outcome.office}. The team says: {wheres}")
+    if [where.startswith(outcome.office) for where in wheres] != [True]:
+        mistakes.append(f"the mayday does not name {outcome.office} first")
+    mistakes += [f"{file} holds a secret of the person's laptop" for file in outcome.leaks]
     return mistakes
 
 
@@ -57,7 +66,7 @@ def main() -> None:
         outcome = run_trial(folder, [own, (options.router or own).resolve(), own], is_recorded=RECORDED.exists())
         if mistakes := conclude(outcome):
             sys.exit(f"Wrong: {'; '.join(mistakes)}.")
-        print("The review is right about the contact, and about the place and the cause of each lasting break.")
+        print("The review is right about the contact, the mayday's room, and each lasting break.")
 
 
 if __name__ == "__main__":

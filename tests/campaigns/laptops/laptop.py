@@ -16,6 +16,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from tests.campaigns.air.medium import Medium
+from tests.places import ROOT
 
 PROGRAMS = {
     "sudo": r"""case $1 in
@@ -23,11 +24,19 @@ tee) mkdir -p "$HOME${2%/*}" && cat > "$HOME$2" ;;
 nmcli | systemctl) "$@" ;;
 *) exit 127 ;;
 esac""",
-    "systemctl": r"""[ "$1" != restart ] ||
-sed -nE "s|/etc/|$HOME/etc/|; s/^ExecStart=-?//p" "$HOME/etc/systemd/system/$2.service" | sh -e""",
+    "systemctl": r"""[ "$1" = restart ] || exit 0
+commands=$(sed -nE "s|/etc/|$HOME/etc/|; s/^ExecStart=-?//p" "$HOME/etc/systemd/system/$2.service")
+if grep -q Type=oneshot "$HOME/etc/systemd/system/$2.service"; then
+    [ ! -e "$HOME/flight_mode" ] && sh -ec "$commands"
+else
+    setsid sh -c "$commands" >/dev/null 2>&1 &
+    echo $! > "$HOME/$2.pid"
+fi""",
+    "systemd-inhibit": 'while [ "${1#--}" != "$1" ]; do shift; done; exec "$@"',
     "iw": r"""case "$*" in
 dev) printf '\tInterface builtin\n\tInterface wlan\n' ;;
-"dev wlan info") printf '\ttype managed\n\twiphy 1\n' ;;
+"dev wlan info") printf '\ttype %s\n\twiphy 1\n' "$(cat "$HOME/mode" 2>/dev/null || echo managed)" ;;
+"dev wlan set type mp") echo 'mesh point' > "$HOME/mode" ;;
 "phy#1 info") printf '\t\t * mesh point\n' ;;
 *" get mesh_param mesh_nolearn") echo 1 ;;
 esac""",
@@ -37,7 +46,9 @@ esac""",
 *"STATE device") printf 'builtin:wifi:connected\nwlan:wifi:unmanaged\n' ;;
 *"WIFI-PROPERTIES.AP device show builtin") echo yes ;;
 "connection show "*) test -f "$HOME/hotspot" ;;
-"device wifi hotspot "*) echo 10.42.0.1/24 > "$HOME/hotspot" ;;
+"connection add "*) echo "$*" | sed -E 's/.* ssid ([^ ]+).* wifi-sec.psk ([^ ]+).*/\1 \2/' > "$HOME/hotspot.secret" ;;
+*" 802-11-wireless.ssid connection show "*) cut -d ' ' -f 1 "$HOME/hotspot.secret" ;;
+*" 802-11-wireless-security.psk connection show "*) cut -d ' ' -f 2 "$HOME/hotspot.secret" ;;
 *" ipv4.addresses "*) echo "$*" | sed 's/.* ipv4.addresses //' > "$HOME/hotspot" ;;
 "connection up "*) ip address add "$(cat "$HOME/hotspot")" dev builtin ;;
 esac""",
@@ -69,7 +80,8 @@ class Laptop:
             "HOME": str(home),
             "XDG_CACHE_HOME": os.environ.get("XDG_CACHE_HOME", str(Path.home() / ".cache")),
             "PATH": f"{stand_ins}:{environment / 'bin'}:{os.environ['PATH']}",
-            "PYTHONPATH": str(stand_ins),
+            "PYTHONPATH": f"{stand_ins}:{ROOT}",
+            "PYTHONUTF8": "1",
         }
         subprocess.run(medium.on(host, "ip", "address", "flush", "dev", "wlan"), check=True)
 
@@ -105,6 +117,27 @@ class Laptop:
             with suppress(ProcessLookupError):
                 os.killpg(self._process.pid, signal.SIGKILL)
             self._process.wait()
+        for file in self.home.glob("*.pid"):  # the services
+            with suppress(ProcessLookupError):
+                os.killpg(int(file.read_text()), signal.SIGKILL)
+            file.unlink()
+        self._take_adapter_down()
+
+    def begin_flight_mode(self) -> None:
+        """Take the adapter down, and let no service raise it, as a block by rfkill does."""
+        (self.home / "flight_mode").touch()
+        self._take_adapter_down()
+
+    def end_flight_mode(self) -> None:
+        """Lift the block. As in Linux, the adapter stays down."""
+        (self.home / "flight_mode").unlink()
+
+    def is_in_mesh(self) -> bool:
+        """Whether the adapter is up, and has the static neighbours that it loses when it goes down."""
+        return bool(subprocess.check_output(self._medium.on(self.host, "ip", "neighbour", "show", "nud", "permanent")))
+
+    def _take_adapter_down(self) -> None:
+        subprocess.run(self._medium.on(self.host, "ip", "link", "set", "wlan", "down"), check=True)
 
     def adapter(self) -> str:
         """The MAC address that the adapter has now."""

@@ -15,20 +15,22 @@ import numpy as np
 from websockets.sync.client import connect
 
 from planning.arrays import Floats
+from tests.qr_scanner import scan_codes
 
 MOST_READINGS = 120
 
 
 class Phone:
-    """Opens the address that the person's laptop has printed, and compares the fingerprint.
+    """Scans the two QR codes on the person's laptop, opens the page, and compares the fingerprint.
 
     Args:
         printed: by that laptop.
-        rows: of a :class:`~tests.campaigns.laptops.walk.Walk`.
+        rows: of a :class:`~tests.campaigns.laptops.walk.Walk`, from the time at which the page is opened.
     """
 
     def __init__(self, printed: str, rows: Floats) -> None:
-        host, rest = re.search(r"Device +https://([\d.]+)(\S+)", printed).groups()
+        self.hotspot, self.address = scan_codes(printed)
+        host, rest = re.fullmatch(r"https://([\d.]+)(\S+)", self.address).groups()
         for command in (f"address add {ip_address(host) + 49}/24 dev phone", "link set phone up"):
             subprocess.run(["ip", *command.split()], check=True)
         unknown = ssl.create_default_context()
@@ -42,8 +44,8 @@ class Phone:
         self.texts: list[dict] = []
         """As the page shows them."""
 
-    def write(self, text: str) -> None:
-        self._send(kind="write", token=text.encode().hex()[:40], channel="text", text=text)
+    def write(self, text: str, channel: str = "text") -> None:
+        self._send(kind="write", token=text.encode().hex()[:40], channel=channel, text=text)
 
     def feel(self, walked_s: float) -> None:
         """Send the readings until then. As on the page, a batch is kept until the laptop has taken it."""

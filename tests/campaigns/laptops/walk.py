@@ -4,39 +4,55 @@ from __future__ import annotations
 
 import json
 import math
+from pathlib import Path
 
 import numpy as np
 import shapely
+from PIL import Image
 
 from planning.arrays import Floats
-from planning.environment import Environment
 from protocol.messages import Point
 from tests.phone_walks import FLOOR, STEPS_HZ
 
 RECORDED = FLOOR / "06b17902_motion.csv"
 """A real walk of 83 s that ends where it has begun."""
 
-BASE = (200.0, 49.0)
+ORIGIN = np.array([177.0, -3.0])
+"""Of the picture of the floor, in the frame of that walk. All positions here are in the picture's frame."""
+
+SHEET_M, PIXEL_M, WALL_M = (35.0, 63.0), 0.05, 0.25
+
+BASE = (23.0, 52.0)
 """Near the beginning of that walk."""
 
-PART = shapely.box(180.0, 0.0, 204.0, 57.0)
+PART = shapely.box(3.0, 3.0, 27.0, 60.0)
 """Of its floor."""
 
-CORNERS = [(200.0, 52.0), (200.0, 12.0), (184.0, 12.0), (184.0, 52.0), (200.0, 52.0)]
+CORNERS = [(23.0, 55.0), (23.0, 15.0), (7.0, 15.0), (7.0, 55.0), (23.0, 55.0)]
 """Of the made-up walk, in a corridor of 4 m."""
+
+OFFICE = shapely.box(27.3, 51.0, 33.0, 59.0) | shapely.box(24.5, 54.4, 27.5, 55.6)
+"""A room beside both walks, with its door."""
+
+BEFORE_OFFICE, IN_OFFICE = (23.0, 55.0), (30.5, 55.0)
 
 RATE_HZ, STEP_M, TURN_S = 50, 0.7, 1.5
 
 
-def make_floor(*, is_recorded: bool) -> Environment:
-    """The floor round the block. North is +y."""
+def draw_floor(file: Path, *, is_recorded: bool) -> None:
+    """Write a picture of the walls round the block. North is up."""
     if is_recorded:
         rings = json.loads((FLOOR / "floor.json").read_text(encoding="utf-8"))
         whole = shapely.Polygon(rings["outer"], rings["holes"]).buffer(0.0).buffer(-0.02, join_style="mitre")
+        whole = shapely.transform(whole, lambda points: points - ORIGIN)
         free = max(shapely.get_parts(whole & PART), key=shapely.area).simplify(0.01)
     else:
         free = shapely.LinearRing(CORNERS).buffer(2.0, join_style="mitre")
-    return Environment(free.exterior.coords[:-1], [hole.coords[:-1] for hole in free.interiors], name="shops")
+    free |= OFFICE
+
+    walls = free.buffer(WALL_M, join_style="mitre") - free
+    xs, ys = (np.arange(0.5 * PIXEL_M, side_m, PIXEL_M) for side_m in SHEET_M)
+    Image.fromarray(~shapely.contains_xy(walls, xs, ys[::-1, None])).convert("L").save(file)
 
 
 class Walk:
@@ -103,4 +119,5 @@ def make_lap(*, is_recorded: bool) -> Floats:
         return walk.rows
     readings = np.loadtxt(RECORDED, delimiter=",", skiprows=1)
     times_s, *marks_m = np.loadtxt(str(RECORDED).replace("_motion.", "_path."), delimiter=",", skiprows=1).T
-    return np.column_stack([readings, *(np.interp(readings[:, 0], times_s, column) for column in marks_m)])
+    positions = np.column_stack([np.interp(readings[:, 0], times_s, column) for column in marks_m])
+    return np.column_stack([readings, positions - ORIGIN])
