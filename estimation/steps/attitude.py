@@ -21,6 +21,10 @@ UP_S: Final = 1.5
 MEAN_S: Final = 0.4
 """Time constant of the mean vertical, which keeps less than half of a swing."""
 
+LAGS_S: Final = 1.0
+TILTING_COS: Final = math.cos(math.radians(10.0))
+"""The sensor is being tilted while the steady vertical is farther than that angle from its own mean over this time."""
+
 TILTED_COS: Final = math.cos(math.radians(40.0))
 TILTED_S: Final = 0.6
 """The grip has changed if the mean vertical stays farther from it than that angle for this time."""
@@ -38,6 +42,8 @@ class Attitude:
     def __init__(self, force_m_s2: Vector, turning_rad_s: Vector) -> None:
         self._gravity_m_s2, self._turning_rad_s = force_m_s2, turning_rad_s
         self._up = self._mean = self._grip = _unit(force_m_s2)
+        self._steady = self._lagging = self._up
+        """The mean of the mean vertical, which keeps a seventh of a swing; and the mean of that."""
         self._read_s = self._gripped_s = self._tilted_s = 0.0
         """For how long there have been readings, the present grip, and a tilt away from it."""
         self.regrips = 0
@@ -47,6 +53,11 @@ class Attitude:
     def is_upright(self) -> bool:
         """Whether the y axis is near the vertical, at present or usually."""
         return max(abs(self._up[1]), abs(self._grip[1])) > UPRIGHT_SIN
+
+    @property
+    def is_tilting(self) -> bool:
+        """Whether the vertical is moving away in the sensor's axes, and does not only swing."""
+        return _dot(_unit(self._steady), _unit(self._lagging)) < TILTING_COS
 
     def advance(self, lasts_s: float, force_m_s2: Vector, turning_rad_s: Vector) -> float:
         """Take a reading ``lasts_s`` after the last. Return the turn between them: radians, counter-clockwise."""
@@ -64,6 +75,8 @@ class Attitude:
 
     def _follow_grip(self, lasts_s: float) -> None:
         self._mean = _mix(self._mean, self._up, lasts_s / (MEAN_S + lasts_s))
+        self._steady = _mix(self._steady, self._mean, lasts_s / (MEAN_S + lasts_s))
+        self._lagging = _mix(self._lagging, self._steady, lasts_s / (LAGS_S + lasts_s))
         self._gripped_s += lasts_s
         if self._gripped_s < SETTLES_S:
             self._grip = _unit(_mix(self._grip, self._up, lasts_s / self._gripped_s))

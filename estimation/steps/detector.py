@@ -1,7 +1,8 @@
 """Finds steps and turns in the readings of an accelerometer and a gyroscope, however these are tilted.
 
-:mod:`estimation.steps.peaks` finds the steps, and :mod:`estimation.steps.attitude` the turns. This module drops faulty
-readings, divides the others into spans without a gap, and gives each step its heading.
+:mod:`estimation.steps.peaks` finds the peaks of force, :mod:`estimation.steps.rhythm` the steps among them, and
+:mod:`estimation.steps.attitude` the turns. This module drops faulty readings, divides the others into spans without a
+gap, and gives each step its heading.
 """
 
 from __future__ import annotations
@@ -11,7 +12,8 @@ from collections.abc import Iterable
 from typing import Final
 
 from estimation.steps.attitude import Attitude
-from estimation.steps.peaks import StepPeaks
+from estimation.steps.peaks import APART_S, StepPeaks
+from estimation.steps.rhythm import Rhythm
 from estimation.steps.step import GAP_S, MotionReading, Step, Strides
 
 MOST_M_S2: Final = 160.0
@@ -36,6 +38,9 @@ class StepDetector:
 
     It needs 15 readings a second or more, at any spacing. It reports a step about 0.3 s after the greatest force of
     that step. The gyroscope must be calibrated, as a phone's is. The time and the memory for a reading are constant.
+
+    If the sensor is being tilted and the person was not walking, steps are reported only when five have come at an even
+    pace. So the jolts of stowing a phone are mostly left out.
 
     An accelerometer with the opposite sign gives the same steps with mirrored turns. Only a compass can reveal that.
     With one, the detector corrects the turns after a few sharp corners, and marks that step as regripped.
@@ -107,13 +112,14 @@ class _Span:
 
     def __init__(self, first: MotionReading, heading: _Heading) -> None:
         self._peaks = StepPeaks(math.hypot(*first.force_m_s2))
+        self._rhythm = Rhythm()
         self._attitude, self._heading = Attitude(first.force_m_s2, first.turning_rad_s), heading
         self._read_s = self._since_s = self._until_s = first.time_s
         """The last reading's time, and the span that is complete but not reported."""
         self._steps: list[Step] = []
         self._at_peak = self._last = Step(first.time_s, 0.0, heading.turned_rad)
         self._regrips = 0
-        """The number of changes of the grip up to the last step."""
+        """The number of changes of the grip up to the last peak."""
 
     def advance(self, reading: MotionReading) -> bool:
         """Take the next reading. Return False if the readings do not show gravity."""
@@ -126,7 +132,8 @@ class _Span:
         if length_m is not None:
             self._confirm(length_m)
         if (peak_s := self._peaks.peak_s) is None:
-            self._until_s = time_s
+            self._rhythm.wait(time_s)
+            self._until_s = max(self._until_s, min(time_s, self._rhythm.held_s - APART_S))
         elif peak_s == time_s:
             self._at_peak = Step(time_s, 0.0, self._heading.turned_rad, self._read_compass_rad(compass_deg))
         return True
@@ -142,7 +149,7 @@ class _Span:
         if self._heading.compare(self._last, step):
             step = step._replace(is_regripped=True)
         self._last, self._regrips = step, self._attitude.regrips
-        self._steps.append(step)
+        self._steps += self._rhythm.add(step, is_tilting=self._attitude.is_tilting)
 
     def _read_compass_rad(self, compass_deg: float | None) -> float | None:
         if compass_deg is None or not abs(compass_deg) <= 360.0 or self._attitude.is_upright:

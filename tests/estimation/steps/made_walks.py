@@ -36,3 +36,25 @@ def make_readings(rate_hz=50.0, held=lambda _: FLAT, heading_rad=corners_rad, la
     east, north, _ = in_world(times_s).apply((0.0, 1.0, 0.0)).T
     rows = np.column_stack([times_s, forces, rates, np.degrees(np.arctan2(east, north)) % 360.0]).tolist()
     return [MotionReading(row[0], tuple(row[1:4]), tuple(row[4:7]), row[7]) for row in rows]
+
+
+def make_stowing(seed, rate_hz=50.0):
+    """A person stands for 12 s. Between 2 s and 8 s, their hand wobbles, jolts, and tilts the phone by 120°."""
+    chance = np.random.default_rng(seed)
+    times_s = np.arange(0.0, 12.0, 1.0 / rate_hz)
+    wobbles_hz = chance.uniform(0.5, 1.5, (3, 3))
+    jolts_hz = chance.uniform(0.8, 4.0, (6, 3))
+    phases = chance.uniform(0.0, 2.0 * np.pi, (6, 3))
+
+    def shake(at_s, rates_hz):
+        waves = np.sin(2.0 * np.pi * at_s[:, None, None] * rates_hz + phases[: len(rates_hz)])
+        return waves.sum(axis=1) * (ramp(at_s, 2.0, 0.5) - ramp(at_s, 7.5, 0.5))[:, None]
+
+    def in_world(at_s):
+        tilt = Rotation.from_rotvec(np.outer(0.5 - 2.1 * ramp(at_s, 2.0, 6.0), (1.0, 0.0, 0.0)))
+        return tilt * Rotation.from_rotvec(0.08 * shake(at_s, wobbles_hz))
+
+    forces = in_world(times_s).inv().apply(0.9 * shake(times_s, jolts_hz) + (0.0, 0.0, 9.81))
+    rates = (in_world(times_s - 5e-4).inv() * in_world(times_s + 5e-4)).as_rotvec() / 1e-3
+    rows = np.column_stack([times_s, forces, rates]).tolist()
+    return [MotionReading(row[0], tuple(row[1:4]), tuple(row[4:7])) for row in rows]

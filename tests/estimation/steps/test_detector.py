@@ -8,10 +8,11 @@ import pytest
 from scipy.spatial.transform import Rotation
 
 from estimation import StepDetector
+from estimation.steps.attitude import Attitude
 from estimation.steps.reckoning import DeadReckoning
 from launcher.simulate.studies.steps.log import read_motion_log
 from tests.campaigns import real_walks, step_counts
-from tests.estimation.steps.made_walks import corners_rad, make_readings, ramp
+from tests.estimation.steps.made_walks import corners_rad, make_readings, make_stowing, ramp
 
 READINGS = make_readings()
 TRUE_S = 1.125 + 0.5 * np.arange(30)
@@ -124,6 +125,35 @@ def test_a_lasting_tilt_marks_one_step_and_later_turns_are_right(tilt_rad):
     (regripped,) = (step for step in steps if step.is_regripped)
     assert 7.5 < regripped.time_s < 9.2
     assert np.ptp(heading_errors_deg(steps[steps.index(regripped) :])) < 3.0
+
+
+def test_stowing_the_phone_while_standing_gives_few_steps_and_marks_the_next_one(monkeypatch):
+    stowings = [make_stowing(seed) for seed in range(10)]
+    walk = [one._replace(time_s=one.time_s + 12.0) for one in make_readings(held=lambda _: about(-1.6), lasts_s=4.0)]
+    counts = [len(find_steps(readings)) for readings in stowings]
+    assert any(step.is_regripped for step in find_steps(stowings[0] + walk))
+
+    monkeypatch.setattr(Attitude, "is_tilting", False)
+    peaks = [len(find_steps(readings)) for readings in stowings]
+    assert min(peaks) >= 6
+    assert sum(counts) < 0.5 * sum(peaks)
+
+
+def test_a_person_who_sets_off_while_stowing_the_phone_keeps_all_steps():
+    readings = make_readings(held=lambda times_s: about(-2.0 * ramp(times_s, 0.0, 6.0)))
+    detector = StepDetector()
+    spans = [(reading.time_s, span) for reading in readings for span in detector.feed([reading])]
+    steps = [(told_s, span, step) for told_s, span in spans for step in span.steps]
+    assert max(told_s - step.time_s for told_s, _, step in steps) > 1.0, "no step was held back"
+    assert [step.time_s for _, _, step in steps] == pytest.approx(TRUE_S, abs=0.15)
+    assert all(span.since_s < step.time_s <= span.until_s for _, span, step in steps)
+
+
+def test_a_swinging_leg_costs_a_short_walk_no_step():
+    def held(times_s):
+        return about(0.5 * np.sin(2.0 * np.pi * times_s) * ((times_s > 1.0) & (times_s < 3.0)) - 1.5)
+
+    assert len(find_steps(make_readings(held=held, lasts_s=4.0))) == 4
 
 
 @pytest.mark.parametrize(("tilt_deg", "counts"), [(0, True), (45, True), (75, False), (-90, False)])

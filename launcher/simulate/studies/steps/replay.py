@@ -11,6 +11,7 @@ import numpy as np
 
 from agents.briefing import Person, Tag
 from agents.role import Heard, Publish, Woken
+from agents.sensing.step_counter import LATE_S
 from agents.sensing.step_reporter import StepReporter
 from agents.situation.estimate_report import report_track
 from agents.tracking.evidence import Moment
@@ -68,7 +69,8 @@ class WalkReplay:
             name=_PERSON, is_named=False, start=start, radius_m=RADIUS_M, speed_m_s=SPEED_M_S, announces=False,
             simulated=False, has_steps=True, north_rad=self._north_rad,
         )  # fmt: skip
-        voter, reporter = LateSteps(person), StepReporter(_PERSON, _Sensor(readings, begun_s).read, begun_s)
+        voter = LateSteps(person)
+        reporter = StepReporter(_PERSON, _Sensor(readings, begun_s).read, begun_s, LATE_S)
         for tick in range(math.ceil((readings[-1].time_s - begun_s) / PERIOD_S) + 2):
             now_s = begun_s + tick * PERIOD_S
             for effect in reporter.handle(Woken(start), now_s):
