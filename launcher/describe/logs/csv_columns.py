@@ -22,7 +22,22 @@ class BadData(ValueError):
 
 
 NAMES: Final = {
-    "t": ("t", "time", "timestamp", "time_stamp", "stamp", "sec", "secs", "seconds", "datetime", "date_time"),
+    "t": (
+        "t",
+        "time",
+        "timestamp",
+        "time_stamp",
+        "stamp",
+        "sec",
+        "secs",
+        "seconds",
+        "datetime",
+        "date_time",
+        "seconds_elapsed",
+        "time_since_start",
+        "time_since_start_in",
+        "yyyy_mo_dd_hh_mi_ss_sss",
+    ),
     "x": ("x", "pos_x", "position_x", "p_x", "px", "x_pos", "x_position", "p_rs_r_x", "tx"),
     "y": ("y", "pos_y", "position_y", "p_y", "py", "y_pos", "y_position", "p_rs_r_y", "ty"),
     "z": ("z", "pos_z", "position_z", "p_z", "pz", "z_pos", "z_position", "p_rs_r_z", "height", "tz"),
@@ -58,6 +73,8 @@ class Table:
     head: tuple[str, ...]
     fields: tuple[str, ...]
     """The last part of each column's name, if it names a field of a message as ROS does: ``field.pose.position.x``."""
+    titles: tuple[str, ...]
+    """Each column's name as the file has it."""
     rows: tuple[tuple[str, ...], ...]
     lines: tuple[int, ...]
     """Where each row is in the file."""
@@ -76,11 +93,19 @@ class Table:
         """Whether a column has one of the names for this."""
         return self._find(key) is not None
 
-    def texts(self, key: str) -> list[str]:
-        """As :meth:`column`, of a column that is there."""
+    def index(self, key: str) -> int:
+        """The index of a column that is there."""
         index = self._find(key)
         assert index is not None, key
-        return self.column(index)
+        return index
+
+    def unit(self, key: str) -> str:
+        """The unit in the name of a column that is there; empty if it has none."""
+        return _unit(self.head[self.index(key)])
+
+    def texts(self, key: str) -> list[str]:
+        """As :meth:`column`, of a column that is there."""
+        return self.column(self.index(key))
 
     def numbers(self, key: str) -> Floats:
         """(n,) float, in the unit that the column's name says, else as written.
@@ -88,14 +113,13 @@ class Table:
         Raises:
             BadData: a cell is no finite number.
         """
-        index = self._find(key)
-        assert index is not None, key
+        index = self.index(key)
         if key == "t" and self.rows and not _is_number(self.rows[0][index]):
             moments = read_moments([row[index] for row in self.rows])
             if (faulty := np.flatnonzero(np.isnan(moments))).size:
                 raise self._no_number(self.lines[faulty[0]], key, self.rows[faulty[0]][index])
             return moments
-        return UNITS.get(_unit(self.head[index]), 1.0) * np.array(
+        return UNITS.get(self.unit(key), 1.0) * np.array(
             [self._number(line, key, row[index]) for line, row in zip(self.lines, self.rows, strict=True)],
             dtype=np.float64,
         )
@@ -144,8 +168,10 @@ class Table:
                     lines.append(line)
         units = {_unit(self.head[index]) for index in columns} - {""}
         added = ("beacon", "_".join(["range", *sorted(units)[:1]]))
-        head, fields = ((*(names[other] for other in others), *added) for names in (self.head, self.fields))
-        return Table(self.file, head, fields, tuple(rows), tuple(lines))
+        head, fields, titles = (
+            (*(names[other] for other in others), *added) for names in (self.head, self.fields, self.titles)
+        )
+        return Table(self.file, head, fields, titles, tuple(rows), tuple(lines))
 
     def answered(self) -> Table:
         """The table without the lines of beacons that did not answer: their range is empty, NaN, 0 or less.
@@ -253,7 +279,7 @@ def read_table(file: Path, remedy: str = DATA_SET, unnamed: Sequence[tuple[str, 
             is_cut_off = number == numbers[-1] and len(row) < len(head)
             remedy = f"write {','.join(cells[0])}{', or drop the line if it is cut off' * is_cut_off}"
             raise BadData(f"{file}, line {number}: {len(row)} columns where {len(head)} belong; {remedy}")
-    return Table(file, head, fields, tuple(cells[1:]), numbers[: len(cells) - 1], has_header)
+    return Table(file, head, fields, named, tuple(cells[1:]), numbers[: len(cells) - 1], has_header)
 
 
 def _split(lines: list[str]) -> list[tuple[str, ...]]:

@@ -88,7 +88,7 @@ def study_steps(folder: Path, log: MotionLog, mapped: MappedWalk | None) -> str:
             drawing.write_table(folder / "errors.csv", ("t_s", "x_m", "y_m", "error_m", "radius_m"), errors)
         lines += _describe_track(mapped)
     drawing.write_figure(draw_walk(spans, mapped), folder / "steps.png")
-    text = "\n".join([*lines, *log.notes]) + "\n"
+    text = "\n".join([*lines, *log.sources, *log.notes]) + "\n"
     (folder / "summary.txt").write_text(text, encoding="utf-8")
     return text
 
