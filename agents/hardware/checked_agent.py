@@ -16,7 +16,7 @@ from msgspec import structs
 
 from agents.briefing import POSE_AGE_S, Briefing
 from agents.hardware.checked_answers import Wrong, as_number
-from agents.hardware.checked_driver import CheckedDriver
+from agents.hardware.checked_driver import LOOKS_S, CheckedDriver
 from agents.hardware.checked_route import CheckedRoute, cut_at_walls
 from agents.hardware.own_layer import OwnLayer
 from agents.hardware.pose_checkpoint import PoseCheckpoint
@@ -121,6 +121,8 @@ class CheckedAgent(CheckedDriver):
                 wrong = f"{scan}; such scans are ignored" if isinstance(scan, Wrong) else ""
                 self._troubles.judge("scans", wrong, self._now_s)
             age_s = as_number(seen.pose.age_s)
+            if self._is_outdated(at_s - age_s) and not self._judge.doubt:
+                return None
             fault = self._judge.doubt or self._find_fault(pose.error_m, age_s, self._now_s - at_s)
             pose = Wrong(fault) if fault else self._poses.check(replace(pose, odometry=None), at_s - age_s)
         if isinstance(pose, Wrong):
@@ -134,6 +136,11 @@ class CheckedAgent(CheckedDriver):
         for subject in ("pose", "place"):
             self._troubles.judge(subject, "", self._now_s)
         return point
+
+    def _is_outdated(self, measured_s: float) -> bool:
+        """Whether a pose is older than one that still counts. The time of a look dates a pose only roughly."""
+        known_s = self._poses.known_s
+        return measured_s < known_s - LOOKS_S and self._now_s <= known_s + POSE_AGE_S
 
     def _find_fault(self, error_m: float, age_s: float, waited_s: float) -> str:
         """Why a pose is too uncertain or too old, given for how long its answer has taken; empty if it is neither."""

@@ -20,6 +20,7 @@ import msgspec
 
 from agents.driver import Battery, Driver, Pose, Ranged, Scan, WheelLimits
 from agents.hardware.checked_limits import OPTIONAL, RANGES
+from agents.hardware.pose_order import is_overtaken
 from protocol.buses.zenoh_settings import open_session
 from protocol.credentials.holders import is_exposed
 from protocol.messages import (
@@ -53,6 +54,9 @@ AGENT_PORT: Final = FIRST_PORT - 1
 PATH_S: Final = 3.0
 """A planned path counts for so long, unless it is repeated."""
 
+REFUSED_S: Final = 5.0
+"""A refused pose explains the lack of poses for this time."""
+
 AHEAD_S: Final = 0.05
 """A pose that seems to be measured longer after its arrival than this shows that the program's clock is wrong."""
 
@@ -84,6 +88,8 @@ class ZenohDriver(Driver):
         number = int((re.search(r"\d+\Z", name) or ["0"])[0])
         self._name, self._number = name, time.time_ns() // 1_000_000  # greater than all of the process before
         self._pose: tuple[BodyPose, float] | None = None
+        self._refused_pose = "", -math.inf
+        """Why the last pose that could not be read was none, and when it arrived."""
         self._path: tuple[BodyPath, float] | None = None
         self._ranges: deque[BodyRange] = deque(maxlen=MOST_RANGES)
         self._scans: deque[tuple[BodyScan, float]] = deque(maxlen=1)
@@ -131,10 +137,11 @@ class ZenohDriver(Driver):
         if self._storey is not None and time.monotonic() >= self._storey[1] + STOREY_S:
             self._say_storey(self._storey[0])
         if self._pose is None or time.monotonic() - self._pose[1] > SILENT_S:
-            silence = (
-                f"nothing arrives on {body_key(self._name, 'pose')}; connect the robot's program to {self._listen}"
-            )
-            raise LookupError(self._wrong.get("pose", silence))
+            refusal, refused_s = self._refused_pose
+            if time.monotonic() <= refused_s + REFUSED_S:
+                raise LookupError(refusal)
+            key = body_key(self._name, "pose")
+            raise LookupError(f"nothing arrives on {key}; connect the robot's program to {self._listen}")
         said, heard_s = self._pose
         age_s = time.monotonic() - heard_s
         if said.measured_unix_s is not None:
@@ -274,11 +281,18 @@ class ZenohDriver(Driver):
         self._session.put(key, payload, encoding="application/json", attachment=seal)
 
     def _hear_pose(self, sample: Any) -> None:
-        pose = self._read(sample, "pose", BodyPose)
-        if pose is not None:
-            if self._pose is None:
-                self._wrong.pop("pose", None)  # it has found out
-            self._pose = pose, time.monotonic()
+        if (pose := self._read(sample, "pose", BodyPose)) is None:
+            return
+
+        now_s = time.monotonic()
+        if self._pose is None:
+            self._wrong.pop("pose", None)  # it has found out
+        else:
+            kept, kept_s = self._pose
+            if is_overtaken(pose.measured_unix_s or math.inf, now_s, kept.measured_unix_s or -math.inf, kept_s):
+                return
+        self._pose = pose, now_s
+        self._refused_pose = "", -math.inf
 
     def _hear_path(self, sample: Any) -> None:
         if (path := self._read(sample, "path", BodyPath)) is not None:
@@ -313,13 +327,18 @@ class ZenohDriver(Driver):
         if self._identity is not None:
             seal = None if sample.attachment is None else sample.attachment.to_bytes()
             if refusal := self._identity.judge(str(sample.key_expr), payload, seal):
-                self._wrong[kind] = f"{sample.key_expr} was refused: {refusal}"
+                self._refuse(kind, f"{sample.key_expr} was refused: {refusal}")
                 return None
         try:
             return msgspec.json.decode(payload, type=form)
         except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as problem:
-            self._wrong[kind] = f"{sample.key_expr} is not a valid message: {problem}"
+            self._refuse(kind, f"{sample.key_expr} is not a valid message: {problem}")
             return None
+
+    def _refuse(self, kind: str, why: str) -> None:
+        self._wrong[kind] = why
+        if kind == "pose":
+            self._refused_pose = why, time.monotonic()
 
 
 def _read_wheels(wheels: Mapping[str, Any] | None) -> WheelLimits | None:

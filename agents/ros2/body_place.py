@@ -16,6 +16,7 @@ import numpy as np
 
 from agents.driver import Pose
 from agents.hardware.frames import SAME_FRAME, Place, composed, inverted
+from agents.hardware.pose_order import is_overtaken
 from planning.arrays import Floats
 
 SIGMAS: Final = 3.0
@@ -176,7 +177,7 @@ class BodyPlace:
         *,
         is_spread: bool = False,
     ) -> None:
-        """Take in a pose.
+        """Take in a pose, unless a newer one has just arrived.
 
         Args:
             place: in the map.
@@ -186,6 +187,8 @@ class BodyPlace:
             odometry: the same place in the odometry's frame; None if there is no other frame than the map's.
             is_spread: whether the error is only the spread of a filter.
         """
+        if self._recent and is_overtaken(stamp_s, now_s, self.newest_stamp_s, self._heard_s):
+            return
         self._pose, self._heard_s = Pose(*place, error_m, odometry if is_spread else None), now_s
         self.frame = SAME_FRAME if odometry is None else composed(place, inverted(odometry))
         self._recent.append((stamp_s, odometry or place))

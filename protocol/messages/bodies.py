@@ -35,8 +35,9 @@ class BodyPose(msgspec.Struct, frozen=True, kw_only=True):
     blocked: Text = ""
     """What blocks the robot, in words; empty if nothing does."""
     measured_unix_s: float | None = None
-    """When the pose was measured, in seconds since 1970 by the clock of the peer's machine; null: just now. It counts
-    only for a robot that is the agent, whose poses are dropped after 0.25 s."""
+    """When the pose was measured, in seconds since 1970 by the clock of the peer's machine; null: just now. A pose
+    does not replace a newer one that has just arrived. The poses of a robot that is the agent are dropped after
+    0.25 s."""
 
 
 class BodyPath(msgspec.Struct, frozen=True, kw_only=True):

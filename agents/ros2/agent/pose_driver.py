@@ -11,6 +11,7 @@ from agents.driver import AgentDriver, Pose, Scan
 from agents.hardware.simulator_clock import SimulatorClock
 from agents.ros2.agent.options import Ros2PoseOptions
 from agents.ros2.agent.plan import PATH, Plan, read_plan
+from agents.ros2.agent.pose_timing import PoseTiming
 from agents.ros2.agent.speed_limit import SpeedLimiter
 from agents.ros2.agent.way_back import WayBack
 from agents.ros2.commands import path_message
@@ -24,9 +25,6 @@ from agents.situation.advice.advice_words import PACES
 from protocol.messages import Advice, Point
 
 LOCK: Final = "std_msgs/Bool"
-
-SAME_CLOCK_S: Final = 0.1
-"""A robot has this machine's time if one of its stamps has been so near to that."""
 
 
 def pace_for(advice: Advice) -> float:
@@ -68,8 +66,7 @@ class Ros2PoseDriver(AgentDriver):
         self._published: tuple[Point, ...] | None = None
         """The last path back that was published."""
         self._is_held = False
-        self._shares_clock = False
-        """Whether the robot's stamps have agreed with this machine's clock, so that they show a delay."""
+        self._timing = PoseTiming()
         self._plan_fault = ""
 
     def follow_simulator(self, clock: SimulatorClock) -> None:
@@ -86,14 +83,17 @@ class Ros2PoseDriver(AgentDriver):
         """
         now_s = self._now_s()
         self._locator.listen(now_s)
-        pose = self._locator.pose(now_s)
+        place = self._locator.place
         robot_s = 1e-9 * self._locator.header.stamp_ns(now_s) if self._options.use_sim_time else time.time()
-        late_s = robot_s - self._locator.place.newest_stamp_s
-        self._shares_clock |= abs(late_s) <= SAME_CLOCK_S
-        silent_s = self._locator.place.silent_s(self._locator.clock.now_s(now_s))
+        if place.has_pose:
+            self._timing.note(place.newest_stamp_s, robot_s)
+
+        pose = self._locator.pose(now_s)
+        late_s = robot_s - place.newest_stamp_s
+        silent_s = place.silent_s(self._locator.clock.now_s(now_s))
         self._position = pose.x_m, pose.y_m
         self._way_back.follow(self._position)
-        return replace(pose, age_s=max(silent_s, late_s if self._shares_clock else 0.0))
+        return replace(pose, age_s=max(silent_s, late_s if self._timing.shares_clock else 0.0))
 
     def laser_scan(self) -> Scan | None:
         """The latest scan, if it is new. It serves only to bound the error of the pose. May raise ValueError."""
@@ -125,7 +125,7 @@ class Ros2PoseDriver(AgentDriver):
     def caveat(self) -> str:
         """What is wrong with the clock or a topic, although the robot may have a pose; empty if nothing is."""
         of_limit = "" if self._limiter is None else self._limiter.caveat
-        return self._locator.caveat(self._now_s()) or self._plan_fault or of_limit
+        return self._locator.caveat(self._now_s()) or self._plan_fault or of_limit or self._timing.fault
 
     def set_storey(self, name: str, stairs_to: str) -> None:
         """Publish the name of the storey on the latched topic ``storey``."""

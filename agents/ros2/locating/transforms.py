@@ -10,6 +10,7 @@ import math
 from typing import Any, Final, NamedTuple
 
 from agents.hardware.frames import Place
+from agents.hardware.pose_order import is_overtaken
 from agents.ros2.body_place import stamp_of
 
 UNIT_WITHIN: Final = 0.01
@@ -63,6 +64,12 @@ class FrameLink(NamedTuple):
     heard_s: float | None
     """When it arrived; None: it is static."""
 
+    def is_older_than(self, kept: FrameLink) -> bool:
+        """Whether a link that has arrived before this one was measured after it."""
+        if self.heard_s is None or kept.heard_s is None:
+            return False
+        return is_overtaken(self.stamp_s, self.heard_s, kept.stamp_s, kept.heard_s)
+
 
 class TransformTree:
     """What one pair of topics, such as ``/tf`` and ``/tf_static``, has said. Frames have no leading slash."""
@@ -75,7 +82,9 @@ class TransformTree:
         """Take in a ``tf2_msgs/TFMessage`` that has arrived at a time; None: it is static."""
         for one in message.transforms:
             link = FrameLink(one.header.frame_id.lstrip("/"), _checked(one.transform), stamp_of(one), heard_s)
-            self.links[one.child_frame_id.lstrip("/")] = link
+            child = one.child_frame_id.lstrip("/")
+            if child not in self.links or not link.is_older_than(self.links[child]):
+                self.links[child] = link
 
     def forget_motion(self) -> None:
         """Keep only the static links, which nobody publishes again."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from types import SimpleNamespace
 
 import pytest
 
@@ -72,11 +73,12 @@ def test_a_bad_pose_is_not_announced_and_becomes_an_event(fault: str, said: str,
     faulty_s = 3.0, math.inf if fault == "jumps" else 6.0
     checked = build(Rover("agent", [(8.0, 4.0)], fault=fault, faulty_s=faulty_s))
     intents, alarms = watch(checked, 9.0)
-    assert [at_s for at_s, one in intents.items() if one is None] == [n / 10 for n in range(30, round(10 * until_s))]
+    first = 32 if fault == "late" else 30  # the last fresh pose counts until it is too old itself
+    assert [at_s for at_s, one in intents.items() if one is None] == [n / 10 for n in range(first, round(10 * until_s))]
     mishaps = [one for one in checked.mishaps() if isinstance(one, Mishap)]
     assert mishaps[0].text == f"driver of agent: {said}"
     assert mishaps[-1].over
-    assert (alarms[3.4], list(alarms[3.6]), alarms[8.9]) == ({}, ["pose"], {})
+    assert (alarms[(first + 4) / 10], list(alarms[(first + 6) / 10]), alarms[8.9]) == ({}, ["pose"], {})
 
 
 @pytest.mark.parametrize("age_s", [0.0, 0.1, 0.24, 0.26, 3.0, -1.0, math.nan, "old"])
@@ -143,3 +145,9 @@ def test_without_a_pose_the_peer_only_shows_that_it_is_alive() -> None:
             kinds.setdefault(step >= 10, set()).add(kind)
     assert Track in kinds[False]
     assert kinds[True] == {Heartbeat}
+
+
+def test_an_older_pose_does_not_replace_one_that_still_counts() -> None:
+    answers = iter([Pose(1.0, 4.0), Pose(0.9, 4.0, age_s=0.2), Pose(0.5, 4.0, age_s=1.0), Pose(0.5, 4.0, age_s=1.0)])
+    intents, _ = watch(build(SimpleNamespace(pose=lambda: next(answers))), 0.4)
+    assert [one and one.position for one in intents.values()] == [(1.0, 4.0)] * 3 + [None]

@@ -74,3 +74,12 @@ def test_rare_and_late_poses_correct_the_odometry() -> None:
         assert math.dist((pose.x_m, pose.y_m), (true_x, true_y)) < 1e-9
         assert math.cos(pose.heading_rad - began.heading_rad - heading) == pytest.approx(1.0)
         assert 0.03 <= pose.error_m <= 0.03 + 0.02 + DRIFT * 0.04 * 25
+
+
+def test_an_older_pose_counts_only_when_no_newer_one_has_come_for_a_while() -> None:
+    place = BodyPlace("map", "/odom", "")
+    found_m = []
+    for x_m, stamp_s, now_s in ((4.5, 10.0, 0.0), (4.0, 9.0, 0.1), (3.0, 2.0, 0.4)):
+        place.hear_odometry(said(x_m, 0.0, 0.0, stamp_s=stamp_s), now_s)
+        found_m.append(place.pose(now_s, 0.5).x_m)
+    assert found_m == [4.5, 4.5, 3.0]

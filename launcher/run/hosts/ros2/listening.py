@@ -12,6 +12,7 @@ from typing import Any, Final, cast
 from agents.driver import Pose, Scan
 from agents.ros2.agent.options import Ros2PoseOptions
 from agents.ros2.agent.plan import PATH, read_plan
+from agents.ros2.agent.pose_timing import PoseTiming
 from agents.ros2.battery_state import battery_of
 from agents.ros2.commands import TICK_S
 from agents.ros2.dds_settings import choose_interface
@@ -125,6 +126,7 @@ class _Listener:
         """The robot's time at this look and at the one before; zero while it is unknown."""
         self._ahead_s: float | None = None
         self._caveat = ""
+        self._timing = PoseTiming()
         resolve, published = options.resolve, {(one.topic, one.kind) for one in node.endpoints() if one.publishes}
         self._subscribe(resolve(options.odometry), ODOMETRY, lambda _: None)
         self._subscribe(resolve(options.scan), SCAN, self._use_scan)
@@ -155,6 +157,8 @@ class _Listener:
         stamp = self._locator.header.at(now_s)["stamp"]
         self._before_s, self._robot_s = self._robot_s, stamp["sec"] + 1e-9 * stamp["nanosec"]
         self._ahead_s = self._robot_s - time.time() if self._robot_s else None
+        if (place := self._locator.place).has_pose:
+            self._timing.note(place.newest_stamp_s, self._robot_s if self._options.use_sim_time else time.time())
         team_s = self._locator.clock.now_s(now_s) if self._follows_clock else now_s  # rates count in the team's time
         for name, topic in self._topics:
             self._drain(name, topic, team_s)
@@ -179,6 +183,7 @@ class _Listener:
             frames=tree.chain(locator.base_frame)[::-1] if tree and locator.base_frame else (),
             covariance_topic=locator.covariance_topic,
             clock_ahead_s=self._ahead_s,
+            pose_timing=self._timing.fault,
             caveat=self._caveat,
             scan=self._scan,
             ranges_m=self._ranges_m,

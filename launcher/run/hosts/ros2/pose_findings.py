@@ -22,10 +22,12 @@ AMCL_SPREAD_M: Final = 2.0
 
 
 def judge_clock(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
-    """Whether the robot's time is that of a simulator, of this machine, or another."""
+    """Whether the robot's time is that of a simulator, of this machine, or another; and if an agent's poses keep up."""
     name, ahead_s = setup.options.name, survey.clock_ahead_s
     if survey.caveat:
         yield wrong(name, survey.caveat)
+    elif setup.as_agent is not None and survey.pose_timing:
+        yield wrong(name, survey.pose_timing)
     elif setup.options.use_sim_time:
         if survey.publishers(CLOCK):  # otherwise the pose says what is missing
             yield Finding(name, f"takes its time from {CLOCK}")

@@ -83,6 +83,8 @@ class RobotSurvey:
     covariance_topic: str = ""
     clock_ahead_s: float | None = None
     """The robot's time minus that of this machine."""
+    pose_timing: str = ""
+    """Whether poses come too late or too seldom for a robot that is the agent, and after a semicolon what to do."""
     caveat: str = ""
     """What is wrong with the pace of a simulator or a topic of the pose, and after a semicolon what to do."""
     scan: Scan | None = None

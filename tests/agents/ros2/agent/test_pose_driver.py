@@ -197,6 +197,12 @@ def test_stamps_show_a_delay_only_if_the_robot_has_this_machines_time(monkeypatc
     assert rover.pose.age_s == pytest.approx(age_s, abs=1e-6)
 
 
+def test_poses_that_are_late_from_the_start_are_named(monkeypatch):
+    rover = Rover(monkeypatch, ahead_s=-0.7)
+    rover.run(3.0)
+    assert rover.driver.caveat().startswith("its poses arrive 0.70 s after their stamps")
+
+
 @pytest.mark.parametrize(
     ("options", "why"),
     [

@@ -44,3 +44,14 @@ def test_loops_and_invalid_transforms_harm_only_their_own_chains(wrong) -> None:
     assert tree.lookup("map", "base").on_floor() == (0.0, 0.0, 0.0)
     with pytest.raises(ValueError, match="from 'base' to 'camera' is not finite, or"):
         tree.lookup("map", "camera")
+
+
+def test_an_older_transform_counts_only_when_no_newer_one_has_come_for_a_while() -> None:
+    tree = TransformTree()
+    kept_s = []
+    for stamp_s, heard_s in ((10, 0.0), (9, 0.1), (2, 0.4)):
+        moved = said("odom", "base_link")
+        moved.transforms[0].header.stamp.sec = stamp_s
+        tree.hear(moved, heard_s)
+        kept_s.append(tree.links["base_link"].stamp_s)
+    assert kept_s == [10, 10, 2]

@@ -53,6 +53,7 @@ def test_a_sound_robot_has_no_fault_although_nothing_takes_velocities():
         ({"options": {"lock": "speed_limit", "speed_limit": ""}}, "wrong ... as nav2_msgs/SpeedLimit, not as std_msgs"),
         ({"options": {"scan": "scan"}}, 'wrong no node publishes /scan ... set scan = "" to do without'),
         ({"options": {"namespace": "rover"}, "pose": "nothing arrives"}, 'wrong ... set the option namespace = ""'),
+        ({"pose_timing": "its poses are late; hurry", "clock_ahead_s": -1.3}, "wrong its poses are late: hurry"),
         ({"teammates": [Ros2Options("robot1", namespace="")]}, "wrong has the same topics as robot1"),
         ({"pose": Pose(5.0, 1.0, 0.0, 0.1)}, "wrong is 4.00 m from its start ... write [5.00, 1.00] as its start"),
         (
