@@ -25,6 +25,9 @@ from protocol.tree.topologies import in_words as links_in_words
 LONGEST = 500
 """Most characters of a text in a message."""
 
+AS_SPARE = "as a spare"
+"""How the reason of a task ends if the plan has no link over its robot."""
+
 
 def describe_plan(plan: Plan, rooms: Sequence[Room] = (), naming: Naming = PERSONS) -> str:
     """Why a plan has this chain, or none. Of the rooms of the map, only their building is used."""

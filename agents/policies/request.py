@@ -135,6 +135,8 @@ class PlanRequest:
     homeward: Mapping[str, Point] = field(default_factory=dict)
     """Robots that have to be replaced because their batteries are low, and where they charge. No chain should count on
     them."""
+    recalled: frozenset[str] = frozenset()
+    """The robots of :attr:`sent` that no operator has sent there: their batteries call them home at once."""
     must_arrive: bool = False
     """Whether a robot has been sent home whatever becomes of the chain."""
     tree_rests: bool = False

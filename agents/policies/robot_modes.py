@@ -101,6 +101,7 @@ class Transition(Enum):
 
     # fmt: off
     ORDERED = Row(Mode.SENT, "operator", "was sent", "an operator has sent the robot somewhere")
+    BATTERY_OVERDUE = Row(Mode.CHARGING, "battery", "goes to charge at once", "the robot can wait for no relief")
     BASE_FAILED = Row(Mode.WITHOUT_BASE, "ladder", "takes the base station for failed",
         f"the base station is silent even from beside it, and no agent is near; it goes home after {OUTAGE_S:g} s")
     RETURN_FAILED = Row(Mode.SEEKING_BASE, "ladder", "seeks the base station",

@@ -136,7 +136,8 @@ class ReliefDesk:
                 homeward[name] = one.place
             if not weighs or name not in homeward:
                 sent[name] = one.place
-        return replace(request, homeward=homeward, sent=sent, must_arrive=bool(self._rota.overdue))
+        recalled = frozenset(name for name, one in self._duties.items() if one.place and name not in homeward)
+        return replace(request, homeward=homeward, sent=sent, recalled=recalled, must_arrive=bool(self._rota.overdue))
 
     def _positions(self) -> dict[str, Point]:
         return {name: position for name in self._team.robots if (position := self._position_of(name)) is not None}

@@ -23,6 +23,7 @@ from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.policies.robot_modes import Transition
 from agents.tracking.target import Target
+from agents.wording import AS_SPARE
 from protocol.messages import Plan, Point, RobotTask
 
 NEAR_M: Final = 4.0
@@ -102,12 +103,13 @@ def send(robot: str, goal: Point, request: PlanRequest) -> Assignment:
     """The task of a robot that its battery or an operator sends somewhere."""
     if robot in request.homeward:
         return assign(robot, Transition.BATTERY_LOW, goal)
-    return assign(robot, Transition.ORDERED, goal, insists=True)
+    why = Transition.BATTERY_OVERDUE if robot in request.recalled else Transition.ORDERED
+    return assign(robot, why, goal, insists=True)
 
 
 def follow(robot: str, goal: Point, person: str | None, behind: int, naming: Naming = PERSONS) -> Assignment:
     """The task of an escort that has so many others before it."""
-    whom = "as a spare" if behind else naming.the
+    whom = AS_SPARE if behind else naming.the
     return assign(robot, Transition.PERSON_NEAR, goal, whom, escorts=person, behind=behind)
 
 
@@ -139,7 +141,7 @@ def _explain(robot: str, plan: Plan, naming: Naming) -> str:
         return "holds the second chain"
     if plan.why is not None and plan.why.searches:
         return f"looks for {naming.the}"
-    return "extends the chain" if any(one.robot == robot for one in plan.relays) else "gets ready as a spare"
+    return "extends the chain" if any(one.robot == robot for one in plan.relays) else f"gets ready {AS_SPARE}"
 
 
 def choose_escort(target: Target, robots: Collection[str], request: PlanRequest, roadmap: Roadmap) -> Assignment | None:

@@ -12,7 +12,7 @@ from agents.leading.planner.going_back import find_good_place, has_driven_out
 from agents.leading.planner.leash import hold_on_leash
 from agents.leading.planner.mender import close_gap
 from agents.peer.composition import Casting
-from agents.policies.assignment import assign
+from agents.policies.assignment import assign, rebuild
 from agents.policies.covering.covering import Covering, is_left_behind
 from agents.policies.request import PlanMemory
 from agents.policies.robot_modes import STAYS_S, Mode, Transition
@@ -71,6 +71,17 @@ def test_a_new_leader_keeps_the_posts_for_a_while_also_on_another_map():
         tasks, memory = result.tasks, result.memory.on_another_map
         sources.append({one.source for one in tasks})
     assert sources == [{"posts"}, {"posts"}, {"policy"}]
+
+
+def test_an_overdue_robot_drives_as_one_that_is_sent_and_names_its_battery(team):
+    request = at_starts(team, sent={"robot1": (2.0, 2.0)})
+    sent, recalled = (
+        next(task for task in team.team_planner().plan(one).tasks if task.robot == "robot1")
+        for one in (request, replace(request, recalled=frozenset({"robot1"})))
+    )
+    assert (sent.source, recalled.source) == ("operator", "battery")
+    assert structs.replace(recalled.message, source=sent.source, reason=sent.reason) == sent.message
+    assert rebuild(recalled.message, 0.0).why is Transition.BATTERY_OVERDUE
 
 
 def test_a_relay_that_has_to_charge_waits_for_its_relief(team):
