@@ -116,7 +116,14 @@ def review(
 
             _, last = reviewed.trace.corrections[-1] if reviewed.trace.corrections else (0.0, MapCorrections())
             save_corrected_map(reviewed.environment, last, map_file, reviewed.mission.base_station.start)
-        surveyed = [] if learned_file is None else _save_learned(reviewed, learned_file)
+        surveyed: list[str] = []
+        refusal = None
+        if learned_file is not None:
+            try:
+                surveyed = _save_learned(reviewed, learned_file)
+            except ScenarioFault as problem:  # the other files and the figures do not depend on the survey
+                refusal = problem
+                learned_file = None
         if tables is not None:
             from launcher.review.judging.csv_tables import export_run
 
@@ -127,16 +134,20 @@ def review(
         recording = folder.recording if merged else folder.path / RECORDINGS
         if as_json:
             print_json({"run": str(folder.path), "recording": str(recording)}, metrics)
+        else:
+            tell(
+                f"Run {folder.path}"
+                + ("" if merged else ", which is still running or was killed: these are the figures so far")
+            )
+            print_table(render(metrics))
+            print_verdict({reviewed.mission.seed: metrics}, files, verbose=True)
+            print_failures([f"failed: {failure}" for failure in metrics.failures], verbose=True)
+            for sentence in surveyed:
+                tell(sentence)
+        if refusal is not None:
+            raise refusal
+        if as_json:
             return
-        tell(
-            f"Run {folder.path}"
-            + ("" if merged else ", which is still running or was killed: these are the figures so far")
-        )
-        print_table(render(metrics))
-        print_verdict({reviewed.mission.seed: metrics}, files, verbose=True)
-        print_failures([f"failed: {failure}" for failure in metrics.failures], verbose=True)
-        for sentence in surveyed:
-            tell(sentence)
         if console:
             _play(folder, browser=show is not False)
         elif show if show is not None else not files:

@@ -12,7 +12,7 @@ import msgspec
 
 from agents.naming import PERSONS, Naming
 from agents.records import Advised
-from agents.wording import describe_reason
+from agents.wording import AS_SPARE, describe_reason
 from launcher.review.judging.break_causes import Cause
 from launcher.review.judging.break_evidence import BreakEvidence, RobotAtBreak
 from launcher.review.judging.break_rules import UNDER_WAY_M, find_cause
@@ -85,7 +85,8 @@ def _describe_robot(one: RobotAtBreak, naming: Naming) -> str:
     if not one.source:
         return f"{one.robot} was{where} without a task."
     left = f", {one.from_goal_m:.0f} m short of its goal" if (one.from_goal_m or 0.0) > UNDER_WAY_M else ""
-    return f"{one.robot} was {one.activity}{where}{left} (task from {describe_reason(one.source, one.reason)})."
+    reason = "was relaying, though not by plan" if one.is_relay and one.reason.endswith(AS_SPARE) else one.reason
+    return f"{one.robot} was {one.activity}{where}{left} (task from {describe_reason(one.source, reason)})."
 
 
 def with_diagnosis(text: str, found: BreakDiagnosis | None, *, is_brief: bool = False, naming: Naming = PERSONS) -> str:

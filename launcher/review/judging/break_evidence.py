@@ -37,6 +37,10 @@ STILL_M: Final = 0.5
 VAGUE_M: Final = 8.0
 """A track with a greater radius does not tell where the person is."""
 
+LIMIT_S: Final = 20.0
+LIMIT_M: Final = 3.0
+"""An alarm ``at_limit`` is about a break within this time and distance. The team raises it only after some waiting."""
+
 _Entry = TypeVar("_Entry", bound=tuple[Any, ...])
 
 
@@ -55,6 +59,8 @@ class RobotAtBreak(msgspec.Struct, frozen=True, kw_only=True):
     """Source and reason are those of the task that the robot obeyed; empty without a task."""
     leader: str | None = None
     """The elected or acting leader that gave the task."""
+    is_relay: bool = False
+    """Whether the robot was an end of the link that failed, whatever its task was."""
 
 
 def records_between(records: Sequence[_Entry], from_s: float, until_s: float) -> list[_Entry]:
@@ -133,7 +139,9 @@ class BreakEvidence:
 
     @cached_property
     def links_after(self) -> set[frozenset[str]]:
-        """The links that still delivered anything when the break had been noticed."""
+        """The links that still delivered anything when the break had been noticed; all, if the run was over then."""
+        if self.at_s + 1.0 >= self.trace.duration_s:
+            return self.links_before
         return self._list_links(self.at_s + 1.0, self.at_s + 1.0 + NOTICES_S, 0.0)
 
     def _list_links(self, from_s: float, until_s: float, share: float) -> set[frozenset[str]]:
@@ -188,6 +196,23 @@ class BreakEvidence:
         return all(now and one and self.trace.space.distance_m(now, one) < STILL_M for one in before)
 
     @cached_property
+    def is_at_limit(self) -> bool:
+        """Whether the person's own link failed where the team has said that its reach ends."""
+        person = self.trace.first_person
+        here = self.position(person)
+        for time_s, report in records_between(self.trace.alarms, self.at_s - LIMIT_S, self.at_s + LIMIT_S):
+            if not any(one.cause == "at_limit" and one.who in (None, person) for one in report.alarms):
+                continue
+            there = self.position(person, self.at_s - time_s)
+            if here is None or there is None:
+                is_near = abs(time_s - self.at_s) <= FRESH_S
+            else:
+                is_near = self.trace.space.distance_m(here, there) <= LIMIT_M
+            if is_near:
+                return person in self.ends
+        return False
+
+    @cached_property
     def _advised(self) -> list[tuple[float, Advised]]:
         return [one for one in self.trace.persons[self.trace.first_person].advised if one[0] < self.at_s]
 
@@ -230,6 +255,7 @@ class BreakEvidence:
                 source="" if task is None else task.source,
                 reason="" if task is None else task.reason,
                 leader=obeyed.leader,
+                is_relay=robot in self.ends,
             )
 
     def is_stuck(self, robot: str) -> bool:

@@ -145,7 +145,7 @@ def _far_behind(seen: BreakEvidence) -> Iterator[Finding]:
 
 def _blocked_moving(seen: BreakEvidence) -> Iterator[Finding]:
     """A strong link vanished without getting weak first."""
-    if _is_cut_off(seen) and not _had_one_wall_left(seen):
+    if _is_cut_off(seen) and not _had_one_wall_left(seen) and not seen.is_at_limit:
         evidence = (
             "A strong link failed at once while both its ends ran on, as it does behind a steel door or a thick wall."
         )
@@ -177,6 +177,9 @@ def _out_of_reach(seen: BreakEvidence) -> Iterator[Finding]:
         if one.source == "leash":
             evidence = f"The chain was too short: {one.robot} could not drive on without losing a link."
             yield Finding("out_of_reach", evidence, _add_radio(seen))
+    if seen.is_at_limit:
+        evidence = "The team reported the limit of its reach at this place, by the alarm at_limit."
+        yield Finding("out_of_reach", evidence, _add_radio(seen))
     signals_db = seen.signals_db
     if any(before - after >= PLUNGE_DB for before, after in pairwise(signals_db[-3:])):
         evidence = (
@@ -186,7 +189,7 @@ def _out_of_reach(seen: BreakEvidence) -> Iterator[Finding]:
     if _has_faded(seen) and seen.trace.first_person in seen.ends:
         evidence = f"The link's margin faded from {max(signals_db):z.0f} dB, and no other radio was in reach."
         yield Finding("out_of_reach", evidence, _add_radio(seen))
-    if _is_cut_off(seen) and _had_one_wall_left(seen):
+    if _had_one_wall_left(seen):
         evidence = f"The signal had only {seen.signals_db[-1]:z.0f} dB to spare, and one more wall takes most of that."
         yield Finding("out_of_reach", evidence, _add_radio(seen))
 

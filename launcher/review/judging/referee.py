@@ -50,7 +50,8 @@ def judge(trace: MissionTrace, environment: Environment) -> Iterator[tuple[float
         }
         persons = [name for name in trace.persons if inside[name][row]]
         if base not in known:
-            yield time_s, replace(NOBODY, persons=dict.fromkeys(named_persons(persons), False))
+            cut_off = {name: NOBODY if trace.persons[name].is_known else _untold(NOBODY) for name in trace.persons}
+            yield time_s, _of_all({name: cut_off[name] for name in persons or [trace.first_person]}, persons)
             continue
         latest = int(np.searchsorted(decided_s, time_s, side="right")) - 1
         edges = trace.decisions[latest][1].deployment.edges if latest >= 0 else ()
@@ -66,9 +67,14 @@ def judge(trace: MissionTrace, environment: Environment) -> Iterator[tuple[float
             eyes = [member for member in present if names[member] not in (person, *routers)]
             verdict = replace(verdict, agent_visible=bool(seen[row, names.index(person), eyes].any()))
             if person not in persons or not trace.persons[person].is_known:
-                verdict = replace(verdict, agent_visible=None, chain_connected=None, team_connected=None)
+                verdict = _untold(verdict)
             verdicts[person] = verdict
         yield time_s, _of_all(verdicts, persons)
+
+
+def _untold(verdict: Connectivity) -> Connectivity:
+    """The verdict without all that needs the person's true position."""
+    return replace(verdict, agent_visible=None, chain_connected=None, team_connected=None)
 
 
 def _of_all(verdicts: Mapping[str, Connectivity], inside: Sequence[str]) -> Connectivity:

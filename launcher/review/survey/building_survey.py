@@ -12,6 +12,7 @@ from agents.leading.radio_survey import MOST_READINGS
 from agents.leading.reading_book import ReadingBook
 from agents.mission import Mission
 from agents.team.known_radio import message_of
+from launcher.review.judging.report_alarms import list_alarms
 from launcher.review.survey.link_histories import list_histories
 from launcher.review.survey.sensitivity import Sensitivity, find_sensitivity
 from launcher.review.survey.walked_legs import list_legs
@@ -51,6 +52,8 @@ class Survey:
     """The fit; None if ``lack`` says why there is none."""
     lack: Lack | None
     sensitivity: Sensitivity | None
+    failed_sensors: tuple[str, ...] = ()
+    """The first alarm ``sensor_failed`` of each peer, in words, if the run lacks signals."""
 
     @property
     def learned(self) -> LearnedRadio | None:
@@ -70,7 +73,7 @@ def survey_building(mission: Mission, floor: Environment, trace: MissionTrace) -
     """
     histories = list_histories(trace)
     if (sensitivity := find_sensitivity(histories)) is None:
-        return Survey(None, "signals", None)
+        return Survey(None, "signals", None, _list_failed_sensors(trace))
     if not has_plan(floor):
         return Survey(None, "plan", sensitivity)
     radio, located = replace(mission.radio, sensitivity_dbm=sensitivity.dbm), locate_peers(mission, floor, trace)
@@ -93,6 +96,14 @@ def survey_building(mission: Mission, floor: Environment, trace: MissionTrace) -
     if known.wall_doubt_db > TELLS_DB or known.readings < earlier + LEAST_READINGS:
         return Survey(None, lack, sensitivity)
     return Survey(known, None, sensitivity)
+
+
+def _list_failed_sensors(trace: MissionTrace) -> tuple[str, ...]:
+    texts: dict[str | None, str] = {}
+    for alarm in list_alarms(trace):
+        if alarm.cause == "sensor_failed":
+            texts.setdefault(alarm.who, alarm.text)
+    return tuple(texts.values())
 
 
 def _read_exact_links(

@@ -22,7 +22,12 @@ REMEDIES: Final[dict[Lack, str]] = {
 
 def describe_survey(survey: Survey) -> Iterator[str]:
     """A few sentences: the loss of a wall or what walk would tell it, and then the sensitivity."""
-    if survey.lack is not None:
+    if survey.failed_sensors:
+        yield (
+            "This run cannot tell the loss of the walls: no radio has reported steady signal strengths, and the team "
+            f"raised the alarm `sensor_failed` ({'; '.join(survey.failed_sensors)}). Mend that, and walk again."
+        )
+    elif survey.lack is not None:
         yield f"This run cannot tell the loss of the walls: {REMEDIES[survey.lack]}."
     if (known := survey.known) is not None:
         yield (

@@ -14,7 +14,7 @@ from launcher.review.judging.report import measure
 from launcher.review.judging.reported_breaks import describe_reported_break, find_reported_breaks
 from launcher.review.judging.verdict import tell_verdict
 from launcher.review.trace.mission_trace import MissionTrace
-from protocol.messages import ChainReport, DrivingReport, MeasuredLink, RobotTask
+from protocol.messages import Alarm, AlarmReport, ChainReport, DrivingReport, MeasuredLink, RobotTask
 from tests.agents.conftest import make_mission
 from tests.campaigns.break_causes.scoring import grade_scene
 from tests.launcher.review.judging.test_report import CORNER, tracks
@@ -77,6 +77,7 @@ def test_a_break_has_its_link_its_margin_and_the_task_of_that_moment():
         ({"advice": "wait", "walks_m_s": 0.0}, "out_of_reach", "add a robot"),
         ({"source": "posts", "signal_dbm": -55.0}, "obstacle", "put a router between robot1"),
         ({"source": "posts", "signal_dbm": -67.0, "delivery": 0.5}, "out_of_reach", "add a robot"),
+        ({"source": "posts", "signal_dbm": -71.0, "delivery": 0.5}, "out_of_reach", "add a robot"),
         ({"source": "posts", "signal_dbm": -70.0, "walks_m_s": 0.0}, "obstacle", "keep the doors there open"),
         ({"source": "posts", "activity": "driving", "goal": (5.0, 1.0)}, "robots_behind", "walk more slowly"),
         ({"source": "posts", "signal_dbm": None}, "unknown", "robot1 at (1.0, 1.0) m and the person at (7.0, 1.0) m"),
@@ -94,6 +95,27 @@ def test_nobody_is_told_to_walk_more_slowly_for_a_robot_that_is_two_minutes_away
     (found,) = find_reported_breaks(replace(trace, trails=tuple(replace(one, speed_m_s=0.25) for one in trace.trails)))
     assert found.diagnosis.evidence == "At its top speed, robot1 needed at least 120 s more to arrive."
     assert found.diagnosis.remedy.endswith("beforehand, or use faster robots")
+
+
+@pytest.mark.parametrize(("alarm_s", "cause"), [(9.0, "out_of_reach"), (0.0, "unknown")])
+def test_the_alarm_at_limit_explains_a_break_at_the_same_place(alarm_s, cause):
+    trace = real_run(source="posts", signal_dbm=-70.0)
+    alarm = Alarm(cause="at_limit", text="", remedy="", since_s=0.0)
+    (before,) = find_reported_breaks(trace)
+    (found,) = find_reported_breaks(replace(trace, alarms=((alarm_s, AlarmReport(epoch=1, alarms=(alarm,))),)))
+    assert (before.diagnosis.cause, found.diagnosis.cause) == ("unknown", cause)
+
+
+def test_a_robot_that_carried_the_link_is_not_called_a_spare():
+    trace = real_run(source="posts")
+    task = RobotTask(robot="robot1", goal=(1.0, 1.0), source="posts", reason="gets ready as a spare")
+    (found,) = find_reported_breaks(replace(trace, obeyed=((1.0, "robot1", Obeyed(task=task, leader="base")),)))
+    assert "(task from posts: was relaying, though not by plan)" in describe_reported_break(found)
+
+
+def test_the_end_of_a_run_is_not_taken_for_the_failure_of_all_links():
+    trace = real_run(source="posts", signal_dbm=-70.0)
+    assert "All links" not in find_cause(BreakEvidence(trace, 9.5, 0.5, ("robot1", "agent"))).evidence
 
 
 def test_the_true_track_of_a_simulated_person_changes_no_diagnosis():

@@ -6,14 +6,18 @@ from dataclasses import replace
 
 import numpy as np
 import pytest
+from msgspec import structs
 
 from agents.peer.recording.recorder import REFEREE, NullRecorder
 from agents.records import AnyRecord, Connectivity
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import find_scenario
 from launcher.review.judging.referee import judge, record_verdicts
-from launcher.review.judging.report import measure
+from launcher.review.judging.report import measure, sample
+from launcher.review.trace.mission_trace import MissionTrace
 from launcher.simulate.virtual_team import simulate
+from tests.agents.conftest import make_mission
+from tests.launcher.review.judging.test_report import CORNER, tracks
 
 
 class Kept(NullRecorder):
@@ -58,3 +62,11 @@ def test_without_the_base_station_nobody_is_connected_to_it() -> None:
     )
     for _, verdict in judge(gone, preparation.environment):
         assert not (verdict.agent_visible or verdict.chain_connected or verdict.team_connected or verdict.links)
+
+
+def test_a_real_persons_contact_is_unknown_also_while_the_base_station_has_no_track() -> None:
+    mission = structs.replace(make_mission(), announces=False, agent_simulated=False)
+    trace = MissionTrace.of(tracks("base", (2.0, 9.0), end_s=2.0), mission, 10.0)
+    verdicts = [verdict for _, verdict in judge(trace, CORNER)]
+    assert not sample(trace, np.array([9.0]))[0].any()
+    assert {(one.agent_visible, one.chain_connected, one.team_connected) for one in verdicts} == {(None, None, None)}
