@@ -283,7 +283,9 @@ class Carrier:
         if agent and agent not in self._ends:
             return f"no person of this name carries a peer; use one of {', '.join(self._ends)}, or none for all"
         if length > LONGEST_BYTES[kind]:
-            return f"it has {length} bytes, and {kind} allows {LONGEST_BYTES[kind]}; split it"
+            # On a channel of the kind latest, a newer part would replace the one that waits.
+            remedy = "send a smaller one, such as a picture of lower quality" if kind == "latest" else "split it"
+            return f"it has {length} bytes, and {kind} allows {LONGEST_BYTES[kind]}; {remedy}"
         return ""
 
     def _sound(self, end: _FarEnd, datum: Datum, now_s: float) -> Iterator[CarrierEffect]:

@@ -282,7 +282,8 @@ def why_no_role(role: str, person: str | None, persons: Mapping[str, PersonTrait
         return "" if person is None else f"{key} applies only to the roles {RELAY} and {ESCORT}; leave it out"
     if person is not None and person not in persons:
         return f"{key} names '{person}', which is not a person of the team; choose one of {', '.join(persons)}"
-    if not persons[person or next(iter(persons))].simulated:
+    agent = persons[person or next(iter(persons))]
+    if not (agent.simulated or agent.is_robot):
         return f"the {role} is found by the person's true position, which is unknown for a real person; name a robot"
     return ""
 

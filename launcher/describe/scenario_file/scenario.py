@@ -614,10 +614,12 @@ def _misled(scenario: Scenario) -> str:
     for table, person in scenario.person_tables.items():
         is_unknown = not (person.simulated or person.is_robot)
         if is_unknown and person.device and scenario.radio.model != "ideal" and not scenario.network.hosts:
+            # A team without a kit needs [radio].
             return (
                 f"{table}.device is true and radio.model is '{scenario.radio.model}', but the radio of a real person "
-                "cannot be modelled, as their true position is unknown; name the device's host in network.hosts, or "
-                "remove [radio]"
+                "cannot be modelled, as their true position is unknown; name the device's host in network.hosts"
+                + ", or remove [radio]"
+                * scenario.ranging.kit
             )
     return ""
 
@@ -706,10 +708,12 @@ def _choices(place: str) -> list[str]:
 def _unknown_key(key: str, place: str) -> str:
     """Say which key was probably meant: a similar one, one of another table, or any of those there."""
     table = _table_at(place)
-    known = list(table.__struct_fields__)
+    known = [name for name in table.__struct_fields__ if name != "own"]  # that field is filled from [robots]
     title = f"in [{place}]" if place else "at the top of the file"
     if not place and _ROBOT.match(key):
         return f"unknown key '{key}' {title}; write [robots.{key}]"
+    if not place and key == "own":
+        return f"unknown key '{key}' {title}; the keys of one robot belong in a table such as [robots.robot1]"
     near = difflib.get_close_matches(key, known, n=1)
     if near:
         return f"unknown key '{key}' {title}; did you mean '{near[0]}'"

@@ -189,7 +189,7 @@ def test_the_longest_message_arrives_the_rate_is_limited_and_a_longer_one_is_ref
     assert 0.8 * BULK_BIT_S < 8 * longest * len(row.got("base", "camera")) / 4.0 <= BULK_BIT_S
     row.put("agent", "camera", bytes(longest + 1))
     assert [receipt.reason for receipt in row.receipts["agent"]] == [
-        "it has 200001 bytes, and latest allows 200000; split it"
+        "it has 200001 bytes, and latest allows 200000; send a smaller one, such as a picture of lower quality"
     ]
 
 

@@ -115,6 +115,12 @@ def test_a_real_person_has_no_relay_that_a_fault_could_find() -> None:
         checked(Timetable(faults=(Kill(at_s=0.0, who="relay"),)), PEERS, persons)
 
 
+def test_a_real_robot_has_a_relay_because_it_reports_its_pose() -> None:
+    rover = PersonTraits(behaviour=OnDemand(), radius_m=0.2, speed_m_s=1.0, simulated=False, is_robot=True)
+    timetable = Timetable(faults=(Kill(at_s=0.0, who="relay"),))
+    assert checked(timetable, PEERS, {"agent": rover}) == timetable
+
+
 def test_names_of_other_teams_are_refused_wherever_the_timetable_comes_from() -> None:
     with pytest.raises(FaultyTimetable, match="robot9"):
         checked(Timetable(faults=(Kill(at_s=0.0, who="robot9"),)), PEERS)
