@@ -8,8 +8,8 @@ from launcher.review.judging.report_crew import PersonFigures
 from launcher.review.judging.verdict import MeasuredMissions, tell_verdict
 
 _TROUBLES: Final = (
-    "MAYDAY", "Failures", "INCIDENT", "Contact", "Worst", "Breaks", "Leader", "Note", "Faults", "Log",
-    "Warning",
+    "MAYDAY", "Failures", "INCIDENT", "Contact", "Worst", "Breaks", "Leader", "Note", "Driver", "Faults",
+    "Log", "Warning",
 )  # fmt: skip
 _FIGURES: Final = ("Advice", "Alarms", "Storey", "Stairs", "Batteries", "Start", "Channel")
 """Headings by their weight. The persons of a crew stand between the two groups, and other headings are left out."""

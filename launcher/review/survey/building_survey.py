@@ -40,7 +40,7 @@ LEAST_SUPPORT: Final = 5.0
 MOST_LEGS: Final = 200
 """Of more legs, an even selection is fitted."""
 
-Lack = Literal["plan", "signals", "locating", "track", "walls"]
+Lack = Literal["plan", "sensors", "signals", "locating", "track", "walls"]
 """What a walk lacks to tell the loss of a wall."""
 
 
@@ -73,7 +73,8 @@ def survey_building(mission: Mission, floor: Environment, trace: MissionTrace) -
     """
     histories = list_histories(trace)
     if (sensitivity := find_sensitivity(histories)) is None:
-        return Survey(None, "signals", None, _list_failed_sensors(trace))
+        are_equipped = all(mission.sensors.get(entry.name) for entry in mission.roster)
+        return Survey(None, "signals" if are_equipped else "sensors", None, _list_failed_sensors(trace))
     if not has_plan(floor):
         return Survey(None, "plan", sensitivity)
     radio, located = replace(mission.radio, sensitivity_dbm=sensitivity.dbm), locate_peers(mission, floor, trace)

@@ -9,7 +9,9 @@ from launcher.review.survey.building_survey import Lack, Survey
 from launcher.review.survey.sensitivity import Sensitivity
 
 REMEDIES: Final[dict[Lack, str]] = {
-    "signals": "no radio has reported steady signal strengths. Give each host `sensors.wifi = {}`, and walk again",
+    "signals": "no radio has reported steady signal strengths, although each host has sensors. Review the base "
+    "station's run, or call `sightline doctor` on each host and walk again",
+    "sensors": "no radio has reported steady signal strengths. Give each host `sensors.wifi = {}`, and walk again",
     "plan": "the team had no floor plan on which to count them. Walk again with a `map`",
     "locating": "no link to a located person was recorded. Set `steps = true` in [agent], open the phone's page at "
     "`start`, and walk again",

@@ -58,7 +58,7 @@ APPS: Final = {
 }
 
 GUESSES: Final[Mapping[Sensor, tuple[str, ...]]] = {
-    "accelerometer": (r"a|g_f|(total_?)?acc(el(eration|erometer)?)?(_including_gravity)?",),
+    "accelerometer": (r"a|g_?f|(total_?)?acc(el(eration|erometer)?)?(_including_gravity)?",),
     "gravity": ("gravity",),
     "gyroscope": (r"gyr(o(scope)?)?|omega|angular_(velocity|rate)|rotation_rate", r"[gw]|rotation"),
     "compass": (r"compass|azimuth|(magnetic|compass)_(heading|bearing)", r"heading|bearing"),
@@ -71,7 +71,14 @@ _UNIT: Final = re.compile(r"(_(in|per|g|2|m|s|s2|sec|ms|ms2|mps2|rad(s|ians)?|de
 
 def find_app(head: Sequence[str]) -> str:
     """The name of the known app that writes such a header; empty if there is none."""
-    return next((name for name, app in APPS.items() if set(app.columns["accelerometer"]) <= set(head)), "")
+    return next((name for name, app in APPS.items() if _find_exactly(head, app.columns["accelerometer"])), "")
+
+
+def _find_exactly(head: Sequence[str], names: Sequence[str]) -> tuple[int, ...]:
+    """The indices of some columns; empty if one is missing. ``GFX`` has lost the capital that parts ``gFx``."""
+    indices = {name.replace("_", ""): index for index, name in enumerate(head)}
+    wanted = [name.replace("_", "") for name in names]
+    return tuple(indices[name] for name in wanted) if indices.keys() >= set(wanted) else ()
 
 
 def list_candidates(
@@ -87,8 +94,7 @@ def list_candidates(
     """
     found: dict[tuple[int, ...], Candidate] = {}
     app = APPS.get(find_app(head))
-    if app is not None and (names := app.columns.get(sensor)) and set(names) <= set(head):
-        columns = tuple(map(head.index, names))
+    if app is not None and (columns := _find_exactly(head, app.columns.get(sensor, ()))):
         found[columns] = Candidate(0, columns, app.gyroscope_unit if sensor == "gyroscope" else "degrees")
 
     guesses = GUESSES[sensor] + ("",) * (is_own_file and sensor != "compass")

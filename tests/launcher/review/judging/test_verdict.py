@@ -94,3 +94,8 @@ def test_each_robot_whose_driver_has_faults_is_named_with_the_first() -> None:
     metrics = structs.replace(relayed(2.0, 8.0), driver_troubles=(deaf, "8.0 s: driver of robot1: no pose", lost))
     told = [text for title, text in tell_verdict({1: metrics}) if title == "Driver"]
     assert told == [f"first at {deaf}", f"first at {lost}"]
+
+
+def test_the_short_verdict_names_the_first_fault_of_a_driver() -> None:
+    metrics = structs.replace(relayed(2.0, 8.0), driver_troubles=("5.0 s: driver of agent: its poses arrive late",))
+    assert "its poses arrive late" in dict(tell_short_verdict({1: metrics}, 10))["Driver"]

@@ -3,8 +3,10 @@
 from dataclasses import replace
 
 import pytest
+from msgspec import structs
 from typer.testing import CliRunner
 
+from agents.mission import SensorChoice
 from launcher.cli import app
 from launcher.review.survey.building_survey import survey_building
 from launcher.review.survey.survey_sentences import describe_survey
@@ -22,6 +24,14 @@ def test_failed_sensors_are_named_instead_of_a_line_that_the_scenario_has():
     (said,) = describe_survey(survey_building(mission, CORNER, trace))
     assert "`sensor_failed` (the sensor wifi of base fails)" in said
     assert "sensors.wifi" not in said
+
+
+def test_only_a_team_that_lacks_sensors_is_told_to_add_them():
+    bare = make_mission()
+    sensors = {entry.name: {"wifi": SensorChoice(driver="wifi")} for entry in bare.roster}
+    trace = MissionTrace.of([], bare, 10.0)
+    assert "sensors.wifi" in next(describe_survey(survey_building(bare, CORNER, trace)))
+    assert "doctor" in next(describe_survey(survey_building(structs.replace(bare, sensors=sensors), CORNER, trace)))
 
 
 @pytest.mark.long

@@ -51,9 +51,11 @@ APPS = {
 }
 
 
+@pytest.mark.parametrize("spell", [str, str.upper])
 @pytest.mark.parametrize("app", APPS)
-def test_the_names_of_a_known_app_win_over_guesses(tmp_path, app):
-    log = read_motion_log(write(tmp_path / "a.csv", {axes("acc_{}"): GRAVITY, axes("gyr_{}"): -RATE} | APPS[app]))
+def test_the_names_of_a_known_app_win_over_guesses(tmp_path, app, spell):
+    columns = {axes("acc_{}"): GRAVITY, axes("gyr_{}"): -RATE} | APPS[app]
+    log = read_motion_log(write(tmp_path / "a.csv", {spell(names): values for names, values in columns.items()}))
     assert_is_the_walk(log)
     assert log.sources[0] == f"The columns have the names of {app}."
 
