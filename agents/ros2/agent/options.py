@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Final
@@ -62,8 +63,14 @@ class Ros2PoseOptions:
     """For rmw_zenoh: the endpoint of the robot's router."""
     use_sim_time: bool = False
     """Whether stamps, timeouts and mission time follow the ``/clock`` of a simulator."""
+    own_limit_m_s: float | None = None
+    """The limit that your own nodes have set on ``speed_limit`` when a run begins; ``0`` means none. Without this key,
+    Sightline sets no limit beside another publisher until it has heard one."""
 
     def __post_init__(self) -> None:
+        if self.own_limit_m_s is not None and not 0.0 <= self.own_limit_m_s < math.inf:
+            raise ValueError(f"own_limit_m_s is {self.own_limit_m_s}; give a speed in m/s, or 0 for no limit")
+
         keys: dict[str, str] = {}
         for key in OWN_TOPICS:
             check_topic(key, topic := getattr(self, key))

@@ -58,7 +58,9 @@ class Ros2PoseDriver(AgentDriver):
         self._ways = node.publisher(resolve(options.way_back), PATH, latched=True) if options.way_back else None
         self._limiter: SpeedLimiter | None = None
         if options.speed_limit:
-            self._limiter = SpeedLimiter(cast(GraphNode, node), resolve(options.speed_limit), time.monotonic())
+            self._limiter = SpeedLimiter(
+                cast(GraphNode, node), resolve(options.speed_limit), time.monotonic(), options.own_limit_m_s
+            )
         self._storeys = StoreyTopic(node, resolve("storey"))
         self._simulator: SimulatorClock | None = None
         self._position: Point | None = None

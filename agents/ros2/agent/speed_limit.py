@@ -58,18 +58,21 @@ def describe_unknown_limit(topic: str) -> str:
     """Why Sightline holds its limits back, and after a semicolon what to do."""
     return (
         f"Sightline sets no speed limit, because another node may have set a lower one on {topic} before it started; "
-        "start Sightline before Nav2, or publish your limit again (0 means none)"
+        "state your limit as the option own_limit_m_s, or publish it again (0 means none)"
     )
 
 
 class SpeedLimiter:
-    """Shares a topic of speed limits with other nodes. Arguments ``real_s`` are of this machine's monotonic clock."""
+    """Shares a topic of speed limits with other nodes. Arguments ``real_s`` are of this machine's monotonic clock.
 
-    def __init__(self, node: GraphNode, topic: str, real_s: float) -> None:
+    ``own_m_s`` is the limit that holds at the start, as the user states it: 0 for none, and None if it is unknown.
+    """
+
+    def __init__(self, node: GraphNode, topic: str, real_s: float, own_m_s: float | None = None) -> None:
         self._node, self._topic = node, topic
         self._limits = node.subscription(topic, SPEED_LIMIT, depth=KEPT)
         self._publisher = node.publisher(topic, SPEED_LIMIT)
-        self._theirs: Limit | None = None
+        self._theirs = None if own_m_s is None else Limit(speed_limit=float(own_m_s))
         """The limit that would hold without Sightline; None while it is unknown."""
         self._written: Limit | None = None
         """The last limit that Sightline has published; None: it has never limited the robot."""

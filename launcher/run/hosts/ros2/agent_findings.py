@@ -43,9 +43,9 @@ def judge_advice(options: Ros2PoseOptions, survey: RobotSurvey) -> Iterator[Find
     if limits:
         offer = offer_topics(survey, "speed_limit", {SPEED_LIMIT}, publishes=False)
         yield _judge_subscription(name, survey, limits, SPEED_LIMIT, offer or "start Nav2's controller server")
-        if survey.publishers(limits):
+        if survey.publishers(limits) and options.own_limit_m_s is None:
             text = f"{_name_publishers(survey, limits)} can also publish on {limits}, and Sightline sets no limit until"
-            yield Finding(name, f"{text} it knows that one; start Sightline before Nav2", careful=True)
+            yield Finding(name, f"{text} it knows that one; state it as own_limit_m_s, with 0 for none", careful=True)
     if locks:
         yield (found := _judge_subscription(name, survey, locks, LOCK, "add that topic to the locks of twist_mux"))
         if survey.publishers(locks):

@@ -122,9 +122,16 @@ def test_no_limit_is_set_while_an_earlier_one_may_hold(monkeypatch):
     rover.run(5.0, SLOW)
     rover.run(1.0, GO)
     assert rover.speeds_m_s == [TOP_M_S]
-    assert "start Sightline before Nav2, or publish your limit again" in rover.driver.caveat()
+    assert "the option own_limit_m_s, or publish it again" in rover.driver.caveat()
     rover.filter.write(message(SPEED_LIMIT))
     assert (rover.run(0.1, SLOW), rover.driver.caveat()) == (0.5 * TOP_M_S, "")
+
+
+@pytest.mark.parametrize(("own_m_s", "speeds_m_s"), [(0, [0.5 * TOP_M_S, TOP_M_S]), (0.2, [0.1, 0.2])])
+def test_a_stated_limit_holds_beside_a_silent_publisher(monkeypatch, own_m_s, speeds_m_s):
+    rover = Rover(monkeypatch, has_speed_filter=True, speed_limit="speed_limit", own_limit_m_s=own_m_s)
+    assert [rover.run(4.0, SLOW), rover.run(0.2, GO)] == pytest.approx(speeds_m_s)
+    assert rover.driver.caveat() == ""
 
 
 def test_the_route_is_the_corners_of_a_plan_even_if_that_crosses_itself(monkeypatch):
@@ -207,6 +214,7 @@ def test_poses_that_are_late_from_the_start_are_named(monkeypatch):
     ("options", "why"),
     [
         ({"lock": True}, "lock = True is not a string"),
+        ({"own_limit_m_s": -1.0}, "or 0 for no limit"),
         ({"speed_limit": "speed limit"}, "is not a ROS topic"),
         ({"way_back": "/rover/plan", "namespace": "rover"}, "plan and way_back both name the topic /rover/plan"),
         ({"tf": ""}, "name one"),

@@ -46,7 +46,7 @@ def test_a_sound_robot_has_no_fault_although_nothing_takes_velocities():
         ({"without": "/plan", "more": [Endpoint("/plan", BOOL, True)]}, "wrong /plan has the type std_msgs/Bool"),
         ({"without": "/speed_limit"}, "wrong no node subscribes to /speed_limit: start Nav2's controller server"),
         ({"options": {"speed_limit": "limit"}}, "wrong ... set the option speed_limit to /speed_limit"),
-        ({"more": [Endpoint("/speed_limit", LIMIT, True)]}, "note ... start Sightline before Nav2"),
+        ({"more": [Endpoint("/speed_limit", LIMIT, True)]}, "note ... state it as own_limit_m_s"),
         ({"options": {"lock": "lock"}}, "note ... below teleoperation. A lock sends no stop"),
         ({"options": {"lock": "pause"}}, "wrong no node subscribes to /pause: add that topic to the locks"),
         ({"options": {"lock": "lock"}, "more": [Endpoint("/lock", BOOL, True)]}, "wrong ... would release its lock"),
