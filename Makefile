@@ -7,12 +7,8 @@ READY := .venv/.ready
 DEVELOPED := .venv/.ready-to-develop
 # Nothing is compiled to bytecode beforehand: Python does so with what is imported.
 INSTALL := $(BIN)/python -m pip install --quiet --disable-pip-version-check --no-compile
-# A seed stages a certain mission only with equal rounding, and the routines for AVX-512 round differently.
-ARITHMETIC := $(shell grep -qs avx512f /proc/cpuinfo && \
-	echo 'NPY_DISABLE_CPU_FEATURES="X86_V4 AVX512_ICL AVX512_SPR" OPENBLAS_CORETYPE=Haswell')
 # In a process per processor; more than a few would wait for one another's teams of processes.
-# So OpenBLAS gets one thread: further ones would spin on the other processes' cores.
-PYTEST := $(ARITHMETIC) OPENBLAS_NUM_THREADS=1 $(BIN)/python -m pytest --numprocesses logical --maxprocesses 4 --dist worksteal
+PYTEST := $(BIN)/python -m pytest --numprocesses logical --maxprocesses 4 --dist worksteal
 
 # The libraries that speeds are compared with are no dependencies: without them a line says so.
 INSTALL_REFERENCES := $(INSTALL) --no-deps --require-hashes --requirement tests/benchmarks/references.lock

@@ -13,6 +13,9 @@ import tempfile
 import pytest
 from hypothesis import settings
 
+# Before numpy is imported. Further threads would spin on the cores of the tests' other processes.
+os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
+
 pytest_plugins = ["tests.once", "tests.real_time"]
 
 # The same examples every time; a new one that fails is printed with what is needed to run it again.

@@ -3,7 +3,8 @@
     python -m tests.campaigns.step_counts [FOLDER]
 
 The folder is a copy of github.com/Oxford-step-counter/DataSet; by default data/oxford_steps in SIGHTLINE_DATA. The
-detector's constants were chosen on its `optimisation/data`, and `validation` is the test. The logs have no gyroscope.
+detector's constants were chosen on its `optimisation/data`, and `validation` is the test. Only the rule for a phone
+that is being stowed was designed with both in view. The logs have no gyroscope.
 Those of patients are left out, as their switches recorded nothing.
 """
 

@@ -41,7 +41,7 @@ from tests.faults.mutants import MUTANTS
 from tests.faults.real_team import draw_changing_case, draw_inexact_case, load_environment, start_places
 from tests.faults.shrinking import shrink
 from tests.faults.storey_team import HOUSE
-from tests.further import further
+from tests.further import further, further_but
 from tests.hostile.floors import Floor
 from tests.hostile.mutants import mutated
 from tests.hostile.pilot import HostilePilot
@@ -76,9 +76,7 @@ def is_told_by_records(seed: int) -> bool:
 RECORDED = [seed for seed in range(1000, 1022) if is_told_by_records(seed)]
 
 
-@pytest.mark.parametrize(
-    "first", [1000, *(pytest.param(first, marks=pytest.mark.long) for first in range(1000 + MISSIONS, 1060, MISSIONS))]
-)
+@pytest.mark.parametrize("first", [1000, *further(*range(1000 + MISSIONS, 1060, MISSIONS))])
 def test_no_rule_is_broken(first: int) -> None:
     """Small teams, whose missions cost little."""
     for seed in range(first, first + MISSIONS):
@@ -88,7 +86,7 @@ def test_no_rule_is_broken(first: int) -> None:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.parametrize("seed", further_but([0, 1, 2], range(6)))
 def test_no_rule_is_broken_where_ranges_alone_tell_where_the_agent_is(seed: int) -> None:
     case = draw_ranged_case(seed, (2, 3), (12, 14))
     broken = run_chaos(case, keep=False).broken
@@ -114,12 +112,15 @@ def test_no_rule_is_broken_with_a_crew_and_robots_that_differ_and_have_batteries
 
 
 @pytest.mark.long
+@pytest.mark.further
 def test_a_team_in_a_house_with_stairs_breaks_no_rule() -> None:
     verdict = run_chaos(draw_storeyed_case(0))
     assert verdict.broken is None, verdict.trace()
 
 
-@pytest.mark.parametrize(("seed", "ends_s"), [(48, 4.0), pytest.param(11, None, marks=pytest.mark.long)])
+@pytest.mark.parametrize(
+    ("seed", "ends_s"), [(48, 4.0), pytest.param(11, None, marks=[pytest.mark.long, pytest.mark.further])]
+)
 def test_robots_that_steer_themselves_retreat_and_break_no_rule(seed: int, ends_s: float | None) -> None:
     case = structs.replace(draw_steered_case(seed), ends_s=ends_s)
     assert read_case(write_case(case)) == case

@@ -12,6 +12,7 @@ from agents.thesis.stages.leader_term import LeaderTerm
 from tests.faults.chaos import run_chaos
 from tests.faults.chaos_mission import ChaosCase, draw_case, draw_cut_case, write_case
 from tests.faults.real_team import draw_real_case, draw_real_cut_case
+from tests.further import further
 
 RULE = "the team keeps clear of lost robots"
 
@@ -20,7 +21,7 @@ HASTY = (8, 20)
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("seed", [8, 20, 59])
+@pytest.mark.parametrize("seed", [8, *further(20, 59)])
 def test_others_keep_clear_of_it_between_walls(seed: int) -> None:
     """Missions on a map each, in which it is not where it was last heard."""
     case = draw_real_cut_case(seed)

@@ -121,6 +121,7 @@ def test_every_table_can_be_imported(function):
 
 
 @pytest.mark.long
+@pytest.mark.further
 def test_contact_and_timed_missions_are_those_that_a_user_simulates(tmp_path):
     file = tmp_path / "user.toml"
     file.write_text(references.tour_from_far_room("office", references.ROWS[references.FIELD]))

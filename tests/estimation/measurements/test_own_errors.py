@@ -7,6 +7,7 @@ import pytest
 
 from estimation.measurements.common_error import LASTING_M, CommonError, Correction, Middle
 from estimation.measurements.own_errors import OwnErrors
+from tests.further import further
 
 AROUND = np.array([(0.0, 0.0), (10.0, 0.0), (10.0, 8.0), (0.0, 8.0), (5.0, 0.0), (5.0, 8.0)])
 SPEED_M_S = 0.6
@@ -34,7 +35,7 @@ def follow(anchors: np.ndarray, lasting_m: float, seed: int) -> tuple[OwnErrors,
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("lasting_m", [0.0, 0.15, 0.3])
+@pytest.mark.parametrize("lasting_m", [*further(0.0, 0.15), 0.3])
 def test_errors_that_last_are_seen_by_the_others(lasting_m: float) -> None:
     """The width holds nearly all errors, and is not much larger than it has to be."""
     for seed in range(4):

@@ -35,6 +35,7 @@ from launcher.watch.console.worded_estimates import worded
 from protocol.buses.bus import BusEvent
 from protocol.carrying.notices import Capacity
 from protocol.messages import ChainReport, Envelope, EstimateReport
+from tests.further import FURTHER
 from tests.launcher.watch.console.page.conftest import contacts_of, serving
 from tests.launcher.watch.console.page.test_page import MISSION, Broken
 from tests.missions import make_mission
@@ -156,12 +157,13 @@ KILLS = Kill(at_s=8.0, for_s=3.0, who="base"), Kill(at_s=18.0, for_s=4.0, who="r
     ("mission", "faults", "seed"),
     [
         (ALONE, KILLS, 1),
-        (
+        pytest.param(
             ALONE,
             (Partition(at_s=7.0, for_s=7.0, group=("agent",)), Partition(at_s=19.0, for_s=4.0, group=("base",))),
             2,
+            marks=FURTHER,
         ),
-        (CREW, (Partition(at_s=14.0, for_s=4.0, group=("ben",)), *KILLS), 3),
+        pytest.param(CREW, (Partition(at_s=14.0, for_s=4.0, group=("ben",)), *KILLS), 3, marks=FURTHER),
     ],
     ids=["kills", "partitions", "crew"],
 )
