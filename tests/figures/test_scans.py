@@ -4,6 +4,7 @@ import pytest
 
 from tests.figures.laser_logs import FOLDER
 from tests.figures.scans import SPELLINGS, measure_slowing, measure_walkers
+from tests.further import further_but
 
 pytestmark = pytest.mark.skipif(not FOLDER.is_dir(), reason=f"there are no laser logs in {FOLDER}; set SIGHTLINE_DATA")
 
@@ -16,7 +17,7 @@ def test_furniture_hardly_slows_a_turtlebot(tmp_path):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("spelling", SPELLINGS)
+@pytest.mark.parametrize("spelling", further_but(["0"], SPELLINGS))
 def test_three_walkers_are_noticed_however_no_echo_is_spelt(spelling):
     noticed, gap_s, identified = measure_walkers("legs_room", SPELLINGS[spelling])
     assert noticed >= 0.97

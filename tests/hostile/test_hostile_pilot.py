@@ -9,6 +9,7 @@ import numpy as np
 import pytest
 
 from planning.guard.limits import LIMITS
+from tests.further import further
 from tests.hostile.judge import judge
 from tests.hostile.mutants import MUTANTS, mutated
 from tests.hostile.playing import play
@@ -115,30 +116,33 @@ def test_robots_that_do_not_hear_each_other_only_creep_where_steps_hide_them():
 
 
 @pytest.mark.long
-def test_failed_rays_and_late_scans_break_no_promise_and_robots_still_drive():
+@pytest.mark.parametrize("scenes", [40, *further(100)])
+def test_failed_rays_and_late_scans_break_no_promise_and_robots_still_drive(scenes):
     tally = Tally()
-    for seed in range(FIRST_FAULTY, FIRST_FAULTY + 100):
+    for seed in range(FIRST_FAULTY, FIRST_FAULTY + scenes):
         tally.add(seed)
     assert not tally.breaches and tally.excused.total() <= 0.05 * tally.scenes, str(tally)
     assert np.mean(tally.driven_m) > 0.8 and tally.said["unseen"], str(tally)
 
 
 @pytest.mark.long
-def test_deaths_limits_of_scanners_and_radiators_break_no_promise_and_robots_still_drive():
+@pytest.mark.parametrize("scenes", [40, *further(100)])
+def test_deaths_limits_of_scanners_and_radiators_break_no_promise_and_robots_still_drive(scenes):
     tally = Tally()
-    for seed in range(FIRST_REAL, FIRST_REAL + 100):
+    for seed in range(FIRST_REAL, FIRST_REAL + scenes):
         tally.add(seed)
     assert not tally.breaches and tally.excused.total() <= 0.05 * tally.scenes, str(tally)
     assert np.mean(tally.driven_m) > 0.8 and tally.fast_share > 0.5, str(tally)
 
 
 @pytest.mark.long
-def test_no_corner_swings_into_a_jamb_or_into_somebody():
+@pytest.mark.parametrize("scenes", [40, *further(100)])
+def test_no_corner_swings_into_a_jamb_or_into_somebody(scenes):
     tally = Tally()
-    for seed in range(FIRST_CORNERED, FIRST_CORNERED + 100):
+    for seed in range(FIRST_CORNERED, FIRST_CORNERED + scenes):
         tally.add(seed)
     assert not tally.breaches and tally.excused.total() <= 0.03 * tally.scenes, str(tally)
-    assert tally.closest_m["wall"] < 0.15 and tally.stood_for >= 10, str(tally)
+    assert tally.closest_m["wall"] < 0.15 and tally.stood_for >= 0.1 * scenes, str(tally)
 
 
 @pytest.mark.parametrize("seed", [5300675, 5301170, 5500385, 5600300])

@@ -15,6 +15,7 @@ from launcher.simulate.virtual_team import SimulatedTeam
 from planning.environment import Environment
 from protocol.messages import AlarmReport, State
 from tests.agents.mapping.mapped_team import WHEELS
+from tests.further import further_but
 from tests.hostile.floors import Floor
 from tests.hostile.mutants import without_brake_check
 from tests.hostile.pilot import HostilePilot
@@ -85,7 +86,7 @@ def run(monkeypatch, friction, seed):
     )
 
 
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", further_but([0], range(3)))
 def test_after_one_hard_stop_a_robot_that_slides_is_named_and_touches_nothing(monkeypatch, seed):
     outcome = run(monkeypatch, 0.5 * NEEDED, seed)
     assert not outcome.touches_s
@@ -101,7 +102,7 @@ def test_without_the_check_of_its_brakes_the_same_robot_hits_a_wall(monkeypatch)
     assert run(monkeypatch, 0.5 * NEEDED, 0).touches_s
 
 
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", further_but([0], range(3)))
 def test_on_a_normal_floor_the_robot_is_never_named(monkeypatch, seed):
     outcome = run(monkeypatch, 0.8, seed)
     assert not (outcome.touches_s or outcome.warnings or outcome.alarms)

@@ -14,6 +14,7 @@ from launcher.cli import app
 from planning.environment import Environment
 from planning.map_files.pictures import sheet
 from planning.map_files.text_file import UnreadableMap
+from tests.further import FURTHER
 from tests.planning.map_files import printed_plans as plans
 from tests.planning.map_files.printed_plans import STYLES, draw, floor_of
 
@@ -44,7 +45,15 @@ def test_a_fire_escape_plan_gives_its_rooms_and_a_picture_of_them(tmp_path: Path
 @pytest.mark.long
 @pytest.mark.parametrize(
     ("name", "degrees"),
-    [("solid", 0), ("escape", 0), ("hollow", 4), ("hatched", -2), ("one pen", 0), ("navy", 0), ("blueprint", 7)],
+    [
+        ("solid", 0),
+        pytest.param("escape", 0, marks=FURTHER),
+        ("hollow", 4),
+        ("hatched", -2),
+        pytest.param("one pen", 0, marks=FURTHER),
+        pytest.param("navy", 0, marks=FURTHER),
+        ("blueprint", 7),
+    ],
 )
 def test_a_printed_plan_gives_its_floor_with_all_rooms_and_walls(tmp_path: Path, name: str, degrees: float) -> None:
     floor = read(tmp_path, plans.turned(draw(STYLES[name]), degrees)).polygon

@@ -21,6 +21,7 @@ from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenari
 from launcher.describe.starter.map_origin import to_save
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
+from tests.further import further
 from tests.launcher.simulate.virtual_team.test_simulation import digest
 from tests.planning.map_files.grids import write_grid
 
@@ -61,7 +62,7 @@ def test_what_missions_share_changes_none_of_them() -> None:
 
 @pytest.mark.long
 @pytest.mark.parametrize("base", ["[8.0, 3.0]", "[7.95, 3.0]", "[0.0, 0.0]"])
-@pytest.mark.parametrize("announces", ["true", "false"])
+@pytest.mark.parametrize("announces", ["true", *further("false")])
 def test_a_post_on_a_wall_or_beside_it_is_a_base_station(tmp_path: Path, base: str, announces: str) -> None:
     """Robots cannot stand there, and need not."""
     room = {"outer": [[0, 0], [8, 0], [8, 6], [0, 6]], "holes": []}
