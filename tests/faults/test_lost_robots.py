@@ -35,7 +35,7 @@ def test_others_go_on_though_one_stands_in_the_middle_of_its_way() -> None:
     assert broken is None, broken
 
 
-@pytest.mark.parametrize("seed", [334, 894])
+@pytest.mark.parametrize("seed", [334, *further(894)])
 def test_a_leader_that_was_cut_off_is_told_where_a_robot_was_lost(seed, monkeypatch):
     """The robot drove under a leader of which the new one has heard nothing."""
     assert run_chaos(draw_case(seed), keep=False).broken is None

@@ -22,6 +22,7 @@ def test_a_voice_and_all_texts_pass_lossy_links_and_a_fade(tmp_path):
     assert figures["mbit_s"] < 2.0
 
 
+@pytest.mark.further
 def test_a_host_that_passes_only_tcp_takes_part_and_is_told_what_to_open(tmp_path):
     found = run_trial("tcp", tmp_path)
     assert "open UDP port 17449 on 10.77.0.2" in " ".join(found["doctor"])

@@ -49,7 +49,8 @@ def test_a_robot_passes_a_narrow_door_in_one_go(profile, reach_m):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("profile", "reach_m"), [("jackal", None), pytest.param("go2", 20.0, marks=FURTHER)])
+@pytest.mark.further
+@pytest.mark.parametrize(("profile", "reach_m"), [("jackal", None), ("go2", 20.0)])
 def test_a_long_robot_passes_an_ordinary_door_with_a_leaf_on_a_coarse_map_with_a_noisy_pose(profile, reach_m):
     passages = pass_door(profile, seed=0, rough_m=0.75, reach_m=reach_m)
     assert [one.took_s < 0.25 * GIVEN_UP_S and not one.breaches for one in passages] == [True] * PASSAGES

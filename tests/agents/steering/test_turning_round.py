@@ -9,13 +9,16 @@ from agents.hardware.differential import DifferentialDriver
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.simulate.virtual_team import simulate
 from tests.campaigns.keeping_up.doors import Errand
+from tests.further import FURTHER
 
 CROSSING = [(-9, -2.3), (2.3, -2.3), (2.3, 9), (0, 9), (0, 0), (-9, 0)]
 """The inner corner is at the origin."""
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("position", "heading_deg"), [((0.3, -0.28), -139), ((0.2, -0.36), -145)])
+@pytest.mark.parametrize(
+    ("position", "heading_deg"), [((0.3, -0.28), -139), pytest.param((0.2, -0.36), -145, marks=FURTHER)]
+)
 def test_a_jackal_beside_a_corner_gets_to_a_goal_behind_it(tmp_path, monkeypatch, position, heading_deg):
     (tmp_path / "floor.json").write_text(json.dumps({"outer": CROSSING}))
     (file := tmp_path / "corner.toml").write_text(f"""\

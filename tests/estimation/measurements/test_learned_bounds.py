@@ -157,7 +157,7 @@ def walk(places: tuple[tuple[float, float], ...], bias_m: float, outliers: float
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("bias_m", [-0.8, 0.35, 1.5])
+@pytest.mark.parametrize("bias_m", [-0.8, *further(0.35, 1.5)])
 def test_a_target_whose_own_radio_is_wrong_is_not_lost(bias_m: float) -> None:
     """No check can show that, but ranges from all sides contradict each other."""
     log = walk(AROUND, bias_m)

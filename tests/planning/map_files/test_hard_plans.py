@@ -11,6 +11,7 @@ from PIL import Image, ImageChops, ImageDraw, ImageFont
 
 from planning.environment import Environment
 from planning.map_files.text_file import UnreadableMap
+from tests.further import further
 from tests.planning.map_files import printed_plans as plans
 from tests.planning.map_files.printed_plans import Style, draw
 
@@ -166,7 +167,7 @@ def test_a_door_that_is_drawn_shut_is_found_by_its_swing(tmp_path: Path) -> None
     assert read(tmp_path, picture).inflated(0.3).contains([plans.ROOMS[1]])[0]
 
 
-@pytest.mark.parametrize("name", ["solid", "escape", "hollow", "one pen", "grey"])
+@pytest.mark.parametrize("name", [*further("solid"), "escape", "hollow", *further("one pen", "grey")])
 def test_a_plan_that_is_read_right_has_no_doubts(tmp_path: Path, name: str) -> None:
     assert [(it.text, it.position) for it in read(tmp_path, draw(plans.STYLES[name])).doubts] == []
 

@@ -16,6 +16,7 @@ from launcher.describe.scenario_file.team_reach import describe_share
 from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
 from planning.map_files.grid_writer import write_grid
+from tests.further import FURTHER, further
 from tests.launcher.describe.starter.test_places import floor_of
 from tests.launcher.describe.starter.test_profiles import read
 from tests.launcher.describe.starter.test_ros_profiles import with_one_line
@@ -98,7 +99,10 @@ def drive(ready, **more) -> Passage:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("profile", "door_m"), [("turtlebot3", 0.8), ("turtlebot4", 0.8), ("jackal", 0.9)])
+@pytest.mark.parametrize(
+    ("profile", "door_m"),
+    [pytest.param("turtlebot3", 0.8, marks=FURTHER), ("turtlebot4", 0.8), pytest.param("jackal", 0.9, marks=FURTHER)],
+)
 def test_each_robot_passes_its_door_with_the_margins_of_its_ros_profile(tmp_path, profile, door_m):
     simulated, real = read(f'profile = "{profile}"\nscanner = true'), with_one_line(profile)
     assert simulated.door_radii == real.door_radii
@@ -127,11 +131,7 @@ def test_a_jackal_stays_out_of_a_door_that_is_narrower_than_the_plan_has_it(tmp_
 @pytest.mark.long
 @pytest.mark.parametrize(
     "more",
-    [
-        'policy = "convoy"',
-        'placements = "cells"',
-        '[robots.robot2]\nprofile = "turtlebot3"',
-    ],
+    [*further('policy = "convoy"', 'placements = "cells"'), '[robots.robot2]\nprofile = "turtlebot3"'],
     ids=["another policy", "cells", "mixed fleet"],
 )
 def test_a_jackal_passes_with_any_planner_and_beside_smaller_robots(tmp_path, more):

@@ -24,6 +24,7 @@ from launcher.describe.starter.kinds import GENERIC
 from launcher.describe.starter.radios import RADIOS
 from launcher.describe.starter.storey_starts import with_starts
 from launcher.simulate.evaluation.floors import read_floor
+from tests.further import FURTHER, further
 from tests.launcher.describe.starter.test_places import floor_of, offices
 
 STOREYS = "low", "middle", "top"
@@ -100,7 +101,9 @@ def test_a_floor_without_a_clear_position_is_said_to_have_none() -> None:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("seed", "joint"), [*enumerate(JOINTS)])
+@pytest.mark.parametrize(
+    ("seed", "joint"), [pytest.param(seed, joint, marks=FURTHER if seed else ()) for seed, joint in enumerate(JOINTS)]
+)
 def test_a_team_in_a_building_starts_linked_and_each_remedy_serves_all_storeys(tmp_path, seed, joint) -> None:
     house, tried = write_house(tmp_path, joint, seed), set()
     for count, radio, climbs in [(1, "sight", False), (6, "sight", False), (20, "5ghz", False), (6, "sight", True)]:
@@ -123,7 +126,7 @@ def test_a_team_in_a_building_starts_linked_and_each_remedy_serves_all_storeys(t
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("joint", ["bent", "lift"])
+@pytest.mark.parametrize("joint", [*further("bent"), "lift"])
 def test_each_remedy_of_a_warning_about_storeys_ends_that_warning(tmp_path: Path, joint: str) -> None:
     house = write_house(tmp_path, joint)
     opened = start(house, 6)

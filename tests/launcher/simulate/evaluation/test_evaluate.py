@@ -181,6 +181,7 @@ def test_the_maps_of_a_folder_have_rows_of_their_own(tmp_path: Path, monkeypatch
 
 
 @pytest.mark.long
+@pytest.mark.further
 def test_the_command_of_a_worst_mission_repeats_it_and_review_opens_its_recording(tmp_path, monkeypatch) -> None:
     monkeypatch.chdir(tmp_path)
     for display in ("DISPLAY", "WAYLAND_DISPLAY"):

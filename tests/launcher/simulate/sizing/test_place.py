@@ -20,6 +20,7 @@ from launcher.simulate.sizing.router_plan import RouterPlan
 from launcher.simulate.sizing.router_sentences import explain_links
 from launcher.simulate.sizing.router_sites import _walk_along, find_router_sites
 from planning.environment import Environment
+from tests.further import further
 from tests.yardstick.without_robots import true_radio
 
 DOORS = [(6.0 * number, 1.5 if number % 2 else 4.5) for number in range(1, 6)]
@@ -115,7 +116,7 @@ def test_each_mix_of_size_is_the_smallest_that_place_finds_enough():
         assert fewer < 0.95 <= enough == mix["coverage"]
 
 
-@pytest.mark.parametrize("more", ["", "nodes = 2", "[routers.hall]\nposition = [7.0, 3.0]"])
+@pytest.mark.parametrize("more", [*further("", "nodes = 2"), "[routers.hall]\nposition = [7.0, 3.0]"])
 def test_check_plan_and_size_count_alike(more):
     Path("team.toml").write_text(SCENARIO + more)
     checked, plan = " ".join(run("check team.toml").split()), run("plan team.toml --json")

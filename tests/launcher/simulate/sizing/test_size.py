@@ -164,6 +164,7 @@ def test_the_table_of_the_report_has_both_neighbours_and_the_team_that_survives(
 
 
 @pytest.mark.long
+@pytest.mark.further
 def test_a_relay_dies_in_a_tour_and_a_spare_closes_the_gap() -> None:
     site = BaseSite(opened := open_scenario("<i>.toml"))
     there = site.routes[0]["agent"].goals

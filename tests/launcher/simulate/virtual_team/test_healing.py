@@ -42,7 +42,8 @@ def test_a_robot_leads_while_the_base_station_is_down_and_contact_returns_with_i
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("name", ["lost_pose", *further("stuck_relay")])
+@pytest.mark.further
+@pytest.mark.parametrize("name", ["lost_pose", "stuck_relay"])
 def test_another_robot_takes_the_post_of_one_that_fails_on_its_way(name):
     healed_s, failures, trace = simulate_case(name)
     assert not failures and healed_s <= CASES[name].within_s

@@ -108,6 +108,7 @@ def test_what_a_leader_has_learned_of_the_walls_outlives_it(run):
 
 
 @pytest.mark.long
+@pytest.mark.further
 def test_in_the_packaged_scenario_robots_move_before_the_steel_door_breaks_contact():
     ready = prepare(find_scenario("walls"), lambda _: None)
     trace = simulate(ready.mission, ready.environment, casting=ready.casting, duration_s=46.0)

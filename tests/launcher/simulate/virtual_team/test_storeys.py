@@ -41,6 +41,7 @@ def test_by_sight_the_person_waits_at_the_top_until_a_robot_has_climbed(tmp_path
     assert any(told.text.startswith("Wait at the top, about") for _, told in trace.persons["agent"].advised)
 
 
+@pytest.mark.further
 def test_a_robot_on_wheels_takes_the_person_over_upstairs(tmp_path):
     starts = "count = 4\nclimbs = true", 'starts = [[2.0, 3.0], [5.0, 4.0, "first"]]'
     trace, figures, layers = run(tmp_path, 24.0, *RANGED, *BY_RADIO, *starts)
@@ -92,6 +93,7 @@ def test_a_robot_whose_scanner_sees_the_steps_follows_the_person_over_each_kind_
     assert (figures.falls, figures.agent_contacts, trace.corrections) == (0, (), ())
 
 
+@pytest.mark.further
 def test_a_robot_follows_onto_the_packaged_dog_leg_without_a_barometer(tmp_path):
     tour = play(write_tour(tmp_path, "townhouse", 0, barometer=False, robots=2), 17.0)
     assert (tour.metrics.failures, tour.metrics.errors, tour.metrics.agent_contacts) == ((), 0, ())
