@@ -122,6 +122,7 @@ def test_all_three_commands_give_the_local_figures_although_a_worker_is_killed(d
     assert far_tours == near_tours != []
 
 
+@pytest.mark.further
 def test_ctrl_c_frees_the_workers_and_a_lost_scheduler_or_another_version_gets_a_sentence(dask, start, tmp_path):
     words = "simulate", "plain.toml", "--duration", "80000", "--cluster", dask.address
 

@@ -9,6 +9,7 @@ from launcher.review.judging.short_verdict import tell_short_verdict
 from launcher.review.judging.verdict import tell_verdict
 from planning.radio.radio_model import RadioModel
 from protocol.messages import Term
+from tests.further import FURTHER
 from tests.launcher.review.judging.test_report import judge
 from tests.launcher.review.judging.test_setbacks import team
 
@@ -85,7 +86,9 @@ def test_with_an_ideal_radio_the_device_and_the_leases_show_failed_messages():
 
 
 @pytest.mark.long
-@pytest.mark.parametrize(("model", "share"), [("sight", 0.999), ("ideal", 0.999), ("sight", 0.05)])
+@pytest.mark.parametrize(
+    ("model", "share"), [("sight", 0.999), pytest.param("ideal", 0.999, marks=FURTHER), ("sight", 0.05)]
+)
 def test_a_simulated_base_station_that_hears_nobody_for_six_seconds_is_in_the_verdict(tmp_path, model, share):
     """A share of 1 would count as a cut of the simulated links."""
     (file := tmp_path / "deaf.toml").write_text(DEAF_BASE.replace("MODEL", model).replace("SHARE", str(share)))
