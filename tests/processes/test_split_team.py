@@ -19,6 +19,7 @@ from launcher.run.live.journal import OBSERVER
 from protocol.buses.bus import BusEvent, Received
 from protocol.buses.zenoh_bus import ZenohBus
 from protocol.keys import parse
+from tests.further import further
 from tests.processes.test_run import PATIENCE_S, SIGHTLINE, Run, processes_of, wait_for
 
 pytestmark = [
@@ -60,7 +61,7 @@ who = "escort"
 """The robots cannot move, so they stay one chain in their order, whatever the team does about a gap."""
 
 
-@pytest.fixture(params=["keys", "no keys"])
+@pytest.fixture(params=["keys", *further("no keys")])
 def run(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Run]:
     (tmp_path / "steps.json").write_text(json.dumps({"name": "steps", "units": "metres", "outer": STEPS, "holes": []}))
     (tmp_path / "trial.toml").write_text(SCENARIO + ('[network]\nkeys = "keys"' if request.param == "keys" else ""))

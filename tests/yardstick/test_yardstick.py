@@ -271,6 +271,7 @@ def test_a_death_that_branches_off_is_the_death_of_a_timetable_and_leaves_the_to
 
 
 @pytest.mark.long
+@pytest.mark.further
 def test_the_traced_radio_gives_the_base_station_alone_as_little_contact_as_the_formula():
     def alone(tour):
         scenario, ground = tour.read()
