@@ -4,7 +4,7 @@
 
 The floor is a ring of corridors. The base station stands in the south, the person in the north, and the chain runs over
 the western corners. The fault strikes after 5 s. Each line gives the time from then to the end of the last break. The
-command ends with status 1 if that is above the case's limit, or a mission has failed.
+command ends with status 1 if that is above the case's limit, or a mission has failed or stalled.
 
 Half of the cases, such as ``2_jackal_dies``, have two to four robots of a profile, a worn tag, and links by radio.
 """
@@ -178,7 +178,8 @@ starts = {json.dumps([*case.chain, *case.spares])}
     )  # fmt: skip
     metrics = measure(trace, ready.environment)
     ends_s = [one.at_s + one.lasted_s - strikes_s for one in metrics.chain_breaks]
-    return Outcome(max([0.0, *ends_s]), (*metrics.failures, *metrics.first_errors), trace)
+    stalls = [one.text for one in metrics.setbacks if one.kind == "stall"]
+    return Outcome(max([0.0, *ends_s]), (*metrics.failures, *metrics.first_errors, *stalls), trace)
 
 
 def describe_case(work: tuple[str, int]) -> tuple[str, bool]:

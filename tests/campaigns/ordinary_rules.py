@@ -3,7 +3,8 @@
 1. A break ends within 20 s, plus the time to go back to where everybody was when it began.
 2. The person's device names a time only while a robot drives.
 3. No robot waits half a minute for a person who is elsewhere.
-4. Of the goals that the team could cover by the true radio, the person gives up at most one in five.
+4. The team does not stall.
+5. Of the goals that the team could cover by the true radio, the person gives up at most one in five.
 """
 
 from __future__ import annotations
@@ -47,7 +48,7 @@ class MissionRecorder(WalkRecorder):
 
 
 def find_broken_rules(trace, metrics, seen: MissionRecorder) -> Iterator[str]:
-    """A sentence for each breach of the first three rules."""
+    """A sentence for each breach of the first four rules."""
     robots = [one for one in trace.trails if one.role == "robot"]
     (person,) = (one for one in trace.trails if one.role == "tracked_agent")
     space = person.space
@@ -79,6 +80,7 @@ def find_broken_rules(trace, metrics, seen: MissionRecorder) -> Iterator[str]:
         for times_s in ([time_s for time_s, _ in run] for waits, run in groupby(records, waits_in_vain) if waits):
             if times_s[-1] - times_s[0] > WAITS_S:
                 yield f"from {times_s[0]:.0f} s on, {robot} waited for a person who was elsewhere"
+    yield from (one.text for one in metrics.setbacks if one.kind == "stall")
 
 
 def count_goals(trace, ready, seen: MissionRecorder) -> tuple[int, int]:

@@ -38,6 +38,7 @@ from launcher.review.judging.connection import ContactSeries, members_with
 from launcher.review.judging.connection import Shares as Shares
 from launcher.review.judging.contacts import Overlap, find_agent_contacts, find_overlaps
 from launcher.review.judging.hits import describe_hits
+from launcher.review.judging.holding import HoldingFigures, measure_holding
 from launcher.review.judging.log_events import WarningKind, describe_first, find_events, group_by_kind
 from launcher.review.judging.measured_contact import MeasuredContact, ReportedContact, as_reported, measure_contact
 from launcher.review.judging.message_outages import MessageOutage, find_outages
@@ -206,6 +207,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """The breaks of ``measured``; empty where the true links are known."""
     waiting: WaitingFigures | None = None
     """None unless the person is simulated, and heeds."""
+    holding: dict[str, HoldingFigures] = {}
+    """Agent → how long the advice held them, and where the team stalled."""
     messages: tuple[ArrivedMessage, ...] = ()
     maydays: tuple[MaydayCall, ...] = ()
     estimate: EstimateFigures | None
@@ -338,6 +341,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     warnings, errors = find_events(trace.logs, "warning"), find_events(trace.logs, "error")
     bystanders = find_bystander_contacts(trace)
     hold_ups = list_hold_ups(trace, environment)
+    holding = measure_holding(trace)
     deadlocks = find_deadlocks(trace, environment.rooms)
     walls, things = find_wall_contacts(trace, environment), find_thing_contacts(trace)
     allowed_until = {
@@ -406,6 +410,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         reported_breaks=() if measured is None or trace.are_links_known else measured.breaks,
         alarms=list_alarms(trace),
         waiting=measure_waiting(trace),
+        holding=holding,
         messages=list_messages(trace),
         channel=measure_channel(trace),
         maydays=list_maydays(trace, environment.rooms),
@@ -445,7 +450,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
             *_failed_jobs(trace),
         ),
         noted_failures=noted,
-        setbacks=find_setbacks(trace, persons, breaks, bystanders or (), outages),
+        setbacks=find_setbacks(trace, persons, breaks, bystanders or (), outages, holding),
         warning_kinds=group_by_kind(warnings, {trail.peer for trail in trace.trails}),
         warnings=len(warnings),
         errors=len(errors),

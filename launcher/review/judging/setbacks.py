@@ -14,6 +14,7 @@ from agents.records import Track
 from agents.sensing.lying_watch import describe_lying
 from launcher.review.judging.bystander_contacts import BystanderContact
 from launcher.review.judging.chain_breaks import ChainBreak, describe_cause
+from launcher.review.judging.holding import HoldingFigures, describe_stall
 from launcher.review.judging.message_outages import MessageOutage, describe_outages
 from launcher.review.judging.report_crew import PersonFigures
 from launcher.review.judging.sending_back import describe_sent_back, find_sent_back
@@ -54,6 +55,7 @@ SetbackKind: TypeAlias = Literal[
     "peer_lost",
     "messages_failed",
     "narrow_scanner",
+    "stall",
     "sent_back",
     "person_stuck",
     "robot_gave_up",
@@ -83,6 +85,7 @@ def find_setbacks(
     breaks: dict[str, list[ChainBreak]],
     touches: Sequence[BystanderContact],
     outages: Sequence[MessageOutage],
+    holding: dict[str, HoldingFigures],
 ) -> tuple[Setback, ...]:
     """All setbacks of a mission.
 
@@ -92,6 +95,7 @@ def find_setbacks(
         breaks: those of each person's contact, by time.
         touches: of robots and bystanders.
         outages: of all persons' messages.
+        holding: of each person who was given advice.
     """
     inside = {name: one for name, one in persons.items() if trace.persons[name].inside_s[0] < trace.duration_s}
     return (
@@ -100,6 +104,7 @@ def find_setbacks(
         *_lost_peers(trace),
         *(failed for name in inside for failed in _failed_messages(name, outages)),
         *_narrow_scanners(trace),
+        *_stalls(holding, trace.naming),
         *(sent for name in inside for sent in _sent_back(trace, name)),
         *(stuck for name in inside for stuck in _stuck(trace, name)),
         *_gave_up(trace),
@@ -177,6 +182,12 @@ def _narrow_scanners(trace: MissionTrace) -> Iterator[Setback]:
         if one.kind == "driver" and not one.over and one.text.endswith(TOO_NARROW):
             firsts.setdefault(one.who[0], Setback(kind="narrow_scanner", who=one.who[0], at_s=at_s, text=one.text))
     yield from firsts.values()
+
+
+def _stalls(holding: dict[str, HoldingFigures], naming: Naming) -> Iterator[Setback]:
+    for name, figures in holding.items():
+        for stall in figures.stalls:
+            yield Setback(kind="stall", who=name, at_s=stall.at_s, text=describe_stall(name, stall, naming))
 
 
 def _sent_back(trace: MissionTrace, name: str) -> Iterator[Setback]:
