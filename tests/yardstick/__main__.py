@@ -10,11 +10,11 @@ from pathlib import Path
 
 from launcher.kernels import warm_up
 from tests.figures.page import describe_commit
-from tests.places import ROOT, SHARED
+from tests.places import ROOT
 from tests.yardstick.comparing import compare
 from tests.yardstick.kept import RESULTS, read_results
 from tests.yardstick.measuring import measure_tours
-from tests.yardstick.rows import ROWS, STEP_ROWS, list_tours
+from tests.yardstick.rows import ROWS, STEP_ROWS, describe_missing, list_tours
 from tests.yardstick.tables import WRITTEN_SEEDS, list_failures, of_rows, show_in_full, write_headline, write_manual
 
 
@@ -24,6 +24,10 @@ def main(arguments: Sequence[str] | None = None) -> int:
     if commit:
         results = read_results(options.results, commit)
     else:
+        tours = list_tours(rows, options.seeds, adds_fetched=options.fetched, drops_steps=options.no_steps)
+        if missing := describe_missing(tours):
+            sys.exit(missing)
+
         if clean := re.fullmatch(r"commit (\w+)", describe_commit()):
             commit = clean[1]
         elif options.write:
@@ -31,7 +35,6 @@ def main(arguments: Sequence[str] | None = None) -> int:
         else:
             print("The results will not be kept, because the tree is not that of a commit.", flush=True)
         warm_up(print)
-        tours = list_tours(rows, options.seeds, adds_fetched=options.fetched, drops_steps=options.no_steps)
         results = measure_tours(tours, options.results, commit, options.pictures)
     results = of_rows(results, rows)
     print(f"\n{show_in_full(results)}")
@@ -57,19 +60,17 @@ def _write(folder: Path, commit: str) -> None:
 def _read_options(arguments: Sequence[str] | None) -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m tests.yardstick", description=__doc__)
     parser.add_argument("rows", nargs="*", help=f"{', '.join(ROWS)}; steps: all with steps; default: all")
-    parser.add_argument("--fetched", action="store_true", help="rows with steps also walk on floors in SIGHTLINE_DATA")
+    parser.add_argument("--fetched", action="store_true", help="add the walks on the floors in SIGHTLINE_DATA")
     parser.add_argument("--no-steps", action="store_true", help="rows with steps run the same walks without them")
     parser.add_argument("--against", type=lambda commit: commit[:8], help="compare with this measured commit")
     parser.add_argument("--stored", type=lambda commit: commit[:8], help="take this commit's results, and run nothing")
     parser.add_argument("--write", action="store_true", help="write the tables of the README and the manual")
-    parser.add_argument("--seeds", type=int, default=0, help="so many further seeds for each scenario")
+    parser.add_argument("--seeds", type=int, default=0, help="so many further seeds for the scenarios")
     parser.add_argument("--pictures", type=Path, help="a folder for the tracks of each tour")
     parser.add_argument("--results", type=Path, default=RESULTS, help="the folder of the kept results")
     options = parser.parse_args(arguments)
     named = (row for name in options.rows or ROWS for row in (STEP_ROWS if name == "steps" else [name]))
     options.rows = [*dict.fromkeys(named)]
-    if options.fetched and not (SHARED / "maps").is_dir():
-        parser.error(f"{SHARED} has no folder maps; name the folder of other people's data in SIGHTLINE_DATA")
     if unknown := [row for row in options.rows if row not in ROWS]:
         parser.error(f"there is no row '{unknown[0]}'; choose among {', '.join(ROWS)}")
     measured = sorted(file.stem for file in options.results.glob("*.jsonl"))

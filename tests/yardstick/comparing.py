@@ -19,6 +19,11 @@ COLUMNS = {
     "in contact, %": column("contact", form=".1%"),
     "lost by a death, s": column("lost_s"),
     "progress, m/min": column("progress_m_min"),
+    "held, %": column("held", form=".1%"),
+    "at a limit, %": column("at_limit", form=".1%"),
+    "longest stall, s": column("longest_stall_s", max, ".0f"),
+    "changes of advice": column("most_changes", max, "d"),
+    "goals reached": column("goals_reached", sum, "d"),
     "goals given up": column("goals_given_up", sum, "d"),
     "of these, coverable": column("goals_coverable", sum, "d"),
     "further goals given up at a limit": column("goals_at_limit", sum, "d"),
@@ -33,8 +38,10 @@ def compare(before: Results, now: Results) -> Table:
     """The changes in the tours that both have. The table's failures say why ``now`` cannot be called no worse.
 
     A tour whose team was refused before is shown, but not judged: its gain would hide the losses of all others.
+    Walks of different durations are different walks, although they have one name.
     """
-    paired = [name for name in now if name in before]
+    shared = [name for name in now if name in before]
+    paired = [name for name in shared if before[name].duration_s == now[name].duration_s]
     judged = [name for name in paired if before[name].has_run and now[name].has_run]
 
     def changes(names: list[str]) -> list[float]:
@@ -65,8 +72,10 @@ def compare(before: Results, now: Results) -> Table:
     else:
         failures.append("no tour ran in both commits")
     notes = [f"Of these {len(now)} tours, {len(judged)} ran in both commits."]
-    if lacking := len(now) - len(paired):
+    if lacking := len(now) - len(shared):
         notes.append(f"The other commit lacks {lacking}; measure them there to pool them.")
+    if unequal := len(shared) - len(paired):
+        notes.append(f"The comparison leaves out {unequal} whose duration differs in the other commit, or is unknown.")
     if any((before[name].goals_at_limit is None) != (now[name].goals_at_limit is None) for name in judged):
         notes.append("Only one of the commits counts the goals given up at a limit apart from the others.")
     if misses:

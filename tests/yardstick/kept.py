@@ -24,6 +24,8 @@ class Death(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
 class Result(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """The figures of a tour. Those that need a team are None if it did not run."""
 
+    duration_s: float | None = None
+    """Of the walk. A row's duration may differ between commits, and a tour's name does not tell it. None: unknown."""
     contact: float
     longest_break_s: float | None = None
     progress_m_min: float | None = None
@@ -34,6 +36,13 @@ class Result(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """The goals given up without a step, at a limit already reached. None: `goals_given_up` includes them."""
     goals_coverable: int | None = None
     """How many of the goals given up the true radio would have let the team cover; None with links by sight."""
+    held: float | None = None
+    """The share of the walk for which the advice held the person. Like the next, None if they do not heed."""
+    longest_stall_s: float | None = None
+    at_limit: float | None = None
+    """The share of the walk for which the team said that it was at its limit."""
+    most_changes: int | None = None
+    """Of the advice, in the worst minute."""
     goal_jumps: int | None = None
     """How often a robot's goal jumped to and fro."""
     hold_up_s: float | None = None

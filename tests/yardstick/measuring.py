@@ -11,7 +11,7 @@ from msgspec import structs
 from launcher.simulate.workers.mission_pool import run_seeds
 from tests.figures.page import describe_machine
 from tests.yardstick.kept import Result, keep_result, read_results
-from tests.yardstick.rows import Tour
+from tests.yardstick.rows import ROWS, Tour
 from tests.yardstick.touring import run_tour
 
 
@@ -36,7 +36,8 @@ def measure_tours(
             result = run_tour(tour, pictures=pictures)
         except Exception as problem:  # the other tours go on, and the next run tries this one again
             traceback.print_exc()
-            return Result(contact=0.0, failures=(f"the simulation crashed: {problem!r}",))
+            crash = f"the simulation crashed: {problem!r}"
+            return Result(duration_s=ROWS[tour.row].duration_s, contact=0.0, failures=(crash,))
         result = structs.replace(result, processor_s=round(_processor_s() - before_s, 1), machine=describe_machine())
         if commit and tour.name not in found:
             keep_result(folder, commit, tour.name, result)

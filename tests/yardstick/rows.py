@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import shutil
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
@@ -20,6 +21,9 @@ from tests.places import SHARED
 SCENARIOS = Path(__file__).resolve().with_name("scenarios")
 
 FURTHER_SEEDS = 5000
+
+MISSION_S = 240.0
+"""The walks of the README's rows last so long. In a short one, dropped radios hardly run out, and few goals are met."""
 
 TRACED_DBM = 9.0
 """At this power, the base station alone has as much contact in the traced tours as the formula would give it.
@@ -45,6 +49,19 @@ class Row(NamedTuple):
     has_steps: bool = False
     has_robots: bool = True
     """A team without robots has no ranging kit either."""
+    once: Sequence[Path] = ()
+    """The scenarios that get no further seeds. So a row of three has four walks, and the hardest scenario has half."""
+    fetched: Sequence[Path] = ()
+    """The scenarios of `FETCHED` of which the row can add one walk each."""
+
+
+class Fetched(NamedTuple):
+    """A floor of other people. It is no part of the project."""
+
+    needs: str
+    """Its file below SIGHTLINE_DATA."""
+    is_traced: bool
+    source: str = ""
 
 
 def _find(*names: str, folder: Path = SCENARIOS) -> list[Path]:
@@ -55,8 +72,17 @@ _HEEDS, _DEATHS_AT = "; the person follows advice", (0.4, 0.8)
 
 _WITH_STEPS = _find("steps_floor11"), _find("steps_floor12_as_it_is")
 
-FETCHED = {SCENARIOS / "steps_hospital.toml": False, SCENARIOS / "steps_hotel.toml": True}
-"""The scenarios on other people's floors → whether the radio is traced. A row with steps can add one walk of each."""
+_IPA = "ipa_room_segmentation/common/files/test_maps of github.com/ipa320/ipa_coverage_planning"
+
+FETCHED = {
+    SCENARIOS / "steps_hospital.toml": Fetched("maps/grids/hospital.yaml", is_traced=False),
+    SCENARIOS / "steps_hotel.toml": Fetched("maps/buildings/hotel.building.yaml", is_traced=True),
+    SCENARIOS / "jackals_NLB.toml": Fetched("maps/grids/NLB.png", is_traced=True, source=_IPA),
+    SCENARIOS / "jackals_office_h.toml": Fetched("maps/grids/office_h.png", is_traced=True, source=_IPA),
+}
+"""The scenarios on other people's floors."""
+
+_FETCHED_WITH_STEPS = _find("steps_hospital", "steps_hotel")
 
 ROWS = {
     "turtlebots": Row(
@@ -72,40 +98,48 @@ ROWS = {
         _find("turtlebots_by_sight_floor11", "turtlebots_by_sight_floor12"), [],
     ),
     "jackals": Row(
-        f"2 Jackals, radio links, wide doors{_HEEDS}", 80.0,
+        f"2 Jackals, radio links, wide doors{_HEEDS}", MISSION_S,
         _find("jackals_floor12"), _find("jackals_floor12_as_it_is"),
+        fetched=_find("jackals_NLB", "jackals_office_h"),
     ),
     "jackals-doors": Row(
         f"2 Jackals, radio links, ordinary doors{_HEEDS}", 80.0,
         _find("jackals_narrow32_as_it_is"), _find("jackals_narrow31"),
     ),
     "large": Row(
-        "4 Jackals on 2,000 m², radio links, wide doors", 70.0,
+        "4 Jackals on 2,000 m², radio links, wide doors", MISSION_S,
         _find("large21_as_it_is", "large23"), _find("large22_as_it_is"), _DEATHS_AT,
+        once=_find("large21_as_it_is", "large23"),
     ),
     "large-doors": Row(
         "4 Jackals on 2,000 m², radio links, ordinary doors", 70.0,
         _find("narrow33"), _find("narrow34_as_it_is", "narrow35"), _DEATHS_AT,
     ),
     "office": Row(
-        "6 or 7 small, fast robots, line-of-sight links", 60.0,
+        "6 or 7 small, fast robots, line-of-sight links", MISSION_S,
         _find("floor11_501", "floor14_as_it_is_501", "floor15_501", folder=TOURS[0].parent), [],
-        _DEATHS_AT,
+        _DEATHS_AT, once=_find("floor11_501", "floor15_501", folder=TOURS[0].parent),
     ),
     "steps-alone": Row(
-        f"steps and 3 placed routers, no robot and no ranging kit{_HEEDS}", 120.0, *_WITH_STEPS,
-        has_steps=True, has_robots=False,
+        f"steps and 3 placed routers, no robot and no ranging kit{_HEEDS}", MISSION_S, *_WITH_STEPS,
+        has_steps=True, has_robots=False, fetched=_FETCHED_WITH_STEPS,
     ),
     "steps-carried": Row(
-        f"steps, 2 TurtleBot 4 and 2 routers that the person carries{_HEEDS}", 120.0, *_WITH_STEPS,
-        routers=2, has_steps=True,
+        f"steps, 2 TurtleBot 4 and 2 routers that the person carries{_HEEDS}", MISSION_S, *_WITH_STEPS,
+        routers=2, has_steps=True, fetched=_FETCHED_WITH_STEPS,
     ),
-    "steps-placed": Row(f"steps, 2 TurtleBot 4 and 3 placed routers{_HEEDS}", 120.0, *_WITH_STEPS, has_steps=True),
+    "steps-placed": Row(
+        f"steps, 2 TurtleBot 4 and 3 placed routers{_HEEDS}", 120.0, *_WITH_STEPS,
+        has_steps=True, fetched=_FETCHED_WITH_STEPS,
+    ),
     "driven": Row(
-        "a driven robot of 1 m/s and 2 Jackals, radio links, wide doors; it reports no route, and follows advice", 80.0,
-        _find("driven_floor12"), _find("driven_floor12_as_it_is"),
+        "a driven robot of 1 m/s and 2 Jackals, radio links, wide doors; it reports no route, and follows advice",
+        MISSION_S, _find("driven_floor12"), _find("driven_floor12_as_it_is"),
     ),
 }  # fmt: skip
+
+HEADLINE_ROWS = ["jackals", "large", "office", "steps-alone", "steps-carried", "driven"]
+"""The README shows these."""
 
 STEP_ROWS = [name for name, row in ROWS.items() if row.has_steps]
 DRIVEN_ROWS = ["driven"]
@@ -149,14 +183,29 @@ class Tour(NamedTuple):
 def _read_fetched(file: Path) -> tuple[Scenario, Ground]:
     with TemporaryDirectory() as folder:
         Path(folder, "maps").symlink_to(SHARED.resolve() / "maps")
-        (copy := Path(folder, file.name)).write_bytes(file.read_bytes())
-        return read_with_map(copy)
+        for own in file.parent.glob(f"{file.stem}.*"):  # the scenario, and the scale of a map that is a bare picture
+            shutil.copy(own, folder)
+        return read_with_map(Path(folder, file.name))
+
+
+def describe_missing(tours: Iterable[Tour]) -> str:
+    """One line on the floors that some tours need and SIGHTLINE_DATA lacks; empty if it has them all."""
+    needed = dict.fromkeys(FETCHED[tour.file] for tour in tours if tour.file in FETCHED)
+    missing = [one for one in needed if not (SHARED / one.needs).is_file()]
+    if not missing:
+        return ""
+
+    line = f"{SHARED} lacks {', '.join(one.needs for one in missing)}; name the folder of the maps in SIGHTLINE_DATA"
+    for source in dict.fromkeys(one.source for one in missing if one.source):
+        names = " and ".join(Path(one.needs).name for one in missing if one.source == source)
+        line += f"; get {names} from {source}"
+    return line
 
 
 def list_tours(
     rows: Iterable[str] = ROWS, more_seeds: int = 0, *, adds_fetched: bool = False, drops_steps: bool = False
 ) -> list[Tour]:
-    """The tours of some rows. The last two arguments bear only on the rows with steps."""
+    """The tours of some rows. The last argument bears only on the rows with steps."""
     return [
         Tour(row, file, seed, is_traced, drops_steps and ROWS[row].has_steps)
         for row in rows
@@ -164,8 +213,9 @@ def list_tours(
         for file, is_traced in (
             dict.fromkeys(ROWS[row].files, False)
             | dict.fromkeys(ROWS[row].traced, True)
-            | (FETCHED if adds_fetched and ROWS[row].has_steps and not seed else {})
+            | {file: FETCHED[file].is_traced for file in ROWS[row].fetched if adds_fetched}
         ).items()
+        if not seed or file not in (*ROWS[row].once, *ROWS[row].fetched)
     ]
 
 

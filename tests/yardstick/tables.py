@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
 from statistics import mean
@@ -11,7 +12,7 @@ from launcher.wording import counted
 from tests.figures.page import MEASUREMENTS_PAGE, THESIS_PAGE, blocks, write_block
 from tests.figures.table import Table
 from tests.yardstick.kept import DEATH_S, Result, read_results
-from tests.yardstick.rows import DRIVEN_ROWS, NO_STEPS, PLAIN_ROWS, ROWS, STEP_ROWS, by_row, is_fetched
+from tests.yardstick.rows import DRIVEN_ROWS, HEADLINE_ROWS, NO_STEPS, PLAIN_ROWS, ROWS, STEP_ROWS, by_row, is_fetched
 
 Results = Mapping[str, Result]
 Column = Callable[[Results], str]
@@ -21,7 +22,7 @@ BLOCKS = {"yardstick": PLAIN_ROWS, "steps": STEP_ROWS, "driven": DRIVEN_ROWS}
 """A block of the page of measurements → its rows."""
 
 WRITTEN_SEEDS = 1
-"""The documents show so many further seeds of each scenario, which gives each row at least four walks."""
+"""The documents show so many further seeds, which gives the README's rows four walks, and the others at least four."""
 
 
 def column(field: str, combine: Callable = mean, form: str = ".1f") -> Column:
@@ -44,15 +45,32 @@ def _deaths(tours: Results) -> list:
     return [death for one in tours.values() for death in one.deaths]
 
 
+def _count_walks(tours: Results) -> str:
+    """How many walks there are, and how long they lasted when they were measured."""
+    counts = Counter(one.duration_s for one in tours.values())
+    return ", ".join(f"{count} × {each_s:g} s" if each_s else str(count) for each_s, count in counts.items())
+
+
+ADVICE = {
+    "time held, %": column("held", form=".0%"),
+    "time at a limit, %": column("at_limit", form=".0%"),
+    "goals reached": column("goals_reached", sum, "d"),
+    "goals given up": column("goals_given_up", sum, "d"),
+    "longest stall, s": column("longest_stall_s", max, ".0f"),
+    "changes of advice in the worst minute": column("most_changes", max, "d"),
+}
+ADVICE_IN_FULL = ADVICE | {"further goals given up at a limit, without a step": column("goals_at_limit", sum, "d")}
 HEADLINE = {
+    "walks": _count_walks,
     "time in contact, %": column("contact", form=".1%"),
     "with dropped radios instead of robots, %": column("breadcrumbs", form=".1%"),
+    **ADVICE,
     "right room, % of the time": column("right_room", form=".0%"),
     "person's progress towards goals, m/min": column("progress_m_min", form=".0f"),
     "contact lost when a relay fails, s": column("lost_s", form=".0f"),
 }
 CONTACT = {
-    "simulated walks": lambda tours: str(len(tours)),
+    "simulated walks": _count_walks,
     "time in contact, %": column("contact", form=".1%"),
     "under the planner's formula, %": _contact_by_radio(is_traced=False),
     "under the traced radio, %": _contact_by_radio(is_traced=True),
@@ -63,34 +81,28 @@ CONTACT = {
 }
 PERSON = {
     "person's progress towards goals, m/min": column("progress_m_min"),
-    "goals reached": column("goals_reached", sum, "d"),
-    "goals given up": column("goals_given_up", sum, "d"),
-    "further goals given up at a limit, without a step": column("goals_at_limit", sum, "d"),
     "longest hold-up by a robot, s": column("hold_up_s", max),
     "estimate in the correct room, % of the time": column("right_room", form=".1%"),
     "median position error, m": column("error_median_m", form=".2f"),
     "95th percentile of the error, m": column("error_p95_m"),
 }
 DRIVEN = {
-    "simulated drives": CONTACT["simulated walks"],
+    "simulated drives": _count_walks,
     "time in contact, %": column("contact", form=".1%"),
     "in the worst drive, %": column("contact", min, ".1%"),
     "longest loss of contact, s": column("longest_break_s", max),
     "with the base station alone, %": column("no_relays", form=".1%"),
     "progress towards goals, m/min": column("progress_m_min", form=".0f"),
-    "goals reached": column("goals_reached", sum, "d"),
-    "goals given up": column("goals_given_up", sum, "d"),
-    "further goals given up at a limit, without a step": column("goals_at_limit", sum, "d"),
 }
 DEATHS = {
-    "walks with failures of a relay": lambda tours: str(len(tours)),
+    "walks with failures of a relay": _count_walks,
     "failures": lambda tours: str(len(_deaths(tours))),
     "contact lost when a relay fails, s": column("lost_s"),
     "after the worst failure, s": lambda tours: f"{max(one.lost_s for one in _deaths(tours)):.1f}",
     f"failures not healed in {DEATH_S:.0f} s": lambda tours: str(sum(not one.is_healed for one in _deaths(tours))),
 }
 LOCATED = {
-    "simulated walks": lambda tours: str(len(tours)),
+    "simulated walks": _count_walks,
     "right room, % of the time": column("right_room", form=".1%"),
     "median error, m": column("error_median_m"),
     "95th percentile, m": column("error_p95_m"),
@@ -116,8 +128,8 @@ def list_failures(results: Results) -> list[str]:
 
 
 def show_headline(root: Path, folder: Path) -> str:
-    """The README's table: the walks on our floors and on the thesis' maps that the pages below ``root`` show."""
-    kept = read_results(folder, find_commit(root))
+    """The README's table: its rows on our floors, and the thesis' maps, as the pages below ``root`` show them."""
+    kept = of_rows(read_results(folder, find_commit(root)), HEADLINE_ROWS)
     results = _pick(kept, lambda name: not is_fetched(name) and NO_STEPS not in name)
     failed = sum(bool(one.all_failures) for one in results.values())
     failures = [f"{failed} of the {len(results)} walks; the full tables say why."] if failed else []
@@ -127,9 +139,11 @@ def show_headline(root: Path, folder: Path) -> str:
 
 def _list_thesis_rows(table: str) -> list[tuple[str, ...]]:
     """The README's rows for the manual's table of the thesis' maps, whose last column is the time in contact."""
+    walks = re.search(r"Missions on each map: (\d+)", table)
     return [
-        (f"{counted(int(robots), 'robot')} on the thesis' map {name}, line-of-sight links", contact)
-        + ("–",) * (len(HEADLINE) - 1)
+        (f"{counted(int(robots), 'robot')} on the thesis' map {name}, line-of-sight links",)
+        + (walks[1] if walks else "–", contact)
+        + ("–",) * (len(HEADLINE) - 2)
         for name, robots, contact in re.findall(r"^\| (`\w+`) \| \d+ \| (\d+) \|.* (\S+) \|$", table, re.MULTILINE)
     ]
 
@@ -148,27 +162,17 @@ def show_in_full(results: Results) -> str:
     tables = []
     if plain := of_rows(results, PLAIN_ROWS):
         tables.append(_tabulate(CONTACT, plain, notes=_note_refusals(plain), failures=list_failures(plain)))
+        tables.append(_tabulate(ADVICE_IN_FULL, plain))
         tables.append(_tabulate(PERSON, plain))
     if with_deaths := {name: one for name, one in plain.items() if one.deaths}:
         tables.append(_tabulate(DEATHS, with_deaths))
     if located := of_rows(results, STEP_ROWS):
-        tables.append(_show_located(located))
+        tables.append(_tabulate(LOCATED, located, notes=_note_refusals(located), failures=list_failures(located)))
+        tables.append(_tabulate(ADVICE_IN_FULL, located))
     if driven := of_rows(results, DRIVEN_ROWS):
         tables.append(_tabulate(DRIVEN, driven, notes=_note_refusals(driven), failures=list_failures(driven)))
+        tables.append(_tabulate(ADVICE_IN_FULL, driven))
     return "\n\n".join(tables)
-
-
-def _show_located(results: Results) -> str:
-    """Each row with steps. Its walks on other people's floors, and those without steps, have lines of their own."""
-    lines = []
-    for row, names in by_row(results).items():
-        groups: dict[str, dict[str, Result]] = {}
-        for name in names:
-            variant = "; other people's floors" * is_fetched(name) + "; without the steps" * (NO_STEPS in name)
-            groups.setdefault(ROWS[row].title + variant, {})[name] = results[name]
-        lines += [(title, *(cell(groups[title]) for cell in LOCATED.values())) for title in sorted(groups)]
-    refused = [f"`sightline check` refuses the team of `{name}`." for name, one in results.items() if one.refusal]
-    return Table(("team and conditions", *LOCATED), lines, refused, list_failures(results)).markdown()
 
 
 def write_manual(root: Path, results: Results, commit: str) -> None:
@@ -186,18 +190,27 @@ def write_manual(root: Path, results: Results, commit: str) -> None:
 def _tabulate(
     columns: Mapping[str, Column], results: Results, more: Sequence[Sequence[str]] = (), **below: list[str]
 ) -> str:
-    rows = [
-        (ROWS[row].title, *(cell({name: results[name] for name in names}) for cell in columns.values()))
-        for row, names in by_row(results).items()
-    ]
+    rows = [(title, *(cell(tours) for cell in columns.values())) for title, tours in _by_line(results).items()]
     return Table(("team and conditions", *columns), [*rows, *more], **below).markdown()
+
+
+def _by_line(results: Results) -> dict[str, Results]:
+    """Title → its walks. A row's walks on other people's floors, and those without steps, have lines of their own."""
+    lines: dict[str, Results] = {}
+    for row, names in by_row(results).items():
+        groups: dict[str, dict[str, Result]] = {}
+        for name in names:
+            variant = "; other people's floors" * is_fetched(name) + "; without the steps" * (NO_STEPS in name)
+            groups.setdefault(ROWS[row].title + variant, {})[name] = results[name]
+        lines |= sorted(groups.items())
+    return lines
 
 
 def _note_refusals(results: Results) -> list[str]:
     counts = [
-        f"in {refused} of the {len(names)} walks of row {number}"
-        for number, names in enumerate(by_row(results).values(), 1)
-        if (refused := sum(bool(results[name].refusal) for name in names))
+        f"in {refused} of the {len(tours)} walks of row {number}"
+        for number, tours in enumerate(_by_line(results).values(), 1)
+        if (refused := sum(bool(one.refusal) for one in tours.values()))
     ]
     remark = "Those walks count with the contact of the base station alone."
     return [f"`sightline check` refuses the team {', and '.join(counts)}.", remark] if counts else []

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import re
+from itertools import pairwise
 from statistics import mean
 
 import numpy as np
 import pytest
 import shapely
+from PIL import Image
 
 from agents.records import Advised, Aimed, Obeyed, Track
 from agents.situation.advice.advice_words import AT_THE_END
@@ -23,28 +25,29 @@ from tests.figures.furnishing import walled
 from tests.figures.page import MEASUREMENTS_PAGE, THESIS_PAGE, blocks
 from tests.figures.table import Table
 from tests.figures.thesis import TITLES as THESIS_TITLES
+from tests.launcher.review.judging.test_holding import advised, judge_mission
 from tests.places import ROOT
 from tests.yardstick import __main__ as command
-from tests.yardstick import measuring
+from tests.yardstick import measuring, rows
 from tests.yardstick.breadcrumbs import contact_with_breadcrumbs
 from tests.yardstick.comparing import compare
 from tests.yardstick.deaths import BranchingTour
 from tests.yardstick.decisions import count_coverable, count_goal_jumps
 from tests.yardstick.kept import RESULTS, Death, Result, read_results
 from tests.yardstick.progress import WalkRecorder
-from tests.yardstick.rows import PLAIN_ROWS, ROWS, STEP_ROWS, Tour, list_tours
+from tests.yardstick.rows import FETCHED, HEADLINE_ROWS, PLAIN_ROWS, ROWS, STEP_ROWS, Tour, list_tours
 from tests.yardstick.tables import BLOCKS, WRITTEN_SEEDS, find_commit, of_rows, show_headline, show_in_full
-from tests.yardstick.touring import run_tour
+from tests.yardstick.touring import judge_advice, run_tour
 from tests.yardstick.without_robots import contact_without_robots, walk_alone
 
 DOCUMENTS = (MEASUREMENTS_PAGE, "README.md")
 WRITTEN = list_tours(ROWS, WRITTEN_SEEDS)
-REFUSED = Result(contact=0.1, refusal="the door is too narrow")
+REFUSED = Result(duration_s=240.0, contact=0.1, refusal="the door is too narrow")
 
 
-def result(contact=0.9, progress_m_min=60.0, lost_s=(), **others):
+def result(contact=0.9, progress_m_min=60.0, lost_s=(), duration_s=240.0, **others):
     deaths = tuple(Death(at_s=9.0, lost_s=one, is_healed=True) for one in lost_s)
-    return Result(contact=contact, progress_m_min=progress_m_min, deaths=deaths, **others)
+    return Result(duration_s=duration_s, contact=contact, progress_m_min=progress_m_min, deaths=deaths, **others)
 
 
 def test_half_of_the_radios_are_traced_and_half_of_the_jackals_meet_ordinary_doors():
@@ -63,6 +66,51 @@ def test_half_of_the_radios_are_traced_and_half_of_the_jackals_meet_ordinary_doo
             passed, barred = (sum(shapely.area(one) > 2.0) for one in parts)
             assert passed == 1 and barred > 15
     assert mean(traced) == mean(ordinary) == 0.5
+
+
+@pytest.mark.parametrize("row", HEADLINE_ROWS)
+def test_a_row_of_the_readme_has_four_walks_of_four_minutes_and_half_of_them_are_hard(row):
+    tours = list_tours([row], WRITTEN_SEEDS)
+    assert len({tour.name for tour in tours}) == 4
+    assert {tour.file for tour in tours} == {*ROWS[row].files, *ROWS[row].traced}
+    assert sum(tour.is_traced if ROWS[row].traced else "as_it_is" in tour.name for tour in tours) == 2
+    assert tours[-1].read()[0].duration_s == 240.0
+
+
+@pytest.mark.parametrize("tour", list_tours(["large", "office"]), ids=lambda tour: tour.name)
+def test_the_scripted_goals_outlast_the_walk_of_a_person_who_never_waits(tour):
+    scenario, ground = tour.read()
+    person = scenario.agent
+    paths = GeodesicMap(ground.environment.inflated(person.radius_m, containing=person.start))
+
+    length_m = sum(paths.length(one, other) for one, other in pairwise([person.start, *person.goals]))
+    assert scenario.duration_s < length_m / person.speed_m_s < np.inf
+
+
+def test_the_advice_holds_only_a_person_who_heeds():
+    advice = [advised(10.0, "wait"), advised(50.0, "wait", AT_THE_END), advised(60.0, "go")]
+    metrics = judge_mission(advice, duration_s=100.0)
+
+    said = {"at_limit": 0.1, "most_changes": 1}
+    assert judge_advice(metrics, heeds=False) == said
+    assert judge_advice(metrics, heeds=True) == said | {"held": 0.5, "longest_stall_s": 40.0}
+    assert set(judge_advice(judge_mission([]), heeds=True).values()) == {0}
+
+
+def test_the_tables_give_the_mean_shares_the_worst_stall_and_the_worst_minute_or_a_dash():
+    goals = {"goals_reached": 2, "goals_given_up": 1}
+    shown = show_in_full(
+        {
+            "jackals/a": result(held=0.1, at_limit=0.0, longest_stall_s=0.0, most_changes=12, **goals),
+            "jackals/b": result(held=0.3, at_limit=0.1, longest_stall_s=35.0, most_changes=4, **goals),
+            "large/a": result(at_limit=0.02, most_changes=7, **goals),
+            "office/a": result(duration_s=60.0, **goals),
+        }
+    )
+    assert "follows advice | 20 | 5 | 4 | 2 | 35 | 12 |" in shown
+    assert "wide doors | – | 2 | 2 | 1 | – | 7 |" in shown
+    assert "sight links | – | – | 2 | 1 | – | – |" in shown
+    assert "follows advice | 2 × 240 s |" in shown and "sight links | 1 × 60 s |" in shown
 
 
 @pytest.mark.parametrize(("radios", "share"), [(0, 0.1), (1, 0.2), (4, 0.5), (20, 1.0)])
@@ -140,12 +188,33 @@ def test_each_robot_covers_one_more_link_of_a_corridor():
         ([result(), REFUSED], [result(), result(0.5, 1.0)], ""),
         ([result(), result()], [result(), REFUSED], "`large/1` is refused now: the door is too narrow"),
         ([REFUSED], [REFUSED], "no tour ran in both commits"),
+        ([result(duration_s=70.0)], [result()], "no tour ran in both commits"),
+        ([result(duration_s=None)], [result()], "no tour ran in both commits"),
     ],
 )
 def test_no_worse_means_two_points_of_contact_a_twentieth_of_progress_and_no_failure(before, now, said):
     table = compare(*({f"large/{number}": one for number, one in enumerate(side)} for side in (before, now)))
     assert "".join(table.failures) == said
     assert ("no worse" in table.markdown()) == (not said)
+
+
+def test_a_comparison_pairs_only_walks_of_equal_duration():
+    before = {"large/a": result(1.0, duration_s=70.0), "large/b": result()}
+    table = compare(before, {"large/a": result(0.5), "large/b": result(), "large/c": result()})
+
+    assert not table.failures
+    assert [row[0] for row in table.rows] == ["large/b", "**large**", "**all that ran in both**"]
+    assert "lacks 1;" in table.markdown() and "leaves out 1 whose duration differs" in table.markdown()
+
+
+@pytest.fixture
+def maps(tmp_path, monkeypatch):
+    """The folder of other people's data, with an empty file for each fetched floor."""
+    monkeypatch.setattr(rows, "SHARED", folder := tmp_path / "data")
+    for one in FETCHED.values():
+        (folder / one.needs).parent.mkdir(parents=True, exist_ok=True)
+        (folder / one.needs).touch()
+    return folder / "maps"
 
 
 @pytest.fixture
@@ -186,22 +255,51 @@ def test_an_interrupted_run_goes_on_and_its_tables_are_written_from_what_is_kept
     assert run("abc", [result()] * (len(WRITTEN) - len(list_tours())), "--seeds", "1") == 0
     assert run("def", [], "--stored", "abc", "--write") == 0
     manual, readme = read_documents()
-    assert "| 76.7 | – | – | 60 | 3 |" in readme and "refuses the team in 1 of the 6 walks of row 8" in readme
+    assert re.search(r"sight links \| 4 × 240 s \| 70.0 \|[ –|]*\| 60 \| 3 \|", readme)
+    assert "refuses the team in 1 of the 4 walks of row 3" in readme
+    assert "refuses the team in 1 of the 4 walks of row 8" in manual
     assert manual.count("at commit abc") == len(BLOCKS)
 
 
 def test_walks_on_other_floors_or_without_steps_have_their_own_lines_and_stay_out_of_the_readme(
-    run, read_documents, tmp_path, monkeypatch
+    run, read_documents, maps
 ):
-    monkeypatch.setattr(command, "SHARED", tmp_path)
-    (tmp_path / "maps").mkdir()
     run("abc", [result(right_room=0.9)] * len(WRITTEN), "--seeds", "1")
     run("abc", [result(right_room=0.5)] * 6, "steps", "--fetched", "--seeds", "1")
+    run("abc", [result(0.5, right_room=0.5)] * 2, "jackals", "--fetched", "--seeds", "1")
     run("abc", [result(right_room=0.4)] * 6, "steps", "--no-steps", "--write")
     manual, readme = read_documents()
-    for line in ("advice | 4 | 90.0 |", "other people's floors | 2 | 50.0 |", "without the steps | 2 | 40.0 |"):
+    for line in ("advice | 4 × 240 s | 90.0 |", "floors | 2 × 240 s | 50.0 |", "the steps | 2 × 240 s | 40.0 |"):
         assert blocks(manual)["steps"].count(line) == len(STEP_ROWS)
-    assert readme.count("| 90 |") == len(ROWS)
+    assert f"{ROWS['jackals'].title} | 4 × 240 s | 90.0 |" in manual
+    assert f"{ROWS['jackals'].title}; other people's floors | 2 × 240 s | 50.0 |" in manual
+    assert readme.count("| 4 × 240 s | 90.0 |") == readme.count("| 90 |") == len(HEADLINE_ROWS)
+    assert [row for row in ROWS if f"| {ROWS[row].title} |" in readme] == HEADLINE_ROWS
+
+
+def test_one_line_names_a_missing_picture_and_its_source_before_anything_runs(run, maps):
+    (maps / "grids" / "NLB.png").unlink()
+    with pytest.raises(SystemExit, match=r"^.* lacks maps/grids/NLB.png; .*get NLB.png from .*ipa_coverage_planning$"):
+        run("abc", [], "jackals", "--fetched")
+
+    assert run("abc", [result()] * 12, "steps", "--fetched") == 0
+
+
+def test_a_fetched_walk_of_the_jackals_needs_only_the_picture_of_its_floor(maps):
+    tours = [tour for tour in list_tours(["jackals"], WRITTEN_SEEDS, adds_fetched=True) if tour.file in FETCHED]
+    assert len(tours) == 2
+
+    for tour in tours:
+        Image.new("L", (400, 300), 255).save(maps.parent / FETCHED[tour.file].needs)
+        scenario, ground = tour.read()
+        assert ground.environment.polygon.area == pytest.approx(20.0 * 15.0, rel=0.02)
+        assert (scenario.robot_count, scenario.duration_s, scenario.world.radio.model) == (2, 240.0, "traced")
+
+
+def test_walks_that_were_measured_shorter_keep_their_duration_in_the_documents(run, read_documents):
+    run("abc", [result(duration_s=70.0)] * len(WRITTEN), "--seeds", "1", "--write")
+    for document in read_documents():
+        assert "| 4 × 70 s |" in document and "240" not in document
 
 
 def test_fresh_seeds_are_pooled_with_the_tours_that_missed(run):
@@ -215,21 +313,24 @@ def test_the_readme_and_the_manual_show_all_kept_tours_of_the_commit_that_they_n
     manual, readme = (blocks((ROOT / name).read_text(encoding="utf-8")) for name in DOCUMENTS)
     results = read_results(RESULTS, find_commit(ROOT))
     assert results.keys() >= {tour.name for tour in WRITTEN}, "run `make figures ONLY=yardstick`"
-    assert all(show_in_full(of_rows(results, rows)) in manual[block] for block, rows in BLOCKS.items())
+    assert all(one.duration_s for one in results.values())
+    assert all(show_in_full(of_rows(results, own)) in manual[block] for block, own in BLOCKS.items())
     assert show_headline(ROOT, RESULTS) == readme["yardstick"].strip()
 
 
-def test_each_row_of_the_readme_has_at_least_four_walks():
+def test_each_row_of_the_documents_has_at_least_four_walks():
     thesis = blocks((ROOT / THESIS_PAGE).read_text(encoding="utf-8"))["thesis"]
     assert int(re.search(r"Missions on each map: (\d+)", thesis)[1]) >= 4
     assert min(sum(tour.row == row for tour in WRITTEN) for row in ROWS) >= 4
 
 
 def test_the_readme_repeats_the_contact_on_the_maps_of_the_thesis(run, read_documents, tmp_path):
-    table = Table(THESIS_TITLES, [("`maze`", "74", "2", "79", "93.7", "92.3")]).markdown()
+    table = Table(THESIS_TITLES, [("`maze`", "74", "2", "79", "93.7", "92.3")], ["Missions on each map: 4."]).markdown()
     (tmp_path / THESIS_PAGE).write_text(f"<!-- figures: thesis -->\n{table}\n<!-- end -->")
     run("abc", [result()] * len(WRITTEN), "--seeds", "1", "--write")
-    assert "| 2 robots on the thesis' map `maze`, line-of-sight links | 92.3 | – | – | – | – |" in read_documents()[-1]
+    header, *_, line = blocks(read_documents()[-1])["yardstick"].strip().splitlines()
+    assert line.startswith("| 2 robots on the thesis' map `maze`, line-of-sight links | 4 | 92.3 | – |")
+    assert line.count("|") == header.count("|")
 
 
 def staged(folder, shape, text):
@@ -247,7 +348,7 @@ def test_a_team_that_cannot_leave_its_room_counts_as_the_base_station_alone(tmp_
     radio = { model = "path-loss", links = "radio", max_link_m = 12.0 }
     """
     found = run_tour(Tour("jackals", staged(tmp_path, shape, text), 0), 50.0)
-    assert found.refusal and not found.has_run
+    assert found.refusal and not found.has_run and found.duration_s == 50.0
     assert (found.contact, found.breadcrumbs) == pytest.approx((10.0 / 50.0, 22.0 / 50.0), abs=0.01)
 
 
@@ -289,6 +390,7 @@ def test_a_tour_is_the_mission_that_a_user_simulates(tmp_path):
     assert found.contact == pytest.approx(expected.since_first_deployment.chain_connected, abs=1e-4)
     assert found.error_p95_m == pytest.approx(expected.estimate.error_p95_m, abs=0.005)
     assert 0.0 < found.progress_m_min <= 60.0 * 1.3 and found.no_relays <= found.breadcrumbs
+    assert (found.duration_s, found.held) == pytest.approx((10.0, expected.holding["agent"].held_s / 10.0), abs=1e-4)
     assert len([*tmp_path.glob("*.png")]) == 1
 
 

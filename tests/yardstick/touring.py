@@ -11,7 +11,8 @@ from msgspec import structs
 
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.review.judging.report import measure
+from launcher.review.judging.holding import HoldingFigures
+from launcher.review.judging.report import Metrics, measure
 from launcher.review.judging.report_estimate import measure_estimates
 from launcher.review.judging.report_track import measure_tracks
 from launcher.review.judging.verdict import counted_shares
@@ -40,7 +41,7 @@ def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None 
     except ScenarioFault as refusal:
         alone, dropped = baselines(walk_alone(scenario, floor))
         why = str(refusal).removeprefix(f"{tour.file}: ")
-        return Result(contact=alone, no_relays=alone, breadcrumbs=dropped, refusal=why)
+        return Result(duration_s=scenario.duration_s, contact=alone, no_relays=alone, breadcrumbs=dropped, refusal=why)
     branching = BranchingTour(ready, [share * scenario.duration_s for share in ROWS[tour.row].deaths_at])
     began_s = time.process_time()
     trace = branching.run(walk := WalkRecorder())
@@ -58,6 +59,7 @@ def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None 
     if pictures is not None:
         draw_tour(trace, metrics, floor, pictures / f"{tour.name.replace('/', '-')}.png")
     return Result(
+        duration_s=scenario.duration_s,
         contact=round(counted_shares(metrics)[0].chain_connected, 4),
         longest_break_s=round(max((one.lasted_s for one in metrics.chain_breaks), default=0.0), 1),
         progress_m_min=round(60.0 * walk.gained_m(GeodesicMap(floor)) / trace.duration_s, 1),
@@ -65,6 +67,7 @@ def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None 
         goals_given_up=walk.goals[1],
         goals_at_limit=walk.goals[2],
         goals_coverable=coverable,
+        **judge_advice(metrics, heeds=scenario.agent.heeds),
         goal_jumps=count_goal_jumps(trace.obeyed),
         hold_up_s=round(float(metrics.longest_hold_up.lasted_s), 1) if metrics.longest_hold_up else 0.0,
         **_judge_positions(tour, trace, metrics, floor),
@@ -74,6 +77,19 @@ def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None 
         failures=(*metrics.failures, *metrics.first_errors),
         simulation_s=simulation_s,
     )
+
+
+def judge_advice(metrics: Metrics, *, heeds: bool) -> dict[str, float]:
+    """The fields of a result that say what the advice has asked of the only person."""
+    unadvised = HoldingFigures(held_s=0.0, at_limit_s=0.0, most_changes=0, stalls=())
+    (figures,) = metrics.holding.values() or [unadvised]
+    fields = {"at_limit": round(figures.at_limit_s / metrics.duration_s, 4), "most_changes": figures.most_changes}
+
+    # Advice holds nobody who ignores it, and a stall is a part of the time held.
+    if heeds:
+        fields["held"] = round(figures.held_s / metrics.duration_s, 4)
+        fields["longest_stall_s"] = max((one.lasted_s for one in figures.stalls), default=0.0)
+    return fields
 
 
 def _judge_positions(tour: Tour, trace, metrics, floor) -> dict[str, float]:
