@@ -3,18 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
 import numpy as np
 
 from agents.briefing import Team
 from agents.policies.detours import Blocked
-from agents.team.silences import Unheard
+from agents.team.silences import Unheard, list_wrecks, make_disc
 from planning.arrays import Floats
 from protocol.messages import Capsule, Holding, Point
-
-PITCH_M: Final = 0.1
-"""Positions are rounded to this, so that the noise of a pose makes no new obstacle."""
 
 
 class InTheWay(NamedTuple):
@@ -45,15 +42,9 @@ def find_by_sight(
     seen = {name: one.sighting.position for name, one in robots.items() if one.sighting and one.sighting.position}
     unseen = {name: one.position for name, one in robots.items() if one.sighting is None and name not in counted}
     lost = {name: np.array([at]) for name, at in {**unseen, **seen, **standing}.items()}
-    # A robot that drives no more needs no margin of its own, and may leave just enough room in a corridor.
-    bodies = (_disc(at, team.robots[name].radius_m) for name, at in seen.items())
+    bodies = list_wrecks(team, {name: one.sighting for name, one in robots.items()})
     return InTheWay(lost, (*bodies, *_discs(team, standing)))
 
 
 def _discs(team: Team, positions: Mapping[str, Point]) -> tuple[Capsule, ...]:
-    return tuple(_disc(at, team.robots[name].clear_radius_m) for name, at in positions.items())
-
-
-def _disc(position: Point, radius_m: float) -> Capsule:
-    x, y = (PITCH_M * round(one / PITCH_M) for one in position)
-    return x, y, x, y, radius_m
+    return tuple(make_disc(at, team.robots[name].clear_radius_m) for name, at in positions.items())

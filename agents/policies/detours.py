@@ -45,6 +45,21 @@ def find_detours(kind: RobotKind, blocked: Blocked) -> Detours | None:
     return Detours(kind.graph, shapely.union_all(closing)) if closing else None
 
 
+def find_path(kind: RobotKind, start: Point, goal: Point, blocked: Blocked) -> Floats:
+    """The path (m, 2) that a robot takes between the free points nearest to two positions.
+
+    It leads round the blocked passages if it can, and else up to them. It is only the start if the floor has no path.
+    """
+    geodesics = kind.graph.geodesics
+    if not geodesics.joins(start, goal):
+        return np.array([start])
+
+    detours = find_detours(kind, blocked)
+    if detours is not None and detours.length_m(start, goal) < math.inf:
+        geodesics = detours.paths_from(start)
+    return geodesics.path(geodesics.nearest(start), geodesics.nearest(goal))
+
+
 class Detours:
     """Shortest paths in what some obstacles leave of a graph's free space. Positions are metres in the map frame.
 

@@ -5,6 +5,10 @@ the default policy apply it to whole drives, and avoid goals that the leash woul
 
 A step is permitted if each member's best route to the base station stays good by the team's belief, or about as good
 as it is, but for a short dip. A robot that carries others keeps the doubt that its drive adds as a reserve.
+
+Links to agents are the hardest to predict, so for them the rule is *make before break*, as in the thesis. A robot on an
+agent's only measured route is *tied* to that agent (:mod:`agents.policies.ties`). It may follow or move up. It drives
+away only when another route is measured to be good, or as far as its link towards the agent stays ample.
 """
 
 from __future__ import annotations
@@ -15,8 +19,10 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
+from agents.policies.detours import find_path
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
+from agents.policies.ties import find_ties
 from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB
 from planning.arrays import Bools, Floats
 from planning.paths.polyline import length, walk
@@ -67,6 +73,8 @@ class Break(NamedTuple):
     """The first step of its path that is barred; metres, map frame."""
     left_m: float
     """How far it is then from its goal."""
+    is_tied: bool = False
+    """Whether a tie stops the robot, so that another robot may pass there."""
 
 
 class KeptLinks:
@@ -93,6 +101,7 @@ class KeptLinks:
         self._least_db = np.minimum(GOOD_DB, self._routes_db[: len(heard)] - SLACK_DB)
         routes = (request.margins.fewest_hops.get(one.name, ()) for one in request.targets)
         self._relays = {*relays, *(name for route in routes for name in route)}
+        self._ties = find_ties(roadmap, request)
 
     def regains_route(self, robot: str, goal: Point) -> bool:
         """Whether a robot's route by radio is failing, and its goal has a good one.
@@ -132,11 +141,29 @@ class KeptLinks:
         if is_joined.any():
             self._links_db = worse_db[is_joined][-1]
 
+    def find_tie_end(self, robot: str, goal: Point) -> tuple[int, str] | None:
+        """How many steps towards a goal a robot's ties permit, its position included, and whose tie ends them.
+
+        Returns None if they permit the whole drive.
+        """
+        if not (ties := self._ties.get(robot)):
+            return None
+
+        steps = self._list_steps(robot, goal)
+        counts = ((tie.count_steps(self._roadmap, steps), tie.agent) for tie in ties)
+        ends = [(count, agent) for count, agent in counts if count < len(steps)]
+        return min(ends, default=None)
+
     def drive(self, goals: Mapping[str, Point]) -> Break | None:
         """Move some robots towards their goals in turns, each as far as it may. Returns the worst break, if any."""
         free = {name: goal for name, goal in goals.items() if name in self.names}
         paths = {name: self._list_steps(name, goal) for name, goal in free.items()}
         exempt = {name for name, goal in free.items() if self.regains_route(name, goal)}
+        for name, steps in paths.items():
+            if len(steps) > 1 and name not in exempt and (end := self.find_tie_end(name, free[name])) is not None:
+                x, y = steps[end[0]].tolist()
+                return Break(name, (x, y), length(steps[end[0] - 1 :]), is_tied=True)
+
         has_moved = True
         while has_moved:
             has_moved = False
@@ -154,12 +181,11 @@ class KeptLinks:
         return max(breaks, key=lambda one: one.left_m, default=None)
 
     def _list_steps(self, robot: str, goal: Point) -> Floats:
-        kind, start = self._roadmap.fleet[robot], self.places[self.names.index(robot)].copy()
-        paths, step_m = kind.graph.geodesics, find_step_m(kind.speed_m_s)
-        if not paths.joins(start, goal):
-            return np.array([start])
-        path = paths.path(paths.nearest(start), paths.nearest(goal))
-        return np.vstack([start, walk(path, np.arange(step_m, length(path) + 0.5 * step_m, step_m))])
+        kind = self._roadmap.fleet[robot]
+        x, y = self.places[self.names.index(robot)].tolist()
+        path = find_path(kind, (x, y), goal, self._request.blocked)
+        step_m = find_step_m(kind.speed_m_s)
+        return np.vstack([(x, y), walk(path, np.arange(step_m, length(path) + 0.5 * step_m, step_m))])
 
 
 def find_break(roadmap: Roadmap, request: PlanRequest, posts: Mapping[str, Point]) -> Break | None:

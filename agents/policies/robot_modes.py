@@ -31,11 +31,8 @@ FINISHES_S: Final = 30.0
 RETURNS_S: Final = 4.0
 """The robots of a failed route get this time to return, beside the time for a short drive."""
 
-MISSED_S: Final = 3.0
-"""A person who has lost contact is told to go back. Slow robots return too, if that has not helped within this time."""
-
-AWAITS_PERSON_S: Final = 10.0
-"""The robots wait for so long for a person who is told to go back."""
+AWAITS_PERSON_S: Final = 30.0
+"""The robots of a failed route wait for so long for an agent whom the device sends back."""
 
 HELD_S: Final = 3.0
 """A team whose escort the leash has held for so long, and far from the person, cannot spare an escort."""
@@ -111,8 +108,9 @@ class Transition(Enum):
     GAP_UNFINISHED = Row(Mode.CLOSING_GAP, "mender", "closes the gap",
         f"the robot is heard again, but its route is still weak; for up to {FINISHES_S:g} s", before=Mode.CLOSING_GAP)
     ROUTE_FAILED = Row(Mode.RETURNING, "return", "goes back for", "driving has broken a route of the robot; for "
-        f"{RETURNS_S:g} s and a short drive, or for an agent's route from {MISSED_S:g} to {AWAITS_PERSON_S:g} s")
-    LINK_AT_RISK = Row(Mode.HELD, "leash", "keeps", "the next metres would cut off a teammate, an agent or the robot")
+        f"{RETURNS_S:g} s and a short drive, or for an agent's route up to {AWAITS_PERSON_S:g} s")
+    LINK_AT_RISK = Row(Mode.HELD, "leash", "keeps", "the next metres would cut off a teammate, an agent or the robot, "
+        "or take the robot away from an agent who has no other measured route")
     BATTERY_LOW = Row(Mode.CHARGING, "battery", "has to charge", "the robot's battery is low")
     DOOR_SHUT = Row(Mode.CHECKING_DOOR, "door", "checks a shut door", f"a door that has been shut for {DOOR_WAITS_S:g} "
         f"s (doubled by each check) would shorten a chain or a way, and the team can spare the robot for {SPARED_S:g} "

@@ -16,8 +16,8 @@ from planning.guard.limits import door_margin
 from planning.guard.outlines import HEADING_ERROR_RAD
 from planning.paths.carving import carve
 from planning.paths.geodesic import GeodesicMap
-from planning.paths.polyline import length, walk, walk_points
-from planning.segments import gaps_to_capsules
+from planning.paths.polyline import head, length, walk, walk_points
+from planning.segments import find_clear, gaps_to_capsules
 from planning.steering.rollouts import STEP_S, STEPS
 from planning.steering.routes import KNOT_M, Room, pace_route, relax_band
 from planning.steering.window import Grid, centre_route, interpolate, measure_clearances, measure_ways
@@ -38,6 +38,12 @@ SHIFT_M: Final = 0.7
 
 ROOM_M: Final = 0.15
 """A robot likes so much more clearance than its routes have."""
+
+DETOUR_M: Final = 5.0
+"""A path that is so much longer than the shortest leads through other doors or corridors."""
+
+LOOKS_M: Final = 1.5
+"""A robot stops so far before a silent robot's ground, and so keeps room to turn."""
 
 SAME_GOAL_M: Final = 0.1
 KEPT_S: Final = 1.0
@@ -114,21 +120,45 @@ class CourseKeeper:
         routes, position, stairs = snapshot.floor.routes, snapshot.position, snapshot.stairs
         if stairs is None:
             path = self._avoid_silent(snapshot, _shortest(routes, position, goal), goal)
-            return path, LocalPath(path)
+            return path, self._end_before_silent(snapshot, LocalPath(path))
         path = _shortest(routes, position, nearest_goal(routes, stairs, position, goal))
         local = localise(path, routes, stairs)
         x, y = local.points[-1].tolist()
-        return path, local._replace(points=self._avoid_silent(snapshot, local.points, (x, y)))
+        local = local._replace(points=self._avoid_silent(snapshot, local.points, (x, y)))
+        return path, self._end_before_silent(snapshot, local)
+
+    def _end_before_silent(self, snapshot: Snapshot, local: LocalPath) -> LocalPath:
+        """A path, or its part before the ground of a silent robot. No rollout gains on a route that is barred."""
+        if snapshot.wrecks is None or not _is_barred(local.points, snapshot.silent, self._body.radius_m):
+            return local
+
+        length_m = length(local.points)
+        along_m = np.arange(0.0, length_m, PITCH_M)
+        is_clear = find_clear(walk(local.points, along_m), snapshot.silent, self._body.radius_m)
+        if is_clear.all() or not is_clear[0]:
+            return local
+
+        free_m = max(along_m.item(is_clear.argmin()) - LOOKS_M, PITCH_M)
+        return local._replace(points=head(local.points, free_m), rest_m=local.rest_m + length_m - free_m)
 
     def _avoid_silent(self, snapshot: Snapshot, path: Floats, goal: Point) -> Floats:
-        """A path to a goal; one round the silent robots if these are in the way and there is one."""
+        """A path to a goal; one round the silent robots if these are in the way and there is one.
+
+        A robot takes a long detour only where its leader expects one. Otherwise it drives up, and looks.
+        """
+        around = self._go_round(snapshot, snapshot.silent, path, goal)
+        if snapshot.wrecks is not None and around is not path and length(around) > length(path) + DETOUR_M:
+            return self._go_round(snapshot, snapshot.wrecks, path, goal)
+        return around
+
+    def _go_round(self, snapshot: Snapshot, capsules: Floats, path: Floats, goal: Point) -> Floats:
+        """The path round some capsules (c, 5); the given one if they are not in its way, or leave no other."""
         routes, clear_m = snapshot.floor.routes, self._body.clear_m
-        pieces = np.hstack([path[:-1], path[1:]]).tolist() if len(snapshot.silent) else []
-        if any(gaps_to_capsules(a, b, c, d, snapshot.silent).min() < clear_m for a, b, c, d in pieces):
-            discs = [(one[:4].reshape(2, 2), float(one[4])) for one in snapshot.silent]
+        if _is_barred(path, capsules, clear_m):
+            discs = [(one[:4].reshape(2, 2), float(one[4])) for one in capsules]
             around = _shortest(carve(routes, discs, clear_m, path[:1]), snapshot.position, goal)
             # By the way that is left: the nearest place to a goal that is cut off may be behind a wall.
-            if length(_shortest(routes, around[-1], path[-1])) < 4.0 * clear_m + snapshot.silent[:, 4].max():
+            if length(_shortest(routes, around[-1], path[-1])) < 4.0 * clear_m + capsules[:, 4].max():
                 return around
         return path
 
@@ -160,6 +190,12 @@ class CourseKeeper:
 def room_of(body: SteeredBody, *, is_at_door: bool) -> Room:
     """What the guard asks of a body."""
     return Room(body.box, door_margin(body, body.wall_m, (body.wall_m - body.door_m) * is_at_door))
+
+
+def _is_barred(path: Floats, capsules: Floats, clear_m: float) -> bool:
+    """Whether a path (m, 2) comes nearer than some distance to any of some capsules (c, 5)."""
+    pieces = np.hstack([path[:-1], path[1:]]).tolist() if len(capsules) else []
+    return any(gaps_to_capsules(a, b, c, d, capsules).min() < clear_m for a, b, c, d in pieces)
 
 
 def _spaced(path: Floats, pitch_m: float) -> Floats:

@@ -43,7 +43,7 @@ from planning.guard.body import BodyState
 from planning.guard.scene import Scene
 from planning.links.link_model import LinkModel
 from planning.paths.geodesic_table import GeodesicTable
-from protocol.messages import RobotTask, Router, State
+from protocol.messages import Capsule, RobotTask, Router, State
 
 TURNS_S: Final = 0.5
 """A robot without a pose may turn on the spot for so long on one command."""
@@ -81,6 +81,8 @@ class PartView(NamedTuple):
     """Whether its leader closes a gap towards the base station."""
     freed: Collection[str] = ()
     """The robots that an operator has taken away."""
+    wrecks: Sequence[Capsule] = ()
+    """The bodies of the unheard robots that a scanner of this part has found."""
 
 
 WHOLE: Final = PartView()
@@ -266,13 +268,15 @@ class DriverSeat:
         if (walls := self._routers.add_to(around.scene.walls)) is not around.scene.walls:
             around = around._replace(scene=replace(around.scene, walls=walls))
         silent = self._held.silent
+        wrecks = None
         if self._drives_in_parts:
+            wrecks = np.reshape(part.wrecks, (-1, 5))
             scene = self.strangers.guard(around.scene, near, self._path, is_wary=part.is_wary)
             around, silent = around._replace(scene=scene), self.strangers.ground
         silent = self._routers.add_islands_to(silent)
         snapshot = self._snapshots.make(
             around, body, state, near, floor, task, teammates, silent, self._tables().destinations, now_s,
-            is_cut_off=part.is_cut_off, is_wary=part.is_wary and self._drives_in_parts,
+            is_cut_off=part.is_cut_off, is_wary=part.is_wary and self._drives_in_parts, wrecks=wrecks,
         )  # fmt: skip
         command = self._commander.choose(around.scene, self._pilot.propose(snapshot, self._watch.haste(now_s)), now_s)
         manoeuvre = self._pilot.conclude(snapshot, command)

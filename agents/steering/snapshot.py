@@ -113,6 +113,8 @@ class Snapshot:
     """The teammates that are heard, or were a moment ago."""
     silent: Floats = field(default_factory=lambda: NO_CAPSULES)
     """(s, 5): the ground of robots that will not make way, and routers that lie in the open."""
+    wrecks: Floats | None = None
+    """(w, 5): the bodies of silent robots that the leader plans round; None if it plans round all of ``silent``."""
     forecasts: Mapping[str, PersonForecast] = field(default_factory=dict)
     """The forecasts of the persons who are near, or whom this robot escorts."""
     passers_by: Sequence[PersonForecast] = ()

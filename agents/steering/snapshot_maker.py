@@ -62,7 +62,7 @@ class SnapshotMaker:
     def make(
         self, around: Surroundings, body: SteeredBody, state: BodyState, near: Vicinity, floor: SteeredFloor,
         task: RobotTask, teammates: Sequence[Teammate], silent: Floats, destinations: GeodesicTable, now_s: float,
-        *, is_cut_off: bool = False, is_wary: bool = False,
+        *, is_cut_off: bool = False, is_wary: bool = False, wrecks: Floats | None = None,
     ) -> Snapshot:  # fmt: skip
         """The snapshot of a period. ``state`` is where rollouts begin, and ``silent`` the ground of silent robots.
 
@@ -97,7 +97,7 @@ class SnapshotMaker:
             time_s=now_s, position=near.position, state=state, scene=around.scene, floor=floor, base=base,
             task=task, teammates=teammates, silent=silent, forecasts=forecasts, stairs=stairs, things=around.things,
             passers_by=[self._forecast(one, body, now_s) for one in around.passers_by],
-            clearing=clearing, is_wary=is_wary, may_part=self._drives_in_parts,
+            clearing=clearing, is_wary=is_wary, may_part=self._drives_in_parts, wrecks=wrecks,
         )  # fmt: skip
         yielding = self._doors.update(snapshot, body)
         if (disc := self._doors.shared) is not None:

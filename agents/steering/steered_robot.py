@@ -171,7 +171,8 @@ class SteeredRobot:
         # A robot that a scanner has found may only have lost its radio, and may have driven on since.
         is_unled = bool(self._silences.absent(now_s, freed)) and not self._direction.is_led(now_s)
         is_cut_off = gap is not None and self._silences.lacks_base(now_s)
-        return PartView(unheard, meets or is_unled or (bool(last) and is_near), is_cut_off, freed)
+        is_wary = meets or is_unled or (bool(last) and is_near)
+        return PartView(unheard, is_wary, is_cut_off, freed, self._silences.wrecks(now_s, freed))
 
     def _explain(self, state: State) -> list[Effect]:
         """Log once why the robot is blocked or stuck."""

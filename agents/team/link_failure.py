@@ -67,7 +67,13 @@ def follow_failure(
     away_m = 0.0 if last is None else apart_m(person, last.place) - error_m - last.error_m
     if (state == "holds" and margin_db < WEAK_DB) or (state == "weak" and margin_db < FAILING_DB):
         new, state = LinkFailure(person, radios, now_s, now_s, error_m=error_m), "weak"
-        last = new._replace(breaks_s=last.breaks_s, lost_at=last.lost_at) if last and away_m <= SAME_M else new
+        if last is not None and away_m <= SAME_M:
+            new = new._replace(breaks_s=last.breaks_s, lost_at=last.lost_at, had_broken=last.had_broken)
+            if now_s < last.failed_s + RESTS_S:  # the link flickers while the person goes back
+                new = new._replace(failed_s=last.failed_s)
+            elif last.has_broken:
+                new = new._replace(had_broken=True)
+        last = new
     if last is None:
         return None
     last = last._replace(place=last.place or person, weak_s=now_s if margin_db < AMPLE_DB else last.weak_s)

@@ -73,6 +73,8 @@ class LinkFailure(NamedTuple):
     """Where the person probably was during the last of these, unseen."""
     error_m: float = 0.0
     """Of ``place``."""
+    had_broken: bool = False
+    """Whether the link had been more than weak at this place before the record began."""
 
     @property
     def has_broken(self) -> bool:
@@ -134,13 +136,17 @@ class Margins:
     @cached_property
     def fewest_hops(self) -> dict[str, tuple[str, ...]]:
         """Peer → its shortest route over good links, from the base station on."""
+        return self.find_routes(GOOD_DB)
+
+    def find_routes(self, least_db: float, without: str = "") -> dict[str, tuple[str, ...]]:
+        """Peer → its shortest route over links with at least some margin, if one peer relays nothing."""
         routes: dict[str, tuple[str, ...]] = {self.base: (self.base,)}
         relays = [self.base]
         for relay in relays:
             for other, link_db in self.of(relay).items():
-                if link_db >= GOOD_DB and other not in routes:
+                if link_db >= least_db and other not in routes:
                     routes[other] = (*routes[relay], other)
-                    relays += [other] * (other not in self.persons)
+                    relays += [other] * (other not in self.persons and other != without)
         return routes
 
 

@@ -8,18 +8,18 @@ may have to close the gap.
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Final, NamedTuple
 
 import numpy as np
 
-from agents.briefing import Briefing
+from agents.briefing import Briefing, Team
 from agents.rhythm import Rhythm
 from agents.role import Effect, Event, Heard, Woken
 from planning.environment.certain_sight import pulled_inside
 from planning.links.link_model import LinkModel
-from protocol.messages import Point, Sighting, State
+from protocol.messages import Capsule, Point, Sighting, State
 
 SILENT_S, SILENT_REPORTS = 0.7, 1.4
 """A voter is unheard after so long without a word, and after so many of its reports. Each speaks twice a second."""
@@ -30,6 +30,9 @@ REROUTED_S: Final = 0.2
 LOOK_S: Final = 0.2
 
 MOVED_M: Final = 0.3
+
+PITCH_M: Final = 0.1
+"""The position of an obstacle is rounded to this, so that the noise of a pose makes no new one."""
 
 ESCORTS_S: Final = 20.0
 """An unheard escort is taken to stay with its person for so long."""
@@ -168,6 +171,10 @@ class Silences:
         robots = (self._voters[name] for name in self.absent(now_s, freed))
         return [one.position for one in robots if one.sighting is None or one.sighting.position is None]
 
+    def wrecks(self, now_s: float, freed: Collection[str] = ()) -> tuple[Capsule, ...]:
+        """The bodies of the unheard robots that a scanner has found, except those that an operator has ``freed``."""
+        return list_wrecks(self._team, {name: self._voters[name].sighting for name in self.absent(now_s, freed)})
+
     def news(self, now_s: float) -> object:
         """A value that changes when a voter falls silent, is heard again, is first missed, or is sighted."""
         return [(name, bool(self._voters[name].missed_from), self._voters[name].sighting) for name in self.names(now_s)]
@@ -194,6 +201,24 @@ class Silences:
             near = [] if place is None else [at for at in one.missed_from if math.dist(place, at) <= APART_M]
             if place is not None and _joins(links, near, post) is None:  # a revision may have hidden those
                 one.missed_from = [*(at for at in one.missed_from if at not in near), place][-MOST_PLACES:]
+
+
+def list_wrecks(team: Team, sightings: Mapping[str, Sighting | None]) -> tuple[Capsule, ...]:
+    """The bodies of those of some unheard robots that a scanner has found. Leader and robots plan round the same.
+
+    A robot that drives no more needs no margin for tracking, and may leave just enough room in a corridor.
+    """
+    return tuple(
+        make_disc(one.position, team.robots[name].radius_m + team.robots[name].pose_error_m)
+        for name, one in sightings.items()
+        if one is not None and one.position is not None
+    )
+
+
+def make_disc(position: Point, radius_m: float) -> Capsule:
+    """The ground of a robot that stands at a position; metres, map frame."""
+    x, y = (PITCH_M * round(one / PITCH_M) for one in position)
+    return x, y, x, y, radius_m
 
 
 def _is_news(sighting: Sighting, before: Sighting | None) -> bool:

@@ -1,13 +1,15 @@
 """The robots of a route that has failed return to where they were when it was good.
 
 Both sides of a break do that from their own belief, so they restore the link without a word. It is of no use if a relay
-has died, and so it is done only if driving explains the failure.
+has died, and so it is done only if driving explains the failure. The robots of an agent's route then wait there for the
+agent, whom the device sends back.
 """
 
 from __future__ import annotations
 
 import math
 from collections.abc import Sequence
+from itertools import takewhile
 from typing import Final
 
 import numpy as np
@@ -16,11 +18,12 @@ from agents.leading.planner.tasks import drive_m
 from agents.naming import PERSONS, Naming
 from agents.policies.assignment import Assignment, assign
 from agents.policies.covering.memory import is_driving
-from agents.policies.fleet import KEEPS_UP
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
-from agents.policies.robot_modes import AWAITS_PERSON_S, MISSED_S, RETURNS_S, Mode, Transition
+from agents.policies.robot_modes import RETURNS_S, Mode, Transition
+from agents.policies.ties import has_left, is_awaited
 from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB, MOVED_M
+from agents.tracking.target import Target
 from planning.paths.polyline import walk
 from protocol.messages import Point
 
@@ -55,16 +58,14 @@ def find_good_place(roadmap: Roadmap, request: PlanRequest, robot: str) -> Point
     return goal
 
 
-def has_driven_out(roadmap: Roadmap, request: PlanRequest, member: str) -> bool:
-    """Whether driving explains why a member's route has failed. It does not on an ample link that stays in sight."""
+def has_driven_out(request: PlanRequest, member: str) -> bool:
+    """Whether driving explains why a robot's route has failed. It does not on an ample link that stays in sight."""
     places = {**request.onset.places, **{name: one.position for name, one in request.unheard.items()}}
     if (route := request.margins.good_routes.get(member)) is None:  # nothing is known of its links
         return math.dist(places[member], request.margins.good_places.get(member, places[member])) > MOVED_M
     then = np.array([*route.stops.values()])
     now = np.array([places.get(name, at) for name, at in route.stops.items()])
     has_moved = np.hypot(*(now - then).T) > MOVED_M
-    if member in roadmap.team.persons:
-        return bool(has_moved.any()) and request.unheard.keys().isdisjoint(route.robots)
     beyond = now + 0.5 * (now - then)  # a robot drives on after its last report
     in_sight = request.belief.drawn.in_sight
     is_safe = np.greater_equal(route.margins_db, AMPLE_DB) & np.isfinite(route.margins_db)
@@ -75,12 +76,18 @@ def has_driven_out(roadmap: Roadmap, request: PlanRequest, member: str) -> bool:
 def go_back(roadmap: Roadmap, request: PlanRequest, tasks: Sequence[Assignment]) -> tuple[Assignment, ...]:
     """Some tasks of a part that hears the base station, in which the robots of a route that has just failed go back."""
     routes = request.margins.good_routes
-    awaited = (name for name in routes if _is_awaited(roadmap, request, name))
+    agents = [one.name for one in request.targets if _needs_return(request, one.name)]
+    awaited = [name for name in routes if name in roadmap.team.robots and _is_robot_awaited(roadmap, request, name)]
+    awaited += [one.name for one in request.targets if agents[:1] == [one.name] and _is_left(roadmap, request, one)]
     if (lost := min(awaited, key=lambda name: len(routes[name].margins_db), default=None)) is None:
         return tuple(tasks)
+
     free = {one.robot for one in tasks} - request.sent.keys() - request.homeward.keys()
-    if not _list_lost(request):  # the others serve a person
+    if not _list_lost(request) and lost not in agents:  # the others serve a person
         free &= {lost}
+    elif lost in agents:
+        for agent in takewhile(lambda one: one.name != lost, request.targets):
+            free -= {*request.margins.fewest_hops.get(agent.name, ())}
     back = {
         name: send_back(
             name,
@@ -99,24 +106,45 @@ def _list_lost(request: PlanRequest) -> list[str]:
     return [one.name for one in request.targets if request.margins.routes_db.get(one.name, -math.inf) < FAILING_DB]
 
 
-def _is_awaited(roadmap: Roadmap, request: PlanRequest, member: str) -> bool:
-    """Whether the robots go back for a member now. A silent robot matters only if it has taken a person's contact."""
-    team, margins, route = roadmap.team, request.margins, request.margins.good_routes[member]
-    speeds_m_s, passed_s = [*map(team.speed_of, route.robots)], request.time_s - route.failed_s
-    if not speeds_m_s or not 0.0 <= passed_s < RETURNS_S + RETURNS_M / min(speeds_m_s) or member in request.sent:
+def _needs_return(request: PlanRequest, agent: str) -> bool:
+    """Whether an agent has lost contact. Robots that are on their way back do not stop at the edge of the link."""
+    route = request.margins.good_routes.get(agent)
+    returns = (one for one in request.in_mode(Mode.RETURNING) if route is not None and one.robot in route.robots)
+    least_db = GOOD_DB if any(is_driving(one, request) for one in returns) else FAILING_DB
+    return request.margins.routes_db.get(agent, -math.inf) < least_db
+
+
+def _is_robot_awaited(roadmap: Roadmap, request: PlanRequest, robot: str) -> bool:
+    """Whether the robots go back for one of them now. A silent one matters only if it has taken a person's contact."""
+    route = request.margins.good_routes[robot]
+    speeds_m_s = [*map(roadmap.team.speed_of, route.robots)]
+    passed_s = request.time_s - route.failed_s
+    if not speeds_m_s or not 0.0 <= passed_s < RETURNS_S + RETURNS_M / min(speeds_m_s) or robot in request.sent:
         return False
-    lost = _list_lost(request)
-    returns = [one for one in request.in_mode(Mode.RETURNING) if one.robot in route.robots]
-    if member in team.persons:
-        is_slow = max(speeds_m_s) < KEEPS_UP * team.person_speed_m_s
-        if not (is_slow and passed_s > MISSED_S and member in lost and member == request.targets[0].name):
+
+    if robot in request.unheard:
+        if not _list_lost(request):
             return False
-        if passed_s > AWAITS_PERSON_S:  # a robot that waits for a person who does not come bars the others' way
-            return any(is_driving(one, request) for one in returns)
-    elif member in request.unheard:
-        if not lost:
-            return False
-    elif margins.routes_db.get(member, -math.inf) >= GOOD_DB:
+    elif request.margins.routes_db.get(robot, -math.inf) >= GOOD_DB:
         return False
-    # A robot that has got back no longer shows that it had moved.
-    return bool(returns) or has_driven_out(roadmap, request, member)
+    return _is_returning(request, robot) or has_driven_out(request, robot)
+
+
+def _is_left(roadmap: Roadmap, request: PlanRequest, agent: Target) -> bool:
+    """Whether the robots go back for an agent who has lost contact: one of them has driven away from that agent.
+
+    A robot that has followed or moved up does not explain the break, and is of more use where it is going.
+    """
+    if not is_awaited(roadmap, request, agent):
+        return False
+    if _is_returning(request, agent.name):
+        return True
+
+    robots = request.margins.good_routes[agent.name].robots
+    places = request.onset.places
+    return any(has_left(roadmap, request, agent, then, places.get(name, then)) for name, then in robots.items())
+
+
+def _is_returning(request: PlanRequest, member: str) -> bool:
+    """Whether a robot of a member's route has been sent back. Once it is there, nothing shows that it had moved."""
+    return any(one.robot in request.margins.good_routes[member].robots for one in request.in_mode(Mode.RETURNING))

@@ -85,7 +85,7 @@ class _Ladder:
 
     def begin(self) -> Rung:
         """Robots that have driven out of a link return at once if a model has misled them, or if they are slow."""
-        has_moved = has_driven_out(self._roadmap, self._request, self._by_nearness()[0])
+        has_moved = has_driven_out(self._request, self._by_nearness()[0])
         if has_moved and (self._request.links.radio is not None or self._team.is_outpaced):
             return self._send_back()
         return Rung("mending", until_s=self._now_s + self._stalled_s)

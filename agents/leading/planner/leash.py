@@ -9,6 +9,7 @@ import numpy as np
 
 from agents.leading.planner.tasks import locate
 from agents.policies.assignment import Assignment, assign
+from agents.policies.detours import find_path
 from agents.policies.kept_links import STEPS, KeptLinks, find_step_m
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
@@ -49,7 +50,14 @@ def hold_on_leash(
         for person, cover in () if task.escorts else zip(persons, covers, strict=True):
             kept = np.maximum((others[:, :, None] * cover).max(axis=1), belief.cover(ahead, person)).mean(axis=1)
             uncovers |= kept < kept[0] - LOST_COVER
-        if (steps := trial.count_permitted(uncovers)) < len(ahead):
+        steps = trial.count_permitted(uncovers)
+        tie_end = None if task.escorts else links.find_tie_end(task.robot, task.goal)
+        if tie_end is not None and tie_end[0] < steps:
+            steps, agent = tie_end
+            goal = _find_wait(roadmap, task.robot, ahead[:steps])
+            kept_link = f"the only measured route to {roadmap.team.naming.call(agent)}"
+            held[task.robot] = assign(task.robot, Transition.LINK_AT_RISK, goal, kept_link)
+        elif steps < len(ahead):
             weak = [name for name, one in zip(names, trial.is_weak[steps], strict=True) if one]
             kept_link = (
                 "its own link" if task.robot in weak else f"the link of {weak[0] if weak else roadmap.team.naming.the}"
@@ -64,10 +72,12 @@ def _look_ahead(roadmap: Roadmap, request: PlanRequest, task: Assignment) -> Flo
     """The steps (n, 2) of a robot's path that are judged, from its position on. A door is judged whole."""
     kind, start = roadmap.fleet[task.robot], request.onset.places[task.robot]
     goal = next((locate(one) for one in request.targets if one.name == task.escorts and one.position), task.goal)
-    paths, along_m = kind.graph.geodesics, np.arange(1, 4 * STEPS) * find_step_m(kind.speed_m_s)
-    if not paths.joins(start, goal):
-        return np.array([start])
-    ahead = np.vstack([start, walk(paths.path(paths.nearest(start), paths.nearest(goal)), along_m)])
+    path = find_path(kind, start, goal, request.blocked)
+    if len(path) == 1:
+        return path
+
+    along_m = np.arange(1, 4 * STEPS) * find_step_m(kind.speed_m_s)
+    ahead = np.vstack([start, walk(path, along_m)])
     return ahead[: STEPS + 1 + int(roadmap.mouths.contain(ahead[STEPS:]).argmin())]
 
 

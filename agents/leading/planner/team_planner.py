@@ -30,6 +30,7 @@ from agents.policies.assignment import date_modes
 from agents.policies.checked_posts import ask_policy
 from agents.policies.covering.covering import Covering
 from agents.policies.covering.memory import list_covered
+from agents.policies.detours import find_path
 from agents.policies.expectation import expect_whereabouts
 from agents.policies.loading import policy_of
 from agents.policies.policy import Policy, build_policy
@@ -198,11 +199,11 @@ class TeamPlanner:
     def _find_paths(self, tasks: Sequence[RobotTask], request: PlanRequest) -> dict[str, tuple[Point, ...]]:
         paths = {}
         for task in tasks:
-            geodesics = self.roadmap.fleet[task.robot].graph.geodesics
-            if not geodesics.joins(request.onset.places[task.robot], task.goal):
-                continue
-            path = geodesics.path(geodesics.nearest(request.onset.places[task.robot]), geodesics.nearest(task.goal))
-            paths[task.robot] = tuple((x, y) for x, y in path.round(2).tolist())
+            kind = self.roadmap.fleet[task.robot]
+            start = request.onset.places[task.robot]
+            if kind.graph.geodesics.joins(start, task.goal):
+                path = find_path(kind, start, task.goal, request.blocked)
+                paths[task.robot] = tuple((x, y) for x, y in path.round(2).tolist())
         return paths
 
     def _time_in_sight(self, plan: Plan, request: PlanRequest, target: Target) -> float:

@@ -5,9 +5,9 @@ from __future__ import annotations
 import math
 from collections.abc import Collection
 from dataclasses import replace
-from typing import Literal, TypeAlias
+from typing import Final, Literal, TypeAlias
 
-from agents.policies.covering.covering import MOST_FAST, Covering, is_left_behind
+from agents.policies.covering.covering import Covering, is_left_behind
 from agents.policies.covering.memory import is_driving
 from agents.policies.request import PlanMemory, PlanRequest
 from agents.policies.roadmap import Roadmap
@@ -15,6 +15,9 @@ from agents.policies.robot_modes import HELD_S, HELD_WITH_SPARE_S, STAYS_BY_SIGH
 from agents.tracking.constants import SEARCH
 
 Planner: TypeAlias = Literal["ladder", "mender", "search", "posts", "policy"]
+
+FEW_ROBOTS: Final = 3
+"""The posts of so small a team close a gap by themselves."""
 
 
 def list_planners(roadmap: Roadmap, request: PlanRequest) -> list[Planner]:
@@ -32,7 +35,7 @@ def list_planners(roadmap: Roadmap, request: PlanRequest) -> list[Planner]:
     # Posts by radio reach from the base station towards the person, and so they close a gap by themselves.
     # In a larger team, fast robots beyond the gap count on those before it to stay.
     closes = planner == "posts" and request.links.radio is not None
-    if request.unheard and not (closes and (len(team.robots) <= MOST_FAST or team.is_outpaced)):
+    if request.unheard and not (closes and (len(team.robots) <= FEW_ROBOTS or team.is_outpaced)):
         return ["mender", planner]
     return [planner]
 

@@ -35,7 +35,9 @@ from agents.policies.fleet import KEEPS_UP
 from agents.policies.kept_links import TRIES, find_break
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
+from agents.policies.robot_modes import Mode
 from agents.policies.situation import PlannedPosts, Situation
+from agents.policies.ties import Tie, find_ties, measure_away_m
 from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB
 from agents.tracking.target import Target
 from planning.arrays import Bools, Floats, Ints
@@ -43,9 +45,6 @@ from planning.links.best_cover import CoverProblem, improve_cover, price_cover
 from planning.paths.geodesic import NO_WAY_M
 from planning.placements.wider_placements import WiderPlacements
 from protocol.messages import Point
-
-MOST_FAST: Final = 3
-"""A larger team of fast robots does better with an escort, who shows where the person turns, while it can spare one."""
 
 MOST_BY_SIGHT: Final = 4
 """By sight, a larger team of fast robots keeps its escort."""
@@ -197,20 +196,20 @@ class Covering:
         return is_slow or self._needs_all(request, count, has_begun=has_begun)
 
     def _needs_all(self, request: PlanRequest, robots: int, *, has_begun: bool) -> bool:
-        """Whether so many fast robots cannot spare an escort: at present, or anywhere for a small team by radio.
+        """Whether so many fast robots cannot spare an escort: no chain of them ends beside a person.
 
-        A single robot has no chain to prepare, so it follows for as long as its own link reaches. Placed routers hold
-        a part of the chain, so they count towards the size of the team.
+        If the chain needs just all of them, the links decide. Following pays while they are long. Once the leash holds
+        a robot, they are short, and posts make more of them. A single robot has no chain to prepare.
         """
         tables = self._tables_of(request)
-        placed = len(self._roadmap.briefing.radio.routers)
-        if request.links.radio is not None and 1 < len(self._team.robots) <= MOST_FAST - placed:
-            return tables.robots_needed + has_begun >= max(robots, 2)
         places = [one.likely_position for one in request.targets if one.likely_position]
         is_spent = request.previous is not None and len(request.previous.relays) == robots
         if request.links.radio is None and is_spent and all(is_left_behind(request, one) for one in request.targets):
             return True  # another chain may do with fewer, but this one has no robot left
-        return any(tables.robots_to(one) > robots for one in places)
+
+        needed = max(map(tables.robots_to, places), default=0)
+        is_short = request.links.radio is not None and (has_begun or bool(request.in_mode(Mode.HELD)))
+        return needed > robots or (needed == robots > 1 and is_short)
 
     def plan(self, situation: Situation) -> PlannedPosts:
         """The posts, and the chain that the robots make now."""
@@ -254,6 +253,7 @@ class Covering:
             beside = (apart_m < BESIDE_M).mean(axis=1)
             is_trap = (beside > 0.5) & self._stands_with_tag(request.targets[0])
             stands[len(own) :] += np.where(is_trap, math.inf, BESIDE * beside)
+        ties = find_ties(self._roadmap, request)
         misses, drives_s, costs = [], [], np.empty((count, len(stops)))
         for row, name in enumerate(robots):
             ways_m, is_slow = self._measure_ways_m(name, own[1 + row], own, request), self._is_slow(name)
@@ -271,6 +271,8 @@ class Covering:
                 costs[row] += BACK * ((from_left_m[1 + count + row] - from_left_m) / BACK_M).clip(0.0, 1.0)
             is_unfit = np.asarray(is_taken.any(axis=1))
             is_unfit[: 1 + count] = np.arange(1 + count) != 1 + row
+            for tie in ties.get(name, ()):
+                is_unfit |= self._find_leaving(tie, stops, len(own))
             costs[row, is_unfit] = math.inf
         linked, is_apart = (
             self._link(request, tables, stops, count, needed_db),
@@ -292,9 +294,15 @@ class Covering:
             onward_s = self._measure_ways_m(name, np.array(found.beyond), own, request) / self._team.speed_of(name)
             is_beyond = onward_s[1 + row] + onward_s <= drives_s[row] + BESIDE_BREAK_M / self._team.speed_of(name)
             is_beyond[: len(own) if gets_on else 1 + count] = False
-            costs[:, is_beyond] = math.inf
+            costs[row if found.is_tied else slice(None), is_beyond] = math.inf
         stays = {name: self._roadmap.park(name, at) for name, at in robots.items()}
         return stays | {name: kept[row] for row, name in enumerate(robots) if costs[row, so_far[row]] < math.inf}
+
+    def _find_leaving(self, tie: Tie, stops: Floats, own: int) -> Bools:
+        """At which stops (s, 2) a tied robot would have left its agent. All but the first ``own`` are posts."""
+        near_m = measure_away_m(self._roadmap, tie.place, stops[:own])
+        far_m = self._roadmap.graph.distances_from(tie.place)[self._rows]
+        return tie.find_leaving(stops, np.append(near_m, far_m))
 
     def _list_needs(self, person: Target, demand: Demand, request: PlanRequest, own: Floats, stops: Floats) -> _Needs:
         """The needs of one person: cover ahead, cover where they are, and ranges. ``own`` are the first stops."""

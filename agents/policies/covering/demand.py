@@ -7,7 +7,6 @@ from typing import Final
 
 import numpy as np
 
-from agents.policies.robot_modes import AWAITS_PERSON_S
 from agents.tracking.target import Target
 from planning.arrays import Floats
 from planning.paths.geodesic import NO_WAY_M, GeodesicMap
@@ -31,6 +30,9 @@ SOON_M: Final = 20.0
 
 STOPPED_M: Final = 6.0
 """A person who is so near behind the place where their link has failed has been sent back, and still wants to go on."""
+
+GOES_BACK_S: Final = 10.0
+"""A person who is sent back needs at most so long to regain contact."""
 
 FADES_S: Final = 1.0
 """The demand is the mean of about so long a time, which evens out the noise of the track."""
@@ -59,7 +61,7 @@ class Demand:
     @property
     def is_overdue(self) -> bool:
         """Whether the person has been out of contact for longer than it takes to go back."""
-        return self.time_s > self.linked_s + AWAITS_PERSON_S
+        return self.time_s > self.linked_s + GOES_BACK_S
 
     @property
     def kept(self) -> tuple[Floats, ...]:

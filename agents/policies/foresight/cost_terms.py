@@ -6,6 +6,7 @@ from typing import Final
 
 from agents.policies.foresight.cost_term import CostTerm
 from agents.policies.foresight.driving_terms import Driving, GoalChange, NearObstacle, TakenGoal
+from agents.policies.foresight.far_branch import FarBranch
 from agents.policies.foresight.homeward_term import WayHome
 from agents.policies.foresight.link_terms import BrokenLinks, LinkQuality, Rejoining
 from agents.policies.foresight.look_ahead import LookAhead
@@ -22,6 +23,7 @@ COST_TERMS: Final[tuple[type[CostTerm], ...]] = (
     ChainLateness,
     SpareLateness,
     CornerLag,
+    FarBranch,
     OffItinerary,
     SecondChain,
     Standby,

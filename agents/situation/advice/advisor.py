@@ -23,7 +23,7 @@ from agents.role import Compute, Effect, Event, JobDone, Publish, Woken
 from agents.situation.advice.advice_words import PACES, REACTS_S
 from agents.situation.advice.breaks_ahead import AdviceRequest, BreaksAhead, MemberCourse
 from agents.situation.advice.given_advice import GivenAdvice
-from agents.situation.advice.rules import IDLE_S, STRANDED, choose_advice, headway
+from agents.situation.advice.rules import IDLE_S, STRANDED, choose_advice, headway, steadiness
 from agents.situation.advice.snapshot import AdviceSnapshot
 from agents.situation.advice.stairs_advice import warn_of_robot
 from agents.situation.advice.waiting import CRAWLS
@@ -191,6 +191,7 @@ class Advisor:
         cornered = (one.position for one in states.values() if one.driving and one.driving.cornered_by == name)
         stops = ("hold",) if gap else ("hold", "meet")
         is_free = self._advice and PACES[self._advice.what] and self._advice.source != headway.__name__
+        is_slowed = self._advice and self._advice.what == "slow" and self._advice.source != steadiness.__name__
         return AdviceSnapshot(
             now_s=now_s, breaks=self._tables().breaks[name], request=request, velocity=velocity, gap=gap,
             in_contact=self._holds() is not False, margin_db=margin_db, failure=self._margins().failures.get(name),
@@ -202,6 +203,7 @@ class Advisor:
             cornered=next(cornered, None), climb_m_s=self._team.envelope.climb_m_s, warning=warning,
             drives=drives, before=self._advice, has_robots=bool(self._team.robots), called=self._person.called,
             changed_s=last.now_s if self._given.since_s >= last.now_s else last.changed_s,
+            slowed_s=last.now_s if is_slowed else last.slowed_s, is_restless=self._given.is_restless(now_s),
             freed_s=last.now_s if is_free else last.freed_s, released_s=self._given.released_s,
             by_radio=self._radio.links_by_radio, is_leaving=self._is_leaving(),
             risked_s=last.now_s if self._advice and self._advice.reason.endswith(STRANDED) else last.risked_s,

@@ -32,6 +32,9 @@ TELLS_S: Final = 0.5
 RETRACES_S: Final = 3.0
 """A link by radio that has not returned after so long a walk back was not lost by walking. A relay may have died."""
 
+RESUMES_S: Final = 1.0
+"""The device sends the person back until a link by radio has worked for so long. At its edge, a link flickers."""
+
 WAITS_S: Final = 60.0
 """A person who has had no leader's advice for so long is told that they may leave instead of waiting."""
 
@@ -93,6 +96,8 @@ class Device:
         self._escorted_s, self._linked_s = -math.inf, now_s
         self._by_radio, self._is_failing = by_radio, False
         """Whether links are by radio, and whether the best one that this device measures loses most of its frames."""
+        self._resumes_s = -math.inf
+        """Until when the person goes back, although a link has returned."""
         self._is_sent_out = False
         """Whether the person has been sent towards the entrance. A link that flickers must not turn them round."""
         self._beats = not (person.simulated or person.is_robot)
@@ -145,6 +150,9 @@ class Device:
             is_no_use_back = source == "way_out" or (self._by_radio and source == "gap")
             self._is_sent_out |= is_no_use_back or now_s > self._linked_s + RETRACES_S
             self.advice, ends_s = _STRANDED if self._is_sent_out else _ALONE, math.inf
+            self._resumes_s = now_s + RESUMES_S * self._by_radio
+        elif now_s < self._resumes_s and before.what == "back":
+            ends_s = self._resumes_s
         elif now_s >= silent_s:
             self.advice, ends_s = _SILENT, silent_s + found_s
         elif self._given is None or now_s >= self._void_s:

@@ -4,8 +4,13 @@ from __future__ import annotations
 
 import math
 from collections import deque
+from typing import Final
 
 from agents.situation.advice.advice_words import PACES, Counsel
+
+RESTLESS_CHANGES: Final = 3
+LATELY_S: Final = 20.0
+"""The advice is restless if it has changed so often within this time."""
 
 
 class GivenAdvice:
@@ -29,6 +34,10 @@ class GivenAdvice:
                 self.released_s = now_s
             self.counsel, self.since_s = counsel, now_s
             self._changes.append((now_s, PACES[counsel]))
+
+    def is_restless(self, now_s: float) -> bool:
+        """Whether the advice has changed often of late."""
+        return sum(now_s < given_s + LATELY_S for given_s, _ in self._changes) >= RESTLESS_CHANGES
 
     def mean_pace(self, from_s: float, until_s: float) -> float:
         """The mean share of their speed that was advised during an interval, which is not empty."""

@@ -3,8 +3,8 @@
 A *relief* overrules them: it sees what they have found, and lets a person walk whom they would hold.
 
 Two breaks count as being at one place if the uncertainty of the person's position can explain the distance between
-them. After a break, the person waits until the robots gain no more there, or have gained 12 dB and cover the floor
-around.
+them. After a break, the person waits until the robots have gained there and have arrived. They need not wait for that
+after the first break at a place, if their link is ample and the robots will gain no more.
 """
 
 from __future__ import annotations
@@ -37,8 +37,14 @@ Relief: TypeAlias = Callable[[AdviceSnapshot, Sequence[Advice]], Iterator[Advice
 HEADWAY_S: Final = 5.0
 """By radio, a person who has been told to walk on is stopped within this time only for a pressing cause."""
 
-HOLDS_S, SLOW_HOLDS_S = 0.7, 2.0
-"""No milder advice follows within this time; within the second, if a measured link has slowed the person down."""
+HOLDS_S: Final = 0.7
+"""No milder advice follows within this time."""
+
+CALM_S: Final = 2.0
+"""A person with a measured link who has been slowed down walks at full pace only after so long without a cause."""
+
+RESTLESS_CALM_S: Final = 6.0
+"""That time while the advice is restless. A link at its edge comes and goes with every step."""
 
 IDLE_S: Final = 1.5
 """Robots stand when none has moved for this time."""
@@ -121,15 +127,22 @@ def failed_link(now: AdviceSnapshot) -> Iterator[Advice]:
 def _await_gain(now: AdviceSnapshot, failure: LinkFailure, *, is_repeated: bool) -> Iterator[Advice]:
     """The advice for a person whom a failure has stopped, and whose link holds again; none if they may go on."""
     gained_db, promised_db, is_open = now.breaks.expect_gains(now.request, failure, now.goals)
+    margin_db = now.margin_db or 0.0
+    is_again = is_repeated or (failure.has_broken and failure.had_broken)
     has_passed = (is_open or not failure.has_broken) and now.now_s > failure.weak_s + PASSES_S
-    # After a second break, only a robot that has arrived is reason to try again. Another may be waiting for the person.
-    has_gained = gained_db >= GAINED_DB and not (is_repeated and now.drives)
-    is_mended = (has_gained or (has_passed and not is_repeated)) and (now.margin_db or 0.0) >= GOOD_DB
+
+    # Only a robot that has arrived is reason to try a doubtful place again. Another may be waiting for the person.
+    is_doubtful = is_repeated or (is_again and gained_db < AMPLE_DB) or (failure.has_broken and margin_db < AMPLE_DB)
+    has_gained = gained_db >= GAINED_DB and not (is_doubtful and now.drives)
+    is_mended = (has_gained or (has_passed and not is_repeated)) and margin_db >= GOOD_DB
     if is_mended and not (promised_db >= PROMISED_DB and now.drives) and not _would_meet(now, failure.place):
         return
-    how = "has broken twice" if is_repeated else "has broken" if failure.has_broken else "has been weak"
+    how = "has broken twice" if is_again else "has broken" if failure.has_broken else "has been weak"
     helps = promised_db >= PROMISED_DB or gained_db >= GAINED_DB
-    advice = await_robots(now, f"{now.called}'s link {how} here", failure.stopped_s, helps=helps)
+    # Each dip of a link at its edge begins a new record, which must not begin the wait anew.
+    is_waiting = now.before is not None and now.before.what == "wait"
+    since_s = min(failure.stopped_s, now.changed_s) if is_waiting else failure.stopped_s
+    advice = await_robots(now, f"{now.called}'s link {how} here", since_s, helps=helps)
     if advice.is_at_limit and not failure.has_broken and now.has_robots:  # the reserve is there to be spent
         advice = make_advice("slow", f"{now.called}'s link is weak, and no relay can move up", words.RISKY)
     yield advice
@@ -206,10 +219,14 @@ def forecast(now: AdviceSnapshot) -> Iterator[Advice]:
 
 def steadiness(now: AdviceSnapshot) -> Iterator[Advice]:
     """An advice stands for a moment. A lingering step back from a door would send the person farther than is needed."""
-    if before := now.before:
-        holds_s = SLOW_HOLDS_S if before.what == "slow" and now.margin_db is not None else HOLDS_S
-        if now.now_s < now.changed_s + holds_s:
-            yield make_advice("wait" if before.source == "door" else before.what, before.reason)
+    if (before := now.before) is None:
+        return
+
+    until_s = now.changed_s + HOLDS_S
+    if before.what == "slow" and now.margin_db is not None:
+        until_s = now.slowed_s + (RESTLESS_CALM_S if now.is_restless else CALM_S)
+    if now.now_s < until_s:
+        yield make_advice("wait" if before.source == "door" else before.what, before.reason)
 
 
 def headway(now: AdviceSnapshot, found: Sequence[Advice]) -> Iterator[Advice]:

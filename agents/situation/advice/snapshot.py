@@ -58,6 +58,10 @@ class AdviceSnapshot:
     """The advice that stands."""
     changed_s: float = -math.inf
     """The time of the snapshot that first led to that advice."""
+    slowed_s: float = -math.inf
+    """When a rule last found a cause for the person to slow down."""
+    is_restless: bool = False
+    """Whether the advice has changed often of late."""
     freed_s: float = -math.inf
     """When the person was last allowed to walk on. A wait that is only put off does not count."""
     released_s: float = -math.inf

@@ -22,7 +22,6 @@ from agents.team.silences import Unheard
 from agents.tracking.target import Target
 from agents.tracking.track import ParticleTrack
 from planning.radio.radio_model import RadioModel
-from protocol.messages import RobotTask
 from tests.agents.policies.test_covering import BASE, CORNER, GOAL
 from tests.agents.team.measured_team import MeasuredTeam
 from tests.agents.thesis.stages.test_motion_planner import stand
@@ -126,40 +125,13 @@ def test_a_robot_whose_link_fails_goes_back_unless_an_operator_has_sent_it(team,
     assert ((task.source, task.goal) == ("return", (9.0, 1.5))) == returns
 
 
-def test_a_slow_robot_returns_to_where_it_last_heard_the_person_well(team):
-    watch, planner, returns = MeasuredTeam(team.roadmap.team), team.team_planner(), []
-    watch.measure(3.0, {"base robot1": 30.0, "robot1 agent": 30.0}, robot1=(9.0, 1.5))
-    for for_s in (1.0, 4.0, 35.0):
-        margins = watch.measure(for_s, {"base robot1": 30.0, "robot1 agent": GONE_DB}, robot1=(10.0, 1.5))
-        returns.append(math.dist(planner.plan(ask(team, watch, margins)).tasks[0].goal, (9.0, 1.5)) < 1e-6)
-    assert returns == [False, True, False]
-
-
-@pytest.mark.parametrize(
-    ("x_m", "lost_s", "source", "returns"),
-    [
-        (9.0, 8.0, "return", True),
-        (9.0, 12.0, "return", False),
-        (9.8, 12.0, "return", True),
-        (9.8, 12.0, "posts", False),
-    ],
-    ids=["waits", "has waited", "is on its way", "has set off again"],
-)
-def test_a_slow_robot_that_is_back_does_not_wait_for_a_person_who_is_overdue(team, x_m, lost_s, source, returns):
-    watch, before = MeasuredTeam(team.roadmap.team), RobotTask(robot="robot1", goal=(9.0, 1.5), source=source)
-    watch.measure(3.0, {"base robot1": 30.0, "robot1 agent": 30.0}, robot1=(9.0, 1.5))
-    margins = watch.measure(lost_s, {"base robot1": 30.0, "robot1 agent": GONE_DB}, robot1=(x_m, 1.5))
-    (task,) = team.team_planner().plan(ask(team, watch, margins, tasks=(before,))).tasks
-    assert (task.source == "return") == returns
-
-
 @pytest.mark.parametrize(("position", "has"), [((23.0, 2.0), False), ((22.5, 5.0), True)], ids=["death", "corner"])
 def test_nobody_goes_back_for_a_link_that_driving_has_not_broken(team, position, has):
     watch = MeasuredTeam(team.roadmap.team)
     watch.measure(3.0, {"base robot1": 40.0, "robot1 robot2": 26.0}, robot1=(5.0, 1.5), robot2=(22.0, 2.0))
     unheard = {"base": Unheard(BASE, 3.0, BASE), "robot1": Unheard((5.0, 1.5), 3.0, (5.0, 1.5))}
     margins = watch.measure(1.0, {"robot2 robot1": GONE_DB}, unheard, robot2=position)
-    assert has_driven_out(team.roadmap, ask(team, watch, margins, unheard=unheard), "robot2") == has
+    assert has_driven_out(ask(team, watch, margins, unheard=unheard), "robot2") == has
     assert {one.margin_db for one in margins.readings} == {40.0, 26.0}, "the silent robot may be dead at a good place"
 
 
@@ -224,9 +196,13 @@ def test_a_person_with_a_tag_is_left_behind_although_their_set_is_centred_on_a_r
     assert is_left_behind(at_starts(team), Target(name="agent", region=around, track=track))
 
 
-@pytest.mark.parametrize(("routers", "takes_posts"), [(0, True), (2, False)])
-def test_two_fast_robots_with_placed_routers_spare_an_escort(routers, takes_posts):
-    team = cast(speed_m_s=2.0, radio=replace(RADIO, routers=((3.0, 2.5), (5.0, 2.5))[:routers]))
-    request = make_request(team, stand(BASE, robot1=(2.0, 0.7), robot2=(3.0, 0.7)), WALK)
-    request = replace(request, targets=(Target(name="agent", region=describe(shapely.Point(WALK[0]).buffer(0.5))),))
-    assert Covering(team.roadmap).is_due(request, ("robot1", "robot2"), has_begun=True) == takes_posts
+@pytest.mark.parametrize(
+    ("person", "is_held", "takes_posts"),
+    [(WALK[0], False, False), (WALK[0], True, False), (GOAL, False, False), (GOAL, True, True)],
+)
+def test_two_fast_robots_follow_until_the_chain_needs_both_and_the_leash_holds_one(person, is_held, takes_posts):
+    team = cast(speed_m_s=2.0)
+    tasks = (assign("robot1", Transition.LINK_AT_RISK, (2.0, 0.7)),) * is_held
+    request = make_request(team, stand(BASE, robot1=(2.0, 0.7), robot2=(3.0, 0.7)), WALK, tasks=tasks)
+    request = replace(request, targets=(Target(name="agent", region=describe(shapely.Point(person).buffer(0.5))),))
+    assert Covering(team.roadmap).is_due(request, ("robot1", "robot2"), has_begun=False) == takes_posts

@@ -54,7 +54,12 @@ def test_a_carried_router_hides_no_failing_link():
     device.handle(woken, 0.1)
     assert device.advice.text == OUT_OF_CONTACT
     carried.clear()
+    state = State(position=(1.0, 1.0), velocity=(0.0, 0.0), mode="waiting")
+    envelope = Envelope(sender="robot1", incarnation=0, sequence=0, sent_at_s=1.2, body=state)
+    device.handle(Heard(Address("team", "robot1", "state"), envelope), 0.2)
     device.handle(woken, 0.2)
+    assert device.advice.text == OUT_OF_CONTACT, "a link that has only just returned may flicker"
+    device.handle(Heard(Address("team", "robot1", "state"), envelope), 1.3)
     assert device.advice.text != OUT_OF_CONTACT
 
 

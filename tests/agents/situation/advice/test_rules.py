@@ -112,6 +112,34 @@ def test_after_a_second_break_the_person_goes_on_when_a_robot_has_arrived(advise
     assert look(33.0, 25.0, POST) == "go"
 
 
+def test_after_a_break_a_link_with_little_margin_lets_the_person_go_only_when_the_robot_has_arrived(look):
+    look(0.0, -math.inf, ROBOT)
+    assert [look(30.0, 10.0, POST, drives=True), look(33.0, 10.0, POST)] == ["wait", "slow"]
+
+
+@pytest.mark.parametrize(("again_s", "is_twice"), [(1.5, False), (8.0, True)])
+def test_a_link_that_flickers_while_the_person_goes_back_has_broken_once(advise, again_s, is_twice):
+    for now_s, margin_db in ((0.0, 1.0), (1.0, 25.0), (again_s, 1.0)):
+        advise(now_s, margin_db, ROBOT, POST)
+    assert ("broken twice" in advise(again_s + 1.0, 25.0, ROBOT, POST).reason) == is_twice
+
+
+def test_a_link_that_is_weak_again_on_the_way_back_still_counts_as_broken(look):
+    for now_s, margin_db in ((0.0, 1.0), (1.0, 25.0), (1.5, 6.0), (2.0, 25.0)):
+        look(now_s, margin_db, ROBOT)
+    assert look(10.0, 25.0, ROBOT) == "limit"
+
+
+@pytest.mark.parametrize(
+    ("is_restless", "told"), [(False, ["slow", "go", "go"]), (True, ["slow", "slow", "go"])], ids=["calm", "restless"]
+)
+def test_a_person_who_was_slowed_down_takes_full_pace_only_after_a_while_without_a_cause(
+    advise, look, is_restless, told
+):
+    slow = advise(20.0, 10.0, ROBOT, changed_s=0.0, slowed_s=20.0, is_restless=is_restless)
+    assert [look(now_s, 25.0, ROBOT, before=slow) for now_s in (21.0, 23.0, 27.0)] == told
+
+
 def test_with_all_robots_at_their_posts_the_limit_stands_until_the_person_has_left(look):
     assert look(0.0, 5.0, ROBOT) == "wait", "the warning comes before the break"
     assert [look(0.5, 1.0, ROBOT), look(2.0, 25.0, ROBOT)] == ["back", "wait"]
@@ -124,6 +152,14 @@ def test_a_link_that_has_only_been_weak_is_no_limit(advise, look):
     assert [look(0.0, 5.0, ROBOT), look(2.0, 6.0, ROBOT)] == ["wait", "wait"], "the robots get their time to move up"
     assert advise(5.0, 6.0, ROBOT).text == RISKY
     assert look(6.0, 1.0, ROBOT, freed_s=5.5) == "back"
+
+
+def test_a_link_that_dips_again_and_again_does_not_hold_the_person_for_ever(advise):
+    told = advise(0.0, 6.0, ROBOT, changed_s=0.0)
+    for now_s, margin_db in ((1.0, 9.0), (2.0, 6.0), (3.0, 9.0), (4.5, 6.0)):
+        assert told.what == "wait"
+        told = advise(now_s, margin_db, ROBOT, before=told)
+    assert told.text == RISKY
 
 
 @pytest.mark.parametrize(("fails_until_s", "then"), [(1.0, "slow"), (2.0, "limit")])

@@ -1,0 +1,173 @@
+"""Which robots carry an agent's only measured route, and which moves take them away from that agent.
+
+A robot has driven away if its path to the agent has grown. It also has if it has put a wall between itself and the next
+member of the route without coming nearer: a path hardly grows in the first metres behind a corner.
+:mod:`agents.policies.kept_links` forbids such moves, and :mod:`agents.leading.planner.going_back` undoes them.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator
+from dataclasses import dataclass
+from itertools import pairwise
+from typing import Final
+
+import numpy as np
+
+from agents.policies.covering.demand import guess_positions
+from agents.policies.request import PlanRequest
+from agents.policies.roadmap import Roadmap
+from agents.policies.robot_modes import AWAITS_PERSON_S
+from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB
+from agents.tracking.target import Target
+from planning.arrays import Bools, Floats
+from planning.links.link_model import LinkModel
+from protocol.messages import Point
+
+ASIDE_M: Final = 2.0
+"""A post that is at most so much farther from an agent, or nearer, lies beside the robot, as to clear a door."""
+
+WALL_DB: Final = 4.0
+"""A link that loses so much by the model on so short a move has got another wall."""
+
+LEFT_M: Final = 0.5
+"""After a break, a robot has driven away from an agent if its path to them has grown by so much."""
+
+SURELY: Final = 0.9
+"""That has to be so likely. A track that has split must not turn a robot round that is on the right way."""
+
+WALKED_ON_M: Final = 4.0
+"""An agent who is seen so far beyond the place where their link has failed is not coming back."""
+
+
+@dataclass(frozen=True, eq=False)
+class Tie:
+    """What binds a robot to an agent whose only measured route it carries. Positions are metres in the map frame."""
+
+    agent: str
+    place: Point
+    """The free point nearest to the agent. If they have no position, the next member or the robot stands in."""
+    away_m: float
+    """The length of the path from there to the robot."""
+    served: Floats
+    """(g, 2): where the next member of the route may be, on the agent's side."""
+    links: LinkModel
+    model_db: float
+    measured_db: float
+    """The margin of the link to that member, by the model and as measured."""
+
+    def find_leaving(self, places: Floats, away_m: Floats) -> Bools:
+        """At which of some posts (n, 2) the robot would have left, given their paths' lengths (n,) to the agent."""
+        is_leaving = np.zeros(len(places), dtype=np.bool_)
+        rows = np.flatnonzero(away_m > self.away_m - ASIDE_M)
+        model_db = _predict_db(self.links, places[rows], self.served)
+        is_away = (away_m[rows] > self.away_m + ASIDE_M) | (model_db < self.model_db - WALL_DB)
+        is_leaving[rows] = is_away & ~self._stays_ample(model_db)
+        return is_leaving
+
+    def count_steps(self, roadmap: Roadmap, steps: Floats) -> int:
+        """How many steps (k, 2) of a drive the robot may take, its position included.
+
+        On a drive that leaves the agent, it may only move up, and go on as far as its link stays ample.
+        """
+        away_m = measure_away_m(roadmap, self.place, steps)
+        is_leaving = self.find_leaving(steps, away_m)
+        if not is_leaving[-1] and not (is_leaving & (away_m > self.away_m + ASIDE_M)).any():
+            return len(steps)
+
+        nearest = int(away_m[: is_leaving.argmax() + 1].argmin())
+        moved_up = nearest if away_m[nearest] < self.away_m - ASIDE_M else 0
+        is_barred = ~self._stays_ample(_predict_db(self.links, steps[moved_up + 1 :], self.served))
+        return moved_up + 1 + int(np.append(is_barred, True).argmax())
+
+    def _stays_ample(self, model_db: Floats) -> Bools:
+        """Whether the link is ample, and stays so where the model says this (n,). The model can only take away."""
+        if self.measured_db < AMPLE_DB:
+            return np.zeros(len(model_db), dtype=np.bool_)
+        return np.asarray(model_db + min(self.measured_db - self.model_db, 0.0) >= AMPLE_DB)
+
+
+def find_ties(roadmap: Roadmap, request: PlanRequest) -> dict[str, list[Tie]]:
+    """Robot → its ties. Nobody is tied to an agent while one with a higher priority has lost contact."""
+    ties: dict[str, list[Tie]] = {}
+    for agent in (one for one in request.targets if not one.is_meeting_place):
+        for robot, served, measured_db in _list_carriers(roadmap, request, agent):
+            # Nothing tells where the link to an agent without a position will end, so only its margin counts.
+            if len(served) or measured_db < AMPLE_DB:
+                ties.setdefault(robot, []).append(_tie(roadmap, request, agent, robot, served, measured_db))
+
+        if request.margins.routes_db.get(agent.name, -math.inf) < FAILING_DB:
+            break
+    return ties
+
+
+def is_awaited(roadmap: Roadmap, request: PlanRequest, agent: Target) -> bool:
+    """Whether an agent's route has lately failed although its robots are heard, and the agent may be coming back."""
+    route = request.margins.good_routes.get(agent.name)
+    if route is None or not request.unheard.keys().isdisjoint(route.robots):
+        return False
+    if not 0.0 <= request.time_s - route.failed_s < AWAITS_PERSON_S:
+        return False
+
+    failure = request.margins.failures.get(agent.name)
+    if not agent.is_located or agent.likely_position is None or failure is None or failure.place is None:
+        return True
+    last_stop = [*route.stops.values()][-1]
+    then_m, now_m = measure_away_m(roadmap, last_stop, np.array([failure.place, agent.likely_position]))
+    return bool(now_m <= then_m + WALKED_ON_M + failure.error_m)
+
+
+def has_left(roadmap: Roadmap, request: PlanRequest, agent: Target, then: Point, now: Point) -> bool:
+    """Whether a robot has driven away from an agent between two positions. Without the agent's, any move counts."""
+    if not len(places := _locate(agent)):
+        return math.dist(then, now) > LEFT_M
+
+    grown_m = measure_away_m(roadmap, now, places) - measure_away_m(roadmap, then, places)
+    then_db, now_db = request.belief.drawn.expected_margins_db(np.array([then, now])[:, None], places)
+    is_away = (grown_m > LEFT_M) | ((grown_m > -ASIDE_M) & (now_db < then_db - WALL_DB))
+    return bool(is_away.mean() >= SURELY)
+
+
+def measure_away_m(roadmap: Roadmap, position: Point, places: Floats) -> Floats:
+    """The lengths (n,) of the paths from a position to some places (n, 2), whatever blocks them for robots. Metres."""
+    paths = roadmap.graph.geodesics
+    return paths.lengths(paths.nearest(position), np.array([paths.nearest(one) for one in places]))
+
+
+def _list_carriers(roadmap: Roadmap, request: PlanRequest, agent: Target) -> Iterator[tuple[str, Floats, float]]:
+    """Each robot that an agent cannot do without, where (g, 2) the member after it is, and the margin of that link."""
+    margins = request.margins
+    places = {**margins.places, **request.onset.places, **request.links.working_routers}
+    robots = request.onset.places.keys() - {roadmap.team.base}
+
+    route_db = margins.routes_db.get(agent.name, -math.inf)
+    if route_db >= FAILING_DB:
+        for robot, after in pairwise(margins.find_routes(min(route_db, GOOD_DB))[agent.name]):
+            if robot in robots and agent.name not in margins.find_routes(GOOD_DB, without=robot):
+                served = np.array([places[after]]) if after in places else _locate(agent)
+                yield robot, served, margins.of(robot)[after]
+    elif is_awaited(roadmap, request, agent):
+        for robot in robots & margins.good_routes[agent.name].robots.keys():
+            yield robot, _locate(agent), -math.inf
+
+
+def _tie(roadmap: Roadmap, request: PlanRequest, agent: Target, robot: str, served: Floats, measured_db: float) -> Tie:
+    here = np.array([request.onset.places[robot]])
+    served = served if len(served) else here
+    x, y = roadmap.graph.geodesics.nearest(agent.likely_position or served[0]).tolist()
+    away_m = measure_away_m(roadmap, (x, y), here).item()
+    links = request.belief.drawn
+    return Tie(agent.name, (x, y), away_m, served, links, _predict_db(links, here, served).item(), measured_db)
+
+
+def _locate(agent: Target) -> Floats:
+    """Equally likely positions (g, 2) of an agent; none if nothing is known."""
+    if agent.track is not None or agent.announced_path:
+        return guess_positions(agent)
+    return np.reshape(() if agent.position is None else agent.position, (-1, 2))
+
+
+def _predict_db(links: LinkModel, places: Floats, served: Floats) -> Floats:
+    """The model's median margin (n,) from each of some places (n, 2) to a member who is at one of others (g, 2)."""
+    return np.asarray(np.median(links.expected_margins_db(places[:, None], served), axis=1))
