@@ -206,10 +206,10 @@ class Silences:
 def list_wrecks(team: Team, sightings: Mapping[str, Sighting | None]) -> tuple[Capsule, ...]:
     """The bodies of those of some unheard robots that a scanner has found. Leader and robots plan round the same.
 
-    A robot that drives no more needs no margin for tracking, and may leave just enough room in a corridor.
+    A robot that drives no more needs no margin of its own, and may leave just enough room in a corridor.
     """
     return tuple(
-        make_disc(one.position, team.robots[name].radius_m + team.robots[name].pose_error_m)
+        make_disc(one.position, team.robots[name].radius_m)
         for name, one in sightings.items()
         if one is not None and one.position is not None
     )
