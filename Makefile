@@ -26,7 +26,7 @@ unexport PYTHONDONTWRITEBYTECODE
 demo: $(READY)
 	$(BIN)/sightline demo
 
-# Every kind of test, one live team included: six to ten minutes on two cores.
+# Every kind of test, one live team included: six to twelve minutes on two cores.
 test: $(DEVELOPED)
 	$(PYTEST) -m "not long"
 
@@ -64,7 +64,7 @@ yardstick: $(DEVELOPED)
 		$(if $(FETCHED),--fetched) $(if $(NO_STEPS),--no-steps) \
 		$(if $(STORED),--stored $(STORED)) $(if $(RESULTS),--results $(RESULTS)) $(if $(WRITE),--write)
 
-# Measures and writes the tables of docs/reference/measurements.md: about two hours on two idle cores.
+# Measures and writes the tables of docs/reference/measurements.md: about five hours of processor time.
 # `make figures ONLY=tags SCALE=3` makes one table, with three times as many missions.
 figures: $(DEVELOPED)
 	-@$(INSTALL_REFERENCES)
@@ -88,7 +88,7 @@ gazebo: $(DEVELOPED)
 # by radio; `python -m tests.campaigns.chaos --help` explains the other kinds.
 # Then small and large teams set off, each of some faults breaks a chain, a person turns round in a room, and pilots ram.
 # Last, persons fall and call mayday, and all views of packaged scenarios are compared.
-# It takes about two hours of processor time. `make chaos FULL=1` takes the second value of each `size`: many hours.
+# It takes about three hours of processor time. `make chaos FULL=1` takes the second value of each `size`: many hours.
 size = $(if $(FULL),$(2),$(1))
 chaos: $(DEVELOPED)
 	$(PYTEST) -m further

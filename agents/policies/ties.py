@@ -93,9 +93,11 @@ def find_ties(roadmap: Roadmap, request: PlanRequest) -> dict[str, list[Tie]]:
     ties: dict[str, list[Tie]] = {}
     for agent in (one for one in request.targets if not one.is_meeting_place):
         for robot, served, measured_db in _list_carriers(roadmap, request, agent):
-            # Nothing tells where the link to an agent without a position will end, so only its margin counts.
-            if len(served) or measured_db < AMPLE_DB:
-                ties.setdefault(robot, []).append(_tie(roadmap, request, agent, robot, served, measured_db))
+            # Nothing tells where the link to an agent without a position ends. A robot tries that only once.
+            if not len(served) and measured_db >= AMPLE_DB and agent.name not in request.margins.failures:
+                continue
+            tie = _tie(roadmap, request, agent, robot, served, measured_db if len(served) else -math.inf)
+            ties.setdefault(robot, []).append(tie)
 
         if request.margins.routes_db.get(agent.name, -math.inf) < FAILING_DB:
             break

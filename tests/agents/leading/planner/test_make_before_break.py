@@ -97,6 +97,12 @@ def test_a_robot_does_not_search_for_an_agent_at_the_price_of_their_link(team, a
     assert (leash(team, request, LEAVES).mode is Mode.HELD) == stays
 
 
+def test_a_robot_does_not_search_again_as_soon_as_a_link_that_has_failed_is_ample(team, ask):
+    for margin_db in (20.0, 1.0, 20.0):
+        request = replace(ask(3.0, ONLY_ROUTE | {"robot1 agent": margin_db}), targets=(Target(name="agent"),))
+    assert leash(team, request, LEAVES).mode is Mode.HELD
+
+
 def test_each_relay_of_the_only_route_is_tied_and_no_spare(team, ask):
     chain = {"base robot2": 30.0, "robot2 robot1": 10.0, "robot1 agent": 10.0}
     assert find_ties(team.roadmap, ask(3.0, chain)).keys() == {"robot1", "robot2"}
