@@ -94,7 +94,7 @@ class _Meeting:
     is_cornered: bool = False
     was_cornered: bool = False
     is_leaving: bool = False
-    """Whether a stranger has last moved away from the door."""
+    """Whether a stranger has passed the door, and last moved away from it. One that brakes may seem to move back."""
 
     def locate(self, position: Point | Floats) -> complex:
         return (complex(position[0], position[1]) - self.middle) / self.axis
@@ -209,7 +209,8 @@ def _is_awaited(meeting: _Meeting, snapshot: Snapshot) -> bool:
         return bool(at_door) and abs(meeting.locate(snapshot.position)) < within_m
     for one in at_door:
         if nears := _nears(one, meeting.middle):
-            meeting.came_s, meeting.is_leaving = snapshot.time_s, nears < 0.0
+            meeting.came_s = snapshot.time_s
+            meeting.is_leaving = nears < 0.0 and meeting.locate(one.likely[0]).real < 0.0
     return snapshot.time_s < meeting.came_s + (HOLDS_S if meeting.is_leaving and not at_door else PATIENCE_S)
 
 
