@@ -199,6 +199,7 @@ class Advisor:
             is_held=any(one.robot is None and one.what in stops for one in self._orders.instructions),
             branch=branch.state if plan and (branch := plan.branch(name)) else "kept",
             spares=_count_spares(plan.for_person(name)) if plan else len(self._team.robots),
+            is_followed=bool(modes & {Mode.ESCORTING, Mode.DEPLOYED}) and not self._team.is_outpaced,
             late=[*late], goals=[late.get(robot, one.position) for robot, one in states.items()],
             cornered=next(cornered, None), climb_m_s=self._team.envelope.climb_m_s, warning=warning,
             drives=drives, before=self._advice, has_robots=bool(self._team.robots), called=self._person.called,

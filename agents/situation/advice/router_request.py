@@ -36,11 +36,14 @@ map then chooses no spot."""
 LIKELY: Final = 0.6
 """A router is spent on a break that has this chance if the person walks on."""
 
+PATHS: Final = 8
+"""The spots along so many paths are compared."""
+
 BEYOND_M: Final = np.arange(1.0, 25.1, 2.0)
 """A spot is worth the positions that it adds to the team's reach, at these distances along the likely paths."""
 
 NEARLY: Final = 0.9
-"""This share of a later spot's worth is enough."""
+"""This share of another near spot's worth is enough. For a better spot farther on, there is time to ask later."""
 
 WAITS_S: Final = 4.0
 """No router is spent on a link that the robots will improve within this time."""
@@ -65,7 +68,9 @@ def ask_for_router(now: AdviceSnapshot) -> str:
     has_failed = now.before is not None and (now.before.source == "failed_link" or now.before.is_at_limit)
     if (margin_db < LOW_DB or has_failed) and not (request and is_placed and _will_robots_help(request)):
         return "the person's link reaches no farther"
-    if request and (is_placed or request.is_stepped) and _is_best_spot(now, request):
+    # An escort's path ends at the person, so the map would not show that it follows round the corner ahead.
+    robots_follow = now.is_followed and now.spares > 0
+    if request and (is_placed or request.is_stepped) and not robots_follow and _is_best_spot(now, request):
         return "the person's link will end ahead"
     is_new = now.now_s < now.unasked_s + SHOWN_S
     return "the person has just been asked" if now.before and now.before.put_down and is_new else ""
@@ -87,7 +92,7 @@ def _will_robots_help(request: AdviceRequest) -> bool:
 
 
 def _is_best_spot(now: AdviceSnapshot, request: AdviceRequest) -> bool:
-    """Whether the link will probably end ahead, and no later spot on the likeliest such path is better."""
+    """Whether the link will probably end ahead, and no later spot on the likeliest such paths is better."""
     speed_m_s, track = math.hypot(*now.velocity), request.person.track
     if track is not None and track.is_stepped and math.hypot(*track.velocities.mean(axis=0)) < WALKS_M_S:
         return False
@@ -102,11 +107,23 @@ def _is_best_spot(now: AdviceSnapshot, request: AdviceRequest) -> bool:
     goes_on = (paths[:, -1] != paths[:, -2]).any(axis=1)  # a person who rests on the way needs the router afterwards
     if chances @ ends < LIKELY * max(chances @ (goes_on | ends), LIKELY):
         return False
-    path = paths[(chances * ends).argmax()]
+
+    # The likeliest path may lead into a room with a small chance, and must not hide the corner that lies beyond.
+    rows = np.argsort(-chances * ends, kind="stable")[: min(PATHS, np.count_nonzero(ends))]
+    ways = [_list_linked_spots(request, one) for one in paths[rows]]
+    if not len(ways[0]):
+        return False
+
+    spots = np.concatenate(ways)
+    gains = _measure_gains(now, request, spots)
+    is_near = np.hypot(*(spots - request.position).T) <= HERE_M
+    return bool(gains[0] > 0.0 and gains[0] >= (gains * np.where(is_near, NEARLY, 1.0)).max())
+
+
+def _list_linked_spots(request: AdviceRequest, path: Floats) -> Floats:
+    """Where (n, 2) the person would put a router along a path (m, 2), as far as its link would be good."""
     spots = choose_spots(request.links.sight, path, request.person.trail, path, HERE_M).positions
-    is_linked = np.logical_and.accumulate(_best_db(request, spots, 0.0) >= GOOD_DB)
-    gains = _measure_gains(now, request, spots) * is_linked
-    return bool(gains[0] > 0.0 and gains[0] >= NEARLY * gains.max())
+    return np.asarray(spots[np.logical_and.accumulate(_best_db(request, spots, 0.0) >= GOOD_DB)])
 
 
 def _measure_gains(now: AdviceSnapshot, request: AdviceRequest, spots: Floats) -> Floats:

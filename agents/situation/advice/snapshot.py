@@ -43,6 +43,8 @@ class AdviceSnapshot:
     """The state of the person's branch in the plan."""
     spares: int = 0
     """How many robots the plan does not need; negative if it lacks some."""
+    is_followed: bool = False
+    """Whether robots that keep up with the person follow them, instead of taking posts."""
     late: Sequence[str] = ()
     """The robots that have yet to reach their posts, or the ends of their leashes."""
     goals: Sequence[Point] = ()

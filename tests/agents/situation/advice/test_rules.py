@@ -304,8 +304,16 @@ def test_the_map_spends_no_router_before_steps_tell_where_the_person_is_going(ro
     assert choose_advice(now).put_down == router
 
 
-@pytest.mark.parametrize(("x_m", "router"), [(16.0, None), (20.5, "spare")])
-def test_a_router_is_kept_for_the_corner_whatever_rooms_it_would_cover_before(x_m, router):
+@pytest.mark.parametrize(
+    ("x_m", "facts", "router"),
+    [
+        (16.0, {}, None),
+        (20.5, {}, "spare"),
+        (20.5, {"is_followed": True}, "spare"),
+        (20.5, {"is_followed": True, "spares": 1}, None),
+    ],
+)
+def test_a_router_is_kept_for_a_corner_that_no_robot_will_take_whatever_rooms_it_would_cover_before(x_m, facts, router):
     """A hall lies behind the corridor's wall. Its door is where the person has come from."""
     hall = shapely.box(4, -12, 19, -0.2) | shapely.box(12, -1, 13, 1)
     floor, radio = walled(CORNER.polygon | hall), RadioModel(model="path-loss", links="radio", wall_db=18.0)
@@ -317,7 +325,7 @@ def test_a_router_is_kept_for_the_corner_whatever_rooms_it_would_cover_before(x_
     )  # fmt: skip
     breaks = BreaksAhead(roadmap, roadmap.team.first_person)
     now = AdviceSnapshot(now_s=0.0, breaks=breaks, request=request, margin_db=30.0, router="spare", velocity=(1.3, 0.0))
-    assert choose_advice(now).put_down == router
+    assert choose_advice(replace(now, **facts)).put_down == router
 
 
 @pytest.mark.parametrize(
