@@ -43,7 +43,10 @@ BEYOND_M: Final = np.arange(1.0, 25.1, 2.0)
 """A spot is worth the positions that it adds to the team's reach, at these distances along the likely paths."""
 
 NEARLY: Final = 0.9
-"""This share of another near spot's worth is enough. For a better spot farther on, there is time to ask later."""
+"""This share of another near spot's worth is enough."""
+
+LATER_M: Final = HERE_M + 1.5
+"""For a better spot beyond this distance, there is time to ask after two more steps."""
 
 WAITS_S: Final = 4.0
 """No router is spent on a link that the robots will improve within this time."""
@@ -116,7 +119,7 @@ def _is_best_spot(now: AdviceSnapshot, request: AdviceRequest) -> bool:
 
     spots = np.concatenate(ways)
     gains = _measure_gains(now, request, spots)
-    is_near = np.hypot(*(spots - request.position).T) <= HERE_M
+    is_near = np.hypot(*(spots - request.position).T) <= LATER_M
     return bool(gains[0] > 0.0 and gains[0] >= (gains * np.where(is_near, NEARLY, 1.0)).max())
 
 
