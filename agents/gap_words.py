@@ -10,11 +10,13 @@ from protocol.messages import Gap
 CLOSING: Final = "Wait here. A robot"
 """How the advice begins while a gap is being closed."""
 
+TOO_FEW: Final = "Go back. The robots are too few to close the gap from here."
+
 
 def advise_at_gap(gap: Gap) -> str:
     """What a person is told whom a gap has cut off."""
     if gap.closes_in_s is None:
-        return "Go back. The robots are too few to close the gap from here."
+        return TOO_FEW
     if not gap.closers:
         return "Wait here. The robots are listening for the base station."
     if gap.is_assumed:  # nobody on this side knows that it is on its way

@@ -141,18 +141,22 @@ class KeptLinks:
         if is_joined.any():
             self._links_db = worse_db[is_joined][-1]
 
-    def find_tie_end(self, robot: str, goal: Point) -> tuple[int, str] | None:
+    def find_tie_end(self, robot: str, goal: Point, escorts: str | None = None) -> tuple[int, str] | None:
         """How many steps towards a goal a robot's ties permit, its position included, and whose tie ends them.
 
-        Returns None if they permit the whole drive.
+        Returns None if they permit the whole drive. A tie to the agent whom the robot ``escorts`` does not count.
         """
-        if not (ties := self._ties.get(robot)):
+        if not (ties := [one for one in self._ties.get(robot, ()) if one.agent != escorts]):
             return None
 
         steps = self._list_steps(robot, goal)
-        counts = ((tie.count_steps(self._roadmap, steps), tie.agent) for tie in ties)
-        ends = [(count, agent) for count, agent in counts if count < len(steps)]
-        return min(ends, default=None)
+        count, agent = min((tie.count_steps(self._roadmap, steps), tie.agent) for tie in ties)
+
+        # A robot that waits on a flight bars it. So it waits before the flight, and one that is on it climbs on.
+        level = np.flatnonzero(~self._request.world.free.space.are_on_steps(steps[:count]))
+        if count == len(steps) or not len(level):
+            return None
+        return int(level[-1]) + 1, agent
 
     def drive(self, goals: Mapping[str, Point]) -> Break | None:
         """Move some robots towards their goals in turns, each as far as it may. Returns the worst break, if any."""

@@ -23,6 +23,7 @@ from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB
 from agents.tracking.target import Target
 from planning.arrays import Bools, Floats
 from planning.links.link_model import LinkModel
+from planning.paths.geodesic import NO_WAY_M
 from protocol.messages import Point
 
 ASIDE_M: Final = 2.0
@@ -99,7 +100,8 @@ def find_ties(roadmap: Roadmap, request: PlanRequest) -> dict[str, list[Tie]]:
             tie = _tie(roadmap, request, agent, robot, served, measured_db if len(served) else -math.inf)
             ties.setdefault(robot, []).append(tie)
 
-        if request.margins.routes_db.get(agent.name, -math.inf) < FAILING_DB:
+        had_route = agent.name in request.margins.good_routes
+        if had_route and request.margins.routes_db.get(agent.name, -math.inf) < FAILING_DB:
             break
     return ties
 
@@ -134,7 +136,8 @@ def has_left(roadmap: Roadmap, request: PlanRequest, agent: Target, then: Point,
 def measure_away_m(roadmap: Roadmap, position: Point, places: Floats) -> Floats:
     """The lengths (n,) of the paths from a position to some places (n, 2), whatever blocks them for robots. Metres."""
     paths = roadmap.graph.geodesics
-    return paths.lengths(paths.nearest(position), np.array([paths.nearest(one) for one in places]))
+    lengths_m = paths.lengths(paths.nearest(position), np.array([paths.nearest(one) for one in places]))
+    return np.minimum(lengths_m, NO_WAY_M)  # all places are equally far from a storey that no robot reaches
 
 
 def _list_carriers(roadmap: Roadmap, request: PlanRequest, agent: Target) -> Iterator[tuple[str, Floats, float]]:

@@ -268,12 +268,12 @@ class DriverSeat:
         if (walls := self._routers.add_to(around.scene.walls)) is not around.scene.walls:
             around = around._replace(scene=replace(around.scene, walls=walls))
         silent = self._held.silent
-        wrecks = None
         if self._drives_in_parts:
-            wrecks = np.reshape(part.wrecks, (-1, 5))
             scene = self.strangers.guard(around.scene, near, self._path, is_wary=part.is_wary)
             around, silent = around._replace(scene=scene), self.strangers.ground
+        grounds = len(silent)
         silent = self._routers.add_islands_to(silent)
+        wrecks = np.vstack([*part.wrecks, silent[grounds:]]) if self._drives_in_parts else None
         snapshot = self._snapshots.make(
             around, body, state, near, floor, task, teammates, silent, self._tables().destinations, now_s,
             is_cut_off=part.is_cut_off, is_wary=part.is_wary and self._drives_in_parts, wrecks=wrecks,

@@ -114,7 +114,7 @@ class Snapshot:
     silent: Floats = field(default_factory=lambda: NO_CAPSULES)
     """(s, 5): the ground of robots that will not make way, and routers that lie in the open."""
     wrecks: Floats | None = None
-    """(w, 5): the bodies of silent robots that the leader plans round; None if it plans round all of ``silent``."""
+    """(w, 5): the routers in ``silent``, and the bodies that the leader plans round; None: it plans round all."""
     forecasts: Mapping[str, PersonForecast] = field(default_factory=dict)
     """The forecasts of the persons who are near, or whom this robot escorts."""
     passers_by: Sequence[PersonForecast] = ()

@@ -76,7 +76,8 @@ def has_driven_out(request: PlanRequest, member: str) -> bool:
 def go_back(roadmap: Roadmap, request: PlanRequest, tasks: Sequence[Assignment]) -> tuple[Assignment, ...]:
     """Some tasks of a part that hears the base station, in which the robots of a route that has just failed go back."""
     routes = request.margins.good_routes
-    agents = [one.name for one in request.targets if _needs_return(request, one.name)]
+    present = (one.name for one in request.targets if one.name in routes and not one.is_meeting_place)
+    agents = [name for name in present if _needs_return(request, name)]
     awaited = [name for name in routes if name in roadmap.team.robots and _is_robot_awaited(roadmap, request, name)]
     awaited += [one.name for one in request.targets if agents[:1] == [one.name] and _is_left(roadmap, request, one)]
     if (lost := min(awaited, key=lambda name: len(routes[name].margins_db), default=None)) is None:
@@ -108,8 +109,8 @@ def _list_lost(request: PlanRequest) -> list[str]:
 
 def _needs_return(request: PlanRequest, agent: str) -> bool:
     """Whether an agent has lost contact. Robots that are on their way back do not stop at the edge of the link."""
-    route = request.margins.good_routes.get(agent)
-    returns = (one for one in request.in_mode(Mode.RETURNING) if route is not None and one.robot in route.robots)
+    route = request.margins.good_routes[agent]
+    returns = (one for one in request.in_mode(Mode.RETURNING) if one.robot in route.robots)
     least_db = GOOD_DB if any(is_driving(one, request) for one in returns) else FAILING_DB
     return request.margins.routes_db.get(agent, -math.inf) < least_db
 

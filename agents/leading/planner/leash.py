@@ -51,7 +51,7 @@ def hold_on_leash(
             kept = np.maximum((others[:, :, None] * cover).max(axis=1), belief.cover(ahead, person)).mean(axis=1)
             uncovers |= kept < kept[0] - LOST_COVER
         steps = trial.count_permitted(uncovers)
-        tie_end = None if task.escorts else links.find_tie_end(task.robot, task.goal)
+        tie_end = links.find_tie_end(task.robot, _find_goal(request, task), task.escorts)
         if tie_end is not None and tie_end[0] < steps:
             steps, agent = tie_end
             goal = _find_wait(roadmap, task.robot, ahead[:steps])
@@ -68,11 +68,15 @@ def hold_on_leash(
     return tuple(held.get(one.robot, one) for one in tasks)
 
 
+def _find_goal(request: PlanRequest, task: Assignment) -> Point:
+    """Where a robot is heading. An escort heads for its person."""
+    return next((locate(one) for one in request.targets if one.name == task.escorts and one.position), task.goal)
+
+
 def _look_ahead(roadmap: Roadmap, request: PlanRequest, task: Assignment) -> Floats:
     """The steps (n, 2) of a robot's path that are judged, from its position on. A door is judged whole."""
     kind, start = roadmap.fleet[task.robot], request.onset.places[task.robot]
-    goal = next((locate(one) for one in request.targets if one.name == task.escorts and one.position), task.goal)
-    path = find_path(kind, start, goal, request.blocked)
+    path = find_path(kind, start, _find_goal(request, task), request.blocked)
     if len(path) == 1:
         return path
 

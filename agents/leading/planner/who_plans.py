@@ -16,7 +16,7 @@ from agents.tracking.constants import SEARCH
 
 Planner: TypeAlias = Literal["ladder", "mender", "search", "posts", "policy"]
 
-FEW_ROBOTS: Final = 3
+SMALL_TEAM: Final = 3
 """The posts of so small a team close a gap by themselves."""
 
 
@@ -35,7 +35,7 @@ def list_planners(roadmap: Roadmap, request: PlanRequest) -> list[Planner]:
     # Posts by radio reach from the base station towards the person, and so they close a gap by themselves.
     # In a larger team, fast robots beyond the gap count on those before it to stay.
     closes = planner == "posts" and request.links.radio is not None
-    if request.unheard and not (closes and (len(team.robots) <= FEW_ROBOTS or team.is_outpaced)):
+    if request.unheard and not (closes and (len(team.robots) <= SMALL_TEAM or team.is_outpaced)):
         return ["mender", planner]
     return [planner]
 

@@ -301,7 +301,7 @@ class Covering:
     def _find_leaving(self, tie: Tie, stops: Floats, own: int) -> Bools:
         """At which stops (s, 2) a tied robot would have left its agent. All but the first ``own`` are posts."""
         near_m = measure_away_m(self._roadmap, tie.place, stops[:own])
-        far_m = self._roadmap.graph.distances_from(tie.place)[self._rows]
+        far_m = np.minimum(self._roadmap.graph.distances_from(tie.place)[self._rows], NO_WAY_M)
         return tie.find_leaving(stops, np.append(near_m, far_m))
 
     def _list_needs(self, person: Target, demand: Demand, request: PlanRequest, own: Floats, stops: Floats) -> _Needs:

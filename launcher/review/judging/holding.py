@@ -15,6 +15,7 @@ from typing import Final, NamedTuple
 import msgspec
 import numpy as np
 
+from agents.gap_words import TOO_FEW
 from agents.naming import PERSONS, Naming
 from agents.records import Advised
 from agents.situation.advice.advice_words import AT_THE_END, GIVEN_UP, NEEDED_ELSEWHERE, OUT_OF_REACH, PACES
@@ -34,7 +35,7 @@ NEW_GROUND_M: Final = 1.0
 
 MINUTE_S: Final = 60.0
 
-LIMITS: Final = (AT_THE_END, OUT_OF_REACH, NEEDED_ELSEWHERE, GIVEN_UP)
+LIMITS: Final = (AT_THE_END, OUT_OF_REACH, NEEDED_ELSEWHERE, GIVEN_UP, TOO_FEW)
 """The words with which the team says that it can do no more for an agent."""
 
 

@@ -11,7 +11,7 @@ from agents.policies.assignment import assign
 from agents.policies.kept_links import find_break
 from agents.policies.robot_modes import Mode, Transition
 from agents.policies.ties import find_ties
-from agents.team.link_margins import LinkFailure
+from agents.team.link_margins import GoodRoute, LinkFailure
 from agents.team.silences import Unheard
 from agents.tracking.target import Target
 from planning.environment import Environment
@@ -113,11 +113,19 @@ def test_each_relay_of_the_only_route_is_tied_and_no_spare(team, ask):
 def test_in_a_crew_a_robot_stays_for_the_second_agent_unless_the_first_has_lost_contact(team, ask, first_db, tied_to):
     request = ask(3.0, ONLY_ROUTE)
     links_db = {**request.margins.links_db, frozenset(("base", "anna")): first_db}
-    margins = replace(request.margins, links_db=links_db, persons=frozenset(("anna", "agent")))
+    routes = {**request.margins.good_routes, "anna": GoodRoute({}, {"base": BASE}, (20.0,))}
+    margins = replace(request.margins, links_db=links_db, good_routes=routes, persons=frozenset(("anna", "agent")))
     crew = Target(name="anna", announced_path=((8.0, 1.5),)), request.target
 
     ties = find_ties(team.roadmap, replace(request, margins=margins, targets=crew))
     assert [one.agent for one in ties.get("robot1", ())] == tied_to
+
+
+def test_a_robot_does_not_leave_one_agent_to_escort_another_whose_link_was_never_measured(team, ask):
+    request = ask(3.0, ONLY_ROUTE)
+    request = replace(request, targets=(Target(name="anna", announced_path=(LEAVES.goal,)), request.target))
+    escorts = [assign("robot1", Transition.PERSON_NEAR, CORNER, escorts=name) for name in ("anna", "agent")]
+    assert [leash(team, request, one).mode for one in escorts] == [Mode.HELD, Mode.ESCORTING]
 
 
 @pytest.mark.parametrize(("position", "returns"), [((22.5, 10.0), True), ((20.0, 12.5), False)], ids=["left", "came"])
