@@ -145,7 +145,7 @@ def _far_behind(seen: BreakEvidence) -> Iterator[Finding]:
 
 def _blocked_moving(seen: BreakEvidence) -> Iterator[Finding]:
     """A strong link vanished without getting weak first."""
-    if _is_cut_off(seen) and not _had_one_wall_left(seen) and not seen.is_at_limit:
+    if _is_cut_off(seen) and not _had_one_wall_left(seen):
         evidence = (
             "A strong link failed at once while both its ends ran on, as it does behind a steel door or a thick wall."
         )
