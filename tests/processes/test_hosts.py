@@ -260,7 +260,8 @@ def test_two_routers_carry_a_text_and_a_voice_and_the_far_one_rejoins_after_a_re
     for command in (("keys", "init", scenario), ("prepare", scenario, prepared)):
         done = CliRunner().invoke(app, [*map(str, command)])
         assert done.exit_code == 0, done.output
-    assert [file.name for file in (prepared / "stairs").rglob("*.service")] == ["sightline.service"]
+    services = {file.name for file in (prepared / "stairs").rglob("*.service")}
+    assert services == {"sightline.service", "sightline-awake.service"}
     assert [file.name for file in (prepared / "stairs").rglob("*.key")] == ["stairs.key"]
     said, heard = partial(output_of, tmp_path), partial(heard_by, tmp_path)
     only_the_lock = make_router_environment(tmp_path / "router")
