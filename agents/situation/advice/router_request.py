@@ -69,10 +69,11 @@ def ask_for_router(now: AdviceSnapshot) -> str:
         return ""
     is_placed = request is not None and request.is_placed
     has_failed = now.before is not None and (now.before.source == "failed_link" or now.before.is_at_limit)
-    if (margin_db < LOW_DB or has_failed) and not (request and is_placed and _will_robots_help(request)):
-        return "the person's link reaches no farther"
     # An escort's path ends at the person, so the map would not show that it follows round the corner ahead.
     robots_follow = now.is_followed and now.spares > 0
+    is_weak = margin_db < LOW_DB and not robots_follow
+    if (is_weak or has_failed) and not (request and is_placed and _will_robots_help(request)):
+        return "the person's link reaches no farther"
     if request and (is_placed or request.is_stepped) and not robots_follow and _is_best_spot(now, request):
         return "the person's link will end ahead"
     is_new = now.now_s < now.unasked_s + SHOWN_S

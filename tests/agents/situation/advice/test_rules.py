@@ -281,6 +281,11 @@ def test_without_a_position_the_margin_asks_for_a_router_and_the_advice_stays(ad
     assert (carrying.what, carrying.text) == (plain.what, plain.text)
 
 
+def test_a_weak_reading_spends_no_router_while_a_spare_robot_follows(advise):
+    asked = [advise(0.0, 9.0, ROBOT, router="first", is_followed=True, spares=spares).put_down for spares in (0, 1)]
+    assert asked == ["first", None]
+
+
 def test_a_router_frees_a_person_who_waits_and_the_next_one_is_kept(advise):
     assert advise(0.0, 5.0, ROBOT, router="first").what == "wait"
     assert advise(3.0, 5.0, ROBOT, router="second", put_down_s=2.9).put_down is None, "its link is not measured yet"
