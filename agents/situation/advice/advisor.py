@@ -69,6 +69,9 @@ STRIDES: Final = 0.8
 SETTLED_S: Final = 2.0
 """After so long the estimate shows whether the person has followed an advice."""
 
+PROVEN_S: Final = 2.5
+"""Before this mission time, a few lost packets make a link look weak, so no router is spent on it."""
+
 
 class LatestTarget(Protocol):
     """The part of a tracker that is used here (:mod:`agents.tracking.tracker`)."""
@@ -211,7 +214,8 @@ class Advisor:
             promised_s=last.now_s if self._advice and self._advice.for_s is not None else last.promised_s,
             moved_s=now_s if any(one.speed_m_s for one in members) else last.moved_s,
             drove_s=now_s if drives else last.drove_s, late_s=now_s if late else last.late_s,
-            router=self._carried.next_of(name), put_down_s=self._carried.last_down_s(name),
+            router=self._carried.next_of(name) if now_s >= PROVEN_S else None,
+            put_down_s=self._carried.last_down_s(name),
             unasked_s=last.unasked_s if self._advice and self._advice.put_down else now_s,
             hopeful_s=last.hopeful_s if gap and gap.closes_in_s is None else now_s,
         )  # fmt: skip
