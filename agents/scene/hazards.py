@@ -10,6 +10,7 @@ At the default rate of ranges, a robot creeps past a corner at about these speed
 - 0.3 m/s where it expects a lost person. A robot with a scanner does so only within about 3 m of the expected
   position, and otherwise slows to 0.8 m/s.
 - 0.3 m/s where an agent that is a robot was last heard, from 3 s after that.
+- 0.4 m/s where the person was last ranged, if it has no scanner (:mod:`agents.scene.last_place`).
 - 0.8 m/s at other corners that a lost person can have reached, if it has no scanner, or has lost them for over 20 s.
 - 0.3 m/s at each corner that the person can reach in time, while it ranges a worn tag within 6 m, unless its scanner
   has just shown them walking away. Near stairs, these corners allow 0.8 m/s, except where it expects the person.

@@ -10,6 +10,8 @@ does not range them, but others do    to walk at it at full speed, from the set 
 has just seen them walk out of sight  to stand behind the corner; it may always creep
 ranges nobody, and they are lost      to come round any corner that the set is near; it may always creep. A robot
                                       with a scanner minds only the corners at which its track expects them
+has no scanner, and nobody ranges     to stand where they were last ranged (:mod:`agents.scene.last_place`); it
+                                      may always crawl
 cannot trust its radio's silence      to walk at it from anywhere in the set, also in plain sight
 ====================================  ============================================================================
 
@@ -39,6 +41,7 @@ import shapely
 from agents.briefing import Person, Ranging, RobotTraits
 from agents.scene.flight_watch import may_be_ranged_on
 from agents.scene.hazards import AROUND, GONE_S, LOST_M, PITCH_M, HazardFinder, PersonHazards
+from agents.scene.last_place import LastPlace
 from agents.scene.passers_by import Mover
 from agents.scene.scan_view import ScanView
 from agents.scene.scanned_person import ScannedPerson
@@ -53,6 +56,7 @@ from agents.tracking.track import ParticleTrack
 from planning.arrays import Bools, Floats
 from planning.building import Building, Gate
 from planning.guard.body import Body
+from planning.guard.limits import CRAWL_M_S
 from planning.guard.scene import Hazard
 from planning.segments import find_clear
 from protocol.messages import Point
@@ -128,6 +132,7 @@ class RangedHazards(HazardFinder):
         self._is_asked = ranging.radios_at_once is None
         """Whether the tag ranges this robot whenever it ranges others."""
         self._scanned = ScannedPerson(person, estimate, has_tag=self._has_tag)
+        self._last_place = None if robot.scanner or self._has_tag else LastPlace(estimate, self._period_s)
         self._outlined: tuple[WalkedRegion, Floats] | None = None
         self._ranged_s = self._left_s = -math.inf
         """The time of this robot's last range, and of its last sight of the person if they were walking away then."""
@@ -143,6 +148,8 @@ class RangedHazards(HazardFinder):
                 self._creeping(corners, np.zeros(len(corners)), body, now_s) if is_silent else anywhere
             )
         self._note_leaving(near, now_s)
+        if self._last_place is not None:
+            self._last_place.follow(*known)
         region, age_s = known[0], now_s - known[1]
         is_level = near.is_level(reach_m := self._reach_m(body, age_s))
         scans = scans if is_level or not self._lies else None  # a tilted scanner looks over somebody who lies
@@ -194,12 +201,19 @@ class RangedHazards(HazardFinder):
         if ranged is not None:
             return (ranged,)
         if case.is_silent and (now_s < self._left_s + LEFT_S or self._is_lost(region, now_s)):
-            return self._hidden(case, outline)
+            return *self._hidden(case, outline), *self._at_last_place(case)
         if not case.is_silent and is_inside:
             return (self._walking(near.position + AROUND, 0.0),)
         seen = near.sees(outline) & (not case.is_silent)
         in_the_open = self._walking(np.vstack([outline[seen], case.beyond]), case.age_s)
         return self._round_corners(near, outline[~seen], case.reach_m, case.age_s), in_the_open
+
+    def _at_last_place(self, case: _Case) -> tuple[Hazard, ...]:
+        """The hazard of a person who still stands where they were last ranged, because their radio has failed."""
+        if self._last_place is None:
+            return ()
+        places = self._last_place.find(case.near, case.reach_m, case.now_s)
+        return (self._standing(places, 0.0, CRAWL_M_S),) if len(places) else ()
 
     def _of_tag(self, case: _Case, scans: ScanView | None) -> tuple[Hazard, ...]:
         """The hazards of a person with a worn tag: of the part of the set that is in sight, and of the rest."""

@@ -30,6 +30,7 @@ KINDS = {
     scenes.FIRST_CORNERED: "a footprint at jambs and beside people",
     scenes.FIRST_BACKING: "a footprint that backs out",
     scenes.FIRST_CLOSE: "a footprint with somebody just before or behind it",
+    scenes.FIRST_DEAD_TAG: "a tag that fails behind a corner",
 }
 """The first seed of each kind of scene → what the scenes have."""
 

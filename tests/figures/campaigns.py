@@ -19,7 +19,7 @@ from tests.places import ROOT
 
 HOSTILE_SCENES = {
     500_000: 100, 1_500_000: 20, 2_500_000: 100, 3_500_000: 50, 4_500_000: 100,
-    5_700_000: 1700, 6_700_000: 150, 7_700_000: 150,
+    5_700_000: 1700, 6_700_000: 150, 7_700_000: 150, 8_700_000: 50,
 }  # fmt: skip
 """The first seed of each kind of scene → the number of scenes."""
 

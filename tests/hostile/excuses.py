@@ -10,6 +10,7 @@ came from behind          the person was at a place that the robot drove away fr
 stopped dead              the person walked away and stopped at once, and so got where 6 m/s² would not have taken them
 came back round a corner  the person was hidden, had walked away out of sight within 2.5 s, and came back
 hidden, and it crept      the person was hidden, and the robot was no faster than 0.8 m/s; with a worn tag, 0.5 m/s
+dead tag, and it crawled  the person's tag had failed, and the robot was no faster than 0.4 m/s
 seen late                 a passer-by or thing was hidden, and also within the stopping time plus two sweeps
 hidden by steps           the same for a teammate, but walls and bodies do not count: wary robots creep at corners
 was furniture             a passer-by had stood for long, and set off within the stopping time plus two sweeps
@@ -37,6 +38,7 @@ RANGING_S: Final = 0.25
 PERSON_M_S2: Final = 6.0
 LEFT_S: Final = 2.5
 CREEP_M_S, PAST_TAG_M_S, UNSEEN_M_S = 0.8, 0.5, 0.3
+CRAWL_M_S = 0.4
 STAYS_S, LINGERS_S, WALKED_M = 0.75, 10.0, 0.5
 """The figures of the manual's exceptions."""
 
@@ -69,6 +71,8 @@ class Touch:
         is_ranged = scene.person.known == "ranged"
         learns_s = 2.0 * RANGING_S if is_ranged else (1.0 + bool(scene.loss)) / scene.control_hz + scene.delay_s
         ticks = range(max(self.last_chance - _ticks(learns_s), 0), self.tick)
+        if scene.person.tag_fails_m is not None:
+            return "dead tag, and it crawled" * self._keeps_to(CRAWL_M_S)
         if any(map(self._is_behind, ticks)):
             return "came from behind"
         if any(map(self._stops_dead, ticks)):

@@ -176,6 +176,7 @@ MUTANTS: Final[dict[str, Callable[[pytest.MonkeyPatch], None]]] = {
     "fast_on_late_scans": partial(_unseen_without, is_overdue=False),
     "exact_agent": _without_the_agents_pose_error,
     "no_timeout": _without_timeout,
+    "no_last_place": lambda patch: patch.setattr(RangedHazards, "_at_last_place", lambda *_: ()),
     "no_near_zone": _without_near_zone,
     "flat_walls": lambda patch: patch.setattr(scan_view, "SHALLOW_M", 1.0),
     "no_overhang": lambda patch: patch.setattr(scan_view, "OVERHANG_M", 0.0),

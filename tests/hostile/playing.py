@@ -154,6 +154,7 @@ class _Play:
         self.due: defaultdict[int, list[tuple[_Peer | None, Heard]]] = defaultdict(list)
         """Tick → the messages that arrive then, each with its receiver; None is the leader."""
         self.last_due: Counter[tuple[str, _Peer | None]] = Counter()
+        self.has_tag_failed = False
 
     @property
     def now_s(self) -> float:
@@ -299,6 +300,11 @@ class _Play:
     def read_range(self, anchor: Point) -> float | None:
         """A range to the person within the stated bounds. A worn tag reads as much too long as it may, or less."""
         plan, place, tag, chance = self.floor.plan, self.walks[0].place, self.scene.tag, self.chance
+        person = self.scene.walkers[0]
+        self.has_tag_failed |= person.tag_fails_m is not None and math.dist(place, person.goal) < person.tag_fails_m
+        if self.has_tag_failed:
+            return None
+
         true_m = math.dist(anchor, place) if plan.building is None else plan.building.distance_m(anchor, place)
         range_m = max(true_m + chance.uniform(-NOISE_M, NOISE_M), 0.0)
         if plan.sees(anchor, place):

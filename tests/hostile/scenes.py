@@ -70,6 +70,9 @@ FIRST_BACKING: Final = 6_000_000
 FIRST_CLOSE: Final = 7_000_000
 """From this seed on, somebody has always stood in front of a robot, or stops behind its scanner, in turn."""
 
+FIRST_DEAD_TAG: Final = 8_000_000
+"""From this seed on, a robot without a scanner rushes after a person whose tag fails just behind a corner."""
+
 SCANNERS: Final = (
     *[None] * 3,
     ScannerLimits(5.0, 3.5, model="lds"),
@@ -136,6 +139,8 @@ class Walker:
     is_robot: bool = False
     off_m: Point = (0.0, 0.0)
     """The error of the position that they announce. The robots are told its length."""
+    tag_fails_m: float | None = None
+    """Their tag fails for good when they are this near to their goal."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -186,6 +191,8 @@ class HostileScene:
 def draw_scene(seed: int) -> HostileScene:
     """The scene of a seed. Most have one robot and last under four seconds, so that thousands are cheap."""
     chance = Random(f"{seed}/scene")
+    if seed >= FIRST_DEAD_TAG:
+        return _draw_dead_tag_scene(seed, chance)
     if seed >= FIRST_CLOSE:
         return _draw_close_scene(seed, chance)
     if seed >= FIRST_BACKING:
@@ -386,6 +393,43 @@ def _draw_close_scene(seed: int, chance: Random) -> HostileScene:
         duration_s=staging.duration_s, control_hz=10.0, loss=0.0, delay_s=0.02, is_relayed=False,
         tag="helmet" if staging.known else None,
     )  # fmt: skip
+
+
+def _draw_dead_tag_scene(seed: int, chance: Random) -> HostileScene:
+    """The person turns into the side corridor, and stays there. The robot sets off after them a moment later."""
+    kind, build, late_s = _draw_build(chance, scanner=False, climbs=False)
+    robot = Robot(
+        name="robot1",
+        start=(chance.uniform(6.8, 7.4), chance.uniform(0.5, 1.1)),
+        goal=(chance.uniform(4.0, 4.4), 4.5),
+        insists_s=9.0,
+        kind=kind,
+        build=build,
+        late_s=late_s,
+        has_driver=bool(late_s),
+        held=((0.0, chance.uniform(0.6, 2.5)),),
+    )
+    person = Walker(
+        start=(5.4, 1.0),
+        goal=(chance.uniform(4.0, 4.5), chance.uniform(1.9, 2.5)),
+        known="ranged",
+        speed_m_s=chance.choice((0.7, 1.3, 1.5)),
+        gain_m_s2=5.9,
+        stands_s=0.6,
+        tag_fails_m=chance.uniform(0.1, 0.6),
+    )
+    return HostileScene(
+        seed=seed,
+        floor_name="corridors",
+        robots=(robot,),
+        walkers=(person,),
+        duration_s=9.0,
+        control_hz=10.0,
+        loss=0.0,
+        delay_s=0.02,
+        is_relayed=False,
+        tag=None,
+    )
 
 
 def stage_decoy_at_stairs(seed: int) -> HostileScene:

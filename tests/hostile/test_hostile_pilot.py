@@ -16,6 +16,7 @@ from tests.hostile.playing import play
 from tests.hostile.scenes import (
     FIRST_BACKING,
     FIRST_CORNERED,
+    FIRST_DEAD_TAG,
     FIRST_FAULTY,
     FIRST_REAL,
     FIRST_SPLIT,
@@ -45,6 +46,7 @@ FOUND_OUT = {
     "nobody_in_failed_rays": ("passer-by", (2001327, 2001000, 2001317)),
     "fast_on_late_scans": ("passer-by", (2000229, 2000128, 2001797)),
     "no_timeout": ("wall", (4000266, 4000416)),
+    "no_last_place": ("person", (8000019, 8000014, 8000033)),
     "no_near_zone": ("passer-by", (4000017, 4000057, 4000107)),
     "flat_walls": ("thing", (4000794, 4002154)),
     "no_corners": ("wall", (5000010, 5000015, 5000005)),
@@ -143,6 +145,16 @@ def test_no_corner_swings_into_a_jamb_or_into_somebody(scenes):
         tally.add(seed)
     assert not tally.breaches and tally.excused.total() <= 0.03 * tally.scenes, str(tally)
     assert tally.closest_m["wall"] < 0.15 and tally.stood_for >= 0.1 * scenes, str(tally)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("scenes", [20, *further(100)])
+def test_a_robot_at_most_crawls_into_a_person_whose_tag_has_failed_behind_a_corner(scenes):
+    tally = Tally()
+    for seed in range(FIRST_DEAD_TAG, FIRST_DEAD_TAG + scenes):
+        tally.add(seed)
+    assert not tally.breaches, str(tally)
+    assert np.mean(tally.driven_m) > 2.0 and tally.closest_m["person"] < NEAR_M["person"], str(tally)
 
 
 @pytest.mark.parametrize("seed", [5300675, 5301170, 5500385, 5600300])
