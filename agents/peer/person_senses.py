@@ -108,10 +108,10 @@ class PersonSenses:
         self.ranger.note_slant = self.lying.note_slant
         if self.height is not None:
             estimate.storeys_of = self.height.storeys
-        if self._has_regions:
-            estimate.position_in = tracker.likely_position
-        guesses_in = tracker.likely_positions if self._has_regions else lambda _: None
-        self.in_view = RangedInView(ranging, lambda: tables().nominal_links, estimate, self.height, guesses_in)
+        estimate.position_in = tracker.likely_position
+        self.in_view = RangedInView(
+            ranging, lambda: tables().nominal_links, estimate, self.height, tracker.likely_positions
+        )
         self.parts = [estimate, self.ranger, tracker, self.lying, *heights]
 
     def _outlines(self) -> Sequence[Sequence[Point]]:
@@ -144,7 +144,8 @@ class PersonSenses:
         target = self.source.recorded
         if target is None or now_s > target.newest_s + FRESH_S or self._is_swayed_by_steps():
             return None
-        return self.source.position_in(target)
+        # The guard relies on this position, so it rests on particles only where the set's middle is of no use.
+        return self.source.position_in(target) if self._has_regions else target.center
 
     def sight(self) -> AgentSight:
         """Where the person's disc can be on the present map, and from where one sees it."""

@@ -1,10 +1,8 @@
 """The part of a peer that turns what it knows of the person into a :class:`~agents.tracking.target.Target`.
 
-Only the leader runs the particle filter. The other voters note where the middle of the feasible set goes, which costs
-nothing. So a new leader knows the person's habit, and begins its track with the ranges of the last second.
-
-With a worn tag the set has parts behind walls, and its middle is often in the wrong room. Then every voter runs the
-filter, and reports the position that it finds likely.
+The feasible set is often an arc through a wall, or has parts behind walls, so its middle may lie in the wrong room.
+Every voter therefore runs a particle filter, and reports the position in the set that it finds likely. While a voter's
+filter rests, that voter notes where the middle of the set goes, so that it still learns the person's habit.
 
 A person's steps go only into the track of the base station, and of a robot while it leads
 (:mod:`agents.tracking.late_steps`). The other robots track the person from ranges, so that their guards may read their

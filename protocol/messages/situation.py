@@ -108,9 +108,8 @@ class EstimateReport(MessageBody, frozen=True, kw_only=True, tag="estimate"):
     agent: Name
     """The person's peer name."""
     center: Point | None = None
-    """The centre of the region in which the person may be, or the position that the person announces; null: nothing is
-    known yet. If the scenario sets ``ranging.tag``, it is the likeliest position in the region. The person may be
-    anywhere in the region, and so in another room."""
+    """The likeliest position in the region in which the person may be, or the position that the person announces; null:
+    nothing is known yet. The person may be anywhere in the region, and so in another room."""
     area_m2: Extent = 0.0
     """Area of the region in which the person may be; 0 for a person who announces a position."""
     outline: Annotated[tuple[Outline, ...], msgspec.Meta(max_length=1000)] = ()

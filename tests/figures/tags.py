@@ -21,7 +21,7 @@ ROWS = {"helmet": 5.0, "body": 15.0}
 TITLES = (
     "tag worn on the", "missions", "person inside the estimated region, % of the time",
     "longest time outside the region, s", "median area of the region, m²", "median area in the worst mission, m²",
-    "median position error, m", "estimate in the correct room, % of the time", "time in contact, %",
+    "median position error, m", "right room, % of the time", "time in contact, %",
     "times that a robot drove into the person", "aim",
 )  # fmt: skip
 

@@ -82,7 +82,7 @@ CONTACT = {
 PERSON = {
     "person's progress towards goals, m/min": column("progress_m_min"),
     "longest hold-up by a robot, s": column("hold_up_s", max),
-    "estimate in the correct room, % of the time": column("right_room", form=".1%"),
+    "right room, % of the time": column("right_room", form=".1%"),
     "median position error, m": column("error_median_m", form=".2f"),
     "95th percentile of the error, m": column("error_p95_m"),
 }

@@ -13,7 +13,6 @@ from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.review.judging.holding import HoldingFigures
 from launcher.review.judging.report import Metrics, measure
-from launcher.review.judging.report_estimate import measure_estimates
 from launcher.review.judging.report_track import measure_tracks
 from launcher.review.judging.verdict import counted_shares
 from planning.paths.geodesic import GeodesicMap
@@ -104,6 +103,6 @@ def _judge_positions(tour: Tour, trace, metrics, floor) -> dict[str, float]:
         figures = measure_tracks(replace(trace, told_estimates=centers), floor)
     elif ROWS[tour.row].has_steps:
         figures, decimals = metrics.track, decimals | {"within_radius": 4, "radius_median_m": 2, "lost": 4}
-    else:  # a report judges the room only for a worn tag
-        figures = metrics.estimate if trace.has_tags else measure_estimates(replace(trace, has_tags=True), floor)
+    else:
+        figures = metrics.estimate
     return {name: round(getattr(figures, name), digits) for name, digits in decimals.items()} if figures else {}

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
-from functools import cache
 from statistics import fmean
 from typing import Final
 
@@ -14,12 +13,11 @@ import numpy as np
 from agents.naming import PERSONS, Naming
 from agents.records import Estimate
 from agents.sensing.target_set import MISSED_S, RECORD_S, SIMPLER_M
+from launcher.review.judging.right_room import measure_right_room, true_positions
 from launcher.review.trace.mission_trace import MissionTrace, Trail
 from launcher.wording import counted
 from planning.building import Building
 from planning.environment import Environment
-from planning.environment.certain_sight import pulled_inside
-from planning.environment.room_outlines import RoomOutlines
 from protocol.keys import AGENT
 from protocol.messages import Point
 
@@ -35,8 +33,8 @@ class EstimateFigures(msgspec.Struct, frozen=True, kw_only=True):
 
     records: int
     error_median_m: float | None
-    """Distance in space from the centre of a set to the person. None, like the next one and ``contained``: the person
-    is real, so the true position is unknown."""
+    """Distance in space from the likeliest position in a set to the person. None, like the next one and ``contained``:
+    the person is real, so the true position is unknown."""
     error_p95_m: float | None
     area_median_m2: float
     area_p95_m2: float
@@ -57,10 +55,10 @@ class EstimateFigures(msgspec.Struct, frozen=True, kw_only=True):
     outside_until_s: float | None = None
     """Time of the last set that did not contain the person; None if all did."""
     longest_miss_s: float | None = None
-    """The longest time for which one peer's sets did not contain the person. None, like the next one, unless the person
-    is simulated and wears a tag."""
+    """The longest time for which one peer's sets did not contain the person. None unless the person is simulated and
+    wears a tag."""
     right_room: float | None = None
-    """Share of sets whose centre was in the person's room, from 0 to 1. Doors divide the floor into rooms."""
+    """See :mod:`launcher.review.judging.right_room`. None for a real person."""
     right_storey: float | None = None
     """Share of sets that named the person's storey first, from 0 to 1, while the person was not on stairs. None on a
     single floor, like the next three, and for a real person, like the last two."""
@@ -95,7 +93,7 @@ def measure_estimates(
     placed = [(estimate.center, truths[0]) for *_, estimate, truths in judged if truths]
     errors_m = [trace.space.distance_m(*pair) for pair in placed]
     outside_s = [at_s for at_s, _, inside in held if not inside]
-    is_tagged, floor = trace.has_tags and bool(placed), trace.true_floor or floor
+    is_tagged = trace.has_tags and bool(placed)
     error_m, worst_error_m = np.percentile(errors_m, (50, 95)).tolist() if errors_m else (None, None)
     area_m2, worst_area_m2 = np.percentile([estimate.area_m2 for *_, estimate, _ in judged], (50, 95)).tolist()
     last = {(peer, estimate.agent): (time_s, estimate) for time_s, peer, estimate in counts}
@@ -118,7 +116,7 @@ def measure_estimates(
         late=sum(estimate.late for _, estimate in last.values()),
         refused=sum(estimate.refused for _, estimate in last.values()),
         longest_miss_s=_longest_miss_s(held) if is_tagged else None,
-        right_room=share_in_one_room(floor, placed) if is_tagged and floor is not None else None,
+        right_room=None if floor is None else measure_right_room(trace, floor),
     )
     return figures if building is None else _with_storeys(figures, judged, building)
 
@@ -173,13 +171,6 @@ def _longest_miss_s(held: Sequence[tuple[float, tuple[str, str], bool]]) -> floa
     return round(longest_s, 2)
 
 
-def share_in_one_room(floor: Environment, placed: Sequence[tuple[Point, Point]]) -> float:
-    """The share of pairs of positions that lie in one room."""
-    number_at = cache(RoomOutlines(floor.polygon).number_at)
-    ends = pulled_inside(floor, np.array(placed)).reshape(-1, 4).tolist()
-    return float(np.mean([number_at((x, y)) == number_at((u, v)) for x, y, u, v in ends]))
-
-
 def held_agent(estimate: Estimate, time_s: float, agent: Trail, control_hz: float) -> bool | None:
     """Whether the set that was recorded at that time contained the person; None if their position is unknown."""
     truths = true_positions(agent, time_s, control_hz)
@@ -193,20 +184,6 @@ def _holds_any(estimate: Estimate, truths: Sequence[Point], agent: Trail, contro
 def _tolerance_m(agent: Trail, control_hz: float) -> float:
     """The person may have turned between two samples, and outlines of sets are simplified."""
     return SIMPLER_M + 0.5 * agent.speed_m_s / control_hz
-
-
-def true_positions(trail: Trail, time_s: float, control_hz: float) -> tuple[Point, ...]:
-    """The person's position, if it was recorded before and after that moment without a gap.
-
-    If the person changed the level between these records, it is given on both levels, the likelier one first.
-    """
-    after = int(np.searchsorted(trail.times_s, time_s))
-    if not 0 < after < len(trail.times_s) or trail.times_s[after] - trail.times_s[after - 1] > 2.0 / control_hz:
-        return ()
-    place = trail.position_at(time_s)
-    return tuple(
-        dict.fromkeys((place, *(trail.space.project(place, trail.position(row)) for row in (after - 1, after))))
-    )
 
 
 def _holds(rings: Sequence[Sequence[Point]], place: Point, tolerance_m: float) -> bool:

@@ -9,7 +9,7 @@ from typing import Final, NamedTuple
 import msgspec
 import numpy as np
 
-from launcher.review.judging.report_estimate import share_in_one_room, true_positions
+from launcher.review.judging.right_room import measure_right_room, true_positions
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.wording import printable
 from planning.environment import Environment
@@ -44,8 +44,8 @@ class TrackFigures(msgspec.Struct, frozen=True, kw_only=True):
     lost: float
     """Share of tracks that said that they were lost."""
     right_room: float | None
-    """Share of tracks whose position was in the person's room. Doors divide the floor into rooms, named or not. None,
-    like the next four: the person is real, so the true position is unknown."""
+    """See :mod:`launcher.review.judging.right_room`. None, like the next four: the person is real, so the true position
+    is unknown."""
     error_median_m: float | None
     """Distance in space from the track's position to the person."""
     error_p95_m: float | None
@@ -83,7 +83,7 @@ def measure_tracks(trace: MissionTrace, floor: Environment) -> TrackFigures | No
         records=len(told),
         radius_median_m=float(np.median([one.track.radius_m for one in told])),
         lost=fmean(one.track.is_lost for one in told),
-        right_room=share_in_one_room(trace.true_floor or floor, pairs) if pairs else None,
+        right_room=measure_right_room(trace, floor),
         error_median_m=median_m,
         error_p95_m=p95_m,
         within_radius=_mean(space.from_above_m(track.position, truth) <= track.radius_m for track, truth in judged),
