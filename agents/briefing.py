@@ -317,6 +317,7 @@ class PlanningChoices:
     redundancy: int
     leave_chain_to_find: bool
     needs_majority: bool = False
+    without: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -320,6 +320,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     (:mod:`agents.policies.search_party`)."""
     needs_majority: bool = False
     """Whether robots drive only under an elected leader, even if all have scanners (:mod:`agents.team.direction`)."""
+    without: tuple[str, ...] = ()
+    """The leader's planners and passes that are switched off (:mod:`agents.optional_planners`)."""
     topology: TreeMethod = "optimum"
     """How the leader finds the trees that it proposes (:mod:`agents.team.topology`)."""
     announces: bool = True
@@ -440,6 +442,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
             "robots that differ": self.fleet,
             "scanners": self.scanner,
             "batteries": self.battery_s is not None,
+            "planners that are switched off": self.without,
             "drivers of robots": any(robot.name in self.drivers for robot in self.robots),  # may bring either unasked
         }
         return next((what for what, value in has.items() if value), "")

@@ -11,7 +11,11 @@ from agents.plug_ins import FORESIGHT, PolicyChoice, Socket, UnfitPlugIn
 from agents.policies.abilities import Abilities
 
 SOCKET: Final = Socket(
-    {"convoy": "agents.policies.convoy:Convoy", "thesis": "agents.thesis.policy:ThesisPolicy"},
+    {
+        "convoy": "agents.policies.convoy:Convoy",
+        "thesis": "agents.thesis.policy:ThesisPolicy",
+        "still": "agents.policies.still:Still",
+    },
     "docs/reference/policies.md says what a policy does",
     (FORESIGHT,),
 )

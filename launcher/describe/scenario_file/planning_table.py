@@ -2,13 +2,18 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Literal
+import difflib
+from typing import Annotated, Final, Literal
 
 import msgspec
 from msgspec import Meta
 
+from agents.optional_planners import ALL, OPTIONAL_PLANNERS
 from agents.plug_ins import FORESIGHT
 from launcher.describe.scenario_file.robot_tables import Metres
+
+ALWAYS_ON: Final = ("guard", "reserved areas", "ground", "plausibility", "operator", "orders", "battery", "policy")
+"""Words for what no scenario can switch off."""
 
 
 class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -40,8 +45,12 @@ class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     """With ``"optimum"``, the leader plans the next tree of links. With ``"auction"``, the robots bid for it
     (docs/design/election.md#the-tree-of-links); leave out ``search`` then."""
     policy: str = FORESIGHT
-    """The policy that positions the robots: ``"foresight"``, ``"convoy"``, ``"thesis"`` or
+    """The policy that positions the robots: ``"foresight"``, ``"convoy"``, ``"thesis"``, ``"still"`` or
     ``"package.module:Class"`` (docs/reference/policies.md)."""
+    without: tuple[str, ...] | str = ()
+    """The planners that are switched off, so that they do not overrule the policy: ``"all"``, or a list of any of
+    ``"ladder"``, ``"mender"``, ``"search"``, ``"posts"``, ``"swap"``, ``"escort"``, ``"door"``, ``"return"`` and
+    ``"leash"`` (docs/reference/policies.md#a-policy-that-steers-alone)."""
     motion: Literal["steering", "stages"] = "steering"
     """With ``"steering"``, each robot steers itself. With ``"stages"``, the leader plans one certified motion for
     all robots (docs/design/motion.md#the-staged-motion-of-the-thesis)."""
@@ -58,6 +67,11 @@ class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     period_s: Annotated[float, Meta(ge=0.05, le=86400)] = 0.5
     """The time between two planning cycles of the leader. The default policy skips periods in which nothing has
     changed."""
+
+    @property
+    def switched_off(self) -> tuple[str, ...]:
+        """The names of the planners that ``without`` switches off, in the order in which they would run."""
+        return tuple(name for name in OPTIONAL_PLANNERS if self.without == ALL or name in self.without)
 
 
 def misplanned(planning: Planning) -> str:
@@ -78,4 +92,37 @@ def misplanned(planning: Planning) -> str:
         return "planning.spacing_m is given and planning.placements is 'cells'; only points are on a grid, remove one"
     if planning.weights == "radio" and planning.placements == "cells":
         return "planning.weights is 'radio' and planning.placements is 'cells'; only points have links of known length"
+    return _find_fault_in_without(planning)
+
+
+def _find_fault_in_without(planning: Planning) -> str:
+    """Say what is wrong with the key ``without``, and what to do; empty if nothing is."""
+    without = planning.without
+    names = (without,) if isinstance(without, str) else without
+    for name in names:
+        if name not in (*OPTIONAL_PLANNERS, ALL):
+            return _refuse_name(name)
+
+    if isinstance(without, str) and without != ALL:
+        return f"planning.without is '{without}'; write a list, as in without = [\"{without}\"]"
+    if without != ALL and ALL in names:
+        return f"planning.without has '{ALL}' in a list; write without = \"{ALL}\""
+    if without and planning.motion == "stages":
+        return (
+            "planning.without is given and planning.motion is 'stages', whose certified motion keeps the links and "
+            "swaps goals whatever the policy says; remove one of the two"
+        )
     return ""
+
+
+def _refuse_name(name: str) -> str:
+    """The sentence for a name in ``without`` that is no optional planner's."""
+    near = difflib.get_close_matches(name.lower(), (*OPTIONAL_PLANNERS, ALL, *ALWAYS_ON), n=1)
+    if near and near[0] in ALWAYS_ON:
+        return (
+            f"planning.without names '{name}', but the guard, reserved areas, the check of plausibility, operators' "
+            "orders, batteries and the policy always stay; remove that name"
+        )
+
+    remedy = f"did you mean '{near[0]}'" if near else f"choose among {', '.join(OPTIONAL_PLANNERS)}"
+    return f"planning.without names '{name}', which is not a known planner; {remedy}"

@@ -324,6 +324,7 @@ def make_mission(
         retreat_after_s=scenario.planning.retreat_after_s,
         leave_chain_to_find=scenario.planning.leave_chain_to_find,
         needs_majority=scenario.planning.needs_majority,
+        without=scenario.planning.switched_off,
         duration_s=scenario.duration_s,
         seed=scenario.seed,
         announces=scenario.announces,

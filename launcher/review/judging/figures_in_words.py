@@ -274,8 +274,10 @@ def _describe_driving(metrics: Metrics) -> list[tuple[str, str]]:
     if (driving := metrics.driving) is None:
         return [("motion", _describe_motion(metrics))]
     free, resting, wait = 100.0 * driving.free, 100.0 * driving.resting, driving.longest_wait
+    sources = ", ".join(f"{source} {100.0 * share:.1f} %" for source, share in metrics.task_sources.items())
     return [
         ("motion", f"robots steered themselves, drove freely {free:.1f} % of their time, and rested {resting:.1f} %"),
+        *([("tasks came from", sources)] if sources else []),
         ("robots waited", describe_shares([driving.waiting], naming=metrics.naming)),
         ("robots slowed down", describe_shares([driving.slowed], naming=metrics.naming)),
         ("longest wait for a teammate", "none" if wait is None else f"at {wait.at_s:.1f} s: {describe_wait(wait)}"),

@@ -71,7 +71,7 @@ from launcher.review.trace.intervals import TermInterval
 from launcher.review.trace.leader_terms import Takeover
 from launcher.review.trace.maydays import MaydayCall, list_maydays
 from launcher.review.trace.mission_trace import MissionTrace, Trail
-from launcher.review.trace.robot_waits import DrivingFigures, measure_driving
+from launcher.review.trace.robot_waits import DrivingFigures, measure_driving, measure_task_sources
 from launcher.review.trace.wall_entries import wall_entries
 from launcher.wording import counted, named_persons
 from planning.arrays import Bools, Floats
@@ -245,6 +245,9 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """Those of each robot that has said its charge."""
     driving: DrivingFigures | None = None
     """What robots that steer themselves waited for; None if they drove in stages, or never had a task."""
+    task_sources: dict[str, float] = {}
+    """The ``source`` of tasks, such as ``"policy"`` → its share, from 0 to 1, of the time in which robots had a task.
+    Empty if they drove in stages."""
     orders: tuple[GivenOrder, ...] = ()
     faults: tuple[TimedFault, ...] = ()
     role_faults: tuple[RoleFault, ...] = ()
@@ -462,6 +465,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         },
         batteries=measure_batteries(trace),
         driving=measure_driving(trace, environment.rooms),
+        task_sources=measure_task_sources(trace),
         robot_agents=trace.naming.robots,
         real_robot_agents=tuple(name for name, one in trace.persons.items() if one.is_real_robot),
     )

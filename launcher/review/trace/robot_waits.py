@@ -104,6 +104,20 @@ def measure_driving(trace: MissionTrace, rooms: Sequence[Room] = ()) -> DrivingF
     )
 
 
+def measure_task_sources(trace: MissionTrace) -> dict[str, float]:
+    """Source → its share, from 0 to 1, of the time in which robots obeyed a task; the greatest first.
+
+    It is empty if the robots drove in stages, or the recording names no sources.
+    """
+    times_s = defaultdict[str, float](float)
+    for robot in trace.steered:
+        for period in _periods(trace, robot):
+            if period.driving.source:
+                times_s[period.driving.source] += period.until_s - period.from_s
+
+    return _shares(times_s, sum(times_s.values()))
+
+
 def main_hold_up(
     trace: MissionTrace, robot: str, from_s: float, until_s: float, rooms: Sequence[Room] = ()
 ) -> RobotWait | None:

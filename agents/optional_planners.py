@@ -1,0 +1,15 @@
+"""The names of the leader's planners and passes that a scenario can switch off, with ``without`` in ``[planning]``.
+
+:data:`agents.leading.planner.team_planner.STEPS` runs them. This module has only the names, so that reading a scenario
+imports no planner.
+"""
+
+from __future__ import annotations
+
+from typing import Final
+
+OPTIONAL_PLANNERS: Final = ("ladder", "mender", "search", "posts", "swap", "escort", "door", "return", "leash")
+"""In the order in which they run. Each name but ``swap`` is also the ``source`` of the tasks that it gives."""
+
+ALL: Final = "all"
+"""The word that stands for all of these names in a scenario."""
