@@ -29,6 +29,10 @@ DARK_SHARE: Final = 0.99
 """While steps are unknown, the radius holds this share of the particles. These are made to keep up with a person who
 walks on, so too few of them stand for one who has stopped."""
 
+ASKEW_SHARE: Final = 0.03
+"""The particles whose phone need not point ahead have at most this chance outside the radius. The position presumes
+that the phone points ahead. The radius also has to hold a person who carries it otherwise on every walk."""
+
 LOST_M: Final = 10.0
 LOST_SHARE: Final = 0.3
 """A track is lost if this share of its particles is farther from its position. A small second cloud in another corridor
@@ -46,6 +50,8 @@ class LikelyPlace:
     radius_m: float
     guesses: Floats = field(compare=False)
     """(n, 2): equally likely positions."""
+    least_radius_m: float = 0.0
+    """The radius that the other ways to carry the phone call for."""
     is_lost: bool = False
     age_s: float = 0.0
     path: tuple[Point, ...] = ()
@@ -58,7 +64,7 @@ class LikelyPlace:
 
     def moved_to(self, position: Point, space: Space) -> LikelyPlace:
         """The same around another position, with the radius that it has there."""
-        radius_m = state_radius_m(position, self.guesses, space, self.age_s)
+        radius_m = max(state_radius_m(position, self.guesses, space, self.age_s), self.least_radius_m)
         return replace(self, position=position, radius_m=radius_m, path=(*self.path[:-1], position))
 
 
@@ -75,8 +81,12 @@ def find_likely_place(
     offset_rad = math.atan2(turn.imag, turn.real) if abs(turn) >= AGREED and not gait.is_regripped else None
     has_heading = offset_rad is not None and bool(gait.headings_rad)
     is_lost = bool(np.mean(np.hypot(*space.offsets((x, y), guesses).T) > LOST_M) >= LOST_SHARE)
+
+    # Older steps leave the settled track behind, and DARK_SHARE then holds the unlikely particles.
+    least_radius_m = _hold_askew_m((x, y), settled, space) if age_s <= ON_TIME_S else 0.0
+    radius_m = max(state_radius_m((x, y), present.places, space, age_s), least_radius_m)
     return LikelyPlace(
-        position=(x, y), radius_m=state_radius_m((x, y), present.places, space, age_s), guesses=present.places,
+        position=(x, y), radius_m=radius_m, least_radius_m=least_radius_m, guesses=present.places,
         path=trace_path(gait, settled.places, (x, y), MOST_WALKED, space), offset_rad=offset_rad,
         heading_rad=math.remainder((offset_rad or 0.0) + gait.headings_rad[-1], math.tau) if has_heading else None,
         stride=float(weights @ gait.strides), stepped_s=stepped_s, is_lost=is_lost, age_s=age_s,
@@ -90,3 +100,13 @@ def state_radius_m(position: Point, guesses: Floats, space: Space, age_s: float 
     """
     share = DARK_SHARE if age_s > ON_TIME_S else 0.95
     return math.hypot(WIDER * float(np.quantile(np.hypot(*space.offsets(position, guesses).T), share)), LEAST_M)
+
+
+def _hold_askew_m(position: Point, settled: ParticleTrack, space: Space) -> float:
+    """The radius around a position beyond which the askew particles of a track with a gait have ``ASKEW_SHARE``."""
+    gait = settled.gait
+    assert gait is not None
+    off_m = np.hypot(*space.offsets(position, settled.places).T) * gait.is_askew
+    farthest = np.argsort(-off_m)
+    last = farthest[np.searchsorted(np.cumsum(gait.weights[farthest]), ASKEW_SHARE)]
+    return math.hypot(WIDER * float(off_m[last]), LEAST_M)

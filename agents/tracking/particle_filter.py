@@ -43,6 +43,11 @@ STEPPED_PARTICLES: Final = 1500
 TEMPER: Final = 0.5
 """These particles are drawn by their weights to this power, and keep the rest as their weight."""
 
+SECTORS: Final = 12
+SECTOR_TEMPER: Final = 1.0 / 3.0
+"""The offsets fall into this many sectors, and each sector gets particles by its chance to this power. An unlikely way
+to carry the phone then keeps enough particles to follow the person, until walls or radios decide."""
+
 STEADIER: Final = 2.5
 """While a person's steps are unknown, a particle that stops or turns has its usual weight to this power, and one that
 sets off loses none. No range may correct such a track, so it has to keep up with a person who walks on and on."""
@@ -148,7 +153,7 @@ class ParticleFilter:
         places = pulled_inside(self._room, places)
         gait = Gait(
             np.zeros(number), draw_strides(number, chance), np.zeros((number, 2)), np.zeros(number), places[:, None],
-            is_regripped=True,
+            np.zeros(number, np.bool_), is_regripped=True,
         )  # fmt: skip
         return ParticleTrack(time_s, places, np.zeros((number, 2)), gait=gait, is_stepped=True)
 
@@ -211,8 +216,11 @@ class ParticleFilter:
         doubt = renewal.update_doubt(gait.doubt, weights, by_walls, by_evidence, walked_m, lasts_s)
         fit = np.concatenate([gait.log_weights + by_walls, doubters.log_weights]) + by_evidence
         fit -= fit.max()
-        gait = replace(gait.joined(doubters), doubt=doubt, log_weights=(1.0 - TEMPER) * fit)
-        kept = _resample(np.exp(TEMPER * fit), STEPPED_PARTICLES, chance.random())
+
+        gait = gait.joined(doubters)
+        log_shares = _share_particles(fit, gait.offsets_rad - (walked.ahead_rad or 0.0))
+        gait = replace(gait, doubt=doubt, log_weights=fit - log_shares)
+        kept = _resample(np.exp(log_shares), STEPPED_PARTICLES, chance.random())
         places = walks.ends[kept]
         return ParticleTrack(
             moment.time_s, places, walks.velocities[kept], gait=extend_trails(gait.of_rows(kept), places, walked_m),
@@ -231,6 +239,19 @@ def _steadied(weights: Floats, before: ParticleTrack) -> Floats:
     """The weights (n,) of particles that have moved freely. Those that walked keep their weight as a group."""
     walked, steadied = before.velocities.any(axis=1), weights**STEADIER
     return np.where(walked, steadied / (steadied[walked].mean() if walked.any() else 1.0), 1.0)
+
+
+def _share_particles(log_weights: Floats, offsets_rad: Floats) -> Floats:
+    """The logarithms (n,) of the shares by which particles are drawn, given those (n,) of their weights, at most 0.
+
+    A drawn particle keeps its weight divided by its share, so the shares change no chance. Offset 0 is the middle of a
+    sector.
+    """
+    sectors = np.rint(offsets_rad * SECTORS / (2.0 * np.pi)).astype(np.intp) % SECTORS
+    tiny = np.finfo(np.float64).tiny
+    chances = np.bincount(sectors, np.exp(log_weights)) + tiny
+    tempered = np.bincount(sectors, np.exp(TEMPER * log_weights)) + np.sqrt(tiny)
+    return np.asarray(TEMPER * log_weights + (SECTOR_TEMPER * np.log(chances) - np.log(tempered))[sectors])
 
 
 def _chance_at(time_s: float) -> np.random.Generator:

@@ -152,9 +152,8 @@ def draw_doubters(
     near = places[rows[:NEAR]] + chance.normal(0.0, NEAR_M, (NEAR, 2))
     far = anywhere[chance.integers(len(anywhere), size=FAR)] + chance.normal(0.0, 0.3, (FAR, 2))
     parents, whole = gait.of_rows(rows), _add_up(gait.log_weights, 1.0)
-    offsets_rad = np.where(
-        np.arange(len(rows)) % 2, parents.offsets_rad, draw_offsets_rad(len(rows), ahead_rad, chance)
-    )
+    drawn_rad, _ = draw_offsets_rad(len(rows), ahead_rad, chance)
+    offsets_rad = np.where(np.arange(len(rows)) % 2, parents.offsets_rad, drawn_rad)
     shares = np.minimum(UNDOUBTED * math.exp(gait.doubt) * np.array([1.0, FAR_SHARE]), MOST_FRESH) / (NEAR, FAR)
     log_weights = whole + np.log(np.repeat(shares, (NEAR, FAR)))
     return pulled_inside(room, np.vstack([near, far])), replace(

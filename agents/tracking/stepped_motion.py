@@ -59,6 +59,10 @@ NORTH_RAD: Final = 0.2
 AHEAD_SHARE: Final = 0.9
 """The chance that it does. The person reads the advice on it."""
 
+TRIED_AHEAD: Final = 0.4
+"""Only this share of the particles begins with a phone that points ahead, each with a greater weight. The others have
+all directions to cover, as a phone at the ear or in a pocket may point anywhere."""
+
 WALL_M: Final = 0.35
 """A particle loses its weight to 1/e by walking so far straight into a wall. At an angle, that goes with the square of
 the sine. People steer along walls, and a greater loss for grazing would favour every hall over the right corridor."""
@@ -106,12 +110,19 @@ def draw_strides(number: int, chance: np.random.Generator) -> Floats:
     return np.asarray(np.exp(chance.normal(0.0, STRIDE_SPREAD, number)))
 
 
-def draw_offsets_rad(number: int, ahead_rad: float | None, chance: np.random.Generator) -> Floats:
-    """The offsets (n,) of phones of which nothing is known, but perhaps that of one which points ahead."""
+def draw_offsets_rad(
+    number: int, ahead_rad: float | None, chance: np.random.Generator, ahead_share: float = AHEAD_SHARE
+) -> tuple[Floats, Bools]:
+    """The offsets (n,) of phones of which nothing is known, and which (n,) of them need not point ahead.
+
+    ``ahead_rad`` is the offset of a phone that points ahead. If it is None, no offset is preferred or marked.
+    """
     anyhow_rad = chance.uniform(-np.pi, np.pi, number)
     if ahead_rad is None:
-        return anyhow_rad
-    return np.where(chance.random(number) < AHEAD_SHARE, chance.normal(ahead_rad, NORTH_RAD, number), anyhow_rad)
+        return anyhow_rad, np.zeros(number, np.bool_)
+
+    is_askew = chance.random(number) >= ahead_share
+    return np.where(is_askew, anyhow_rad, chance.normal(ahead_rad, NORTH_RAD, number)), is_askew
 
 
 class SteppedMotion:
@@ -208,8 +219,15 @@ def _follow_phone(
     turns_rad = np.angle(np.exp(1j * (heading_rad - chance.choice(before_rad, number))))
     if gait.is_regripped:
         # The phone points as before, or the person walks on as before, or neither.
-        cases = [offsets_rad, offsets_rad - turns_rad, draw_offsets_rad(number, ahead_rad, chance)]
-        offsets_rad = np.choose(chance.integers(3, size=number) if gait.headings_rad else np.full(number, 2), cases)
+        drawn_rad, is_askew = draw_offsets_rad(number, ahead_rad, chance, TRIED_AHEAD)
+        cases = chance.integers(3, size=number) if gait.headings_rad else np.full(number, 2)
+        offsets_rad = np.choose(cases, [offsets_rad, offsets_rad - turns_rad, drawn_rad])
+
+        is_drawn = cases == 2
+        gait = replace(gait, is_askew=np.where(is_drawn, is_askew, gait.is_askew))
+        if ahead_rad is not None:
+            weights = np.where(is_askew, (1.0 - AHEAD_SHARE) / (1.0 - TRIED_AHEAD), AHEAD_SHARE / TRIED_AHEAD)
+            log_weights = log_weights + is_drawn * np.log(weights)
     else:
         goes_on = (np.abs(turns_rad) > TURN_RAD) & (chance.random(number) < TRIED_SHARE)
         offsets_rad = offsets_rad - goes_on * turns_rad

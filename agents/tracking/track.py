@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
-from planning.arrays import Floats, Ints
+from planning.arrays import Bools, Floats, Ints
 from protocol.messages import Point
 
 PARTICLES: Final = 400
@@ -60,6 +60,9 @@ class Gait:
     """(n,). These particles are not equally likely, so that an unlikely explanation lasts until it is needed."""
     trails: Floats
     """(n, k, 2), metres: the last positions of each particle, a few steps apart, the oldest first."""
+    is_askew: Bools
+    """(n,): whether a particle has begun, at the last change of grip, with a phone that need not point ahead. It is
+    false for all unless a compass and the map's north tell where ahead is."""
     path: tuple[Point, ...] = ()
     """The likeliest positions before those."""
     trailed_m: float = 0.0
@@ -75,7 +78,7 @@ class Gait:
         """What some of the particles believe."""
         return replace(
             self, offsets_rad=self.offsets_rad[rows], strides=self.strides[rows], log_weights=self.log_weights[rows],
-            slips=self.slips[rows], trails=self.trails[rows],
+            slips=self.slips[rows], trails=self.trails[rows], is_askew=self.is_askew[rows],
         )  # fmt: skip
 
     def joined(self, others: Gait) -> Gait:
@@ -87,6 +90,7 @@ class Gait:
             slips=np.concatenate([self.slips, others.slips]),
             log_weights=np.concatenate([self.log_weights, others.log_weights]),
             trails=np.concatenate([self.trails, others.trails]),
+            is_askew=np.concatenate([self.is_askew, others.is_askew]),
         )
 
     @property

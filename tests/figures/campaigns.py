@@ -38,7 +38,7 @@ def routers(size: Size, _folder: Path) -> Table:
 def phone_walks(size: Size, _folder: Path) -> Table:
     if not (floors := real_walks.list_floors()):
         raise MissingInput(real_walks.MISSING)
-    return real_walks.measure_floors(floors, size.count(5))
+    return real_walks.measure_floors(floors, size.count(2))
 
 
 def counted_steps(_size: Size, _folder: Path) -> Table:
