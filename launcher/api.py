@@ -16,8 +16,10 @@ from launcher.describe.scenario_file.ground import read_with_map
 from launcher.describe.scenario_file.preparation import Preparation, prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
 from launcher.describe.scenario_file.stand_ins import with_stand_ins
+from launcher.review.judging.connection import Shares
 from launcher.review.judging.recorded_simulation import record_simulation
 from launcher.review.judging.report import Metrics
+from launcher.review.judging.setbacks import Setback
 from launcher.simulate.virtual_team.listening import Listener, run_listening
 from launcher.simulate.virtual_team.simulation import SimulatedTeam, simulate
 from launcher.terminal import LONGEST_S
@@ -26,7 +28,16 @@ from planning.space import Location, Space
 from protocol.messages import Envelope
 from protocol.messages.layers import in_layers
 
-__all__ = ["Location", "Metrics", "ScenarioFault", "Space", "simulate_scenario", "space_of_scenario"]
+__all__ = [
+    "Location",
+    "Metrics",
+    "ScenarioFault",
+    "Setback",
+    "Shares",
+    "Space",
+    "simulate_scenario",
+    "space_of_scenario",
+]
 
 
 def simulate_scenario(
