@@ -4,7 +4,10 @@ from .cells.forecast import forecast_cells as forecast_cells
 from .cells.mutual_visibility import mutual_visibility as mutual_visibility
 from .certificate import Certificate as Certificate
 from .certificate import certify as certify
+from .certificate.violation import Violation as Violation
 from .environment import Environment as Environment
+from .environment.floor_drawing import draw_floor as draw_floor
+from .environment.visibility_polygon import visibility_polygon as visibility_polygon
 from .motion import Motion as Motion
 from .motion import plan_motion as plan_motion
 from .motion_plan import InvalidSchedule as InvalidSchedule

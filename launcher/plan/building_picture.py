@@ -7,21 +7,18 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 import numpy as np
-import shapely
 
-from launcher.plan.picture import AGENT, BASE, RELAY, ROUTER, SIGHT, WALL, check_format, write_picture
+from launcher.plan.picture import AGENT, check_format, write_picture
 from launcher.wording import printable
-from planning.environment.room_labels import find_spaces, fit_labels
+from planning.environment.floor_drawing import LIFT, STAIRS_DOWN, STAIRS_UP, paint_floor, paint_joints, paint_shape
 from planning.map_files.storeys.stacking import find_bounds
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
     from matplotlib.figure import Figure
 
-    from planning.building import Building
     from planning.environment.building_floor import BuildingFloor
 
-_SOLID = "#b9c0c9"
 _PANEL_IN = 6.5
 """The longer side of the picture of a storey."""
 _TEXT_PT = 7.0
@@ -36,7 +33,7 @@ def draw_building(floor: BuildingFloor, file: Path, title: str) -> None:
     from matplotlib.patches import Patch
 
     figure, _ = draw_storeys(floor, file, title)
-    kinds = ((SIGHT, "stairs or ramp up"), (BASE, "down"), (RELAY, "persons only"), (AGENT, "in doubt"))
+    kinds = ((STAIRS_UP, "stairs or ramp up"), (STAIRS_DOWN, "down"), (LIFT, "persons only"), (AGENT, "in doubt"))
     patches = [Patch(facecolor=(colour, 0.5), label=label) for colour, label in kinds]
     figure.legend(handles=patches, loc="outside lower center", ncols=4, frameon=False, fontsize=8)
     write_picture(figure, file)
@@ -59,46 +56,15 @@ def draw_storeys(floor: BuildingFloor, file: Path, title: str) -> tuple[Figure, 
     for place, number in enumerate(sorted(range(count), key=lambda it: building.storeys[it].elevation_m), 1):
         axes, storey = figure.add_subplot(rows, columns, place), building.storeys[number]
         panels[number] = axes
-        axes.set(xlim=(left, right), ylim=(low, high), aspect="equal", facecolor=_SOLID)
+        axes.set(xlim=(left, right), ylim=(low, high), aspect="equal")
         axes.set_title(
             printable(f"{storey.name}, at {storey.elevation_m:g} m"), fontsize=10, loc="left", parse_math=False
         )
         axes.tick_params(labelsize=8, length=3)
-        space = shapely.transform(floor.layers[number].polygon, floor.space.all_in_frame)
-        _fill(axes, space, "white")
-        for label in fit_labels(find_spaces(floor.drawn[number].rooms, space), _TEXT_PT / 72 / scale):
-            axes.text(
-                *label.position, "\n".join(label.lines), color=ROUTER, fontsize=_TEXT_PT, ha="center", va="center",
-                rotation=90 * label.is_upright, parse_math=False,
-            )  # fmt: skip
-        _draw_joints(axes, building, number)
+        paint_floor(axes, floor.layers[number], floor.space, scale, hatches=False)
+        paint_joints(axes, building, number)
         for index, doubt in enumerate(floor.drawn[number].doubts, 1):
-            _fill(axes, doubt.shape, (AGENT, 0.5))
+            paint_shape(axes, doubt.shape, facecolor=(AGENT, 0.5))
             axes.annotate(f"?{index}", doubt.position, (3, 3), textcoords="offset points", fontsize=_TEXT_PT)
     figure.suptitle(printable(f"{title}; x and y in metres"), fontsize=11, parse_math=False)
     return figure, panels
-
-
-def _draw_joints(axes: Axes, building: Building, storey: int) -> None:
-    """Draw the lifts of a storey, and its flights, each with an arrow at the end at which one steps onto it."""
-    for lift in building.lifts:
-        if storey in lift.storeys:
-            _fill(axes, shapely.Polygon(lift.outline), (RELAY, 0.5))
-            axes.text(*lift.middle, lift.kind, fontsize=_TEXT_PT, ha="center", va="center")
-    for gate in building.gates_of[storey]:
-        flight = building.flights[gate.flight - len(building.storeys)]
-        colour = SIGHT if flight.foot == storey else BASE
-        _fill(axes, flight.outline(), (colour, 0.35))
-        arrow = {"arrowstyle": "->", "color": colour, "linewidth": 1.5, "shrinkA": 0, "shrinkB": 0}
-        axes.annotate("", gate.at(0, 1.5), gate.at(0, -0.5), arrowprops=arrow)
-        if flight.is_ramp:
-            axes.text(*gate.at(0, 2.0), "ramp", fontsize=_TEXT_PT, ha="center")
-
-
-def _fill(axes: Axes, shape: shapely.Geometry, colour: str | tuple[str, float]) -> None:
-    from matplotlib.patches import PathPatch
-    from matplotlib.path import Path as Outline
-
-    rings = shapely.get_rings(shapely.get_parts(shapely.orient_polygons(shape)))
-    outline = Outline.make_compound_path(*(Outline(shapely.get_coordinates(ring), closed=True) for ring in rings))
-    axes.add_patch(PathPatch(outline, facecolor=colour, edgecolor=WALL, linewidth=0.7, joinstyle="miter"))

@@ -15,9 +15,10 @@ from typing import TYPE_CHECKING
 import numpy as np
 
 from launcher.plan.move_order import cover_path, leave_out_stops
-from launcher.plan.picture import WALL, check_format, write_picture
+from launcher.plan.picture import check_format, write_picture
 from planning.arrays import Floats
 from planning.environment import Environment
+from planning.environment.floor_drawing import WALL
 from planning.environment.visible_interval import visible_intervals
 from planning.motion_plan import Schedule
 from planning.scheduling.coordination import collision_boxes, collision_sections

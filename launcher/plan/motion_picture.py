@@ -19,7 +19,6 @@ from launcher.plan.picture import (
     IDLE,
     ROUTER,
     SIGHT,
-    WALL,
     draw_floor,
     draw_markers,
     spread_markers,
@@ -27,6 +26,7 @@ from launcher.plan.picture import (
 )
 from planning.arrays import Floats
 from planning.environment import Environment
+from planning.environment.floor_drawing import WALL
 from planning.motion_plan import Schedule
 from protocol.messages import Point
 

@@ -11,12 +11,12 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 import numpy as np
-import shapely
 
 from launcher.wording import printable
 from planning.arrays import Floats
 from planning.environment import Environment
-from planning.environment.room_labels import find_spaces, fit_labels
+from planning.environment.floor_drawing import MARGIN, WALL, paint_floor
+from planning.space import ONE_FLOOR
 from protocol.messages import Point
 
 if TYPE_CHECKING:
@@ -30,10 +30,6 @@ _SHORT_SIDE_IN = 3.0
 _LONGEST_SIDE_IN = 18.0
 _DOTS_PER_IN = 160
 
-_SOLID = "#b9c0c9"
-WALL = "#1d2329"
-_FLOOR = "#ffffff"
-_UNEXPLORED = "#e9ecf0"
 _CELL = "#8fa9c4"
 SIGHT = "#e07b00"
 BASE = "#1f4e8c"
@@ -41,13 +37,6 @@ RELAY = "#16856b"
 AGENT = "#b3262e"
 IDLE = "#7a828c"
 ROUTER = "#55606e"
-
-
-_STRIP_M = 0.1
-"""Half the width of the widest strip between floor and wall."""
-
-_ROOM_PT = 7.5
-"""Height of the names of rooms."""
 
 _APART_PT = 11.0
 """Distance between the centres of two markers."""
@@ -152,50 +141,26 @@ def draw_floor(
 ) -> tuple[Figure, Axes]:
     """Make a figure with the map to scale. All that is not free is solid, but it ``hatches`` unexplored space."""
     check_format(file)
-    from matplotlib.collections import LineCollection, PolyCollection
+    from matplotlib.collections import PolyCollection
     from matplotlib.figure import Figure
-    from matplotlib.patches import PathPatch, Rectangle
-    from matplotlib.path import Path as Outline
     from matplotlib.ticker import MaxNLocator, MultipleLocator
 
     left, low, right, high = environment.bounds
-    margin = 0.02 * max(right - left, high - low)
+    margin = MARGIN * max(right - left, high - low)
     width, height = right - left + 2 * margin, high - low + 2 * margin
     wanted = max(_LONG_SIDE_IN / max(width, height), _SHORT_SIDE_IN / min(width, height))
     scale = min(wanted, _LONGEST_SIDE_IN / max(width, height))
     figure = Figure(figsize=(width * scale, height * scale))
     axes = figure.add_axes((0, 0, 1, 1))
     axes.set(xlim=(left - margin, right + margin), ylim=(low - margin, high + margin), aspect="equal")
-    axes.add_patch(Rectangle((left - margin, low - margin), width, height, facecolor=_SOLID, zorder=0))
-    rings = [np.vstack([ring, ring[:1]]) for ring in (environment.outer, *environment.holes)]
-    walls = Outline.make_compound_path(*(Outline(ring, closed=True) for ring in rings))
-    axes.add_patch(PathPatch(walls, facecolor=_FLOOR, edgecolor="none", zorder=1))
+
+    if paint_floor(axes, environment, ONE_FLOOR, scale, hatches=hatches):
+        title += "; hatched: unexplored"
     if polygons is not None:
         axes.add_collection(
             PolyCollection(list(polygons), facecolors="none", edgecolors=_CELL, linewidths=0.35, zorder=2)
         )
-    if environment.unwalled is None:
-        axes.add_patch(PathPatch(walls, facecolor="none", edgecolor=WALL, linewidth=1.2, joinstyle="miter", zorder=3))
-    else:
-        beside = shapely.buffer(environment.unwalled.polygon.boundary, 2 * _STRIP_M)
-        known = shapely.get_parts(shapely.intersection(environment.polygon.boundary, beside))
-        lines = [shapely.get_coordinates(line) for line in known]
-        axes.add_collection(LineCollection(lines, colors=WALL, linewidths=1.2, zorder=3))
-        unexplored = _find_unexplored(environment, environment.unwalled) if hatches else []
-        for part in unexplored:
-            area = Outline.make_compound_path(
-                *(Outline(np.array(ring.coords), closed=True) for ring in (part.exterior, *part.interiors))
-            )
-            axes.add_patch(
-                PathPatch(area, facecolor=_UNEXPLORED, edgecolor=_SOLID, linewidth=0, hatch="////", zorder=0.5)
-            )
-        title += "; hatched: unexplored" * any(not part.is_empty for part in unexplored)
-    for label in fit_labels(find_spaces(environment.rooms, environment.polygon), _ROOM_PT / 72 / scale):
-        axes.text(
-            *label.position, "\n".join(label.lines), color=ROUTER, fontsize=_ROOM_PT, ha="center", va="center",
-            rotation=90 * label.is_upright, parse_math=False, zorder=3.5,
-            bbox={"facecolor": _FLOOR, "edgecolor": "none", "pad": 1.0},
-        )  # fmt: skip
+
     axes.set_title(printable(title), fontsize=11, loc="left", pad=8, parse_math=False)
     axes.set_xlabel("x [m]", fontsize=8)
     axes.set_ylabel("y [m]", fontsize=8)
@@ -206,14 +171,6 @@ def draw_floor(
     for spine in axes.spines.values():
         spine.set_visible(False)
     return figure, axes
-
-
-def _find_unexplored(environment: Environment, unwalled: Environment) -> list[shapely.Polygon]:
-    """Unexplored space beside the floor, without the strips along walls that the outline of the floor leaves out."""
-    rest = shapely.difference(unwalled.polygon, environment.polygon)
-    core = shapely.buffer(rest, -_STRIP_M, join_style="mitre")
-    parts = shapely.get_parts(shapely.intersection(shapely.buffer(core, 2 * _STRIP_M, join_style="mitre"), rest))
-    return [part for part in parts if isinstance(part, shapely.Polygon)]
 
 
 def spread_markers(axes: Axes, places: Floats) -> Floats:

@@ -10,7 +10,7 @@ import pytest
 from PIL import Image
 
 from launcher.plan.picture import BadPicture, draw_floor, draw_map, draw_plan
-from planning.environment import Environment
+from planning.environment import Environment, floor_drawing
 
 ROOM = Environment([(0, 0), (12, 0), (12, 8), (0, 8)], [[(4, 2), (6, 2), (6, 6), (4, 6)]], "room")
 CELLS = [np.array([(0.0, 0), (4, 0), (4, 8), (0, 8)]), np.array([(6.0, 0), (12, 0), (12, 8), (6, 8)])]
@@ -29,12 +29,11 @@ def hexadecimal(colour: str) -> tuple[int, ...]:
 
 
 def test_a_map_shows_floor_and_solid_in_the_right_places_to_scale(tmp_path: Path) -> None:
-    from launcher.plan import picture
 
     draw_map(ROOM, None, tmp_path / "map.png", "room")
     with Image.open(tmp_path / "map.png") as image:
         pixels = np.asarray(image.convert("RGB"))
-    wall = np.argwhere((pixels == hexadecimal(picture.WALL)).all(axis=2))
+    wall = np.argwhere((pixels == hexadecimal(floor_drawing.WALL)).all(axis=2))
     (top, left), (bottom, right) = wall.min(axis=0), wall.max(axis=0)
     dots_per_m = (right - left) / 12
     assert (bottom - top) / 8 == pytest.approx(dots_per_m, rel=0.01)
@@ -43,9 +42,9 @@ def test_a_map_shows_floor_and_solid_in_the_right_places_to_scale(tmp_path: Path
         return tuple(pixels[round(bottom - y * dots_per_m), round(left + x * dots_per_m)].tolist())
 
     for x, y in ((1, 1), (11, 7), (5, 1), (5, 7)):
-        assert colour_at(x, y) == hexadecimal(picture._FLOOR)
+        assert colour_at(x, y) == hexadecimal(floor_drawing._FLOOR)
     for x, y in ((5, 4), (4.5, 5.5), (-0.1, 4), (12.1, 1)):
-        assert colour_at(x, y) == hexadecimal(picture._SOLID)
+        assert colour_at(x, y) == hexadecimal(floor_drawing._SOLID)
 
 
 def test_cells_are_drawn_when_given(tmp_path: Path) -> None:
@@ -107,12 +106,10 @@ def test_no_marker_covers_another() -> None:
 
 
 def test_unexplored_space_is_hatched_and_walls_are_not(tmp_path: Path) -> None:
-    from launcher.plan import picture
-
     seen = Environment(ROOM.outer, ROOM.holes, unwalled=Environment([(0, 0), (12, 0), (12, 8), (0, 8)]))
     for environment, hatched in ((ROOM, False), (seen, True)):
         draw_map(environment, None, tmp_path / "map.png", "room")
-        assert (hexadecimal(picture._UNEXPLORED) in colours(tmp_path / "map.png")) == hatched
+        assert (hexadecimal(floor_drawing._UNEXPLORED) in colours(tmp_path / "map.png")) == hatched
 
 
 @pytest.mark.parametrize(
