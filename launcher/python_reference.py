@@ -11,7 +11,7 @@ from contextlib import suppress
 from itertools import pairwise
 from pathlib import Path
 from pkgutil import resolve_name
-from typing import Any, Final
+from typing import Any, Final, Literal, get_args, get_origin
 
 ALL: Final = "*"
 
@@ -19,9 +19,11 @@ PUBLIC: Final = {
     "Simulate a mission": {
         "launcher.api:simulate_scenario": "",
         "launcher.api:Metrics": "whole_run since_first_deployment distance_m total_distance_m failures setbacks",
+        "launcher.api:Shares": ALL,
+        "launcher.api:Setback": ALL,
         "launcher.api:ScenarioFault": "",
         "launcher.api:space_of_scenario": "",
-        "launcher.api:Space": "locate position distance_m",
+        "launcher.api:Space": "locate position distance_m all_in_frame",
         "launcher.api:Location": ALL,
     },
     "Write a policy": {
@@ -54,17 +56,33 @@ PUBLIC: Final = {
     "Plan on a map": {
         "maps:names": "",
         "maps:path": "",
-        "planning:Environment": "load save contains line_of_sight",
+        "planning:Environment": "load save contains line_of_sight in_sight space",
+        "planning:visibility_polygon": "",
+        "planning:draw_floor": "",
+        "planning:GeodesicMap": "path length lengths nearest",
         "planning:CompiledMap": "environment radius_m point_placements",
+        "planning:PlacementGraph": "positions visible weights distances geodesics distances_from link_weights sees",
         "planning:steiner_tree": "",
+        "planning:Tree": ALL,
         "planning:redeploy": "",
+        "planning:Redeployment": ALL,
         "planning:plan_motion": "",
+        "planning:Motion": "schedule way arrives reason break_s length_m connection",
+        "planning:Schedule": "members paths end_s positions",
+        "planning:TimedPath": "waypoints times_s length_m",
         "planning:certify": "",
+        "planning:Certificate": ALL,
+        "planning:Violation": "time_s until_s kind members text",
     },
     "Find steps": {"estimation:StepDetector": "feed", "estimation:Strides": ALL, "estimation:Step": ALL},
     "Locate a person from ranges": {
         "estimation:RangeFilter": "measure predict feasible_set",
+        "estimation:FilterReport": "accepted redundant empty restarted",
+        "estimation:FeasibleSet": "is_empty area_m2 centroid covariance regions tolerance_m contains",
+        "estimation:Region": ALL,
         "estimation:LearningSet": "measure held",
+        "estimation:TightReport": "accepted redundant empty restarted area_after",
+        "estimation:TightSet": "started area_m2 centroid covariance polygons contains",
     },
 }
 """Heading → ``module:name`` → the members that are listed. ``ALL`` stands for those that the class itself defines."""
@@ -84,7 +102,8 @@ figures = simulate_scenario("room1", duration_s=10.0)
 print(figures.total_distance_m)
 ```
 
-A `Point` is `(x, y)` in metres, in the frame of the map. `Floats` and `Bools` are numpy arrays.
+A `Point` is `(x, y)`. It is in metres, in the frame of the map, as all coordinates are.
+`Floats`, `Ints` and `Bools` are numpy arrays.
 `make docs` generates this page from the docstrings."""
 
 
@@ -99,7 +118,10 @@ def page() -> str:
 
 
 class _ConstantValues(ast.NodeTransformer):
-    """Replaces the names of a module's numeric constants by their values, so that defaults appear as numbers."""
+    """Replaces the names of a module's numeric constants by their values, so that defaults appear as numbers.
+
+    It also replaces the name of a ``Literal`` by its choices.
+    """
 
     def __init__(self, module: str) -> None:
         self._module = module
@@ -110,21 +132,31 @@ class _ConstantValues(ast.NodeTransformer):
                 value = resolve_name(f"{self._module}:{ast.unparse(node)}")
                 if all(type(one) in (int, float) for one in (value if isinstance(value, tuple) else [value])):
                     return ast.Constant(value)
+        if isinstance(node, ast.Name) and get_origin(alias := vars(sys.modules[self._module]).get(node.id)) is Literal:
+            return ast.parse(f"Literal{list(get_args(alias))}", mode="eval").body
         return self.generic_visit(node)
 
 
-def _describe(name: str, listed: str) -> Iterator[str]:
-    # The source has the annotations as they were written, and the docstrings of attributes.
-    public = resolve_name(name)
+def _parse(public: Any) -> ast.FunctionDef | ast.ClassDef:
+    """The source of a function or class. It has the annotations as they were written, and attributes' docstrings."""
     (node,) = _ConstantValues(public.__module__).visit(ast.parse(inspect.getsource(public))).body
     assert isinstance(node, ast.FunctionDef | ast.ClassDef)
+    return node
+
+
+def _describe(name: str, listed: str) -> Iterator[str]:
+    public = resolve_name(name)
+    node = _parse(public)
     if isinstance(node, ast.FunctionDef):
         yield f"`{_signature(node)}`"
     yield _markdown(ast.get_docstring(node) or "")
     if node.name in _ABRIDGED:
         yield f"[The source of `{node.name}`](../../{public.__module__.replace('.', '/')}.py) has its other fields."
     if listed:
-        members = {member: (signature, text) for member, signature, text in _members(node)}
+        package = public.__module__.partition(".")[0]
+        bases = [base for base in public.__bases__ if base.__module__.partition(".")[0] == package]
+        owners = [node] if listed == ALL else [*map(_parse, bases), node]
+        members = {member: (signature, text) for owner in owners for member, signature, text in _members(owner)}
         for member in [one for one in members if not one.startswith("_")] if listed == ALL else listed.split():
             signature, text = members[member]
             yield f"- `{signature}`" + re.sub(r"\n(?=.)", "\n  ", text and f"<br>\n{_markdown(text)}")

@@ -61,7 +61,9 @@ class TimedPath:
     """
 
     waypoints: Floats
+    """(m, 2) float, metres, map frame: the points of the path."""
     times_s: Floats
+    """(m,) float: the time at which the member is at each waypoint."""
 
     def __init__(self, waypoints: ArrayLike, times_s: ArrayLike) -> None:
         points = read_points(waypoints)
@@ -120,11 +122,13 @@ class Schedule:
     """
 
     members: tuple[str, ...]
+    """The names of the k members."""
     paths: tuple[TimedPath, ...]
+    """The path of each member, in the order of ``members``."""
     radii_m: Floats
-    """(k,) float."""
+    """(k,) float: the radius of each member's disc."""
     speeds_m_s: Floats
-    """(k,) float; inf for no limit."""
+    """(k,) float: the greatest speed of each member; inf for no limit."""
     stages: NDArray[np.int64] | None
     """(k, n + 1) int."""
     unscheduled: frozenset[str]
@@ -207,9 +211,9 @@ class Schedule:
 
     @property
     def end_s(self) -> float:
-        """When the last path ends; from then on all stand still."""
+        """The time at which the last path ends. From then on, all members stand still."""
         return float(max(path.times_s[-1] for path in self.paths))
 
     def positions(self, times_s: ArrayLike) -> Floats:
-        """Where the members are at each of ``times_s`` (n,), seconds: (n, k, 2) float, metres."""
+        """Where the members are at each of ``times_s`` (n,), seconds: (n, k, 2) float, metres, map frame."""
         return np.stack([path.positions(times_s) for path in self.paths], axis=1)

@@ -182,7 +182,7 @@ class Space:
         return position
 
     def all_in_frame(self, positions: ArrayLike) -> Floats:
-        """:meth:`in_frame` for positions (..., 2) on levels that exist: a new array."""
+        """Convert positions (..., 2) on any storeys to x and y in the map frame, metres: a new array (..., 2)."""
         return np.array(positions, dtype=np.float64)
 
     def locate(self, position: Sequence[float] | Floats) -> Location:

@@ -29,32 +29,31 @@ class EmptyFeasibleSet(ValueError):
 
 @dataclass(frozen=True, eq=False)
 class Region:
-    """A piece of the plane.
-
-    Attributes:
-        outer: (n, 2) float, counter-clockwise, metres, map frame, open ring.
-        holes: tuple of (m, 2) float, clockwise.
-    """
+    """A connected piece of the plane, as a polygon with holes. Its rings do not repeat their first point."""
 
     outer: Floats
+    """(n, 2) float, metres, map frame: the outer ring, counter-clockwise."""
     holes: tuple[Floats, ...] = ()
+    """Each (m, 2) float, metres, map frame: the ring of a hole, clockwise."""
 
 
 class FeasibleSet:
-    """All (x, y) with (x, y, x² + y²) in {c + L v : |v| ≤ 1}, in a frame with its origin at o on the map.
+    """The positions at which a target may be, by a filter's ellipsoid. The set may have holes, and several regions.
 
-    Each property is computed on first use.
-
-    Args:
-        origin: (2,) float, o, metres, map frame. It should be near the set, or the numbers lose their digits.
-        center: (3,) float, c, metres and square metres relative to o.
-        factor: (3, 3) float, L, regular.
-
-    Raises:
-        ValueError: the factor is singular or not finite: such an ellipsoid has no bounded feasible set with an inside.
+    A position (x, y) is in the set if (x, y, x² + y²) is in the ellipsoid. Each property is computed on first use.
     """
 
     def __init__(self, origin: ArrayLike, center: ArrayLike, factor: ArrayLike) -> None:
+        """Make the set of the ellipsoid {c + L v : |v| ≤ 1}, in a frame with its origin at o on the map.
+
+        Args:
+            origin: (2,) float, o, metres, map frame. It should be near the set, or the numbers lose their digits.
+            center: (3,) float, c, metres and square metres relative to o.
+            factor: (3, 3) float, L, regular.
+
+        Raises:
+            ValueError: the factor is singular or not finite, so that the set is unbounded or has no inside.
+        """
         state = np.concatenate([np.ravel(np.asarray(part, dtype=np.float64)) for part in (origin, center, factor)])
         if len(state) != range_cut.STATE or not np.isfinite(state).all() or range_cut.volume(state) == 0.0:
             raise ValueError(
@@ -112,7 +111,7 @@ class FeasibleSet:
 
     @property
     def is_empty(self) -> bool:
-        """Whether the ellipsoid misses the paraboloid."""
+        """Whether the set has no position: the ellipsoid misses the paraboloid of all (x, y, x² + y²)."""
         return not self._panels
 
     @property
@@ -122,13 +121,13 @@ class FeasibleSet:
 
     @property
     def centroid(self) -> Floats:
-        """(2,) float, metres, map frame; of two regions it lies between them. Raises EmptyFeasibleSet."""
+        """(2,) float, metres, map frame: the centre of area, which may lie outside the set. Raises EmptyFeasibleSet."""
         self._refuse_if_empty()
         return self._moments[1]
 
     @property
     def covariance(self) -> Floats:
-        """(2, 2) float, m², of a point spread evenly over the set. Raises EmptyFeasibleSet."""
+        """(2, 2) float, m²: the covariance of a point that is spread evenly over the set. Raises EmptyFeasibleSet."""
         self._refuse_if_empty()
         return self._moments[2]
 

@@ -37,20 +37,16 @@ from estimation.measurements.range_measurement import (
 
 @dataclass(frozen=True, slots=True)
 class FilterReport(MeasurementReport):
-    """What a range did to the ellipsoid.
-
-    Attributes:
-        volume_before: volume in (x, y, s = x² + y²), m⁴, inf before the first range.
-        volume_after: the same after it.
-        weight: the λ of the thesis' fusion (eq. 5) that corresponds to the cut: 1 if the range changed nothing, 0 if
-            the range alone decides.
-        multiplier: μ of the paraboloid, 1/m²; 0 if none made the ellipsoid smaller.
-    """
+    """What a range did to the ellipsoid of a :class:`RangeFilter`."""
 
     volume_before: float
+    """The ellipsoid's volume in (x, y, x² + y²) before the range, m⁴; inf before the first range."""
     volume_after: float
+    """The ellipsoid's volume after the range, m⁴."""
     weight: float
+    """The λ of the thesis' fusion (eq. 5) for this cut: 1 if the range changed nothing, 0 if it alone decides."""
     multiplier: float
+    """The μ of the paraboloid, 1/m²; 0 if none made the ellipsoid smaller."""
 
     @property
     def volume(self) -> float:

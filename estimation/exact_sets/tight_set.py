@@ -69,17 +69,14 @@ REMEMBERED = 24
 
 @dataclass(frozen=True, slots=True)
 class TightReport(MeasurementReport):
-    """What a range did to the tight set.
-
-    Attributes:
-        area_before: m², inf before the first range.
-        area_after: m² after it.
-        pieces: number of convex polygons after it.
-    """
+    """What a range did to a :class:`TightSet`."""
 
     area_before: float
+    """The area of the set before the range, m²; inf before the first range."""
     area_after: float
+    """The area of the set after the range, m²."""
     pieces: int
+    """The number of convex polygons after the range."""
 
 
 @dataclass(frozen=True, eq=False, slots=True)
@@ -195,7 +192,7 @@ class TightSet:
 
     @property
     def started(self) -> bool:
-        """Whether anything is known."""
+        """Whether the set has taken a range, and so has an area."""
         return self._rule.held is not None
 
     @property
@@ -339,7 +336,7 @@ class TightSet:
 
     @property
     def centroid(self) -> Floats:
-        """(2,) float, metres, map frame. Raises NothingMeasured before the first range."""
+        """(2,) float, metres, map frame: the centre of area. Raises NothingMeasured before the first range."""
         total = self._moments
         centroid: Floats = total[1:3] / total[0] + self._union.pieces[0, 0] + np.asarray(self._origin)
         return centroid

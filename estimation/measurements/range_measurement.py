@@ -31,19 +31,16 @@ class NothingMeasured(ValueError):
 
 @dataclass(frozen=True, slots=True)
 class MeasurementReport:
-    """What a range did to a set.
-
-    Attributes:
-        accepted: the set took the range into account.
-        redundant: the range changed nothing.
-        empty: no point of the set is at such a distance, so this range or an earlier one breaks its bound.
-        restarted: the set was discarded and begun again from this range.
-    """
+    """What a range did to a set."""
 
     accepted: bool
+    """Whether the set took the range into account."""
     redundant: bool
+    """Whether the range changed nothing."""
     empty: bool
+    """Whether no point of the set is at such a distance. Then this range or an earlier one breaks its bound."""
     restarted: bool
+    """Whether the set was discarded, and begun again from this range."""
 
 
 class Annulus(NamedTuple):

@@ -66,7 +66,7 @@ class Certificate:
     """The result of checking a schedule."""
 
     violations: tuple[Violation, ...]
-    """In order of time."""
+    """All violations, in order of time."""
 
     @property
     def valid(self) -> bool:

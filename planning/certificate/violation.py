@@ -14,14 +14,14 @@ class Violation:
     """One rule that is broken during one interval of time."""
 
     time_s: float
-    """When it begins, on the nominal clock."""
+    """The time at which the violation begins, if no member is late."""
     until_s: float
-    """When it ends; inf if it lasts."""
+    """The time at which the violation ends; inf if it lasts."""
     kind: ViolationKind
     members: tuple[str, ...]
     """The members concerned: one for walls and speed, else two; for a split team, one from either side."""
     text: str
-    """One sentence."""
+    """One sentence that describes the violation."""
     stage: int | None = None
     """The first of the two stages in which it can happen, counted from 0; None if it does not depend on stages."""
 

@@ -41,33 +41,29 @@ Way = Literal["direct", "detour", "stepwise", "bridge", "parted"]
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Motion:
-    """A motion of a team.
-
-    Attributes:
-        schedule: the members' paths and stages, from 0 s on. Unscheduled members come last.
-        way: the method that found it: direct, detour, stepwise, bridge or parted.
-        arrives: whether everybody reaches its goal.
-        reason: why the motion is not direct, or does not arrive; one sentence.
-        between: two members that part, or that were in each other's way; None if no two are to blame.
-        break_s: duration of the break in the required connection, at full speed; 0 unless parted.
-        length_m: total length of all paths, metres, without unscheduled members.
-        geodesic_m: total length of the shortest ways of members that can reach their goals.
-        connection: members that are in one network throughout, through any others, whoever is late. Pass these as
-            ``ends`` to the certificate. Fewer than two: no connection is kept.
-        proven: for a motion that is parted or does not arrive: whether it is proven that no motion arrives and keeps
-            the connection.
-    """
+    """The joint motion of a team, and what it achieves."""
 
     schedule: Schedule
+    """The members' paths and stages, from 0 s on. Unscheduled members come last."""
     way: Way
+    """The method that found the motion."""
     arrives: bool
+    """Whether every member reaches its goal."""
     reason: str
+    """One sentence on why the motion is not direct, or does not arrive."""
     between: tuple[str, str] | None
+    """Two members that part, or that were in each other's way; None if no two are to blame."""
     break_s: float
+    """The duration of the break in the required connection, at full speed; 0 unless ``way`` is "parted"."""
     length_m: float
+    """The total length of all paths, without those of unscheduled members."""
     geodesic_m: float
+    """The total length of the shortest paths of the members that can reach their goals."""
     connection: tuple[str, ...]
+    """The members that stay in one network throughout, through any others, even if a member is late. Pass them to
+    ``certify`` as ``ends``. With fewer than two, no connection is kept."""
     proven: bool
+    """If the motion is parted or does not arrive: whether it is proven that none arrives and keeps the connection."""
 
 
 def plan_motion(

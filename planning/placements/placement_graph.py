@@ -50,32 +50,32 @@ class NoPlacement(ValueError):
 
 @dataclass(frozen=True, eq=False, repr=False)
 class PlacementGraph:
-    """N placements on one map, for robots of one radius.
+    """N candidate positions for relays, called placements, with the links and distances between them.
 
-    Attributes:
-        kind: ``"cells"`` or ``"points"``.
-        environment: the map as drawn; robots see through it.
-        radius_m: of the robots, metres.
-        free: the map inflated by that radius: where a robot's centre can be. One component.
-        positions: (N, 2) float, metres, map frame, all in ``free``.
-        visible: (N, N) bool, symmetric, True on the diagonal.
-        weights: (N, N) float, symmetric, without unit: weights of the links, 1.01 or more; inf if two placements do
-            not see each other, 0 on the diagonal.
-        cells: (N,) int: the cell of each placement; -1 for points.
-        sight: decides which placements see an arbitrary point.
-        known_table: gives geodesics to the placements that are already known; called when they are needed first.
+    The placements are on one map, for robots of one radius. ``len`` gives N, and a placement's number is its row.
     """
 
     kind: Literal["cells", "points"]
+    """Whether each placement stands for a convex cell of the map, or for a point."""
     environment: Environment
+    """The map as drawn, in which robots see each other."""
     radius_m: float
+    """The radius of the robots."""
     free: Environment
+    """The connected space in which a robot's centre can be: the map with its walls grown by the robots' radius."""
     positions: Floats
+    """(N, 2) float, metres, map frame: the position of each placement. A robot can stand at each of them."""
     visible: Bools
+    """(N, N) bool, symmetric: which placements see each other. True on the diagonal."""
     weights: Floats
+    """(N, N) float, symmetric, without unit: the weight of each link, 1.01 or more; inf if two placements do not see
+    each other, and 0 on the diagonal."""
     cells: Ints
+    """(N,) int: the cell of each placement; -1 for points."""
     sight: PlacementSight
+    """Decides which placements see an arbitrary point."""
     known_table: Callable[[], GeodesicTable] | None = None
+    """Gives geodesics to the placements that are already known. It is called when they are first needed."""
 
     def __len__(self) -> int:
         return len(self.positions)
@@ -210,27 +210,34 @@ class PlacementGraph:
 
     @property
     def distances(self) -> Floats:
-        """(N, N) float, metres: geodesics between placements in ``free``. Computed on first use, O(N² s)."""
+        """(N, N) float, metres: the length of a robot's shortest path between each two placements.
+
+        Complexity: O(N² s), on first use.
+        """
         return self._table.between
 
     def distances_from(self, point: ArrayLike) -> Floats:
-        """Geodesic lengths from a point (2,), metres, in ``free`` to each placement: (N,) float. O(N s).
+        """The length of a robot's shortest path from a point (2,) to each placement: (N,) float. Metres, map frame.
 
         Raises:
-            NotInFreeSpace: no robot can stand there.
+            NotInFreeSpace: no robot can stand at the point.
+
+        Complexity: O(N s).
         """
         return self._table.lengths(point)
 
     def link_weights(self, point: ArrayLike) -> Floats:
-        """Weights of the links between a point (2,), metres, and each placement: (N,) float, inf if there is none.
+        """The weight of the link from a point (2,), metres, map frame, to each placement: (N,) float, inf for none.
 
         For cells, the link exists if the point's cell and the placement's cell are mutually visible; it costs 0 within
-        the placement's own cell. O(1) for cells, O(N s) for points.
+        the placement's own cell.
+
+        Complexity: O(1) for cells, O(N s) for points.
         """
         return self.sight.weights(np.array(point, dtype=np.float64).reshape(2))
 
     def sees(self, point: ArrayLike) -> Bools:
-        """Which placements see a point (2,), metres: (N,) bool. As :meth:`link_weights`."""
+        """Which placements have a link to a point (2,), metres, map frame: (N,) bool. See :meth:`link_weights`."""
         return np.isfinite(self.link_weights(point))
 
     def first_to_see(self, points: ArrayLike, order: ArrayLike) -> Ints:

@@ -69,7 +69,7 @@ class InvalidRedeployment(ValueError):
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Redeployment:
-    """The new links, and the new place of each node."""
+    """The new links of a team of k members, called nodes, and the new placement of each node."""
 
     cost: float
     """Costs of moving plus μ times the weights of the edges; inf if no redeployment was found."""

@@ -10,6 +10,7 @@ from itertools import combinations, pairwise, product
 import networkx as nx
 import numpy as np
 import pytest
+from matplotlib import pyplot
 from typer.testing import CliRunner
 
 import maps
@@ -322,4 +323,5 @@ def test_the_example_of_the_page_says_what_comes_out():
                 promised += 1
             else:
                 exec(code, names)
+    pyplot.close()
     assert promised >= 6
