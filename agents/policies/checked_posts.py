@@ -22,15 +22,18 @@ class UnfitPosts(ValueError):
     """A policy's answer cannot be ordered. The text is a sentence with a remedy."""
 
 
-def ask_policy(policy: Policy, site: Site, situation: Situation) -> PlannedPosts:
+def ask_policy(policy: Policy, site: Site, situation: Situation, *, moves_kept_goals: bool = True) -> PlannedPosts:
     """A policy's answer, with a plan that gives each robot exactly one position.
+
+    A robot that the policy leaves out keeps its goal. With ``moves_kept_goals``, that goal too is moved to a free
+    position when the person or another robot's goal comes near it.
 
     Raises:
         UnfitPosts: the answer has another form, or names a robot that takes no part, a position where none can stand,
             or a relay that does not see the one before.
         FailedPolicy: the policy raises an exception.
     """
-    check = _Check(policy, site)
+    check = _Check(policy, site, moves_kept_goals=moves_kept_goals)
     posts = check.ask(situation)
     return (
         posts
@@ -40,8 +43,10 @@ def ask_policy(policy: Policy, site: Site, situation: Situation) -> PlannedPosts
 
 
 class _Check:
-    def __init__(self, policy: Policy, site: Site) -> None:
-        self._policy, self._site = policy, site
+    def __init__(self, policy: Policy, site: Site, *, moves_kept_goals: bool) -> None:
+        self._policy = policy
+        self._site = site
+        self._moves_kept_goals = moves_kept_goals
         self._who = f"the policy {name_policy(type(policy))}"
 
     def complete(self, posts: Posts, situation: Situation) -> Plan:
@@ -96,7 +101,7 @@ class _Check:
         return posts
 
     def _spares(self, situation: Situation, posts: Posts, taken: Iterable[Point]) -> list[Placement]:
-        """A place for each robot that is no relay, clear of all others."""
+        """A place for each robot that is no relay. A goal that may be moved is clear of all others."""
         sent = {} if situation.previous is None else {it.robot: it.position for it in situation.previous.placements}
         occupied = [*taken, *situation.obstacles]
         found = []
@@ -104,7 +109,8 @@ class _Check:
             if name in posts.relays:
                 continue
             wish = self._checked(name, posts.spares.get(name, sent.get(name, here)), situation)
-            place = self._clear(wish, [*occupied, situation.agent], here)
+            may_move = self._moves_kept_goals or name in posts.spares
+            place = self._clear(wish, [*occupied, situation.agent], here) if may_move else wish
             occupied.append(place)
             found.append(Placement(robot=name, position=place, spare=True))
         if unknown := posts.spares.keys() - situation.robots.keys():

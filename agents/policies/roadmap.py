@@ -11,6 +11,7 @@ import numpy as np
 from numpy.typing import ArrayLike
 
 from agents.briefing import Briefing
+from agents.optional_planners import OPTIONAL_PLANNERS
 from agents.policies.abilities import Abilities
 from agents.policies.chain_planner import ChainPlanner
 from agents.policies.constants import DEPLOYMENTS
@@ -103,6 +104,10 @@ class Roadmap:
     def has_default_policy(self) -> bool:
         """Whether the mission plans with Sightline's own policy."""
         return policy_of(self.briefing.planning).policy == DEFAULT
+
+    def runs(self, planner: str) -> bool:
+        """Whether one of the leader's planners or passes is on (:mod:`agents.optional_planners`)."""
+        return planner not in OPTIONAL_PLANNERS or planner not in self.briefing.planning.without
 
     def park(self, robot: str, position: Point) -> Point:
         """Where a robot stands that is to wait at a position: there, or just outside the mouth of a door. Metres."""

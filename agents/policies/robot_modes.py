@@ -1,8 +1,8 @@
 """The modes of a robot as its leader sees them, and the one table of their transitions and timers.
 
-The leader plans twice a second. In each plan, a robot takes the first transition whose condition holds. A row says
-which mode follows, and what the task then tells others as its ``source`` and ``reason``. The planners that test the
-conditions are in :mod:`agents.leading.planner`. ``make docs`` makes the manual's table and diagram from this table.
+A row says which mode follows from a condition, and what the task then tells others as its ``source`` and ``reason``.
+:data:`agents.leading.planner.team_planner.STEPS` says which step of a plan tests each condition, and in which order.
+``make docs`` makes the manual's tables from that list and from this table.
 """
 
 from __future__ import annotations
@@ -87,12 +87,10 @@ class Row(NamedTuple):
     reason: str
     """How the task's reason begins; empty if the plan words all of it."""
     condition: str
-    before: Mode | None = None
-    """The only mode from which the transition leads; None: it leads from any."""
 
 
 class Transition(Enum):
-    """Why a robot is in its mode. The first row that applies counts."""
+    """Why a robot is in its mode."""
 
     row: Row
 
@@ -106,7 +104,7 @@ class Transition(Enum):
     MENDING_STALLED = Row(Mode.RETURNING, "return", "goes back for", "the robot has driven out of the base station's "
         f"reach, or closing the gap has stalled for {STALLED_S:g} s ({STALLED_BY_SIGHT_S:g} s by sight)")
     GAP_UNFINISHED = Row(Mode.CLOSING_GAP, "mender", "closes the gap",
-        f"the robot is heard again, but its route is still weak; for up to {FINISHES_S:g} s", before=Mode.CLOSING_GAP)
+        f"the robot has been closing a gap and is heard again, but its route is still weak; for up to {FINISHES_S:g} s")
     ROUTE_FAILED = Row(Mode.RETURNING, "return", "goes back for", "driving has broken a route of the robot; for "
         f"{RETURNS_S:g} s and a short drive, or for an agent's route up to {AWAITS_PERSON_S:g} s")
     LINK_AT_RISK = Row(Mode.HELD, "leash", "keeps", "the next metres would cut off a teammate, an agent or the robot, "
@@ -125,11 +123,11 @@ class Transition(Enum):
     NO_SPARE_ESCORT = Row(Mode.AT_POST, "posts", "", "the robots are too few or too slow to spare an escort")
     POSTS_KEPT = Row(Mode.AT_POST, "posts", "", f"posts were needed within the last {STAYS_S:g} s "
         f"({STAYS_BY_SIGHT_S:g} s by sight), or a robot has fallen silent since, or the leader is new")
-    POLICY_PLANS = Row(Mode.DEPLOYED, "policy", "", "no other row applies, so the policy gives the goal")
+    POLICY_PLANS = Row(Mode.DEPLOYED, "policy", "", "no earlier planner has goals, so the policy gives the goal")
     # fmt: on
 
     def __new__(cls, *row: Any) -> Self:
-        """Number the rows from 1, as the manual does."""
+        """Give each member its row, and a number as its value."""
         member = object.__new__(cls)
         member._value_, member.row = len(cls.__members__) + 1, Row(*row)
         return member

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from agents.policies.abilities import Abilities
 from agents.policies.site import Site
-from agents.policies.situation import Posts, Situation
+from agents.policies.situation import PlannedPosts, Posts, Situation
+from protocol.messages import Placement, Plan
 
 
 class Still:
@@ -17,5 +18,18 @@ class Still:
 
     def plan(self, situation: Situation) -> Posts:
         """Leave every robot out, and ask for no escort."""
-        persons = () if situation.request is None else situation.request.targets
-        return Posts({}, attended=[one.name for one in persons])
+        persons = [] if situation.request is None else [one.name for one in situation.request.targets]
+        if len(persons) > 1:  # the leader makes a plan of plain posts only for one person
+            return PlannedPosts.of(_keep_goals(situation), attended=persons)
+        return Posts({}, attended=persons)
+
+
+def _keep_goals(situation: Situation) -> Plan:
+    """A plan without links, in which each robot has its last goal, or else its position."""
+    before = () if situation.previous is None else situation.previous.placements
+    goals = {one.robot: one.position for one in before}
+    placements = tuple(
+        Placement(robot=name, position=goals.get(name, position), spare=True)
+        for name, position in situation.robots.items()
+    )
+    return Plan(placements=placements, edges=(), cost=0.0, relays_needed=0)

@@ -146,7 +146,9 @@ class DriverSeat:
         self._snapshots = SnapshotMaker(
             team.base_position, minded, lookouts, self.scans, drives_in_parts=briefing.drives_in_parts
         )
-        self._trail = RetreatTrail(rates, briefing.radio, self.space, keeps_ground=not briefing.drives_in_parts)
+        self._retreats = not briefing.drives_in_parts and "return" not in briefing.planning.without
+        """Whether the robot drives back on its trail when it has no leader."""
+        self._trail = RetreatTrail(rates, briefing.radio, self.space, keeps_ground=self._retreats)
         self._floors: tuple[SteeredFloor, SteeredFloor] | None = None
         """The floor of the map in force, and the same as measured."""
 
@@ -194,7 +196,7 @@ class DriverSeat:
         is_led, retreats = lease_s > 0.0 and not woken.lost, False
         if not is_led:
             held.decline()
-            may_retreat = not (is_held or woken.lost or self._drives_in_parts)
+            may_retreat = self._retreats and not (is_held or woken.lost)
             if may_retreat and (goal := self._trail.lead_back(position, now_s)) is not None:
                 task = RobotTask(robot=self._name, goal=goal, insists=True, source="return", reason="hears no leader")
                 lease_s, retreats = body.lasts_s, True

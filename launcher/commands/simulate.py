@@ -63,7 +63,7 @@ def simulate(
     policy: Annotated[
         str | None,
         typer.Option(
-            metavar="NAME", help="Instead of the scenario's policy: foresight, convoy, thesis or module:Class."
+            metavar="NAME", help="Instead of the scenario's policy: foresight, convoy, thesis, still or module:Class."
         ),
     ] = None,
 ) -> None:

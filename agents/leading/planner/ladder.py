@@ -58,13 +58,18 @@ def climb(roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) -
     heard = {name: at for name, at in robots.items() if name not in request.unheard}
     base, rung = request.unheard[roadmap.team.base], request.memory.rung
     if not heard:
-        return mend(roadmap, request, robots), None
+        return _try_mending(roadmap, request, robots), None
     ladder = _Ladder(roadmap, request, heard)
     if any(math.dist(at, base.position) < AT_BASE_M for at in base.missed_from) or (rung and rung.name == "failed"):
         return ladder.do_without_base(), Rung("failed")
-    mending = mend(roadmap, request, robots)
+    mending = _try_mending(roadmap, request, robots)
     rung = ladder.step(rung or ladder.begin(), mending, base.heard_s)
     return (ladder.lead_back(rung, mending) if rung.robot else mending), rung
+
+
+def _try_mending(roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) -> Mending | None:
+    """The mender's tasks. If it is off, the policy has the time of the first rung instead."""
+    return mend(roadmap, request, robots) if roadmap.runs("mender") else None
 
 
 def keep_rung(request: PlanRequest) -> Rung | None:

@@ -146,6 +146,9 @@ def _explain(robot: str, plan: Plan, naming: Naming) -> str:
 
 def choose_escort(target: Target, robots: Collection[str], request: PlanRequest, roadmap: Roadmap) -> Assignment | None:
     """The task of that one of some robots which is to stay with a person; None if none can, or none is needed."""
+    if not roadmap.runs("escort"):
+        return None
+
     speed_m_s, fleet, places = roadmap.team.persons[target.name].speed_m_s, roadmap.fleet, request.onset.places
     able = [
         one for one in robots if _needs_escort(target, request) and _can_follow(one, target, speed_m_s, request, fleet)

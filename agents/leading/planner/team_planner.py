@@ -1,16 +1,18 @@
 """The leader's planning job: where every robot should stand, and how it gets there.
 
-The job runs beside the control loop. One planner gives the goals (:mod:`agents.leading.planner.who_plans`), and they
-become tasks (:mod:`agents.leading.planner.tasks`). Then the robots of a failed route go back, and the leash holds the
-others within their links.
+The job runs beside the control loop, and walks the list :data:`STEPS`. The first *planner* of that list that has goals
+gives them to all robots. Each *pass* after the planners then changes what it has been given. A scenario can switch off
+the steps that overrule the policy (:mod:`agents.optional_planners`).
+
+The first paragraph of each step's docstring is published in the manual (:mod:`agents.leading.planner.mode_reference`).
 """
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
 from functools import cached_property, partial
-from typing import Final
+from typing import Any, ClassVar, Final, NamedTuple
 
 import numpy as np
 import shapely
@@ -25,8 +27,14 @@ from agents.leading.planner.plausibility import PlausibleRequest, make_plausible
 from agents.leading.planner.result import PlanResult, last_relay, with_sent_robots
 from agents.leading.planner.tasks import close_files, make_tasks, send
 from agents.leading.planner.unblocking import hand_over_posts, swap_posts
-from agents.leading.planner.who_plans import Planner, is_long_missed, list_planners, note_need_of_posts
-from agents.policies.assignment import date_modes
+from agents.leading.planner.who_plans import (
+    are_posts_due,
+    is_long_missed,
+    is_mending_due,
+    is_search_due,
+    note_need_of_posts,
+)
+from agents.policies.assignment import Assignment, date_modes
 from agents.policies.checked_posts import ask_policy
 from agents.policies.covering.covering import Covering
 from agents.policies.covering.memory import list_covered
@@ -34,7 +42,7 @@ from agents.policies.detours import find_path
 from agents.policies.expectation import expect_whereabouts
 from agents.policies.loading import policy_of
 from agents.policies.policy import Policy, build_policy
-from agents.policies.request import PlanRequest
+from agents.policies.request import PlanRequest, Rung
 from agents.policies.roadmap import Roadmap
 from agents.policies.robot_modes import Transition
 from agents.policies.site import Site
@@ -52,6 +60,186 @@ LONGEST_SIGHT_S: Final = 60.0
 NO_PLAN: Final = Plan(placements=(), edges=(), cost=0.0, relays_needed=0)
 
 
+@dataclass(frozen=True, eq=False)
+class Draft:
+    """A plan in the making, which each step hands to the next."""
+
+    situation: Situation
+    """The robots that planners may place, and the request."""
+    sent: Mapping[str, Point]
+    """The goals of the other robots, which operators or batteries have sent somewhere."""
+    rung: Rung | None
+    """The state of the ladder."""
+    result: PlanResult
+    """The result as it stands."""
+    has_goals: bool = False
+    """Whether a planner has given the goals, so that no further planner is asked."""
+    posts: PlannedPosts | None = None
+    """The answer of that planner. None for the ladder and the mender, which give whole tasks."""
+    escorted: Collection[str] = ()
+    """The persons who may get escorts."""
+
+    @property
+    def request(self) -> PlanRequest:
+        """The request that the plan answers."""
+        return self.situation.plan_request
+
+    def with_tasks(self, tasks: tuple[Assignment, ...]) -> Draft:
+        """The draft with other tasks."""
+        return replace(self, result=replace(self.result, tasks=tasks))
+
+
+def climb_ladder(planner: TeamPlanner, draft: Draft) -> Draft:
+    """Leads robots that do not hear the base station back to it. It tries the mender first."""
+    if planner.roadmap.team.base not in draft.request.unheard:
+        return draft
+
+    mending, rung = climb(planner.roadmap, draft.request, draft.situation.robots)
+    return _take_mending(replace(draft, rung=rung), mending)
+
+
+def mend_gap(planner: TeamPlanner, draft: Draft) -> Draft:
+    """Closes a gap between the robots that are heard and the others."""
+    if not is_mending_due(planner.roadmap, draft.request):
+        return draft
+    return _take_mending(draft, mend(planner.roadmap, draft.request, draft.situation.robots))
+
+
+def search_person(planner: TeamPlanner, draft: Draft) -> Draft:
+    """Searches for a person who is lost. For a crew, the policy does that."""
+    request = draft.request
+    if not (draft.situation.robots and is_search_due(planner.roadmap, request)):
+        return draft
+
+    keeps_relays = request.has_contact or not is_long_missed(planner.roadmap, request)
+    posts = planner.site.search(draft.situation, keeps_relays=keeps_relays)
+    return _take_posts(planner, draft, replace(posts, why=Transition.PERSON_LOST))
+
+
+def take_posts(planner: TeamPlanner, draft: Draft) -> Draft:
+    """Places a team that cannot spare an escort. It stands in only for the default policy."""
+    if not (draft.situation.robots and are_posts_due(planner.roadmap, draft.request)):
+        return draft
+
+    posts = planner.covering.plan(draft.situation)
+    why = draft.request.memory.posts_why
+    return _take_posts(planner, draft, replace(posts, why=why), of_posts=posts.memory)
+
+
+def follow_policy(planner: TeamPlanner, draft: Draft) -> Draft:
+    """Asks the policy."""
+    moves_kept_goals = planner.roadmap.runs("swap")
+    posts = ask_policy(planner.policy, planner.site, draft.situation, moves_kept_goals=moves_kept_goals)
+    return _take_posts(planner, draft, replace(posts, why=Transition.POLICY_PLANS), of_policy=posts.memory)
+
+
+def swap_goals(planner: TeamPlanner, draft: Draft) -> Draft:
+    """Swaps the goals of robots that cannot pass each other, and hands over a goal that its robot cannot reach."""
+    if draft.posts is None:
+        return draft
+
+    fleet = planner.roadmap.fleet
+    plan = hand_over_posts(draft.result.plan, draft.request, fleet)
+    plan = swap_posts(plan, draft.request, fleet)
+    return replace(draft, result=replace(draft.result, plan=plan))
+
+
+def call_escorts(_: TeamPlanner, draft: Draft) -> Draft:
+    """Lets the nearest robots follow each person whom the policy does not attend to. Their tasks are made next."""
+    if draft.posts is None:
+        return draft
+
+    persons = {one.name for one in draft.request.targets}
+    return replace(draft, escorted=persons.difference(draft.posts.attended))
+
+
+def obey_orders(planner: TeamPlanner, draft: Draft) -> Draft:
+    """Makes the tasks. No step takes or holds a robot that an operator or an overdue battery has sent."""
+    request = draft.request
+    if draft.posts is None:
+        ordered = (send(name, goal, request) for name, goal in draft.sent.items())
+        return draft.with_tasks((*draft.result.tasks, *ordered))
+
+    team = planner.roadmap.team
+    plan = with_sent_robots(draft.result.plan, draft.sent)
+    speeds_m_s = {name: one.speed_m_s for name, one in team.persons.items()}
+    attended = team.persons.keys() - draft.escorted
+    why = draft.posts.why
+    tasks = make_tasks(plan, request, planner.roadmap.fleet, speeds_m_s, draft.sent, attended, why, team.naming)
+    return replace(draft, result=replace(draft.result, plan=plan, tasks=tasks))
+
+
+def check_door(planner: TeamPlanner, draft: Draft) -> Draft:
+    """Sends a spare of the default policy to a shut door. It takes no robot that goes to charge."""
+    if draft.posts is None or is_search_due(planner.roadmap, draft.request):
+        return draft
+    return replace(draft, result=planner.door_check.send_spare(draft.request, draft.result))
+
+
+def return_to_route(planner: TeamPlanner, draft: Draft) -> Draft:
+    """Sends the robots of a failed route back. It takes no robot that goes to charge."""
+    if not _are_links_checked(planner.roadmap, draft):
+        return draft
+    return draft.with_tasks(go_back(planner.roadmap, draft.request, draft.result.tasks))
+
+
+def hold_back(planner: TeamPlanner, draft: Draft) -> Draft:
+    """Holds a robot before it loses a link. It holds no robot that returns, but may hold one with a low battery."""
+    if not _are_links_checked(planner.roadmap, draft):
+        return draft
+
+    result = draft.result
+    relays = [one.robot for one in result.plan.relays]
+    covered = list_covered(draft.request, result.memory.of_posts if _has_posts(draft) else None)
+    return draft.with_tasks(hold_on_leash(planner.roadmap, draft.request, result.tasks, relays, *covered))
+
+
+def finish_mending(planner: TeamPlanner, draft: Draft) -> Draft:
+    """Lets a robot that has closed a gap drive on until its route is good. It takes no robot that goes to charge."""
+    if not _are_links_checked(planner.roadmap, draft):
+        return draft
+    return draft.with_tasks(finish_closing(draft.request, draft.result.tasks))
+
+
+class Step(NamedTuple):
+    """One planner or pass of the leader."""
+
+    name: str
+    """By this name, ``without`` switches off a step that is one of the optional planners."""
+    run: Callable[[TeamPlanner, Draft], Draft]
+    """Returns the draft as it is if the step has nothing to do."""
+    transitions: tuple[Transition, ...] = ()
+    """The transitions that the step decides on."""
+    is_planner: bool = False
+    """Whether the step gives the goals of all robots, and so is skipped once they have goals."""
+
+
+_LADDER: Final = (
+    Transition.MENDING_STALLED,
+    Transition.RETURN_FAILED,
+    Transition.TEAMMATE_RETURNS,
+    Transition.BASE_FAILED,
+)
+_POSTS: Final = (Transition.POSTS_KEPT, Transition.ESCORT_HELD, Transition.NO_SPARE_ESCORT)
+_ORDERS: Final = (Transition.ORDERED, Transition.BATTERY_OVERDUE, Transition.BATTERY_LOW)
+
+STEPS: Final = (
+    Step("ladder", climb_ladder, _LADDER, is_planner=True),
+    Step("mender", mend_gap, (Transition.GAP_OPEN, Transition.GAP_LEFT), is_planner=True),
+    Step("search", search_person, (Transition.PERSON_LOST,), is_planner=True),
+    Step("posts", take_posts, _POSTS, is_planner=True),
+    Step("policy", follow_policy, (Transition.POLICY_PLANS,), is_planner=True),
+    Step("swap", swap_goals),
+    Step("escort", call_escorts, (Transition.PERSON_NEAR,)),
+    Step("orders", obey_orders, _ORDERS),
+    Step("door", check_door, (Transition.DOOR_SHUT,)),
+    Step("return", return_to_route, (Transition.ROUTE_FAILED,)),
+    Step("leash", hold_back, (Transition.LINK_AT_RISK,)),
+    Step("mender", finish_mending, (Transition.GAP_UNFINISHED,)),
+)
+"""In the order in which they run."""
+
+
 class TeamPlanner:
     """Answers the plan requests for one world. Every result is a function of the request alone.
 
@@ -62,24 +250,30 @@ class TeamPlanner:
         roadmap: the tables of that world.
     """
 
+    steps: ClassVar[Sequence[Step]] = STEPS
+
     def __init__(self, roadmap: Roadmap) -> None:
-        self.roadmap, self._team, self._covering = roadmap, roadmap.team, Covering(roadmap)
-        self._door_check = DoorCheck(roadmap)
+        self.roadmap = roadmap
+        self.covering = Covering(roadmap)
+        self.door_check = DoorCheck(roadmap)
+        self._team = roadmap.team
 
     @cached_property
-    def _site(self) -> Site:
+    def site(self) -> Site:
+        """The map and the team, as a policy gets them."""
         return Site.of(self.roadmap)
 
     @cached_property
-    def _policy(self) -> Policy:
-        policy = build_policy(policy_of(self.roadmap.briefing.planning), self._site)
+    def policy(self) -> Policy:
+        """The mission's policy."""
+        policy = build_policy(policy_of(self.roadmap.briefing.planning), self.site)
         if not self._team.all_announce:
             _ = self.roadmap.search_maps  # built now, so that the plan after a person is lost does not come late
         return policy
 
     def prepare(self) -> None:
         """Build or load all that planning needs."""
-        _ = self._policy
+        _ = self.policy
 
     def plan(self, request: PlanRequest) -> PlanResult:
         """A plan, with the robots' tasks.
@@ -88,46 +282,31 @@ class TeamPlanner:
         """
         request, left_out, hemmed_in = self._make_plausible(request)
         situation, sent = self._situate(self._look(request))
-        request, rung = situation.plan_request, keep_rung(request)
-        for planner in list_planners(self.roadmap, request):
-            if planner == "ladder":
-                mending, rung = climb(self.roadmap, request, situation.robots)
-            elif planner == "mender":
-                mending = mend(self.roadmap, request, situation.robots)
-            else:
-                result = replace(self._deploy(planner, situation, sent), hemmed_in=hemmed_in)
-                break
-            if mending is not None:
-                result = self._close_gap(mending, request, sent)
-                break
-        hears_base = self._team.base not in request.unheard
-        tasks, keeps_links = result.tasks, hears_base and request.links.radio is not None
-        if keeps_links or (hears_base and planner == "posts"):
-            covered = list_covered(request, result.memory.of_posts if planner == "posts" else None)
-            tasks, relays = go_back(self.roadmap, request, tasks), [one.robot for one in result.plan.relays]
-            tasks = hold_on_leash(self.roadmap, request, tasks, relays, *covered)
-            tasks = close_files(finish_closing(request, tasks), self._team.naming)
-        if keeps_links:  # a first escort still minds its sight of the person, for the ranges
-            tasks = tuple(structs.replace(one, ignores_links=not one.is_first_escort) for one in tasks)
-        tasks = date_modes(tasks, request.assignments, request.time_s)
-        memory = replace(result.memory, rung=rung, keeps_links=keeps_links)
-        return replace(result, left_out=left_out, tasks=tasks, paths=self._find_paths(tasks, request), memory=memory)
+        draft = Draft(situation, sent, keep_rung(request), PlanResult(NO_PLAN, None))
 
-    def _deploy(self, planner: Planner, situation: Situation, sent: Mapping[str, Point]) -> PlanResult:
-        request, memory = situation.plan_request, replace(situation.plan_request.memory, closing={}, of_policy=None)
-        if planner == "policy" or not situation.robots:
-            posts = ask_policy(self._policy, self._site, situation)
-            memory, why = replace(memory, of_policy=posts.memory), Transition.POLICY_PLANS
-        elif planner == "posts":
-            posts = self._covering.plan(situation)
-            memory, why = replace(memory, of_posts=posts.memory), memory.posts_why
-        else:
-            keeps_relays = request.has_contact or not is_long_missed(self.roadmap, request)
-            posts, why = self._site.search(situation, keeps_relays=keeps_relays), Transition.PERSON_LOST
-        in_sight_s = min(self._time_in_sight(posts.plan.for_person(one.name), request, one) for one in request.targets)
-        result = self._move(situation, _without_last_link(posts.plan, request), sent, replace(posts, why=why))
-        result = replace(result, costs=posts.costs, in_sight_s=in_sight_s, memory=memory)
-        return result if planner == "search" else self._door_check.send_spare(request, result)
+        for step in self.steps:
+            if self.roadmap.runs(step.name) and not (step.is_planner and draft.has_goals):
+                draft = step.run(self, draft)
+
+        return replace(self._conclude(draft), left_out=left_out, hemmed_in=hemmed_in)
+
+    def _conclude(self, draft: Draft) -> PlanResult:
+        """The result of a draft that has passed all steps. It tells each robot whether to mind links as it steers."""
+        request = draft.request
+        tasks = draft.result.tasks
+        if _are_links_checked(self.roadmap, draft):
+            tasks = close_files(tasks, self._team.naming)
+
+        has_leash = self.roadmap.runs("leash")
+        keeps_links = has_leash and request.links.radio is not None and self._team.base not in request.unheard
+        if not has_leash:
+            tasks = tuple(structs.replace(one, ignores_links=True) for one in tasks)
+        elif keeps_links:  # a first escort still minds its sight of the person, for the ranges
+            tasks = tuple(structs.replace(one, ignores_links=not one.is_first_escort) for one in tasks)
+
+        tasks = date_modes(tasks, request.assignments, request.time_s)
+        memory = replace(draft.result.memory, rung=draft.rung, keeps_links=keeps_links)
+        return replace(draft.result, tasks=tasks, paths=self._find_paths(tasks, request), memory=memory)
 
     def situation_of(self, request: PlanRequest) -> Situation:
         """What :meth:`plan` would tell the policy."""
@@ -178,23 +357,10 @@ class TeamPlanner:
         robots = {name: position for name, position in positions.items() if name not in {self._team.base, *sent}}
         obstacles = [*sent.values(), *((x, y) for path in request.lost.values() for x, y in path.tolist())]
         whereabouts = partial(expect_whereabouts, self.roadmap, request)
-        notes, space = request.memory.notes, self._site.space
-        if robots and self.roadmap.has_default_policy:
-            request = replace(request, memory=note_need_of_posts(self._covering, request, robots))
+        notes, space = request.memory.notes, self.site.space
+        if robots and self.roadmap.has_default_policy and self.roadmap.runs("posts"):
+            request = replace(request, memory=note_need_of_posts(self.covering, request, robots))
         return Situation(whereabouts, robots, request.previous, obstacles, notes, request, space), sent
-
-    def _move(self, situation: Situation, plan: Plan, sent: Mapping[str, Point], posts: PlannedPosts) -> PlanResult:
-        """The plan with the robots' tasks."""
-        request, fleet = situation.plan_request, self.roadmap.fleet
-        plan = with_sent_robots(swap_posts(hand_over_posts(plan, request, fleet), request, fleet), sent)
-        speeds_m_s = {name: one.speed_m_s for name, one in self._team.persons.items()}
-        tasks = make_tasks(plan, request, fleet, speeds_m_s, sent, posts.attended, posts.why, self._team.naming)
-        return PlanResult(plan, None, tasks=tasks)
-
-    def _close_gap(self, mending: Mending, request: PlanRequest, sent: Mapping[str, Point]) -> PlanResult:
-        ordered = (send(name, at, request) for name, at in sent.items())
-        tasks, memory = (*mending.tasks, *ordered), replace(request.memory, closing=mending.closing)
-        return PlanResult(request.previous or NO_PLAN, None, memory=memory, tasks=tasks, gap=mending.gap)
 
     def _find_paths(self, tasks: Sequence[RobotTask], request: PlanRequest) -> dict[str, tuple[Point, ...]]:
         paths = {}
@@ -206,16 +372,55 @@ class TeamPlanner:
                 paths[task.robot] = tuple((x, y) for x, y in path.round(2).tolist())
         return paths
 
-    def _time_in_sight(self, plan: Plan, request: PlanRequest, target: Target) -> float:
-        """How long after the onset the end of the chain keeps seeing the person, who may go anywhere from now on."""
-        speed_m_s = self._team.person_speed_m_s
-        possible = np.array(target.announced_path[:1]) if target.region is None else _hull(target.region.samples)
-        if not len(possible):
-            return 0.0
-        watcher, gone_m = request.onset.places[last_relay(plan) or self._team.base], request.lead_s * speed_m_s
-        in_reach_m = request.links.max_length_m - float(np.hypot(*(possible - watcher).T).max()) - gone_m
-        in_sight_s = time_in_sight(request.links.sight, watcher, possible, speed_m_s, gone_m)
-        return min(LONGEST_SIGHT_S, in_sight_s, max(in_reach_m, 0.0) / speed_m_s)
+
+def _take_mending(draft: Draft, mending: Mending | None) -> Draft:
+    """The draft with the tasks that close a gap, if there are any. Its plan stays the one before."""
+    if mending is None:
+        return draft
+
+    request = draft.request
+    memory = replace(request.memory, closing=mending.closing)
+    result = PlanResult(request.previous or NO_PLAN, None, memory=memory, tasks=mending.tasks, gap=mending.gap)
+    return replace(draft, result=result, has_goals=True)
+
+
+def _take_posts(planner: TeamPlanner, draft: Draft, posts: PlannedPosts, **remembered: Any) -> Draft:
+    """The draft with a planner's goals. ``remembered`` has the fields of the memory that this planner hands on."""
+    request = draft.request
+    memory = replace(request.memory, closing={}, of_policy=None)
+    memory = replace(memory, **remembered)
+    in_sight_s = min(
+        _time_in_sight(planner.roadmap, posts.plan.for_person(one.name), request, one) for one in request.targets
+    )
+
+    plan = _without_last_link(posts.plan, request)
+    result = PlanResult(plan, None, costs=posts.costs, in_sight_s=in_sight_s, memory=memory)
+    return replace(draft, result=result, has_goals=True, posts=posts)
+
+
+def _has_posts(draft: Draft) -> bool:
+    """Whether the step ``posts`` has given the goals."""
+    return draft.posts is not None and draft.posts.why in _POSTS
+
+
+def _are_links_checked(roadmap: Roadmap, draft: Draft) -> bool:
+    """Whether the passes that keep links apply: while the base station is heard, and by sight only to posts."""
+    request = draft.request
+    return roadmap.team.base not in request.unheard and (request.links.radio is not None or _has_posts(draft))
+
+
+def _time_in_sight(roadmap: Roadmap, plan: Plan, request: PlanRequest, target: Target) -> float:
+    """How long after the onset the end of the chain keeps seeing the person, who may go anywhere from now on."""
+    speed_m_s = roadmap.team.person_speed_m_s
+    possible = np.array(target.announced_path[:1]) if target.region is None else _hull(target.region.samples)
+    if not len(possible):
+        return 0.0
+
+    watcher = request.onset.places[last_relay(plan) or roadmap.team.base]
+    gone_m = request.lead_s * speed_m_s
+    in_reach_m = request.links.max_length_m - float(np.hypot(*(possible - watcher).T).max()) - gone_m
+    in_sight_s = time_in_sight(request.links.sight, watcher, possible, speed_m_s, gone_m)
+    return min(LONGEST_SIGHT_S, in_sight_s, max(in_reach_m, 0.0) / speed_m_s)
 
 
 def _without_last_link(plan: Plan, request: PlanRequest) -> Plan:

@@ -1,11 +1,11 @@
-"""The one place that says who plans. :mod:`agents.policies.robot_modes` has the table."""
+"""When the mender, the search and the posts are due. :mod:`agents.leading.planner.team_planner` has their order."""
 
 from __future__ import annotations
 
 import math
 from collections.abc import Collection
 from dataclasses import replace
-from typing import Final, Literal, TypeAlias
+from typing import Final
 
 from agents.policies.covering.covering import Covering, is_left_behind
 from agents.policies.covering.memory import is_driving
@@ -14,30 +14,48 @@ from agents.policies.roadmap import Roadmap
 from agents.policies.robot_modes import HELD_S, HELD_WITH_SPARE_S, STAYS_BY_SIGHT_S, STAYS_S, Mode, Transition
 from agents.tracking.constants import SEARCH
 
-Planner: TypeAlias = Literal["ladder", "mender", "search", "posts", "policy"]
-
 SMALL_TEAM: Final = 3
-"""The posts of so small a team close a gap by themselves."""
+"""The posts of a team with at most this many robots close a gap by themselves."""
 
 
-def list_planners(roadmap: Roadmap, request: PlanRequest) -> list[Planner]:
-    """Who is asked for a plan, in this order. Only the ladder and the mender may have none."""
-    team, views = roadmap.team, [request.for_target(one) for one in request.targets]
-    takes_posts = request.time_s < request.memory.posts_until_s and all(
-        not one.is_meeting_place and (one.track or one.announced_path) for one in request.targets
-    )
-    sought = [one for one in views if is_sought(roadmap, one) and not (takes_posts and one.has_contact)]
-    planner: Planner = "posts" if takes_posts and not sought else "policy"
-    if sought and len(team.persons) == 1:  # for a crew, the policy shares the robots between chains and search
-        planner = "search"
+def is_mending_due(roadmap: Roadmap, request: PlanRequest) -> bool:
+    """Whether the mender is asked. Where the base station is unheard, the ladder has done that, unless it is off."""
+    team = roadmap.team
     if team.base in request.unheard:
-        return ["ladder", planner]
+        return not roadmap.runs("ladder")
+    if not request.unheard:
+        return False
+
     # Posts by radio reach from the base station towards the person, and so they close a gap by themselves.
     # In a larger team, fast robots beyond the gap count on those before it to stay.
-    closes = planner == "posts" and request.links.radio is not None
-    if request.unheard and not (closes and (len(team.robots) <= SMALL_TEAM or team.is_outpaced)):
-        return ["mender", planner]
-    return [planner]
+    posts_close_gap = request.links.radio is not None and are_posts_due(roadmap, request)
+    return not (posts_close_gap and (len(team.robots) <= SMALL_TEAM or team.is_outpaced))
+
+
+def is_search_due(roadmap: Roadmap, request: PlanRequest) -> bool:
+    """Whether all robots search. For a crew, the policy shares the robots between chains and search."""
+    return len(roadmap.team.persons) == 1 and _is_anybody_sought(roadmap, request)
+
+
+def are_posts_due(roadmap: Roadmap, request: PlanRequest) -> bool:
+    """Whether the robots take posts."""
+    return _wants_posts(request) and not _is_anybody_sought(roadmap, request)
+
+
+def _wants_posts(request: PlanRequest) -> bool:
+    """Whether posts have been needed lately, and every person has a position for them."""
+    are_located = all(not one.is_meeting_place and (one.track or one.announced_path) for one in request.targets)
+    return request.time_s < request.memory.posts_until_s and are_located
+
+
+def _is_anybody_sought(roadmap: Roadmap, request: PlanRequest) -> bool:
+    """Whether a person needs a search. A team that wants posts does not search for a person who is in contact."""
+    if not roadmap.runs("search"):
+        return False
+
+    wants_posts = _wants_posts(request)
+    views = (request.for_target(one) for one in request.targets)
+    return any(is_sought(roadmap, one) and not (wants_posts and one.has_contact) for one in views)
 
 
 def is_sought(roadmap: Roadmap, view: PlanRequest) -> bool:

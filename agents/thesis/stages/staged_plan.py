@@ -3,18 +3,31 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
+from dataclasses import replace
 from functools import cached_property
 
 from agents.leading.planner.plausibility import PlausibleRequest, make_plausible
 from agents.leading.planner.result import Option, PlanResult, last_relay, with_sent_robots
-from agents.leading.planner.team_planner import TeamPlanner
+from agents.leading.planner.team_planner import STEPS, Draft, Step, TeamPlanner
 from agents.policies.request import PlanRequest
-from agents.policies.situation import PlannedPosts, Situation
+from agents.policies.situation import Situation
 from agents.thesis.stages.certificate_judge import certificate_judge
 from agents.thesis.stages.exchange import exchange_goals, rename_robots
 from agents.thesis.stages.motion_planner import MotionPlanner
 from planning.links.link_model import LinkModel
 from protocol.messages import Plan, Point
+
+
+def plan_motion(planner: TeamPlanner, draft: Draft) -> Draft:
+    """Adds the certified motion to the goals. That motion keeps the links, so no other pass is needed."""
+    assert isinstance(planner, StagedPlanner)
+    if draft.posts is None:
+        return draft
+
+    goals = draft.result
+    base = planner.site.base
+    result = _plan_stages(planner.motions, base, draft.situation, goals.plan, draft.sent, draft.posts.short_moves)
+    return replace(draft, result=replace(result, costs=goals.costs, in_sight_s=goals.in_sight_s, memory=goals.memory))
 
 
 class StagedPlanner(TeamPlanner):
@@ -23,21 +36,21 @@ class StagedPlanner(TeamPlanner):
     It also leaves out robots that touch something and have no room to come clear.
     """
 
+    steps = (*(one for one in STEPS if one.is_planner), Step("motion", plan_motion))
+
     @cached_property
-    def _motions(self) -> MotionPlanner:
+    def motions(self) -> MotionPlanner:
+        """The planner of certified motions."""
         roadmap = self.roadmap
         judge = certificate_judge(roadmap.briefing, roadmap.world)
         return MotionPlanner(roadmap.briefing, roadmap.links.sight, roadmap.graph, judge)
 
     def prepare(self) -> None:
         """Build or load all that planning needs."""
-        _ = self._motions, self._policy
+        _ = self.motions, self.policy
 
     def _make_plausible(self, request: PlanRequest) -> PlausibleRequest:
-        return make_plausible(request, self.roadmap, self._motions.clear)
-
-    def _move(self, situation: Situation, plan: Plan, sent: Mapping[str, Point], posts: PlannedPosts) -> PlanResult:
-        return _plan_stages(self._motions, self._site.base, situation, plan, sent, posts.short_moves)
+        return make_plausible(request, self.roadmap, self.motions.clear)
 
 
 def _plan_stages(

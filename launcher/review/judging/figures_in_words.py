@@ -7,6 +7,7 @@ from typing import Final
 from launcher.review.judging.bystander_contacts import BystanderContact
 from launcher.review.judging.chain_breaks import describe_break
 from launcher.review.judging.contacts import Overlap
+from launcher.review.judging.holding import describe_stall
 from launcher.review.judging.log_events import describe_kind
 from launcher.review.judging.measured_contact import describe_contact, describe_measured_break, name_truth
 from launcher.review.judging.report import Metrics, Shares
@@ -157,6 +158,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         ),
         ("tree", describe_trees(metrics.trees)),
         *_describe_driving(metrics),
+        *_describe_planners_off(metrics),
         *_describe_estimate(metrics.estimate, "persons" if metrics.persons else "person"),
         *([("track by steps", describe_tracks([metrics.track]))] if metrics.track else []),
         *((title.lower(), text) for title, text in tell_storeys([metrics])),
@@ -283,6 +285,15 @@ def _describe_driving(metrics: Metrics) -> list[tuple[str, str]]:
         ("longest wait for a teammate", "none" if wait is None else f"at {wait.at_s:.1f} s: {describe_wait(wait)}"),
         *(("deadlock", describe_deadlock(one)) for one in metrics.deadlocks or ()),
     ]
+
+
+def _describe_planners_off(metrics: Metrics) -> list[tuple[str, str]]:
+    """The planners that were switched off, and the stalls, which then are no incidents. Empty if all were on."""
+    if not metrics.without:
+        return []
+
+    stalls = (describe_stall(name, one, metrics.naming) for name, own in metrics.holding.items() for one in own.stalls)
+    return [("planners switched off", ", ".join(metrics.without)), *(("stall", text) for text in stalls)]
 
 
 def _describe_motion(metrics: Metrics) -> str:

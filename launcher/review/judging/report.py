@@ -245,6 +245,9 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """Those of each robot that has said its charge."""
     driving: DrivingFigures | None = None
     """What robots that steer themselves waited for; None if they drove in stages, or never had a task."""
+    without: tuple[str, ...] = ()
+    """The planners that were switched off. With any, stalls, deadlocks and contact that does not return are neither
+    failures nor setbacks."""
     task_sources: dict[str, float] = {}
     """The ``source`` of tasks, such as ``"policy"`` → its share, from 0 to 1, of the time in which robots had a task.
     Empty if they drove in stages."""
@@ -347,8 +350,9 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     holding = measure_holding(trace)
     deadlocks = find_deadlocks(trace, environment.rooms)
     walls, things = find_wall_contacts(trace, environment), find_thing_contacts(trace)
+    failing_deadlocks = () if trace.without else deadlocks or ()  # a planner that is off may have resolved them
     allowed_until = {
-        FIRST_RULES: [*map(describe_deadlock, deadlocks or ()), *passer_by_failures(bystanders)],
+        FIRST_RULES: [*map(describe_deadlock, failing_deadlocks), *passer_by_failures(bystanders)],
         SECOND_RULES: describe_hits(trace, walls, things),
     }
     failed = [text for rules, texts in allowed_until.items() if trace.rules > rules for text in texts]
@@ -465,6 +469,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         },
         batteries=measure_batteries(trace),
         driving=measure_driving(trace, environment.rooms),
+        without=trace.without,
         task_sources=measure_task_sources(trace),
         robot_agents=trace.naming.robots,
         real_robot_agents=tuple(name for name, one in trace.persons.items() if one.is_real_robot),

@@ -67,6 +67,9 @@ SetbackKind: TypeAlias = Literal[
 SETBACKS: Final[tuple[SetbackKind, ...]] = get_args(SetbackKind)
 """The kinds, from the worst on."""
 
+NEEDING_ALL_PLANNERS: Final[tuple[SetbackKind, ...]] = ("contact_lost", "stall")
+"""The kinds that are setbacks only while all planners are on. Otherwise they are results of the policy under test."""
+
 
 class Setback(msgspec.Struct, frozen=True, kw_only=True):
     """One thing that a commander has to know of a mission."""
@@ -98,7 +101,7 @@ def find_setbacks(
         holding: of each person who was given advice.
     """
     inside = {name: one for name, one in persons.items() if trace.persons[name].inside_s[0] < trace.duration_s}
-    return (
+    found = (
         *(lost for name, one in inside.items() for lost in _lost_contact(trace, name, one, breaks[name])),
         *_low_tags(trace),
         *_lost_peers(trace),
@@ -113,6 +116,7 @@ def find_setbacks(
         *_touched(touches),
         *_full_channel(trace),
     )
+    return tuple(one for one in found if not (trace.without and one.kind in NEEDING_ALL_PLANNERS))
 
 
 def _lost_contact(

@@ -279,6 +279,8 @@ class MissionTrace:
     """The steps that each person has published; empty in older recordings."""
     alarms: Sequence[tuple[float, AlarmReport]] = ()
     """The messages ``alarm`` that had an active alarm."""
+    without: tuple[str, ...] = ()
+    """The leader's planners that were switched off."""
 
     @property
     def first_person(self) -> str:
@@ -411,6 +413,7 @@ class MissionTrace:
             has_hosts=bool(mission.meeting),
             has_tags=mission.ranging.tag is not None,
             rules=mission.rules,
+            without=mission.without,
             redundancy=mission.redundancy,
             true_floor=true_floor,
             scenery=scenery,

@@ -5,8 +5,8 @@ import re
 import msgspec
 import pytest
 
+from agents.leading.planner.mode_reference import with_modes
 from agents.policies.assignment import assign, date_modes, describe_changes, rebuild
-from agents.policies.mode_reference import with_modes
 from agents.policies.robot_modes import Mode, Transition
 from protocol.messages import RobotTask
 from tests.places import ROOT
