@@ -56,6 +56,12 @@ def new(
     base: Annotated[
         str | None, typer.Option(metavar="X,Y", help="Position of the base station, in metres; else one that sees far.")
     ] = None,
+    north_deg: Annotated[
+        float | None,
+        typer.Option(
+            "--north", help="Degrees from the map's x axis to north, for the person's compass: 90 if north is up."
+        ),
+    ] = None,
     hosts: Annotated[
         bool, typer.Option("--hosts", help="Write the scenario for a real person and real routers, without robots.")
     ] = False,
@@ -71,6 +77,7 @@ def new(
     with plainly():
         check_option("--robots", robots, 0, MOST_ROBOTS)
         check_option("--routers", routers, 0, MOST_ROUTERS)
+        check_option("--north", north_deg, -360, 360)
         robot, kind = _choose_robot(agent, pose_driver), KINDS[profile] if profile else GENERIC
         if hosts and (robots or robot):
             raise ScenarioFault(
@@ -107,7 +114,7 @@ def new(
 
             position = None if base is None else read_point(base, "--base")
             kind = kind.climbing if climbs else kind
-            team = WantedTeam(kind, robots, routers, RADIOS[radio or "sight"], robot, position, hosts)
+            team = WantedTeam(kind, robots, routers, RADIOS[radio or "sight"], robot, position, hosts, north_deg)
             write_first_files(named, folder, team, walks=team.has_routers and not pose_driver if walk is None else walk)
             return
         from launcher.editor.editing import scenario_beside
@@ -119,11 +126,11 @@ def new(
             and (file.suffix.lower() == ".toml" or scenario_beside(file))
         ):
             tell(
-                "Of the scenario, the editor takes the floor, the positions, the robots' profile and number, and the "
-                f"kind of radio. It chooses the rest anew: the person tours at {WALKING_M_S:g} m/s.",
+                "Of the scenario, the editor takes the floor, north, the positions, the robots' profile and number, "
+                f"and the kind of radio. It chooses the rest anew: the person tours at {WALKING_M_S:g} m/s.",
                 err,
             )
-        serve_editor(named, folder, kind, robots, radio, climbs=climbs)
+        serve_editor(named, folder, kind, robots, radio, climbs=climbs, north_deg=north_deg)
 
 
 def _check_without_robots(radio: RadioName | None, *, has_kind: bool) -> None:

@@ -54,6 +54,8 @@ class WantedTeam:
     base: Point | None
     hosts: bool
     """Whether the person and all computers are real."""
+    north_deg: float | None = None
+    """Counter-clockwise from the map's x axis; None: unknown, so the user is asked for it."""
 
     @property
     def has_routers(self) -> bool:
@@ -84,6 +86,7 @@ def write_first_files(named: str, folder: Path, team: WantedTeam, *, walks: bool
             base=team.base,
             tours=not (walks or team.hosts),
         )
+        opened = replace(opened, scenario=structs.replace(opened.scenario, north_deg=team.north_deg))
         reach = ChainReach(opened)
         if team.has_routers:
             opened, plan, remarks = _place_routers(opened, reach.plan_routers(), team)
@@ -111,9 +114,18 @@ def write_first_files(named: str, folder: Path, team: WantedTeam, *, walks: bool
         tell(f"  The picture {files.beside(PICTURE)} shows all positions, and the coverage.")
     if walks:
         _simulate_walk(preparation, files.beside(REPORT))
+    if team.north_deg is None and team.agent is None:
+        tell(_ask_for_north(files.scenario_file), style="bold")
     tell(f"Wrote {' and '.join(map(str, files.written))}. The scenario is short and commented. Next:")
     for command in _list_next_commands(files, team):
         tell(f"  sightline {command}")
+
+
+def _ask_for_north(scenario_file: Path) -> str:
+    return (
+        "Where is north on your plan? Without it, the track of the person's steps can take a wrong corridor. State "
+        f"north_deg in {scenario_file}, or give --north: 90 if north is up, 0 right, 180 left, 270 down."
+    )
 
 
 def _place_routers(

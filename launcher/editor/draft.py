@@ -70,6 +70,8 @@ class PlanDraft(Struct, frozen=True, kw_only=True, tag=True):
     """None: one that walls block."""
     climbs: bool = False
     """Whether the robots take stairs. It counts only in a building."""
+    north_deg: float | None = None
+    """Counter-clockwise from the x axis of the map, or of the building's frame; None: unknown."""
 
 
 def rescaled(draft: PlanDraft, factor: float) -> PlanDraft:

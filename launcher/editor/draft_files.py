@@ -58,8 +58,11 @@ def _scenario_text(draft: PlanDraft, floor: Environment, map_name: str) -> bytes
     if file.name == map_name and (old := scenario_beside(file)) is not None:
         had = old.base.position, old.agent.start, old.robots.profile or GENERIC.name, old.robot_count
         is_kept = old.base.is_suggested == (draft.base is None) and (team.is_slow or old.agent.heeds == team.heeds)
+        is_kept = is_kept and old.north_deg == draft.north_deg
         if is_kept and name_radio(old.radio) == team.radio and had == (team.base, team.start, team.robot, team.count):
             return file.with_suffix(".toml").read_bytes()
     chosen = team.base, team.start, kind_of(draft), team.count
     radio = RADIOS[team.radio]
-    return write_scenario(map_name, *chosen, suggested=draft.base is None, heeds=team.heeds, radio=radio).encode()
+    return write_scenario(
+        map_name, *chosen, suggested=draft.base is None, heeds=team.heeds, radio=radio, north_deg=draft.north_deg
+    ).encode()

@@ -20,6 +20,7 @@ from launcher.editor.messages import (
     DraftEdit,
     NameRoom,
     PlaceSomebody,
+    SetNorth,
     SetScale,
     SettleDoubts,
     TakeAnswer,
@@ -50,13 +51,22 @@ def first_draft(named: PlanDraft) -> PlanDraft:
 
 
 def with_team_of(draft: PlanDraft, scenario: Scenario) -> PlanDraft:
-    """A draft with the positions of a scenario, and with its robots and radio unless the draft names its own."""
+    """A draft with the positions of a scenario, and with its robots, radio and north unless it has its own."""
     robot, count = draft.robot or scenario.robots.profile, draft.count or scenario.robot_count
     base, agent = None if scenario.base.is_suggested else scenario.base.position, scenario.agent
     heeds = agent.heeds and not KINDS[robot or GENERIC.name].is_slow
     radio, climbs = draft.radio or name_radio(scenario.radio), draft.climbs or bool(scenario.robots.climbs)
+    north_deg = scenario.north_deg if draft.north_deg is None else draft.north_deg
     return replace(
-        draft, base=base, start=agent.start, robot=robot, count=count, heeds=heeds, radio=radio, climbs=climbs
+        draft,
+        base=base,
+        start=agent.start,
+        robot=robot,
+        count=count,
+        heeds=heeds,
+        radio=radio,
+        climbs=climbs,
+        north_deg=north_deg,
     )
 
 
@@ -87,6 +97,8 @@ def edit_draft(draft: PlanDraft, edit: DraftEdit) -> PlanDraft:
         return _name_room(draft, edit)
     if isinstance(edit, PlaceSomebody):
         return _place(draft, edit)
+    if isinstance(edit, SetNorth):
+        return replace(draft, north_deg=edit.north_deg)
     if isinstance(edit, TakeAnswer):
         taken = replace(draft, count=edit.count, base=edit.base, start=edit.start)
         if fault := complete_team(taken, floor_of(taken)).fault:
@@ -116,7 +128,13 @@ def _read_anew(draft: PlanDraft, edit: ChooseReading) -> PlanDraft:
     # Another level is another floor, and another page may have another scale.
     options = () if is_plan(Path(draft.file)) else edit.options
     return PlanDraft(
-        file=draft.file, levels=draft.levels, level=edit.level, options=options, robot=draft.robot, climbs=draft.climbs
+        file=draft.file,
+        levels=draft.levels,
+        level=edit.level,
+        options=options,
+        robot=draft.robot,
+        climbs=draft.climbs,
+        north_deg=draft.north_deg,
     )
 
 

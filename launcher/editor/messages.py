@@ -85,6 +85,13 @@ class ChooseRobots(PageRequest, frozen=True, tag="robots"):
     climbs: bool | None = None
 
 
+class SetNorth(PageRequest, frozen=True, tag="north"):
+    """Say where north is on the plan that is shown."""
+
+    north_deg: Annotated[float, Meta(ge=-360, le=360)] | None
+    """Counter-clockwise from the plan's x axis; None: unknown."""
+
+
 class TakeAnswer(PageRequest, frozen=True, tag="answer"):
     """Take the number of robots that the search recommends, with the positions that it has chosen.
 
@@ -97,7 +104,15 @@ class TakeAnswer(PageRequest, frozen=True, tag="answer"):
 
 
 DraftEdit: TypeAlias = (
-    ChooseReading | SetScale | AddStroke | SettleDoubts | NameRoom | PlaceSomebody | ChooseRobots | TakeAnswer
+    ChooseReading
+    | SetScale
+    | AddStroke
+    | SettleDoubts
+    | NameRoom
+    | PlaceSomebody
+    | ChooseRobots
+    | SetNorth
+    | TakeAnswer
 )
 
 
@@ -257,6 +272,8 @@ class DraftTeam(Struct, frozen=True, kw_only=True):
     fault: str = ""
     """Why this team cannot be saved."""
     warnings: tuple[str, ...] = ()
+    north_deg: float | None = None
+    """Counter-clockwise from the x axis of the plan that is shown; None: unknown."""
     climbs: bool = False
     storey: str = ""
     """In a building: that of base station and person."""

@@ -51,6 +51,7 @@ def serve_editor(
     radio: RadioName | None = None,
     *,
     climbs: bool = False,
+    north_deg: float | None = None,
 ) -> None:
     """Print the address of the editor, and serve it until Ctrl-C.
 
@@ -61,13 +62,14 @@ def serve_editor(
         count: of the robots, likewise; None: the rough answer for the floor.
         radio: likewise; None: that of the scenario beside a saved map, or one that walls block.
         climbs: whether the robots take stairs, likewise.
+        north_deg: counter-clockwise from the map's x axis, likewise; None: that of such a scenario, or unknown.
 
     Raises:
         ScenarioFault: there is no such plan.
     """
     file = "" if plan is None else str(find_map(plan, Path()).absolute())
     robot = None if kind is GENERIC else kind.name
-    named = PlanDraft(file=file, robot=robot, count=count, radio=radio, climbs=climbs)
+    named = PlanDraft(file=file, robot=robot, count=count, radio=radio, climbs=climbs, north_deg=north_deg)
     door, listener = open_door()
 
     async def run() -> None:

@@ -26,6 +26,7 @@ from launcher.editor.messages import (
     PlaceSomebody,
     PlainRequest,
     SaveDraft,
+    SetNorth,
     SetScale,
     ShowStorey,
     SizingLine,
@@ -148,7 +149,7 @@ class EditorSession:
 
     async def _edit(self, edit: DraftEdit | StoreyEdit) -> None:
         async with self._busy(_READING if isinstance(edit, ChooseReading | SetScale) else "Working"):
-            with_team = isinstance(edit, PlaceSomebody | ChooseRobots | TakeAnswer)
+            with_team = isinstance(edit, PlaceSomebody | ChooseRobots | SetNorth | TakeAnswer)
             result = await self._ask(WorkerTask(draft=self._draft(), edit=edit, with_team=with_team))
             is_number = isinstance(edit, ChooseRobots) and {edit.robot, edit.heeds, edit.radio, edit.climbs} == {None}
             if not (is_number or isinstance(edit, TakeAnswer)):  # the search tries all numbers

@@ -37,7 +37,7 @@ def complete_team(draft: PlanDraft, floor: Environment) -> DraftTeam:
     """The team of a draft on its floor."""
     kind = kind_of(draft)
     team = _complete(floor, kind, RADIOS[draft.radio or "sight"], draft.count, draft.base, draft.start)
-    return replace(team, heeds=draft.heeds or kind.is_slow, is_slow=kind.is_slow)
+    return replace(team, heeds=draft.heeds or kind.is_slow, is_slow=kind.is_slow, north_deg=draft.north_deg)
 
 
 @lru_cache(maxsize=8)

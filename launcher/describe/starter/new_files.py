@@ -84,7 +84,7 @@ class NewFiles:
             map_name, *places, kind, scenario.robot_count, radio=radio, building=floor.building, robot=robot,
             suggested=scenario.base.is_suggested and scenario.robot_count > 0 and not routers,
             starts=scenario.robots.starts, routers=routers, goals=scenario.agent.goals, hosts=hosts,
-            duration_s=math.ceil(scenario.duration_s) if scenario.duration_s else None,
+            duration_s=math.ceil(scenario.duration_s) if scenario.duration_s else None, north_deg=scenario.north_deg,
         )  # fmt: skip
         with self.scenario_file.open("x", encoding="utf-8") as file:
             file.write(text)

@@ -25,7 +25,7 @@ SLOW_DURATION_S: Final = 300
 _COMMENT_AT: Final = 26
 """The column of comments."""
 
-_NORTH: Final = "# north_deg = 90          # if north is up on your floor plan, this line lets the phone's compass help"
+_NORTH: Final = "north on the plan, for the phone's compass: 90 up, 0 right, 180 left, 270 down"
 
 _COMMENTS: Final = {
     "profile": "sets size, speed, braking and margins; a key of your own overrides it",
@@ -53,6 +53,7 @@ def write_scenario(
     goals: Sequence[Point] = (),
     duration_s: float | None = None,
     hosts: bool = False,
+    north_deg: float | None = None,
 ) -> str:
     """The text of a scenario file in which a person tours a floor, or a robot takes the person's place.
 
@@ -73,6 +74,7 @@ def write_scenario(
         goals: the agent walks to these weak places, instead of a tour.
         duration_s: instead of the usual length of a mission.
         hosts: whether the person is real, and each peer has its own computer. The mission then has no end.
+        north_deg: counter-clockwise from the map's x axis. None: a comment asks for it, if the agent is a person.
     """
 
     def placed(position: Point) -> Sequence[float | str]:
@@ -101,7 +103,8 @@ def write_scenario(
         f"# {moves} from room to room, and {relays} keep a chain of {links} to the base station.",
         f"# Positions are {form}. docs/reference/scenario_keys.md lists all scenario keys.",
         *([_line("map", map_name)] if isinstance(map_name, str) else []),
-        _NORTH if hosts else _line("duration_s", duration_s or (SLOW_DURATION_S if kind.is_slow else DURATION_S)),
+        *[_line("duration_s", duration_s or (SLOW_DURATION_S if kind.is_slow else DURATION_S))] * (not hosts),
+        *_north_lines(north_deg, has_phone=robot is None),
         *([] if building is None or isinstance(map_name, str) else _building_lines(building, map_name)),
         "",
         "[base]",
@@ -125,6 +128,12 @@ def write_scenario(
     for name, position in (routers or {}).items():
         lines += ["", f"[routers.{name}]", _line("position", placed(position)), *wifi]
     return "\n".join(lines) + "\n"
+
+
+def _north_lines(north_deg: float | None, *, has_phone: bool) -> list[str]:
+    if north_deg is not None:
+        return [_line("north_deg", north_deg, _NORTH)]
+    return [_line("# north_deg", 90, f"state {_NORTH}")] * has_phone
 
 
 def _person_lines(

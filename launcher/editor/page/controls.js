@@ -195,6 +195,7 @@ function showTeam(editor, team) {
   showChoice("radios", team.radios, team.radio, (radio) => editor.send({ kind: "robots", radio }));
   showLines("warnings", team.warnings, "warning");
   if (document.activeElement !== part("count")) field("count").value = String(team.count);
+  if (document.activeElement !== part("north")) field("north").value = String(team.north_deg ?? "");
   Object.assign(field("heeds"), { checked: team.heeds, disabled: team.is_slow });
   const rough = `The shape of the ${editor.draft?.building ? "building" : "floor"} suggests ${team.rough_count}. “How many robots?” in the next step tests that.`;
   setText(part("rough"), team.rough_count ? rough : "");

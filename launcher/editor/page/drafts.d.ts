@@ -54,6 +54,7 @@ export interface Team {
   start: Point | null;
   fault: string;
   warnings: string[];
+  north_deg: number | null;
   climbs: boolean;
   storey: string;
   shares: string;

@@ -330,6 +330,9 @@ export class Editor {
     part("room-name").onblur = () => this.#endName(true);
     part("level").onchange = () => this.#readAgain();
     part("heeds").onchange = () => this.send({ kind: "robots", heeds: field("heeds").checked });
+    part("north").onchange = () =>
+      field("north").reportValidity() &&
+      this.send({ kind: "north", north_deg: field("north").value ? field("north").valueAsNumber : null });
     part("count").onchange = () =>
       field("count").reportValidity() && this.#setCount(field("count").valueAsNumber || null);
   }

@@ -35,6 +35,11 @@ class StoreyPose(Struct, frozen=True):
         return replace(self, x=self.x + at[0] - x, y=self.y + at[1] - y)
 
 
+def turn_north(north_deg: float | None, angle_rad: float) -> float | None:
+    """The direction of north after a counter-clockwise turn, to a tenth of a degree; None if north is unknown."""
+    return None if north_deg is None else round(north_deg + math.degrees(angle_rad), 1) % 360.0
+
+
 class StoreyDraft(Struct, frozen=True, kw_only=True):
     """One storey."""
 

@@ -23,12 +23,13 @@ from launcher.editor.messages import (
     RemoveLift,
     RemoveStairs,
     RemoveStorey,
+    SetNorth,
     ShowStorey,
     StoreyEdit,
     TakeAnswer,
 )
 from launcher.editor.reading import read_draft
-from launcher.editor.storeys.building_draft import AnyDraft, BuildingDraft, StoreyPose
+from launcher.editor.storeys.building_draft import AnyDraft, BuildingDraft, StoreyPose, turn_north
 from launcher.editor.storeys.building_team import choose_team
 from launcher.editor.storeys.laying import lay_storey, stack_draft
 from launcher.editor.storeys.opening import spread_storeys
@@ -79,6 +80,8 @@ def edit_any(draft: AnyDraft, edit: DraftEdit | StoreyEdit) -> AnyDraft:
         return _place(draft, edit)
     if isinstance(edit, ChooseRobots):
         return _choose_robots(draft, edit)
+    if isinstance(edit, SetNorth):
+        return _set_north(draft, edit)
     if isinstance(edit, TakeAnswer):
         return _take_answer(draft, edit)
     return _edit_plan(draft, edit)
@@ -206,6 +209,13 @@ def _add_lift(draft: BuildingDraft, edit: AddLift) -> BuildingDraft:
 def _choose_robots(draft: BuildingDraft, edit: ChooseRobots) -> BuildingDraft:
     first = draft.storeys[0]
     return draft.with_storey(replace(first, plan=edit_draft(first.plan, edit)), 0)
+
+
+def _set_north(draft: BuildingDraft, edit: SetNorth) -> BuildingDraft:
+    """The first storey's plan keeps north, in the building's frame."""
+    first = draft.storeys[0]
+    north_deg = turn_north(edit.north_deg, draft.storey.pose.angle_rad)
+    return draft.with_storey(replace(first, plan=replace(first.plan, north_deg=north_deg)), 0)
 
 
 def _take_answer(draft: BuildingDraft, edit: TakeAnswer) -> BuildingDraft:

@@ -38,6 +38,7 @@ def make_building_files(draft: BuildingDraft, name: str) -> dict[str, bytes]:
     text = write_scenario(
         maps, scenario.base.position, scenario.agent.start, kind_in(draft), scenario.robot_count,
         heeds=chosen.team.heeds, radio=RADIOS[chosen.team.radio], building=floor.building,
+        north_deg=draft.storeys[0].plan.north_deg,
         starts=scenario.robots.starts, suggested=all(storey.plan.base is None for storey in draft.storeys),
     )  # fmt: skip
     with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryDirectory() as pictures:

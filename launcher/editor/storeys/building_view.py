@@ -11,7 +11,7 @@ from launcher.describe.starter.storey_ways import find_arrivals
 from launcher.editor.draft import EditRefused
 from launcher.editor.draft_view import rings_of, view_draft
 from launcher.editor.messages import BuildingView, DraftTeam, DraftView, StairsView, StoreyView
-from launcher.editor.storeys.building_draft import BuildingDraft, StoreyDraft
+from launcher.editor.storeys.building_draft import BuildingDraft, StoreyDraft, turn_north
 from launcher.editor.storeys.building_team import choose_team
 from launcher.editor.storeys.laying import lay_storey, stack_draft
 from planning.building import Building
@@ -68,12 +68,13 @@ def _find_open(storey: StoreyDraft, building: Building | None, number: int) -> l
 def _view_team(draft: BuildingDraft) -> DraftTeam:
     """Base station and person have positions only if they are on the shown storey, in the frame of its plan."""
     chosen = choose_team(draft)
+    north_deg = turn_north(draft.storeys[0].plan.north_deg, -draft.storey.pose.angle_rad)
     if chosen.storey is None:
-        return replace(chosen.team, start=None)
+        return replace(chosen.team, start=None, north_deg=north_deg)
     base, start = (
         draft.storey.pose.to_plan(stack_draft(draft).building.in_frame(one))
         if one and chosen.storey == draft.shown
         else None
         for one in (chosen.team.base, chosen.team.start)
     )
-    return replace(chosen.team, base=base, start=start, storey=draft.storeys[chosen.storey].name)
+    return replace(chosen.team, base=base, start=start, storey=draft.storeys[chosen.storey].name, north_deg=north_deg)

@@ -44,7 +44,13 @@ def open_file(named: PlanDraft, present: AnyDraft | None = None, *, adds: bool =
         return opened
     old = present.storey.plan
     plan = replace(
-        _alone(opened), robot=old.robot, count=old.count, heeds=old.heeds, radio=old.radio, climbs=old.climbs
+        _alone(opened),
+        robot=old.robot,
+        count=old.count,
+        heeds=old.heeds,
+        radio=old.radio,
+        climbs=old.climbs,
+        north_deg=old.north_deg,
     )
     return present.with_storey(replace(present.storey, plan=plan, pose=StoreyPose(), pin=None))
 
@@ -66,7 +72,9 @@ def _open_scenario(named: PlanDraft) -> BuildingDraft:
     scenario, ground = read_with_map(file)
     maps = (find_map(table.map, file.parent) for table in scenario.storeys.values())
     first, *others = (_alone(first_draft(PlanDraft(file=str(one)))) for one in maps)
-    first = replace(first, robot=named.robot, count=named.count, radio=named.radio, climbs=named.climbs)
+    first = replace(
+        first, robot=named.robot, count=named.count, radio=named.radio, climbs=named.climbs, north_deg=named.north_deg
+    )
     return _take_building(file, [first, *others], ground.environment, scenario)
 
 

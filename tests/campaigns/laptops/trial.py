@@ -129,8 +129,8 @@ def run_trial(folder: Path, environments: list[Path], *, is_recorded: bool) -> O
         draw_floor(folder / "shops.png", is_recorded=is_recorded)
 
         commands = [
-            f"sightline new ../shops.png --resolution {PIXEL_M} --hosts --routers 1 --base {BASE[0]:g},{BASE[1]:g}",
-            "sed -i 's/^# north_deg/north_deg/' shops.toml",
+            f"sightline new ../shops.png --resolution {PIXEL_M} --north 90 --hosts --routers 1 "
+            f"--base {BASE[0]:g},{BASE[1]:g}",
             "sightline prepare shops.toml prepared",
         ]
         for command in commands:

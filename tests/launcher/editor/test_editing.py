@@ -21,6 +21,7 @@ from launcher.editor.messages import (
     ChooseRobots,
     NameRoom,
     PlaceSomebody,
+    SetNorth,
     SetScale,
     SettleDoubts,
     TakeAnswer,
@@ -217,6 +218,18 @@ def test_a_saved_position_stays_a_suggestion_until_the_user_takes_one(hall: Plan
     assert saved(edit_draft(again, TakeAnswer(count=1, base=(6.0, 3.0), start=(9.0, 3.0)))) == (False, True, 1)
     with pytest.raises(EditRefused, match="outside the floor"):
         edit_draft(again, TakeAnswer(count=1, base=(20.0, 3.0), start=(9.0, 3.0)))
+
+
+def test_north_is_saved_opened_again_and_taken_back(hall: PlanDraft, tmp_path: Path) -> None:
+    def saved(draft: PlanDraft) -> float | None:
+        for name, content in make_files(draft, "saved", tmp_path / "none.webp").items():
+            (tmp_path / name).write_bytes(content)
+        return parse_scenario((tmp_path / "saved.toml").read_text(), tmp_path / "saved.toml").north_deg
+
+    assert saved(hall) is None
+    assert saved(edit_draft(opened(tmp_path / "saved.json"), SetNorth(north_deg=0.0))) == 0.0
+    assert saved(edit_draft(opened(tmp_path / "saved.json"), ChooseRobots(count=3))) == 0.0
+    assert saved(edit_draft(opened(tmp_path / "saved.json"), SetNorth(north_deg=None))) is None
 
 
 def test_the_radio_is_saved_and_opened_again(hall: PlanDraft, tmp_path: Path) -> None:

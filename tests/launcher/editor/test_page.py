@@ -126,6 +126,7 @@ def test_a_picture_becomes_a_running_mission_by_clicks(page: Page, tmp_path: Pat
         page.mouse.click(*at(5, 6))
         shows("#detail", "where the person starts")
         page.mouse.click(*at(9, 10))
+        page.fill("#north", "90")
         page.click("#next")
         page.fill("#count", "2")
         page.click("#next")
@@ -142,6 +143,7 @@ def test_a_picture_becomes_a_running_mission_by_clicks(page: Page, tmp_path: Pat
         floor = Environment.load(tmp_path / f"{SITE}.json")
         assert scenario["base"]["position"] == pytest.approx([5, 6], abs=0.2)
         assert scenario["agent"]["start"] == pytest.approx([9, 10], abs=0.2)
+        assert scenario["north_deg"] == 90
         assert floor.area == pytest.approx(floor_of(Style()).area, rel=0.05)
         assert [room.name for room in floor.rooms[:2]] == [MARKUP, "Room 1"]
         assert "m per pixel" in floor.source

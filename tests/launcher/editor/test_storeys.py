@@ -26,6 +26,7 @@ from launcher.editor.messages import (
     PlaceSomebody,
     RemoveLift,
     RemoveStorey,
+    SetNorth,
     SettleDoubts,
     ShowStorey,
     TakeAnswer,
@@ -67,6 +68,13 @@ def laid(apart: BuildingDraft) -> BuildingDraft:
     """The dark corner lies on the hall's origin. The second pair of clicks is a little off."""
     shift = LayStorey(how="shift", own=(26.0, 10.0), to=(0.0, 0.0))
     return edited(apart, shift, LayStorey(how="turn", own=(26.0, 22.0), to=(38.0, 10.05)))
+
+
+def test_north_on_a_turned_plan_is_kept_in_the_frame_of_the_building(laid: BuildingDraft) -> None:
+    draft = edited(laid, SetNorth(north_deg=180.0))
+    assert draft.storeys[0].plan.north_deg == 90.0
+    assert view_building(draft, with_team=True).team.north_deg == 180.0
+    assert b"\nnorth_deg = 90.0 " in make_building_files(edited(draft, STAIRS), "house")["house.toml"]
 
 
 def test_two_pairs_of_clicks_lay_a_storey_with_its_corrections_and_rooms(laid: BuildingDraft) -> None:

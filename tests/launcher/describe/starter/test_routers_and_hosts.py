@@ -41,6 +41,23 @@ def coverage_in(text: str) -> str:
     return sentence
 
 
+@pytest.mark.parametrize("team", ["--robots 1", "--hosts --routers 1 --no-walk"])
+def test_new_asks_for_north_unless_it_is_given(team: str) -> None:
+    assert "Where is north" in run(f"new rooms.json --no-browser {team}")
+    file = Path("rooms.toml")
+    assert read_scenario(file).north_deg is None
+    file.write_text(file.read_text().replace("# north_deg", "north_deg"))
+    assert read_scenario(file).north_deg == 90.0
+
+    assert "Where is north" not in run(f"new rooms.json --no-browser {team} --north 0 --folder given")
+    assert read_scenario(Path("given/rooms.toml")).north_deg == 0.0
+
+
+def test_new_needs_no_north_for_a_robot_and_refuses_what_is_no_direction() -> None:
+    assert "north" not in run("new rooms.json --agent robot --robots 1") + Path("rooms.toml").read_text()
+    assert "--north" in refusal("new", "rooms.json", "--no-browser", "--north", "nan")
+
+
 @pytest.mark.long
 def test_the_scenario_for_hosts_has_every_router_and_needs_no_edit() -> None:
     open_scenario("storeys").ground.environment.save("house.json")
