@@ -15,7 +15,7 @@ import msgspec
 
 from agents.hardware.wheel_limits import BUILT_IN_LIMITS, WheelLimits
 from agents.naming import Naming
-from agents.plug_ins import PolicyChoice
+from agents.plug_ins import EstimatorChoice, PolicyChoice
 from agents.scanner_limits import ScannerLimits
 from planning.footprint import Box, Footprint
 from planning.world.door_radii import DoorRadii
@@ -332,6 +332,8 @@ class Briefing:
     channels: Mapping[str, ChannelKind]
     """The channels for users' data besides the built-in ones."""
     seed: int
+    estimator: EstimatorChoice | None = None
+    """None: the built-in track."""
 
     @cached_property
     def drives_in_parts(self) -> bool:

@@ -30,7 +30,7 @@ from agents.briefing import (
 )
 from agents.hardware.wheel_limits import BUILT_IN_LIMITS, WheelLimits
 from agents.naming import Naming
-from agents.plug_ins import DriverChoice, PolicyChoice, SensorChoice
+from agents.plug_ins import DriverChoice, EstimatorChoice, PolicyChoice, SensorChoice
 from agents.radio import Radio
 from agents.scanner_limits import ScannerLimits
 from agents.simulated.person.manners import Manners
@@ -308,6 +308,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     policy: PolicyChoice | None = None
     """The policy that decides where everybody stands; None: a built-in policy
     (:func:`agents.policies.loading.policy_of`)."""
+    estimator: EstimatorChoice | None = None
+    """The estimator that locates the persons for planners and advice; None: the built-in track."""
     motion: Literal["steering", "stages"] = "stages"
     """How robots get to their goals: each steers itself (:mod:`agents.steering`), or the leader releases the stages of
     a certified motion, as in the thesis. Stored missions without this field drove in stages. A mission that needs more
@@ -448,12 +450,13 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
         return next((what for what, value in has.items() if value), "")
 
     def with_plug_ins(self, change: Callable[[Any], Any]) -> Mission:
-        """The mission in which ``change`` has replaced the choice of each driver, each sensor and the policy."""
+        """The mission in which ``change`` has replaced the choice of each driver and sensor, policy and estimator."""
         return msgspec.structs.replace(
             self,
             drivers={peer: change(choice) for peer, choice in self.drivers.items()},
             sensors={peer: {name: change(one) for name, one in own.items()} for peer, own in self.sensors.items()},
             policy=self.policy and change(self.policy),
+            estimator=self.estimator and change(self.estimator),
         )
 
     def as_run(self) -> Mission:
@@ -670,6 +673,7 @@ def brief(mission: Mission | Briefing) -> Briefing:
         planning=PlanningChoices(**_take(mission, PlanningChoices.__dataclass_fields__)),
         channels=mission.channels,
         seed=mission.seed,
+        estimator=mission.estimator,
     )
 
 

@@ -1,4 +1,4 @@
-"""Finds other people's classes by the names that scenarios give them, `package.module:Class`: drivers, policies."""
+"""Finds a user's drivers, policies and estimators by the names that scenarios give them, `package.module:Class`."""
 
 from __future__ import annotations
 
@@ -57,6 +57,21 @@ class PolicyChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
 
     policy: str
     """``package.module:Class``, or the short name of a built-in policy."""
+    folder: str = ""
+    """As that of a :class:`DriverChoice`."""
+    state: str = ""
+    """As that of a :class:`DriverChoice`."""
+
+
+TRACK: Final = "track"
+"""Name of Sightline's own estimator."""
+
+
+class EstimatorChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
+    """The estimator that locates the persons for planners and advice (:mod:`agents.estimators`)."""
+
+    estimator: str
+    """``package.module:Class``, or the short name of a built-in estimator."""
     folder: str = ""
     """As that of a :class:`DriverChoice`."""
     state: str = ""

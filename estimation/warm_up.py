@@ -79,7 +79,9 @@ PARTS: Final = {
     "mission": (follow_exactly,),
     # What the reference policies run besides.
     "references": (predict_ranges,),
+    # What the thesis' estimator runs, and a user's estimator may.
+    "ellipsoids": (follow_by_ellipsoids,),
     # What only studies run.
-    "others": (follow_by_ellipsoids, measure_exactly),
+    "others": (measure_exactly,),
 }
 """The steps of each part. Steps have few kernels in common, because several processes run them side by side."""

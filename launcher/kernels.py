@@ -40,6 +40,7 @@ PARTS: tuple[str, ...] = (
     "planning.references",
     "estimation.references",
     "planning.cells",
+    "estimation.ellipsoids",
     "estimation.others",
     "planning.others",
 )
@@ -68,6 +69,7 @@ def parts_for(
     crew: bool = False,
     stages: bool = False,
     storeys: bool = False,
+    estimator: bool = False,
 ) -> list[str]:
     """The parts that a mission needs.
 
@@ -79,6 +81,7 @@ def parts_for(
         crew: whether there are several persons, of whom any may announce.
         stages: whether the robots drive in certified stages, as in the thesis.
         storeys: whether the map is a building with storeys.
+        estimator: whether the scenario names an estimator.
     """
     needed = {
         "planning.maps": True,
@@ -92,6 +95,7 @@ def parts_for(
         "planning.storeys": storeys,
         "planning.references": not own_policy,
         "estimation.mission": not announces,
+        "estimation.ellipsoids": estimator,
         "estimation.references": not (announces or own_policy),
     }
     return [part for part, is_needed in needed.items() if is_needed]

@@ -21,6 +21,8 @@ PUBLIC: Final = {
         "launcher.api:Metrics": "whole_run since_first_deployment distance_m total_distance_m failures setbacks",
         "launcher.api:Shares": ALL,
         "launcher.api:Setback": ALL,
+        "launcher.api:simulate_ranges": "",
+        "launcher.api:SimulatedRanges": ALL,
         "launcher.api:ScenarioFault": "",
         "launcher.api:space_of_scenario": "",
         "launcher.api:Space": "locate position distance_m all_in_frame",
@@ -34,6 +36,9 @@ PUBLIC: Final = {
         "agents.policies.request:PlanRequest": "world links targets time_s previous homeward",
         "agents.policies:Posts": ALL,
         "agents.policies:Abilities": ALL,
+    },
+    "Write an estimator": {
+        f"agents.estimators:{name}": ALL for name in ("Estimator", "RangingSite", "Range", "PositionEstimate")
     },
     "Connect a robot": {
         **{

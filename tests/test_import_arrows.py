@@ -72,6 +72,8 @@ MAY_USE = {
     " protocol protocol/messages",
     "agents/tracking": "agents agents/sensing agents/team planning/environment planning/links planning/paths"
     " planning/local_grid planning/mapping planning/readiness planning/world protocol/messages",
+    "agents/estimators": "agents agents/hardware agents/sensing agents/tracking estimation/ellipsoids"
+    " estimation/measurements planning/environment protocol/messages",
     "agents/mapping": "agents agents/hardware agents/leading agents/policies agents/sensing agents/situation"
     " agents/scene agents/steering agents/team agents/tracking estimation/measurements planning/environment"
     " planning/links planning/mapping planning/paths planning/world protocol/election protocol/messages"
@@ -97,7 +99,7 @@ MAY_USE = {
     "agents/situation": "agents agents/mapping agents/policies agents/sensing agents/team agents/tracking"
     " planning/environment planning/links planning/paths planning/radio planning/steering planning/world"
     " protocol protocol/carrying protocol/election protocol/messages protocol/relaying",
-    "agents/peer": "agents/uwb"
+    "agents/peer": "agents/uwb agents/estimators"
     " agents agents/hardware agents/leading agents/mapping agents/orders agents/policies"
     " agents/sensing agents/scene agents/simulated agents/situation agents/steering agents/team agents/thesis"
     " agents/tracking planning/environment planning/links planning/world protocol"
@@ -112,7 +114,7 @@ MAY_USE = {
     " planning/scheduling planning/trees planning/world protocol"
     " protocol/election protocol/messages protocol/tree",
     # Among themselves, the folders of launcher follow WINGS.
-    "launcher": "planning/map_files protocol protocol/messages",
+    "launcher": "agents/estimators planning/map_files protocol protocol/messages",
     "launcher/commands": "agents/peer agents/uwb planning/* protocol/credentials protocol/messages",
     "launcher/describe/logs": "planning/*",
     "launcher/describe/scenario_file": "agents agents/* planning/* protocol protocol/*",
@@ -128,11 +130,12 @@ MAY_USE = {
     "launcher/review/trace": "agents/simulated agents planning/environment planning/radio protocol/carrying"
     " protocol/messages protocol/tree agents/situation",
     "launcher/run/hosts": "agents/peer agents/simulated agents agents/hardware agents/policies agents/ros2"
-    " agents/sensing agents/uwb planning/radio planning/map_files planning/mapping planning/environment"
+    " agents/estimators agents/sensing agents/uwb planning/radio planning/map_files planning/mapping planning/environment"
     " protocol/buses protocol/credentials protocol/messages protocol/relaying",
     "launcher/run/live": "agents agents/* planning/environment protocol protocol/* planning/paths",
     "launcher/run/uwb": "agents agents/uwb protocol",
-    "launcher/simulate/evaluation": "agents agents/simulated agents/policies planning/* protocol/messages",
+    "launcher/simulate/evaluation": "agents agents/estimators agents/peer agents/policies agents/sensing"
+    " agents/simulated agents/situation estimation/measurements planning/* protocol/messages",
     "launcher/simulate/gazebo": "agents agents/hardware agents/simulated planning planning/environment"
     " protocol/messages agents/ros2",
     "launcher/simulate/rules": "agents agents/* protocol protocol/*",

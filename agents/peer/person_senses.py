@@ -7,6 +7,8 @@ from copy import copy
 from typing import Final
 
 from agents.briefing import Briefing, Person
+from agents.estimators.loading import describe_site
+from agents.estimators.plugged_tracker import PluggedTracker
 from agents.mapping.known_bodies import LocatedPerson
 from agents.mapping.map_tables import MapTables
 from agents.mind import Part
@@ -70,6 +72,8 @@ class PersonSenses:
         self.ranger: Ranger | None = None
         self.source: SharedEstimate | AnnouncedPlace
         self.tracker: AnnouncedTracker | RangedTracker
+        self.plugged: PluggedTracker | None = None
+        """Runs the scenario's estimator; None without one, and for a person who is not ranged."""
         self.in_view: AgentInView
         self.parts: list[Part]
         """The components that take events, in their order."""
@@ -113,6 +117,21 @@ class PersonSenses:
             ranging, lambda: tables().nominal_links, estimate, self.height, tracker.likely_positions
         )
         self.parts = [estimate, self.ranger, tracker, self.lying, *heights]
+        if briefing.estimator is not None:
+            self.plugged = PluggedTracker(
+                briefing.estimator,
+                describe_site(ranging, person, tables().world.free),
+                tracker,
+                estimate,
+                lambda: tables().world.likely,
+                lambda: name == team.base or leads(),
+            )
+            self.parts.append(self.plugged)
+
+    @property
+    def guide(self) -> AnnouncedTracker | RangedTracker | PluggedTracker:
+        """The tracker that planners and advice go by. Nothing that keeps the person safe may read it."""
+        return self.plugged or self.tracker
 
     def _outlines(self) -> Sequence[Sequence[Point]]:
         """The rings of the feasible set as it was last recorded; none without a set."""

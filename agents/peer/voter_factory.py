@@ -241,7 +241,7 @@ class VoterBuilder:
 
     def locate(self, name: str, now_s: float) -> tuple[Point | None, float, bool]:
         """A person's likeliest position, unless the track is stale; its error; whether they are ranged or announce."""
-        if (person := self.senses[name].tracker.latest(now_s)) is None:
+        if (person := self.senses[name].guide.latest(now_s)) is None:
             return None, 0.0, False
         if person.track is None:
             return person.position, 0.0, True
@@ -360,7 +360,7 @@ class VoterBuilder:
 
             auctioneer = Auctioneer(allegiance, PresentLots(lambda: tables().planner), team.base)
             parts.append(auctioneer)
-        crew = CrewTracker(team.persons, {person: one.tracker for person, one in self.senses.items()}, self.attendance)
+        crew = CrewTracker(team.persons, {person: one.guide for person, one in self.senses.items()}, self.attendance)
         requests = RequestMaker(team, radio, lambda: tables().world, crew, self.link_watch, self.margins, self.carried)
         batteries, rooms = BatteryWatch(team.robots, name), tables().nominal_links.sight.rooms
         relief = ReliefDesk(
@@ -444,11 +444,12 @@ class VoterBuilder:
             self.calls.alarms, lambda: {person: one.at_limit_s for person, one in advisors.items()},
             lambda: any(estimate.is_short for estimate in self.estimates.values()), self.routers, health.faults,
             lambda person, at_s: self.senses[person].likely_place(at_s),
+            {person: one.plugged for person, one in self.senses.items() if one.plugged is not None},
         )  # fmt: skip
         self.margin_watch.holds = situation.holds
         advisors: dict[str, Advisor] = {
             person: Advisor(
-                team, one.person, radio, self.tables, self.allegiance, self.orders, self.reports, one.tracker,
+                team, one.person, radio, self.tables, self.allegiance, self.orders, self.reports, one.guide,
                 self.robot, partial(situation.holds, person), partial(attendance.is_inside, person),
                 self.known_radio.inform, self.direction, self.margins, carried=self.carried,
                 is_leaving=partial(attendance.is_leaving, person),

@@ -9,7 +9,7 @@ from itertools import chain, islice, pairwise, takewhile
 
 import numpy as np
 
-from agents.policies.blame import FailedPolicy, locate, name_policy
+from agents.blame import FailedPolicy, locate, name_policy
 from agents.policies.policy import Policy
 from agents.policies.site import Site
 from agents.policies.situation import PlannedPosts, Posts, Situation

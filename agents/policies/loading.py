@@ -16,7 +16,7 @@ SOCKET: Final = Socket(
         "thesis": "agents.thesis.policy:ThesisPolicy",
         "still": "agents.policies.still:Still",
     },
-    "docs/reference/policies.md says what a policy does",
+    "docs/guides/compare.md says what a policy does",
     (FORESIGHT,),
 )
 

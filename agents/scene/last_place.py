@@ -88,7 +88,7 @@ class LastPlace:
         has_asked_there = now_s > self._looked_s + self._period_s
 
         points = np.vstack([shadow, rim]) if has_asked_there else shadow
-        return points[np.hypot(*(points - near.position).T) < reach_m]
+        return np.asarray(points[np.hypot(*(points - near.position).T) < reach_m])
 
     def _divide(self, region: WalkedRegion, near: Vicinity) -> tuple[Floats, Floats]:
         """The shadow (s, 2) and the rim (r, 2) of a feasible set."""
@@ -104,7 +104,7 @@ class LastPlace:
 
 def _sample(shape: shapely.Geometry) -> Floats:
     """Points (n, 2) on the outline of a region, and on a grid inside it."""
-    if shape.is_empty:
+    if shapely.is_empty(shape):
         return NOWHERE
 
     outline = shapely.get_coordinates(shapely.segmentize(shapely.simplify(shape, 0.1 * SPACING_M), SPACING_M))

@@ -187,6 +187,12 @@ def track_concerns(agent: str, track: TrackReport | None) -> list[Concern]:
     return [Concern("track_lost", f"the team has lost the track of {agent}", _ask_where(agent))]
 
 
+def estimator_concerns(failure: str) -> list[Concern]:
+    """That the scenario's estimator fails, given a sentence on its failure or an empty text."""
+    remedy = "the built-in track stands in for it; fix the estimator, or remove ranging.estimator"
+    return [Concern("estimator_failed", failure, remedy)] if failure else []
+
+
 def late_track_concerns(agent: str, place: LikelyPlace | None, enters_s: float, now_s: float) -> list[Concern]:
     """That a real person's first steps are overdue, or have come so late that the person may have left their start.
 

@@ -6,7 +6,7 @@ import math
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from itertools import pairwise
-from typing import Final
+from typing import Final, Protocol
 
 from msgspec import structs
 
@@ -17,6 +17,7 @@ from agents.situation.believed_links import BelievedLinks, Connection
 from agents.situation.chain_watch import ChainWatch, Probed
 from agents.situation.concerns import (
     chain_concerns,
+    estimator_concerns,
     late_track_concerns,
     limit_concerns,
     priority_concerns,
@@ -38,6 +39,7 @@ from planning.links.link_model import LinkModel
 from protocol.messages import (
     DeploymentOrder,
     EstimateReport,
+    EstimatorReport,
     Gap,
     Instruction,
     NearestRadio,
@@ -47,9 +49,28 @@ from protocol.messages import (
 )
 
 OF_THE_PERSON: Final = frozenset(
-    {"chain_broken", "agent_unheard", "out_of_reach", "at_limit", "track_lost", "track_late", "track_from_start"}
+    {
+        "chain_broken",
+        "agent_unheard",
+        "out_of_reach",
+        "at_limit",
+        "track_lost",
+        "track_late",
+        "track_from_start",
+        "estimator_failed",
+    }
 )
 """Causes of which each person of a crew can have an alarm."""
+
+
+class WatchedEstimator(Protocol):
+    """What is reported of a scenario's estimator (:mod:`agents.estimators.plugged_tracker`)."""
+
+    def report(self, now_s: float) -> EstimatorReport | None:
+        """Its latest answer; None unless that is fresh."""
+
+    def failure(self, now_s: float) -> str:
+        """A sentence on its last failure; empty if it works."""
 
 
 class PersonWatch:
@@ -64,6 +85,7 @@ class PersonWatch:
         team_links: what the peers measure of their links; None: nothing.
         probes: tell from whom probes come back; None: the team sends none.
         likely_place: returns where a person with steps probably is at a time.
+        estimator: the scenario's own; None without one.
     """
 
     def __init__(
@@ -76,7 +98,11 @@ class PersonWatch:
         team_links: TeamLinks | None,
         probes: Probes | None = None,
         likely_place: Callable[[float], LikelyPlace | None] = lambda _: None,
+        estimator: WatchedEstimator | None = None,
     ) -> None:
+        self._estimator = estimator
+        self._answer: EstimatorReport | None = None
+        """The estimator's answer when the person was last located."""
         self._likely_place = likely_place
         self._person = person
         self._place: LikelyPlace | None = None
@@ -142,6 +168,7 @@ class PersonWatch:
 
     def locate(self, now_s: float) -> AgentRegion | None:
         """Where the person may be now. That is dear; it also notes where they were last."""
+        self._answer = None if self._estimator is None else self._estimator.report(now_s)
         self._place = self._likely_place(now_s)
         self._track = None if self._place is None else report_track(self._place, self._rooms)
         if self.chain.holds or (self._track is not None and self._track.age_s < OLD_S):
@@ -190,8 +217,10 @@ class PersonWatch:
         return connection
 
     def report_estimate(self, epoch: int, region: AgentRegion | None) -> EstimateReport:
-        """The message of a region that :meth:`locate` has returned, and of the track at that time."""
+        """The message of a region that :meth:`locate` has returned, and of the track and the estimator at that time."""
         report = self._report_region(epoch, region)
+        if self._answer is not None:
+            report = structs.replace(report, estimator=self._answer)
         return report if self._track is None else with_track(report, self._track, self._rooms)
 
     def _report_region(self, epoch: int, region: AgentRegion | None) -> EstimateReport:
@@ -230,6 +259,8 @@ class PersonWatch:
         found += [*scarce, *self._in_view.concerns(now_s), *track_concerns(self._called, self._track)]
         if self._person.has_steps and not self._person.simulated:
             found += late_track_concerns(self._called, self._place, self._person.enters_s, now_s)
+        if self._estimator is not None:
+            found += estimator_concerns(self._estimator.failure(now_s))
         if not scarce:
             found += limit_concerns(self._called, now_s - at_limit_s, instructions, has_robots=self._has_robots)
         if self._is_named:

@@ -35,7 +35,7 @@ from agents.situation.concerns import (
 from agents.situation.crew_contact import indispensable_to_any, outside, sum_up
 from agents.situation.gap_watch import GapWatch
 from agents.situation.map_report import describe_map
-from agents.situation.person_watch import PersonWatch
+from agents.situation.person_watch import PersonWatch, WatchedEstimator
 from agents.situation.router_contact import RouterContact
 from agents.situation.standstill import Standstill
 from agents.team.allegiance import Allegiance
@@ -140,6 +140,7 @@ class SituationReports:
         routers: knows which routers this peer reaches; None: no router runs Sightline.
         sensor_faults: returns each peer's failed sensors at a time.
         likely_place: returns where a person with steps probably is at a time.
+        estimators: the scenario's estimator for each ranged person; None if it names none.
     """
 
     hears = frozenset[str]()
@@ -169,6 +170,7 @@ class SituationReports:
         routers: RouterContact | None = None,
         sensor_faults: Callable[[float], Mapping[str, Sequence[SensorFault]]] = lambda _: {},
         likely_place: Callable[[str, float], LikelyPlace | None] = lambda *_: None,
+        estimators: Mapping[str, WatchedEstimator] | None = None,
     ) -> None:
         self._routers, self._sensor_faults = routers, sensor_faults
         self._team, self._rates, self._radio, self._tables = team, rates, radio, tables
@@ -190,6 +192,7 @@ class SituationReports:
                 team_links,
                 probes,
                 partial(likely_place, name),
+                (estimators or {}).get(name),
             )
             for name, one in in_view.items()
         }

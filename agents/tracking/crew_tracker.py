@@ -4,12 +4,28 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from typing import Protocol
 
 from agents.briefing import Person
 from agents.tracking.attendance import Attendance
 from agents.tracking.target import Glance, Target
-from agents.tracking.tracker import AnnouncedTracker, RangedTracker
 from protocol.messages import Instruction
+
+
+class PersonTracker(Protocol):
+    """Follows one person for the leader (:mod:`agents.tracking.tracker`)."""
+
+    def goal(self) -> object:
+        """A value that changes when the person announces another goal."""
+
+    def glance(self, now_s: float) -> Glance | None:
+        """Roughly where the person is, at no cost; None if that is unknown."""
+
+    def target(self, now_s: float) -> Target | None:
+        """The person now, for planning; None if there is nothing to plan for."""
+
+    def latest(self, now_s: float) -> Target | None:
+        """The person as last worked out; None if neither a track nor a path is known."""
 
 
 def rank_persons(persons: Mapping[str, Person], instructions: Sequence[Instruction]) -> list[str]:
@@ -36,7 +52,7 @@ class CrewTracker:
     def __init__(
         self,
         persons: Mapping[str, Person],
-        trackers: Mapping[str, AnnouncedTracker | RangedTracker],
+        trackers: Mapping[str, PersonTracker],
         attendance: Attendance,
     ) -> None:
         self._persons, self._trackers, self.attendance = persons, trackers, attendance

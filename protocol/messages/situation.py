@@ -94,6 +94,21 @@ class TrackReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
     """The time of the latest mark of ``steps`` that the team has received, by the person's clock; null: none."""
 
 
+class EstimatorReport(msgspec.Struct, frozen=True, kw_only=True):
+    """Where the scenario's ``ranging.estimator`` finds a person. The team plans by it, and guarantees nothing of it."""
+
+    name: Text
+    """The estimator, as the scenario names it."""
+    position: Point
+    """The likeliest position. It may lie in a wall."""
+    radius_m: Extent | None = None
+    """The distance from ``position`` within which the estimator expects the person; null: it states none."""
+    outline: Annotated[tuple[Outline, ...], msgspec.Meta(max_length=100)] = ()
+    """The outlines of the parts and holes of the region in which it expects the person; empty: it states none."""
+    age_s: Seconds = 0.0
+    """How long ago it gave this answer."""
+
+
 class EstimateReport(MessageBody, frozen=True, kw_only=True, tag="estimate"):
     """Where the person is: the region in which they may be, and the rooms in which they probably are."""
 
@@ -136,6 +151,9 @@ class EstimateReport(MessageBody, frozen=True, kw_only=True, tag="estimate"):
     """The radio that hears the person best. Only a team without a ranging kit sends it, and ``center`` is then null."""
     track: TrackReport | msgspec.UnsetType = msgspec.UNSET
     """Where the person probably is. It is sent only for a person with ``steps``, with or without a ranging kit."""
+    estimator: EstimatorReport | msgspec.UnsetType = msgspec.UNSET
+    """The answer of the scenario's ``ranging.estimator``. It is sent only if there is one, and if that has answered
+    within 1.5 s. No other field depends on it."""
 
 
 class ChainLink(msgspec.Struct, frozen=True, kw_only=True):
@@ -311,7 +329,8 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
     ``out_of_reach``, ``agent_in_way``, ``robot_silent``, ``robot_lost``, ``robot_stuck``, ``robot_slides``,
     ``robot_off_floor``, ``team_split``, ``nobody_leads``, ``few_voters``, ``wall_doubted``, ``too_few_robots``,
     ``no_relief``, ``battery_low``, ``battery_empty``, ``barometer_faulty``, ``sensor_failed``, ``at_limit``,
-    ``track_lost``, ``track_late``, ``track_from_start`` or ``mayday``. Later versions may add more."""
+    ``track_lost``, ``track_late``, ``track_from_start``, ``estimator_failed`` or ``mayday``. Later versions may add
+    more."""
     who: Name | None = None
     """The robot, router, person or base station that has the problem; null if the problem concerns the whole team."""
     text: Text

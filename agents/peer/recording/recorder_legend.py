@@ -56,6 +56,8 @@ def list_entries(mission: Mission, *, has_storeys: bool, is_reviewed: bool) -> I
     if mission.ranging.kit:
         yield Entry("area", f"{agent} may be here", colours.AGENT)
     yield Entry("dot", "likeliest position", colours.BEST, 3.0)
+    if mission.estimator is not None:
+        yield Entry("dot", "estimator's answer", colours.ESTIMATOR, 4.0)
     if mission.steps:
         yield Entry("ring", "there 95 times in 100", colours.BEST, 0.75)
         yield Entry("line", "likely path walked", colours.WALKED, 1.25)

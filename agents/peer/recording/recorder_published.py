@@ -17,12 +17,12 @@ from agents.peer.recording.recorder_columns import as_markdown, journal_columns,
 from agents.peer.recording.recorder_crew import STATE_OF, STATES
 from agents.peer.recording.recorder_file import RecordingFile
 from agents.peer.recording.recorder_layout import PUBLISHED, STOREY, WHERE, label_agents
-from agents.peer.recording.recorder_style import BEST, ROUTER, WALKED, colours_of, style_lane
+from agents.peer.recording.recorder_style import BEST, ESTIMATOR, ROUTER, WALKED, colours_of, style_lane
 from agents.peer.recording.storey_lanes import StoreyLanes
 from agents.records import Advised
 from agents.situation.advice.advice_words import denies_contact
 from agents.situation.person_place import place_at
-from protocol.messages import ChainReport, EstimateReport, Point, TrackReport
+from protocol.messages import ChainReport, EstimateReport, EstimatorReport, Point, TrackReport
 
 HOME: Final = f"world/{PUBLISHED}"
 PUT_DOWN: Final = "world/put_down"
@@ -48,6 +48,7 @@ class PublishedDrawing:
         self._labels, self._storeys = label_agents(mission), StoreyLanes(file)
         self._colours = colours_of(mission)
         self._with_steps = {name for name, traits in mission.person_traits.items() if traits.steps}
+        self._has_estimator = mission.estimator is not None
         self._told: dict[str, tuple[float, EstimateReport]] = {}
         """Person → the latest estimate that is drawn, with its time."""
         self._words = dict.fromkeys(self._labels, "Nothing is known yet.")
@@ -72,6 +73,12 @@ class PublishedDrawing:
             if person in self._with_steps:
                 file.log(f"{home}/radius", space.lines(colors=BEST, radii=-0.75, order=30.0), static=True)
                 file.log(f"{home}/path", space.lines(colors=WALKED, radii=-1.25, order=8.0), static=True)
+            if self._has_estimator:
+                position = space.points(colors=ESTIMATOR, radii=-4.0, order=30.5)
+                file.log(f"{home}/estimator/position", position, static=True)
+                file.log(
+                    f"{home}/estimator/outline", space.lines(colors=ESTIMATOR, radii=-1.0, order=30.0), static=True
+                )
             for curve in ("area", "age", *["radius"] * (person in self._with_steps)):
                 file.log(f"{PUBLISHED}/{curve}/{label}", rr.SeriesLines(colors=colour, names=label), static=True)
         self._write(0.0)
@@ -98,6 +105,8 @@ class PublishedDrawing:
             self._draw_curves(now_ns, label, report.area_m2, report.age_s or 0.0)
         if track := report.track:
             self._draw_track(now_ns, label, track)
+        if self._has_estimator:
+            self._draw_answer(now_ns, label, report.estimator or None)
         if track and track.storey and len(report.storeys) != 1:
             self._storeys.likely(f"{STOREY}/shown/{label}", None if track.is_lost else track.storey)
         elif report.storeys:
@@ -176,6 +185,18 @@ class PublishedDrawing:
         file.gather(now_ns, f"{home}/radius", space.line_columns, [space.circle(track.position, track.radius_m)])
         file.gather(now_ns, f"{home}/path", space.line_columns, space.ways([() if track.is_lost else track.path]))
         self._draw_radius(now_ns, label, track.radius_m)
+
+    def _draw_answer(self, now_ns: int, label: str, answer: EstimatorReport | None) -> None:
+        """The position of the scenario's estimator, with its circle or its region. Without an answer, both vanish."""
+        file, space = self._file, self._file.space
+        points, lines = [], []
+        if answer is not None:
+            points = [space.point(answer.position)]
+            lines = [*space.shapes([(*ring, ring[0]) for ring in answer.outline])]
+            lines += [] if answer.radius_m is None else [space.circle(answer.position, answer.radius_m)]
+
+        file.gather(now_ns, f"{HOME}/{label}/estimator/position", space.point_columns, points)
+        file.gather(now_ns, f"{HOME}/{label}/estimator/outline", space.line_columns, lines)
 
     def _draw_radius(self, now_ns: int, label: str, radius_m: float) -> None:
         self._file.gather(now_ns, f"{PUBLISHED}/radius/{label}", scalar_columns, [radius_m])

@@ -27,6 +27,8 @@ BEST, MAYDAY = 0xFFFFFFFF, 0xFFE600FF
 """The likeliest position of a person, and the true position of a call for help."""
 WALKED = 0xFFFFFF80
 """The path that a person has probably walked."""
+ESTIMATOR = 0x7CFF6BFF
+"""The answer of a scenario's own estimator."""
 ROUTE = 0xF5E03DFF
 """The path that a tracked agent is about to take."""
 ECHO = 0xA8DCFFFF

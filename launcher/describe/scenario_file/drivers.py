@@ -9,6 +9,8 @@ from pathlib import Path
 
 from msgspec import json
 
+from agents.blame import FailedPolicy, locate
+from agents.estimators.loading import check_estimator
 from agents.hardware.loading import (
     BUILT_IN,
     NEEDED,
@@ -25,13 +27,13 @@ from agents.hardware.loading import (
 )
 from agents.hardware.zenoh_driver import AGENT_PORT
 from agents.mission import Mission
-from agents.plug_ins import FORESIGHT, DriverChoice, PolicyChoice, UnfitPlugIn
-from agents.policies.blame import FailedPolicy, locate
+from agents.plug_ins import FORESIGHT, TRACK, DriverChoice, EstimatorChoice, PolicyChoice, UnfitPlugIn
 from agents.policies.checked_posts import UnfitPosts
 from agents.policies.loading import check_policy, stated_abilities
 from launcher.describe.scenario_file.robot_tables import drivers_of
 from launcher.describe.scenario_file.scenario import BASE, Scenario, ScenarioFault
 from launcher.describe.scenario_file.sensor_lines import ranges_persons, sensors_of
+from planning.environment import Environment
 from protocol.keys import AGENT
 
 
@@ -151,6 +153,35 @@ def checked_policy(file: Path, scenario: Scenario) -> PolicyChoice | None:
             f"{file}: planning.policy is '{named}', which plans for one person, and [agents] names a crew; remove "
             "planning.policy, or give one person as [agent]"
         )
+    return choice
+
+
+def checked_estimator(file: Path, scenario: Scenario, floor: Environment) -> EstimatorChoice | None:
+    """The estimator of a scenario on its floor; None if it is Sightline's own.
+
+    Raises:
+        ScenarioFault: it cannot be loaded, is no estimator, or would get no ranges.
+    """
+    named = scenario.ranging.estimator
+    if named == TRACK:
+        return None
+
+    subject = f"{file}: ranging.estimator '{named}'"
+    choice = EstimatorChoice(estimator=named, folder=str(file.parent.absolute()))
+    try:
+        check_estimator(choice)
+    except UnfitPlugIn as problem:
+        raise ScenarioFault(f"{subject} {problem}") from problem
+
+    if not scenario.ranging.kit:
+        raise ScenarioFault(f"{subject} would get no ranges, because ranging.kit is false; remove one of the two")
+    if all(person.is_announcing for person in scenario.persons.values()):
+        raise ScenarioFault(
+            f"{subject} would get no ranges, because the team is told where the agent is; follow a person with "
+            "announces = false, or remove the estimator"
+        )
+    if named == "ellipsoid" and floor.building is not None:
+        raise ScenarioFault(f"{subject} works on one floor, and the map has storeys; choose another estimator")
     return choice
 
 

@@ -45,7 +45,7 @@ from agents.sensing.rehearsal import rehearse
 from agents.tracking.target import Target
 from launcher.describe.scenario_file.battery_checks import check_batteries
 from launcher.describe.scenario_file.channels_table import channels_of
-from launcher.describe.scenario_file.drivers import blaming_policy, checked_drivers, checked_policy
+from launcher.describe.scenario_file.drivers import blaming_policy, checked_drivers, checked_estimator, checked_policy
 from launcher.describe.scenario_file.enough_robots import check_reach, check_robots_suffice
 from launcher.describe.scenario_file.fault_timetable import FaultyTimetable, Timetable, checked
 from launcher.describe.scenario_file.go2_checks import check_go2, list_concessions
@@ -153,7 +153,9 @@ def _prepare(file: Path, announce: Callable[[str], None], scenario: Scenario, gr
     check_same_building(ground, truth)
     ground, starts = checked_starts(scenario, ground, truth)
     environment, replay = ground.environment, _checked_replays(scenario, truth or ground, announce)
-    mission = with_heights(structs.replace(make_mission(scenario, starts, replay, drivers, policy), sensors=sensors))
+    mission = make_mission(scenario, starts, replay, drivers, policy)
+    estimator = checked_estimator(file, scenario, environment)
+    mission = with_heights(structs.replace(mission, sensors=sensors, estimator=estimator))
     check_sensor_options(file, scenario, mission)
     warm_up(announce, kernel_parts(mission, environment))  # those of a reference policy are left
     _check_faults(file, scenario, mission)
@@ -231,6 +233,7 @@ def kernel_parts(mission: Mission, floor: Environment | None = None) -> list[str
         crew=bool(mission.crew),
         stages=mission.motion == "stages",
         storeys=floor is not None and floor.building is not None,
+        estimator=mission.estimator is not None,
     )
 
 

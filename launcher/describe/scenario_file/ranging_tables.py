@@ -12,6 +12,7 @@ import msgspec
 from msgspec import Meta
 
 from agents.briefing import SHORTEST_M, Tag
+from agents.plug_ins import TRACK
 
 Readings = Annotated[float, Meta(ge=-100, le=100)] | dict[str, Annotated[float, Meta(ge=-100, le=100)]]
 """One number for all radios, or one for each that differs, by peer."""
@@ -85,6 +86,9 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     radios_at_once: Annotated[int, Meta(ge=2, le=64)] | None = None
     """With ``at_tag``: how many radios the tag ranges at a time. The leader chooses these radios, if the tag supports
     that. Default: all."""
+    estimator: str = TRACK
+    """What locates the person for the policy and the advice: the built-in ``"track"``, the thesis' ``"ellipsoid"``
+    filter, or ``"package.module:Class"`` (docs/guides/compare.md). The guard always goes by the built-in one."""
     simulated: SimulatedRanging = SimulatedRanging()
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
+from agents.plug_ins import TRACK
 from launcher.review.judging.bystander_contacts import BystanderContact
 from launcher.review.judging.chain_breaks import describe_break
 from launcher.review.judging.contacts import Overlap
@@ -17,6 +18,7 @@ from launcher.review.judging.report_estimate import EstimateFigures
 from launcher.review.judging.report_faults import describe_role_fault
 from launcher.review.judging.report_hold_ups import describe_person_hold_up
 from launcher.review.judging.report_lateness import LatenessFigures
+from launcher.review.judging.report_locating import describe_locating
 from launcher.review.judging.report_storeys import tell_storeys
 from launcher.review.judging.report_track import describe_tracks
 from launcher.review.judging.report_trees import describe_trees
@@ -160,6 +162,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         *_describe_driving(metrics),
         *_describe_planners_off(metrics),
         *_describe_estimate(metrics.estimate, "persons" if metrics.persons else "person"),
+        *([("estimator", describe_locating(own))] if (own := metrics.locating) and own.estimator != TRACK else []),
         *([("track by steps", describe_tracks([metrics.track]))] if metrics.track else []),
         *((title.lower(), text) for title, text in tell_storeys([metrics])),
         ("leaders", _describe_leaders(metrics.reigns)),

@@ -51,6 +51,7 @@ from launcher.review.judging.report_hold_ups import PersonHoldUp, list_hold_ups,
 from launcher.review.judging.report_lateness import LatenessFigures, measure_lateness
 from launcher.review.judging.report_orders import GivenOrder, list_orders
 from launcher.review.judging.report_person import ArrivedMessage, WaitingFigures, list_messages, measure_waiting
+from launcher.review.judging.report_locating import LocatingFigures, measure_locating
 from launcher.review.judging.report_track import TrackFigures, measure_tracks
 from launcher.review.judging.report_trees import SettledProposal, settled_proposals
 from launcher.review.judging.reported_breaks import ReportedBreak
@@ -215,6 +216,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """None if the person announces their position."""
     track: TrackFigures | None = None
     """None unless a person has ``steps``."""
+    locating: LocatingFigures | None = None
+    """Of the estimator by which the team planned. None unless a simulated person is located."""
     reigns: tuple[TermInterval, ...]
     """Intervals in which peers led, by time."""
     takeovers: tuple[Takeover, ...]
@@ -423,6 +426,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         maydays=list_maydays(trace, environment.rooms),
         estimate=measure_estimates(trace, environment),
         track=measure_tracks(trace, environment),
+        locating=measure_locating(trace, environment),
         reigns=trace.leader_terms.led,
         takeovers=trace.leader_terms.takeovers,
         acting=trace.leader_terms.acted,

@@ -8,6 +8,7 @@ from statistics import fmean
 from typing import Final, TypeAlias
 
 from agents.naming import Naming
+from agents.plug_ins import TRACK
 from launcher.review.judging.break_diagnosis import with_diagnosis
 from launcher.review.judging.chain_breaks import describe_cause, describe_closers
 from launcher.review.judging.figures_in_words import OVERLOADED_S, tell_basis, tell_stand_in
@@ -24,6 +25,7 @@ from launcher.review.judging.report_alarms import describe_alarms
 from launcher.review.judging.report_channel import describe_channel
 from launcher.review.judging.report_crew import describe_person
 from launcher.review.judging.report_faults import describe_role_fault
+from launcher.review.judging.report_locating import describe_locating
 from launcher.review.judging.report_person import describe_messages, describe_waiting
 from launcher.review.judging.report_storeys import tell_storeys
 from launcher.review.judging.report_track import describe_tracks
@@ -355,6 +357,9 @@ def _troubles(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
 def _located(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
     if tracks := [metrics.track for metrics in missions.values() if metrics.track is not None]:
         yield "Located", describe_tracks(tracks, is_brief=True)
+    for seed, metrics in missions.items():
+        if metrics.locating is not None and metrics.locating.estimator != TRACK:
+            yield "Estimator", describe_locating(metrics.locating) + _with_seed(missions, seed)
 
 
 def _with_seed(missions: MeasuredMissions, seed: int) -> str:

@@ -14,6 +14,7 @@ from numpy.typing import ArrayLike
 
 from agents.mission import FIRST_RULES, RULES, Mission
 from agents.naming import Naming
+from agents.plug_ins import TRACK
 from agents.records import (
     AnyRecord,
     Bump,
@@ -265,6 +266,8 @@ class MissionTrace:
     may lack paths and most of each intention (:mod:`launcher.review.trace.lean_records`)."""
     has_tags: bool = False
     """Whether the persons wore tags, whose ranges have no strict bound."""
+    estimator: str = field(default=TRACK, kw_only=True)
+    """The name of the estimator by which the team planned."""
     rules: int = RULES
     """The edition of the rules that held when the mission ran (:attr:`agents.mission.Mission.rules`)."""
     channel_uses: tuple[tuple[float, ChannelUse], ...] = ()
@@ -412,6 +415,7 @@ class MissionTrace:
             channel_uses=tuple((time_s, record) for time_s, _, record in ordered if isinstance(record, ChannelUse)),
             has_hosts=bool(mission.meeting),
             has_tags=mission.ranging.tag is not None,
+            estimator=TRACK if mission.estimator is None else mission.estimator.estimator,
             rules=mission.rules,
             without=mission.without,
             redundancy=mission.redundancy,

@@ -87,7 +87,7 @@ def write_host_folders(
 
 
 def packages_to_install(mission: Mission, names: Sequence[str]) -> Sequence[str]:
-    """Packages of the policy and of these peers' drivers that no host's folder holds: they are installed here."""
+    """The packages of policy, estimator and these peers' drivers that are installed here, and in no host's folder."""
     from agents.policies.loading import SOCKET  # a router's host loads no planner
 
     choices = [mission.drivers[name] for name in names if name in mission.drivers]
@@ -96,6 +96,8 @@ def packages_to_install(mission: Mission, names: Sequence[str]) -> Sequence[str]
     named += [(choice.folder, choice.driver) for choice in sensors if choice.driver not in BUILT_IN_SENSORS]
     if mission.policy is not None and mission.policy.policy not in SOCKET.built_in and not are_routers(mission, names):
         named.append((mission.policy.folder, mission.policy.policy))
+    if mission.estimator is not None and ":" in mission.estimator.estimator and not are_routers(mission, names):
+        named.append((mission.estimator.folder, mission.estimator.estimator))
     return sorted({installed_package(Path(folder), plug_in.partition(":")[0]) for folder, plug_in in named} - {""})
 
 
@@ -189,7 +191,8 @@ def _take_plug_ins(mission: Mission, names: Sequence[str], folder: Path) -> Miss
     Returns:
         The mission that refers to the copies.
     """
-    from agents.policies.loading import check_policy  # a router's host loads no planner
+    from agents.estimators.loading import check_estimator  # a router's host loads neither estimator nor planner
+    from agents.policies.loading import check_policy
 
     shutil.rmtree(folder, ignore_errors=True)
     here, policy = str(folder.absolute()), mission.policy
@@ -203,6 +206,9 @@ def _take_plug_ins(mission: Mission, names: Sequence[str], folder: Path) -> Miss
     if policy is not None:
         check_policy(policy)
         _copy_imported(Path(policy.folder), folder)
+    if mission.estimator is not None:
+        check_estimator(mission.estimator)
+        _copy_imported(Path(mission.estimator.folder), folder)
     return mission.with_plug_ins(lambda choice: msgspec.structs.replace(choice, folder=here))
 
 

@@ -54,6 +54,8 @@ def export(file: Path, folder: Path, announce: Callable[[str], None]) -> list[st
         announce("In Gazebo, a person's body stays upright: a posture changes only their pace and their tag's height.")
     if ":" in scenario.planning.policy:
         announce(f"If the module of planning.policy lies beside {file}, copy it into {folder}.")
+    if ":" in scenario.ranging.estimator:
+        announce(f"If the module of ranging.estimator lies beside {file}, copy it into {folder}.")
     return [*texts]
 
 

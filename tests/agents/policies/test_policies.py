@@ -130,7 +130,7 @@ def test_an_answer_that_cannot_be_ordered_is_one_sentence_with_a_remedy(posts: P
         ("convy", "is not a known policy; did you mean 'convoy'"),
         ("mine", "names no class; write package.module:Class or 'foresight' or 'convoy' or 'thesis'"),
         ("no_such_policy:It", "put no_such_policy into "),
-        ("agents.policies.site:Site", "has no method plan; docs/reference/policies.md says what a policy does"),
+        ("agents.policies.site:Site", "has no method plan; docs/guides/compare.md says what a policy does"),
         ("tests.agents.policies.test_policies:Needy", "cannot be built from a site alone"),
     ],
 )

@@ -61,12 +61,16 @@ class _Pickler(pickle.Pickler):
 
 
 def _folders_of(mission: Mission, scenery: Scenery) -> Iterator[Path]:
-    """Where the user's modules lie: beside the scenario, or for a policy also in the present folder."""
-    choices = (*mission.drivers.values(), mission.policy, scenery.simulator)
+    """Where the user's modules lie: beside the scenario, or for a policy or estimator also in the present folder."""
+    choices = (*mission.drivers.values(), mission.policy, mission.estimator, scenery.simulator)
     yield from (Path(one.folder) for one in choices if one is not None and one.folder)
-    module = "" if mission.policy is None else mission.policy.policy.partition(":")[0]
-    if (file := getattr(sys.modules.get(module), "__file__", None)) and Path(file).is_relative_to(Path.cwd()):
-        yield Path.cwd()
+
+    names = [] if mission.policy is None else [mission.policy.policy]
+    names += [] if mission.estimator is None else [mission.estimator.estimator]
+    for named in names:
+        file = getattr(sys.modules.get(named.partition(":")[0]), "__file__", None)
+        if file and Path(file).is_relative_to(Path.cwd()):
+            yield Path.cwd()
 
 
 def _cast(mission: Mission, environment: Environment, true_floor: Environment | None, scenery: Scenery) -> Casting:

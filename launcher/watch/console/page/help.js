@@ -6,6 +6,7 @@ import { drawStub } from "./map/elsewhere.js";
 import { drawGapMark } from "./map/gap_marks.js";
 import { drawGround, drawIntention } from "./map/intentions.js";
 import { drawCabin, drawSteps } from "./map/joints.js";
+import { ESTIMATOR } from "./map/estimator_answer.js";
 import { LIKELY_SIGNS } from "./map/likely_place.js";
 import { drawBase, drawLink, drawPerson, drawRobot, drawRouter } from "./map/marks.js";
 import { prepared } from "./map/palette.js";
@@ -27,7 +28,7 @@ const marked = (mark, there) => (context, colours) => {
 };
 
 /** @type {[string | (() => string), Drawing][]} of ranges and steps, which only persons have */
-const ESTIMATE_SIGNS = [REGION, ...LIKELY_SIGNS].map(({ meaning, draw }) => [
+const ESTIMATE_SIGNS = [REGION, ...LIKELY_SIGNS, ESTIMATOR].map(({ meaning, draw }) => [
   meaning,
   (context, colours) => draw(context, [32, 16], colours),
 ]);

@@ -210,6 +210,8 @@ export interface Estimate {
   nearest?: { name: string; age_s: number };
   /** Only of a person with steps. Empty fields are left out. */
   track?: Pick<Track, "position" | "radius_m"> & Partial<Track>;
+  /** The answer of the scenario's own estimator, if it has one. */
+  estimator?: { name: string; position: Point; radius_m: number | null; outline: Point[][] };
   /** Where the person is, in the words of all views. */
   text: string;
   /** Those on which the person may be, that of the centre first; empty on a single floor. */

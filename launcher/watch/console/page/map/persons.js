@@ -4,6 +4,7 @@ import { priorityOf, standingOf } from "../crew.js";
 import { isRobot } from "../naming.js";
 import { FRESH_S, isLocated, isSpread, isSure, storeysOf } from "../whereabouts.js";
 import { called, lasting, shortened, within } from "../words.js";
+import { ESTIMATOR, answerOf, drawAnswer } from "./estimator_answer.js";
 import { outlined } from "./floor.js";
 import { drawCircle, drawWalked, likelySignsOf } from "./likely_place.js";
 import { drawPerson, drawRing } from "./marks.js";
@@ -35,11 +36,12 @@ export const REGION = {
 /** What the legend says of persons and routers. A region needs a name only beside a circle. @param {Moment} moment */
 export function signsOf(moment) {
   const hasBoth = moment.persons.some(({ track, estimate }) => isLocated(track) && estimate?.outline.length);
-  return [...likelySignsOf(moment), ...(hasBoth ? [REGION] : [])];
+  const hasAnswer = moment.persons.some(answerOf);
+  return [...likelySignsOf(moment), ...(hasBoth ? [REGION] : []), ...(hasAnswer ? [ESTIMATOR] : [])];
 }
 
 /**
- * Draw a person's path, circle and region. The context puts each below what is there already.
+ * Draw an estimator's answer, and a person's path, circle and region. The context puts each below what is there already.
  * @param {CanvasRenderingContext2D} context
  * @param {StoreyView} view
  * @param {Palette} colours
@@ -49,6 +51,7 @@ export function signsOf(moment) {
  */
 export function drawWhereabouts(context, view, colours, person, place, share) {
   const { track, estimate } = person;
+  drawAnswer(context, view, colours, person);
   if (isLocated(track)) {
     context.save();
     context.globalAlpha = share;

@@ -1,4 +1,4 @@
-"""Tells the author of a policy where it went wrong."""
+"""Tells the author of a policy or an estimator where it went wrong."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ def name_policy(policy: type) -> str:
     return f"{policy.__module__}:{policy.__qualname__}"
 
 
-def locate(policy: type, problem: BaseException) -> str:
-    """The file of a policy, and its last line on the way to an exception: deeper ones are not its author's.
+def locate(plug_in: type, problem: BaseException) -> str:
+    """The file of a user's class, and its last line on the way to an exception: deeper ones are not its author's.
 
-    A policy that inherits what failed gets the file of that class.
+    A class that inherits what failed gets the file of its parent.
     """
     frames = traceback.extract_tb(problem.__traceback__)
-    modules = [one.__module__ for one in policy.__mro__]
+    modules = [one.__module__ for one in plug_in.__mro__]
     files = [getattr(sys.modules.get(module), "__file__", None) or module for module in modules]
     for file in files:
         if lines := [frame.lineno for frame in frames if frame.filename == file]:

@@ -1,0 +1,8 @@
+"""How does an estimator of a user's own locate the person for the team?
+
+Start with :mod:`agents.estimators.estimator`. All that such an estimator needs can be imported from here.
+"""
+
+from agents.estimators.estimator import Estimator, PositionEstimate, Range, RangingSite
+
+__all__ = ["Estimator", "PositionEstimate", "Range", "RangingSite"]

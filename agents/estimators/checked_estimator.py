@@ -1,0 +1,163 @@
+"""Calls an estimator, which may raise, hang or answer anything, and checks its answer."""
+
+from __future__ import annotations
+
+import ctypes
+import math
+import reprlib
+import threading
+from collections.abc import Sequence
+from concurrent.futures import wait
+from typing import Final
+
+import numpy as np
+import shapely
+from shapely.geometry.base import BaseGeometry
+
+from agents.blame import locate
+from agents.estimators.estimator import Estimator, PositionEstimate, Range, RangingSite
+from agents.estimators.loading import check_estimator
+from agents.hardware.call_thread import CallThread
+from agents.plug_ins import EstimatorChoice
+from protocol.messages import EstimatorReport, Point
+
+PATIENCE_S: Final = 5.0
+"""An estimator hangs if one call takes longer than this, by the real clock."""
+
+FIRST_PATIENCE_S: Final = 20.0
+"""The same limit until the first answer, because the estimator may have to load or compile something."""
+
+FARTHEST_M: Final = 1e5
+"""No coordinate or radius is greater. A filter that gives one has diverged."""
+
+MOST_CORNERS: Final = 200
+"""A region's outline is simplified until it has at most this many corners, so that it fits into a message."""
+
+FINEST_M: Final = 0.005
+"""The first tolerance of that simplification."""
+
+
+class FailedEstimator(ValueError):
+    """An estimator has raised an exception, has hung, or has given an unfit answer. The text is one sentence."""
+
+
+class _Interrupt(BaseException):
+    """Ends a call that hangs. It is no Exception, so that an estimator's retry loop lets it pass."""
+
+
+class CheckedEstimator:
+    """One instance of an estimator, which runs in a thread of its own. Only one call may be under way at a time.
+
+    Args:
+        choice: names the class.
+        site: what the class is built from, at the first call.
+    """
+
+    def __init__(self, choice: EstimatorChoice, site: RangingSite) -> None:
+        self._choice = choice
+        self._site = site
+        self._who = f"the estimator {choice.estimator}"
+        self._thread = CallThread("estimator")
+        self._thread_id = 0
+        self._estimator: Estimator | None = None
+        self._has_answered = False
+        self.is_given_up = False
+        """Whether it has hung, or could not be built. It must not be called again."""
+
+    def update(self, ranges: Sequence[Range], time_s: float) -> EstimatorReport | None:
+        """The answer to :meth:`Estimator.update` as the team publishes it; None if the estimator has none.
+
+        Raises:
+            FailedEstimator: the estimator raises, hangs, or answers with something else.
+        """
+        patience_s = PATIENCE_S if self._has_answered else FIRST_PATIENCE_S
+        call = self._thread.call(self._ask, ranges, time_s)
+        if not wait([call], patience_s).done:
+            self._give_up()
+            raise FailedEstimator(f"{self._who} has not returned within {patience_s:g} s, and is not called again")
+
+        if (problem := call.exception()) is not None:
+            self.is_given_up = self._estimator is None
+            where = "" if self._estimator is None else f" at {locate(type(self._estimator), problem)}"
+            raise FailedEstimator(f"{self._who} raised {type(problem).__name__}{where}: {problem}") from problem
+
+        answer = call.result()
+        self._has_answered |= answer is not None
+        return None if answer is None else self._report(answer)
+
+    def _ask(self, ranges: Sequence[Range], time_s: float) -> object:
+        self._thread_id = threading.get_ident()
+        if self._estimator is None:
+            self._estimator = check_estimator(self._choice)(self._site)
+        return self._estimator.update(ranges, time_s)
+
+    def _give_up(self) -> None:
+        """A loop that never ends would take the interpreter from all other threads, so it gets an exception."""
+        self.is_given_up = True
+        ctypes.pythonapi.PyThreadState_SetAsyncExc(ctypes.c_ulong(self._thread_id), ctypes.py_object(_Interrupt))
+
+    def _report(self, answer: object) -> EstimatorReport:
+        if not isinstance(answer, PositionEstimate):
+            raise self._unfit(f"returns {reprlib.repr(answer)}", "return PositionEstimate((x, y)) or None from update")
+        if answer.radius_m is not None and answer.region is not None:
+            raise self._unfit("gives both a radius and a region", "give only one of them")
+
+        return EstimatorReport(
+            name=self._choice.estimator,
+            position=self._check_position(answer.position),
+            radius_m=None if answer.radius_m is None else self._check_radius_m(answer.radius_m),
+            outline=() if answer.region is None else _outline(self._check_region(answer.region)),
+        )
+
+    def _check_position(self, position: object) -> Point:
+        numbers = _read_numbers(position)
+        if len(numbers) != 2:
+            raise self._unfit(f"gives {reprlib.repr(position)} as the position", "give a finite (x, y) in metres")
+        return round(numbers[0], 3), round(numbers[1], 3)
+
+    def _check_radius_m(self, radius_m: object) -> float:
+        numbers = _read_numbers(radius_m)
+        if len(numbers) != 1 or numbers[0] < 0.0:
+            raise self._unfit(f"gives {reprlib.repr(radius_m)} as radius_m", "give a finite distance in metres")
+        return math.ceil(1e3 * numbers[0]) / 1e3
+
+    def _check_region(self, region: object) -> shapely.Geometry:
+        if isinstance(region, shapely.Polygon | shapely.MultiPolygon) and _read_numbers(
+            shapely.get_coordinates(region)
+        ):
+            valid = shapely.make_valid(region)
+            if valid.area > 0.0:
+                return valid
+        raise self._unfit(f"gives {reprlib.repr(region)} as the region", "give a finite shapely polygon with an area")
+
+    def _unfit(self, what: str, remedy: str) -> FailedEstimator:
+        return FailedEstimator(f"{self._who} {what}: {remedy}")
+
+
+def _read_numbers(value: object) -> list[float]:
+    """The numbers of a scalar or an array of any shape; none if it holds anything but plausible lengths."""
+    try:
+        numbers = np.asarray(value, dtype=np.float64).ravel()
+    except (TypeError, ValueError):
+        return []
+    return [*numbers.tolist()] if (np.abs(numbers) <= FARTHEST_M).all() else []
+
+
+def _outline(region: shapely.Geometry) -> tuple[tuple[Point, ...], ...]:
+    """The open rings of a polygon that contains a region, and has at most :data:`MOST_CORNERS` corners."""
+    tolerance_m = FINEST_M
+    while True:
+        simple = shapely.simplify(shapely.buffer(region, tolerance_m, quad_segs=1), 0.5 * tolerance_m)
+        if shapely.get_num_coordinates(simple) <= MOST_CORNERS:
+            break
+        tolerance_m *= 2.0
+
+    rings = shapely.get_rings(shapely.get_parts(simple))
+    return tuple(tuple((x, y) for x, y in shapely.get_coordinates(ring)[:-1].round(3).tolist()) for ring in rings)
+
+
+def region_of(report: EstimatorReport) -> BaseGeometry | None:
+    """The region or the disc of an answer, in metres in the map frame; None if it has only a position."""
+    if report.outline:
+        return shapely.build_area(shapely.union_all([shapely.LinearRing(ring) for ring in report.outline]))
+    return None if report.radius_m is None else shapely.Point(report.position).buffer(report.radius_m)

@@ -1,0 +1,38 @@
+"""The ellipsoid filter of Stump's thesis (§2.2 and §2.3) as an estimator. As in the thesis, it ignores the map."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+import shapely
+
+from agents.estimators.estimator import PositionEstimate, Range, RangingSite
+from estimation.ellipsoids.range_filter import RangeFilter
+
+
+class EllipsoidEstimator:
+    """Answers with the feasible set of a :class:`~estimation.RangeFilter`, and with the centroid of that set."""
+
+    def __init__(self, site: RangingSite) -> None:
+        self._site = site
+        self._filter = RangeFilter()
+        self._time_s = 0.0
+
+    def update(self, ranges: Sequence[Range], time_s: float) -> PositionEstimate | None:
+        """As :meth:`Estimator.update`."""
+        for measured in ranges:
+            self._predict(measured.time_s)
+            bounds_m = measured.bound_m + self._site.longer_m, measured.bound_m
+            self._filter.measure(measured.anchor, measured.range_m, bounds_m)
+        self._predict(time_s)
+
+        if not self._filter.started or (feasible := self._filter.feasible_set()).is_empty:
+            return None
+        parts = [shapely.Polygon(part.outer, part.holes) for part in feasible.regions]
+        return PositionEstimate(feasible.centroid, region=shapely.MultiPolygon(parts))
+
+    def _predict(self, time_s: float) -> None:
+        """Grow the set by the distance that the person can have walked until a time."""
+        if time_s > self._time_s:
+            self._filter.predict(self._site.speed_m_s * (time_s - self._time_s))
+            self._time_s = time_s
