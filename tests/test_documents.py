@@ -1,6 +1,6 @@
 """What the documents point to and name exists: links, files, modules, names, commands, options and scenario keys.
 
-The example of the page on policies is run, too.
+The policy and the estimator of the guide to one's own method are run, too.
 """
 
 from __future__ import annotations
@@ -295,11 +295,15 @@ def test_what_a_document_names_exists(document: Path) -> None:
 
 
 @pytest.mark.long
-def test_the_policy_of_the_manual_runs_as_it_is_printed(tmp_path: Path) -> None:
-    page = (ROOT / "docs" / "reference" / "policies.md").read_text(encoding="utf-8")
-    blocks = {block[1]: block[2] for block in CODE.finditer(page)}
-    (tmp_path / "escort.py").write_text(blocks["python"], encoding="utf-8")
-    (tmp_path / "escort.toml").write_text(blocks["toml"], encoding="utf-8")
-    figures = simulate_scenario(tmp_path / "escort.toml", duration_s=10.0)
-    assert not figures.failures
+def test_the_policy_and_the_estimator_of_the_manual_run_as_they_are_printed(tmp_path: Path) -> None:
+    page = (ROOT / "docs" / "guides" / "compare.md").read_text(encoding="utf-8")
+    policy, scenario, estimator, key = (block[2] for block in CODE.finditer(page) if block[1])
+    assert (ROOT / "examples" / "escort.py").read_text(encoding="utf-8").endswith(policy)
+
+    for name, text in {"escort.py": policy, "fit.py": estimator, "mine.toml": scenario + key}.items():
+        (tmp_path / name).write_text(text, encoding="utf-8")
+    figures = simulate_scenario(tmp_path / "mine.toml", duration_s=10.0)
+
+    assert not figures.failures and figures.task_sources == {"policy": 1.0}
+    assert figures.locating.answered > 0.9 and figures.locating.error_median_m < 1.0
     assert figures.total_distance_m > 5.0  # the spares follow the person

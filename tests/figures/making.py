@@ -23,7 +23,10 @@ OF_CAMPAIGNS = (
 TABLES = ("tags", "ranges", "signals", "wifi", "scans", *OF_CAMPAIGNS, "air")
 """The tables of the page of measurements, but for the yardstick's."""
 
-WRITTEN = (*TABLES, "thesis")
+OF_THESIS = ("thesis", "ellipsoid")
+"""The tables of the thesis' page."""
+
+WRITTEN = (*TABLES, *OF_THESIS)
 """These tables are printed with their aims, and written into the manual without them."""
 
 RATIOS = ("simulation-cost", "live-cost", "growth", "start")
@@ -79,5 +82,5 @@ def _publish(name: str, table: Table, size: Size, when: str, root: Path | None) 
     origin = f"Measured by `{command}` {when}, on {describe_machine()}.{trial}"
     print(f"\n{table.markdown()}\n\n{origin}\n", flush=True)
     if root is not None:
-        page = THESIS_PAGE if name == "thesis" else MEASUREMENTS_PAGE
+        page = THESIS_PAGE if name in OF_THESIS else MEASUREMENTS_PAGE
         write_block(root / page, name, f"\n{table.for_manual().markdown()}\n\n{origin}\n")
