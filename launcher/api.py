@@ -1,15 +1,18 @@
-"""Missions from Python: one call runs a scenario in virtual time and returns its figures."""
+"""Missions from Python: one call runs a scenario in virtual time, and returns its figures or its ranges."""
 
 from __future__ import annotations
 
 import warnings
 from collections.abc import Callable
+from dataclasses import dataclass
 from functools import partial
 from os import PathLike, fspath
 from pathlib import Path
 
+import numpy as np
 from msgspec import structs
 
+from agents.estimators.estimator import Range, RangingSite
 from launcher.describe.scenario_file.drivers import check_virtual
 from launcher.describe.scenario_file.fault_timetable import Timetable
 from launcher.describe.scenario_file.ground import read_with_map
@@ -20,9 +23,11 @@ from launcher.review.judging.connection import Shares
 from launcher.review.judging.recorded_simulation import record_simulation
 from launcher.review.judging.report import Metrics
 from launcher.review.judging.setbacks import Setback
+from launcher.simulate.evaluation.range_tap import RangeTap, describe_sites
 from launcher.simulate.virtual_team.listening import Listener, run_listening
 from launcher.simulate.virtual_team.simulation import SimulatedTeam, simulate
 from launcher.terminal import LONGEST_S
+from planning.arrays import Floats
 from planning.building import Building
 from planning.space import Location, Space
 from protocol.messages import Envelope
@@ -34,10 +39,24 @@ __all__ = [
     "ScenarioFault",
     "Setback",
     "Shares",
+    "SimulatedRanges",
     "Space",
+    "simulate_ranges",
     "simulate_scenario",
     "space_of_scenario",
 ]
+
+
+@dataclass(frozen=True, eq=False)
+class SimulatedRanges:
+    """A team's ranges to one person in a simulated mission, with the truth."""
+
+    site: RangingSite
+    """What an estimator is built from."""
+    ranges: tuple[Range, ...]
+    """All ranges that reached the leader, by the time of their measurement."""
+    true_positions: Floats
+    """(n, 2), metres in the map frame: where the person was at the time of each range."""
 
 
 def simulate_scenario(
@@ -72,17 +91,7 @@ def simulate_scenario(
         ScenarioFault: the scenario cannot be run, or an argument is out of range. The text is one sentence.
         ValueError: a map cannot be read.
     """
-    if seed is not None and not (0 <= seed <= 2**53 and seed == int(seed)):
-        raise ScenarioFault(f"seed is {seed}; give a whole number from 0 to 2**53")
-    if duration_s is not None and not 0.0 < duration_s <= LONGEST_S:
-        raise ScenarioFault(f"duration_s is {duration_s}; give more than 0 and at most {LONGEST_S:g} seconds")
-    file = find_scenario(fspath(scenario))
-    written, ground = read_with_map(file)
-    replaced: list[str] = []
-    preparation = prepare(file, lambda _: None, (with_stand_ins(file, written, replaced.append), ground))
-    check_virtual(file, preparation.mission)
-    for warning in (*replaced, *preparation.warnings):
-        warnings.warn(f"{file}: {warning}", stacklevel=2)
+    preparation = _prepare_checked(scenario, seed, duration_s)
     if on_message is not None and (building := preparation.environment.building) is not None:
         on_message = partial(_tell_in_layers, on_message, building)
     return simulate_prepared(
@@ -92,6 +101,48 @@ def simulate_scenario(
         record=None if record is None else Path(record),
         conduct=None if on_message is None else partial(run_listening, on_message),
     )
+
+
+def simulate_ranges(
+    scenario: str | PathLike[str], *, seed: int | None = None, duration_s: float | None = None, person: str = ""
+) -> SimulatedRanges:
+    """Run a scenario as :func:`simulate_scenario` does, and return its ranges with the person's true positions.
+
+    Args:
+        scenario: path of a scenario file, or the name of a packaged one. Its person needs ``announces = false``.
+        seed: replaces the scenario's seed.
+        duration_s: replaces the scenario's duration; 60 s if neither is given.
+        person: the name of one person of a crew. By default, it is the first person whom the team ranges.
+
+    Raises:
+        ScenarioFault: the scenario cannot be run, or the team does not range the person. The text is one sentence.
+        ValueError: a map cannot be read.
+    """
+    ready = _prepare_checked(scenario, seed, duration_s)
+    persons = ready.scenario.persons if ready.scenario.ranging.kit else {}
+    ranged = [name for name, one in persons.items() if not one.is_announcing]
+    if not ranged:
+        raise ScenarioFault(f"{scenario}: the team ranges nobody; give it a ranging kit, and set announces = false")
+    if person and person not in ranged:
+        raise ScenarioFault(f"{scenario}: the team does not range '{person}'; choose {' or '.join(ranged)}")
+    person = person or ranged[0]
+
+    tap = RangeTap(ready.mission)
+    trace = simulate(
+        ready.mission,
+        ready.environment,
+        duration_s=duration_s,
+        seed=None if seed is None else int(seed),
+        casting=ready.casting,
+        faults=Timetable(faults=ready.scenario.faults),
+        conduct=tap.conduct,
+    )
+
+    arrived = [measured for walk in tap.walks(trace) if walk.person == person for _, measured in walk.arrivals]
+    ranges = tuple(sorted(arrived, key=lambda measured: (measured.time_s, measured.radio)))
+    trail = next(one for one in trace.trails if one.peer == person)
+    truth = trail.positions_at(np.array([measured.time_s for measured in ranges])) if ranges else np.empty((0, 2))
+    return SimulatedRanges(describe_sites(ready)[person], ranges, truth)
 
 
 def space_of_scenario(scenario: str | PathLike[str]) -> Space:
@@ -106,6 +157,24 @@ def space_of_scenario(scenario: str | PathLike[str]) -> Space:
     """
     file = find_scenario(fspath(scenario))
     return read_with_map(file)[1].environment.space
+
+
+def _prepare_checked(scenario: str | PathLike[str], seed: int | None, duration_s: float | None) -> Preparation:
+    """Check the arguments of a public call, prepare its scenario, and warn that call's caller of the risks."""
+    if seed is not None and not (0 <= seed <= 2**53 and seed == int(seed)):
+        raise ScenarioFault(f"seed is {seed}; give a whole number from 0 to 2**53")
+    if duration_s is not None and not 0.0 < duration_s <= LONGEST_S:
+        raise ScenarioFault(f"duration_s is {duration_s}; give more than 0 and at most {LONGEST_S:g} seconds")
+
+    file = find_scenario(fspath(scenario))
+    written, ground = read_with_map(file)
+    replaced: list[str] = []
+    preparation = prepare(file, lambda _: None, (with_stand_ins(file, written, replaced.append), ground))
+    check_virtual(file, preparation.mission)
+
+    for warning in (*replaced, *preparation.warnings):
+        warnings.warn(f"{file}: {warning}", stacklevel=3)
+    return preparation
 
 
 def _tell_in_layers(listener: Listener, building: Building, time_s: float, envelope: Envelope) -> None:

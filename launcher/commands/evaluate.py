@@ -1,43 +1,81 @@
-"""``evaluate`` compares policies, maps, team sizes and behaviours of the agent, and writes a report."""
+"""``evaluate`` compares policies, estimators, maps, team sizes and behaviours of the agent, and writes a report."""
 
 from __future__ import annotations
 
 import shlex
 import sys
+from dataclasses import dataclass, field
 from itertools import product
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
 from launcher.commands.options import ClusterOption, Quick, check_recording, machines_of
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, check_option, err, plainly, print_table, tell
-from launcher.wording import counted
+from launcher.wording import counted, printable
 
 if TYPE_CHECKING:
+    from launcher.simulate.evaluation.comparison import Comparison
+    from launcher.simulate.evaluation.evaluate import Batch
     from launcher.simulate.evaluation.floors import Floor
     from launcher.simulate.evaluation.outcomes import Outcome
-    from launcher.simulate.evaluation.settings import Options
+    from launcher.simulate.evaluation.replay import Replay
+    from launcher.simulate.evaluation.settings import Options, Settings
     from launcher.simulate.workers.machines import Machines
 
 MOST_SEEDS = 10000
+
+TABLE_WIDTH = 100
+"""Columns of the terminal that a table may fill."""
+
+
+@dataclass
+class _Evaluation:
+    """What the command has found so far."""
+
+    groups: dict[str, list[Floor]]
+    settings: Settings
+    outcomes: list[Outcome] = field(default_factory=list)
+    reused: int = 0
+    replays: list[Replay] = field(default_factory=list)
+
+    @property
+    def floors(self) -> list[Floor]:
+        """The maps of all groups."""
+        return [floor for own in self.groups.values() for floor in own]
 
 
 def evaluate(
     maps: Annotated[
         list[str],
         typer.Argument(
-            help="Scenarios, maps, or folders of them. A name of both a scenario and a map means the scenario."
+            help="Scenarios, maps, folders of them, or the word benchmark for the packaged benchmark. A name of both a "
+            "scenario and a map means the scenario."
         ),
     ],
     policies: Annotated[
         str | None,
         typer.Option(
-            help="Policies, separated by commas: foresight, convoy, thesis, or package.module:Class.",
+            help="Policies, separated by commas: foresight, convoy, thesis, still, or package.module:Class. Add "
+            "+alone to let one steer without the planners that overrule it.",
             show_default="the scenario's, and each built-in one that can plan there",
         ),
     ] = None,
+    estimators: Annotated[
+        str | None,
+        typer.Option(
+            help="Estimators, separated by commas: track, ellipsoid, or package.module:Class.",
+            show_default="the scenario's, and track",
+        ),
+    ] = None,
+    replay: Annotated[
+        bool,
+        typer.Option(
+            "--replay", help="Run each mission once with the built-in track, and give its ranges to each estimator."
+        ),
+    ] = False,
     robots: Annotated[
         str | None,
         typer.Option(
@@ -55,7 +93,10 @@ def evaluate(
             show_default="scenario; for bare maps, tour",
         ),
     ] = None,
-    seeds: Annotated[int, typer.Option(help="Missions for each combination, 1 to 10000.")] = 20,
+    seeds: Annotated[
+        int | None,
+        typer.Option(help="Missions for each combination, 1 to 10000.", show_default="20; for the benchmark, 2"),
+    ] = None,
     first_seed: Annotated[
         int | None, typer.Option(help="Seed of the first mission.", show_default="the scenario's, else 0")
     ] = None,
@@ -64,13 +105,16 @@ def evaluate(
         typer.Option("--duration", help="Seconds of each mission, 10 to 3600.", show_default="the scenario's, else 90"),
     ] = None,
     output: Annotated[
-        Path, typer.Option(help="Output folder. Missions that it already holds are not run again.")
+        Path, typer.Option(help="Output folder. Its missions are reused, unless they ran code of your own.")
     ] = Path("runs/evaluation"),
+    resume: Annotated[
+        bool, typer.Option("--resume", help="Also reuse missions that ran code of your own, which must be unchanged.")
+    ] = False,
     record: Annotated[Path | None, typer.Option(help="Write the recording of the first mission (.rrd).")] = None,
     quick: Quick = False,  # noqa: ARG001 - scripts pass it
     cluster: ClusterOption = None,
 ) -> None:
-    """Simulate many missions on all cores, and write a report on how long each policy keeps contact."""
+    """Simulate many missions on all cores, and compare policies and estimators in tables, plots and a report."""
     from launcher.simulate.evaluation.axes import LONGEST_S, SHORTEST_S, read_size, read_walk
 
     with plainly():
@@ -85,79 +129,122 @@ def evaluate(
             ) from None
         check_recording(record)
         if str(Path.cwd()) not in sys.path:
-            sys.path.append(str(Path.cwd()))  # policies may lie in the present folder
+            sys.path.append(str(Path.cwd()))  # plug-ins may lie in the present folder
         walks = None if behaviours is None else [*map(read_walk, _parts(behaviours))]
         sizes = None if robots is None else [*map(read_size, _parts(robots))]
         from launcher.simulate.evaluation.settings import Options
 
-        options = Options(None if policies is None else _parts(policies), sizes, walks, seeds, first_seed, duration_s)
+        options = Options(
+            policies=None if policies is None else _parts(policies),
+            sizes=sizes,
+            walks=walks,
+            seeds=seeds,
+            first_seed=first_seed,
+            duration_s=duration_s,
+            estimators=None if estimators is None else _parts(estimators),
+            replays=replay,
+        )
         with machines_of(cluster) as machines:
-            outcomes, groups, described = _run(maps, options, output, record, machines)
-        _report(outcomes, groups, described, output, record)
+            evaluation = _plan(maps, options)
+            _run(evaluation, output, record, machines, resumes=resume)
+        _report(evaluation, _replay(evaluation.replays), output, record)
 
 
-def _run(
-    maps: list[str], options: Options, output: Path, record: Path | None, machines: Machines
-) -> tuple[list[Outcome], dict[str, list[Floor]], list[str]]:
-    """All missions, those that had been run before included, their maps by groups, and each map's settings in words."""
-    from rich.progress import MofNCompleteColumn, Progress, TimeRemainingColumn
-
+def _plan(maps: list[str], options: Options) -> _Evaluation:
+    """Read the maps, refuse what cannot run before any mission does, and print the settings."""
     from launcher.kernels import parts_for, warm_up
-    from launcher.simulate.evaluation.evaluate import Batch
+    from launcher.simulate.evaluation.benchmark import BENCHMARK
     from launcher.simulate.evaluation.floors import read_floors
-    from launcher.simulate.evaluation.missions import check_policies
-    from launcher.simulate.evaluation.outcomes import OutcomeFile
+    from launcher.simulate.evaluation.missions import check_estimators, check_policies
     from launcher.simulate.evaluation.settings import Settings
 
-    warm_up(lambda text: tell(text, err), parts_for("points", announces=False))
-    file = OutcomeFile(output / "missions.jsonl")
-    known = file.read()
+    warm_up(lambda text: tell(text, err), parts_for("points", announces=False, estimator=options.replays))
     with busy("Reading maps ..."):
         groups = read_floors(maps)
     floors = [floor for own in groups.values() for floor in own]
     _check_names([floor.name for floor in floors])
-    settings = Settings(options, floors)
-    names, sizes, walks = settings.policies, settings.sizes, settings.walks
-    for floor, size in product(floors, sizes):
-        floor.count_robots(size)  # refused now, not after the missions of the maps before
+
+    settings = Settings(options, floors, is_benchmark=BENCHMARK in groups)
+    for floor, size in product(floors, settings.sizes):
+        floor.count_robots(size)
     for floor in floors:
-        check_policies(floor, names)
-    outcomes: list[Outcome] = []
-    total = len(floors) * len(walks) * len(sizes) * len(names) * options.seeds
-    if not total:
-        raise ScenarioFault("nothing to run: name at least one policy, team size and behaviour")
-    described = [[f"{floor.describe_team()}.", *settings.describe(floor)] for floor in floors]
-    for team, *sentences in described:
-        tell(team)
-        for sentence in sentences:
-            tell(f"  {sentence}")
-    for floor in floors:
-        with busy(f"Preparing {floor.name} ..."):
-            recorded = record if floor is floors[0] else None
-            batch = Batch(
-                floor, walks, names, sizes, settings.seeds(floor), settings.duration_s(floor), known, recorded
-            )
-        if batch.outdated:
-            tell(_explain_outdated(batch.outdated, output), err)
-        done = list(batch.known)
+        check_policies(floor, settings.policies)
+        check_estimators(floor, settings.replayed or settings.estimators)
+    if not settings.missions_per_floor:
+        raise ScenarioFault("nothing to run: name at least one policy, estimator, team size and behaviour")
+
+    for group, own in groups.items():
+        if group == BENCHMARK:
+            walks = counted(settings.seed_count, "walk")
+            tell(f"The benchmark has {len(own)} scenarios, each with {walks} of {settings.duration_s(own[0]):g} s.")
+            continue
+        for floor in own:
+            tell(f"{floor.describe_team()}.")
+            for sentence in settings.describe(floor):
+                tell(f"  {sentence}")
+    return _Evaluation(groups, settings)
+
+
+def _run(evaluation: _Evaluation, output: Path, record: Path | None, machines: Machines, *, resumes: bool) -> None:
+    """Add the outcomes of all missions to the evaluation, the reused ones included."""
+    from rich.progress import MofNCompleteColumn, Progress, TimeRemainingColumn
+
+    from launcher.simulate.evaluation.benchmark import BENCHMARK
+    from launcher.simulate.evaluation.evaluate import Batch
+    from launcher.simulate.evaluation.outcomes import OutcomeFile
+    from launcher.simulate.evaluation.reuse import StoredMissions
+
+    file = OutcomeFile(output / "missions.jsonl")
+    stored = StoredMissions(file.read(), resumes=resumes)
+    total = len(evaluation.floors) * evaluation.settings.missions_per_floor
+
+    # The tables of a large map fill much memory. The benchmark's maps are small, and have too few missions each.
+    rounds: dict[str, list[Floor]] = {}
+    for group, own in evaluation.groups.items():
+        rounds |= {"the benchmark": own} if group == BENCHMARK else {floor.name: [floor] for floor in own}
+
+    for name, floors in rounds.items():
+        with busy(f"Preparing {name} ..."):
+            batch = Batch(floors, evaluation.settings, stored, None if evaluation.outcomes else record)
+        _explain_repeats(batch, name, output)
+
+        done = list(batch.reused)
         missions = batch.run(file, machines)  # forks, so no progress bar may run by now
         columns = (*Progress.get_default_columns()[:-1], MofNCompleteColumn(), TimeRemainingColumn())
         with Progress(*columns, console=err, transient=True) as progress:
-            task = progress.add_task(floor.name, total=total, completed=len(outcomes) + len(done))
+            task = progress.add_task(name, total=total, completed=len(evaluation.outcomes) + len(done))
             for outcome in missions:
                 done.append(outcome)
                 progress.update(task, advance=1)
-        outcomes += batch.in_order(done)
-    return outcomes, groups, [" ".join(lines) for lines in described]
+
+        done = batch.in_order(done)
+        evaluation.outcomes += done
+        evaluation.reused += len(batch.reused)
+        evaluation.replays += batch.list_replays(done)
 
 
-def _explain_outdated(outdated: list[Outcome], output: Path) -> str:
-    """Why some stored missions on one map are not resumed."""
-    why = "Sightline, the scenario or the policy has changed since"
-    if all(one.quick for one in outdated):
-        why = "Sightline no longer makes quick tours, whose figures differ"
-    missions = counted(len(outdated), "mission")
-    return f"The evaluation repeats {missions} on {outdated[0].map} that {output} holds, because {why}."
+def _replay(replays: list[Replay]) -> list[Outcome]:
+    """Run the replays on the cores of this machine. They are cheap, so none is ever reused."""
+    from launcher.simulate.workers.mission_pool import run_seeds
+
+    outcomes = run_seeds(lambda number: replays[number].run(), range(len(replays)))  # forks before the spinner runs
+    with busy("Replaying the ranges ..."):
+        return list(outcomes)
+
+
+def _explain_repeats(batch: Batch, name: str, output: Path) -> None:
+    """Say why stored missions run again."""
+    if batch.outdated:
+        why = "Sightline or the scenario has changed since"
+        if all(one.quick for one in batch.outdated):
+            why = "Sightline no longer makes quick tours, whose figures differ"
+        missions = counted(len(batch.outdated), "mission")
+        tell(f"The evaluation repeats {missions} on {name} that {output} holds, because {why}.", err)
+
+    if batch.resumable:
+        missions = counted(batch.resumable, "stored mission")
+        tell(f"The evaluation repeats {missions} on {name}, because your own code may have changed.", err)
+        tell("If it has not, add --resume to reuse them.", err)
 
 
 def _parts(text: str) -> list[str]:
@@ -173,64 +260,91 @@ def _check_names(names: list[str]) -> None:
         )
 
 
-def _report(
-    outcomes: list[Outcome], groups: dict[str, list[Floor]], teams: list[str], output: Path, record: Path | None
-) -> None:
-    """Print the means, and write report and tables."""
-    from launcher.simulate.evaluation.floor_picture import starts_of
+def _report(evaluation: _Evaluation, replays: list[Outcome], output: Path, record: Path | None) -> None:
+    """Print the comparisons, and write report, plots and tables."""
+    from launcher.simulate.evaluation.comparison import LEGEND, list_comparisons
     from launcher.simulate.evaluation.hidden_agent import describe_searches
-    from launcher.simulate.evaluation.page import ReportPage
+    from launcher.simulate.evaluation.plots import write_plots
     from launcher.simulate.evaluation.summary import describe_crews, name_mission
     from launcher.simulate.evaluation.tables import write_tables
 
-    write_tables(outcomes, output)
+    outcomes = evaluation.outcomes
+    groups = evaluation.groups if len(evaluation.groups) > 1 else {}
+    names = {group: [floor.name for floor in own] for group, own in groups.items()}
+    comparisons = list_comparisons(outcomes, replays, names)
+
+    tables = write_tables(outcomes, output, comparisons, replays)
+    plots = write_plots(comparisons, output)
     page = output / "report.html"
-    floors = [floor for own in groups.values() for floor in own]
-    names = {group: [floor.name for floor in own] for group, own in groups.items()} if len(groups) > 1 else {}
-    environments = {floor.name: floor.true_floor for floor in floors}
-    command = shlex.join(["sightline", *sys.argv[1:]])
-    named = {floor.name: floor.named for floor in floors}
-    starts = {floor.name: starts_of(floor.scenario) for floor in floors}
-    page.write_text(ReportPage(outcomes, environments, command, teams, names, named, starts).write(), encoding="utf-8")
-    print_table(_summarise(outcomes, names))
-    for text in (*describe_crews(outcomes), *describe_searches(outcomes)):
+    page.write_text(_write_page(evaluation, names, comparisons), encoding="utf-8")
+
+    for comparison in comparisons:
+        _print_comparison(comparison)
+    for text in ("", *LEGEND, *describe_crews(outcomes), *describe_searches(outcomes), ""):
         tell(text)
+
+    tell(f"Reused  {evaluation.reused} of {counted(len(outcomes), 'mission')}")
     tell(f"Report  {page}")
-    tables = ["cells", "missions", *["persons"] * any(outcome.persons for outcome in outcomes)]
-    tell(f"Tables  {', '.join(str(output / f'{table}.csv') for table in tables)}")
+    tell(f"Plots   {', '.join(map(str, plots))}")
+    tell(f"Tables  {', '.join(file.name for file in tables)} in {output}")
     if record is not None:
         tell(f"Recording  {record}")
-    if failed := [outcome for outcome in outcomes if outcome.failures]:
-        first = f"{name_mission(failed[0])}: {'; '.join(failed[0].failures)}"
-        tell(f"{counted(len(failed), 'mission')} failed; the first is {first}", err, "red")
+
+    failed = {"mission": outcomes, "replay": replays}
+    failed = {kind: [one for one in own if one.failures] for kind, own in failed.items()}
+    for kind, own in failed.items():
+        if own:
+            first = f"{name_mission(own[0])}: {'; '.join(own[0].failures)}"
+            tell(f"{counted(len(own), kind)} failed; the first is {first}", err, "red")
+    if any(failed.values()):
         raise typer.Exit(1)
 
 
-def _summarise(outcomes: list[Outcome], groups: dict[str, list[str]]) -> Any:
-    """A table of all maps together, or of each group of them."""
+def _write_page(evaluation: _Evaluation, groups: dict[str, list[str]], comparisons: list[Comparison]) -> str:
+    from launcher.simulate.evaluation.floor_picture import starts_of
+    from launcher.simulate.evaluation.page import ReportPage
+
+    floors = evaluation.floors
+    return ReportPage(
+        evaluation.outcomes,
+        environments={floor.name: floor.true_floor for floor in floors},
+        command=shlex.join(["sightline", *sys.argv[1:]]),
+        teams=[" ".join([f"{floor.describe_team()}.", *evaluation.settings.describe(floor)]) for floor in floors],
+        groups=groups,
+        named={floor.name: floor.named for floor in floors},
+        starts={floor.name: starts_of(floor.scenario) for floor in floors},
+        comparisons=comparisons,
+    ).write()
+
+
+def _print_comparison(comparison: Comparison) -> None:
+    """Print the means, and below them the paired differences. Long labels are folded, and numbers never."""
     from rich.table import Table
     from rich.text import Text
 
-    from launcher.simulate.evaluation.axes import AS_STATED
-    from launcher.simulate.evaluation.summary import describe_optimum, distinct, mark_failed, mean_of
+    from launcher.simulate.evaluation.figures import STEERING
+    from launcher.simulate.evaluation.summary import describe_optimum
 
-    teams = distinct(outcomes, "team")
-    titles = ["the scenario's team" if team == AS_STATED else team for team in teams]
-    table = Table("behaviour", *(["maps"] if groups else []), "policy", *titles, box=None, pad_edge=False)
-    has_range = False
-    for behaviour, group in product(distinct(outcomes, "behaviour"), groups or [""]):
-        found = [one for one in outcomes if one.behaviour == behaviour and (not groups or one.map in groups[group])]
-        head = [Text(behaviour), *([Text(group, overflow="fold")] if groups else [])]
-        cells = [[one for one in found if one.team == team] for team in teams]
-        for policy in distinct(outcomes, "policy"):
-            owns = [[one for one in cell if one.policy == policy] for cell in cells]
-            means = [(mean_of(one.chain for one in own), mark_failed(own)) for own in owns]
-            table.add_row(*head, policy, *(f"{100 * it.value:.1f} ({100 * it.least:.0f}){mark}" for it, mark in means))
-        optima = [describe_optimum(cell) for cell in cells]
-        has_range = has_range or any(" to " in text for text in optima)
-        table.add_row(*head, "offline optimum", *optima)
-    table.caption = (
-        "% of the time in contact, mean (worst mission); offline optimum: the best team that knows the person's "
-        f"path in advance{'; it lies between the two figures where there are two' if has_range else ''}"
-    )
-    return table
+    rows = [*comparison.write_means()]
+    if differences := [*comparison.write_differences()]:
+        rows.append([next(iter(comparison.methods)), *[""] * len(comparison.figures)])
+        rows += [[f"  {label}", *cells] for label, *cells in differences]
+
+    titles = [f"{figure.title}\n{figure.unit}" for figure in comparison.figures]
+    columns = zip(titles, *(cells for _, *cells in rows), strict=True)
+    numbers_width = sum(2 + max(map(len, "\n".join(column).splitlines())) for column in columns)
+
+    table = Table(box=None, pad_edge=False)
+    table.add_column(overflow="fold", max_width=max(TABLE_WIDTH - numbers_width, 10))
+    for title in titles:
+        table.add_column(title, justify="right", no_wrap=True)
+    for number, row in enumerate(rows):
+        if number == len(comparison.methods):
+            table.add_row()
+        table.add_row(*(Text(printable(cell)) for cell in row))
+
+    tell("")
+    tell(comparison.title, style="bold")
+    print_table(table)
+    if comparison.figures == STEERING:
+        tell(f"Offline optimum of contact: {describe_optimum(comparison.outcomes)} %")

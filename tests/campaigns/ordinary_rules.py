@@ -17,9 +17,9 @@ import numpy as np
 
 from agents.records import Advised
 from launcher.review.judging.true_links import TrueLinks
+from launcher.simulate.evaluation.progress import WalkRecorder
 from planning.building_limits import CLIMB_M_S, STAIRS_M_S
 from planning.paths.geodesic import GeodesicMap
-from tests.yardstick.progress import WalkRecorder
 
 BREAK_S, WAITS_S = 20.0, 30.0
 

@@ -82,7 +82,7 @@ def test_an_evaluation_says_where_each_setting_comes_from():
         "From the scenario: the person walks at 1.3 m/s; the person has the behaviour script and announces the route; "
         "missions of 8 s; policy convoy.",
         "From the options: 3 robots; first seed 0.",
-        "Chosen by Sightline: policy foresight; policy thesis.",
+        "Chosen by Sightline: policy foresight; policy thesis; policy still.",
         "Only --robots scenario keeps the robots' starts and 1 fault of the scenario.",
     ]
     (chosen,) = Settings(Options(None, None, None, 1, None, None), [bare]).describe(bare)

@@ -17,6 +17,7 @@ from launcher.api import simulate_scenario
 from launcher.describe.scenario_file.fault_timetable import Kill, Timetable
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure
+from launcher.simulate.evaluation.progress import WalkRecorder
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
@@ -34,7 +35,6 @@ from tests.yardstick.comparing import compare
 from tests.yardstick.deaths import BranchingTour
 from tests.yardstick.decisions import count_coverable, count_goal_jumps
 from tests.yardstick.kept import RESULTS, Death, Result, read_results
-from tests.yardstick.progress import WalkRecorder
 from tests.yardstick.rows import FETCHED, HEADLINE_ROWS, PLAIN_ROWS, ROWS, STEP_ROWS, Tour, list_tours
 from tests.yardstick.tables import BLOCKS, WRITTEN_SEEDS, find_commit, of_rows, show_headline, show_in_full
 from tests.yardstick.touring import judge_advice, run_tour

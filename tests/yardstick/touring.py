@@ -15,13 +15,13 @@ from launcher.review.judging.holding import HoldingFigures
 from launcher.review.judging.report import Metrics, measure
 from launcher.review.judging.report_track import measure_tracks
 from launcher.review.judging.verdict import counted_shares
+from launcher.simulate.evaluation.progress import WalkRecorder
 from planning.paths.geodesic import GeodesicMap
 from protocol.messages import TrackReport
 from tests.yardstick.deaths import BranchingTour
 from tests.yardstick.decisions import count_coverable, count_goal_jumps
 from tests.yardstick.kept import Result
 from tests.yardstick.picture import draw_tour
-from tests.yardstick.progress import WalkRecorder
 from tests.yardstick.rows import ROWS, Tour
 from tests.yardstick.without_robots import STEP_S, contact_without_robots, true_radio, walk_alone
 

@@ -1,4 +1,4 @@
-"""What an evaluation varies besides maps and policies: how the agent walks, and how many robots there are."""
+"""What an evaluation varies besides maps: how the agent walks, how many robots there are, and who steers them."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ import re
 from dataclasses import dataclass
 from typing import Final, Literal, cast, get_args
 
+from agents.plug_ins import TRACK
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import ScenarioFault
 
@@ -18,6 +19,12 @@ AS_STATED: Final = "scenario"
 SHORTEST_S: Final = 10
 LONGEST_S: Final = 3600
 """Range of ``--duration``. A scenario may state any other duration."""
+
+STILL: Final = "still"
+"""The built-in policy whose robots stand still."""
+
+ALONE: Final = "+alone"
+"""After the name of a policy: no other planner of the leader overrules it."""
 
 _WALK = rf"(?:{AS_STATED}|(tour|wander|evade)(\+announces|\+hidden)?)(?:@([0-9]*\.?[0-9]+))?"
 
@@ -77,7 +84,7 @@ class TeamSize:
     text: str
     """As on the command line."""
     more: int
-    """So many, or so many more than the chains have."""
+    """The number of robots, or the number beyond those of the chains."""
     chains: int = 1
     """How many of the longest chains that the map can need, if the text has a k."""
 
@@ -87,7 +94,7 @@ class TeamSize:
         return self.text == AS_STATED
 
     def robots(self, needed: int, name: str) -> int:
-        """The number on the map of this name, which needs so many at most.
+        """The number on the map of this name, whose k is ``needed``.
 
         Raises:
             ScenarioFault: that is no robot, or too many.
@@ -116,3 +123,20 @@ def read_size(text: str) -> TeamSize:
             f"where k is the number of robots in the longest chain that the map needs, or write {AS_STATED}"
         )
     return TeamSize(text, int(found[2] or found[3] or 0), int(found[1] or 1))
+
+
+def read_policy(text: str) -> tuple[str, bool]:
+    """The name of a policy without ``+alone``, and whether it steers alone. ``still`` always does.
+
+    Raises:
+        ScenarioFault: the name has another suffix.
+    """
+    name, plus, suffix = text.partition("+")
+    if plus + suffix not in ("", ALONE):
+        raise ScenarioFault(f"--policies '{text}' has an unknown suffix; write {name}{ALONE} to let it steer alone")
+    return name, bool(plus) or name == STILL
+
+
+def name_method(policy: str, estimator: str) -> str:
+    """A policy with its estimator, unless that is the built-in one."""
+    return policy if estimator == TRACK else f"{policy} with {estimator}"

@@ -16,6 +16,9 @@ WIDTH: Final = 720
 
 _LEFT, _RIGHT, _ROW = 150, 24, 30
 
+_LETTER: Final = 8
+"""The width of a letter in a label, at most."""
+
 
 @dataclass(frozen=True)
 class MissionRow:
@@ -50,7 +53,8 @@ def draw_missions(rows: Sequence[MissionRow]) -> str:
     least = min(0.9, *(min(row.shares) for row in rows))
     least = np.floor(least * 10.0) / 10.0
     height = _ROW * len(rows) + 52
-    parts = [_open(height, "Share of the time in contact, a dot for each mission")]
+    overhang = max(0, _LETTER * max(len(row.label) for row in rows) + 12 - _LEFT)
+    parts = [_open(height, "Share of the time in contact, a dot for each mission", overhang)]
     parts += _grid(least, 6, _ROW * len(rows) + 6)
     for number, row in enumerate(rows):
         middle = 6 + _ROW * number + _ROW / 2
@@ -148,8 +152,9 @@ def draw_team_sizes(points: Sequence[SizePoint], reached: Sequence[float], aim: 
     return "".join(parts) + "</g></svg>"
 
 
-def _open(height: float, title: str) -> str:
-    return f'<svg viewBox="0 0 {WIDTH} {height:.0f}" role="img" aria-label="{escape(title)}">'
+def _open(height: float, title: str, overhang: int = 0) -> str:
+    """The start of a chart, which is widened to the left by ``overhang`` for long labels."""
+    return f'<svg viewBox="{-overhang} 0 {WIDTH + overhang} {height:.0f}" role="img" aria-label="{escape(title)}">'
 
 
 def _x(share: float, least: float) -> float:

@@ -7,66 +7,65 @@ from itertools import chain, product, repeat
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from launcher.simulate.evaluation.floors import Floor
-from launcher.simulate.evaluation.missions import Cell, prepare_cell
-from launcher.simulate.evaluation.outcomes import Outcome, OutcomeFile
+from msgspec import structs
+
+from launcher.simulate.evaluation.missions import Cell, choose_estimator, prepare_cell
+from launcher.simulate.evaluation.range_tap import describe_sites
+from launcher.simulate.evaluation.replay import Replay
 from launcher.simulate.workers.machines import THIS_MACHINE, Job, Machines
 
 if TYPE_CHECKING:
-    from launcher.simulate.evaluation.axes import TeamSize, Walk
+    from launcher.simulate.evaluation.floors import Floor
+    from launcher.simulate.evaluation.outcomes import Outcome, OutcomeFile
+    from launcher.simulate.evaluation.reuse import StoredMissions
+    from launcher.simulate.evaluation.settings import Settings
 
 
 class Batch:
-    """The missions on one map.
+    """The missions on some maps, whose tables are in memory together.
+
+    Each seed runs in every cell of its map, so that cells can be compared mission by mission.
 
     Args:
-        floor: the map.
-        walks: how the agent walks.
-        policies: by name.
-        sizes: of the team.
-        seeds: each is run in every cell, so that cells can be compared mission by mission.
-        duration_s: of each mission.
-        known: outcomes by their state, which are not run again.
-        record: takes the recording of the first mission, which is run even if it is known.
+        floors: the maps.
+        settings: say which cells and seeds there are.
+        stored: the missions that need not run again.
+        record: takes the recording of the first mission, which is run even if it is stored.
 
     Attributes:
-        outdated: a known outcome for each mission that is run again, because something that decides on it has changed.
+        reused: the stored outcomes that count.
+        outdated: a stored outcome for each mission that is run again, because something that decides on it has changed.
+        resumable: the number of missions that are run again only because they have a plug-in of the user's.
 
     Raises:
-        ScenarioFault: a cell does not fit the map, or there is no such policy.
+        ScenarioFault: a cell does not fit its map, or there is no such policy or estimator.
     """
 
     def __init__(
-        self,
-        floor: Floor,
-        walks: Sequence[Walk],
-        policies: Sequence[str],
-        sizes: Sequence[TeamSize],
-        seeds: Sequence[int],
-        duration_s: float,
-        known: dict[str, Outcome],
-        record: Path | None = None,
+        self, floors: Sequence[Floor], settings: Settings, stored: StoredMissions, record: Path | None = None
     ) -> None:
-        cells = [
-            prepare_cell(floor, walk, policy, size, duration_s)
-            for walk, size, policy in product(walks, sizes, policies)
-        ]
-        missions = [(cell, seed, cell.state(seed)) for cell in cells for seed in seeds]
+        self._stored = stored
         self._record = record
-        self._places = {
-            (floor.name, cell.walk.text, cell.policy, cell.size.text): place for place, cell in enumerate(cells)
+        self._keeps_ranges = bool(settings.replayed)
+
+        axes = product(floors, settings.walks, settings.sizes, settings.policies, settings.estimators)
+        cells = [
+            prepare_cell(floor, walk, policy, size, settings.duration_s(floor), estimator)
+            for floor, walk, size, policy, estimator in axes
+        ]
+        self._cells = {cell.name: cell for cell in cells}
+        self._replayed = {
+            cell.name: [choose_estimator(cell.floor, cell.preparation.scenario, name) for name in settings.replayed]
+            for cell in cells
         }
-        alike = {(*one.cell, one.seed, one.duration_s): one for one in known.values()}
-        asked = (
-            (floor.name, cell.walk.text, cell.policy, cell.size.text, seed, duration_s)
-            for cell, seed, state in missions
-            if state not in known
-        )
-        self.outdated = [alike[mission] for mission in asked if mission in alike]
-        if record is not None:
-            known = {state: one for state, one in known.items() if state != missions[0][2]}
-        self.known = [cell.adopt(known[state]) for cell, _, state in missions if state in known]
-        self.missing: list[tuple[Cell, int]] = [(cell, seed) for cell, seed, state in missions if state not in known]
+
+        self.reused: list[Outcome] = []
+        self.outdated: list[Outcome] = []
+        self.resumable = 0
+        self._missing: list[tuple[Cell, int]] = []
+        for cell in cells:
+            for seed in settings.seeds(cell.floor):
+                self._sort(cell, seed)
 
     def run(self, file: OutcomeFile, machines: Machines = THIS_MACHINE) -> Iterator[Outcome]:
         """Run what is missing, and write each outcome to the file before it is returned.
@@ -75,16 +74,39 @@ class Batch:
         """
         records = chain([self._record], repeat(None))
         jobs = [
-            Job(Cell.run, cell, (seed, record), stays=record is not None)
-            for (cell, seed), record in zip(self.missing, records, strict=False)
+            Job(Cell.run, cell, (seed, record, self._keeps_ranges), stays=record is not None)
+            for (cell, seed), record in zip(self._missing, records, strict=False)
         ]
         return self._keep(machines.run_all(jobs), file)
 
     def in_order(self, outcomes: Iterable[Outcome]) -> list[Outcome]:
-        """Outcomes as they were asked for, whichever were known: reports compare all policies with the first."""
-        return sorted(outcomes, key=lambda one: (self._places[one.cell], one.seed))
+        """Outcomes as they were asked for, whichever were reused: reports compare the first method with the others."""
+        places = {name: place for place, name in enumerate(self._cells)}
+        return sorted(outcomes, key=lambda one: (places[one.cell], one.seed))
+
+    def list_replays(self, outcomes: Iterable[Outcome]) -> Iterator[Replay]:
+        """One replay for each of this batch's outcomes and each replayed estimator."""
+        for outcome in outcomes if self._keeps_ranges else ():
+            ready = self._cells[outcome.cell].preparation
+            for choice in self._replayed[outcome.cell]:
+                yield Replay(outcome, choice, describe_sites(ready), ready.true_floor)
+
+    def _sort(self, cell: Cell, seed: int) -> None:
+        """Count a mission as reused or as missing."""
+        state = cell.state(seed)
+        found = self._stored.find(state)
+        is_recorded = self._record is not None and not self._missing
+        lacks_ranges = self._keeps_ranges and found is not None and found.ranged is None
+        if found is not None and not is_recorded and not lacks_ranges:
+            self.reused.append(cell.adopt(found))
+            return
+
+        self._missing.append((cell, seed))
+        self.resumable += self._stored.needs_resume(state)
+        if outdated := self._stored.find_outdated(state, (*cell.name, seed, cell.duration_s)):
+            self.outdated.append(outdated)
 
     def _keep(self, outcomes: Iterator[Outcome], file: OutcomeFile) -> Iterator[Outcome]:
         for outcome in outcomes:
-            file.add(outcome)
+            file.add(structs.replace(outcome, attempt=self._stored.attempt(outcome.plug_ins)))
             yield outcome

@@ -28,6 +28,7 @@ from launcher.describe.scenario_file.starts import explores
 from launcher.describe.scenario_file.true_floor import read_true_floor
 from launcher.describe.starter.first_scenario import place_team, read_bare_map
 from launcher.describe.starter.storey_chains import StoreyChains
+from launcher.simulate.evaluation.benchmark import BENCHMARK, benchmark_scenarios
 from planning.map_files.map_file import MAP_ENDINGS
 from planning.map_files.text_file import split_level
 from planning.map_files.zipped_file import find_units
@@ -108,7 +109,8 @@ class Floor:
 def read_floors(named: Sequence[str]) -> dict[str, list[Floor]]:
     """Scenarios and maps by groups: those in each folder under its path, and the single ones as :data:`OTHERS`.
 
-    A file counts once, where it comes first. In a folder, a scenario stands for the map of its own name.
+    The benchmark is a group of its own. A file counts once, where it comes first. In a folder, a scenario stands for
+    the map of its own name.
 
     Raises:
         ScenarioFault: a folder has none, or a file is faulty or neither.
@@ -116,8 +118,13 @@ def read_floors(named: Sequence[str]) -> dict[str, list[Floor]]:
     """
     groups: dict[str, list[Floor]] = {}
     known: set[str] = set()
+    own_names = {BENCHMARK, *packaged(), *maps.names()}
     for one in named:
-        is_folder = one not in {*packaged(), *maps.names()} and os.path.isdir(one)  # noqa: PTH112 - it raises nothing
+        if one == BENCHMARK:
+            groups[BENCHMARK] = [*map(read_floor, benchmark_scenarios())]
+            continue
+
+        is_folder = one not in own_names and os.path.isdir(one)  # noqa: PTH112 - it raises nothing
         is_folder = is_folder and find_units(Path(one)) is None
         for name in _list_folder(Path(one)) if is_folder else [one]:
             if (real := os.path.realpath(name)) in known:
@@ -166,8 +173,10 @@ def read_floor(named: str) -> Floor:
         ScenarioFault: there is no such file, or it is faulty.
         ValueError: the map cannot be read, or has no room.
     """
-    if named in packaged() or named.endswith(".toml"):
-        file, kind = find_scenario(named), "packaged scenario" if named in packaged() else "scenario"
+    is_packaged = named in packaged() or named in benchmark_scenarios()
+    if is_packaged or named.endswith(".toml"):
+        file = benchmark_scenarios().get(named) or find_scenario(named)
+        kind = "packaged scenario" if is_packaged else "scenario"
         scenario, ground = read_with_map(file)
         for table, person in scenario.person_tables.items():
             if not person.simulated:

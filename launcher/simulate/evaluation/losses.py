@@ -53,7 +53,7 @@ def tabulate_losses(outcomes: Sequence[Outcome]) -> Iterator[str]:
     yield _cells("th", CAUSES) + _cells("th", ("number", "at the link to the person", "one robot was too far away by"))
     yield "</tr></thead><tbody>"
     walks = distinct(outcomes, "behaviour")
-    for walk, policy, team in product(walks, distinct(outcomes, "policy"), distinct(outcomes, "team")):
+    for walk, policy, team in product(walks, distinct(outcomes, "method"), distinct(outcomes, "team")):
         if found := [one for one in outcomes if one.cell[1:] == (walk, policy, team)]:
             title = f"{walk + ', ' if len(walks) > 1 else ''}{short_policy(policy)}, {team}"
             yield f"<tr><th>{escape(title)}</th>{_figures(found)}</tr>"
@@ -99,8 +99,8 @@ def show_worst(
         environments: by the names of their maps.
         named: how a command line names each map, if not by its name.
     """
-    first = outcomes[0].policy
-    worst = [one for one in outcomes if one.policy == first and (one.moment is not None or one.unmade_s > 0.0)]
+    first = outcomes[0].method
+    worst = [one for one in outcomes if one.method == first and (one.moment is not None or one.unmade_s > 0.0)]
     if not worst:
         return
     yield f"<section><h2>The worst missions of {escape(short_policy(first))}</h2><p>A picture shows the moment at "
@@ -134,7 +134,7 @@ def repeat_command(one: Outcome, named: str) -> str:
     robots = AS_STATED if one.team == AS_STATED else str(one.robots)
     lasts = ["--duration", str(one.duration_s).removesuffix(".0")] * (SHORTEST_S <= one.duration_s <= LONGEST_S)
     return shlex.join([
-        "sightline", "evaluate", named, "--policies", one.policy, "--robots", robots,
+        "sightline", "evaluate", named, "--policies", one.policy, "--estimators", one.estimator, "--robots", robots,
         "--behaviours", one.behaviour, "--first-seed", str(one.seed), "--seeds", "1",
         *lasts, "--output", "runs/again", "--record", "again.rrd",
     ])  # fmt: skip

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import sys
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cache, cached_property
 from itertools import pairwise
@@ -14,9 +13,11 @@ import msgspec
 import numpy as np
 from msgspec import structs
 
-from agents.plug_ins import FORESIGHT, PolicyChoice, UnfitPlugIn
+from agents.estimators.loading import check_estimator
+from agents.optional_planners import ALL
+from agents.plug_ins import FORESIGHT, TRACK, EstimatorChoice, PolicyChoice, UnfitPlugIn
 from agents.policies.loading import check_policy, stated_abilities
-from launcher.describe.scenario_file.drivers import check_virtual
+from launcher.describe.scenario_file.drivers import check_virtual, checked_estimator
 from launcher.describe.scenario_file.fault_timetable import PeerFault, Timetable, true_role
 from launcher.describe.scenario_file.preparation import Preparation, prepare
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
@@ -25,23 +26,31 @@ from launcher.describe.starter.storey_ways import on_wheels
 from launcher.review.judging.broken_moment import moment_at, rounded
 from launcher.review.judging.recorded_simulation import record_simulation
 from launcher.review.judging.report import sample
+from launcher.simulate.evaluation.axes import name_method, read_policy
 from launcher.simulate.evaluation.head_start import share_at_most
 from launcher.simulate.evaluation.hidden_agent import hide_agent
 from launcher.simulate.evaluation.hindsight import Hindsight
 from launcher.simulate.evaluation.outcomes import Outcome, Shift
+from launcher.simulate.evaluation.pace import PaceWatch
+from launcher.simulate.evaluation.range_tap import RangeTap
+from launcher.simulate.evaluation.reuse import list_plug_ins
 from launcher.simulate.evaluation.thesis_section import is_of_thesis
 from launcher.simulate.virtual_team import simulate
 from launcher.simulate.workers.source_digest import digest_source
 from launcher.wording import named_persons
 from maps.compilation.digest import digest
 from planning.links.radio_links import KEPT, RadioLinks
+from planning.paths.geodesic import GeodesicMap
 from planning.world.world import World
 
 if TYPE_CHECKING:
+    from agents.peer.recording.recorder import Recorder
     from launcher.describe.scenario_file.person_tables import Agent
+    from launcher.review.judging.report import Metrics
     from launcher.review.trace.mission_trace import MissionTrace
     from launcher.simulate.evaluation.axes import TeamSize, Walk
     from launcher.simulate.evaluation.floors import Floor
+    from planning.environment import Environment
 
 MOST_SHIFTS: Final = 4
 """Changes of links that are kept of a mission."""
@@ -65,6 +74,16 @@ class Cell:
         floor = replace(self.floor, chains=None)
         return Cell, (floor, self.walk, self.policy, self.size, self.duration_s, self.preparation)
 
+    @property
+    def estimator(self) -> str:
+        """The estimator by which the team plans."""
+        return self.preparation.scenario.ranging.estimator
+
+    @property
+    def name(self) -> tuple[str, str, str, str]:
+        """As :attr:`Outcome.cell`."""
+        return self.floor.name, self.walk.text, name_method(self.policy, self.estimator), self.size.text
+
     @cached_property
     def hindsight(self) -> Hindsight | None:
         """None in a building: the search and the bound are for one floor."""
@@ -79,56 +98,101 @@ class Cell:
         return Hindsight(roadmap.graph, slowest_m_s, roadmap.links.max_length_m, by_radio)
 
     def state(self, seed: int) -> str:
-        """Stands for everything that decides on a mission."""
-        mission, policy = self.preparation.mission, ""
+        """Stands for everything that decides on a mission, except for what the user's plug-ins consist of."""
+        ready = self.preparation
+        mission = ready.mission
         if mission.policy is not None:
-            policy = _read_module(mission.policy.policy.partition(":")[0])
             mission = structs.replace(mission, policy=structs.replace(mission.policy, folder=""))
-        walls = [ring.tobytes() for ring in (*self.preparation.environment.rings, *self.preparation.true_floor.rings)]
-        asked = seed, self.duration_s, self.walk.hidden, policy
-        staged = mission, self.preparation.casting.scenery, self.preparation.scenario.faults
-        return digest(msgspec.json.encode(staged), *asked, *walls, _digest_source())
+        if mission.estimator is not None:
+            mission = structs.replace(mission, estimator=structs.replace(mission.estimator, folder=""))
+
+        staged = msgspec.json.encode((mission, ready.casting.scenery, ready.scenario.faults))
+        floors = (*_describe_map(ready.environment), *_describe_map(ready.true_floor))
+        return digest(staged, seed, self.duration_s, self.walk.hidden, *floors, _digest_source())
 
     def adopt(self, outcome: Outcome) -> Outcome:
-        """A known outcome under this cell's names: the same team can be called ``k`` or ``5``."""
-        return structs.replace(outcome, map=self.floor.name, behaviour=self.walk.text, team=self.size.text)
+        """A stored outcome under this cell's names: the same team can be called ``k`` or ``5``."""
+        return structs.replace(
+            outcome, map=self.floor.name, behaviour=self.walk.text, policy=self.policy, team=self.size.text
+        )
 
-    def run(self, seed: int, record: Path | None = None) -> Outcome:
-        """Live through a mission, and write its recording if a file is given."""
+    def run(self, seed: int, record: Path | None = None, keeps_ranges: bool = False) -> Outcome:
+        """Live through a mission. Write its recording if a file is given, and keep its ranges if replays need them."""
         ready = self.preparation
         mission, away_s = hide_agent(ready, seed) if self.walk.hidden else (ready.mission, None)
-        trace, metrics = record_simulation(
-            record, ready, seed,
-            lambda recorder: simulate(
-                mission, ready.environment, recorder=recorder, duration_s=self.duration_s, seed=seed,
-                casting=ready.casting, faults=Timetable(faults=ready.scenario.faults),
-            ),
-        )  # fmt: skip
+        pace = PaceWatch(mission)
+        tap = RangeTap(mission)
+
+        def live(recorder: Recorder | None) -> MissionTrace:
+            return simulate(
+                mission,
+                ready.environment,
+                recorder=recorder,
+                duration_s=self.duration_s,
+                seed=seed,
+                casting=ready.casting,
+                faults=Timetable(faults=ready.scenario.faults),
+                conduct=tap.conduct if keeps_ranges else None,
+                observe=pace.observe,
+            )
+
+        trace, metrics = record_simulation(record, ready, seed, live)
+        return structs.replace(
+            self._judge(seed, trace, metrics),
+            away_s=away_s,
+            progress_m_min=pace.progress_m_min(trace, GeodesicMap(ready.true_floor)),
+            held=pace.held(trace, metrics),
+            ranged=tap.walks(trace) if keeps_ranges else None,
+        )
+
+    def _judge(self, seed: int, trace: MissionTrace, metrics: Metrics) -> Outcome:
+        """The outcome of a mission, as far as its trace and its figures tell it."""
+        ready = self.preparation
         shares = metrics.since_first_deployment or metrics.whole_run
+        kept = shares.chain_connected or 0.0
+        from_s = metrics.first_deployment_s or 0.0
+        hindsight, at_most = self._optimum(trace, from_s, kept)
+
         breaks = metrics.chain_breaks or ()
         longest = max(breaks, key=lambda one: one.lasted_s, default=None)
-        kept, from_s = shares.chain_connected or 0.0, metrics.first_deployment_s or 0.0
-        hindsight, at_most = self._optimum(trace, from_s, kept)
+        persons = {
+            name: own.chain_connected or 0.0
+            for name, one in metrics.persons.items()
+            if (own := one.since_first_deployment or one.whole_run).seconds
+        }
+
         return Outcome(
-            state=self.state(seed), map=self.floor.name, policy=self.policy, behaviour=self.walk.text,
-            team=self.size.text, robots=metrics.robots, seed=seed, duration_s=self.duration_s,
-            chain=kept, visible=shares.agent_visible or 0.0,
-            hindsight=hindsight, at_most=at_most,
-            driven_m=metrics.total_distance_m, walked_m=metrics.agent_distance_m or 0.0,
-            overlaps=sum(overlap.episodes for overlap in metrics.overlaps), breaks=breaks,
+            state=self.state(seed),
+            map=self.floor.name,
+            policy=self.policy,
+            estimator=self.estimator,
+            plug_ins=list_plug_ins(ready),
+            behaviour=self.walk.text,
+            team=self.size.text,
+            robots=metrics.robots,
+            seed=seed,
+            duration_s=self.duration_s,
+            chain=kept,
+            visible=shares.agent_visible or 0.0,
+            hindsight=hindsight,
+            at_most=at_most,
+            driven_m=metrics.total_distance_m,
+            walked_m=metrics.agent_distance_m or 0.0,
+            overlaps=sum(overlap.episodes for overlap in metrics.overlaps),
+            breaks=breaks,
             moment=None if longest is None else moment_at(trace, longest.at_s, ready.environment, longest.agent),
             failures=metrics.failures,
             shifts=_shifts(trace) if is_of_thesis(self.floor.name, self.walk.text) and not metrics.persons else (),
-            found_s=metrics.found_s, away_s=away_s, first_deployment_s=from_s, chain_made_s=metrics.chain_made_s,
-            persons={
-                name: own.chain_connected or 0.0
-                for name, one in metrics.persons.items()
-                if (own := one.since_first_deployment or one.whole_run).seconds
-            },
+            found_s=metrics.found_s,
+            first_deployment_s=from_s,
+            chain_made_s=metrics.chain_made_s,
+            persons=persons,
             counted_s=shares.seconds if metrics.persons else None,
             ran_empty=sum(one.empty_s is not None for one in metrics.batteries.values()),
             role_faults=metrics.role_faults,
-        )  # fmt: skip
+            locating=metrics.locating,
+            policy_share=metrics.task_sources.get("policy", 0.0) if metrics.task_sources else None,
+        )
 
     def _optimum(self, trace: MissionTrace, from_s: float, kept: float) -> tuple[float, float]:
         """A lower and an upper bound of the share that a team could have kept that knew all paths.
@@ -156,29 +220,38 @@ class Cell:
         return least, max(least, most)  # the two judge other moments
 
 
-def prepare_cell(floor: Floor, walk: Walk, policy: str, size: TeamSize, duration_s: float) -> Cell:
+def prepare_cell(
+    floor: Floor, walk: Walk, policy: str, size: TeamSize, duration_s: float, estimator: str = TRACK
+) -> Cell:
     """Check a cell and build what its missions share.
 
     Raises:
-        ScenarioFault: the scenario does not fit the map, or there is no such policy.
+        ScenarioFault: the scenario does not fit the map, or there is no such policy or estimator.
     """
-    robots = floor.scenario.robots
+    stated = floor.scenario
     check_policies(floor, [policy])
-    persons = {name: _walking(one, walk, robots.speed_m_s) for name, one in floor.scenario.persons.items()}
-    planning = structs.replace(floor.scenario.planning, policy=policy)
-    if policy != FORESIGHT:
-        try:
-            check_policy(PolicyChoice(policy=policy, folder=str(floor.file.parent.absolute())))
-        except UnfitPlugIn as problem:
-            raise ScenarioFault(f"--policies '{policy}' {problem}") from problem
+    check_estimators(floor, [estimator])
+
+    name, is_alone = read_policy(policy)
+    planning = structs.replace(stated.planning, policy=name, without=ALL if is_alone else stated.planning.without)
+    if name != FORESIGHT:
         planning = structs.replace(planning, search="chain", topology="optimum")
-    team = robots if size.is_stated else structs.replace(robots, count=floor.count_robots(size), starts=())
-    faults = floor.scenario.faults if size.is_stated else faults_by_role(floor.scenario)
+
+    robots = stated.robots
+    persons = {called: _walking(one, walk, robots.speed_m_s) for called, one in stated.persons.items()}
     scenario = structs.replace(
-        floor.scenario, agent=next(iter(persons.values())), agents=persons if floor.scenario.agents else {},
-        robots=team, planning=planning, duration_s=duration_s, faults=faults, seed=0,
-        name=floor.scenario.name or "evaluation",
-    )  # fmt: skip
+        stated,
+        name=stated.name or "evaluation",
+        seed=0,
+        duration_s=duration_s,
+        agent=next(iter(persons.values())),
+        agents=persons if stated.agents else {},
+        robots=robots if size.is_stated else structs.replace(robots, count=floor.count_robots(size), starts=()),
+        faults=stated.faults if size.is_stated else faults_by_role(stated),
+        planning=planning,
+        ranging=structs.replace(stated.ranging, estimator=estimator),
+    )
+
     if floor.chains is not None:
         if walk.hidden and on_wheels(scenario):
             raise ScenarioFault(
@@ -187,6 +260,7 @@ def prepare_cell(floor: Floor, walk: Walk, policy: str, size: TeamSize, duration
             )
         if floor.is_bare or not size.is_stated:
             scenario = with_starts(scenario, floor.ground, floor.chains.wanted)
+
     ready = prepare(floor.file, lambda _: None, (scenario, floor.ground))
     check_virtual(floor.file, ready.mission)
     ready.casting.team_planner()  # built here, to be shared
@@ -201,26 +275,57 @@ def faults_by_role(scenario: Scenario) -> tuple[PeerFault, ...]:
 
 
 def check_policies(floor: Floor, policies: Sequence[str]) -> None:
-    """Refuse policies that plan for one person if the scenario has a crew, and that of the thesis in a building.
+    """Refuse policies that cannot be loaded, or cannot plan for the scenario.
 
     Raises:
         ScenarioFault: one sentence.
     """
-    if floor.chains is not None and "thesis" in policies:
-        raise ScenarioFault(
-            f"--policies 'thesis' plans on one floor, and {floor.file} has storeys; leave it out of --policies"
-        )
-    for policy in policies if floor.scenario.agents else ():
-        choice = PolicyChoice(policy=policy, folder=str(floor.file.parent.absolute()))
+    for policy in policies:
+        name, is_alone = read_policy(policy)
+        choice = PolicyChoice(policy=name, folder=str(floor.file.parent.absolute()))
         try:
-            is_able = policy == FORESIGHT or stated_abilities(check_policy(choice)).crews
+            plans_for_crews = name == FORESIGHT or stated_abilities(check_policy(choice)).crews
         except UnfitPlugIn as problem:
             raise ScenarioFault(f"--policies '{policy}' {problem}") from problem
-        if not is_able:
+
+        if floor.chains is not None and name == "thesis":
+            raise ScenarioFault(
+                f"--policies '{policy}' plans on one floor, and {floor.file} has storeys; leave it out of --policies"
+            )
+        if floor.scenario.agents and not plans_for_crews:
             raise ScenarioFault(
                 f"--policies '{policy}' plans for one person, and [agents] in {floor.file} names a crew; give "
                 f"--policies {FORESIGHT}, or a scenario with one person as [agent]"
             )
+        if is_alone and floor.scenario.planning.motion == "stages":
+            raise ScenarioFault(
+                f"--policies '{policy}' steers alone, and planning.motion in {floor.file} is 'stages', which overrules "
+                "every policy; remove one of the two"
+            )
+
+
+def check_estimators(floor: Floor, estimators: Sequence[str]) -> None:
+    """Refuse estimators that cannot be loaded.
+
+    Raises:
+        ScenarioFault: one sentence.
+    """
+    for name in estimators:
+        try:
+            if name != TRACK:
+                check_estimator(EstimatorChoice(estimator=name, folder=str(floor.file.parent.absolute())))
+        except UnfitPlugIn as problem:
+            raise ScenarioFault(f"--estimators '{name}' {problem}") from problem
+
+
+def choose_estimator(floor: Floor, scenario: Scenario, name: str) -> EstimatorChoice | None:
+    """An estimator for the ranges of a cell's scenario; None for the built-in track.
+
+    Raises:
+        ScenarioFault: it cannot be loaded, or would get no ranges.
+    """
+    with_it = structs.replace(scenario, ranging=structs.replace(scenario.ranging, estimator=name))
+    return checked_estimator(floor.file, with_it, floor.ground.environment)
 
 
 def _walking(person: Agent, walk: Walk, robots_m_s: float) -> Agent:
@@ -256,7 +361,8 @@ def _shifts(trace: MissionTrace) -> tuple[Shift, ...]:
     )
 
 
-def _read_module(name: str) -> str:
-    """The source of somebody's policy."""
-    file = getattr(sys.modules.get(name), "__file__", None)
-    return "" if file is None else Path(file).read_text(encoding="utf-8", errors="replace")
+def _describe_map(floor: Environment) -> Iterator[bytes]:
+    """All of a map that decides on a mission: walls, unexplored space, glass and voids, storeys and stairs."""
+    yield from (ring.tobytes() for ring in (*floor.rings, *(floor.unwalled or floor).rings))
+    yield from (shape.wkb for shape in floor.see_through)
+    yield msgspec.json.encode(floor.building)

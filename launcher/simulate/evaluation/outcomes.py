@@ -7,10 +7,14 @@ from pathlib import Path
 
 import msgspec
 
+from agents.plug_ins import TRACK
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.review.judging.broken_moment import BrokenMoment
 from launcher.review.judging.chain_breaks import ChainBreak
 from launcher.review.judging.report_faults import RoleFault
+from launcher.review.judging.report_locating import LocatingFigures
+from launcher.simulate.evaluation.axes import name_method
+from launcher.simulate.evaluation.range_tap import RangedWalk
 from protocol.messages import Point
 
 
@@ -32,7 +36,7 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
     """A mission."""
 
     state: str
-    """Stands for everything that decides on the mission, seed and source code included."""
+    """Stands for everything that decides on the mission, seed and Sightline's source included, but no plug-in's."""
     map: str
     policy: str
     behaviour: str
@@ -75,6 +79,26 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
     """Which robots the scenario's faults of the relay or the escort have hit, and when."""
     quick: bool = False
     """True only in files of versions that made quick tours. No mission has the state of such a line."""
+    estimator: str = TRACK
+    locating: LocatingFigures | None = None
+    """Of that estimator; None if the team located nobody."""
+    progress_m_min: float | None = None
+    """The person's progress towards their goals (:mod:`.pace`); None without goals."""
+    held: float | None = None
+    """Share of the time in which advice held the person; None if they ignore advice."""
+    policy_share: float | None = None
+    """Share of the robots' time with a task in which the policy had given it; None if they never had a task."""
+    plug_ins: tuple[str, ...] = ()
+    """The user's own classes that took part."""
+    attempt: int = 0
+    """Counts the commands that have run missions with these plug-ins anew (:mod:`.reuse`)."""
+    ranged: tuple[RangedWalk, ...] | None = None
+    """What replays need; None if the mission was not asked to keep it."""
+
+    @property
+    def method(self) -> str:
+        """Policy and estimator in one name."""
+        return name_method(self.policy, self.estimator)
 
     @property
     def lost_s(self) -> float:
@@ -91,8 +115,8 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def cell(self) -> tuple[str, str, str, str]:
-        """Map, behaviour, policy and team: what missions of a cell have in common."""
-        return self.map, self.behaviour, self.policy, self.team
+        """Map, behaviour, method and team: what missions of a cell have in common."""
+        return self.map, self.behaviour, self.method, self.team
 
 
 class OutcomeFile:

@@ -8,8 +8,9 @@ from itertools import product
 from typing import TYPE_CHECKING, Final
 
 from launcher.review.pages.page_style import HUES, STYLE
-from launcher.simulate.evaluation.axes import read_walk
+from launcher.simulate.evaluation.axes import ALONE, read_walk
 from launcher.simulate.evaluation.charts import MissionRow, draw_curves, draw_missions
+from launcher.simulate.evaluation.comparison import LEGEND, Comparison
 from launcher.simulate.evaluation.floor_picture import FLOOR_STYLE, describe_floor, draw_floor
 from launcher.simulate.evaluation.hidden_agent import describe_searches
 from launcher.simulate.evaluation.losses import show_worst, tabulate_losses
@@ -40,6 +41,7 @@ POLICIES: Final = {
     "foresight": "Sightline's own policy, whose robots go ahead to where the person may need them",
     "convoy": "robots follow the person, and stay behind where the chain needs them",
     "thesis": "a deployment for each goal of the person, as in E. Stump's thesis (2009)",
+    "still": "the baseline, whose robots stand still",
 }
 
 WIDEST: Final = 0.3
@@ -57,6 +59,7 @@ class ReportPage:
         groups: the names of the maps in each group that has rows of its own.
         named: how a command line names each map, if not by its name.
         starts: for each map, where ``base`` and each person start.
+        comparisons: of the methods, by all figures.
     """
 
     def __init__(
@@ -68,12 +71,14 @@ class ReportPage:
         groups: Mapping[str, Sequence[str]] | None = None,
         named: Mapping[str, str] | None = None,
         starts: Mapping[str, Mapping[str, Point]] | None = None,
+        comparisons: Sequence[Comparison] = (),
     ) -> None:
+        self._comparisons = comparisons
         self._starts = starts or {}
         self._described, self._groups, self._named = teams, groups or {}, named or {}
         self._all, self._environments, self._command = outcomes, environments, command
         self._maps, self._walks = distinct(outcomes, "map"), distinct(outcomes, "behaviour")
-        self._policies, self._teams = distinct(outcomes, "policy"), distinct(outcomes, "team")
+        self._policies, self._teams = distinct(outcomes, "method"), distinct(outcomes, "team")
 
     def write(self) -> str:
         """The whole page."""
@@ -86,10 +91,11 @@ class ReportPage:
             '<!doctype html><html lang="en"><head><meta charset="utf-8"><title>How long teams keep the chain</title>',
             '<meta name="viewport" content="width=device-width, initial-scale=1">',
             f"<style>{STYLE}{FLOOR_STYLE}</style></head><body><main><h1>How long teams keep the chain</h1><p>{what}. "
-            "Figures are shares of the time since the first deployment in which the person is in contact "
+            "Contact is the share of the time since the first deployment in which the person is in contact "
             f"with the base station.</p><pre>{escape(self._command)}</pre>",
             *self._legend(),
             *self._failures(),
+            *self._methods(),
             *self._floors(),
         ]
         for walk in self._walks:
@@ -108,6 +114,8 @@ class ReportPage:
     def _legend(self) -> Iterator[str]:
         """What a reader needs who has not typed the command."""
         lines = [f"{policy}: {POLICIES[policy]}" for policy in self._policies if policy in POLICIES]
+        if any(ALONE in policy for policy in self._policies):
+            lines.append(f"{ALONE}: the policy steers alone, because the planners that overrule it are switched off")
         if any("k" in team for team in self._teams):
             lines.append("k: the number of robots in the longest chain that any position on the map needs")
         lines.append(
@@ -135,6 +143,22 @@ class ReportPage:
             for one in failed[:MOST_SHOWN]:
                 yield f"<li>{escape(name_mission(one))}: {escape('; '.join(one.failures))}</li>"
             yield "</ul></div>"
+
+    def _methods(self) -> Iterator[str]:
+        """The means of all figures, and the first method's paired differences to the others."""
+        if not self._comparisons:
+            return
+        yield "<section><h2>The methods side by side</h2>"
+        for comparison in self._comparisons:
+            titles = "".join(f"<th>{escape(one.title)}, {one.unit}</th>" for one in comparison.figures)
+            yield f'<h3>{escape(comparison.title)}</h3><div class="wide"><table>'
+            yield f"<thead><tr><th></th>{titles}</tr></thead><tbody>"
+            first = next(iter(comparison.methods))
+            differences = [[f"{first} {label}", *cells] for label, *cells in comparison.write_differences()]
+            for label, *cells in (*comparison.write_means(), *differences):
+                yield f"<tr><th>{escape(label)}</th>{''.join(f'<td>{cell}</td>' for cell in cells)}</tr>"
+            yield "</tbody></table></div>"
+        yield f"<p class='note'>{escape(' '.join(LEGEND))}</p></section>"
 
     def _floors(self) -> Iterator[str]:
         """Each map as it was read: figures about a misread floor are worth nothing."""
@@ -190,7 +214,7 @@ class ReportPage:
             yield f"<tr{kind}><th>{escape(title)}{self._sizes(title) if single else ''}</th>"
             cells = [[one for one in self._of(behaviour=walk, team=team) if one.map in names] for team in teams]
             for policy, (place, cell) in product(self._policies, enumerate(cells)):
-                own = [one for one in cell if one.policy == policy]
+                own = [one for one in cell if one.method == policy]
                 failed = f'<i class="failed">{mark}</i>' if (mark := mark_failed(own)) else ""
                 yield f"<td{_edge(place)}>{_percent(mean_of(one.chain for one in own)) if own else '–'}{failed}</td>"
             for place, cell in enumerate(cells):
@@ -214,7 +238,7 @@ class ReportPage:
 
     def _rows(self, walk: str) -> Iterator[MissionRow]:
         for (place, policy), (size, team) in product(enumerate(self._policies), enumerate(self._teams)):
-            if found := self._of(behaviour=walk, policy=policy, team=team):
+            if found := self._of(behaviour=walk, method=policy, team=team):
                 hue = HUES[(place + size // 2 * len(self._policies)) % len(HUES)]  # a colour has two kinds of lines
                 yield MissionRow(
                     f"{short_policy(policy)}, {team}", hue, size % 2 == 1, [one.chain for one in found],
@@ -223,14 +247,10 @@ class ReportPage:
                 )  # fmt: skip
 
     def _differences(self, walk: str) -> Iterator[str]:
-        """What another policy, or another robot, changes in the same missions."""
+        """What another robot changes in the same missions."""
         lines = []
-        for team, policy in product(self._teams, self._policies[1:]):
-            one, other = (self._of(behaviour=walk, team=team, policy=it) for it in (policy, self._policies[0]))
-            found = compare(one, other, lambda it: (it.map, it.seed))
-            lines.append((f"{short_policy(policy)} instead of {short_policy(self._policies[0])}, {team}", found))
         for policy, (before, team) in product(self._policies, zip(self._teams, self._teams[1:], strict=False)):
-            one, other = (self._of(behaviour=walk, team=it, policy=policy) for it in (team, before))
+            one, other = (self._of(behaviour=walk, team=it, method=policy) for it in (team, before))
             found = compare(one, other, lambda it: (it.map, it.seed))
             lines.append((f"{team} robots instead of {before}, {short_policy(policy)}", found))
         if not lines:

@@ -6,14 +6,18 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from agents.plug_ins import FORESIGHT
-from launcher.simulate.evaluation.axes import AS_STATED, TeamSize, Walk, read_size, read_walk
+from agents.plug_ins import FORESIGHT, TRACK
+from launcher.simulate.evaluation.axes import AS_STATED, STILL, TeamSize, Walk, read_size, read_walk
+from launcher.simulate.evaluation.benchmark import BENCHMARK_SEEDS
 from launcher.simulate.evaluation.floors import Floor
 from launcher.simulate.evaluation.missions import faults_by_role
 from launcher.wording import counted, text_of
 
 USUAL_S: Final = 90.0
 """Length of a mission whose scenario states none."""
+
+USUAL_SEEDS: Final = 20
+"""Missions in each cell, unless the command line says otherwise or names the benchmark."""
 
 
 @dataclass(frozen=True)
@@ -23,26 +27,49 @@ class Options:
     policies: Sequence[str] | None
     sizes: Sequence[TeamSize] | None
     walks: Sequence[Walk] | None
-    seeds: int
+    seeds: int | None
     first_seed: int | None
     duration_s: float | None
+    estimators: Sequence[str] | None = None
+    replays: bool = False
 
 
 class Settings:
-    """The settings for some floors. All floors share the policies, sizes and walks, so that they fit one table."""
+    """The settings for some floors. All floors share the methods, sizes and walks, so that they fit one table.
 
-    def __init__(self, options: Options, floors: Sequence[Floor]) -> None:
+    Args:
+        options: of the command line.
+        floors: of the evaluation.
+        is_benchmark: whether the command names the benchmark, which adds the baselines to the user's methods.
+
+    Attributes:
+        estimators: those by which teams plan.
+        replayed: the estimators through which the ranges of each mission are replayed; empty without ``--replay``.
+    """
+
+    def __init__(self, options: Options, floors: Sequence[Floor], *, is_benchmark: bool = False) -> None:
+        self._options = options
+        self.seed_count = options.seeds or (BENCHMARK_SEEDS if is_benchmark else USUAL_SEEDS)
+
         are_bare = all(floor.is_bare for floor in floors)
         sizes, walk = (("k", "k+1"), "tour") if are_bare else ((AS_STATED,), AS_STATED)
-        self._options = options
-        self.policies = _choose_policies(floors) if options.policies is None else options.policies
         self.sizes = [*map(read_size, sizes)] if options.sizes is None else options.sizes
         self.walks = [read_walk(walk)] if options.walks is None else options.walks
+
+        self.policies = _choose_policies(options, floors, is_benchmark=is_benchmark)
+        estimators = _choose_estimators(options, floors, is_benchmark=is_benchmark)
+        self.estimators = [TRACK] if options.replays else estimators
+        self.replayed = estimators if options.replays else []
+
+    @property
+    def missions_per_floor(self) -> int:
+        """The number of missions on each floor."""
+        return len(self.walks) * len(self.sizes) * len(self.policies) * len(self.estimators) * self.seed_count
 
     def seeds(self, floor: Floor) -> range:
         """The seeds of the missions in each cell."""
         first = floor.scenario.seed if self._options.first_seed is None else self._options.first_seed
-        return range(first, first + self._options.seeds)
+        return range(first, first + self.seed_count)
 
     def duration_s(self, floor: Floor) -> float:
         """The length of each mission."""
@@ -74,11 +101,22 @@ class Settings:
         source.append(f"missions of {self.duration_s(floor):g} s")
         (own if options.first_seed is None else given).append(f"first seed {self.seeds(floor)[0]}")
         for policy in self.policies:
-            source = given if options.policies else own if policy == scenario.planning.policy else chosen
+            source = given if policy in (options.policies or ()) else chosen
+            source = own if not options.policies and policy == scenario.planning.policy else source
             source.append(f"policy {policy}")
+        estimators = self.replayed or self.estimators
+        for estimator in estimators if estimators != [TRACK] else ():
+            source = given if estimator in (options.estimators or ()) else chosen
+            source = own if not options.estimators and estimator == scenario.ranging.estimator else source
+            source.append(f"estimator {estimator}")
+        if switched_off := scenario.planning.switched_off:
+            stated.append(f"no policy is overruled by {', '.join(switched_off)}")
         yield from (f"{source}: {'; '.join(dict.fromkeys(found))}." for source, found in sources.items() if found)
         if options.policies is None and scenario.planning.policy not in self.policies:
             yield f"The maps differ in their policies, so {scenario.planning.policy} runs only if --policies names it."
+        if options.estimators is None and scenario.ranging.estimator not in estimators:
+            estimator = scenario.ranging.estimator
+            yield f"The maps differ in their estimators, so {estimator} runs only if --estimators names it."
         if left_out := " and ".join(self._left_out(floor)):
             yield f"Only --robots {AS_STATED} keeps {left_out}."
 
@@ -92,10 +130,35 @@ class Settings:
             yield f"{counted(faults, 'fault')} of the scenario"
 
 
-def _choose_policies(floors: Sequence[Floor]) -> list[str]:
-    """The policy that all scenarios state, if they agree, and then the built-in ones that can plan on all floors."""
+def _choose_policies(options: Options, floors: Sequence[Floor], *, is_benchmark: bool) -> list[str]:
+    """The given policies. Else the one on which all scenarios agree, and the built-in ones that can plan for all.
+
+    A command that is about estimators runs only the first of these.
+    """
+    if options.policies is not None:
+        baselines = [FORESIGHT, STILL] if is_benchmark else []
+        return list(dict.fromkeys([*options.policies, *baselines]))
+
     stated = {floor.scenario.planning.policy for floor in floors}
     policies = [*stated, FORESIGHT] if len(stated) == 1 else [FORESIGHT]
-    if not any(floor.scenario.agents for floor in floors):
+    if options.estimators is not None or options.replays:
+        return policies[:1]
+
+    if not is_benchmark and not any(floor.scenario.agents for floor in floors):
         policies += ["convoy"] if any(floor.chains for floor in floors) else ["convoy", "thesis"]
+    if all(floor.scenario.planning.motion == "steering" for floor in floors):
+        policies.append(STILL)
     return list(dict.fromkeys(policies))
+
+
+def _choose_estimators(options: Options, floors: Sequence[Floor], *, is_benchmark: bool) -> list[str]:
+    """The given estimators. Else the one on which all scenarios agree, the track, and in a replay the ellipsoid."""
+    if options.estimators is not None:
+        baselines = [TRACK] if is_benchmark or options.replays else []
+        return list(dict.fromkeys([*options.estimators, *baselines]))
+
+    stated = {floor.scenario.ranging.estimator for floor in floors}
+    estimators = [*stated, TRACK] if len(stated) == 1 else [TRACK]
+    if options.replays and not any(floor.chains for floor in floors):
+        estimators.append("ellipsoid")
+    return list(dict.fromkeys(estimators))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import TypeAlias
@@ -48,11 +49,17 @@ def mean_of(values: Iterable[float]) -> Mean:
     return Mean(number, float(found.mean()), half, float(found.min()))
 
 
-def compare(one: Sequence[Outcome], other: Sequence[Outcome], pair_by: Callable[[Outcome], MissionKey]) -> Mean | None:
-    """How much more of the time ``one`` kept the chain, in missions that have a pair; None if none has."""
-    partners = {pair_by(outcome): outcome for outcome in other}
-    pairs = [(outcome, partners[pair_by(outcome)]) for outcome in one if pair_by(outcome) in partners]
-    return mean_of(better.chain - worse.chain for better, worse in pairs) if pairs else None
+def compare(
+    one: Sequence[Outcome],
+    other: Sequence[Outcome],
+    pair_by: Callable[[Outcome], MissionKey],
+    read: Callable[[Outcome], float | None] = lambda outcome: outcome.chain,
+) -> Mean | None:
+    """By how much a figure of ``one`` exceeds that of ``other``, in the pairs that have it; None if no pair has."""
+    partners = {pair_by(outcome): read(outcome) for outcome in other}
+    pairs = [(read(outcome), partners.get(pair_by(outcome))) for outcome in one]
+    differences = [ours - theirs for ours, theirs in pairs if ours is not None and theirs is not None]
+    return mean_of(differences) if differences else None
 
 
 def known_way(outcomes: Sequence[Outcome]) -> Mean:
@@ -100,13 +107,13 @@ def distinct(outcomes: Iterable[Outcome], name: str) -> list[str]:
 
 
 def short_policy(policy: str) -> str:
-    """The class of somebody's policy, without its module."""
-    return policy.rpartition(":")[2]
+    """A policy or a method without the modules of its classes."""
+    return re.sub(r"\S+:", "", policy)
 
 
 def name_mission(one: Outcome) -> str:
     """What tells a mission from all others."""
-    return f"{one.map}, {one.behaviour}, {short_policy(one.policy)}, {counted(one.robots, 'robot')}, seed {one.seed}"
+    return f"{one.map}, {one.behaviour}, {short_policy(one.method)}, {counted(one.robots, 'robot')}, seed {one.seed}"
 
 
 def mark_failed(outcomes: Sequence[Outcome]) -> str:

@@ -1,49 +1,117 @@
-"""The figures of an evaluation as CSV files."""
+"""The figures of an evaluation as CSV files. Shares are from 0 to 1, and a figure that does not apply is empty."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import math
+from collections.abc import Iterator, Sequence
+from itertools import combinations, product
 from pathlib import Path
+from statistics import fmean
 from typing import Final
 
+from launcher.simulate.evaluation.comparison import Comparison
+from launcher.simulate.evaluation.figures import CONTACT, LOCATING, STEERING
 from launcher.simulate.evaluation.outcomes import Outcome
 from launcher.simulate.evaluation.summary import known_way, mean_of
 from launcher.simulate.studies.drawing import write_table
 
-MISSION: Final = (
-    "map", "behaviour", "policy", "team", "robots", "seed", "duration_s", "chain", "visible", "hindsight", "driven_m",
-    "walked_m", "overlaps",
-)  # fmt: skip
-FURTHER: Final = ("found_s", "at_most", "chain_made_s")
+CELL: Final = ("map", "behaviour", "policy", "team", "robots")
+"""The fields of an outcome with which the rows of missions, cells, persons and replays begin."""
+
+FURTHER: Final = tuple(figure for figure in (*STEERING, *LOCATING) if figure is not CONTACT)
+"""The figures that follow the column ``estimator``. Programs may count on the order of the columns before it."""
+
+Row = dict[str, object]
 
 
-def write_tables(outcomes: Sequence[Outcome], folder: Path) -> None:
-    """Write ``missions.csv`` and ``cells.csv``, and for crews ``persons.csv``. Shares are from 0 to 1."""
-    rows = [
-        [
-            *(getattr(one, name) for name in MISSION),
-            len(one.breaks),
-            *(getattr(one, name) for name in FURTHER),
-            len(one.failures),
-            int(one.quick),
-        ]
-        for one in outcomes
-    ]
-    write_table(folder / "missions.csv", (*MISSION, "breaks", *FURTHER, "failures", "quick"), rows)
+def write_tables(
+    outcomes: Sequence[Outcome], folder: Path, comparisons: Sequence[Comparison] = (), replays: Sequence[Outcome] = ()
+) -> list[Path]:
+    """Write the tables that have any rows, and return their files. An earlier file of another table is removed."""
     cells: dict[tuple[str, ...], list[Outcome]] = {}
     for one in outcomes:
         cells.setdefault(one.cell, []).append(one)
-    columns = ("map", "behaviour", "policy", "team", "robots", "missions", "chain", "chain_low", "chain_high", "worst")
-    lines = []
-    for cell, found in cells.items():
-        mean = mean_of(one.chain for one in found)
-        optimum = known_way(found).value, mean_of(one.at_most for one in found).value
-        interval, failed = mean.interval(0.0) or (None, None), sum(bool(one.failures) for one in found)
-        figures = mean.number, mean.value, *interval, mean.least, *optimum, failed
-        lines.append([*cell, found[0].robots, *figures, int(found[0].quick)])
-    write_table(folder / "cells.csv", (*columns, "hindsight", "at_most", "failed", "quick"), lines)
-    persons = [
-        [*one.cell, one.robots, one.seed, *own, int(one.quick)] for one in outcomes for own in one.persons.items()
+
+    tables = {
+        "comparison.csv": [row for comparison in comparisons for row in _comparison_rows(comparison)],
+        "cells.csv": [*map(_cell_row, cells.values())],
+        "missions.csv": [*map(_mission_row, outcomes)],
+        "persons.csv": [row for one in outcomes for row in _person_rows(one)],
+        "replays.csv": [*map(_replay_row, replays)],
+    }
+    for name in tables:
+        (folder / name).unlink(missing_ok=True)
+    return [
+        write_table(folder / name, list(rows[0]), [list(row.values()) for row in rows])
+        for name, rows in tables.items()
+        if rows
     ]
-    if persons:
-        write_table(folder / "persons.csv", (*MISSION[:6], "person", "chain", "quick"), persons)
+
+
+def _fields(one: Outcome, *names: str) -> Row:
+    return {name: getattr(one, name) for name in names}
+
+
+def _mission_row(one: Outcome) -> Row:
+    return {
+        **_fields(one, *CELL, "seed", "duration_s", "chain", "visible", "hindsight"),
+        **_fields(one, "driven_m", "walked_m", "overlaps"),
+        "breaks": len(one.breaks),
+        **_fields(one, "found_s", "at_most", "chain_made_s"),
+        "failures": len(one.failures),
+        "quick": int(one.quick),
+        "estimator": one.estimator,
+        **{figure.column: figure.read(one) for figure in FURTHER},
+    }
+
+
+def _cell_row(found: Sequence[Outcome]) -> Row:
+    contact = mean_of(one.chain for one in found)
+    low, high = contact.interval(0.0) or (None, None)
+    return {
+        **_fields(found[0], *CELL),
+        "missions": contact.number,
+        "chain": contact.value,
+        "chain_low": low,
+        "chain_high": high,
+        "worst": contact.least,
+        "hindsight": known_way(found).value,
+        "at_most": fmean(one.at_most for one in found),
+        "failed": sum(bool(one.failures) for one in found),
+        "quick": int(found[0].quick),
+        "estimator": found[0].estimator,
+        **{figure.column: fmean(values) if (values := figure.read_all(found)) else None for figure in FURTHER},
+    }
+
+
+def _person_rows(one: Outcome) -> Iterator[Row]:
+    for person, share in one.persons.items():
+        own = {"person": person, "chain": share, "quick": int(one.quick), "estimator": one.estimator}
+        yield _fields(one, *CELL, "seed") | own
+
+
+def _replay_row(one: Outcome) -> Row:
+    return {
+        **_fields(one, *CELL, "seed", "estimator"),
+        "failures": len(one.failures),
+        **{figure.column: figure.read(one) for figure in LOCATING},
+    }
+
+
+def _comparison_rows(comparison: Comparison) -> Iterator[Row]:
+    """A row for each figure of each method, and of each pair of methods."""
+    methods = comparison.methods
+    pairs = [*((method, None) for method in methods), *combinations(methods, 2)]
+    for (method, other), figure in product(pairs, comparison.figures):
+        mean = comparison.mean(method, figure) if other is None else comparison.difference(method, other, figure)
+        yield {
+            "maps": comparison.maps,
+            **_fields(methods[method][0], "behaviour", "team", "policy", "estimator"),
+            "minus_policy": other and methods[other][0].policy,
+            "minus_estimator": other and methods[other][0].estimator,
+            "replayed": int(comparison.is_replay),
+            "figure": figure.column,
+            "missions": 0 if mean is None else mean.number,
+            "mean": None if mean is None else mean.value,
+            "half_width": None if mean is None or math.isinf(mean.half) else mean.half,
+        }

@@ -36,7 +36,7 @@ def compare_with_thesis(outcomes: Sequence[Outcome], environments: Mapping[str, 
     ours = [one for one in outcomes if is_of_thesis(one.map, one.behaviour)]
     if not ours:
         return
-    policies, teams = distinct(ours, "policy"), distinct(ours, "team")
+    policies, teams = distinct(ours, "method"), distinct(ours, "team")
     yield "<section><h2>Beside the thesis</h2><p>Share of the time in which a robot or the base sees the person. That "
     yield "hides broken chains, and is the measure of figures 72 to 75 of the thesis.</p><div class='wide'>"
     yield "<table><thead><tr><th>%</th><th>as printed</th>"
@@ -48,13 +48,13 @@ def compare_with_thesis(outcomes: Sequence[Outcome], environments: Mapping[str, 
             continue
         yield f"<tr><th>{escape(name)} <small>figure {number}</small></th><td>{100.0 * printed:.0f}</td>"
         for policy, team in product(policies, teams):
-            found = [one.visible for one in here if (one.policy, one.team) == (policy, team)]
+            found = [one.visible for one in here if (one.method, one.team) == (policy, team)]
             yield f"<td>{100.0 * mean_of(found).value:.0f}</td>" if found else "<td>–</td>"
         yield "</tr>"
     yield "</tbody></table></div>"
     shown = "thesis" if "thesis" in policies else policies[0]
     for name, (number, _) in PRINTED.items():
-        missions = [one for one in ours if (one.map, one.policy) == (name, shown)]
+        missions = [one for one in ours if (one.map, one.method) == (name, shown)]
         if missions and name in environments:
             yield from _figure(number, missions, environments[name])
     yield f"<p class='note'>Moments at which the links change. {PEERS} Solid lines: the deployment up to then. Dashed: "
@@ -64,7 +64,7 @@ def compare_with_thesis(outcomes: Sequence[Outcome], environments: Mapping[str, 
 def _figure(number: int, missions: Sequence[Outcome], environment: Environment) -> Iterator[str]:
     """The changes of links in the mission that has the most of them, or why there is nothing to draw."""
     best = max(missions, key=lambda one: len(one.shifts))
-    which = f"{best.map}, {short_policy(best.policy)}"
+    which = f"{best.map}, {short_policy(best.method)}"
     if not best.shifts:
         yield f"<h3>Figure {number} <small>{escape(which)}</small></h3><p>Nothing to draw: no link changed in "
         yield f"{counted(len(missions), 'mission')} of {best.duration_s:g} s. Try more seeds, or longer missions.</p>"

@@ -165,6 +165,7 @@ def simulate(
     faults: Timetable | None = None,
     casting: Casting | None = None,
     conduct: Callable[[SimulatedTeam, float], float] | None = None,
+    observe: Callable[[float, str, AnyRecord], None] | None = None,
     quick: bool = False,  # noqa: ARG001 - programs pass it
 ) -> MissionTrace:
     """Run a mission in virtual time.
@@ -181,6 +182,7 @@ def simulate(
             has the true floor and its scenery if these differ from the map.
         conduct: lets time go on until the given end, or until somebody has seen enough, and returns when that was;
             None: all at once.
+        observe: is called with the time, the peer and the content of every record.
         quick: has no effect.
 
     Returns:
@@ -198,6 +200,8 @@ def simulate(
         records.add(time_s, peer, without_drawings(what))
         if recorder is not None:
             recorder.record(time_s, peer, what)
+        if observe is not None:
+            observe(time_s, peer, what)
 
     casting = Casting(mission, environment) if casting is None else casting.recast(mission)
     team = SimulatedTeam(mission, casting, record, faults=faults, loss=loss)

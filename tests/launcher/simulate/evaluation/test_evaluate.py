@@ -38,7 +38,7 @@ def test_a_run_goes_on_where_it_was(tmp_path: Path, monkeypatch: pytest.MonkeyPa
     assert 0.0 < first.chain <= first.hindsight <= 1.0
     asked: list[int] = []
 
-    def run(cell: Cell, seed: int, record: Path | None) -> Outcome:
+    def run(cell: Cell, seed: int, record: Path | None, keeps_ranges: bool) -> Outcome:
         asked.append(seed)
         raise ValueError("the power fails")
 
@@ -55,6 +55,8 @@ def test_a_run_goes_on_where_it_was(tmp_path: Path, monkeypatch: pytest.MonkeyPa
     [
         (["no_such"], "no map no_such: give a map file or one of"),
         (["room1", "--policies", "convoi"], "--policies 'convoi' is not a known policy; did you mean 'convoy'"),
+        (["room1", "--policies", "convoy+only"], "has an unknown suffix; write convoy+alone"),
+        (["room1", "--estimators", "elipsoid"], "--estimators 'elipsoid' is not a known estimator; did you mean"),
         (["room1", "--behaviours", "tuor+hiden@2"], "did you mean 'tour+hidden@2'"),
         (["room1", "--robots", "k-9"], "--robots 'k-9' makes -"),
         (["room1", "--record", "again.mp4"], "a recording is a .rrd file"),
@@ -172,10 +174,9 @@ def test_the_maps_of_a_folder_have_rows_of_their_own(tmp_path: Path, monkeypatch
     assert done.exit_code == 0, done.output
     known = {one.map: one for one in OutcomeFile(tmp_path / "out" / "missions.jsonl").read().values()}
     assert known.keys() == {"long", "short", "room1"}
-    rows = [line.split() for line in done.output.splitlines() if " convoy " in line]
-    assert [row[1:4] for row in rows] == [
-        ["[b]halls<i>/", "convoy", "100.0"],  # nothing hides anybody in a hall
-        ["others", "convoy", f"{100.0 * known['room1'].chain:.1f}"],
+    assert re.findall(r"Steering in .* maps (.*?),.*\n.*\n.*\nconvoy +(\S+)", done.output) == [
+        ("[b]halls<i>/", "100.0"),  # nothing hides anybody in a hall
+        ("others", f"{100.0 * known['room1'].chain:.1f}"),
     ]
     assert "mean of [b]halls&lt;i&gt;" in (tmp_path / "out" / "report.html").read_text()
 
@@ -214,8 +215,8 @@ def test_a_policy_that_fails_later_is_marked_and_the_order_stays_as_asked(tmp_pa
     assert evaluate(tmp_path, "room1", "--seeds", "1").exit_code == 0
     done = evaluate(tmp_path, "room1", "--seeds", "1", "--policies", "late:Late,convoy")
     assert done.exit_code == 1
-    rows = [line for line in done.output.splitlines() if line.startswith("tour+announces")]
-    assert [(row.split()[1], "1 failed" in row) for row in rows[:2]] == [("late:Late", True), ("convoy", False)]
+    rows = [line for line in done.output.splitlines() if line.startswith(("late:Late ", "convoy "))]
+    assert [(row.split()[0], "1 failed" in row) for row in rows[:2]] == [("late:Late", True), ("convoy", False)]
     assert "late.py, line 4: the policy late:Late raised KeyError: 'oops'" in done.output
 
 
@@ -224,9 +225,8 @@ def test_stored_missions_are_resumed_or_one_sentence_says_why_not(tmp_path: Path
     def resume(*words: str) -> tuple[list[str], list[bool]]:
         done = evaluate(tmp_path, "room1", "--seeds", "1", *words)
         assert done.exit_code == 0, done.output
-        for table in ("missions.csv", "cells.csv"):
-            head, row = (tmp_path / table).read_text().splitlines()
-            assert head.endswith(",quick") and row.endswith(",0")
+        for table, column in (("missions.csv", 18), ("cells.csv", 13)):
+            assert [line.split(",")[column] for line in (tmp_path / table).read_text().splitlines()] == ["quick", "0"]
         reasons = re.findall(r"repeats 1 mission on room1 that .* holds, because (.*)\.", done.stderr)
         return reasons, [one.quick for one in OutcomeFile(file).read().values()]
 
@@ -238,4 +238,4 @@ def test_stored_missions_are_resumed_or_one_sentence_says_why_not(tmp_path: Path
     assert resume("--quick") == ([], [True, False])
     del earlier["quick"]
     file.write_text(json.dumps(earlier) + "\n")
-    assert resume() == (["Sightline, the scenario or the policy has changed since"], [False, False])
+    assert resume() == (["Sightline or the scenario has changed since"], [False, False])

@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 import math
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
-from agents.records import Advised, Aimed, Track
+from agents.records import Advised, Aimed, AnyRecord, Track
 from agents.situation.advice.advice_words import AT_THE_END, LATE, OUT_OF_REACH
 from planning.paths.geodesic import GeodesicMap
 from protocol.messages import Point
 
-STEP_M = 0.3
-"""A person who has stayed so near to where they chose a goal has taken no step towards it."""
+STEP_M: Final = 0.3
+"""A person who has stayed this near to where they chose a goal has taken no step towards it."""
+
+REACHED_M: Final = 0.5
+"""A person who is this near to a goal has reached it."""
 
 
 class Leg(NamedTuple):
@@ -24,23 +27,26 @@ class Leg(NamedTuple):
     """Whether the person chose the goal where they were told to wait or turn back, and has taken no step since."""
 
     def extended(self, end: Point) -> Leg:
+        """The leg after the person has walked on to a position."""
         return self._replace(end=end, stood_at_limit=self.stood_at_limit and math.dist(self.start, end) < STEP_M)
 
     @property
     def is_reached(self) -> bool:
-        return math.dist(self.end, self.goal) < 0.5
+        """Whether the leg ends at its goal."""
+        return math.dist(self.end, self.goal) < REACHED_M
 
 
 class WalkRecorder:
-    """A recorder that keeps the goals of the only person."""
+    """A recorder that keeps the goals of one person. It must get no records of other persons."""
 
-    def __init__(self):
+    def __init__(self) -> None:
         self.ended: list[Leg] = []
         """The legs whose goals the person has reached or given up."""
         self._present: Leg | None = None
         self._is_at_limit = False
 
-    def record(self, _time_s, _peer, record):
+    def record(self, _time_s: float, _peer: str, record: AnyRecord) -> None:
+        """Take note of advice, of a new goal, or of the person's position."""
         if isinstance(record, Advised):
             self._is_at_limit = record.text.endswith((AT_THE_END, OUT_OF_REACH, LATE))
         elif isinstance(record, Aimed):
@@ -49,8 +55,13 @@ class WalkRecorder:
         elif self._present and isinstance(record, Track) and record.role == "tracked_agent":
             self._present = self._present.extended(record.position)
 
-    def close(self):
-        pass
+    def close(self) -> None:
+        """Do nothing, because nothing is written."""
+
+    @property
+    def legs(self) -> list[Leg]:
+        """The legs that have ended, and the present one."""
+        return [*self.ended, self._present] if self._present else self.ended
 
     @property
     def given_up(self) -> list[Point]:
@@ -60,10 +71,10 @@ class WalkRecorder:
     @property
     def goals(self) -> tuple[int, int, int]:
         """How many goals the person has reached, given up on the way, and given up without a step at a limit."""
-        reached, given_up = sum(leg.is_reached for leg in self.ended), len(self.given_up)
+        reached = sum(leg.is_reached for leg in self.ended)
+        given_up = len(self.given_up)
         return reached, given_up, len(self.ended) - reached - given_up
 
     def gained_m(self, paths: GeodesicMap) -> float:
         """By how much the shortest paths to the goals have shrunk."""
-        legs = filter(None, (*self.ended, self._present))
-        return sum(paths.length(leg.start, leg.goal) - paths.length(leg.end, leg.goal) for leg in legs)
+        return sum(paths.length(leg.start, leg.goal) - paths.length(leg.end, leg.goal) for leg in self.legs)

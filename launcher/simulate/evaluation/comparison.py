@@ -1,0 +1,137 @@
+"""Compares methods that ran the same missions: the mean of each figure, and the paired differences."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from itertools import product
+from typing import Final
+
+from launcher.simulate.evaluation.axes import AS_STATED
+from launcher.simulate.evaluation.figures import CONTACT, LOCATING, STEERING, Figure
+from launcher.simulate.evaluation.outcomes import Outcome
+from launcher.simulate.evaluation.summary import Mean, compare, distinct, mark_failed, mean_of
+from launcher.wording import counted
+
+NOT_APPLICABLE: Final = "–"
+
+LEGEND: Final = (
+    "Means over the missions, ± half of the 95 % interval, with the worst mission in brackets.",
+    f"*: the interval of a paired difference leaves out 0. {NOT_APPLICABLE}: the figure applies to no mission.",
+)
+
+
+@dataclass(frozen=True)
+class Comparison:
+    """Methods that ran on the same maps and seeds, with one behaviour and one team."""
+
+    maps: str
+    """The name of the group of maps; empty if the evaluation has only one group."""
+    methods: Mapping[str, Sequence[Outcome]]
+    """The missions of each method, under a label that tells it from the others."""
+    figures: Sequence[Figure]
+    is_replay: bool = False
+
+    @property
+    def outcomes(self) -> list[Outcome]:
+        """The missions of all methods."""
+        return [one for own in self.methods.values() for one in own]
+
+    @property
+    def title(self) -> str:
+        """What is judged, and what all methods have in common."""
+        own = next(iter(self.methods.values()))
+        first = own[0]
+        subject = "Steering" if self.figures == STEERING else "Locating"
+        is_one_policy = len(distinct(self.outcomes, "policy")) == 1
+        parts = [
+            f"{subject} in {counted(len(own), 'replay' if self.is_replay else 'mission')} each",
+            self.maps and f"maps {self.maps}",
+            first.behaviour != AS_STATED and f"behaviour {first.behaviour}",
+            first.team != AS_STATED and f"team {first.team}",
+            is_one_policy and first.policy not in self.methods and f"policy {first.policy}",
+        ]
+        return ", ".join(part for part in parts if part)
+
+    def mean(self, method: str, figure: Figure) -> Mean | None:
+        """The mean over the missions of a method to which the figure applies; None if there is none."""
+        values = figure.read_all(self.methods[method])
+        return mean_of(values) if values else None
+
+    def difference(self, method: str, other: str, figure: Figure) -> Mean | None:
+        """One method minus another, in the missions in which the figure applies to both; None if there is none."""
+        return compare(self.methods[method], self.methods[other], lambda one: (one.map, one.seed), figure.read)
+
+    def write_means(self) -> Iterator[list[str]]:
+        """A row of texts for each method: its label, and its mean of each figure."""
+        for method, own in self.methods.items():
+            cells = [write_mean(self.mean(method, figure), figure) for figure in self.figures]
+            yield [method + mark_failed(own), *cells]
+
+    def write_differences(self) -> Iterator[list[str]]:
+        """A row of texts for the first method minus each other one."""
+        first, *others = self.methods
+        for other in others:
+            cells = [write_difference(self.difference(first, other, figure), figure) for figure in self.figures]
+            yield [f"minus {other}", *cells]
+
+
+def list_comparisons(
+    outcomes: Sequence[Outcome], replays: Sequence[Outcome] = (), groups: Mapping[str, Sequence[str]] | None = None
+) -> list[Comparison]:
+    """For each behaviour, group of maps and team: a comparison of the steering, and those of the locating.
+
+    Args:
+        outcomes: of all missions.
+        replays: of all replays. With any, estimators are compared by these, for each policy by itself.
+        groups: the names of the maps in each group; without any, all maps are compared together.
+    """
+    groups = groups or {"": distinct(outcomes, "map")}
+    found = []
+    for behaviour, group, team in product(distinct(outcomes, "behaviour"), groups, distinct(outcomes, "team")):
+        missions, replayed = (
+            [one for one in kind if (one.behaviour, one.team) == (behaviour, team) and one.map in groups[group]]
+            for kind in (outcomes, replays)
+        )
+        if missions:
+            found.append(Comparison(group, _by_method(missions), STEERING))
+
+        if not replays and any(one.locating for one in missions):
+            found.append(Comparison(group, _by_method(missions), LOCATING))
+        for policy in distinct(replayed, "policy"):
+            own = [one for one in replayed if one.policy == policy]
+            found.append(Comparison(group, _by_method(own), LOCATING, is_replay=True))
+    return found
+
+
+def write_mean(mean: Mean | None, figure: Figure) -> str:
+    """A mean with its interval in the figure's unit, and for contact with the worst mission."""
+    if mean is None:
+        return NOT_APPLICABLE
+    worst = f" ({figure.scale * mean.least:.0f})" if figure is CONTACT and mean.number > 1 else ""
+    return _write(mean, figure, "") + worst
+
+
+def write_difference(mean: Mean | None, figure: Figure) -> str:
+    """A paired difference with its sign and its interval, and a star if that leaves out 0."""
+    return NOT_APPLICABLE if mean is None else _write(mean, figure, "+") + "*" * mean.is_clear
+
+
+def _write(mean: Mean, figure: Figure, sign: str) -> str:
+    value = figure.scale * mean.value
+    half = figure.scale * mean.half
+    is_large = abs(value) >= 1000.0 / 10**figure.decimals and figure.scale == 1.0
+    decimals = 0 if is_large else figure.decimals
+
+    text = f"{value:{sign}z.{decimals}f}"
+    return text if math.isinf(half) else f"{text} ±{half:.{decimals}f}"
+
+
+def _by_method(outcomes: Sequence[Outcome]) -> dict[str, list[Outcome]]:
+    """The missions by their methods. Where only the estimators differ, these alone are the labels."""
+    is_by_estimator = len(distinct(outcomes, "policy")) == 1 < len(distinct(outcomes, "estimator"))
+    found: dict[str, list[Outcome]] = {}
+    for one in outcomes:
+        found.setdefault(one.estimator if is_by_estimator else one.method, []).append(one)
+    return found

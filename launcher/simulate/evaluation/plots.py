@@ -1,0 +1,102 @@
+"""Saves the comparisons of an evaluation as SVG files: a panel for each figure, and a row for each method."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Final
+
+import numpy as np
+
+from launcher.simulate.evaluation.figures import LOCATING, PERCENT, STEERING, Figure
+from launcher.simulate.studies.drawing import BASELINE, new_figure
+
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
+
+    from launcher.simulate.evaluation.comparison import Comparison
+
+FILES: Final = {"policies.svg": (STEERING, 2), "estimators.svg": (LOCATING, 3)}
+"""The figures of each file, and the number of panels side by side."""
+
+COLOURS: Final = ("#0072b2", "#d55e00", "#009e73", "#cc79a7", "#e69f00", "#56b4e9")
+"""Of Okabe and Ito's palette, which colour-blind readers tell apart, too."""
+
+PANEL_IN: Final = 2.7
+"""The width of a panel."""
+
+LETTER_IN: Final = 0.085
+"""The width of a letter in a method's label."""
+
+ROW_IN: Final = 0.36
+"""The height of a method's row."""
+
+MARGIN_IN: Final = 0.85
+"""The height of a panel's axis, labels and share of the title."""
+
+STYLE: Final[dict[Any, Any]] = {"svg.fonttype": "none", "svg.hashsalt": "", "text.parse_math": False, "font.size": 10}
+"""Labels stay text that an editor can change, and equal figures give equal files."""
+
+
+def write_plots(comparisons: Sequence[Comparison], folder: Path) -> list[Path]:
+    """Write the plots that have any figures, and return their files. An earlier file of another plot is removed."""
+    written = []
+    for name, (figures, columns) in FILES.items():
+        file = folder / name
+        file.unlink(missing_ok=True)
+        if own := [one for one in comparisons if one.figures == figures]:
+            _write_plot(own, columns, file)
+            written.append(file)
+    return written
+
+
+def _write_plot(comparisons: Sequence[Comparison], columns: int, file: Path) -> None:
+    from matplotlib import rc_context
+
+    rows = math.ceil(len(comparisons[0].figures) / columns)
+    heights_in = [rows * (MARGIN_IN + ROW_IN * len(one.methods)) for one in comparisons]
+    labels_in = LETTER_IN * max(len(method) for one in comparisons for method in one.methods)
+
+    with rc_context(STYLE):
+        sheet = new_figure(labels_in + 0.5 + PANEL_IN * columns, sum(heights_in) + 0.3)
+        parts = sheet.subfigures(len(comparisons), squeeze=False, height_ratios=heights_in)
+        for part, comparison in zip(parts.flat, comparisons, strict=True):
+            part.suptitle(comparison.title, x=0.01, ha="left", fontsize=11, fontweight="bold")
+            panels = part.subplots(rows, columns, sharey=True, squeeze=False)
+            for axes, figure in zip(panels.flat, comparison.figures, strict=True):
+                _draw_panel(axes, comparison, figure)
+
+        sheet.supxlabel("Dots: missions. Diamond and bar: the mean with its 95 % interval.", fontsize=9)
+        sheet.savefig(file, format="svg", metadata={"Date": None})
+
+
+def _draw_panel(axes: Axes, comparison: Comparison, figure: Figure) -> None:
+    """One figure of all methods. The axis covers the missions, so a very wide interval runs to its ends."""
+    for row, (method, own) in enumerate(comparison.methods.items()):
+        mean = comparison.mean(method, figure)
+        if mean is None:
+            beside = axes.get_yaxis_transform()
+            axes.text(0.5, row, "does not apply", transform=beside, ha="center", va="center", color=BASELINE)
+            continue
+
+        colour = COLOURS[row % len(COLOURS)]
+        values = figure.scale * np.array(figure.read_all(own))
+        spread = 0.5 * ((0.5 + 0.618 * np.arange(len(values))) % 1.0 - 0.5)
+        axes.plot(values, row + spread, "o", color=colour, alpha=0.35, markersize=4, markeredgewidth=0)
+        half = None if math.isinf(mean.half) else figure.scale * mean.half
+        axes.errorbar(figure.scale * mean.value, row, xerr=half, fmt="D", color=colour, markersize=5, capsize=3)
+
+    shown = [figure.scale * value for value in figure.read_all(comparison.outcomes)]
+    lowest = min([0.0, *shown])
+    highest = 100.0 if figure.unit == PERCENT else 1.1 * max([0.01, *shown])
+    margin = 0.04 * (highest - lowest)
+    axes.set_xlim(lowest - margin, highest + margin)
+    if not shown:
+        axes.set_xticks([])
+
+    axes.set_yticks(range(len(comparison.methods)), list(comparison.methods))
+    axes.set_ylim(len(comparison.methods) - 0.5, -0.5)
+    axes.set_xlabel(f"{figure.title}, {figure.unit}")
+    axes.grid(axis="x", alpha=0.25, linewidth=0.6)
+    axes.spines[["top", "right"]].set_visible(False)

@@ -1,0 +1,96 @@
+"""Collects the ranges that reach the leader of a simulated team, with the persons' true positions.
+
+A range that the radio never delivers is left out, so a replay gets no more than the built-in track had.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import TYPE_CHECKING, Final
+
+import msgspec
+
+from agents.estimators.estimator import Range, RangingSite
+from agents.estimators.loading import describe_site
+from agents.mission import brief
+from agents.sensing.range_message import range_to_wire
+from agents.sensing.shared_estimate import SharedEstimate
+from launcher.review.judging.right_room import list_published
+from protocol.messages import Point
+
+if TYPE_CHECKING:
+    from agents.mission import Mission
+    from estimation.measurements.range_log import TimedRange
+    from launcher.describe.scenario_file.preparation import Preparation
+    from launcher.review.trace.mission_trace import MissionTrace
+    from launcher.simulate.virtual_team.simulation import SimulatedTeam
+
+LOOK_S: Final = 0.05
+"""The time between two looks at the leader's log of ranges."""
+
+
+class RangedWalk(msgspec.Struct, frozen=True, kw_only=True):
+    """All that a replay needs of one person in one mission."""
+
+    person: str
+    arrivals: tuple[tuple[float, Range], ...]
+    """Each range after the mission time at which the leader had it, in the order of these times."""
+    moments: tuple[tuple[float, Point], ...]
+    """The mission times at which the team published its estimate, each with the person's true position."""
+
+
+class RangeTap:
+    """Lets the time of one mission go on, and notes each range when the leader has it."""
+
+    def __init__(self, mission: Mission) -> None:
+        self._base = mission.base_station.name
+        self._arrivals_s: dict[str, dict[TimedRange, float]] = {}
+
+    def conduct(self, team: SimulatedTeam, until_s: float) -> float:
+        """The argument ``conduct`` of :func:`launcher.simulate.virtual_team.simulate`."""
+        looks = 0
+        while team.time.now_s < until_s:
+            looks += 1
+            team.time.run_until(min(looks * LOOK_S, until_s))
+            self._look(team)
+        return until_s
+
+    def walks(self, trace: MissionTrace) -> tuple[RangedWalk, ...]:
+        """One walk for each person whom the team has tried to range."""
+        return tuple(
+            RangedWalk(
+                person=person,
+                arrivals=tuple((arrived_s, _read_range(logged)) for logged, arrived_s in arrivals_s.items()),
+                moments=tuple(_list_moments(trace, person)),
+            )
+            for person, arrivals_s in self._arrivals_s.items()
+        )
+
+    def _look(self, team: SimulatedTeam) -> None:
+        leader = team.peers[team.leader() or self._base]
+        for part in getattr(leader.role, "parts", ()):
+            if isinstance(part, SharedEstimate):
+                arrivals_s = self._arrivals_s.setdefault(part.agent, {})
+                for logged in part.ranges.log:
+                    arrivals_s.setdefault(logged, team.time.now_s)
+
+
+def describe_sites(ready: Preparation) -> dict[str, RangingSite]:
+    """Each person → what an estimator of that person is built from in a team."""
+    briefing = brief(ready.mission)
+    floor = ready.casting.roadmap.world.free
+    return {name: describe_site(briefing.ranging, person, floor) for name, person in briefing.team.persons.items()}
+
+
+def _read_range(logged: TimedRange) -> Range:
+    said = range_to_wire(logged)
+    return Range(said.owner, said.time_s, said.anchor, said.range_m, said.bound_m)
+
+
+def _list_moments(trace: MissionTrace, person: str) -> Iterator[tuple[float, Point]]:
+    """The moments at which :func:`launcher.review.judging.report_locating.measure_locating` judges the track."""
+    for time_s, report in trace.told_estimates:
+        if report.agent == person and (report.outline or report.track):
+            for _, truth in list_published(replace(trace, told_estimates=[(time_s, report)])):
+                yield time_s, truth

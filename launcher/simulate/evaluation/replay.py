@@ -1,0 +1,80 @@
+"""Replays the ranges of a finished mission through an estimator, in open loop: its answers move no robot."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+import numpy as np
+from msgspec import structs
+
+from agents.estimators.checked_estimator import CheckedEstimator, FailedEstimator
+from agents.estimators.range_queue import PERIOD_S, RangeQueue
+from launcher.review.judging.report_locating import judge_answers
+
+if TYPE_CHECKING:
+    from agents.estimators.estimator import RangingSite
+    from agents.plug_ins import EstimatorChoice
+    from launcher.simulate.evaluation.outcomes import Outcome
+    from launcher.simulate.evaluation.range_tap import RangedWalk
+    from planning.environment import Environment
+    from protocol.messages import EstimatorReport, Point
+
+
+@dataclass(frozen=True, eq=False)
+class Replay:
+    """One estimator on the ranges of one mission."""
+
+    outcome: Outcome
+    """Of a mission that ran with the built-in track, and has kept its ranges."""
+    choice: EstimatorChoice | None
+    """None: the built-in track, whose figures are those of the mission."""
+    sites: Mapping[str, RangingSite]
+    """By the names of the persons."""
+    true_floor: Environment
+
+    def run(self) -> Outcome:
+        """The mission's outcome with the estimator's name, figures and first failure in place of its own."""
+        bare = structs.replace(self.outcome, ranged=None, failures=())
+        if self.choice is None:
+            return bare
+
+        answers: list[tuple[EstimatorReport | None, Point]] = []
+        failures: list[str] = []
+        for walk in self.outcome.ranged or ():
+            answers += _answer(CheckedEstimator(self.choice, self.sites[walk.person]), walk, failures)
+
+        name = self.choice.estimator
+        locating = judge_answers(name, answers, self.true_floor) if answers else None
+        return structs.replace(bare, estimator=name, locating=locating, failures=tuple(failures[:1]))
+
+
+def _answer(
+    estimator: CheckedEstimator, walk: RangedWalk, failures: list[str]
+) -> Iterator[tuple[EstimatorReport | None, Point]]:
+    """The answer and the truth at each moment of a walk. A call that fails has no answer, and adds to ``failures``."""
+    coming = deque(walk.arrivals)
+    queue = RangeQueue()
+    called_s = 0.0
+
+    for moment_s, truth in walk.moments:
+        answer = None
+        for time_s in _list_calls_s(called_s, moment_s):
+            while coming and coming[0][0] <= time_s:
+                queue.add([coming.popleft()[1]])
+            try:
+                answer = None if estimator.is_given_up else estimator.update(queue.pop(time_s), time_s)
+            except FailedEstimator as problem:
+                answer = None
+                failures.append(f"at {time_s:.2f} s of the replay, {problem}")
+
+        called_s = moment_s
+        yield answer, truth
+
+
+def _list_calls_s(called_s: float, moment_s: float) -> list[float]:
+    """The times of the calls after one call, about :data:`PERIOD_S` apart. The last is at the moment that is judged."""
+    calls = max(1, round((moment_s - called_s) / PERIOD_S))
+    return [*np.linspace(called_s, moment_s, calls + 1)[1:].tolist()]

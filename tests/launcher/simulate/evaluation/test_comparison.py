@@ -1,0 +1,108 @@
+"""Comparisons of methods: their intervals against scipy's, figures that do not apply, and the benchmark's settings."""
+
+from __future__ import annotations
+
+import csv
+from xml.etree import ElementTree
+
+import numpy as np
+import pytest
+from msgspec import structs
+from scipy import stats
+
+from launcher.commands.evaluate import _print_comparison
+from launcher.review.judging.report_locating import LocatingFigures
+from launcher.simulate.evaluation.comparison import list_comparisons
+from launcher.simulate.evaluation.floors import read_floor, read_floors
+from launcher.simulate.evaluation.page import ReportPage
+from launcher.simulate.evaluation.plots import write_plots
+from launcher.simulate.evaluation.settings import Options, Settings
+from launcher.simulate.evaluation.tables import write_tables
+from tests.launcher.review.pages.whole_page import WholePage
+from tests.launcher.simulate.evaluation.test_summary import ONE
+
+MINE = "a_laboratory.with_long_names.policies:LookAhead$1$<b>+alone"
+
+
+def outcomes():
+    """Two policies and two estimators. Advice holds a person only on odd seeds, and one estimator states no region."""
+    chance = np.random.default_rng(5)
+
+    def locating(estimator):
+        region = (
+            {"contained": chance.random(), "area_median_m2": chance.uniform(0, 3000)} if estimator == "track" else {}
+        )
+        errors = {"error_median_m": chance.uniform(0, 12), "error_p95_m": chance.uniform(0, 40)}
+        return LocatingFigures(estimator=estimator, answered=chance.random(), right_room=0.5, **errors, **region)
+
+    return [
+        structs.replace(
+            ONE,
+            policy=policy,
+            estimator=estimator,
+            seed=seed,
+            chain=chance.random(),
+            held=chance.random() if seed % 2 else None,
+            locating=locating(estimator),
+        )
+        for policy in (MINE, "still")
+        for estimator in ("track", "mine:Ekf")
+        for seed in range(8)
+    ]
+
+
+def test_a_difference_pairs_the_missions_to_which_its_figure_applies(tmp_path):
+    found = outcomes()
+    write_tables(found, tmp_path, list_comparisons([*found[:16], *reversed(found[16:])]))
+    with (tmp_path / "comparison.csv").open() as stream:
+        rows = [row for row in csv.DictReader(stream) if (row["policy"], row["minus_policy"]) == (MINE, "still")]
+    tracked = {row["figure"]: row for row in rows if row["estimator"] == row["minus_estimator"] == "track"}
+
+    known = stats.ttest_rel([one.held for one in found[1:8:2]], [one.held for one in found[17:24:2]])
+    mean, half = float(tracked["held"]["mean"]), float(tracked["held"]["half_width"])
+    assert (mean - half, mean + half) == pytest.approx(tuple(known.confidence_interval(0.95)), abs=1e-6)
+    assert (tracked["held"]["missions"], tracked["chain"]["missions"]) == ("4", "8")
+    assert (tracked["progress_m_min"]["missions"], tracked["progress_m_min"]["mean"]) == ("0", "")
+
+
+def test_the_terminal_has_intervals_and_dashes_within_100_columns(capsys):
+    found = outcomes()
+    for comparison in list_comparisons(found):
+        _print_comparison(comparison)
+    lines = capsys.readouterr().out.splitlines()
+    assert max(map(len, lines)) <= 100
+
+    shares = [100.0 * one.chain for one in found[16:24]]
+    half = stats.t.ppf(0.975, 7) * stats.sem(shares)
+    still = next(line.split() for line in lines if line.startswith("still  "))
+    assert still[1:5] == [f"{np.mean(shares):.1f}", f"±{half:.1f}", f"({min(shares):.0f})", "–"]
+
+
+def test_plots_and_report_name_each_method_and_figure_and_no_old_plot_stays(tmp_path):
+    found = outcomes()
+    comparisons = list_comparisons(found)
+    policies, estimators = write_plots(comparisons, tmp_path)
+    assert {MINE, "still with mine:Ekf", "contact, %", "does not apply"} <= {
+        *ElementTree.parse(policies).getroot().itertext()
+    }
+    assert {"median error, m", "region, m²"} <= {*ElementTree.parse(estimators).getroot().itertext()}
+    assert f"{MINE} minus still" in WholePage(ReportPage(found, {}, "", comparisons=comparisons).write()).texts
+
+    assert write_plots(list_comparisons([ONE]), tmp_path) == [policies]
+    assert not estimators.exists()
+
+
+def test_the_benchmark_varies_links_and_advice_and_adds_the_baselines():
+    (floors,) = read_floors(["benchmark"]).values()
+    kinds = {(floor.scenario.radio.links, floor.scenario.agent.heeds) for floor in floors}
+    assert len(kinds) == 4 and not any(floor.scenario.agent.is_announcing for floor in floors)
+    assert read_floor(floors[0].named).scenario == floors[0].scenario
+
+    def methods(policies, estimators=None, replays=False):
+        options = Options(policies, None, None, None, None, None, estimators, replays)
+        settings = Settings(options, floors, is_benchmark=True)
+        return settings.policies, settings.estimators, settings.replayed, len(floors) * settings.missions_per_floor
+
+    assert methods(["mine:Mine"]) == (["mine:Mine", "foresight", "still"], ["track"], [], 36)
+    assert methods(None, ["mine:Ekf"]) == (["foresight"], ["mine:Ekf", "track"], [], 24)
+    assert methods(None, ["mine:Ekf"], replays=True) == (["foresight"], ["track"], ["mine:Ekf", "track"], 12)

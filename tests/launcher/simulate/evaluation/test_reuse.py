@@ -1,0 +1,109 @@
+"""An evaluation never shows the figures of code that the user has changed since."""
+
+from __future__ import annotations
+
+import json
+import sys
+from pathlib import Path
+
+import pytest
+from msgspec import structs
+from typer.testing import CliRunner
+
+from launcher.cli import app
+from launcher.simulate.evaluation.axes import read_size, read_walk
+from launcher.simulate.evaluation.floors import read_floor
+from launcher.simulate.evaluation.missions import prepare_cell
+from launcher.simulate.evaluation.reuse import StoredMissions, list_plug_ins
+from tests.launcher.simulate.evaluation.scenes import CORNER, read_table, write_corner
+from tests.launcher.simulate.evaluation.test_summary import ONE
+
+TUNED = '''
+import json
+from pathlib import Path
+
+import gains
+from agents.policies import Posts
+
+
+class Tuned:
+    """Sends all robots to a point whose x is in gains.py, and whose y is in gains.json."""
+
+    def __init__(self, site):
+        self.goal = (gains.X_M, json.loads((Path(__file__).parent / "gains.json").read_text())["y_m"])
+
+    def plan(self, situation):
+        return Posts({}, dict.fromkeys(situation.robots, self.goal), attended=["agent"])
+'''
+
+
+@pytest.fixture(autouse=True)
+def folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(sys, "path", [*sys.path])
+    monkeypatch.setattr(sys, "dont_write_bytecode", True)
+    monkeypatch.setattr("os.sched_getaffinity", lambda _: {0})
+    write_corner(tmp_path, announces=True)
+
+
+@pytest.mark.long
+def test_a_change_in_what_a_policy_reads_changes_its_figures_unless_the_user_resumes():
+    def evaluate(x_m, y_m, *more):
+        Path("gains.py").write_text(f"X_M = {x_m}")
+        Path("gains.json").write_text(json.dumps({"y_m": y_m}))
+        words = ["evaluate", "corner.toml", "--policies", "tuned:Tuned+alone,still", "--seeds", "1", *more]
+        done = CliRunner().invoke(app, words, catch_exceptions=False)
+        for module in ("tuned", "gains"):
+            del sys.modules[module]
+        assert done.exit_code == 0, done.output
+        return done.output, *read_table("missions.csv")
+
+    Path("tuned.py").write_text(TUNED)
+    said, tuned, still = evaluate(2.0, 3.0)
+    assert "Reused  0 of 2 missions" in said and "--resume" not in said
+    assert float(tuned["chain"]) < 0.7
+    assert (tuned["policy_share"], tuned["held"], tuned["right_room"], still["driven_m"]) == ("1", "", "", "0")
+
+    said, retuned, _ = evaluate(8.5, 1.0)
+    assert "Reused  1 of 2 missions" in said and "add --resume" in said
+    assert float(retuned["chain"]) > 0.9
+
+    said, resumed, _ = evaluate(8.5, 1.0, "--resume")
+    assert "Reused  2 of 2 missions" in said and "--resume" not in said
+    assert resumed == retuned
+
+
+def test_to_resume_takes_nothing_from_before_the_last_fresh_start():
+    """Three missions ran, the user changed the policy, and the new evaluation was interrupted after one."""
+    own = structs.replace(ONE, plug_ins=("mine:Mine",), attempt=1)
+    stored = {"first": structs.replace(own, attempt=2), "second": own, "third": own, "built-in": ONE}
+
+    resumed = StoredMissions(stored, resumes=True)
+    assert [state for state in stored if resumed.find(state)] == ["first", "built-in"]
+    assert resumed.attempt(own.plug_ins) == 2
+
+    fresh = StoredMissions(stored, resumes=False)
+    assert [state for state in stored if fresh.find(state)] == ["built-in"]
+    assert [state for state in stored if fresh.needs_resume(state)] == ["first"]
+    assert fresh.attempt(own.plug_ins) == 3
+
+
+def test_estimators_and_drivers_of_the_user_are_plug_ins_and_built_in_ones_are_none():
+    def plug_ins(scenario, policy, estimator):
+        cell = prepare_cell(read_floor(scenario), read_walk("tour"), policy, read_size("scenario"), 10.0, estimator)
+        return list_plug_ins(cell.preparation)
+
+    examples = Path(__file__).parents[4] / "examples"
+    sys.path.append(str(examples))
+    assert plug_ins("corner.toml", "agents.policies.convoy:Convoy", "ellipsoid") == ()
+    assert plug_ins("corner.toml", "still", "range_ekf:RangeEkf") == ("range_ekf:RangeEkf",)
+    assert plug_ins(str(examples / "two_wheels.toml"), "still", "track") == ("two_wheels:TwoWheels",)
+
+
+def test_a_wall_that_becomes_glass_is_another_mission():
+    def state(**more):
+        Path("corner.json").write_text(json.dumps(CORNER | {"holes": [pillar]} | more))
+        return prepare_cell(read_floor("corner.toml"), read_walk("tour"), "still", read_size("1"), 10.0).state(0)
+
+    pillar = [[4.0, 0.5], [5.0, 0.5], [5.0, 1.0], [4.0, 1.0]]
+    assert state() == state() != state(see_through=[pillar])
