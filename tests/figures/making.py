@@ -20,7 +20,7 @@ OF_CAMPAIGNS = (
 )  # fmt: skip
 """The tables that campaigns return, at the sizes of :mod:`tests.figures.campaigns`."""
 
-TABLES = ("tags", "ranges", "signals", "wifi", "scans", *OF_CAMPAIGNS, "air")
+TABLES = ("benchmark", "tags", "ranges", "signals", "wifi", "scans", *OF_CAMPAIGNS, "air")
 """The tables of the page of measurements, but for the yardstick's."""
 
 OF_THESIS = ("thesis", "ellipsoid")
