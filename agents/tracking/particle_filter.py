@@ -153,7 +153,7 @@ class ParticleFilter:
         places = pulled_inside(self._room, places)
         gait = Gait(
             np.zeros(number), draw_strides(number, chance), np.zeros((number, 2)), np.zeros(number), places[:, None],
-            np.zeros(number, np.bool_), is_regripped=True,
+            is_regripped=True,
         )  # fmt: skip
         return ParticleTrack(time_s, places, np.zeros((number, 2)), gait=gait, is_stepped=True)
 

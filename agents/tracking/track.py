@@ -60,9 +60,6 @@ class Gait:
     """(n,). These particles are not equally likely, so that an unlikely explanation lasts until it is needed."""
     trails: Floats
     """(n, k, 2), metres: the last positions of each particle, a few steps apart, the oldest first."""
-    is_askew: Bools
-    """(n,): whether a particle has begun, at the last change of grip, with a phone that need not point ahead. It is
-    false for all unless a compass and the map's north tell where ahead is."""
     path: tuple[Point, ...] = ()
     """The likeliest positions before those."""
     trailed_m: float = 0.0
@@ -73,6 +70,13 @@ class Gait:
     """Whether the offsets have become uncertain since the last step."""
     doubt: float = 0.0
     """How much the walls and the evidence have lately contradicted all particles, as a log-likelihood."""
+    is_askew: Bools = field(default_factory=lambda: np.zeros(0, np.bool_))
+    """(n,): whether a particle has begun, at the last change of grip, with a phone that need not point ahead. It is
+    false for all unless a compass and the map's north tell where ahead is."""
+
+    def __post_init__(self) -> None:
+        if not len(self.is_askew):
+            object.__setattr__(self, "is_askew", np.zeros(len(self.strides), np.bool_))
 
     def of_rows(self, rows: Ints) -> Gait:
         """What some of the particles believe."""

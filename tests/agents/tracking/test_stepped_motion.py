@@ -16,7 +16,7 @@ ROOM = FLOOR.inflated(0.2)
 def walk_north(x_m, metres):
     """The particles and their summed log-likelihood, from the corridor. A door's middle is at x = 12.05."""
     places, none = np.tile((x_m, 1.0), (NUMBER, 1)), np.zeros(NUMBER)
-    gait = Gait(none, np.ones(NUMBER), np.zeros((NUMBER, 2)), none, places[:, None], none > 0.0)
+    gait = Gait(none, np.ones(NUMBER), np.zeros((NUMBER, 2)), none, places[:, None])
     motion, chance, fits = SteppedMotion(ROOM), np.random.default_rng(0), []
     for _ in range(round(metres / 0.5)):
         track, step = ParticleTrack(0.0, places, np.zeros((NUMBER, 2))), Walked(np.array([(0.0, 0.0), (0.0, 0.5)]))

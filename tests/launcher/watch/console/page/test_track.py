@@ -24,6 +24,7 @@ from protocol.messages import (
     DeploymentOrder,
     Envelope,
     EstimateReport,
+    EstimatorReport,
     LikelyRoom,
     Point,
     Router,
@@ -121,6 +122,16 @@ def test_the_map_shows_room_radius_path_region_and_a_routers_error(page: Page, t
         expect(page.locator("#legend")).to_contain_text("router\u2019s error")
         *_, router, person = sorted(drawn_with(page, "hall")["arc"], key=lambda arc: arc[2])
         assert router[:3] == pytest.approx([person[0] - 2.5 * person[2], person[1], person[2] / 2.0])
+
+
+def test_the_map_shows_an_estimators_answer_while_that_is_fresh(page: Page, tmp_path: Path) -> None:
+    answer = EstimatorReport(name="fit:Fit", position=(5.0, 4.0), radius_m=1.0)
+    with showing(page, tmp_path, estimate(estimator=answer)) as team:
+        expect(page.locator("#legend li")).to_have_text(["probably here", "path walked", "estimator"])
+        team.tell()
+        page.wait_for_timeout(300)  # until the last estimate has gone out
+        team.time_s += 3.0
+        expect(page.locator("#legend li")).to_have_text(["probably here", "path walked"])
 
 
 def test_a_track_that_is_old_or_lost_does_not_look_sure(page: Page, tmp_path: Path) -> None:
