@@ -46,7 +46,8 @@ class Overtake(Onward):
     """Sends the rear robot past the front one."""
 
     def plan(self, situation):
-        return Posts({}, {"robot1": (11.0, 0.75), "robot2": (7.0, 0.75)}, attended=["agent"])
+        goals = dict(zip(sorted(situation.robots), [(11.0, 0.75), (7.0, 0.75)], strict=True))
+        return Posts({}, goals, attended=["agent"])
 
 
 def choose(policy):
