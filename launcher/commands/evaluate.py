@@ -211,7 +211,7 @@ def _run(evaluation: _Evaluation, output: Path, record: Path | None, machines: M
         done = list(batch.reused)
         missions = batch.run(file, machines)  # forks, so no progress bar may run by now
         columns = (*Progress.get_default_columns()[:-1], MofNCompleteColumn(), TimeRemainingColumn())
-        with Progress(*columns, console=err, transient=True) as progress:
+        with Progress(*columns, console=err, transient=True, disable=not err.is_terminal) as progress:
             task = progress.add_task(name, total=total, completed=len(evaluation.outcomes) + len(done))
             for outcome in missions:
                 done.append(outcome)

@@ -76,5 +76,9 @@ class WalkRecorder:
         return reached, given_up, len(self.ended) - reached - given_up
 
     def gained_m(self, paths: GeodesicMap) -> float:
-        """By how much the shortest paths to the goals have shrunk."""
-        return sum(paths.length(leg.start, leg.goal) - paths.length(leg.end, leg.goal) for leg in self.legs)
+        """By how much the shortest paths to the goals have shrunk. A point off the floor is moved onto it."""
+
+        def left_m(position: Point, goal: Point) -> float:
+            return paths.length(paths.nearest(position), paths.nearest(goal))
+
+        return sum(left_m(leg.start, leg.goal) - left_m(leg.end, leg.goal) for leg in self.legs)
