@@ -130,8 +130,8 @@ MAY_USE = {
     "launcher/review/trace": "agents/simulated agents planning/environment planning/radio protocol/carrying"
     " protocol/messages protocol/tree agents/situation",
     "launcher/run/hosts": "agents/peer agents/simulated agents agents/hardware agents/policies agents/ros2"
-    " agents/estimators agents/sensing agents/uwb planning/radio planning/map_files planning/mapping planning/environment"
-    " protocol/buses protocol/credentials protocol/messages protocol/relaying",
+    " agents/estimators agents/sensing agents/uwb planning/radio planning/map_files planning/mapping"
+    " planning/environment protocol/buses protocol/credentials protocol/messages protocol/relaying",
     "launcher/run/live": "agents agents/* planning/environment protocol protocol/* planning/paths",
     "launcher/run/uwb": "agents agents/uwb protocol",
     "launcher/simulate/evaluation": "agents agents/estimators agents/peer agents/policies agents/sensing"

@@ -43,6 +43,9 @@ RECORDS = {
 RESTED = {"342f85a7": ("person", 0.322663, 0.028446), "afe5d3ba": ("ground", 0.006955, 0.265885)}
 """These commits counted a resting robot's limit as waiting. Each has that limit, its right share, and that of rest."""
 
+RIGHT_ROOMS = {"342f85a7": 13 / 19}
+"""This commit judged the room by the records of all peers. Of the 19 published estimates, 13 are right."""
+
 REPORTED = {"e8502518-rover": "by the poses that the agent reported", "e8502518-survey": "By the survey of this run"}
 """Words in the report of each run that has no takeover."""
 
@@ -100,6 +103,8 @@ def test_a_review_finds_the_stored_figures_and_writes_the_report(name: str, run:
         driving, (limit, waiting, resting) = stored["driving"], RESTED[name]
         assert waiting + resting == pytest.approx(driving["waiting"][limit] + driving["resting"])
         driving["waiting"][limit], driving["resting"] = waiting, resting
+    if name in RIGHT_ROOMS:
+        stored["estimate"]["right_room"] = round(RIGHT_ROOMS[name], 6)
     assert without_news(_rounded(done.stdout), stored) == stored
 
     report = (tmp_path / "report.html").read_text(encoding="utf-8")

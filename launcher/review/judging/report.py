@@ -49,9 +49,9 @@ from launcher.review.judging.report_estimate import EstimateFigures, failures_of
 from launcher.review.judging.report_faults import RoleFault, TimedFault, list_faults, list_role_faults
 from launcher.review.judging.report_hold_ups import PersonHoldUp, list_hold_ups, longest_of
 from launcher.review.judging.report_lateness import LatenessFigures, measure_lateness
+from launcher.review.judging.report_locating import LocatingFigures, measure_locating
 from launcher.review.judging.report_orders import GivenOrder, list_orders
 from launcher.review.judging.report_person import ArrivedMessage, WaitingFigures, list_messages, measure_waiting
-from launcher.review.judging.report_locating import LocatingFigures, measure_locating
 from launcher.review.judging.report_track import TrackFigures, measure_tracks
 from launcher.review.judging.report_trees import SettledProposal, settled_proposals
 from launcher.review.judging.reported_breaks import ReportedBreak

@@ -11,7 +11,7 @@ _TROUBLES: Final = (
     "MAYDAY", "Failures", "INCIDENT", "Contact", "Worst", "Breaks", "Leader", "Note", "Driver", "Faults",
     "Log", "Warning",
 )  # fmt: skip
-_FIGURES: Final = ("Advice", "Alarms", "Storey", "Stairs", "Batteries", "Start", "Channel")
+_FIGURES: Final = ("Estimator", "Advice", "Alarms", "Storey", "Stairs", "Batteries", "Start", "Channel")
 """Headings by their weight. The persons of a crew stand between the two groups, and other headings are left out."""
 
 _LAST: Final = "Located"

@@ -5,12 +5,13 @@ from dataclasses import replace
 import numpy as np
 import pytest
 import shapely
-from msgspec import structs
+from msgspec import UNSET, structs
 
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.figures_in_words import tell_figures
 from launcher.review.judging.report import measure
 from launcher.review.judging.report_track import describe_tracks, measure_tracks
+from launcher.review.judging.right_room import measure_right_room
 from launcher.review.judging.short_verdict import tell_short_verdict
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment.named_rooms import Room
@@ -62,6 +63,15 @@ def test_tracks_are_judged_without_a_tag_or_a_kit(scene):
     assert (found.records, found.right_room, found.within_radius, found.lost) == (4, 0.75, 0.75, 0.25)
     assert (found.error_median_m, found.error_p95_m, found.radius_median_m) == pytest.approx((1.5, 2.85, 2.0))
     assert found.right_storey is None
+
+
+def test_the_right_room_is_that_of_the_track_and_else_of_the_centre(scene):
+    trace, floor = scene
+    behind_wall = [(time_s, structs.replace(one, center=(7.0, 1.0))) for time_s, one in trace.told_estimates]
+    assert measure_right_room(replace(trace, told_estimates=behind_wall), floor) == 0.75
+
+    without_track = [(time_s, structs.replace(one, track=UNSET)) for time_s, one in behind_wall]
+    assert measure_right_room(replace(trace, told_estimates=without_track), floor) == 0.0
 
 
 def test_the_shortest_verdict_ends_with_the_room(scene):
