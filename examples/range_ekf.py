@@ -30,14 +30,14 @@ class RangeEkf:
         for measured in ranges:
             if self.time_s is None:
                 self.begin(measured)
-            self.state, self.covariance = self.predict(measured.time_s)
-            self.time_s = measured.time_s
+            self.advance(measured.time_s)
             self.correct(measured)
 
         if self.time_s is None:
             return None
-        state, covariance = self.predict(time_s)
-        return PositionEstimate(state[:2], radius_m=2.45 * np.sqrt(np.linalg.eigvalsh(covariance[:2, :2]).max()))
+        self.advance(time_s)
+        radius_m = 2.45 * np.sqrt(np.linalg.eigvalsh(self.covariance[:2, :2]).max())
+        return PositionEstimate(self.state[:2], radius_m)
 
     def begin(self, first: Range) -> None:
         """Guess a position on the circle of the first range."""
@@ -46,19 +46,25 @@ class RangeEkf:
         self.covariance = np.diag([first.range_m**2, first.range_m**2, 1.0, 1.0])
         self.time_s = first.time_s
 
-    def predict(self, time_s: float) -> tuple[np.ndarray, np.ndarray]:
-        """The state and its covariance at a later time."""
-        dt = time_s - (self.time_s or 0.0)
+    def advance(self, time_s: float) -> None:
+        """Predict the state until a time, unless it is already later."""
+        dt = max(time_s - self.time_s, 0.0)
         motion = np.kron([[1.0, dt], [0.0, 1.0]], np.eye(2))
         noise = ACCELERATION_M2_S3 * np.kron([[dt**3 / 3, dt**2 / 2], [dt**2 / 2, dt]], np.eye(2))
-        return motion @ self.state, motion @ self.covariance @ motion.T + noise
+        self.state = motion @ self.state
+        self.covariance = motion @ self.covariance @ motion.T + noise
+        self.time_s += dt
 
     def correct(self, measured: Range) -> None:
-        """Take one range. Half of its bound counts as its standard deviation."""
+        """Take one range. Half of its bound is its standard deviation, and a delayed range counts for less."""
+        walked_m = self.site.speed_m_s * (self.time_s - measured.time_s)
+        deviation_m = (measured.bound_m + self.site.longer_m + walked_m) / 2
+
         arm = self.state[:2] - measured.anchor
         distance_m = max(np.linalg.norm(arm), 1e-6)
         jacobian = np.array([*arm / distance_m, 0.0, 0.0])
-        variance = jacobian @ self.covariance @ jacobian + ((measured.bound_m + self.site.longer_m) / 2) ** 2
+        variance = jacobian @ self.covariance @ jacobian + deviation_m**2
+
         gain = self.covariance @ jacobian / variance
         self.state = self.state + gain * (measured.range_m - distance_m)
         self.covariance = self.covariance - np.outer(gain, gain) * variance

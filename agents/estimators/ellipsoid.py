@@ -22,12 +22,21 @@ class EllipsoidEstimator:
         """As :meth:`Estimator.update`."""
         for measured in ranges:
             self._predict(measured.time_s)
-            bounds_m = measured.bound_m + self._site.longer_m, measured.bound_m
-            self._filter.measure(measured.anchor, measured.range_m, bounds_m)
-        self._predict(time_s)
 
-        if not self._filter.started or (feasible := self._filter.feasible_set()).is_empty:
+            # The set may already be of a later time than a delayed range, and the person has walked on since.
+            bound_m = measured.bound_m + self._site.speed_m_s * (self._time_s - measured.time_s)
+            self._filter.measure(measured.anchor, measured.range_m, (bound_m + self._site.longer_m, bound_m))
+
+        if not self._filter.started:
             return None
+
+        # Only a copy grows until now, because the next ranges may have been measured before now.
+        present = RangeFilter()
+        present.restore(self._filter.snapshot())
+        present.predict(self._site.speed_m_s * max(time_s - self._time_s, 0.0))
+        if (feasible := present.feasible_set()).is_empty:
+            return None
+
         parts = [shapely.Polygon(part.outer, part.holes) for part in feasible.regions]
         return PositionEstimate(feasible.centroid, region=shapely.MultiPolygon(parts))
 

@@ -1,7 +1,7 @@
 """The seam to an estimator: it is given the team's ranges to one person, and answers where that person is.
 
-The leader plans and advises by the answer. The guard and the watch for a lying person never read it, so no estimator
-can make a robot touch anybody. Positions are metres in the map frame, and times are seconds of mission time.
+The leader plans and advises by the answer. The guard and the watch for a lying person never read it, so the guard's
+promises hold whatever it says. Positions are metres in the map frame, and times are seconds of mission time.
 """
 
 from __future__ import annotations
@@ -61,8 +61,8 @@ class PositionEstimate:
 class Estimator(Protocol):
     """Locates one person. It is built as ``YourClass(site)``, and keeps its state between two calls.
 
-    The base station runs one instance for each person. A robot runs another while it leads, which begins with the
-    ranges of the last three seconds.
+    The base station runs one instance for each person. Each robot has another, which is called only while that robot
+    leads, and so misses the ranges until three seconds before each of its terms.
     """
 
     def __init__(self, site: RangingSite) -> None: ...
@@ -70,5 +70,6 @@ class Estimator(Protocol):
     def update(self, ranges: Sequence[Range], time_s: float) -> PositionEstimate | None:
         """Take the ranges since the last call, and return where the person is at this mission time; None if unknown.
 
-        It is called four times a second, also without ranges. Each range is at least as late as all before it.
+        It is called four times a second, also without ranges. The ranges are sorted by time. One that was delayed on
+        its way may be older than the last call.
         """

@@ -13,7 +13,7 @@ from msgspec import structs
 from agents.estimators.answer_target import Answer, place_answer
 from agents.estimators.checked_estimator import CheckedEstimator, FailedEstimator
 from agents.estimators.estimator import Range, RangingSite
-from agents.estimators.range_queue import PERIOD_S, RangeQueue
+from agents.estimators.range_queue import PERIOD_S, RangeQueue, read_range
 from agents.plug_ins import EstimatorChoice
 from agents.rhythm import Rhythm
 from agents.role import Compute, Effect, Event, JobDone, Woken
@@ -22,7 +22,6 @@ from agents.tracking.habit import leave_footprint
 from agents.tracking.target import Glance, Target
 from agents.tracking.track import ParticleTrack
 from agents.tracking.tracker import RangedTracker
-from estimation.measurements.range_log import TimedRange
 from planning.environment import Environment
 from protocol.messages import EstimatorReport, Point
 
@@ -31,6 +30,9 @@ LOCATING: Final = "locating"
 
 FRESH_S: Final = 1.5
 """An older answer is neither used nor published. The built-in track then takes its place."""
+
+SLOW_S: Final = 1.0
+"""An answer that takes longer leaves too little of :data:`FRESH_S`, and counts as a failure."""
 
 VELOCITY_S: Final = 1.0
 """The person's velocity is the change of the answers' position over this time."""
@@ -45,7 +47,7 @@ class PluggedTracker:
     Args:
         choice: names the estimator.
         site: what the estimator is built from.
-        built_in: stands in while the estimator has no answer, and knows who ranges the person.
+        built_in: stands in while the estimator has no answer, and knows who ranges the person, and whether they stand.
         estimate: has the team's ranges to the person.
         floor: returns the floor on which the person can be, by the present map.
         is_needed: says whether this peer plans or reports.
@@ -69,6 +71,7 @@ class PluggedTracker:
         self._floor = floor
         self._is_needed = is_needed
 
+        self._name = choice.estimator
         self._estimator = CheckedEstimator(choice, site)
         self._job = f"{LOCATING} {estimate.agent}"
         self._queue = RangeQueue()
@@ -92,7 +95,7 @@ class PluggedTracker:
         if not is_due or self._estimator.is_given_up or not (self._is_needed() and self._estimate.is_wanted(now_s)):
             return ()
 
-        self._queue.add(map(_read_range, self._estimate.ranges.log))
+        self._queue.add(map(read_range, self._estimate.ranges.log))
         if self._is_busy:
             return ()
         self._is_busy = True
@@ -116,7 +119,7 @@ class PluggedTracker:
         glance = self._built_in.glance(now_s)
         if glance is None or (answer := self._fresh_answer(now_s)) is None:
             return glance
-        return Glance(answer.region.center, glance.ranged_by)
+        return glance._replace(position=answer.region.center)
 
     def target(self, now_s: float) -> Target | None:
         """As :meth:`RangedTracker.target`, with the region and the track of the answer."""
@@ -124,7 +127,8 @@ class PluggedTracker:
         if target is None or target.region is None or (answer := self._fresh_answer(now_s)) is None:
             return target
         region = replace(answer.region, newest_s=target.region.newest_s)
-        return replace(target, region=region, track=self._track, drift_m_s=self._measure_velocity(), standing=None)
+        standing = None if target.standing is None else answer.places
+        return replace(target, region=region, track=self._track, drift_m_s=self._measure_velocity(), standing=standing)
 
     def latest(self, now_s: float) -> Target | None:
         """As :meth:`RangedTracker.latest`, with the track of the answer."""
@@ -142,6 +146,10 @@ class PluggedTracker:
         if done.result is None:
             self._answers.clear()
             return
+
+        if (late_s := now_s - done.result.region.time_s) > SLOW_S:
+            self._failure = f"the estimator {self._name} answers {late_s:.1f} s late, so most of its answers expire"
+            self._failed_s = now_s
 
         answers = self._answers
         answers.append(done.result)
@@ -168,8 +176,3 @@ def _locate(estimator: CheckedEstimator, ranges: Sequence[Range], floor: Environ
     """The job: one call of the estimator."""
     report = estimator.update(ranges, time_s)
     return None if report is None else place_answer(report, floor, time_s)
-
-
-def _read_range(logged: TimedRange) -> Range:
-    bound_m = max(logged.bound_m) if isinstance(logged.bound_m, tuple) else logged.bound_m
-    return Range(logged.peer.rpartition(".")[0], logged.time_s, logged.anchor, logged.range_m, bound_m)

@@ -1,37 +1,45 @@
-"""Hands the team's ranges to an estimator: each once, and in the order of their times."""
+"""Hands each of the team's ranges to an estimator once, however late it arrives."""
 
 from __future__ import annotations
 
-import math
 from collections.abc import Iterable
 from typing import Final
 
 from agents.estimators.estimator import Range
+from agents.sensing.range_message import range_to_wire
+from estimation.measurements.range_log import TimedRange
 
 PERIOD_S: Final = 0.25
 """The time between two calls of an estimator."""
 
-FLIGHT_S: Final = 0.05
-"""A range is held back for this long, so that an earlier one of another radio can still arrive."""
+REMEMBERED_S: Final = 60.0
+"""An older range is forgotten and ignored. The team keeps none for that long."""
 
 
 class RangeQueue:
-    """The ranges that an estimator has yet to get. A range is dropped if a later one has been handed over."""
+    """The ranges that an estimator has yet to get."""
 
     def __init__(self) -> None:
         self._waiting: set[Range] = set()
-        self._handed_s = -math.inf
-        """The time of the last range that was handed over."""
+        self._handed: set[Range] = set()
 
     def add(self, ranges: Iterable[Range]) -> None:
         """Take ranges, which may repeat earlier ones."""
-        self._waiting.update(measured for measured in ranges if measured.time_s > self._handed_s)
+        self._waiting |= set(ranges) - self._handed
 
     def pop(self, now_s: float) -> list[Range]:
-        """Remove and return the ranges for a call at this mission time, the oldest first."""
-        due = [measured for measured in self._waiting if measured.time_s <= now_s - FLIGHT_S]
-        due.sort(key=lambda measured: (measured.time_s, measured.radio))
+        """Remove and return the ranges for a call at this mission time, the oldest first.
 
-        self._waiting.difference_update(due)
-        self._handed_s = due[-1].time_s if due else self._handed_s
-        return due
+        A range waits if it bears a later time, because the clock of its radio is ahead.
+        """
+        since_s = now_s - REMEMBERED_S
+        due = {measured for measured in self._waiting if measured.time_s <= now_s}
+        self._waiting -= due
+        self._handed = {measured for measured in self._handed | due if measured.time_s > since_s}
+        return sorted(due & self._handed, key=lambda measured: (measured.time_s, measured.radio))
+
+
+def read_range(logged: TimedRange) -> Range:
+    """A range of the team's log, as an estimator gets it."""
+    said = range_to_wire(logged)
+    return Range(said.owner, said.time_s, said.anchor, said.range_m, said.bound_m)

@@ -119,11 +119,23 @@ def test_planners_get_every_answer_on_the_floor(position, extent):
     assert math.dist(answer.region.center, position) == pytest.approx(nearest_m, abs=0.01)
 
 
-def test_ranges_are_handed_over_once_and_in_order():
-    first, second, third, late = (Range("radio", time_s, (0.0, 0.0), 1.0, 0.1) for time_s in (0.1, 0.2, 0.49, 0.15))
+def test_the_ellipsoid_filter_holds_a_walker_although_one_radio_is_a_second_late():
+    ellipsoid = estimator("ellipsoid")
+    for time_s in np.arange(1.0, 8.0, 0.25):
+        ranges = [
+            Range("radio", at_s, anchor, math.dist(anchor, (3.0 + at_s, 2.0)), 0.05)
+            for anchor, at_s in (((20.0, 2.0), time_s - 1.0), ((1.0, 9.0), time_s), ((7.0, 9.0), time_s))
+        ]
+        assert region_of(ellipsoid.update(ranges, time_s)).contains(shapely.Point(3.0 + time_s, 2.0))
+
+
+def test_each_range_is_handed_over_once_however_late_it_comes():
+    first, second, ahead, late = (Range("radio", time_s, (0.0, 0.0), 1.0, 0.1) for time_s in (0.1, 0.2, 0.52, 0.15))
     queue = RangeQueue()
-    queue.add([second, first, second, third])
+    queue.add([second, first, second, ahead])
     assert queue.pop(0.5) == [first, second]
-    queue.add([first, second, third, late])
-    assert queue.pop(0.75) == [third]
-    assert queue.pop(1.0) == []
+    queue.add([first, second, ahead, late])
+    assert queue.pop(0.75) == [late, ahead]
+    for now_s in (1.0, 100.0, 101.0):
+        queue.add([first])
+        assert queue.pop(now_s) == []

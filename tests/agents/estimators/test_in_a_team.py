@@ -3,13 +3,14 @@
 import math
 import shutil
 
-import numpy as np
 import pytest
 
 from agents.estimators import checked_estimator
+from agents.estimators.plugged_tracker import LOCATING
 from agents.situation.advice import advisor
 from launcher.api import ScenarioFault, simulate_scenario
 from launcher.review.judging.short_verdict import tell_short_verdict
+from launcher.simulate.virtual_team.simulated_peer import SimulatedPeer
 from protocol.messages import AlarmReport, EstimateReport, Ranges
 from tests.agents.estimators import plug_ins
 from tests.campaigns.hostile_estimator import play_scene
@@ -66,7 +67,7 @@ def test_policy_and_advice_go_by_the_answer_and_the_published_region_does_not(ru
     published = {(one.owner, one.time_s, one.range_m) for said in of_kind(messages, Ranges) for one in said.ranges}
     given = [(one.radio, one.time_s, one.range_m) for one in plug_ins.Stubborn.ranges]
     assert {one for one in published if one[1] < 2.5} <= set(given) <= published
-    assert len(given) == len(set(given)) and np.diff([time_s for _, time_s, _ in given]).min() >= 0.0
+    assert len(given) == len(set(given))
 
 
 @pytest.mark.parametrize(("estimator", "said"), [("Raising", "ZeroDivisionError"), ("Spinning", "has not returned")])
@@ -82,6 +83,21 @@ def test_a_failing_estimator_is_an_alarm_and_the_track_stands_in(run, monkeypatc
 
     assert not of_kind(messages, EstimateReport)[-1].estimator and figures.locating.answered < 0.4
     assert math.dist(plug_ins.Chasing.told[-1], START) < 2.0
+
+
+def test_an_estimator_whose_answers_come_too_late_is_an_alarm(run, monkeypatch):
+    execute = SimulatedPeer._execute
+
+    def execute_late(peer, job):
+        if job.job.startswith(LOCATING):
+            peer._time.call_at(peer._time.now_s + 2.0, execute, peer, job)
+        else:
+            execute(peer, job)
+
+    monkeypatch.setattr(SimulatedPeer, "_execute", execute_late)
+    figures, messages = run("Stubborn", 8.0)
+    (alarm,) = (one for one in of_kind(messages, AlarmReport)[-1].alarms if one.cause == "estimator_failed")
+    assert "answers 2.0 s late" in alarm.text and figures.locating.answered == 0.0
 
 
 @pytest.mark.parametrize(
