@@ -244,7 +244,7 @@ def _explain_repeats(batch: Batch, name: str, output: Path) -> None:
     if batch.resumable:
         missions = counted(batch.resumable, "stored mission")
         tell(f"The evaluation repeats {missions} on {name}, because your own code may have changed.", err)
-        tell("If it has not, add --resume to reuse them.", err)
+        tell("To reuse such missions, add --resume to a later command.", err)
 
 
 def _parts(text: str) -> list[str]:
@@ -346,5 +346,7 @@ def _print_comparison(comparison: Comparison) -> None:
     tell("")
     tell(comparison.title, style="bold")
     print_table(table)
+    for sentence in comparison.describe_counts():
+        tell(sentence)
     if comparison.figures == STEERING:
         tell(f"Offline optimum of contact: {describe_optimum(comparison.outcomes)} %")

@@ -69,6 +69,13 @@ class Comparison:
             cells = [write_mean(self.mean(method, figure), figure) for figure in self.figures]
             yield [method + mark_failed(own), *cells]
 
+    def describe_counts(self) -> Iterator[str]:
+        """A sentence for each figure whose means rest on fewer missions than the title says."""
+        for figure in self.figures:
+            counts = [(len(figure.read_all(own)), len(own)) for own in self.methods.values()]
+            if fewer := [count for count, total in counts if 0 < count < total]:
+                yield f"The figure '{figure.title}' rests on as few as {counted(min(fewer), 'mission')}."
+
     def write_differences(self) -> Iterator[list[str]]:
         """A row of texts for the first method minus each other one."""
         first, *others = self.methods

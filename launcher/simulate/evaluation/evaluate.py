@@ -7,11 +7,10 @@ from itertools import chain, product, repeat
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from msgspec import structs
-
 from launcher.simulate.evaluation.missions import Cell, choose_estimator, prepare_cell
 from launcher.simulate.evaluation.range_tap import describe_sites
 from launcher.simulate.evaluation.replay import Replay
+from launcher.simulate.evaluation.reuse import list_plug_ins
 from launcher.simulate.workers.machines import THIS_MACHINE, Job, Machines
 
 if TYPE_CHECKING:
@@ -72,6 +71,9 @@ class Batch:
 
         On this machine, the processes are forked before this returns.
         """
+        if any(list_plug_ins(cell.preparation) for cell in self._cells.values()):
+            self._stored.drop_own(file)
+
         records = chain([self._record], repeat(None))
         jobs = [
             Job(Cell.run, cell, (seed, record, self._keeps_ranges), stays=record is not None)
@@ -108,5 +110,5 @@ class Batch:
 
     def _keep(self, outcomes: Iterator[Outcome], file: OutcomeFile) -> Iterator[Outcome]:
         for outcome in outcomes:
-            file.add(structs.replace(outcome, attempt=self._stored.attempt(outcome.plug_ins)))
+            file.add(outcome)
             yield outcome

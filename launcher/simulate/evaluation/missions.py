@@ -233,7 +233,8 @@ def prepare_cell(
     check_estimators(floor, [estimator])
 
     name, is_alone = read_policy(policy)
-    planning = structs.replace(stated.planning, policy=name, without=ALL if is_alone else stated.planning.without)
+    without = stated.planning.without if name == stated.planning.policy else ()  # a baseline stays as it is built
+    planning = structs.replace(stated.planning, policy=name, without=ALL if is_alone else without)
     if name != FORESIGHT:
         planning = structs.replace(planning, search="chain", topology="optimum")
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 import msgspec
@@ -90,8 +90,6 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
     """Share of the robots' time with a task in which the policy had given it; None if they never had a task."""
     plug_ins: tuple[str, ...] = ()
     """The user's own classes that took part."""
-    attempt: int = 0
-    """Counts the commands that have run missions with these plug-ins anew (:mod:`.reuse`)."""
     ranged: tuple[RangedWalk, ...] | None = None
     """What replays need; None if the mission was not asked to keep it."""
 
@@ -147,6 +145,12 @@ class OutcomeFile:
         """Write an outcome at once."""
         with self._file.open("ab") as stream:
             stream.write(msgspec.json.encode(outcome) + b"\n")
+
+    def keep_only(self, outcomes: Iterable[Outcome]) -> None:
+        """Replace all outcomes at once, so that an interruption loses none."""
+        fresh = self._file.with_suffix(".new")
+        fresh.write_bytes(b"".join(msgspec.json.encode(outcome) + b"\n" for outcome in outcomes))
+        fresh.replace(self._file)
 
     def _decode(self, whole: bytes) -> Iterator[Outcome]:
         for number, line in enumerate(whole.splitlines(), 1):

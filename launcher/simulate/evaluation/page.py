@@ -158,6 +158,7 @@ class ReportPage:
             for label, *cells in (*comparison.write_means(), *differences):
                 yield f"<tr><th>{escape(label)}</th>{''.join(f'<td>{cell}</td>' for cell in cells)}</tr>"
             yield "</tbody></table></div>"
+            yield from (f"<p class='note'>{escape(sentence)}</p>" for sentence in comparison.describe_counts())
         yield f"<p class='note'>{escape(' '.join(LEGEND))}</p></section>"
 
     def _floors(self) -> Iterator[str]:

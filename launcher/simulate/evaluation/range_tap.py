@@ -13,8 +13,8 @@ import msgspec
 
 from agents.estimators.estimator import Range, RangingSite
 from agents.estimators.loading import describe_site
+from agents.estimators.range_queue import read_range
 from agents.mission import brief
-from agents.sensing.range_message import range_to_wire
 from agents.sensing.shared_estimate import SharedEstimate
 from launcher.review.judging.right_room import list_published
 from protocol.messages import Point
@@ -61,7 +61,7 @@ class RangeTap:
         return tuple(
             RangedWalk(
                 person=person,
-                arrivals=tuple((arrived_s, _read_range(logged)) for logged, arrived_s in arrivals_s.items()),
+                arrivals=tuple((arrived_s, read_range(logged)) for logged, arrived_s in arrivals_s.items()),
                 moments=tuple(_list_moments(trace, person)),
             )
             for person, arrivals_s in self._arrivals_s.items()
@@ -81,11 +81,6 @@ def describe_sites(ready: Preparation) -> dict[str, RangingSite]:
     briefing = brief(ready.mission)
     floor = ready.casting.roadmap.world.free
     return {name: describe_site(briefing.ranging, person, floor) for name, person in briefing.team.persons.items()}
-
-
-def _read_range(logged: TimedRange) -> Range:
-    said = range_to_wire(logged)
-    return Range(said.owner, said.time_s, said.anchor, said.range_m, said.bound_m)
 
 
 def _list_moments(trace: MissionTrace, person: str) -> Iterator[tuple[float, Point]]:

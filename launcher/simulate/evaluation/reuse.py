@@ -1,8 +1,8 @@
 """Decides which stored missions an evaluation reuses.
 
 A mission's state stands for its scenario, its map and Sightline's source. Nothing can stand for all that a user's
-plug-in reads, so missions with one are reused only on request. Each command that runs them anew begins a new *attempt*.
-To resume takes only the missions of the last attempt, because the plug-in may have changed since an earlier one.
+plug-in reads, so missions with one are reused only on request. A command that runs such missions anew first drops all
+stored ones. So a later request cannot bring back a mission from before a change, whenever that command is interrupted.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from launcher.simulate.workers.source_digest import PACKAGES
 
 if TYPE_CHECKING:
     from launcher.describe.scenario_file.preparation import Preparation
-    from launcher.simulate.evaluation.outcomes import Outcome
+    from launcher.simulate.evaluation.outcomes import Outcome, OutcomeFile
 
 
 def list_plug_ins(ready: Preparation) -> tuple[str, ...]:
@@ -42,28 +42,24 @@ class StoredMissions:
     def __init__(self, outcomes: Mapping[str, Outcome], *, resumes: bool) -> None:
         self._outcomes = outcomes
         self._resumes = resumes
+        self._has_dropped = False
         self._by_name: dict[tuple[object, ...], Outcome] = {
             (*one.cell, one.seed, one.duration_s): one for one in outcomes.values()
         }
 
-        self._last_attempts: dict[tuple[str, ...], int] = {}
-        for one in outcomes.values():
-            self._last_attempts[one.plug_ins] = max(one.attempt, self._last_attempts.get(one.plug_ins, 0))
-
-    def attempt(self, plug_ins: tuple[str, ...]) -> int:
-        """The attempt to which this command's missions with these plug-ins belong; 0 without any."""
-        last = self._last_attempts.get(plug_ins, 0)
-        return last + 1 if plug_ins and not self._resumes else last
-
     def find(self, state: str) -> Outcome | None:
         """The stored mission of a state, if it is to be reused."""
-        found = self._outcomes.get(state)
-        return found if found is not None and found.attempt == self.attempt(found.plug_ins) else None
+        return None if self.needs_resume(state) else self._outcomes.get(state)
 
     def needs_resume(self, state: str) -> bool:
         """Whether the mission of a state is stored, and would be reused if the user had asked to resume."""
-        found = self._outcomes.get(state)
-        return found is not None and self.find(state) is None and found.attempt == self._last_attempts[found.plug_ins]
+        return not self._resumes and state in self._outcomes and bool(self._outcomes[state].plug_ins)
+
+    def drop_own(self, file: OutcomeFile) -> None:
+        """Remove the missions with plug-ins from the file, unless the user resumes. Only the first call does so."""
+        if not self._resumes and not self._has_dropped:
+            file.keep_only(one for one in file.read().values() if not one.plug_ins)
+            self._has_dropped = True
 
     def find_outdated(self, state: str, name: tuple[object, ...]) -> Outcome | None:
         """A stored mission of this cell, seed and duration, if none has the state that the mission has now."""

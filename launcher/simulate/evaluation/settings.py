@@ -110,7 +110,7 @@ class Settings:
             source = own if not options.estimators and estimator == scenario.ranging.estimator else source
             source.append(f"estimator {estimator}")
         if switched_off := scenario.planning.switched_off:
-            stated.append(f"no policy is overruled by {', '.join(switched_off)}")
+            stated.append(f"{scenario.planning.policy} steers without {', '.join(switched_off)}")
         yield from (f"{source}: {'; '.join(dict.fromkeys(found))}." for source, found in sources.items() if found)
         if options.policies is None and scenario.planning.policy not in self.policies:
             yield f"The maps differ in their policies, so {scenario.planning.policy} runs only if --policies names it."

@@ -10,10 +10,12 @@ import pytest
 from msgspec import structs
 from typer.testing import CliRunner
 
+from agents.optional_planners import OPTIONAL_PLANNERS
 from launcher.cli import app
 from launcher.simulate.evaluation.axes import read_size, read_walk
 from launcher.simulate.evaluation.floors import read_floor
 from launcher.simulate.evaluation.missions import prepare_cell
+from launcher.simulate.evaluation.outcomes import OutcomeFile
 from launcher.simulate.evaluation.reuse import StoredMissions, list_plug_ins
 from tests.launcher.simulate.evaluation.scenes import CORNER, read_table, write_corner
 from tests.launcher.simulate.evaluation.test_summary import ONE
@@ -74,18 +76,36 @@ def test_a_change_in_what_a_policy_reads_changes_its_figures_unless_the_user_res
 
 
 def test_to_resume_takes_nothing_from_before_the_last_fresh_start():
-    """Three missions ran, the user changed the policy, and the new evaluation was interrupted after one."""
-    own = structs.replace(ONE, plug_ins=("mine:Mine",), attempt=1)
-    stored = {"first": structs.replace(own, attempt=2), "second": own, "third": own, "built-in": ONE}
+    """A module has changed, and the new evaluation of two policies is interrupted before any mission ends."""
+    file = OutcomeFile(Path("missions.jsonl"))
+    for state, plug_ins in {"first": ("a:A",), "second": ("b:B",), "built-in": ()}.items():
+        file.add(structs.replace(ONE, state=state, plug_ins=plug_ins))
 
-    resumed = StoredMissions(stored, resumes=True)
-    assert [state for state in stored if resumed.find(state)] == ["first", "built-in"]
-    assert resumed.attempt(own.plug_ins) == 2
+    resumed = StoredMissions(file.read(), resumes=True)
+    resumed.drop_own(file)
+    assert [state for state in file.read() if resumed.find(state)] == ["first", "second", "built-in"]
 
-    fresh = StoredMissions(stored, resumes=False)
-    assert [state for state in stored if fresh.find(state)] == ["built-in"]
-    assert [state for state in stored if fresh.needs_resume(state)] == ["first"]
-    assert fresh.attempt(own.plug_ins) == 3
+    fresh = StoredMissions(file.read(), resumes=False)
+    assert [state for state in file.read() if fresh.needs_resume(state)] == ["first", "second"]
+    fresh.drop_own(file)
+    assert [*file.read()] == ["built-in"]
+
+    file.add(structs.replace(ONE, state="first", plug_ins=("a:A",)))
+    fresh.drop_own(file)  # as for the next map
+    assert [*file.read()] == ["built-in", "first"]
+
+
+def test_only_the_scenarios_own_policy_lacks_the_planners_that_the_scenario_switches_off():
+    Path("alone.toml").write_text(
+        Path("corner.toml").read_text() + '\n[planning]\npolicy = "convoy"\nwithout = "all"\n'
+    )
+
+    def switched_off(policy):
+        cell = prepare_cell(read_floor("alone.toml"), read_walk("tour"), policy, read_size("scenario"), 10.0)
+        return cell.preparation.mission.without
+
+    assert not switched_off("foresight")
+    assert switched_off("convoy") == switched_off("foresight+alone") == OPTIONAL_PLANNERS
 
 
 def test_estimators_and_drivers_of_the_user_are_plug_ins_and_built_in_ones_are_none():
