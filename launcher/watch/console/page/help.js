@@ -3,10 +3,10 @@
 import { drawSample, LOOKS } from "./map/corrections.js";
 import { BEYOND, COVERED, LOSSY } from "./map/coverage.js";
 import { drawStub } from "./map/elsewhere.js";
+import { ESTIMATOR } from "./map/estimator_answer.js";
 import { drawGapMark } from "./map/gap_marks.js";
 import { drawGround, drawIntention } from "./map/intentions.js";
 import { drawCabin, drawSteps } from "./map/joints.js";
-import { ESTIMATOR } from "./map/estimator_answer.js";
 import { LIKELY_SIGNS } from "./map/likely_place.js";
 import { drawBase, drawLink, drawPerson, drawRobot, drawRouter } from "./map/marks.js";
 import { prepared } from "./map/palette.js";

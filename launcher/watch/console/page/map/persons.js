@@ -4,7 +4,7 @@ import { priorityOf, standingOf } from "../crew.js";
 import { isRobot } from "../naming.js";
 import { FRESH_S, isLocated, isSpread, isSure, storeysOf } from "../whereabouts.js";
 import { called, lasting, shortened, within } from "../words.js";
-import { ESTIMATOR, answerOf, drawAnswer } from "./estimator_answer.js";
+import { answerOf, drawAnswer, ESTIMATOR } from "./estimator_answer.js";
 import { outlined } from "./floor.js";
 import { drawCircle, drawWalked, likelySignsOf } from "./likely_place.js";
 import { drawPerson, drawRing } from "./marks.js";
