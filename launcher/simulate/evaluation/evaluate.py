@@ -71,8 +71,8 @@ class Batch:
 
         On this machine, the processes are forked before this returns.
         """
-        if any(list_plug_ins(cell.preparation) for cell in self._cells.values()):
-            self._stored.drop_own(file)
+        plug_ins = {name for cell in self._cells.values() for name in list_plug_ins(cell.preparation)}
+        self._stored.begin_anew(plug_ins, file)
 
         records = chain([self._record], repeat(None))
         jobs = [

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import msgspec
@@ -146,11 +146,20 @@ class OutcomeFile:
         with self._file.open("ab") as stream:
             stream.write(msgspec.json.encode(outcome) + b"\n")
 
-    def keep_only(self, outcomes: Iterable[Outcome]) -> None:
-        """Replace all outcomes at once, so that an interruption loses none."""
-        fresh = self._file.with_suffix(".new")
-        fresh.write_bytes(b"".join(msgspec.json.encode(outcome) + b"\n" for outcome in outcomes))
-        fresh.replace(self._file)
+    def set_aside(self, is_doubtful: Callable[[Outcome], bool]) -> None:
+        """Move some outcomes to the end of the file ``set_aside.jsonl`` in the same folder, which nothing reads."""
+        outcomes = self.read().values()
+        doubtful = [*filter(is_doubtful, outcomes)]
+        if not doubtful:
+            return
+
+        aside = OutcomeFile(self._file.with_name("set_aside.jsonl"))
+        for outcome in doubtful:
+            aside.add(outcome)
+
+        rest = self._file.with_suffix(".new")  # so that an interruption loses nothing
+        rest.write_bytes(b"".join(msgspec.json.encode(one) + b"\n" for one in outcomes if not is_doubtful(one)))
+        rest.replace(self._file)
 
     def _decode(self, whole: bytes) -> Iterator[Outcome]:
         for number, line in enumerate(whole.splitlines(), 1):

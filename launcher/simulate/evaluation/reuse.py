@@ -1,13 +1,13 @@
 """Decides which stored missions an evaluation reuses.
 
 A mission's state stands for its scenario, its map and Sightline's source. Nothing can stand for all that a user's
-plug-in reads, so missions with one are reused only on request. A command that runs such missions anew first drops all
-stored ones. So a later request cannot bring back a mission from before a change, whenever that command is interrupted.
+plug-in reads, so missions with one are reused only on request. A command that runs a plug-in anew first sets all its
+stored missions aside. So if that command is interrupted, to resume it brings back no mission from before a change.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Set
 from typing import TYPE_CHECKING
 
 from launcher.simulate.workers.source_digest import PACKAGES
@@ -42,7 +42,7 @@ class StoredMissions:
     def __init__(self, outcomes: Mapping[str, Outcome], *, resumes: bool) -> None:
         self._outcomes = outcomes
         self._resumes = resumes
-        self._has_dropped = False
+        self._begun: set[str] = set()
         self._by_name: dict[tuple[object, ...], Outcome] = {
             (*one.cell, one.seed, one.duration_s): one for one in outcomes.values()
         }
@@ -55,11 +55,11 @@ class StoredMissions:
         """Whether the mission of a state is stored, and would be reused if the user had asked to resume."""
         return not self._resumes and state in self._outcomes and bool(self._outcomes[state].plug_ins)
 
-    def drop_own(self, file: OutcomeFile) -> None:
-        """Remove the missions with plug-ins from the file, unless the user resumes. Only the first call does so."""
-        if not self._resumes and not self._has_dropped:
-            file.keep_only(one for one in file.read().values() if not one.plug_ins)
-            self._has_dropped = True
+    def begin_anew(self, plug_ins: Set[str], file: OutcomeFile) -> None:
+        """Set aside the missions of these plug-ins, unless the user resumes, or this command has already done so."""
+        if not self._resumes and (fresh := plug_ins - self._begun):
+            file.set_aside(lambda outcome: not fresh.isdisjoint(outcome.plug_ins))
+            self._begun |= fresh
 
     def find_outdated(self, state: str, name: tuple[object, ...]) -> Outcome | None:
         """A stored mission of this cell, seed and duration, if none has the state that the mission has now."""

@@ -78,21 +78,22 @@ def test_a_change_in_what_a_policy_reads_changes_its_figures_unless_the_user_res
 def test_to_resume_takes_nothing_from_before_the_last_fresh_start():
     """A module has changed, and the new evaluation of two policies is interrupted before any mission ends."""
     file = OutcomeFile(Path("missions.jsonl"))
-    for state, plug_ins in {"first": ("a:A",), "second": ("b:B",), "built-in": ()}.items():
+    for state, plug_ins in {"first": ("a:A",), "second": ("b:B",), "other": ("c:C",), "built-in": ()}.items():
         file.add(structs.replace(ONE, state=state, plug_ins=plug_ins))
 
     resumed = StoredMissions(file.read(), resumes=True)
-    resumed.drop_own(file)
-    assert [state for state in file.read() if resumed.find(state)] == ["first", "second", "built-in"]
+    resumed.begin_anew({"a:A", "b:B"}, file)
+    assert [state for state in file.read() if resumed.find(state)] == ["first", "second", "other", "built-in"]
 
     fresh = StoredMissions(file.read(), resumes=False)
-    assert [state for state in file.read() if fresh.needs_resume(state)] == ["first", "second"]
-    fresh.drop_own(file)
-    assert [*file.read()] == ["built-in"]
+    assert [state for state in file.read() if fresh.find(state)] == ["built-in"]
+    fresh.begin_anew({"a:A", "b:B"}, file)
+    assert [*file.read()] == ["other", "built-in"]
+    assert [*OutcomeFile(Path("set_aside.jsonl")).read()] == ["first", "second"]
 
     file.add(structs.replace(ONE, state="first", plug_ins=("a:A",)))
-    fresh.drop_own(file)  # as for the next map
-    assert [*file.read()] == ["built-in", "first"]
+    fresh.begin_anew({"a:A", "b:B"}, file)  # as for the next map
+    assert [*file.read()] == ["other", "built-in", "first"]
 
 
 def test_only_the_scenarios_own_policy_lacks_the_planners_that_the_scenario_switches_off():
