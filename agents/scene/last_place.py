@@ -59,22 +59,22 @@ class LastPlace:
         self._looked_s = math.inf
         """When the robot first looked into the shadow."""
 
-    def follow(self, region: WalkedRegion, region_s: float) -> None:
-        """Take the feasible set of one control period, and its time."""
+    def follow(self, region: WalkedRegion, region_s: float, now_s: float) -> None:
+        """Take the feasible set of one control period, and the time at which it holds."""
         if self._estimate.newest_s != self._ranged_s:
             self._ranged_s = self._estimate.newest_s
             self._region = None
             self._looked_s = math.inf
 
-        if self._region is None or self._region[1] < min(region_s, self._ranged_s + self._period_s):
-            self._anchors = self._estimate.latest(self._ranged_s, 2.0 * self._period_s).anchors or self._anchors
+        missed_s = self._ranged_s + self._period_s
+        if now_s > missed_s and (self._region is None or self._region[1] < min(region_s, missed_s)):
+            self._anchors = self._estimate.latest(self._ranged_s, 2.0 * self._period_s).anchors
             self._region = region, region_s
             self._parts = None
 
     def find(self, near: Vicinity, reach_m: float, now_s: float) -> Floats:
         """The points (n, 2) within a distance of the robot that it may pass only at a crawl."""
-        silent_s = now_s - self._ranged_s
-        if self._region is None or not self._period_s < silent_s <= FAILED_S:
+        if self._region is None or now_s > self._ranged_s + FAILED_S:
             return NOWHERE
         if not self._region[0].is_near(reach_m, near.position):
             return NOWHERE

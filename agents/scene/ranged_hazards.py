@@ -149,7 +149,7 @@ class RangedHazards(HazardFinder):
             )
         self._note_leaving(near, now_s)
         if self._last_place is not None:
-            self._last_place.follow(*known)
+            self._last_place.follow(*known, now_s)
         region, age_s = known[0], now_s - known[1]
         is_level = near.is_level(reach_m := self._reach_m(body, age_s))
         scans = scans if is_level or not self._lies else None  # a tilted scanner looks over somebody who lies

@@ -15,7 +15,7 @@ from agents.mission import brief
 from agents.scene.ranged_hazards import RangedHazards
 from agents.scene.vicinity import Vicinity
 from agents.sensing.announced_place import AnnouncedPlace
-from agents.sensing.latest_ranges import read_receding
+from agents.sensing.latest_ranges import LatestRanges, ReadRange, read_receding
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.sighted_set import AgentSight
 from agents.sensing.walked_region import WalkedRegion
@@ -37,6 +37,12 @@ from tests.small_building import HOUSE, house_floor
 OPEN = Environment([(-6, -6), (6, -6), (6, 6), (-6, 6)])
 
 
+def estimate_with(last_anchor=(5.0, 0.0), newest_s=0.0, **fields):
+    """A shared estimate whose last range was measured from an anchor. The default one sees round the tests' corner."""
+    last = LatestRanges((ReadRange("robot2", newest_s, last_anchor, 3.0, 0.1),))
+    return Mock(SharedEstimate, newest_s=newest_s, latest=lambda *_: last, **fields)
+
+
 def hazards_of(finder, room, position, mission, now_s):
     near = Vicinity(SimpleNamespace(possible=room, corners=list_corners(room)), position)
     return finder.find(near, steered_body(mission), now_s).hazards
@@ -50,7 +56,7 @@ def test_a_person_who_walks_at_a_robot_is_no_nearer_than_its_hazards(tmp_path, b
     own = [TimedRange("robot1.0", k, 0.25 * k, (0.0, 0.0), last_m + 1.3 * 0.25 * (2 - k), bound_m) for k in range(3)]
     ring = shapely.Point(0, 0).buffer(last_m + bound_m) - shapely.Point(0, 0).buffer(last_m - bound_m)
     radios = LearnedBounds(bound_m)
-    estimate = Mock(SharedEstimate, own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
+    estimate = estimate_with(own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
     estimate.where = lambda _: (SimpleNamespace(shape=ring, is_near=lambda *_: True), 0.5)
     (hazard,) = hazards_of(hazard_finder(mission, estimate), OPEN, (0.0, 0.0), mission, 0.5)
     assert np.hypot(*hazard.places.T).min() <= last_m
@@ -61,7 +67,7 @@ def test_a_robot_that_has_seen_the_person_leave_from_afar_does_not_creep_up_to_t
     ready = prepare(write_manoeuvre("corner", 2.0, 0.0, tmp_path), lambda _: None)
     mission, radios = ready.mission, LearnedBounds(0.1)
     own = [TimedRange("robot1.0", k, 0.25 * k, (0.0, 0.0), 4.0 + 1.3 * 0.25 * k, 0.1) for k in range(3)]
-    estimate = Mock(SharedEstimate, own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
+    estimate = estimate_with(own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
     room = Environment([(-1, -1), (6, -1), (6, 6), (4, 6), (4, 1), (-1, 1)])
     finder, behind = hazard_finder(mission, estimate), shapely.box(4.0, 1.0, 6.0, 6.0)
     estimate.newest_s = 0.5
@@ -78,7 +84,7 @@ def test_a_worn_tag_that_reads_as_long_as_it_can_is_no_nearer_than_the_hazards(t
     mission, room = prepare(file, lambda _: None).mission, OPEN
     radios = AgentSight(room, room, ranging=mission.ranging).stated
     own = [TimedRange("robot1.0", k, 0.25 * k, (0.0, 0.0), 0.8 + too_long_m, 0.35) for k in range(3)]
-    estimate = Mock(SharedEstimate, own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
+    estimate = estimate_with(own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
     estimate.where = lambda _: (SimpleNamespace(shape=shapely.Point(0, 0).buffer(4.0), is_near=lambda *_: True), 0.5)
     (hazard,) = hazards_of(hazard_finder(mission, estimate), room, (0.0, 0.0), mission, 0.5)
     assert np.hypot(*hazard.places.T) == pytest.approx(0.8)
@@ -94,7 +100,7 @@ def test_a_person_on_the_landing_is_a_hazard_on_both_sides_of_the_last_step(anno
         source = Mock(AnnouncedPlace, latest=(place, 0.0), receding=lambda *_: None)
     else:
         region = WalkedRegion(lambda: shapely.Point(place).buffer(0.1))
-        source = Mock(SharedEstimate, own_ranges=(), where=lambda _: (region, 0.0), sees=lambda _: None)
+        source = estimate_with(own_ranges=(), where=lambda _: (region, 0.0), sees=lambda _: None)
         source.is_out_of_sight.return_value = False
     hazards = hazards_of(hazard_finder(MISSION, source), house_floor(), position, MISSION, 0.1)
     heading_rad = math.atan2(person[1] - robot[1], person[0] - robot[0])
@@ -163,7 +169,7 @@ def test_a_robot_crawls_where_a_lost_person_lingers_and_hurries_after_one_who_wa
     north_m, north_m_s, lost_s, has_scans, least_m_s, most_m_s
 ):
     room, told = Environment([(-1, -1), (6, -1), (6, 12), (4, 12), (4, 1), (-1, 1)]), brief(MISSION)
-    estimate = Mock(SharedEstimate, own_ranges=(), newest_s=0.0, own_range=lambda: None)
+    estimate = estimate_with(own_ranges=(), newest_s=0.0, own_range=lambda: None)
     estimate.where = lambda _: (SimpleNamespace(shape=shapely.box(4, 1, 6, 12), is_near=lambda *_: True), lost_s)
     track = ParticleTrack(lost_s, np.tile((5.0, north_m), (400, 1)), np.tile((0.0, north_m_s), (400, 1)))
     robot, person = told.team.robots["robot1"], told.team.first_person
@@ -177,6 +183,32 @@ def test_a_robot_crawls_where_a_lost_person_lingers_and_hurries_after_one_who_wa
 
 
 @pytest.mark.parametrize(
+    ("has_scanner", "looks_s", "before_m", "brakes"),
+    [
+        pytest.param(False, [1.0], 0.9, True, id="it has the place in front of it"),
+        pytest.param(False, [29.0], 0.9, True, id="it comes much later"),
+        pytest.param(False, [31.0], 0.9, False, id="the silence is too old"),
+        pytest.param(False, [1.0], 1.4, False, id="it can still brake"),
+        pytest.param(False, [1.0, 1.5], 1.4, True, id="it has had the place in sight, and got no range"),
+        pytest.param(True, [1.0], 0.9, False, id="its scanner would show the person"),
+    ],
+)
+def test_a_robot_at_full_speed_brakes_where_the_tag_fell_silent(has_scanner, looks_s, before_m, brakes):
+    room, told = Environment([(-1, -1), (6, -1), (6, 12), (4, 12), (4, 1), (-1, 1)]), brief(MISSION)
+    estimate = estimate_with(last_anchor=(2.0, 0.0), own_ranges=())
+    estimate.where = lambda _: (SimpleNamespace(shape=shapely.box(4.2, 1.8, 5.0, 2.6), is_near=lambda *_: True), 0.5)
+    robot = structs.replace(told.team.robots["robot1"], scanner=has_scanner)
+    finder = RangedHazards(robot, told.team.first_person, told.ranging, estimate, None)
+
+    position = (4.6, 1.8 - before_m)
+    for now_s in looks_s:
+        hazards = hazards_of(finder, room, position, MISSION, now_s)
+
+    scene = scene_of(1.5, position, math.pi / 2.0, persons=hazards)
+    assert (permitted(scene, 1.5)[2] == "person") == brakes
+
+
+@pytest.mark.parametrize(
     ("track_m", "lost_s", "discs", "is_slowed"),
     [
         pytest.param(14.0, 5.0, (), False, id="expected far away"),
@@ -187,7 +219,7 @@ def test_a_robot_crawls_where_a_lost_person_lingers_and_hurries_after_one_who_wa
 )
 def test_lost_echoes_slow_a_robot_only_where_it_expects_a_lost_tag(track_m, lost_s, discs, is_slowed):
     room, told = Environment([(-2, -3), (16, -3), (16, 3), (-2, 3)]), brief(MISSION)
-    estimate = Mock(SharedEstimate, own_ranges=(), newest_s=0.0, own_range=lambda: None, sees=lambda _: False)
+    estimate = estimate_with(own_ranges=(), newest_s=0.0, own_range=lambda: None, sees=lambda _: False)
     estimate.is_out_of_sight.return_value = True
     estimate.where = lambda _: (WalkedRegion(lambda: room.polygon), lost_s)
     track = ParticleTrack(lost_s, np.tile((track_m, 0.0), (400, 1)), np.zeros((400, 2)))
@@ -212,7 +244,7 @@ def test_a_robot_crawls_past_a_corner_behind_which_it_ranges_a_tag_whatever_rang
     ranging = structs.replace(told.ranging, tag="body")
     radios = AgentSight(room, room, ranging=ranging).stated
     own = [TimedRange("robot1.0", k, 0.25 * k, (2.9 + 0.2 * k, 0.42), one, 0.35) for k, one in enumerate(ranges_m)]
-    estimate = Mock(SharedEstimate, own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
+    estimate = estimate_with(own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
     behind = shapely.Polygon([(4.0, 1.02), (4.5, 4.0), (4.0, 4.0)])
     estimate.newest_s, estimate.where = 0.5, lambda _: (WalkedRegion(lambda: behind), 0.5)
     track = ParticleTrack(0.5, np.tile((4.2, 4.0), (400, 1)), np.tile((0.0, 1.3), (400, 1)))
@@ -233,7 +265,7 @@ def test_a_robot_crawls_past_a_corner_behind_which_it_ranges_a_tag_whatever_rang
 @pytest.mark.parametrize("jump_m", [0.0, 0.12, 0.25])
 def test_a_jump_of_the_pose_does_not_take_a_robot_past_a_person_who_may_be_on_any_side(jump_m):
     radios, own = LearnedBounds(1.2), [TimedRange("robot1.0", 0, 0.0, (0.0, 0.0), 0.6, 1.2)]
-    estimate = Mock(SharedEstimate, own_ranges=own, radios=radios, receding=lambda *_: None)
+    estimate = estimate_with(own_ranges=own, radios=radios, receding=lambda *_: None)
     estimate.where = lambda _: (WalkedRegion(lambda: shapely.Point(0, 0).buffer(1.8)), 0.0)
     hazards = hazards_of(hazard_finder(MISSION, estimate), OPEN, (jump_m, 0.0), MISSION, 0.1)
     assert permitted(scene_of(0.0, (jump_m, 0.0), persons=hazards))[::2] == (0.0, "person")
@@ -259,7 +291,7 @@ def test_a_robot_drives_away_from_a_person_in_the_sector_that_its_scanner_leaves
     room, told, view = Environment([(-4, -4), (4, -4), (4, 4), (-4, 4)]), brief(MISSION), make_view()
     ring = shapely.Point(0.0, 0.0).buffer(0.8) - shapely.Point(0.0, 0.0).buffer(0.5)
     own = SimpleNamespace(time_s=0.0, anchor=(0.0, 0.0), range_m=0.65)
-    estimate = Mock(SharedEstimate, own_ranges=(own,), receding=lambda *_: None)
+    estimate = estimate_with(own_ranges=(own,), receding=lambda *_: None)
     estimate.where = lambda _: (SimpleNamespace(shape=ring, is_near=lambda *_: True), 0.0)
     finder = RangedHazards(told.team.robots["robot1"], told.team.first_person, told.ranging, estimate, None)
     feed(view, Scanned((0.0, 0.0), np.radians(np.arange(-135.0, 135.0)), np.full(270, 3.9)), 0.0)
@@ -293,7 +325,7 @@ def is_slowed_by_lost_echoes(left_wall, ranges_m, now_s, discs, fails=True):
     room, told = Environment([(-2, -3), (16, -3), *left_wall]), brief(MISSION)
     ranging = structs.replace(told.ranging, tag="helmet")
     own = [TimedRange("robot1.0", k, 0.25 * k, (0.0, 0.0), one, 0.35) for k, one in enumerate(ranges_m)]
-    estimate = Mock(SharedEstimate, own_ranges=own, own_range=lambda: own[-1], receding=lambda *_: None, newest_s=0.25)
+    estimate = estimate_with(own_ranges=own, own_range=lambda: own[-1], receding=lambda *_: None, newest_s=0.25)
     estimate.radios = AgentSight(room, room, ranging=ranging).stated
     estimate.where = lambda _: (WalkedRegion(lambda: room.polygon), now_s)
     finder = RangedHazards(told.team.robots["robot1"], told.team.first_person, ranging, estimate, None)
