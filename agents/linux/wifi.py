@@ -9,6 +9,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from time import monotonic
 from typing import Any, Final
 
+from psutil import net_if_stats
+
 from agents.linux.faults import Unreadable, check_texts
 from agents.linux.stations import Station, StationSignals
 
@@ -62,6 +64,7 @@ class WifiSignals:
         interface, rows = asyncio.run(_ask_kernel(self._wanted))
         self._addresses = (interface.get_attr("NL80211_ATTR_MAC"),)
         self._signals.note(_stations(rows), now_s)
+        _check_up(_name_of(interface))
         useless = f"the driver of {_name_of(interface)} gives no possible signal strength; use another card"
         self._trouble = useless if self._signals.is_useless(now_s) else ""
 
@@ -88,6 +91,13 @@ async def _ask_kernel(wanted: str) -> tuple[Any, list[Any]]:
 
 def _name_of(interface: Any) -> str:
     return str(interface.get_attr("NL80211_ATTR_IFNAME") or "")
+
+
+def _check_up(name: str) -> None:
+    """Raise Unreadable if an interface is down. Its table of stations is then empty, as it is out of reach."""
+    state = net_if_stats().get(name)
+    if state is not None and "up" not in state.flags.split(","):  # `isup` is false also for a client out of reach
+        raise Unreadable(f"{name} is down; switch flight mode off, and keep the host awake")
 
 
 def _choose(interfaces: Sequence[Any], wanted: str) -> Any:

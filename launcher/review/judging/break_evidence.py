@@ -169,6 +169,16 @@ class BreakEvidence:
         gaps = pairwise(sorted([from_s, *times_s, until_s]))
         return any(end_s > max(begin_s + PAUSE_S, self.at_s) for begin_s, end_s in gaps) and self.has_recording(peer)
 
+    def adapter_fault(self, peer: str) -> str:
+        """The fault that a peer's sensor ``wifi`` found as the break began, and its remedy after a semicolon.
+
+        The text is empty if the sensor found none.
+        """
+        subject = f"sensor wifi of {peer}: "
+        mishaps = records_between(self.trace.leader_terms.mishaps, self.at_s - FRESH_S, self.at_s + NOTICES_S)
+        own = [mishap for _, mishap in mishaps if mishap.text.startswith(subject)]
+        return own[-1].text.removeprefix(subject) if own and not own[-1].over else ""
+
     def position(self, peer: str, before_s: float = 0.0) -> Point | None:
         """Where the team took a peer to be, some seconds before the break; metres, map frame. None: it did not know."""
         at_s = self.at_s - before_s

@@ -66,14 +66,23 @@ def find_cause(seen: BreakEvidence, failed: Sequence[str] = ()) -> Finding:
 
 def _went_down(seen: BreakEvidence) -> Iterator[Finding]:
     """The base station, the person's device or a relay in use stopped recording."""
-    needed = (name for name, trail in seen.peers.items() if trail.role in ("base_station", "tracked_agent"))
-    for peer in (*needed, *_list_suspects(seen)):
+    for peer in _list_needed(seen):
         if seen.is_down(peer):
             yield _silent(seen, peer, f"Nothing was recorded by {_device(seen, peer)}, so it was off or hung.")
 
 
+def _lost_adapter(seen: BreakEvidence) -> Iterator[Finding]:
+    """A peer lost all its links as its own host found a fault of the Wi-Fi adapter."""
+    for peer in filter(seen.is_isolated, _list_needed(seen)):
+        fault, _, remedy = seen.adapter_fault(peer).partition("; ")
+        if fault:
+            device = _device(seen, peer)
+            found = _silent(seen, peer, f"The Wi-Fi adapter of {device} failed: {fault}.")
+            yield found._replace(remedy=f"on {device}, {remedy}") if remedy else found
+
+
 def _all_links_failed(seen: BreakEvidence) -> Iterator[Finding]:
-    """Interference leaves the same records as the dead radio of a team's only relay."""
+    """Interference leaves the same records as a radio of the team's only relay that fails unnoticed by its host."""
     has_all_failed = len(seen.links_before) > 1 and not seen.links_after
     if has_all_failed and not _has_faded(seen) and all(map(seen.has_recording, _list_suspects(seen))):
         suspects = " and ".join(_device(seen, one) for one in seen.ends) or "the hosts"
@@ -195,8 +204,8 @@ def _out_of_reach(seen: BreakEvidence) -> Iterator[Finding]:
 
 
 _RULES: Final[tuple[Callable[[BreakEvidence], Iterator[Finding]], ...]] = (
-    _went_down, _all_links_failed, _lost_own_links, _blocked_standing, _robot_held, _router_missing, _far_behind,
-    _blocked_moving, _walked_on, _just_behind, _out_of_reach,
+    _went_down, _lost_adapter, _all_links_failed, _lost_own_links, _blocked_standing, _robot_held, _router_missing,
+    _far_behind, _blocked_moving, _walked_on, _just_behind, _out_of_reach,
 )  # fmt: skip
 
 
@@ -229,6 +238,12 @@ def _list_suspects(seen: BreakEvidence) -> list[str]:
     """The link's ends from the outside in, and then the peers that had just had a good link to one of them."""
     near = sorted(one for link in seen.links_before if link & {*seen.ends} for one in link)
     return [one for one in dict.fromkeys((*reversed(seen.ends), *near)) if one in seen.peers]
+
+
+def _list_needed(seen: BreakEvidence) -> list[str]:
+    """The base station and the persons' devices, and then the suspects."""
+    ends = (name for name, trail in seen.peers.items() if trail.role in ("base_station", "tracked_agent"))
+    return [*ends, *_list_suspects(seen)]
 
 
 def _list_dead_relays(seen: BreakEvidence) -> list[str]:

@@ -12,6 +12,7 @@ import struct
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from pathlib import Path
+from types import SimpleNamespace
 
 FAMILY, CONTROL, ERROR, DONE, MULTI = 0x1A, 0x10, 2, 3, 2
 GET_INTERFACE, NEW_INTERFACE, NEW_STATION = 5, 7, 19
@@ -50,11 +51,17 @@ class Kernel:
     stations: dict[int, list[bytes]] = field(default_factory=dict)
     """Index of an interface → its table."""
     has_nl80211: bool = True
+    flags: dict[str, str] = field(default_factory=dict)
+    """Name of an interface → its flags, as psutil lists them."""
 
     def install(self, patch: Callable[[str, object], None]) -> None:
         """Let pyroute2's sockets lead here. ``patch`` replaces what has a dotted name."""
         patch("pyroute2.netns.create_socket", self._connect)
         patch("pyroute2.netlink.core.NoClose", lambda made: made)
+        patch("agents.linux.wifi.net_if_stats", self._list_states)
+
+    def _list_states(self) -> dict[str, SimpleNamespace]:
+        return {name: SimpleNamespace(flags=flags) for name, flags in self.flags.items()}
 
     def _connect(self, *_: object, **__: object) -> socket.socket:
         near, far = socket.socketpair(socket.AF_UNIX, socket.SOCK_DGRAM)

@@ -47,6 +47,15 @@ def test_the_last_frame_stands_in_for_a_mean_that_is_impossible_or_holds_impossi
     assert look(card, clock, 60.0) == {A: -74.0}
 
 
+def test_an_adapter_that_is_down_is_told_from_one_that_hears_nobody(card, kernel, clock):
+    kernel.flags["wlan0"] = "up,broadcast,multicast"
+    assert (look(card, clock), card.trouble()) == ({}, "")
+    kernel.flags["wlan0"] = "broadcast,multicast"
+    assert look(card, clock) == {} and card.trouble().startswith("wlan0 is down; switch flight mode off")
+    kernel.flags["wlan0"], kernel.stations[3] = "up,broadcast,running,multicast", [station(A, -66)]
+    assert (look(card, clock), card.trouble()) == ({A: -66.0}, "")
+
+
 def test_a_card_that_is_unplugged_comes_back_under_another_index(card, kernel, clock):
     kernel.stations[3] = [station(A, -65)]
     look(card, clock)

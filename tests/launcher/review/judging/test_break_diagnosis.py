@@ -7,6 +7,7 @@ from dataclasses import replace
 import pytest
 from msgspec import structs
 
+from agents.hardware.troubles import Troubles
 from agents.records import Advised, Lateness, Measured, Obeyed, Told
 from launcher.review.judging.break_evidence import BreakEvidence
 from launcher.review.judging.break_rules import find_cause
@@ -116,6 +117,28 @@ def test_a_robot_that_carried_the_link_is_not_called_a_spare():
 def test_the_end_of_a_run_is_not_taken_for_the_failure_of_all_links():
     trace = real_run(source="posts", signal_dbm=-70.0)
     assert "All links" not in find_cause(BreakEvidence(trace, 9.5, 0.5, ("robot1", "agent"))).evidence
+
+
+@pytest.mark.parametrize(
+    ("sensor", "peer", "fails_s", "cause"),
+    [
+        pytest.param("wifi", "agent", 4.3, "device_silent", id="its adapter fails with the link"),
+        pytest.param("wifi", "agent", 7.0, "obstacle", id="its adapter fails later"),
+        pytest.param("wifi", "robot1", 4.3, "obstacle", id="the host still has another link"),
+        pytest.param("barometer", "agent", 4.3, "obstacle", id="another sensor fails"),
+    ],
+)
+def test_a_host_that_finds_its_adapter_down_explains_the_break(sensor, peer, fails_s, cause):
+    troubles = Troubles(peer, f"sensor {sensor}")
+    troubles.judge("sensor", "wlan0 is down; switch flight mode off", fails_s)
+    trace = real_run(source="posts", signal_dbm=-55.0)
+    terms = replace(trace.leader_terms, mishaps=tuple((fails_s, one) for one in troubles.take()))
+
+    (found,) = find_reported_breaks(replace(trace, leader_terms=terms))
+    assert found.diagnosis.cause == cause
+    if cause == "device_silent":
+        assert found.diagnosis.evidence == "The Wi-Fi adapter of the person's device failed: wlan0 is down."
+        assert found.diagnosis.remedy == "on the person's device, switch flight mode off"
 
 
 def test_the_true_track_of_a_simulated_person_changes_no_diagnosis():
