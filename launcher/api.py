@@ -77,10 +77,11 @@ def simulate_scenario(
         scenario: path of a scenario file, or the name of a packaged one.
         seed: replaces the scenario's seed.
         duration_s: replaces the scenario's duration; 60 s if neither is given.
-        on_message: is called with each message when a peer sends it, whether or not the radio delivers it. Its
-            ``sender`` names the peer, and its ``body`` is one of :mod:`protocol.messages`. In a building each position
-            has a third number for its storey or stairs, and :func:`space_of_scenario` looks that number up. An
-            exception in this callback ends the mission, and reaches the caller.
+        on_message: is called as ``on_message(time_s, message)`` when a peer sends a message, whether or not the radio
+            delivers it. ``time_s`` is the mission time. The message's ``sender`` names the peer, and its ``body`` is
+            one of :mod:`protocol.messages`. In a building each position has a third number for its storey or stairs,
+            and :func:`space_of_scenario` looks that number up. An exception in this callback ends the mission, and
+            reaches the caller.
         record: a rerun file (``.rrd``) to write.
         quick: has no effect.
 
