@@ -11,6 +11,7 @@ from agents.mission import OnDemand
 from agents.peer.composition import Casting
 from agents.records import Planned
 from agents.role import Heard
+from agents.team.self_report import CALM_S
 from launcher.simulate.virtual_team.simulation import SimulatedTeam
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
@@ -23,6 +24,10 @@ from tests.missions import make_mission
 ROOM = Environment([(0, 0), (10, 0), (10, 8), (0, 8)])
 STARTS = [(2.0, 1.0), (1.0, 3.0), (3.0, 6.5)]
 SINCE_S, UNTIL_S = 14.0, 24.0
+
+
+def asks_for_ground(state):
+    return any(state.velocity) or (state.ground is not None and bool(state.ground.claim))
 
 
 def stand(monkeypatch, radio, loss=0.0, motion="steering"):
@@ -47,6 +52,8 @@ def stand(monkeypatch, radio, loss=0.0, motion="steering"):
             among[event.address.speaker, event.address.kind].append(now_s)
             if event.address.kind == "state" and any(event.envelope.body.velocity):
                 among[event.address.speaker, "driving"].append(now_s)
+        if isinstance(event, Heard) and event.address.kind == "state" and asks_for_ground(event.envelope.body):
+            among["anybody", "claim"].append(now_s)
         return handle(mind, event, now_s)
 
     def watch(event):
@@ -66,10 +73,17 @@ def stand(monkeypatch, radio, loss=0.0, motion="steering"):
 @pytest.mark.parametrize("motion", ["steering", "stages"])
 def test_peers_hear_a_standing_robot_twice_a_second_and_programs_ten_times(monkeypatch, radio, motion):
     among, outside, plans = stand(monkeypatch, radio, motion=motion)
+
+    # A robot may still correct its position. All peers then answer each of the leader's grants, so that is no standing.
+    busy = {int(time_s + after_s) for time_s in among["anybody", "claim"] for after_s in (0.0, CALM_S)}
+    calm = set(range(int(SINCE_S), int(UNTIL_S))) - busy
+    assert len(calm) > (UNTIL_S - SINCE_S) / 2
+
     for speaker in ("base", "robot2", "robot3"):
         heard_s = among[speaker, "state"]
-        driving = len(among[speaker, "driving"])  # a robot may still correct its position
-        assert 19 <= len(heard_s) - driving <= 30 and driving <= 10
+        driving = len(among[speaker, "driving"])
+        assert len(heard_s) - driving >= 19 and driving <= 10
+        assert sum(int(time_s) in calm for time_s in heard_s) <= 3 * len(calm), "a late grant gets an answer of its own"
         assert max(after - before for before, after in pairwise(heard_s)) < 0.5 + LONGEST_S  # it waits for a frame
         assert len(outside[speaker, "state"]) >= 99
         assert len(outside[speaker, "confirmation"]) >= 9
