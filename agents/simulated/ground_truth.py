@@ -251,14 +251,15 @@ class GroundTruth:
         briefing, person = brief(mission), mission.person_traits[name]
         walking: list[Part]
         reacts_s = ROBOT_REACTS_S if person.is_robot else REACTS_S
-        heeding = Heeding(advised, waits_at, shown, reacts_s) if person.heeds else None
+        puts_down = person.manners.puts_routers_down and name in mission.carriers.values()
+        heeding = Heeding(advised, waits_at, shown, reacts_s, puts_routers_down=puts_down) if person.heeds else None
         if isinstance(person.behaviour, Replay):
             walking = [ReplayedAgent(person, briefing.rates, person.behaviour, now_s, heeding)]
         else:
             walking = self._walker(briefing, name, person, now_s, heeding)
         walker = next((one for one in walking if isinstance(one, TrackedAgent)), None)
         leave = None if walker is None else partial(walker.leave, briefing.team.starts[name])
-        if person.manners.puts_routers_down and name in mission.carriers.values():
+        if puts_down:
             walking.insert(0, RouterErrand(self.floor, shown, walker))
         talker: list[Part] = [Remarks(person.says, 0.0 if is_first else now_s, leave)] if person.says else []
         radio: list[Part] = [] if person.announces or has_kit or not mission.is_ranged else [self._tag(mission, name)]

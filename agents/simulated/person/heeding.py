@@ -25,6 +25,7 @@ class Heeding:
         waits_at: returns the place where the advice says to wait, metres; None: where the person is.
         shown: returns the whole advice on the device.
         reacts_s: the delay.
+        puts_routers_down: whether the person puts a router down when asked, and so does not turn back at that limit.
     """
 
     def __init__(
@@ -33,8 +34,11 @@ class Heeding:
         waits_at: Callable[[], Point | None] = lambda: None,
         shown: Callable[[], Advice | None] = lambda: None,
         reacts_s: float = REACTS_S,
+        *,
+        puts_routers_down: bool = False,
     ) -> None:
         self._waits_at, self._shown, self._reacts_s = waits_at, shown, reacts_s
+        self._puts_routers_down = puts_routers_down
         self.steps_back = False
         """Whether the last advice to go back was to let a robot out of a door, and not to retrace their steps."""
         self.leaves = False
@@ -70,7 +74,10 @@ class Heeding:
         return bool(PACES[self._advised()])
 
     def _may_turn(self) -> bool:
-        return (shown := self._shown()) is not None and (shown.is_at_limit or shown.text == LATE)
+        shown = self._shown()
+        if shown is None or (shown.put_down and self._puts_routers_down):
+            return False
+        return shown.is_at_limit or shown.text == LATE
 
     @property
     def expects_robot(self) -> bool:

@@ -45,7 +45,10 @@ BEYOND_M: Final = np.arange(1.0, 25.1, 2.0)
 NEARLY: Final = 0.9
 """This share of another near spot's worth is enough."""
 
-LATER_M: Final = HERE_M + 1.5
+TWO_STEPS_M: Final = 1.5
+"""A request that is put off comes this much farther on."""
+
+LATER_M: Final = HERE_M + TWO_STEPS_M
 """For a better spot beyond this distance, there is time to ask after two more steps."""
 
 WAITS_S: Final = 4.0
@@ -108,8 +111,7 @@ def _is_best_spot(now: AdviceSnapshot, request: AdviceRequest) -> bool:
     if now.margin_db is not None and here_db < AMPLE_DB <= now.margin_db:  # the model is wrong here
         return False
     ends = ahead_db[:, -1] < GOOD_DB
-    goes_on = (paths[:, -1] != paths[:, -2]).any(axis=1)  # a person who rests on the way needs the router afterwards
-    if chances @ ends < LIKELY * max(chances @ (goes_on | ends), LIKELY):
+    if not _is_break_likely(paths, chances, ahead_db):
         return False
 
     # The likeliest path may lead into a room with a small chance, and must not hide the corner that lies beyond.
@@ -122,6 +124,22 @@ def _is_best_spot(now: AdviceSnapshot, request: AdviceRequest) -> bool:
     gains = _measure_gains(now, request, spots)
     is_near = np.hypot(*(spots - request.position).T) <= LATER_M
     return bool(gains[0] > 0.0 and gains[0] >= (gains * np.where(is_near, NEARLY, 1.0)).max())
+
+
+def _is_break_likely(paths: Floats, chances: Floats, ahead_db: Floats) -> bool:
+    """Whether the link probably ends if the person walks on, by their paths (p, m, 2) and the margins (p, m) there.
+
+    A person who rests on the way needs the router only afterwards. So if they probably rest, the request waits until
+    they have set off again, unless their link would end within the first two steps.
+    """
+    ends = ahead_db[:, -1] < GOOD_DB
+    goes_on = (paths[:, -1] != paths[:, -2]).any(axis=1)
+    ends_at_once = ends & (ahead_db[:, AHEAD_M <= TWO_STEPS_M] < GOOD_DB).any(axis=1)
+
+    walks_on = chances @ (goes_on | ends)
+    if chances @ ends_at_once > LIKELY * walks_on:
+        return True
+    return bool(chances @ ends >= LIKELY * max(walks_on, LIKELY))
 
 
 def _list_linked_spots(request: AdviceRequest, path: Floats) -> Floats:

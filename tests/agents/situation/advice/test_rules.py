@@ -310,6 +310,31 @@ def test_the_map_spends_no_router_before_steps_tell_where_the_person_is_going(ro
 
 
 @pytest.mark.parametrize(
+    ("y_m", "turns_back", "router"),
+    [
+        pytest.param(2.6, False, "spare", id="the link would end at once"),
+        pytest.param(0.5, False, None, id="there is time to ask when they set off"),
+        pytest.param(2.6, True, None, id="they may as well turn back"),
+    ],
+)
+def test_a_person_who_may_rest_is_asked_only_if_a_later_request_comes_too_late(roadmap, y_m, turns_back, router):
+    """They rest before the corner with a chance of three in four, and their link ends behind it."""
+    here = (22.5, y_m)
+    request = AdviceRequest(
+        person=Target(name="agent", announced_path=(here,)), walked_m=0.0, pace=1.0, reacts_s=0.9, robot_speed_m_s=0.3,
+        members=[MemberCourse((BASE,))], links=roadmap.briefing.radio.nominal_links(CORNER),
+    )  # fmt: skip
+    ends = [here, (22.5, 19.0), BASE if turns_back else (22.5, 19.0)]
+    breaks = BreaksAhead(roadmap, roadmap.team.first_person)
+    breaks.forecast_paths = lambda _, along_m: (
+        np.array([walk(np.array([here, end]), along_m) for end in ends]),
+        np.array([0.75, 0.125, 0.125]),
+    )
+    now = AdviceSnapshot(now_s=0.0, breaks=breaks, request=request, margin_db=30.0, router="spare")
+    assert choose_advice(now).put_down == router
+
+
+@pytest.mark.parametrize(
     ("x_m", "facts", "router"),
     [
         (16.0, {}, None),
