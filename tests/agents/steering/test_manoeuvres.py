@@ -3,17 +3,36 @@
 import numpy as np
 import pytest
 
+from agents.mission import brief
+from planning.guard.limits import CRAWL_M_S
 from tests.campaigns.manoeuvres import MANOEUVRES, WALKS_S, run_manoeuvre, write_manoeuvre
 from tests.campaigns.tours import draw_breaks, run_one, sum_up
 from tests.further import further_but
+from tests.hostile.mutants import mutated
+
+
+def sum_breaks_s(tour):
+    return sum(lasted_s for _, lasted_s in tour.breaks)
 
 
 def follow(name, corridor_m):
-    """How far the nearest robot is from the person at the end of a manoeuvre that has gone well otherwise."""
+    """How far the nearest robot is from the person at the end of a manoeuvre that has gone well otherwise.
+
+    The robots have no scanners, so they crawl where the person's tag fell silent. That may add the time for a crawl
+    over the guard's distance of touch to the breaks of robots that trust the tag.
+    """
     *_, tour = run_manoeuvre((name, corridor_m, 0.0))
+    with mutated("no_last_place"):
+        *_, trusting = run_manoeuvre((name, corridor_m, 0.0))
+
+    team = brief(tour.mission).team
+    robot = team.robots["robot1"]
+    touch_m = robot.radius_m + robot.pose_error_m + team.first_person.radius_m
+
     assert not tour.touches
     assert tour.contact[-1].all()
-    assert sum(lasted_s for _, lasted_s in tour.breaks) < 0.25 * WALKS_S
+    assert sum_breaks_s(trusting) < 0.25 * WALKS_S
+    assert sum_breaks_s(tour) < sum_breaks_s(trusting) + touch_m / CRAWL_M_S
     return min(np.hypot(*(tour.places[one.name] - tour.places["agent"])[-1]) for one in tour.mission.robots)
 
 
