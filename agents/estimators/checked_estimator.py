@@ -7,7 +7,7 @@ import math
 import reprlib
 import threading
 from collections.abc import Sequence
-from concurrent.futures import wait
+from concurrent.futures import Future, wait
 from typing import Final
 
 import numpy as np
@@ -26,6 +26,9 @@ PATIENCE_S: Final = 5.0
 
 FIRST_PATIENCE_S: Final = 20.0
 """The same limit until the first answer, because the estimator may have to load or compile something."""
+
+INTERRUPTS_S: Final = 0.2
+"""The time between two attempts to end a call that hangs."""
 
 FARTHEST_M: Final = 1e5
 """No coordinate or radius is greater. A filter that gives one has diverged."""
@@ -58,7 +61,8 @@ class CheckedEstimator:
         self._site = site
         self._who = f"the estimator {choice.estimator}"
         self._thread = CallThread("estimator")
-        self._thread_id = 0
+        self._asking: threading.Thread | None = None
+        """The thread that has begun the last call."""
         self._estimator: Estimator | None = None
         self._has_answered = False
         self.is_given_up = False
@@ -73,7 +77,8 @@ class CheckedEstimator:
         patience_s = PATIENCE_S if self._has_answered else FIRST_PATIENCE_S
         call = self._thread.call(self._ask, ranges, time_s)
         if not wait([call], patience_s).done:
-            self._give_up()
+            self.is_given_up = True
+            threading.Thread(target=self._interrupt, args=(call,), name="estimator's end", daemon=True).start()
             raise FailedEstimator(f"{self._who} has not returned within {patience_s:g} s, and is not called again")
 
         if (problem := call.exception()) is not None:
@@ -86,15 +91,20 @@ class CheckedEstimator:
         return None if answer is None else self._report(answer)
 
     def _ask(self, ranges: Sequence[Range], time_s: float) -> object:
-        self._thread_id = threading.get_ident()
+        self._asking = threading.current_thread()
         if self._estimator is None:
             self._estimator = check_estimator(self._choice)(self._site)
         return self._estimator.update(ranges, time_s)
 
-    def _give_up(self) -> None:
-        """A loop that never ends would take the interpreter from all other threads, so it gets an exception."""
-        self.is_given_up = True
-        ctypes.pythonapi.PyThreadState_SetAsyncExc(ctypes.c_ulong(self._thread_id), ctypes.py_object(_Interrupt))
+    def _interrupt(self, call: Future[object]) -> None:
+        """Raise an exception in a call until it ends. A loop that never ends would slow down all other threads.
+
+        One exception is not enough, because a library may replace it with an error that the estimator catches.
+        """
+        while not wait([call], INTERRUPTS_S).done:
+            thread = self._asking
+            if thread is not None and thread.ident is not None and thread.is_alive():
+                ctypes.pythonapi.PyThreadState_SetAsyncExc(ctypes.c_ulong(thread.ident), ctypes.py_object(_Interrupt))
 
     def _report(self, answer: object) -> EstimatorReport:
         if not isinstance(answer, PositionEstimate):

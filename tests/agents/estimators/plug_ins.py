@@ -4,6 +4,7 @@
 
 import sys
 import threading
+from contextlib import suppress
 
 import numpy as np
 import shapely
@@ -55,7 +56,7 @@ class Unbuildable(Stubborn):
 
 
 class Spinning(Stubborn):
-    """From the mission's second second on, it retries for ever."""
+    """From the mission's second second on, it retries for ever. It loses the first interrupt, as a library may."""
 
     has_ended = threading.Event()
 
@@ -63,13 +64,16 @@ class Spinning(Stubborn):
         if time_s < 1.0:
             return super().update(ranges, time_s)
         try:
-            while True:
-                try:
-                    np.linalg.inv(np.zeros((2, 2)))
-                except Exception:
-                    continue
+            with suppress(BaseException):
+                self._retry()
+            self._retry()
         finally:
             self.has_ended.set()
+
+    def _retry(self):
+        while True:
+            with suppress(Exception):
+                np.linalg.inv(np.zeros((2, 2)))
 
 
 class WrongRoom:
