@@ -114,7 +114,9 @@ def test_a_router_at_the_base_station_alone_gets_each_message_once_over_the_chai
         assert program.changes == {"base": [True]}
 
 
-def test_the_manuals_program_sees_a_peer_killed_and_back_in_a_team_that_does_not_relay(tmp_path):
+def test_the_manuals_program_sees_a_peer_killed_and_back_in_a_team_that_does_not_relay(tmp_path, monkeypatch):
+    # A bus asks a new peer for its last heartbeat. That answer may be a copy, which is not the router's.
+    monkeypatch.setattr(ZenohBus, "_ask", lambda *_: None)
     endpoints, heard = dict(zip(("base", "robot1"), free_endpoints(2), strict=True)), []
     chat = [sys.executable, Path(__file__).with_name("chatting_peer.py"), "team", "robot1", endpoints["robot1"]]
 
