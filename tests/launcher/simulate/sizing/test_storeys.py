@@ -126,6 +126,6 @@ def test_evaluate_compares_the_policies_that_can_plan_in_a_building(tmp_path: Pa
     assert "leave out +hidden" in run(*words, "--behaviours", "tour+hidden", status=2)
     run(*words, "--duration", 15, "--behaviours", "tour+announces")
     outcomes = [json.loads(line) for line in (tmp_path / "missions.jsonl").read_text().splitlines()]
-    assert {one["policy"] for one in outcomes} == {"foresight", "convoy"}
+    assert {one["policy"] for one in outcomes} == {"foresight", "convoy", "still"}
     assert all((one["hindsight"], one["at_most"]) == (one["chain"], 1.0) for one in outcomes)
     assert (tmp_path / "report.html").read_text().count('<svg class="whole"') == 3
