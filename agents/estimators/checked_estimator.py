@@ -27,7 +27,7 @@ PATIENCE_S: Final = 5.0
 FIRST_PATIENCE_S: Final = 20.0
 """The same limit until the first answer, because the estimator may have to load or compile something."""
 
-INTERRUPTS_S: Final = 0.2
+INTERRUPT_PERIOD_S: Final = 0.2
 """The time between two attempts to end a call that hangs."""
 
 FARTHEST_M: Final = 1e5
@@ -101,7 +101,7 @@ class CheckedEstimator:
 
         One exception is not enough, because a library may replace it with an error that the estimator catches.
         """
-        while not wait([call], INTERRUPTS_S).done:
+        while not wait([call], INTERRUPT_PERIOD_S).done:
             thread = self._asking
             if thread is not None and thread.ident is not None and thread.is_alive():
                 ctypes.pythonapi.PyThreadState_SetAsyncExc(ctypes.c_ulong(thread.ident), ctypes.py_object(_Interrupt))

@@ -25,7 +25,7 @@ class Heeding:
         waits_at: returns the place where the advice says to wait, metres; None: where the person is.
         shown: returns the whole advice on the device.
         reacts_s: the delay.
-        puts_routers_down: whether the person puts a router down when asked, and so does not turn back at that limit.
+        puts_routers_down: whether the person puts a router down when asked, instead of turning back.
     """
 
     def __init__(

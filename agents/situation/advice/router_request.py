@@ -15,7 +15,7 @@ import numpy as np
 from agents.situation.advice.breaks_ahead import AdviceRequest
 from agents.situation.advice.snapshot import AdviceSnapshot
 from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB
-from planning.arrays import Floats
+from planning.arrays import Bools, Floats
 from planning.environment.certain_sight import pulled_inside
 from planning.paths.polyline import walk
 from planning.world.router_spots import choose_spots
@@ -46,7 +46,7 @@ NEARLY: Final = 0.9
 """This share of another near spot's worth is enough."""
 
 TWO_STEPS_M: Final = 1.5
-"""A request that is put off comes this much farther on."""
+"""The length of two steps. The person walks this far before a postponed request can stop them."""
 
 LATER_M: Final = HERE_M + TWO_STEPS_M
 """For a better spot beyond this distance, there is time to ask after two more steps."""
@@ -111,7 +111,7 @@ def _is_best_spot(now: AdviceSnapshot, request: AdviceRequest) -> bool:
     if now.margin_db is not None and here_db < AMPLE_DB <= now.margin_db:  # the model is wrong here
         return False
     ends = ahead_db[:, -1] < GOOD_DB
-    if not _is_break_likely(paths, chances, ahead_db):
+    if not _is_break_likely(paths, chances, ends, ahead_db):
         return False
 
     # The likeliest path may lead into a room with a small chance, and must not hide the corner that lies beyond.
@@ -126,13 +126,18 @@ def _is_best_spot(now: AdviceSnapshot, request: AdviceRequest) -> bool:
     return bool(gains[0] > 0.0 and gains[0] >= (gains * np.where(is_near, NEARLY, 1.0)).max())
 
 
-def _is_break_likely(paths: Floats, chances: Floats, ahead_db: Floats) -> bool:
-    """Whether the link probably ends if the person walks on, by their paths (p, m, 2) and the margins (p, m) there.
+def _is_break_likely(paths: Floats, chances: Floats, ends: Bools, ahead_db: Floats) -> bool:
+    """Whether the link probably ends if the person walks on.
 
     A person who rests on the way needs the router only afterwards. So if they probably rest, the request waits until
     they have set off again, unless their link would end within the first two steps.
+
+    Args:
+        paths: (p, m, 2), the person's likely positions at the distances :data:`AHEAD_M`.
+        chances: (p,), the chance of each path.
+        ends: (p,), whether the link has ended at a path's last position.
+        ahead_db: (p, m), the link's margin at each position.
     """
-    ends = ahead_db[:, -1] < GOOD_DB
     goes_on = (paths[:, -1] != paths[:, -2]).any(axis=1)
     ends_at_once = ends & (ahead_db[:, AHEAD_M <= TWO_STEPS_M] < GOOD_DB).any(axis=1)
 

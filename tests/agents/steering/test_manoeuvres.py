@@ -18,8 +18,8 @@ def sum_breaks_s(tour):
 def follow(name, corridor_m):
     """How far the nearest robot is from the person at the end of a manoeuvre that has gone well otherwise.
 
-    The robots have no scanners, so they crawl where the person's tag fell silent. That may add the time for a crawl
-    over the guard's distance of touch to the breaks of robots that trust the tag.
+    The robots have no scanners, so they crawl where the person's tag fell silent. The manoeuvre also runs without that
+    crawl. The crawl may prolong the breaks by the time that it takes from the guard's distance to the person's centre.
     """
     *_, tour = run_manoeuvre((name, corridor_m, 0.0))
     with mutated("no_last_place"):

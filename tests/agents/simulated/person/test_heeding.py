@@ -10,7 +10,7 @@ from agents.situation.advice.advice_words import AT_THE_END, make_advice
 @pytest.mark.parametrize(
     ("router", "puts_routers_down", "gives_up"), [(None, True, True), ("spare", True, False), ("spare", False, True)]
 )
-def test_a_limit_that_the_persons_router_will_lift_is_none(router, puts_routers_down, gives_up):
+def test_a_person_who_puts_a_router_down_keeps_their_goal(router, puts_routers_down, gives_up):
     shown = structs.replace(make_advice("wait", "no relay can move up", AT_THE_END), is_at_limit=True, put_down=router)
     heeding = Heeding(lambda: shown.what, shown=lambda: shown, puts_routers_down=puts_routers_down)
 

@@ -74,7 +74,7 @@ def stand(monkeypatch, radio, loss=0.0, motion="steering"):
 def test_peers_hear_a_standing_robot_twice_a_second_and_programs_ten_times(monkeypatch, radio, motion):
     among, outside, plans = stand(monkeypatch, radio, motion=motion)
 
-    # A robot may still correct its position. All peers then answer each of the leader's grants, so that is no standing.
+    # While a robot corrects its position, all peers answer each of the leader's grants. Those seconds are left out.
     busy = {int(time_s + after_s) for time_s in among["anybody", "claim"] for after_s in (0.0, CALM_S)}
     calm = set(range(int(SINCE_S), int(UNTIL_S))) - busy
     assert len(calm) > (UNTIL_S - SINCE_S) / 2
