@@ -32,17 +32,25 @@ def find_socket(endpoint: str, earlier: Collection[str], *, is_client: bool = Fa
         earlier: the names from :func:`open_sockets` before the session was opened.
         is_client: whether the socket is connected to that port instead.
     """
-    port, fitting = int(endpoint.partition("?")[0].partition("#")[0].rpartition(":")[2]), []
-    for descriptor in {name: one for one, name in open_sockets().items() if name not in earlier}.values():
-        # Another thread may have closed the descriptor, and a listener's socket has no peer.
+    port = int(endpoint.partition("?")[0].partition("#")[0].rpartition(":")[2])
+    descriptors = [descriptor for descriptor, name in open_sockets().items() if name not in earlier]
+
+    # Other threads close descriptors and reuse their numbers, so all are tried, and the inode tells sockets apart.
+    fitting: dict[int, socket.socket] = {}
+    for descriptor in descriptors:
+        # The descriptor may be closed by now, and a listener's socket has no peer.
         with suppress(OSError), socket.socket(fileno=os.dup(descriptor)) as found:
+            inode = os.fstat(found.fileno()).st_ino
             is_udp = found.type == socket.SOCK_DGRAM and found.family in (socket.AF_INET, socket.AF_INET6)
-            if is_udp and (found.getpeername() if is_client else found.getsockname())[1] == port:
+            if not is_udp or inode in fitting:
+                continue
+            if (found.getpeername() if is_client else found.getsockname())[1] == port:
                 found.setblocking(False)
-                fitting.append(found.dup())
+                fitting[inode] = found.dup()
+
     if len(fitting) == 1:
-        return fitting[0]
-    for found in fitting:
+        return fitting.popitem()[1]
+    for found in fitting.values():
         found.close()
     return None
 
