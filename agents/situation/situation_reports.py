@@ -262,7 +262,7 @@ class SituationReports:
         effects += news
         if speaks and due:
             effects += (Publish(watch.report_estimate(epoch, region)) for watch, region in regions.items())
-        if speaks and (due or news):
+        if speaks and (due or news or changed):
             alarms = (*self._maydays(now_s), *self._alarms.lasting(now_s))
             effects.append(Publish(AlarmReport(epoch=epoch, alarms=alarms, over=self._alarms.over)))
         return effects
