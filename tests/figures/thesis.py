@@ -8,11 +8,20 @@ from statistics import mean
 from launcher.simulate.evaluation.axes import read_size, read_walk
 from launcher.simulate.evaluation.floors import read_floor
 from launcher.simulate.evaluation.missions import prepare_cell
+from launcher.simulate.evaluation.summary import describe_optimum
 from launcher.simulate.evaluation.thesis_section import PRINTED, WALK
 from tests.figures.evaluated import failures_of, run_cells
 from tests.figures.table import Size, Table, percent
 
-TITLES = ("map", "figure of the thesis", "robots", "in sight as printed, %", "in sight here, %", "in contact here, %")
+TITLES = (
+    "map",
+    "figure of the thesis",
+    "robots",
+    "in sight as printed, %",
+    "in sight here, %",
+    "in contact here, %",
+    "offline optimum of contact, %",
+)
 
 
 def measure(size: Size, folder: Path) -> Table:
@@ -25,6 +34,7 @@ def measure(size: Size, folder: Path) -> Table:
         (
             f"`{name}`", str(figure), str(found[name][0].robots), f"{100 * printed:.0f}",
             percent(mean(one.visible for one in found[name])), percent(mean(one.chain for one in found[name])),
+            describe_optimum(found[name]),
         )
         for name, (figure, printed) in PRINTED.items()
     ]  # fmt: skip

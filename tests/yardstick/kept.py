@@ -30,6 +30,8 @@ class Result(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     longest_break_s: float | None = None
     progress_m_min: float | None = None
     """The metres that the person has gained towards their goals in a minute."""
+    free_m_min: float | None = None
+    """The same for this person if they walk freely, without a team and its advice."""
     goals_reached: int | None = None
     goals_given_up: int | None = None
     goals_at_limit: int | None = None
@@ -72,6 +74,13 @@ class Result(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     @property
     def has_run(self) -> bool:
         return self.progress_m_min is not None
+
+    @property
+    def pace(self) -> float | None:
+        """The person's progress as a share of their progress when they walk freely."""
+        if self.progress_m_min is None or not self.free_m_min:
+            return None
+        return self.progress_m_min / self.free_m_min
 
     @property
     def lost_s(self) -> float | None:

@@ -23,7 +23,7 @@ from tests.yardstick.decisions import count_coverable, count_goal_jumps
 from tests.yardstick.kept import Result
 from tests.yardstick.picture import draw_tour
 from tests.yardstick.rows import ROWS, Tour
-from tests.yardstick.without_robots import STEP_S, contact_without_robots, true_radio, walk_alone
+from tests.yardstick.without_robots import STEP_S, contact_without_robots, progress_alone_m_min, true_radio, walk_alone
 
 
 def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None = None) -> Result:
@@ -62,6 +62,7 @@ def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None 
         contact=round(counted_shares(metrics)[0].chain_connected, 4),
         longest_break_s=round(max((one.lasted_s for one in metrics.chain_breaks), default=0.0), 1),
         progress_m_min=round(60.0 * walk.gained_m(GeodesicMap(floor)) / trace.duration_s, 1),
+        free_m_min=round(progress_alone_m_min(tour.file, scenario, ground), 1),
         goals_reached=walk.goals[0],
         goals_given_up=walk.goals[1],
         goals_at_limit=walk.goals[2],

@@ -3,13 +3,20 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from pathlib import Path
 
 import numpy as np
+from msgspec import structs
 
 from agents.simulated.person.behaviour import begin
-from launcher.describe.scenario_file.preparation import make_mission
+from launcher.describe.scenario_file.ground import Ground
+from launcher.describe.scenario_file.preparation import make_mission, prepare
 from launcher.describe.scenario_file.radio_table import radio_model
+from launcher.describe.scenario_file.ranging_tables import Ranging
+from launcher.describe.scenario_file.robot_tables import Robots
 from launcher.describe.scenario_file.scenario import Scenario
+from launcher.simulate.evaluation.progress import WalkRecorder
+from launcher.simulate.virtual_team.simulation import simulate
 from planning.environment import Environment
 from planning.paths import polyline
 from planning.paths.geodesic import GeodesicMap
@@ -37,6 +44,17 @@ def walk_alone(scenario: Scenario, floor: Environment) -> np.ndarray:
         walk += [goal] * max(round(behaviour.pause_s / STEP_S), 1)
         routine.reached()
     return np.array(walk[:steps])
+
+
+def progress_alone_m_min(file: Path, scenario: Scenario, ground: Ground) -> float:
+    """The metres that the scenario's person gains towards their goals in a minute, without robots and advice."""
+    person = structs.replace(scenario.agent, heeds=False, steps=False)
+    alone = structs.replace(scenario, agent=person, robots=Robots(count=0), routers={}, ranging=Ranging(kit=False))
+    ready = prepare(file, lambda _: None, (alone, ground))
+
+    walk = WalkRecorder()
+    trace = simulate(ready.mission, ready.environment, recorder=walk, casting=ready.casting)
+    return 60.0 * walk.gained_m(GeodesicMap(ground.environment)) / trace.duration_s
 
 
 def true_radio(scenario: Scenario, floor: Environment, seed: int) -> Coverage:
