@@ -297,7 +297,8 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
 
     def corrected(self, peer: str, range_m: float, bound_m: float, more_bias_m: float = 0.0) -> tuple[float, float]:
         """A peer's range and its bound without the known bias and scale. ``more_bias_m`` is that of the other end."""
-        bias_m, scale = self.bias_m.get(peer, 0.0) + more_bias_m, self.scale.get(peer, 1.0)
+        bias_m = self.bias_m.get(peer, 0.0) + more_bias_m
+        scale = self.scale.get(peer, 1.0)
         if (bias_m, scale) == (0.0, 1.0):
             return range_m, bound_m
         return max(0.0, (range_m - bias_m) / scale), bound_m / min(1.0, scale)

@@ -406,11 +406,13 @@ class DiscDriver:
         scanner: SimulatedScanner | None = None,
         passes: Passes | None = None,
     ) -> None:
-        self._scanner, self._passes = scanner, passes
+        self._scanner = scanner
+        self._passes = passes
         self.is_blocked = False
         """Whether a wall or a thing has stopped its last step."""
         self._localisation = localisation
-        self._slip, self._chance = slip, Random(seed)
+        self._slip = slip
+        self._chance = Random(seed)
         self.pace = 1.0
         """The share of the commanded speed that it really drives; 0 for a body that is stuck."""
         self._position = position
@@ -442,7 +444,8 @@ class DiscDriver:
         moves_s = self.pace * (min(time_s, self._drives_until_s) - self._now_s)
         if moves_s <= 0.0 or self._velocity == (0.0, 0.0):
             return self._position
-        (x, y), (u, v) = self._position, self._velocity
+        x, y = self._position
+        u, v = self._velocity
         return x + u * moves_s, y + v * moves_s
 
     def pose(self) -> Point:
@@ -495,7 +498,8 @@ def last_visible(free: Environment, start: Point, end: Point) -> Point:
 
 
 def _farthest(is_reached: Callable[[Point], bool], start: Point, end: Point) -> Point:
-    near, far = 0.0, 1.0
+    near = 0.0
+    far = 1.0
     for _ in range(32):
         middle = 0.5 * (near + far)
         if is_reached(_between(start, end, middle)):

@@ -71,11 +71,19 @@ class SharedEstimate(shared_estimate.SharedEstimate):
         begun_s: float = 0.0,
         is_calm: Callable[[float], bool] = lambda _: False,
     ) -> None:
-        self._told, team = sight, brief(mission).team
+        self._told = sight
+        team = brief(mission).team
         super().__init__(
-            team, team.first_person, mission.ranging, name, incarnation, lambda: self._told, seed=mission.seed,
-            begun_s=begun_s, is_calm=is_calm,
-        )  # fmt: skip
+            team,
+            team.first_person,
+            mission.ranging,
+            name,
+            incarnation,
+            lambda: self._told,
+            seed=mission.seed,
+            begun_s=begun_s,
+            is_calm=is_calm,
+        )
 
     def use_walls(self, sight: AgentSight) -> None:
         """Read the ranges from the time of these walls on with them."""
@@ -95,7 +103,8 @@ class LostPlace:
     def note(self, position: Point, now_s: float, space: Space = ONE_FLOOR, *, in_contact: bool, is_seen: bool) -> None:
         """Note where the person probably is, whether the chain holds, and whether any robot ranges them."""
         if in_contact:
-            self.linked_at, self.linked_s = position, now_s
+            self.linked_at = position
+            self.linked_s = now_s
         if self.linked_at is not None:
             margin_db = math.inf if in_contact else -math.inf
             self._failure = follow_failure(self._failure, margin_db, position, (), space, now_s, is_seen=is_seen)
@@ -126,12 +135,20 @@ class Surroundings(surroundings.Surroundings):
         estimate: AgentEstimate | Mapping[str, AgentEstimate] | None,
     ) -> None:
         told = brief(mission)
-        self.environment, self.agent = LinkModel.of(environment), told.team.first_person.name
+        self.environment = LinkModel.of(environment)
+        self.agent = told.team.first_person.name
         estimates = estimate if isinstance(estimate, Mapping) else {} if estimate is None else {self.agent: estimate}
         super().__init__(
-            told.team, told.radio, lambda: self.environment, name, orders, others, body, estimates,
+            told.team,
+            told.radio,
+            lambda: self.environment,
+            name,
+            orders,
+            others,
+            body,
+            estimates,
             steers=mission.motion == "steering",
-        )  # fmt: skip
+        )
 
     def may_be(self, now_s: float, person: str = "") -> Sequence[Point] | None:
         """Where a person may be; the first one, if none is named."""

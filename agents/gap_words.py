@@ -38,7 +38,8 @@ def describe_closing(gap: Gap) -> str:
         return "the robots seem too few to close the gap" if gap.agents else ""
     if not gap.closers:
         return ""
-    who, left_s = list_robots(gap.closers), int(gap.closes_in_s + 0.5)
+    who = list_robots(gap.closers)
+    left_s = int(gap.closes_in_s + 0.5)
     if gap.is_assumed:
         return f"{who} should be closing the gap from the other side" + f", in about {left_s} s" * (left_s > 0)
     return f"{who} close{'s' * (len(gap.closers) == 1)} the gap in about {max(left_s, 1)} s"

@@ -598,14 +598,25 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
         """Name → traits of each person, with or without a crew."""
         return self.crew or {
             person.name: PersonTraits(
-                behaviour=self.behaviour, radius_m=self.agent_radius_m, speed_m_s=self.agent_speed_m_s,
-                announces=self.announces, simulated=self.agent_simulated, device=self.agent_device, heeds=self.heeds,
-                barometer=self.barometer, steps=self.steps,
-                manners=self.manners, says=self.says, talks=self.talks, tag_height_m=self.tag_height_m,
-                is_robot=self.agent_is_robot, pose_error_m=self.agent_pose_error_m, tells_route=self.agent_tells_route,
+                behaviour=self.behaviour,
+                radius_m=self.agent_radius_m,
+                speed_m_s=self.agent_speed_m_s,
+                announces=self.announces,
+                simulated=self.agent_simulated,
+                device=self.agent_device,
+                heeds=self.heeds,
+                barometer=self.barometer,
+                steps=self.steps,
+                manners=self.manners,
+                says=self.says,
+                talks=self.talks,
+                tag_height_m=self.tag_height_m,
+                is_robot=self.agent_is_robot,
+                pose_error_m=self.agent_pose_error_m,
+                tells_route=self.agent_tells_route,
             )
             for person in self.persons
-        }  # fmt: skip
+        }
 
     def with_crew(self, crew: dict[str, PersonTraits]) -> Mission:
         """The same mission for these persons, who are on its roster.
@@ -613,7 +624,8 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
         The fields that describe the person get the greatest speed and radius. ``announces`` holds if it does for all
         persons, and ``agent_simulated``, ``agent_device`` and ``heeds`` hold if they do for any.
         """
-        everybody, first = crew.values(), next(iter(crew.values()))
+        everybody = crew.values()
+        first = next(iter(crew.values()))
         return msgspec.structs.replace(
             self,
             crew=crew,
@@ -662,9 +674,12 @@ def brief(mission: Mission | Briefing) -> Briefing:
         routers=mission.router_traits,
     )
     radio = Radio(
-        model=mission.radio, routers=mission.routers, is_relayed=mission.is_relayed,
-        weighs_links=mission.weights == "radio", margin_m=mission.margin_m,
-    )  # fmt: skip
+        model=mission.radio,
+        routers=mission.routers,
+        is_relayed=mission.is_relayed,
+        weighs_links=mission.weights == "radio",
+        margin_m=mission.margin_m,
+    )
     return Briefing(
         team=team,
         rates=Rates(**_take(mission, Rates.__dataclass_fields__)),
@@ -696,7 +711,8 @@ def _traits_of(mission: Mission, robot: str) -> RobotTraits:
 
 
 def _person_of(mission: Mission, entry: RosterEntry) -> Person:
-    is_named, traits = entry.name in mission.crew, mission.person_traits[entry.name]
+    is_named = entry.name in mission.crew
+    traits = mission.person_traits[entry.name]
     late_m = POSE_AGE_S * traits.speed_m_s if traits.is_robot and not traits.simulated else 0.0
     return Person(
         name=entry.name,

@@ -167,13 +167,15 @@ def live(
     peers = [entry.name for entry in mission.roster]
     table = LinkTable(folder / LINKS, peers) if (folder / LINKS).exists() else None
     voter_file = VoterFile(folder, name)
-    right_of_way, load = RightOfWay(), LoadGauge()
+    right_of_way = RightOfWay()
+    load = LoadGauge()
     is_router = name in mission.router_traits
     role: Role
     driver: PeerBody
     devices = ExitStack()
     if is_router and mission.meeting:  # its radio is real, so it needs neither a map nor the imports of a planner
-        casting, equipment = None, Equipment(mission, name, None, folder)
+        casting = None
+        equipment = Equipment(mission, name, None, folder)
         role, driver = compose_router(mission, name, equipment.sensors, now())
     else:
         from agents.hardware.checked_driver import CheckedDriver
@@ -191,9 +193,15 @@ def live(
         promise = voter_file.read(team=mission.team, incarnation=incarnation) if votes else None
         equipment = casting.equipment(name, folder)
         role, driver = casting.cast(
-            name, incarnation=incarnation, promise=promise, instructed=voter_file.instructed, now_s=now(),
-            witness=None if identity is None else identity.witness, equipment=equipment, load=load.share,
-        )  # fmt: skip
+            name,
+            incarnation=incarnation,
+            promise=promise,
+            instructed=voter_file.instructed,
+            now_s=now(),
+            witness=None if identity is None else identity.witness,
+            equipment=equipment,
+            load=load.share,
+        )
         role = SlicedMind(role.parts, now) if isinstance(role, Mind) else role
         if isinstance(driver, CheckedDriver):
             devices.callback(driver.close)
@@ -218,23 +226,50 @@ def live(
         is_remote = mission.entry(name).role in ("robot", "router")
         links = LinkFilter(table, name, arrive, mission.seed, is_remote=is_remote, radio=radio)
     bus = ZenohBus.open(
-        mission.team, name, mission.entry(name).endpoint, () if mission.is_relayed else mission.endpoints,
-        arrive if links is None else links.deliver, kinds=heard_kinds(mission, role.hears), identity=identity,
+        mission.team,
+        name,
+        mission.entry(name).endpoint,
+        () if mission.is_relayed else mission.endpoints,
+        arrive if links is None else links.deliver,
+        kinds=heard_kinds(mission, role.hears),
+        identity=identity,
         polls=False,
-    )  # fmt: skip
+    )
     if links is not None:
         bus.may_send = links.reaches_operators
     if mission.is_relayed:
         relaying = LiveRelay(
-            mission, incarnation, bus, role, deliver=inbox.put, now=now, record=records.record, identity=identity,
-            passes=(lambda _: True) if links is None else links.passes, wait_s=clock.wait_s, right_of_way=right_of_way,
-        )  # fmt: skip
+            mission,
+            incarnation,
+            bus,
+            role,
+            deliver=inbox.put,
+            now=now,
+            record=records.record,
+            identity=identity,
+            passes=(lambda _: True) if links is None else links.passes,
+            wait_s=clock.wait_s,
+            right_of_way=right_of_way,
+        )
 
     # A router only relays users' data, and takes none from programs.
-    data = None if is_router else carry_data(
-        mission, folder, role, bus, incarnation=incarnation, identity=identity, links=links, now=now,
-        record=records.record, called=lambda person: inbox.put(Called(person)), relay=relaying,
-    )  # fmt: skip
+    data = (
+        None
+        if is_router
+        else carry_data(
+            mission,
+            folder,
+            role,
+            bus,
+            incarnation=incarnation,
+            identity=identity,
+            links=links,
+            now=now,
+            record=records.record,
+            called=lambda person: inbox.put(Called(person)),
+            relay=relaying,
+        )
+    )
 
     battery = SimulatedBattery.of(mission, name, None if bodies is None else bodies.charge(name))
 

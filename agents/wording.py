@@ -31,7 +31,8 @@ AS_SPARE = "as a spare"
 
 def describe_plan(plan: Plan, rooms: Sequence[Room] = (), naming: Naming = PERSONS) -> str:
     """Why a plan has this chain, or none. Of the rooms of the map, only their building is used."""
-    why, relays = plan.why, len(plan.relays)
+    why = plan.why
+    relays = len(plan.relays)
     # Posts give every person their best route, however weak. So a plan without relays may still need some.
     manned = count_relays(relays) if relays else "no relay planned"
     if plan.branches:
@@ -128,7 +129,8 @@ def _describe_search(why: ChainReason) -> str:
 
 def describe_cost(order: DeploymentOrder) -> str:
     """Cost and lower bound of a deployment, to follow its reason; empty without a chain."""
-    cost_m, bound_m = order.total_cost_m, order.lower_bound_m
+    cost_m = order.total_cost_m
+    bound_m = order.lower_bound_m
     if cost_m is None or bound_m is None:
         return ""
     if bound_m >= cost_m:
@@ -193,7 +195,9 @@ def space_of(rooms: Sequence[Room]) -> Space:
 
 def describe_point(point: Point | Floats, rooms: Sequence[Room]) -> str:
     """A position without its room: ``(12.1, 4.0) m``, and in a building ``(12.1, 4.0) m on storey first``."""
-    position, space, level = (float(point[0]), float(point[1])), space_of(rooms), ""
+    position = (float(point[0]), float(point[1]))
+    space = space_of(rooms)
+    level = ""
     if math.isfinite(position[0]):
         missing = space.missing_layer(position)
         level = space.describe_level(position) if missing is None else f" in layer {missing} (there is none)"

@@ -47,7 +47,8 @@ def follow_by_ellipsoids() -> None:
     from estimation.ellipsoids.strip_cut import cut
     from estimation.ellipsoids.thesis_filter import ThesisRangeFilter
 
-    ellipsoids, thesis = RangeFilter(), ThesisRangeFilter()
+    ellipsoids = RangeFilter()
+    thesis = ThesisRangeFilter()
     for anchor in ANCHORS:
         for estimate in (ellipsoids, thesis):
             estimate.measure(anchor, float(np.hypot(*(TARGET - anchor))), 0.1)

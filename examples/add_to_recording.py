@@ -22,7 +22,8 @@ run = parser.parse_args().run.resolve()
 if not (run / "recordings").is_dir() or (run / "run.rrd").exists():
     parser.error(f"no mission is running in {run}; start one first, such as `sightline demo`")
 mission = json.loads((run / "mission.json").read_text(encoding="utf-8"))
-began_s, factor = mission["epoch_unix_s"], mission["real_time_factor"]
+began_s = mission["epoch_unix_s"]
+factor = mission["real_time_factor"]
 
 # Files with the same two ids become one recording.
 rr.init("sightline", recording_id=f"{mission['team']}-{began_s:.6f}", send_properties=False)

@@ -16,7 +16,8 @@ os.environ.setdefault("ZENOH_RUNTIME", "(rx: (worker_threads: 16))")  # a vanish
 
 import zenoh
 
-mission, (what, *words) = json.loads(Path(sys.argv[1]).read_text(encoding="utf-8")), sys.argv[2:]
+mission = json.loads(Path(sys.argv[1]).read_text(encoding="utf-8"))
+what, *words = sys.argv[2:]
 endpoints = [peer["endpoint"] for peer in mission["roster"] if peer["endpoint"]]
 config = zenoh.Config()
 config.insert_json5("listen/endpoints", "[]")
@@ -25,7 +26,8 @@ config.insert_json5("connect/timeout_ms", "-1")
 config.insert_json5("connect/exit_on_failure", "false")
 config.insert_json5("scouting/multicast/enabled", "false")
 
-began_ms, replies = int(time.time() * 1000), queue.SimpleQueue()
+began_ms = int(time.time() * 1000)
+replies = queue.SimpleQueue()
 order = {"kind": "order", "correlation": str(began_ms), "what": what, "given_s": time.time()}
 order["robot"] = next((word for word in words if "," not in word), None)
 if points := [

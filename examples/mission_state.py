@@ -18,15 +18,21 @@ config.insert_json5("connect/timeout_ms", "-1")  # go on dialling: peers may com
 config.insert_json5("connect/exit_on_failure", "false")
 config.insert_json5("scouting/multicast/enabled", "false")
 
-said, known, places = queue.SimpleQueue(), set(), {}
+said = queue.SimpleQueue()
+known = set()
+places = {}
 with zenoh.open(config) as session:
     for kind in ("estimate", "chain", "alarm"):
         session.declare_subscriber(f"{mission['team']}/v1/*/{kind}/**", said.put)  # in a crew, the person follows
     while True:
         body = json.loads(said.get().payload.to_string())["body"]
         if body["kind"] == "estimate" and body["center"]:
-            (x, y, *_layer), m2, age_s, storeys = body["center"], body["area_m2"], body["age_s"], body["storeys"]
-            who, on = body["agent"] if mission.get("crew") else "person", " or".join(f" on {s}" for s in storeys)
+            x, y, *_layer = body["center"]
+            m2 = body["area_m2"]
+            age_s = body["age_s"]
+            storeys = body["storeys"]
+            who = body["agent"] if mission.get("crew") else "person"
+            on = " or".join(f" on {s}" for s in storeys)
             places[who] = f"{who}{on} in a region of {m2:.1f} m² around ({x:.1f}, {y:.1f}), heard {age_s:.1f} s ago"
         elif body["kind"] == "chain":
             persons = "; ".join(places.values()) or "person not found yet"

@@ -55,7 +55,11 @@ def main() -> None:
         config.insert_json5(place, json.dumps(value))
 
     told = deque(maxlen=1)  # zenoh calls back from its own threads, which must only enqueue
-    key, behind, what, void_s, path_s = f"body/v1/{options.name}", [position], "wait", 0.0, 0.0
+    key = f"body/v1/{options.name}"
+    behind = [position]
+    what = "wait"
+    void_s = 0.0
+    path_s = 0.0
     with zenoh.open(config) as session:
         session.declare_subscriber(f"{key}/advice", told.append)
         while True:
@@ -63,7 +67,8 @@ def main() -> None:
                 advice = json.loads(told.pop().payload.to_string())
                 if advice["what"] != what:
                     print(f"{advice['what']} at {position[0]:.2f},{position[1]:.2f}", flush=True)
-                what, void_s = advice["what"], time.monotonic() + advice["valid_for_s"]
+                what = advice["what"]
+                void_s = time.monotonic() + advice["valid_for_s"]
             step_m = PACES[what] * options.speed * PERIOD_S if time.monotonic() < void_s else 0.0
             # Here a real robot would limit its speed, and read its localiser and its planner.
             route, passed = (behind, ahead) if what == "back" else (ahead, behind)

@@ -41,7 +41,10 @@ def main() -> None:
         config.insert_json5(place, json.dumps(value))
 
     told = queue.SimpleQueue()  # zenoh calls back from its own threads, which must only enqueue
-    way, speed_m_s, until_s, number = [], 0.0, 0.0, -1
+    way = []
+    speed_m_s = 0.0
+    until_s = 0.0
+    number = -1
     with zenoh.open(config) as session:
         session.declare_subscriber(f"body/v1/{options.robot}/waypoints", told.put)
         session.declare_subscriber(f"body/v1/{options.robot}/stop", told.put)
@@ -49,13 +52,16 @@ def main() -> None:
             while not told.empty():
                 said = json.loads(told.get().payload.to_string())
                 if said["number"] > number:
-                    number, way, speed_m_s = said["number"], said.get("way", []), said.get("speed_m_s", 0.0)
+                    number = said["number"]
+                    way = said.get("way", [])
+                    speed_m_s = said.get("speed_m_s", 0.0)
                     until_s = time.monotonic() + said.get("valid_for_s", 0.0)
             left_m = speed_m_s * PERIOD_S if time.monotonic() < until_s else 0.0
             while way and left_m > 0.0:  # here a real robot would set the speeds of its wheels
                 away_m = math.dist((x_m, y_m), way[0])
                 share = min(1.0, left_m / away_m) if away_m else 1.0
-                x_m, y_m = x_m + share * (way[0][0] - x_m), y_m + share * (way[0][1] - y_m)
+                x_m = x_m + share * (way[0][0] - x_m)
+                y_m = y_m + share * (way[0][1] - y_m)
                 left_m -= share * away_m
                 if share == 1.0:
                     del way[0]

@@ -38,7 +38,9 @@ class Follower(Node):
         self.goal_checker = self.declare_parameter("goal_checker_id", "").value
         self.nav2 = ActionClient(self, FollowPath, "follow_path")
         self.limits = self.create_publisher(SpeedLimit, "speed_limit", 1)
-        self.path, self.speed_m_s, self.heard_s = Path(), None, 0.0
+        self.path = Path()
+        self.speed_m_s = None
+        self.heard_s = 0.0
         self.due_s = None  # when the path is to be sent; None: Nav2 has it, or there is none
         self.number = 0  # of the goal that counts; Nav2 reports a replaced goal as aborted
         self.goals = {}  # those that Nav2 has not ended, by number; None until it has accepted them
@@ -77,7 +79,8 @@ class Follower(Node):
             self.limits.publish(SpeedLimit(speed_limit=NO_LIMIT))
 
     def send(self):
-        self.number, self.due_s = self.number + 1, None
+        self.number = self.number + 1
+        self.due_s = None
         self.goals[self.number] = None
         goal = FollowPath.Goal(path=self.path, controller_id=self.controller, goal_checker_id=self.goal_checker)
         self.nav2.send_goal_async(goal).add_done_callback(partial(self.answered, self.number))
@@ -107,7 +110,8 @@ class Follower(Node):
 
     def stand(self):
         if self.path.poses:
-            self.path, self.due_s = Path(), None
+            self.path = Path()
+            self.due_s = None
             for goal in filter(None, self.goals.values()):
                 goal.cancel_goal_async()
 

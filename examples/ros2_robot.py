@@ -18,7 +18,8 @@ from agents.ros2.messages import message
 from agents.ros2.transport import Node, open_node
 
 PERIOD_S = 0.02
-TF, POSE = "tf2_msgs/TFMessage", "geometry_msgs/PoseWithCovarianceStamped"
+TF = "tf2_msgs/TFMessage"
+POSE = "geometry_msgs/PoseWithCovarianceStamped"
 
 
 class Base:
@@ -28,18 +29,25 @@ class Base:
     """The share of the distance and of the turning that its odometry counts in excess."""
 
     def __init__(self, node: Node, namespace: str, at: complex, timeout_s: float = 0.5, stamped: bool = False) -> None:
-        self.at, self.heading_rad, self.now_s = at, 0.0, 0.0
+        self.at = at
+        self.heading_rad = 0.0
+        self.now_s = 0.0
         """Where it truly is in the map, and its clock."""
-        self.odometry, self.odometry_rad, self.carried = 0j, 0.0, 0j
+        self.odometry = 0j
+        self.odometry_rad = 0.0
+        self.carried = 0j
         """Where its wheels say that it is, and how far it has been carried."""
         self._commands = node.subscription(f"{namespace}/cmd_vel", f"geometry_msgs/Twist{'Stamped' * stamped}")
         self._odometry = node.publisher(f"{namespace}/odom", "nav_msgs/Odometry")
-        self._told, self._told_s, self._timeout_s = message("geometry_msgs/Twist"), 0.0, timeout_s
+        self._told = message("geometry_msgs/Twist")
+        self._told_s = 0.0
+        self._timeout_s = timeout_s
 
     def move(self, for_s: float) -> None:
         """Let time pass."""
         if (said := self._commands.take()) is not None:
-            self._told, self._told_s = getattr(said, "twist", said), self.now_s
+            self._told = getattr(said, "twist", said)
+            self._told_s = self.now_s
         obeys = self.now_s < self._told_s + self._timeout_s
         speed_m_s, turning_rad_s = self.drive(obeys * self._told.linear.x, obeys * self._told.angular.z, for_s)
         self.heading_rad += for_s * turning_rad_s
@@ -54,7 +62,8 @@ class Base:
 
     def carry(self, by: complex) -> None:
         """Put it elsewhere, without its wheels turning."""
-        self.at, self.carried = self.at + by, self.carried + by
+        self.at = self.at + by
+        self.carried = self.carried + by
 
     def publish(self, frame: str, at: complex, heading_rad: float, base_frame: str = "") -> None:
         """Publish odometry with this pose."""
@@ -71,27 +80,39 @@ class Amcl:
     It does not notice when the robot is carried away.
     """
 
-    SCAN_S, UPDATE_M, UPDATE_RAD, POST_DATED_S = 0.2, 0.25, 0.2, 1.0
-    DRIVING_M, TURNING_M = 0.38, 0.2
+    SCAN_S = 0.2
+    UPDATE_M = 0.25
+    UPDATE_RAD = 0.2
+    POST_DATED_S = 1.0
+    DRIVING_M = 0.38
+    TURNING_M = 0.2
     """The standard deviations that it tends to."""
-    ERROR_M, ERROR_RAD = 0.08, 0.08
+    ERROR_M = 0.08
+    ERROR_RAD = 0.08
     """Those of its true error, on each axis and in the heading."""
 
     def __init__(self, node: Node, namespace: str, base: Base, sigma_m: float, prefix: str = "") -> None:
-        self.sigma_m, self.off, self.off_rad = sigma_m, cmath.rect(min(sigma_m, 0.15), 1.0), 0.0
+        self.sigma_m = sigma_m
+        self.off = cmath.rect(min(sigma_m, 0.15), 1.0)
+        self.off_rad = 0.0
         """The standard deviation that it reports, and its true error."""
-        self._base, self._prefix, self._chance = base, prefix, Random(str(base.at))
+        self._base = base
+        self._prefix = prefix
+        self._chance = Random(str(base.at))
         self._tf = node.publisher(f"{namespace}/tf", TF)
         self._poses = node.publisher(f"{namespace}/amcl_pose", POSE, latched=True)
         self._statics = [node.publisher(f"{namespace}/tf_static", TF, latched=True) for _ in range(2)]
         self._statics[0].write(transform(0.0, f"{prefix}base_footprint", f"{prefix}base_link", 0j, 0.0))
         self._statics[1].write(transform(0.0, f"{prefix}base_link", f"{prefix}base_scan", -0.032 + 0j, 0.0))
-        self._scanned_s, self._correction = -math.inf, (0j, 0.0)
+        self._scanned_s = -math.inf
+        self._correction = (0j, 0.0)
         self._updated: tuple[complex, float] | None = None
 
     def publish(self) -> None:
         """Publish the odometry; and with each scan, what AMCL makes of it."""
-        base, odom, footprint = self._base, f"{self._prefix}odom", f"{self._prefix}base_footprint"
+        base = self._base
+        odom = f"{self._prefix}odom"
+        footprint = f"{self._prefix}base_footprint"
         base.publish(odom, base.odometry, base.odometry_rad, footprint)
         self._tf.write(transform(base.now_s, odom, footprint, base.odometry, base.odometry_rad))
         if abs(base.now_s - self._scanned_s) >= self.SCAN_S:
@@ -113,9 +134,12 @@ class Amcl:
 
     def estimate(self, sigma_m: float) -> None:
         """Publish a new pose with this standard deviation, as after an update or an initial pose."""
-        base, covariance = self._base, [0.0] * 36
-        self.sigma_m, self._updated = sigma_m, (base.odometry, base.odometry_rad)
-        at, heading_rad = base.at - base.carried + self.off, base.heading_rad + self.off_rad
+        base = self._base
+        covariance = [0.0] * 36
+        self.sigma_m = sigma_m
+        self._updated = (base.odometry, base.odometry_rad)
+        at = base.at - base.carried + self.off
+        heading_rad = base.heading_rad + self.off_rad
         turn_rad = heading_rad - base.odometry_rad
         self._correction = at - base.odometry * cmath.rect(1.0, turn_rad), turn_rad
         covariance[0] = covariance[7] = sigma_m**2

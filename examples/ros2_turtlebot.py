@@ -26,18 +26,23 @@ from planning.arrays import Floats
 class Burger(Base):
     """Each servo rejects a speed above its limit, and keeps the last one (ROBOTIS-GIT/turtlebot3, issue 765)."""
 
-    SLIP, AXLE_M, WHEEL_M_S, WHEEL_M_S2 = 0.02, 0.16, 0.2051, 2.5
+    SLIP = 0.02
+    AXLE_M = 0.16
+    WHEEL_M_S = 0.2051
+    WHEEL_M_S2 = 2.5
 
     def __init__(self, node: Node, at: complex) -> None:
         super().__init__(node, "", at, stamped=True)
         self.rejected = 0
         """How often a servo has rejected a speed."""
-        self._goals_m_s, self._wheels_m_s = np.zeros(2), np.zeros(2)
+        self._goals_m_s = np.zeros(2)
+        self._wheels_m_s = np.zeros(2)
 
     def drive(self, speed_m_s: float, turning_rad_s: float, for_s: float) -> tuple[float, float]:
         """What the left and the right wheel make of a command."""
         goals_m_s = speed_m_s + 0.5 * self.AXLE_M * turning_rad_s * np.array([-1.0, 1.0])
-        allowed, most_m_s = np.abs(goals_m_s) <= self.WHEEL_M_S, for_s * self.WHEEL_M_S2
+        allowed = np.abs(goals_m_s) <= self.WHEEL_M_S
+        most_m_s = for_s * self.WHEEL_M_S2
         self._goals_m_s[allowed] = goals_m_s[allowed]
         self.rejected += not allowed.all()
         self._wheels_m_s += np.clip(self._goals_m_s - self._wheels_m_s, -most_m_s, most_m_s)
@@ -54,15 +59,24 @@ class Lidar:
         walls: (w, 2, 2) metres.
     """
 
-    RAYS, SWEEP_S, LEAST_M, MOST_M, NOISE_M, FAILS, AHEAD_M = 360, 0.2, 0.12, 3.5, 0.015, 0.05, -0.032
+    RAYS = 360
+    SWEEP_S = 0.2
+    LEAST_M = 0.12
+    MOST_M = 3.5
+    NOISE_M = 0.015
+    FAILS = 0.05
+    AHEAD_M = -0.032
     TIMING = (0.0, -1.0)
     """When the first and the last ray of a message are measured, in sweeps after its stamp."""
 
     def __init__(self, node: Node, base: Base, walls: Floats) -> None:
-        self.walls, self.ranges_m = walls @ np.array([1.0, 1.0j]), np.zeros(self.RAYS)
-        self._base, self._scans = base, node.publisher("/scan", "sensor_msgs/LaserScan")
+        self.walls = walls @ np.array([1.0, 1.0j])
+        self.ranges_m = np.zeros(self.RAYS)
+        self._base = base
+        self._scans = node.publisher("/scan", "sensor_msgs/LaserScan")
         self._track: deque[tuple[float, complex, float]] = deque(maxlen=100)
-        self._scanned_s, self._chance = -math.inf, np.random.default_rng(1)
+        self._scanned_s = -math.inf
+        self._chance = np.random.default_rng(1)
 
     def publish(self) -> None:
         """Publish a scan if the head has gone round."""
@@ -70,16 +84,19 @@ class Lidar:
         self._track.append((base.now_s, base.at + cmath.rect(self.AHEAD_M, base.heading_rad), base.heading_rad))
         if base.now_s < self._scanned_s + self.SWEEP_S - 1e-6:
             return
-        self._scanned_s, stamp_s = base.now_s, base.now_s - max(self.TIMING) * self.SWEEP_S
+        self._scanned_s = base.now_s
+        stamp_s = base.now_s - max(self.TIMING) * self.SWEEP_S
         times_s, places, headings_rad = map(np.array, zip(*self._track, strict=True))
-        rays_s, step_rad = stamp_s + self.SWEEP_S * np.linspace(*self.TIMING, self.RAYS), math.tau / self.RAYS
+        rays_s = stamp_s + self.SWEEP_S * np.linspace(*self.TIMING, self.RAYS)
+        step_rad = math.tau / self.RAYS
         directions_rad = np.interp(rays_s, times_s, headings_rad) + step_rad * np.arange(self.RAYS)
         walls = self.walls[np.abs(self.walls - base.at).min(axis=1) < self.MOST_M + np.abs(np.diff(self.walls)[:, 0])]
         # Each ray is turned onto the real axis.
         turned = (walls - np.interp(rays_s, times_s, places)[:, None, None]) / np.exp(1j * directions_rad)[
             :, None, None
         ]
-        start, end = turned[..., 0], turned[..., 1]
+        start = turned[..., 0]
+        end = turned[..., 1]
         crosses = (start.imag > 0.0) != (end.imag > 0.0)
         along_m = start.real + (end - start).real * start.imag / np.where(crosses, (start - end).imag, 1.0)
         ranges_m = np.where(crosses & (along_m > 0.0), along_m, math.inf).min(axis=1, initial=math.inf)
@@ -106,7 +123,8 @@ class TurtleBot:
     def __init__(self, node: Node, at: complex, walls: Floats, now_s: float) -> None:
         self.base = Burger(node, at)
         self.base.now_s = self._began_s = self._charged_s = now_s
-        self.amcl, self.lidar = Amcl(node, "", self.base, 0.5), Lidar(node, self.base, walls)
+        self.amcl = Amcl(node, "", self.base, 0.5)
+        self.lidar = Lidar(node, self.base, walls)
         self._battery = node.publisher("/battery_state", "sensor_msgs/BatteryState")
 
     def live(self, for_s: float) -> None:
@@ -115,7 +133,8 @@ class TurtleBot:
         self.lidar.publish()
         self.amcl.publish()
         if (now_s := self.base.now_s) >= self._charged_s + 0.5:
-            self._charged_s, percentage = now_s, 100.0 - 72.0 * (now_s - self._began_s) / 7200.0
+            self._charged_s = now_s
+            percentage = 100.0 - 72.0 * (now_s - self._began_s) / 7200.0
             self._battery.write(message("sensor_msgs/BatteryState", header=header(now_s, ""), percentage=percentage))
 
 

@@ -28,7 +28,8 @@ class Watchdog(Node):
         self.timeout_s = self.declare_parameter("timeout_s", 0.5).value
         self.topic = self.resolve_topic_name("cmd_vel")
         self.kind = self.listener = self.zeros = None
-        self.heard_s, self.moving = time.monotonic(), False
+        self.heard_s = time.monotonic()
+        self.moving = False
         self.create_timer(0.5, self.find_base)
         self.create_timer(0.02, self.watch)
 
@@ -59,11 +60,13 @@ class Watchdog(Node):
             return
         zero = TYPES[self.kind]()
         if isinstance(zero, TwistStamped):
-            zero.header.stamp, zero.header.frame_id = self.get_clock().now().to_msg(), "base_link"
+            zero.header.stamp = self.get_clock().now().to_msg()
+            zero.header.frame_id = "base_link"
         self.zeros.publish(zero)
         if self.moving:
             self.get_logger().warning(f"No command for {self.timeout_s} s: stopping the base")
-        self.heard_s, self.moving = time.monotonic(), False
+        self.heard_s = time.monotonic()
+        self.moving = False
 
 
 if __name__ == "__main__":

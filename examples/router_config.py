@@ -34,7 +34,8 @@ config = {
     "transport": {"unicast": {"qos": {"enabled": False}}},  # or a message of a higher priority overtakes others
 }
 if options.keys:
-    folder, name = Path(options.keys[0]).absolute(), options.keys[1]
+    folder = Path(options.keys[0]).absolute()
+    name = options.keys[1]
     tls = {
         "root_ca_certificate": str(folder / "authority.crt"),
         "connect_certificate": str(folder / f"{name}.crt"),

@@ -11,9 +11,11 @@ from pathlib import Path
 
 import zenoh
 
-mission, picture = json.loads(Path(sys.argv[1]).read_bytes()), Path(sys.argv[2]).read_bytes()
+mission = json.loads(Path(sys.argv[1]).read_bytes())
+picture = Path(sys.argv[2]).read_bytes()
 persons = {peer["name"]: peer["endpoint"] for peer in mission["roster"] if peer["role"] == "tracked_agent"}
-team, sender = mission["team"], sys.argv[3] if len(sys.argv) > 3 else next(iter(persons))  # with keys: your key's name
+team = mission["team"]
+sender = sys.argv[3] if len(sys.argv) > 3 else next(iter(persons))  # with keys: your key's name
 person = sender if sender in persons else next(iter(persons))
 config = zenoh.Config.from_json5('{mode: "peer", listen: {endpoints: []}, scouting: {multicast: {enabled: false}}}')
 config.insert_json5("connect/endpoints", json.dumps([persons[person]]))

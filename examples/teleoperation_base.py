@@ -12,7 +12,8 @@ from pathlib import Path
 import zenoh
 
 mission = json.loads(Path(sys.argv[1]).read_bytes())
-team, base = mission["team"], next(peer for peer in mission["roster"] if peer["name"] == "base")
+team = mission["team"]
+base = next(peer for peer in mission["roster"] if peer["name"] == "base")
 config = zenoh.Config.from_json5('{mode: "peer", listen: {endpoints: []}, scouting: {multicast: {enabled: false}}}')
 config.insert_json5("connect/endpoints", json.dumps([base["endpoint"]]))
 with suppress(KeyboardInterrupt), zenoh.open(config) as session:

@@ -26,11 +26,16 @@ def take_picture(bearing_rad: float) -> bytes:
 
 
 mission = json.loads(Path(sys.argv[1]).read_bytes())
-team, agent = mission["team"], next(peer for peer in mission["roster"] if peer["name"] == "agent")
+team = mission["team"]
+agent = next(peer for peer in mission["roster"] if peer["name"] == "agent")
 config = zenoh.Config.from_json5('{mode: "peer", listen: {endpoints: []}, scouting: {multicast: {enabled: false}}}')
 config.insert_json5("connect/endpoints", json.dumps([agent["endpoint"], *(sys.argv[2:] or ["tcp/127.0.0.1:17499"])]))
-(x_m, y_m), heading_rad, lamps = agent["start"], 0.0, itertools.cycle(LAMPS)
-lamp, command, was_driving = next(lamps), {"picture_s": -math.inf}, False
+x_m, y_m = agent["start"]
+heading_rad = 0.0
+lamps = itertools.cycle(LAMPS)
+lamp = next(lamps)
+command = {"picture_s": -math.inf}
+was_driving = False
 with zenoh.open(config) as session:
     commands = session.declare_subscriber(f"{team}/data/base/drive", zenoh.handlers.RingChannel(1))
     for step in itertools.count():

@@ -9,8 +9,12 @@ class TwoWheels:
     """Drives along its way by turning towards the next waypoint. It is simulated: a real one would ask its encoders."""
 
     def __init__(self, name, axle_m=0.3, wheel_m_s=1.2):
-        self.name, self.axle_m, self.wheel_m_s = name, axle_m, wheel_m_s
-        self.way, self.speed_m_s, self.until_s = [], 0.0, 0.0
+        self.name = name
+        self.axle_m = axle_m
+        self.wheel_m_s = wheel_m_s
+        self.way = []
+        self.speed_m_s = 0.0
+        self.until_s = 0.0
         self.x_m = self.y_m = self.heading_rad = self.now_s = 0.0
 
     def pose(self):
@@ -23,7 +27,8 @@ class TwoWheels:
         self.way = []
 
     def begin(self, x_m, y_m):
-        self.x_m, self.y_m = x_m, y_m
+        self.x_m = x_m
+        self.y_m = y_m
 
     def advance(self, now_s):
         while self.now_s < now_s:

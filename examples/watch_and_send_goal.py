@@ -23,7 +23,8 @@ import zenoh
 def main() -> int:
     """Listen for some seconds; if there is a goal, send it until it is answered."""
     options = read_options()
-    team, name = options.team, options.name
+    team = options.team
+    name = options.name
     config = zenoh.Config()
     for place, value in {
         "mode": "peer",
@@ -39,9 +40,13 @@ def main() -> int:
         config.insert_json5(place, json.dumps(value))
 
     said: queue.SimpleQueue = queue.SimpleQueue()  # zenoh calls back from its own threads, which must only enqueue
-    peers, latest, sequence, answer = set(), {}, 0, None
+    peers = set()
+    latest = {}
+    sequence = 0
+    answer = None
     goal = {"kind": "goal", "goal": options.goal, "correlation": uuid.uuid4().hex}
-    incarnation, began = int(time.time() * 1000), time.monotonic()
+    incarnation = int(time.time() * 1000)
+    began = time.monotonic()
     with zenoh.open(config) as session:
         session.declare_subscriber(f"{team}/v1/**", said.put)
         session.liveliness().declare_subscriber(f"{team}/v1/*/alive", said.put, history=True)

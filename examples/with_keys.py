@@ -48,6 +48,7 @@ def open_signed(config: zenoh.Config) -> SignedSession:
 
 folder, name, program, *words = sys.argv[1:]
 identity = Identity(Path(folder), name, voters=())
-open_plain, zenoh.open = zenoh.open, open_signed
+open_plain = zenoh.open
+zenoh.open = open_signed
 sys.argv = [program, *words]
 runpy.run_path(program, run_name="__main__")

@@ -48,8 +48,12 @@ app = typer.Typer(
 # The parser takes a place like -3,4 for an option. It shall pass on unknown options as arguments.
 _PLACES = {"ignore_unknown_options": True}
 
-_TRY, _PLAN, _SET_UP = "Try it in simulation", "Plan for your floor", "Set up real robots"
-_RUN, _WATCH, _COMPARE = "Run and steer a live mission", "Watch and review a run", "Compare methods"
+_TRY = "Try it in simulation"
+_PLAN = "Plan for your floor"
+_SET_UP = "Set up real robots"
+_RUN = "Run and steer a live mission"
+_WATCH = "Watch and review a run"
+_COMPARE = "Compare methods"
 
 app.command(rich_help_panel=_TRY)(live.demo)
 app.command(rich_help_panel=_TRY)(simulate.simulate)

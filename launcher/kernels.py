@@ -191,7 +191,8 @@ def run_steps(parts: Sequence[str], queue: int, folders: Sequence[str]) -> None:
     observers.append(tell)
     other_folders.extend(map(Path, folders))
     take_shortcuts()
-    steps, (_, share_bytes) = list(_steps(parts)), _share_memory()
+    steps = list(_steps(parts))
+    _, share_bytes = _share_memory()
     while number := os.read(queue, 1):
         part, step = steps[number[0]]
         step()
@@ -230,7 +231,8 @@ def _compile(parts: Sequence[str], announce: Callable[[str], None]) -> dict[str,
     code = f"from launcher.kernels import run_steps; run_steps({list(parts)!r}, {queue}, {folders!r})"
     environment = os.environ | {"PYTHONPATH": os.pathsep.join(path or "." for path in sys.path)}
     progress = CompilationProgress(count, announce)
-    problems, steps_done = set(), 0
+    problems = set()
+    steps_done = 0
     with tempfile.TemporaryFile() as errors:
         workers = [
             subprocess.Popen(
@@ -275,7 +277,8 @@ class CompilationProgress:
     """
 
     def __init__(self, steps: int, announce: Callable[[str], None]) -> None:
-        self._steps, self._announce = steps, announce
+        self._steps = steps
+        self._announce = announce
         self._said_s = time.monotonic()
         announce("Compiling numerical kernels for their first use ...")
 

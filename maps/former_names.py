@@ -315,10 +315,21 @@ FORMER_NAMES: Final = {
 """Former name of a module → its name today."""
 
 FORMER_FOLDERS: Final = {"launcher.studies", *(former.rpartition(".")[0] for former in FORMER_NAMES)} - {
-    "agents", "agents.hardware", "agents.leading", "agents.policies", "agents.steering", "agents.thesis.deployments",
-    "estimation", "launcher", "launcher.review", "planning", "planning.map_files", "protocol", "protocol.credentials",
+    "agents",
+    "agents.hardware",
+    "agents.leading",
+    "agents.policies",
+    "agents.steering",
+    "agents.thesis.deployments",
+    "estimation",
+    "launcher",
+    "launcher.review",
+    "planning",
+    "planning.map_files",
+    "protocol",
+    "protocol.credentials",
     *FORMER_NAMES,
-}  # fmt: skip
+}
 """Packages that are gone. They import as empty ones, so that the former names in them do."""
 
 FORMER_CLASSES: Final = {

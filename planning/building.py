@@ -36,7 +36,8 @@ CLEAR_M: Final = 0.5 * APART_M
 FIRST_STEPS_M: Final = 2.0
 """No robot enters a flight while a person may be within this length of it, unless the flight turns before."""
 
-ASTRAY_M, JUMPS_M = 0.5, 4.0
+ASTRAY_M = 0.5
+JUMPS_M = 4.0
 """The pose of a body on a flight may lie so far beside it, and a pose may jump onto a flight from so far in front."""
 
 
@@ -103,7 +104,8 @@ class Flight:
             if along_m <= leg_m or end == self.path[-1]:
                 break
             along_m -= leg_m
-        u, v = (end[0] - x) / leg_m, (end[1] - y) / leg_m
+        u = (end[0] - x) / leg_m
+        v = (end[1] - y) / leg_m
         return (x + along_m * u, y + along_m * v), (u, v)
 
     def outline(self, wider_m: float = 0.0) -> shapely.Geometry:
@@ -148,7 +150,8 @@ class Gate(NamedTuple):
 
     def at(self, layer: int, inside_m: float = 0.0, left_m: float = 0.0) -> Position:
         """The position in a layer that lies so far onto the flight, and so far to the left of its middle line."""
-        (x, y), (u, v) = self.middle, self.inward
+        x, y = self.middle
+        u, v = self.inward
         return x + inside_m * u - left_m * v + layer * PITCH_M, y + inside_m * v + left_m * u
 
     def strip(self, layer: int, from_m: float, to_m: float, wider_m: float = 0.0) -> shapely.Polygon:
@@ -159,7 +162,8 @@ class Gate(NamedTuple):
 
     def measure(self, position: Position, layer: int) -> tuple[float, float]:
         """How far a position of a layer lies onto the flight, and to the left of its middle line; metres."""
-        x, y = position[0] - layer * PITCH_M - self.middle[0], position[1] - self.middle[1]
+        x = position[0] - layer * PITCH_M - self.middle[0]
+        y = position[1] - self.middle[1]
         return x * self.inward[0] + y * self.inward[1], y * self.inward[0] - x * self.inward[1]
 
     def other(self, layer: int) -> int:
@@ -171,9 +175,12 @@ class Gate(NamedTuple):
 
         The rays begin at (n, 2) or (2,), metres, in that layer. A pose just beyond the gate counts as being on it.
         """
-        (u, v), sign = self.inward, 1.0 if layer == self.storey else -1.0
-        arms, turns_rad = starts - self.at(layer), angles_rad - math.atan2(v, u)
-        before_m, outward = -sign * (arms @ (u, v)), sign * np.cos(turns_rad)
+        u, v = self.inward
+        sign = 1.0 if layer == self.storey else -1.0
+        arms = starts - self.at(layer)
+        turns_rad = angles_rad - math.atan2(v, u)
+        before_m = -sign * (arms @ (u, v))
+        outward = sign * np.cos(turns_rad)
         after_m = np.maximum(before_m, 0.0) / np.maximum(outward, 1e-9)
         is_through = np.abs(arms @ (-v, u) + after_m * np.sin(turns_rad)) <= 0.5 * self.width_m
         return np.where((before_m >= -ASTRAY_M) & (outward > 1e-9) & is_through, after_m, math.inf)
@@ -263,7 +270,8 @@ class Building:
         layer = self.layer_of(position)
         if (flight := self.flight_of(layer)) is None or len(flight.path) == 2:
             return None
-        (foot_m, head_m), storeys = self.heights_m(layer), {*map(self.storey_of, others)}
+        foot_m, head_m = self.heights_m(layer)
+        storeys = {*map(self.storey_of, others)}
         return (foot_m, head_m) if storeys == {flight.foot} else (head_m, foot_m) if storeys == {flight.head} else None
 
     def elevations_m(self, positions: ArrayLike) -> Floats:
@@ -272,7 +280,8 @@ class Building:
         layers = self.layers_of(points)
         found: Floats = self._lowest_m[layers]
         for layer in {*layers[layers >= len(self.storeys)].tolist()}:
-            rows, (low_m, high_m) = layers == layer, self.heights_m(layer)
+            rows = layers == layer
+            low_m, high_m = self.heights_m(layer)
             risen = self.flights[layer - len(self.storeys)].risen(self.along_m(layer, points[rows]))
             found[rows] += risen * (high_m - low_m)
         return found
@@ -370,11 +379,13 @@ class Building:
 
     def settle_all(self, positions: Floats) -> Floats:
         """:meth:`settle` for positions (n, 2): a new array."""
-        settled, layers = positions.copy(), self.layers_of(positions)
+        settled = positions.copy()
+        layers = self.layers_of(positions)
         for layer in np.unique(layers).tolist():
             for gate in self.gates_of[layer]:
                 other, sign = (gate.flight, 1.0) if layer == gate.storey else (gate.storey, -1.0)
-                arms, (u, v) = positions - gate.at(layer), gate.inward
+                arms = positions - gate.at(layer)
+                u, v = gate.inward
                 beyond_m = sign * (arms @ (u, v))
                 has_crossed = (
                     (beyond_m > 0.0) & (beyond_m <= OVERLAP_M) & (np.abs(arms @ (-v, u)) <= 0.5 * gate.width_m)
@@ -387,11 +398,13 @@ class Building:
 
         Returns the same array if there are none.
         """
-        mirrored, layers = points, self.layers_of(points)
+        mirrored = points
+        layers = self.layers_of(points)
         for gate in self.gates_of[layer]:
             other = gate.flight if layer == gate.storey else gate.storey
             if (is_there := layers == other).any():
-                arms, (u, v) = points - gate.at(other), gate.inward
+                arms = points - gate.at(other)
+                u, v = gate.inward
                 is_there &= (np.abs(arms @ (u, v)) <= OVERLAP_M) & (np.abs(arms @ (-v, u)) <= 0.5 * gate.width_m)
                 mirrored = np.where(is_there[..., None], points + np.array([(layer - other) * PITCH_M, 0.0]), mirrored)
         return mirrored

@@ -32,13 +32,16 @@ class Box(NamedTuple):
 
 def rectangle(length_m: float, width_m: float) -> Footprint:
     """The footprint of a rectangle that turns about its middle."""
-    x, y = 0.5 * length_m, 0.5 * width_m
+    x = 0.5 * length_m
+    y = 0.5 * width_m
     return (x, y), (-x, y), (-x, -y), (x, -y)
 
 
 def outline_at(footprint: Footprint, position: tuple[float, float], heading_rad: float) -> list[tuple[float, float]]:
     """The closed line around a robot with this pose; metres, map frame."""
-    (x, y), cos, sin = position, math.cos(heading_rad), math.sin(heading_rad)
+    x, y = position
+    cos = math.cos(heading_rad)
+    sin = math.sin(heading_rad)
     return [(x + cos * ahead - sin * left, y + sin * ahead + cos * left) for ahead, left in footprint + footprint[:1]]
 
 

@@ -39,7 +39,8 @@ def beside(position: tuple[float, float], other: tuple[float, float]) -> tuple[f
 
 def all_beside(points: ArrayLike, others: ArrayLike) -> Floats:
     """:func:`beside` for points (..., 2) and others (..., 2), metres, whose shapes broadcast: a new array."""
-    places, near = np.asarray(points, dtype=np.float64), np.asarray(others, dtype=np.float64)
+    places = np.asarray(points, dtype=np.float64)
+    near = np.asarray(others, dtype=np.float64)
     return np.asarray(places + np.floor((near[..., :1] - places[..., :1]) / PITCH_M + 0.5) * _ALONG_X)
 
 
@@ -56,7 +57,8 @@ def step_m(start: tuple[float, float], end: tuple[float, float]) -> float:
 
 def between(start: ArrayLike, end: ArrayLike, share: ArrayLike) -> Floats:
     """Positions (..., 2) at some shares (...) of short steps. One that changes the layer does so half way."""
-    first, last = np.asarray(start, dtype=np.float64), np.asarray(end, dtype=np.float64)
+    first = np.asarray(start, dtype=np.float64)
+    last = np.asarray(end, dtype=np.float64)
     shares = np.asarray(share, dtype=np.float64)[..., None]
     return all_beside(first + shares * (all_beside(last, first) - first), np.where(shares < 0.5, first, last))
 

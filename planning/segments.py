@@ -20,9 +20,13 @@ NO_CAPSULES: Final[Floats] = np.empty((0, 5))
 @kernel
 def distance_to_segment(x: float, y: float, ax: float, ay: float, bx: float, by: float) -> float:
     """The distance of the point (x, y) from the segment between a and b."""
-    u, v, x, y = bx - ax, by - ay, x - ax, y - ay
+    u = bx - ax
+    v = by - ay
+    x = x - ax
+    y = y - ay
     share = min(max((u * x + v * y) / max(u * u + v * v, 1e-18), 0.0), 1.0)
-    x, y = x - share * u, y - share * v
+    x = x - share * u
+    y = y - share * v
     return math.sqrt(x * x + y * y)
 
 
@@ -40,8 +44,10 @@ def distance_to_capsules(x: float, y: float, capsules: Floats) -> float:
 @kernel
 def gap_between(ax: float, ay: float, bx: float, by: float, cx: float, cy: float, dx: float, dy: float) -> float:
     """The distance between the segment from a to b and that from c to d."""
-    c_side, d_side = (bx - ax) * (cy - ay) - (by - ay) * (cx - ax), (bx - ax) * (dy - ay) - (by - ay) * (dx - ax)
-    a_side, b_side = (dx - cx) * (ay - cy) - (dy - cy) * (ax - cx), (dx - cx) * (by - cy) - (dy - cy) * (bx - cx)
+    c_side = (bx - ax) * (cy - ay) - (by - ay) * (cx - ax)
+    d_side = (bx - ax) * (dy - ay) - (by - ay) * (dx - ax)
+    a_side = (dx - cx) * (ay - cy) - (dy - cy) * (ax - cx)
+    b_side = (dx - cx) * (by - cy) - (dy - cy) * (bx - cx)
     if c_side * d_side < 0.0 and a_side * b_side < 0.0:
         return 0.0
     return min(

@@ -101,7 +101,8 @@ class Space:
 
     def between(self, starts: ArrayLike, ends: ArrayLike, shares: ArrayLike) -> Floats:
         """The positions at some shares (...) of short steps. A step that changes the level does so half way."""
-        first, last = np.asarray(starts, dtype=np.float64), np.asarray(ends, dtype=np.float64)
+        first = np.asarray(starts, dtype=np.float64)
+        last = np.asarray(ends, dtype=np.float64)
         return np.asarray(first + np.asarray(shares, dtype=np.float64)[..., None] * (last - first))
 
     def mean(self, positions: Floats, weights: Floats | None = None) -> Floats:
@@ -283,7 +284,8 @@ class _Storeys(Space):
         return np.isin(self.building.layers_of(positions), [storey, *flights])
 
     def gates_between(self, one: Position, other: Position) -> list[Gate]:
-        own, onward = self.building.layer_of(one), self.building.layer_of(other)
+        own = self.building.layer_of(one)
+        onward = self.building.layer_of(other)
         return [gate for gate in self.building.gates_of[own] if gate.other(own) == onward]
 
     def name_storey(self, position: Position) -> str:

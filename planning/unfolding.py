@@ -30,12 +30,15 @@ class Unfolding:
     """
 
     def __init__(self, building: Building, position: Position) -> None:
-        self.building, self.position, self.layer = building, position, building.layer_of(position)
+        self.building = building
+        self.position = position
+        self.layer = building.layer_of(position)
 
     @cached_property
     def _to_gates_m(self) -> Floats:
         """(g,): no walk from the position to each gate of the building is shorter."""
-        building, here = self.building, np.array([self.position])
+        building = self.building
+        here = np.array([self.position])
         own = [(building.gates.index(gate), gate) for gate in building.gates_of[self.layer]]
         walks_m = [
             _between_gates_m(building)[row] + _from_gate_m(building, gate, self.layer, here) for row, gate in own
@@ -52,8 +55,10 @@ class Unfolding:
 
     def walks_m(self, points: Floats) -> Floats:
         """No walk to each of some points (n, 2) is shorter: (n,), infinite where no stairs lead."""
-        building, layers = self.building, self.building.layers_of(points)
-        straight_m, walks_m = np.hypot(*(self.bring(points) - self.position).T), np.full(len(points), math.inf)
+        building = self.building
+        layers = self.building.layers_of(points)
+        straight_m = np.hypot(*(self.bring(points) - self.position).T)
+        walks_m = np.full(len(points), math.inf)
         for layer in np.unique(layers[layers != self.layer]).tolist():
             rows = layers == layer
             for gate in building.gates_of[layer]:
@@ -77,7 +82,8 @@ class Unfolding:
         brought = self.bring(others := others[self.walks_m(others) <= reach_m])
         if not is_straight:
             return brought
-        arms, starts = brought - self.position, np.full_like(brought, self.position)
+        arms = brought - self.position
+        starts = np.full_like(brought, self.position)
         layers = self.follow_rays(starts, np.arctan2(arms[:, 1], arms[:, 0]), np.hypot(*arms.T) + ON_GATE_M)
         return np.asarray(brought[layers == self.building.layers_of(others)])
 
@@ -86,7 +92,9 @@ class Unfolding:
 
         On stairs, that walk is shorter by a factor, as people are slower there.
         """
-        building, layers, walks_m = self.building, self.building.layers_of(points), self.walks_m(points)
+        building = self.building
+        layers = self.building.layers_of(points)
+        walks_m = self.walks_m(points)
         if building.flight_of(self.layer) is not None:  # its runs lie side by side
             along_m = building.along_m(self.layer, np.vstack([self.position, points[layers == self.layer]]))
             walks_m[layers == self.layer] = np.abs(along_m[1:] - along_m[0])
@@ -95,7 +103,8 @@ class Unfolding:
 
     def follow_rays(self, starts: Floats, angles_rad: Floats, lengths_m: Floats) -> Ints:
         """The layer (n,) in which each of n rays ends. They begin at (n, 2), around the position and in its layer."""
-        layers, passed_m = np.full(len(starts), self.layer), np.full(len(starts), -math.inf)
+        layers = np.full(len(starts), self.layer)
+        passed_m = np.full(len(starts), -math.inf)
         waiting = [self.layer]
         while waiting:
             layer = waiting.pop()
@@ -124,7 +133,8 @@ class Unfolding:
 
 def _from_gate_m(building: Building, gate: Gate, layer: int, points: Floats) -> Floats:
     """No walk within a layer from one of its gates to each of some points (n, 2) is shorter: (n,)."""
-    arms, (u, v) = points - gate.at(layer), gate.inward
+    arms = points - gate.at(layer)
+    u, v = gate.inward
     straight_m: Floats = np.hypot(arms @ (u, v), np.maximum(np.abs(arms @ (-v, u)) - 0.5 * gate.width_m, 0.0))
     if (flight := building.flight_of(layer)) is None or len(flight.path) == 2:
         return straight_m

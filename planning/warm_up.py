@@ -72,7 +72,8 @@ def pass_walls() -> None:
     from planning.links.radio_links import KEPT, RadioLinks
     from planning.radio.radio_model import RadioModel
 
-    rooms, radio = _rooms(), RadioModel()
+    rooms = _rooms()
+    radio = RadioModel()
     walls_crossed(rooms, [(1.0, 1.0)], [(17.0, 1.0)])
     links = LinkModel(rooms, radio=RadioLinks(radio, radio.known, KEPT))
     links.matrix(POINTS)
@@ -127,8 +128,10 @@ def weigh_moves() -> None:
     from planning.segments import find_clear
 
     find_clear(POINTS, np.ones((1, 5)), 0.1)
-    rooms, ones = _rooms(), np.ones((len(POINTS), len(POINTS)))
-    visible, costs = visible_places(POINTS, POINTS, rooms.triangles), ones.astype(np.float32)
+    rooms = _rooms()
+    ones = np.ones((len(POINTS), len(POINTS)))
+    visible = visible_places(POINTS, POINTS, rooms.triangles)
+    costs = ones.astype(np.float32)
     efforts = ChainEfforts(visible, visible, costs)
     efforts.choose(efforts.least())
     first = np.zeros(costs.shape, dtype=np.int64)
@@ -151,8 +154,10 @@ def value_ways() -> None:
     from planning.links.link_model import LinkModel
     from planning.readiness import best_way, worth
 
-    model, n = LinkModel(_rooms()).tables, len(POINTS)
-    ways, links = np.tile(POINTS, (n, 1, 1)), np.ones((n, n, n), dtype=np.bool_)
+    model = LinkModel(_rooms()).tables
+    n = len(POINTS)
+    ways = np.tile(POINTS, (n, 1, 1))
+    links = np.ones((n, n, n), dtype=np.bool_)
     lacking = np.array([worth.count_lacking(way, POINTS, np.zeros((n, n), np.uint8), model) for way in ways])
     worth.link_member(ways, 0, links, model, model)
     groups = worth.find_groups(links, worth.FIRST_ROBOT)
@@ -184,8 +189,11 @@ def roll_out_motions() -> None:
     from planning.links.link_model import LinkModel
     from planning.steering import costs, rollouts, routes, window
 
-    standing, wheels = BodyState(1.0, 1.0, 0.0, 0.0, 0.0), Dynamics(1.5, 0.6, 3.0, 3.0, 3.0, 12.0, 0.1)
-    walls, route, links = np.array([[0.0, 0.0, 4.0, 0.0, 0.0]]), POINTS[:1].copy(), LinkModel(_rooms()).tables
+    standing = BodyState(1.0, 1.0, 0.0, 0.0, 0.0)
+    wheels = Dynamics(1.5, 0.6, 3.0, 3.0, 3.0, 12.0, 0.1)
+    walls = np.array([[0.0, 0.0, 4.0, 0.0, 0.0]])
+    route = POINTS[:1].copy()
+    links = LinkModel(_rooms()).tables
     clearances = window.measure_clearances(walls, 0.0, 0.0, 0.1, 40, 0.5), 0.0, 0.0, 0.1
     window.interpolate(*clearances, 0.0, 0.0)
     route = routes.relax_band(window.centre_route(route, clearances, 0.3), clearances, 0.3, 0.1)
@@ -194,7 +202,8 @@ def roll_out_motions() -> None:
     aims = rollouts.sample_aims(standing, wheels, np.zeros((1, 5)), ways, np.zeros((5, 8)))
     persons = np.empty((0, rollouts.STEPS, 8))
     tracks, _, _ = rollouts.roll_out(standing, wheels, aims, route, paces_m_s, clearances, room, persons)
-    others, ones = np.ones((1, rollouts.MOMENTS, 2)), np.ones(5)
+    others = np.ones((1, rollouts.MOMENTS, 2))
+    ones = np.ones(5)
     costs.measure_way_left(tracks, ways, np.zeros(1, dtype=np.int64), ones)
     costs.measure_wall_nearness(tracks, clearances, room, 0.1)
     costs.measure_nearness(tracks, others, ones, np.ones((1, rollouts.MOMENTS)))
@@ -217,15 +226,27 @@ def stop_in_time() -> None:
     from planning.paths.corner_paths import list_corners
     from planning.steering import grounds
 
-    capsules, ones = np.ones((1, 5)), np.ones(1)
+    capsules = np.ones((1, 5))
+    ones = np.ones(1)
     robot = body.Body(
-        takes="velocities", dynamics=body.Dynamics(1.5, 0.6, 3.0, 3.0, 3.0, 12.0, 0.1), late_s=0.1, usual_s=0.1,
-        lasts_s=0.1, radius_m=0.2, pose_error_m=0.0, wall_m=0.2, ground_m=0.2, outline=Box(0.1, 0.1, 0.1, 0.2),
-    )  # fmt: skip
+        takes="velocities",
+        dynamics=body.Dynamics(1.5, 0.6, 3.0, 3.0, 3.0, 12.0, 0.1),
+        late_s=0.1,
+        usual_s=0.1,
+        lasts_s=0.1,
+        radius_m=0.2,
+        pose_error_m=0.0,
+        wall_m=0.2,
+        ground_m=0.2,
+        outline=Box(0.1, 0.1, 0.1, 0.2),
+    )
     around = scene.Scene(
-        body=robot, motion=scene.Motion(body.BodyState(1.0, 1.0, 0.0, 0.0, 0.0)), walls=capsules, ground=capsules,
+        body=robot,
+        motion=scene.Motion(body.BodyState(1.0, 1.0, 0.0, 0.0, 0.0)),
+        walls=capsules,
+        ground=capsules,
         persons=[scene.Hazard(None, np.ones((1, 2)), ones, ones, 0.0, 1.0)],
-    )  # fmt: skip
+    )
     verdict.judge(around, scene.Commands(ones, ones))
     verdict.judge(around, scene.Commands(ones, ones, POINTS[None].copy()))
     body.next_speed(0.0, 1.0, 3.0, 3.0, 0.1)
@@ -350,7 +371,8 @@ def trace_radio() -> None:
     """Launch the rays of a radio in a scene of one pixel."""
     from planning.radio.ray_launching import RayScene, launch_rays
 
-    ones, zeros = np.ones(1), np.zeros(2, dtype=np.int64)
+    ones = np.ones(1)
+    zeros = np.zeros(2, dtype=np.int64)
     scene = RayScene(1, 1, np.ones((2, 5)), zeros, zeros, zeros, ones, 1.0, ones, ones, ones, 0.1)
     launch_rays(scene, 0.1, 0.1, 0, np.zeros(1))
 
@@ -372,7 +394,8 @@ def map_scans() -> None:
     grid.use_map(expectation)
     grid.contradictions()
     points = np.ones((2, 2))
-    local, each = LocalGrid(0.1), np.ones(2)
+    local = LocalGrid(0.1)
+    each = np.ones(2)
     local.add_rays(points, each, explain_blanks((0.0, 0.0), each, each, np.ones((2, 5)), 1.0), each > 0.0, 0.0)
     local.add_hits((0.0, 0.0), sample_gaps((0.0, 0.0), each, 0.1, 0.2), 0.0)
     local.read(local.find_hiding_places((0.0, 0.0), 1.0, 0.0), 0.0)

@@ -332,7 +332,8 @@ def _page() -> str:
     kinds = {kind: BODIES[kind] for kind in (*USUAL, *BODIES)}
     rows: list[tuple[str, ...]] = []
     for kind, body in kinds.items():
-        speaker, rate = TRAFFIC[kind].speakers, TRAFFIC[kind].rate
+        speaker = TRAFFIC[kind].speakers
+        rate = TRAFFIC[kind].rate
         latest = "; latest only" if kind in PERIODIC_KINDS else ""
         rows.append((f"`{_key(kind)}`", speaker, f"{rate}{latest}", f"[{_first_sentence(body)}](#{kind})"))
     alive = keys.Address("<team>", "<peer>", keys.ALIVE).key

@@ -17,7 +17,9 @@ AUTHORITY = "authority"
 
 def issue_certificate(folder: Path, name: str, hosts: Sequence[str] = (), days: int = 30) -> tuple[Path, Path]:
     """Write ``NAME.pem`` and ``NAME.key``. The issuer is the folder's ``authority``, which is made the first time."""
-    key, now, issuer_file = ec.generate_private_key(ec.SECP256R1()), datetime.now(UTC), folder / f"{AUTHORITY}.key"
+    key = ec.generate_private_key(ec.SECP256R1())
+    now = datetime.now(UTC)
+    issuer_file = folder / f"{AUTHORITY}.key"
     if name != AUTHORITY and not issuer_file.exists():
         issue_certificate(folder, AUTHORITY)
     issuer = key if name == AUTHORITY else load_pem_private_key(issuer_file.read_bytes(), None)

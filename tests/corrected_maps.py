@@ -41,7 +41,9 @@ def explored(truth: Environment, seen: shapely.Geometry) -> tuple[MapArea, ...]:
     return tuple(areas)
 
 
-CART, LEG, DOOR = box("obstacle", 4, 2, 5, 3), box("thin", 2.01, 4.01, 2.04, 4.04), box("obstacle", 8, 3.9, 8.2, 5.1)
+CART = box("obstacle", 4, 2, 5, 3)
+LEG = box("thin", 2.01, 4.01, 2.04, 4.04)
+DOOR = box("obstacle", 8, 3.9, 8.2, 5.1)
 GAP = structs.replace(box("floor", 7.9, 1, 8.3, 2), walls=(1, 3))
 """A second door, which the plan lacks."""
 

@@ -61,7 +61,8 @@ def steered_body(mission, wheels=None, **more):
 def hazard_finder(mission, source):
     """What finds the hazards of the mission's first person for its first robot."""
     told = brief(mission)
-    robot, person = told.team.robots["robot1"], told.team.first_person
+    robot = told.team.robots["robot1"]
+    person = told.team.first_person
     if isinstance(source, AnnouncedPlace):
         return AnnouncedHazards(robot, person, told.ranging, source, has_shadows=told.radio.is_relayed)
     return RangedHazards(robot, person, told.ranging, source, None)

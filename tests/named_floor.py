@@ -7,7 +7,9 @@ import shapely
 from planning.environment import Environment
 from planning.environment.named_rooms import Room
 
-WEST, EAST, CORRIDOR = shapely.box(0, 2.2, 6, 8), shapely.box(6.2, 2.2, 12, 8), shapely.box(0, 0, 12, 2)
+WEST = shapely.box(0, 2.2, 6, 8)
+EAST = shapely.box(6.2, 2.2, 12, 8)
+CORRIDOR = shapely.box(0, 0, 12, 2)
 DOORS = shapely.box(1, 2, 2, 2.2), shapely.box(10, 2, 11, 2.2)
 FLOOR = shapely.union_all([WEST, EAST, CORRIDOR, *DOORS])
 

@@ -50,7 +50,8 @@ def walk_with_a_corner(lasts_s: float) -> Walk:
     """The first seconds of the first real walk, or else of a made-up one."""
     if (file := min(FLOOR.glob("*_motion.csv"), default=None)) is None:
         leg_m = 0.7 * STEPS_HZ * lasts_s / 2.0
-        west_m, east_m = leg_m - 1.5, leg_m + 1.5
+        west_m = leg_m - 1.5
+        east_m = leg_m + 1.5
         floor = Environment([(-2, -1.5), (east_m, -1.5), (east_m, 30), (west_m, 30), (west_m, 1.5), (-2, 1.5)])
         return Walk(floor, (0.0, 0.0), (leg_m, leg_m), made_up_walk(0.0, lasts_s, lasts_s / 2.0 - 0.5))
     rows = np.loadtxt(file, delimiter=",", skiprows=1).tolist()

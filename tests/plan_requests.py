@@ -11,7 +11,8 @@ def make_request(casting, onset, path=(), *, region=None, links=None, **fields):
 
     ``links`` are fields of the link model, and ``fields`` those of the request.
     """
-    roadmap, chains = casting.roadmap, casting.roadmap.briefing.planning.redundancy
+    roadmap = casting.roadmap
+    chains = casting.roadmap.briefing.planning.redundancy
     return PlanRequest(
         world=roadmap.world,
         links=replace(roadmap.links, **links or {}),

@@ -23,7 +23,8 @@ class Turn:
 
     def __init__(self) -> None:
         folder = os.environ["SIGHTLINE_TEST_TURNS"]
-        self._door, self._room = Path(folder, "door").open("w"), Path(folder, "room").open("w")  # noqa: SIM115
+        self._door = Path(folder, "door").open("w")  # noqa: SIM115
+        self._room = Path(folder, "room").open("w")  # noqa: SIM115
 
     def take(self, *, alone: bool) -> None:
         """A test that runs alone waits for those of the other processes, and keeps their next ones at the door."""
@@ -38,7 +39,9 @@ class Turn:
         self._room.close()
 
 
-TURN, TIMER, WATCH = pytest.StashKey[Turn](), pytest.StashKey[object](), pytest.StashKey[StallWatch]()
+TURN = pytest.StashKey[Turn]()
+TIMER = pytest.StashKey[object]()
+WATCH = pytest.StashKey[StallWatch]()
 
 
 def pytest_configure(config: pytest.Config) -> None:

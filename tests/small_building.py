@@ -28,7 +28,8 @@ def rooms_of(building: Building) -> BuildingRooms:
 @cache
 def house_floor() -> BuildingFloor:
     """The floor of the house. Both storeys have a Hall; the upper one has the Lab, too, and is 2 m longer along y."""
-    hall, lab = Room("Hall", ((4, 0), (7, 0), (7, 8), (4, 8))), Room("Lab", ((0, 0), (4, 0), (4, 4), (0, 4)))
+    hall = Room("Hall", ((4, 0), (7, 0), (7, 8), (4, 8)))
+    lab = Room("Lab", ((0, 0), (4, 0), (4, 4), (0, 4)))
     ground = Environment([(0, 0), (10, 0), (10, 8), (0, 8)]).with_rooms([hall])
     first = Environment([(0, 0), (10, 0), (10, 10), (0, 10)]).with_rooms([hall, lab])
     storeys = DrawnStorey("ground", 0.0, ground), DrawnStorey("first", 3.5, first)

@@ -22,7 +22,8 @@ STARTS = [(1.5, 1.5), (8.5, 1.5), (8.5, 8.5), (18.5, 8.5), (18.5, 5.0), (17.8, 6
 MISSION = make_mission(
     (1.5, 9.0), (18.5, 2.0), STARTS, robot_speed_m_s=1.0, scanner=True, radio=RadioModel(model="sight"), seed=1
 )
-DIES_S, ENDS_S = 6.0, 22.0
+DIES_S = 6.0
+ENDS_S = 22.0
 BASE_SIDE = ("base", "robot1")
 
 
@@ -45,7 +46,8 @@ def _is_from_beyond(event: BusEvent) -> bool:
 @cache
 def split_mission() -> SplitMission:
     """Simulated once for all tests of a process."""
-    run, faults = SplitMission(), Timetable(faults=(Kill(who="robot2", at_s=DIES_S),))
+    run = SplitMission()
+    faults = Timetable(faults=(Kill(who="robot2", at_s=DIES_S),))
     team = SimulatedTeam(MISSION, Casting(MISSION, WINDING), lambda *record: run.records.append(record), faults=faults)
     team.network.attach("visitor", lambda event: run.events.append((team.time.now_s, event)), operator=True)
     team.time.run_until(ENDS_S)

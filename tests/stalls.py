@@ -20,7 +20,8 @@ from typing import NamedTuple
 STALL_S = 0.2
 """The shortest stall, which is two control periods."""
 
-NAP_S, WINDOW_S = 0.05, 1.0
+NAP_S = 0.05
+WINDOW_S = 1.0
 TICK_S = 1.0 / os.sysconf("SC_CLK_TCK")
 
 
@@ -38,13 +39,15 @@ class Usage(NamedTuple):
 def read_usage(root: int, proc: Path = Path("/proc")) -> Usage:
     """The counters of a process and its descendants. The fields are those of proc(5)."""
     user, nice, system, _, _, irq, softirq, steal = map(int, (proc / "stat").read_text().split()[1:9])
-    children, ticks = defaultdict(list), defaultdict(int)
+    children = defaultdict(list)
+    ticks = defaultdict(int)
     for folder in proc.iterdir():
         with suppress(OSError, ValueError, IndexError):  # it is no process, or has just ended
             pid, fields = int(folder.name), (folder / "stat").read_bytes().rpartition(b")")[2].split()
             children[int(fields[1])].append(pid)
             ticks[pid] = sum(map(int, fields[11:15]))
-    family, waited_s = [root], {}
+    family = [root]
+    waited_s = {}
     for pid in family:
         family.extend(children.pop(pid, ()))
         with suppress(OSError, IndexError):
@@ -86,7 +89,10 @@ class StallWatch:
 
 
 def main() -> None:
-    root, late_s, lost_s, ends = os.getppid(), 0.0, 0.0, False
+    root = os.getppid()
+    late_s = 0.0
+    lost_s = 0.0
+    ends = False
     usage = read_usage(root)
     read_s = woke_s = time.monotonic()
     print("watching", flush=True)
@@ -95,7 +101,9 @@ def main() -> None:
         late_s = max(late_s, time.monotonic() - woke_s - NAP_S)
         woke_s = time.monotonic()
         if ends or woke_s >= read_s + WINDOW_S:
-            before, usage, read_s = usage, read_usage(root), woke_s
+            before = usage
+            usage = read_usage(root)
+            read_s = woke_s
             lost_s = max(lost_s, starved_s(before, usage))
     print(describe_stall(late_s, lost_s))
 

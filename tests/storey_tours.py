@@ -23,14 +23,20 @@ class TourBuilding(NamedTuple):
 
 BUILDINGS = {
     "floors": TourBuilding(
-        tuple(f"maps/floors/floor{number}.json" for number in (11, 12, 15)), 3.5,
-        (((0.8, 8.5), (0.8, 13.5)),) * 2, (20.0, 5.7), (18.0, 5.7),
+        tuple(f"maps/floors/floor{number}.json" for number in (11, 12, 15)),
+        3.5,
+        (((0.8, 8.5), (0.8, 13.5)),) * 2,
+        (20.0, 5.7),
+        (18.0, 5.7),
     ),
     "hotel": TourBuilding(
-        tuple(f"maps/buildings/hotel.building.yaml#L{number}" for number in (1, 2, 3)), 3.5,
-        (((19.0, -20.5), (19.0, -15.5)),) * 2, (18.0, -31.0), (16.0, -30.0),
+        tuple(f"maps/buildings/hotel.building.yaml#L{number}" for number in (1, 2, 3)),
+        3.5,
+        (((19.0, -20.5), (19.0, -15.5)),) * 2,
+        (18.0, -31.0),
+        (16.0, -30.0),
     ),
-}  # fmt: skip
+}
 
 STOREYS = ("ground", "first", "second")
 
@@ -41,7 +47,9 @@ def write_tour(folder: Path, data: Path, building: str, team: str, seed: int, mo
     The team is "climbing" (six robots, by radio), "wheels" (three on each storey, by radio) or "sight" (twelve climb).
     """
     free = _read_floor(folder, data, building).inflated(0.36)
-    chance, goals, storey = np.random.default_rng(seed), [], 0
+    chance = np.random.default_rng(seed)
+    goals = []
+    storey = 0
     places = draw_places(free, chance, 2000)
     for _ in range(12):
         storey += 1 if storey == 0 else -1 if storey == 2 else int(chance.choice([-1, 1, 1]))
@@ -82,9 +90,11 @@ def _read_floor(folder: Path, data: Path, building: str):
 
 def _wait_at_stairs(free, name: str) -> list[np.ndarray]:
     """Three starts on each storey: in front of its stairs, and on the way to them or from them."""
-    building, paths = free.building, GeodesicMap(free)
+    building = free.building
+    paths = GeodesicMap(free)
     landings = [gate.at(gate.storey, -1.3) for gate in building.gates]
-    lower, middle = paths.path(paths.nearest(BUILDINGS[name].base), landings[0]), paths.path(*landings[1:3])
+    lower = paths.path(paths.nearest(BUILDINGS[name].base), landings[0])
+    middle = paths.path(*landings[1:3])
     top = paths.path(landings[3], paths.nearest(building.place(BUILDINGS[name].base, 2)))
     return [
         *walk(lower, np.array([0.4, 0.7, 1.0]) * length(lower)),

@@ -136,7 +136,8 @@ def _misread_command(words: list[str], *, whole: bool) -> str:
     while rest and hasattr(command, "commands") and not rest[0].startswith("-"):
         if rest[0] not in command.commands:
             return f"sightline has no command {rest[0]}"
-        command, rest = command.commands[rest[0]], rest[1:]
+        command = command.commands[rest[0]]
+        rest = rest[1:]
     for word in rest:
         if re.match(r"--\w", word) and word.partition("=")[0] not in _options(command):
             return f"sightline {command.name} has no option {word}"

@@ -49,10 +49,12 @@ class InTheCorridor:
 
 
 def test_a_robot_notices_a_fall_a_metre_away(tmp_path):
-    file, policy = tmp_path / "lab.toml", f'[planning]\npolicy = "{__name__}:InTheCorridor"\n'
+    file = tmp_path / "lab.toml"
+    policy = f'[planning]\npolicy = "{__name__}:InTheCorridor"\n'
     file.write_text(find_scenario("lab").read_text(encoding="utf-8") + policy)
     mission, trace, _ = play_soundly(file)
-    places, (fall,) = {trail.peer: trail.position_at for trail in trace.trails}, mission.manners.postures
+    places = {trail.peer: trail.position_at for trail in trace.trails}
+    (fall,) = mission.manners.postures
     lies_s = fall.at_s + TRAILS_M / mission.agent_speed_m_s + 0.1
     assert places["agent"](lies_s) == pytest.approx(places["agent"](trace.duration_s))
     assert 0.8 < math.dist(places["agent"](lies_s), places["robot1"](lies_s)) < 1.2
@@ -61,9 +63,11 @@ def test_a_robot_notices_a_fall_a_metre_away(tmp_path):
 
 def real_scenario():
     """The packaged scenario with the guide's changes."""
-    lines, place = find_scenario("lab").read_text(encoding="utf-8").splitlines(), 0
+    lines = find_scenario("lab").read_text(encoding="utf-8").splitlines()
+    place = 0
     for change in re.search(r"as `lab.toml`.*?```diff\n(.*?)```", GUIDES, re.DOTALL)[1].splitlines():
-        sign, line = change[0], change[1:]
+        sign = change[0]
+        line = change[1:]
         if sign != "+":
             place = lines.index(line, place)
             del lines[place]

@@ -63,7 +63,8 @@ def test_the_nearest_radio_is_neither_carried_nor_dead(walk):
 
 
 def test_terminal_review_and_tak_name_the_router_and_no_position(walk):
-    (mission, said, metrics), status = walk, status_at(walk, 10.0)
+    mission, said, metrics = walk
+    status = status_at(walk, 10.0)
     assert {one.body.center for _, one in said if one.kind == "estimate"} == {None}
     assert re.fullmatch(AT_HALL, next(one.text for one in list_facts(status, mission, 10.0) if one.heading == "Person"))
     assert re.fullmatch(AT_HALL, metrics.maydays[0].where)
@@ -90,7 +91,8 @@ def test_the_coverage_shrinks_when_the_router_dies(walk):
 
 
 def test_fading_does_not_change_the_nearest_radio():
-    nearest, names = None, ""
+    nearest = None
+    names = ""
     for b_dbm in (-61.0, -58.0, -56.0, -62.0, -64.0):
         signals_dbm = {"a": -60.0, "b": b_dbm}
         links = {n: MeasuredLink(to="agent", by="heard", delivery=1.0, signal_dbm=s) for n, s in signals_dbm.items()}

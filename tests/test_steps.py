@@ -165,10 +165,12 @@ def test_false_steps_neither_narrow_the_region_nor_lift_the_care_for_a_fallen_ca
     """The person calls, and stays where they are. Their phone reports a brisk walk."""
 
     def read(phone, _position, now_s):
-        since_s, phone.read_s = getattr(phone, "read_s", 0.0), now_s
+        since_s = getattr(phone, "read_s", 0.0)
+        phone.read_s = now_s
         return [Strides(since_s, now_s, (Step(now_s, 0.7, 0.0),) * (int(2 * now_s) - int(2 * since_s)))]
 
-    asked, last_position = [], PersonSenses._last_position
+    asked = []
+    last_position = PersonSenses._last_position
 
     def note(senses, now_s):
         position = last_position(senses, now_s)
@@ -233,7 +235,8 @@ def test_a_person_without_a_kit_is_warned_in_time_of_a_corner_that_breaks_the_li
 @pytest.mark.usefixtures("exact_phone")
 @pytest.mark.parametrize("seed", range(2))
 def test_the_map_asks_for_a_router_and_its_error_holds_where_it_lies(tmp_path, monkeypatch, seed):
-    spots, set_out = [], RouterErrand._set_out
+    spots = []
+    set_out = RouterErrand._set_out
     monkeypatch.setattr(RouterErrand, "_set_out", lambda *given: (set_out(*given), spots.append(given[0]._spot)))
     _, said = listen(tmp_path, CORNER.replace("[agent]", 'routers.spare.carried_by = "agent"\n[agent]'), seed)
     asked = next(one.body for _, one in said if one.kind == "advice" and one.body.put_down)

@@ -163,7 +163,8 @@ class PluggedTracker:
 
     def _measure_velocity(self) -> Point:
         """The velocity between the first and the last kept answer, cut to the person's speed; m/s."""
-        first, last = self._answers[0].region, self._answers[-1].region
+        first = self._answers[0].region
+        last = self._answers[-1].region
         x0, y0 = self._site.environment.space.project(first.center, last.center)
         x1, y1 = last.center
 

@@ -15,7 +15,8 @@ from agents.role import Effect, Event, Heard, Publish, Record, Woken
 from protocol.buses.bus import PeerAppeared, PeerVanished
 from protocol.messages import SensorAddress, SensorAddresses
 
-SHORTEST_S, LONGEST_S = 2.0, 60.0
+SHORTEST_S = 2.0
+LONGEST_S = 60.0
 """The pauses between two messages of a peer."""
 
 ASKS_S: Final = 8.0
@@ -41,14 +42,17 @@ class AddressBook:
     next_s = math.inf
 
     def __init__(self, name: str, carriers: Mapping[str, Collection[str]]) -> None:
-        self._name, self._carriers = name, carriers
+        self._name = name
+        self._carriers = carriers
         self._told: dict[str, Addresses] = {name: NONE}
         self._owners: dict[str, dict[str, str]] = {}
         self._shared: list[tuple[str, ...]] = []
         """Each sensor and address that several peers claim, followed by these peers."""
         self._reported: set[tuple[str, ...]] = set()
         self._present: set[str] = set()
-        self._said_s, self._pause_s, self._is_wanted = -math.inf, SHORTEST_S, False
+        self._said_s = -math.inf
+        self._pause_s = SHORTEST_S
+        self._is_wanted = False
 
     def owners(self, sensor: str) -> Mapping[str, str]:
         """Address → the other peer that has told it for a sensor. One that several peers claim is nobody's."""
@@ -58,7 +62,8 @@ class AddressBook:
         """Take the addresses of one of this peer's sensors. A sensor that has failed keeps its last ones."""
         if addresses and addresses != self._told[self._name].get(sensor):
             self._enter(self._name, {**self._told[self._name], sensor: addresses})
-            self._pause_s, self._is_wanted = SHORTEST_S, True
+            self._pause_s = SHORTEST_S
+            self._is_wanted = True
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take the others' addresses, and tell this peer's when that is due."""
@@ -86,7 +91,9 @@ class AddressBook:
         if own and now_s >= self._said_s + (SHORTEST_S if self._is_wanted else self._pause_s):
             lacks = tuple(self._lacking())
             most_s = LONGEST_S if self._present.isdisjoint(lacks) else ASKS_S
-            self._said_s, self._pause_s, self._is_wanted = now_s, min(2.0 * self._pause_s, most_s), False
+            self._said_s = now_s
+            self._pause_s = min(2.0 * self._pause_s, most_s)
+            self._is_wanted = False
             said = tuple(SensorAddress(sensor=sensor, address=one) for sensor in own for one in own[sensor])
             yield Publish(SensorAddresses(addresses=said, lacks=lacks))
 
@@ -99,7 +106,8 @@ class AddressBook:
                 yield Record(LogLine(level="warning", text=f"{text} are not measured; give each card its own address"))
 
     def _enter(self, peer: str, addresses: Addresses) -> None:
-        self._told[peer], self._shared = addresses, []
+        self._told[peer] = addresses
+        self._shared = []
         for sensor in self._carriers:
             claims: dict[str, list[str]] = {}
             for other, told in sorted(self._told.items()):

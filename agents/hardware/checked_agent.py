@@ -63,16 +63,19 @@ class CheckedAgent(CheckedDriver):
         self, briefing: Briefing, name: str, build: Callable[[], Any], plan: Environment | None, error_m: float
     ) -> None:
         super().__init__(briefing, name, build, plan)
-        team, agent = briefing.team, briefing.team.persons[name]
+        team = briefing.team
+        agent = briefing.team.persons[name]
         self.advised: Callable[[], Advice | None] = lambda: None
         """Returns the advice on the agent's device."""
         self._advice: Advice | None = None
         self._table = f"agents.{name}" if agent.is_named else "agent"
-        self._error_m, self._speed_m_s = error_m, agent.speed_m_s
+        self._error_m = error_m
+        self._speed_m_s = agent.speed_m_s
         self._poses = PoseCheckpoint(structs.replace(team.envelope, speed_m_s=agent.speed_m_s, pose_error_m=error_m))
         self._layer = OwnLayer(plan, self.place, climbs=True)
         self._judge = PoseJudge(self._layer.plan, error_m)
-        self._velocity, self._route = PoseVelocity(), CheckedRoute(error_m)
+        self._velocity = PoseVelocity()
+        self._route = CheckedRoute(error_m)
         self._intent: Intent | None = None
 
     def intent(self) -> Intent | None:
@@ -103,19 +106,25 @@ class CheckedAgent(CheckedDriver):
         return _Answers(None if advice is None else self._try("advise", advice), *map(self._try, _Answers._fields[1:]))
 
     def _take_answers(self, seen: _Answers, at_s: float) -> None:
-        now_s, troubles = self._now_s, self._troubles
+        now_s = self._now_s
+        troubles = self._troubles
         if (point := self._take_position(seen, at_s)) is not None:
-            velocity, route = self._take_velocity(point), self._take_route(seen.planned_path, point)
+            velocity = self._take_velocity(point)
+            route = self._take_route(seen.planned_path, point)
             self._intent = Intent(
-                position=self.place, velocity=velocity, mode="moving" if route or any(velocity) else "waiting",
-                goal=route[-1] if route else None, path=route,
-            )  # fmt: skip
+                position=self.place,
+                velocity=velocity,
+                mode="moving" if route or any(velocity) else "waiting",
+                goal=route[-1] if route else None,
+                path=route,
+            )
         troubles.judge("advice", seen.advise if isinstance(seen.advise, Wrong) else "", now_s)
         self._take_asides(seen)
 
     def _take_position(self, seen: _Answers, at_s: float) -> Point | None:
         """The position of a pose that can be trusted, in the driver's frame."""
-        begins, (pose, scan) = self._poses.known_s == -math.inf, self._judged(seen, at_s)
+        begins = self._poses.known_s == -math.inf
+        pose, scan = self._judged(seen, at_s)
         if not isinstance(pose, Wrong):
             if scan is not None:
                 wrong = f"{scan}; such scans are ignored" if isinstance(scan, Wrong) else ""
@@ -154,7 +163,9 @@ class CheckedAgent(CheckedDriver):
 
     def _take_velocity(self, point: Point) -> Point:
         self._velocity.add(point, self._poses.known_s)
-        (u, v), kept_m_s, wrong = self._velocity.estimate, self._velocity.least_m_s, ""
+        u, v = self._velocity.estimate
+        kept_m_s = self._velocity.least_m_s
+        wrong = ""
         if kept_m_s > TOO_FAST * self._speed_m_s + STANDS_M_S:
             stated = f"{self._table}.speed_m_s = {self._speed_m_s:g}"
             wrong = f"the robot drives at {kept_m_s:.1f} m/s, and the team's safety distance is for {stated}; raise it"

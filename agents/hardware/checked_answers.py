@@ -114,7 +114,8 @@ def _checked_links(
     if not isinstance(answer, Mapping):
         is_missing = isinstance(answer, tuple) and not answer
         return {}, "" if is_missing else f"{method} returned {_kind(answer)} instead of a dict"
-    values, wrong = {}, ""
+    values = {}
+    wrong = ""
     for key, value in answer.items():
         if (name := str(key)) not in peers:
             wrong = wrong or f"{method} named {name[:32]!r}, which is not another peer of the team"
@@ -146,7 +147,8 @@ class RangeCheckpoint:
         self._rate_hz = ranging.rate_hz
         self._least_m = 0.0 if ranging.tag is None else team.traits_of(name).range_bound_m
         """A driver knows how its radio scatters, but not what the building does to the ranges of a worn tag."""
-        self._credits, self._checked_s = dict.fromkeys(self._speeds_m_s, 1.0), math.nan
+        self._credits = dict.fromkeys(self._speeds_m_s, 1.0)
+        self._checked_s = math.nan
 
     def check(self, answer: Any, place: Point, now_s: float) -> tuple[list[Ranged], str]:
         """The ranges of an answer, and what is wrong with the first that is none.
@@ -166,7 +168,8 @@ class RangeCheckpoint:
             return [], answer
         if not isinstance(answer, list | tuple):
             return [], f"ranges() returned {_kind(answer)} instead of a list"
-        taken, wrong = [], ""
+        taken = []
+        wrong = ""
         for said_range in reversed(answer):  # the latest first, as not all may count
             checked = self._check_one(said_range, place)
             if isinstance(checked, Wrong):
@@ -187,12 +190,15 @@ class RangeCheckpoint:
             return Wrong(f"ranges() returned a list with {_kind(answer)} instead of a Ranged")
         try:
             x, y = map(float, answer.anchor)
-            range_m, bound_m, age_s = float(answer.range_m), float(answer.bound_m), float(answer.age_s)
+            range_m = float(answer.range_m)
+            bound_m = float(answer.bound_m)
+            age_s = float(answer.age_s)
         except (TypeError, ValueError):
             return Wrong(f"ranges() returned values that are not numbers: {str(answer)[:200]}")
         if answer.to == self._name:
             return Wrong("ranges() returned a range to itself")
-        to, persons = str(answer.to or AGENT), [*self._speeds_m_s]
+        to = str(answer.to or AGENT)
+        persons = [*self._speeds_m_s]
         if self._is_tag and to not in persons:
             return Wrong(f"ranges() returned a range to {to[:32]!r}; name the radio in `to`: {', '.join(persons)}")
         if to == AGENT and to not in persons:

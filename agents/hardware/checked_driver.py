@@ -138,7 +138,8 @@ class CheckedDriver:
     def __init__(
         self, briefing: Briefing, name: str, build: Callable[[], Driver], plan: Environment | None = None
     ) -> None:
-        team, control_hz = briefing.team, briefing.rates.control_hz
+        team = briefing.team
+        control_hz = briefing.rates.control_hz
         robot = team.traits_of(name)
         self.pace = 1.0
         """Share of the commanded speed that is passed on."""
@@ -158,13 +159,16 @@ class CheckedDriver:
         self.battery: Battery | None = None
         """What it has last said of its battery; None if that is long ago."""
         self._battery_s = -math.inf
-        self._name, self._build = name, build
+        self._name = name
+        self._build = build
         self._others = frozenset(team.starts) - {name}
         self._driver: Driver | None = None
         self._clocked: ClockedDriver | None = None
         """The driver, if it follows a given clock."""
-        self._patience_s, self._virtual = patience_s(control_hz), False
-        self._poses, self._ranges = PoseCheckpoint(robot), RangeCheckpoint(team, briefing.ranging, name)
+        self._patience_s = patience_s(control_hz)
+        self._virtual = False
+        self._poses = PoseCheckpoint(robot)
+        self._ranges = RangeCheckpoint(team, briefing.ranging, name)
         self._layer = OwnLayer(plan, self.place, climbs=robot.climb_m_s is not None)
         self._rooms = () if plan is None else plan.rooms
         self._told_storey: tuple[str, str] | None = None
@@ -172,7 +176,8 @@ class CheckedDriver:
         """Why the driver could not be told its storey."""
         self._judge = PoseJudge(self._layer.plan, robot.pose_error_m)
         self._measured: list[Ranged] = []
-        self._scan, self._needs_scans = LatestScan(), robot.scanner
+        self._scan = LatestScan()
+        self._needs_scans = robot.scanner
         self.is_blocked = False
         """Whether the driver says that something keeps the body from going on."""
         self.has_bumped = False
@@ -207,17 +212,20 @@ class CheckedDriver:
         if now_s > self._battery_s + BATTERY_S:
             self.battery = None
         if self._obeys is not None and self._obeys.done():
-            problem, self._obeys = self._obeys.exception(), None
+            problem = self._obeys.exception()
+            self._obeys = None
             wrong = f"{self._does}() raised {said(problem)}; {self._name} may be stuck" if problem else ""
             self._troubles.judge("drive", wrong, now_s)
         if not (self._virtual and self._look is not None):
             self._take_look()
             if self._look is None:
-                self._look, self._looked_s = self._thread.call(self._see, now_s), now_s
+                self._look = self._thread.call(self._see, now_s)
+                self._looked_s = now_s
                 wait([self._look], VIRTUALLY_HANGS_S if self._virtual else LOOKS_S)
                 self._take_look()
         if self._look is not None and (self._virtual or now_s - self._looked_s > self._patience_s):
-            self.link_qualities, self.signal_strengths = {}, {}
+            self.link_qualities = {}
+            self.signal_strengths = {}
             self._lose(f"{self._does}() does not return")
 
     def place_at(self, _time_s: float) -> Point:
@@ -230,7 +238,8 @@ class CheckedDriver:
 
     def ranges(self) -> Sequence[Ranged]:
         """Ranges that can be, since the last call."""
-        measured, self._measured = self._measured, []
+        measured = self._measured
+        self._measured = []
         return measured
 
     def scan(self) -> Scanned | None:
@@ -311,7 +320,8 @@ class CheckedDriver:
         if self._driver is None:
             if now_s < self._built_s + BUILDS_EVERY_S:
                 return None
-            self._built_s, self._does = now_s, "__init__"
+            self._built_s = now_s
+            self._does = "__init__"
             driver = self._build()
             if follows_clock(type(driver)):
                 self._does, self._clocked = "begin", cast(ClockedDriver, driver)
@@ -372,7 +382,8 @@ class CheckedDriver:
         """Judge what a look has brought, if it has ended."""
         if self._look is None or not self._look.done():
             return
-        look, self._look = self._look, None
+        look = self._look
+        self._look = None
         problem = look.exception()
         if problem is not None:
             self._failed = f"{self._does}() raised {said(problem)}"

@@ -50,7 +50,8 @@ class CheckedRoute:
     def __init__(self, error_m: float) -> None:
         self._off_m = OFF_M + error_m
         self._said: Floats = np.empty((0, 2))
-        self._corners, self._samples = self._said, self._said
+        self._corners = self._said
+        self._samples = self._said
         self._corners_m: Floats = np.empty(0)
         """The length of the path up to each corner. Samples are :data:`PITCH_M` apart."""
         self._reached = 0
@@ -79,7 +80,8 @@ class CheckedRoute:
         first += int(np.argmax(off_m[first:] <= off_m[first:].min() + ALIKE_M))
         while first + 1 < len(off_m) and off_m[first + 1] < off_m[first]:
             first += 1
-        self._reached, done_m = first, first * PITCH_M
+        self._reached = first
+        done_m = first * PITCH_M
         if self._corners_m[-1] - done_m < ARRIVED_M:
             return ()
         return tuple(map(_as_point, self._corners[self._corners_m > done_m + PITCH_M][:MOST_CORNERS]))
@@ -95,7 +97,8 @@ class CheckedRoute:
         end_m = min(float(lengths_m[-1]), LONGEST_M)
         self._corners_m = np.append(lengths_m[lengths_m < end_m], end_m)
         self._corners, self._samples = walk(self._corners_m), walk(np.arange(0.0, end_m + PITCH_M, PITCH_M))
-        self._said, self._reached = points, 0
+        self._said = points
+        self._reached = 0
 
 
 def cut_at_walls(route: Sequence[Point], floor: Environment) -> Sequence[Point]:

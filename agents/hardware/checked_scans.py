@@ -43,11 +43,13 @@ class LatestScan:
 
     def __init__(self) -> None:
         self._scan: Scanned | None = None
-        self._asked_s, self._late = 0.0, 0
+        self._asked_s = 0.0
+        self._late = 0
 
     def put(self, scan: Scanned, asked_s: float, now_s: float) -> str:
         """Keep a scan that the driver was asked for at a mission time. Returns a sentence if scans are late."""
-        self._scan, self._asked_s = scan, asked_s
+        self._scan = scan
+        self._asked_s = asked_s
         age_s = 0.0 if scan.age_s is None else scan.age_s + now_s - asked_s
         self._late = self._late + 1 if age_s > FRESH_S else 0
         if self._late < LATE_SCANS:
@@ -56,7 +58,8 @@ class LatestScan:
 
     def take(self, now_s: float) -> Scanned | None:
         """The scan with its present age; None if there is none since the last call."""
-        scan, self._scan = self._scan, None
+        scan = self._scan
+        self._scan = None
         return scan if scan is None or scan.age_s is None else replace(scan, age_s=scan.age_s + now_s - self._asked_s)
 
 
@@ -97,8 +100,10 @@ def checked_scan(answer: Any, place: Point) -> Scanned | Wrong | None:
             return Wrong("laser_scan() returned a scan whose pose has no heading")
         places = np.array([(float(one.x_m), float(one.y_m), float(one.heading_rad or 0.0)) for one in poses])
         ranges_m = np.array(answer.ranges_m, dtype=np.float64)
-        first_rad, step_rad = float(answer.first_rad), float(answer.step_rad)
-        age_s, hides_failures = None if answer.age_s is None else float(answer.age_s), bool(answer.hides_failures)
+        first_rad = float(answer.first_rad)
+        step_rad = float(answer.step_rad)
+        age_s = None if answer.age_s is None else float(answer.age_s)
+        hides_failures = bool(answer.hides_failures)
         least_m, reach_m = (None if one is None else float(one) for one in (answer.least_m, answer.reach_m))
         ahead_m, left_m = map(float, answer.centre_at)
     except (TypeError, ValueError, OverflowError):
@@ -134,7 +139,8 @@ def checked_scan(answer: Any, place: Point) -> Scanned | Wrong | None:
 
 def _swept(places: Floats, angles_rad: Floats, ranges_m: Floats) -> Scanned:
     """The scan of a scanner that has passed some places (p, 3) at an even pace; the angles are from its heading."""
-    rays, known = np.linspace(0.0, 1.0, len(ranges_m)), np.linspace(0.0, 1.0, len(places))
+    rays = np.linspace(0.0, 1.0, len(ranges_m))
+    known = np.linspace(0.0, 1.0, len(places))
     origins = np.column_stack([np.interp(rays, known, places[:, axis]) for axis in (0, 1)])
     x, y = origins[len(origins) // 2].tolist()
     return Scanned((x, y), angles_rad + np.interp(rays, known, np.unwrap(places[:, 2])), ranges_m, origins, angles_rad)

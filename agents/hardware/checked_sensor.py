@@ -25,7 +25,8 @@ HANGS_S: Final = 2.0
 MOST_READINGS: Final = 2000
 """Only the latest so many readings of an IMU count in one look, so that they cannot hold up the peer."""
 
-MOST_ADDRESSES, LONGEST_ADDRESS = 8, 64
+MOST_ADDRESSES = 8
+LONGEST_ADDRESS = 64
 """Limits for one sensor, which keep the message ``addresses`` short."""
 
 
@@ -55,9 +56,11 @@ class CheckedSensor:
     """
 
     def __init__(self, name: str, build: Callable[[], Sensor]) -> None:
-        self._build, self._thread = build, CallThread(name)
+        self._build = build
+        self._thread = CallThread(name)
         self._sensor: Sensor | None = None
-        self._built_s, self._failure = -math.inf, ""
+        self._built_s = -math.inf
+        self._failure = ""
         self._does = "__init__"
         """The method that is being called."""
         self._look: Future[Readings] | None = None
@@ -76,7 +79,8 @@ class CheckedSensor:
         if not wait([self._look], waits_s).done:
             hangs = monotonic() > self._asked_s + HANGS_S
             return Readings(monotonic(), trouble=f"{self._does}() does not return; check the device") if hangs else None
-        look, self._look = self._look, None
+        look = self._look
+        self._look = None
         if (problem := look.exception()) is not None:
             return Readings(monotonic(), trouble=f"{self._does}() raised {said(problem)}")
         return look.result()
@@ -87,7 +91,8 @@ class CheckedSensor:
 
     def _see(self, radios: tuple[str, ...]) -> Readings:
         if self._sensor is None and monotonic() >= self._built_s + BUILDS_EVERY_S:
-            self._built_s, self._does = monotonic(), "__init__"
+            self._built_s = monotonic()
+            self._does = "__init__"
             try:
                 self._sensor = self._build()
             except Exception as problem:
@@ -102,7 +107,8 @@ class CheckedSensor:
         addresses = _checked_addresses(self._try("addresses"))
         pressure = checked_pressure(self._try("air_pressure"))
         motion = [*_checked_motion(self._try("motion"))]
-        ranges, at_s = [*_checked_ranges(self._try("ranges"))], monotonic()
+        ranges = [*_checked_ranges(self._try("ranges"))]
+        at_s = monotonic()
         own = self._try("trouble")
         answers = choice, *ranges, *signals, neighbours, addresses, pressure, *motion
         wrong = [one for one in answers if isinstance(one, Wrong)]
@@ -159,7 +165,8 @@ def _checked_motion(answer: Any) -> Iterator[MotionReading | Wrong]:
             continue
         compass_deg = None if one.compass_deg is None else as_number(one.compass_deg)
         plain = MotionReading(as_number(one.time_s), _as_axes(one.force_m_s2), _as_axes(one.turning_rad_s), compass_deg)
-        force_m_s2, turning_rad_s = math.hypot(*plain.force_m_s2), math.hypot(*plain.turning_rad_s)
+        force_m_s2 = math.hypot(*plain.force_m_s2)
+        turning_rad_s = math.hypot(*plain.turning_rad_s)
         is_sound = math.isfinite(plain.time_s) and abs(compass_deg or 0.0) <= 360.0
         if is_sound and force_m_s2 <= MOST_M_S2 and turning_rad_s <= MOST_RAD_S:
             forces_m_s2.append(force_m_s2)

@@ -75,25 +75,34 @@ class DifferentialDriver:
         bumper: Callable[[Stance, Stance, float], Stance] | None = None,
     ) -> None:
         self._limits = replace(limits, reverses=reverses and limits.reverses)
-        self._scanner, self._passes, self._bumper = scanner, passes, bumper
+        self._scanner = scanner
+        self._passes = passes
+        self._bumper = bumper
         self._bumped_s = -math.inf
         self.pace = 1.0
         """Share of what the controller wants that the wheels really do."""
         self._place = self._known = position
         """Where it is, and where its controller takes it to be."""
-        self._speed_limit_m_s, self._free, self._localisation = speed_limit_m_s, free, localisation
-        self._heading_rad, self._wheels = 0.0, REST
-        self._slip, self._chance = slip, Random(seed)
-        self._lost, self._slips_s = (0.0, 0.0), -math.inf
+        self._speed_limit_m_s = speed_limit_m_s
+        self._free = free
+        self._localisation = localisation
+        self._heading_rad = 0.0
+        self._wheels = REST
+        self._slip = slip
+        self._chance = Random(seed)
+        self._lost = (0.0, 0.0)
+        self._slips_s = -math.inf
         self._decided = deque([REST] * (LATENCY if limits.latency_s is None else int(limits.latency_s / TICK_S)))
         """What has yet to take effect."""
         self._way: tuple[Point, ...] = ()
         self._told: Wheels | None = None
         """The velocities that it obeys in place of a way."""
-        self._fastest_m_s, self._until_s = 0.0, -math.inf
+        self._fastest_m_s = 0.0
+        self._until_s = -math.inf
         self._told_s = -math.inf
         """When it got its last command."""
-        self._now_s, self._ticks = -math.inf, 0
+        self._now_s = -math.inf
+        self._ticks = 0
         self._rested = 0
         """Ticks for which it has stood, and whose poses its controller has yet to take in."""
 
@@ -110,7 +119,8 @@ class DifferentialDriver:
         while self._ticks * TICK_S <= self._now_s + 1e-9:
             if not (self._way or self._told) and self._wheels == REST and all(one is REST for one in self._decided):
                 due = math.floor((self._now_s + 1e-9) / TICK_S) + 1
-                self._rested, self._ticks = self._rested + max(due - self._ticks, 1), max(due, self._ticks + 1)
+                self._rested = self._rested + max(due - self._ticks, 1)
+                self._ticks = max(due, self._ticks + 1)
                 continue
             self._tick(self._ticks * TICK_S)
             self._ticks += 1
@@ -167,14 +177,17 @@ class DifferentialDriver:
             for tick in range(self._ticks - min(self._rested, FORGOTTEN), self._ticks):
                 self._take_pose(tick * TICK_S)
             self._rested = 0
-            self._way, self._fastest_m_s = (self._known, *way), min(speed_m_s, self._speed_limit_m_s)
+            self._way = (self._known, *way)
+            self._fastest_m_s = min(speed_m_s, self._speed_limit_m_s)
         self._until_s = self._now_s + for_s if way else -math.inf
 
     def turn_wheels(self, speed_m_s: float, turning_rad_s: float, for_s: float) -> None:
         """As :meth:`agents.driver.VelocityDriver.turn_wheels`, from the last :meth:`advance` on."""
         speed_m_s = max(-self._speed_limit_m_s, min(speed_m_s, self._speed_limit_m_s))
         told = Wheels(speed_m_s, turning_rad_s)
-        self._way, self._told, self._until_s = (), told, self._now_s + for_s
+        self._way = ()
+        self._told = told
+        self._until_s = self._now_s + for_s
         self._told_s = self._now_s
 
     def abandon(self) -> None:
@@ -201,17 +214,22 @@ class DifferentialDriver:
             self._slips_s = now_s + SLIP_S
             self._lost = self._slip * self._chance.random(), self._slip * self._chance.random()
         left, right = self._lost
-        speed_m_s, start = self.pace * wheels.speed_m_s, (*self._place, self._heading_rad)
+        speed_m_s = self.pace * wheels.speed_m_s
+        start = (*self._place, self._heading_rad)
         self._heading_rad += TICK_S * (self.pace * wheels.turning_rad_s + speed_m_s * (left - right) / AXLE_M)
         forth_m = TICK_S * speed_m_s * (1.0 - 0.5 * (left + right))
         step = forth_m * math.cos(self._heading_rad), forth_m * math.sin(self._heading_rad)
         place = self._place[0] + step[0], self._place[1] + step[1]
         self._place = step_end(self._free, self._passes, self._place, place, now_s)
         if self._place != place:
-            self._wheels, self._bumped_s = Wheels(0.0, wheels.turning_rad_s), now_s
+            self._wheels = Wheels(0.0, wheels.turning_rad_s)
+            self._bumped_s = now_s
         end = (*self._place, self._heading_rad)
         if self._bumper is not None and (reached := self._bumper(start, end, now_s)) != end:
-            self._place, self._heading_rad, self._wheels, self._bumped_s = reached[:2], reached[2], REST, now_s
+            self._place = reached[:2]
+            self._heading_rad = reached[2]
+            self._wheels = REST
+            self._bumped_s = now_s
         if self._free is not None and (beyond := (space := self._free.space).settle(self._place)) != self._place:
             self._place, self._known = beyond, space.project(self._known, beyond)
             self._way = tuple(space.project(point, beyond) for point in self._way)

@@ -15,8 +15,10 @@ SAME_FRAME: Final[Place] = (0.0, 0.0, 0.0)
 
 def composed(origin: Place, place: Place) -> Place:
     """A place that is given in the frame of another one."""
-    (x, y, heading), (u, v, turn) = origin, place
-    cos, sin = math.cos(heading), math.sin(heading)
+    x, y, heading = origin
+    u, v, turn = place
+    cos = math.cos(heading)
+    sin = math.sin(heading)
     return x + cos * u - sin * v, y + sin * u + cos * v, math.remainder(heading + turn, math.tau)
 
 
@@ -28,5 +30,6 @@ def carried(origin: Place, point: Point) -> Point:
 def inverted(place: Place) -> Place:
     """The origin, in the frame of a place."""
     x, y, heading = place
-    cos, sin = math.cos(heading), math.sin(heading)
+    cos = math.cos(heading)
+    sin = math.sin(heading)
     return -cos * x - sin * y, sin * x - cos * y, -heading

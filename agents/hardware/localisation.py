@@ -27,10 +27,13 @@ class Localisation:
 
     def __init__(self, seed: str, *, noise_m: float, jump_m: float, bound_m: float) -> None:
         self._chance = Random(seed)
-        self._noise_m, self._jump_m, self._most_m = noise_m, jump_m, bound_m - jump_m
+        self._noise_m = noise_m
+        self._jump_m = jump_m
+        self._most_m = bound_m - jump_m
         self._offset: Point = (0.0, 0.0)
         self._jumps_s = -math.inf
-        self._read_s, self._error = -math.inf, self._offset
+        self._read_s = -math.inf
+        self._error = self._offset
 
     def pose(self, place: Point, now_s: float) -> Point:
         """Where it takes a body to be that is at ``place``; the error is the same for equal times."""
@@ -45,6 +48,7 @@ class Localisation:
                 away = (self._jump_m * math.cos(angle), self._jump_m * math.sin(angle))
                 self._offset = away if self._offset == (0.0, 0.0) else (0.0, 0.0)
             self._jumps_s = now_s + JUMP_EVERY_S * self._chance.uniform(0.5, 1.5)
-        x, y = self._chance.gauss(0.0, self._noise_m), self._chance.gauss(0.0, self._noise_m)
+        x = self._chance.gauss(0.0, self._noise_m)
+        y = self._chance.gauss(0.0, self._noise_m)
         scale = min(1.0, self._most_m / max(math.hypot(x, y), 1e-12))
         return self._offset[0] + scale * x, self._offset[1] + scale * y

@@ -55,11 +55,17 @@ class LocalisingTurn:
         """Whether the last answer was a pose with too large an error."""
         self.settles = False
         """Whether the pose is good enough, but the robot turns on to improve it."""
-        self._name, self._troubles = name, troubles
-        self._bound_m, self._room = robot.pose_error_m, TurningRoom(robot)
-        self._error_m, self._now_s, self._left_s, self._good_s = math.inf, -math.inf, TURNS_S, math.inf
+        self._name = name
+        self._troubles = troubles
+        self._bound_m = robot.pose_error_m
+        self._room = TurningRoom(robot)
+        self._error_m = math.inf
+        self._now_s = -math.inf
+        self._left_s = TURNS_S
+        self._good_s = math.inf
         self._turns_until_s = -math.inf
-        self._has_scanner, self._scanned_s = robot.scanner, -math.inf
+        self._has_scanner = robot.scanner
+        self._scanned_s = -math.inf
         self._first_scan_s = math.inf
         """By when the first scan should have come. It may show that the pose is good."""
         self._failure: tuple[str, float] | None = None
@@ -74,24 +80,28 @@ class LocalisingTurn:
         """Take in the pose and the new scan of a look, and whether the driver has shown that it has a scanner."""
         passed_s = now_s - self._now_s
         self._left_s -= max(0.0, min(now_s, self._turns_until_s) - self._now_s) if math.isfinite(passed_s) else 0.0
-        has_turned, self._now_s = self._turns_until_s > self._now_s, now_s
+        has_turned = self._turns_until_s > self._now_s
+        self._now_s = now_s
         self._has_scanner = self._has_scanner or has_scanner
         self.is_unsure = self.settles = False
         if isinstance(estimate, Wrong):
             return
-        self._error_m, self._first_scan_s = estimate.error_m, min(self._first_scan_s, now_s + SCAN_S)
+        self._error_m = estimate.error_m
+        self._first_scan_s = min(self._first_scan_s, now_s + SCAN_S)
         self.is_unsure = isinstance(checked_pose(estimate, self._bound_m), Wrong)
         self._good_s = math.inf if self.is_unsure else min(self._good_s, now_s)
         if has_turned and not self.is_unsure and self._left_s >= SHORTEST_S:
             self.settles = self._error_m > WELL_BELOW * self._bound_m and now_s < self._good_s + SETTLES_S
         if not (self.is_unsure or self.settles):
-            self._left_s, self._failure = min(TURNS_S, self._left_s + REGAINED * passed_s), None
+            self._left_s = min(TURNS_S, self._left_s + REGAINED * passed_s)
+            self._failure = None
             self._turns_until_s = -math.inf
             for subject in ("turn", "no turn"):
                 self._troubles.judge(subject, "", now_s)
             return
         if self._failure is not None and self._error_m > NEW_ESTIMATE * self._failure[1]:
-            self._left_s, self._failure = TURNS_S, None
+            self._left_s = TURNS_S
+            self._failure = None
         place = estimate.x_m, estimate.y_m
         if isinstance(scan, Scanned):
             self._scanned_s = now_s

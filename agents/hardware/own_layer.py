@@ -24,7 +24,9 @@ class OwnLayer:
     """
 
     def __init__(self, plan: Environment | None, start: Point, *, climbs: bool) -> None:
-        self._plan, self._climbs, self._last = plan, climbs, start
+        self._plan = plan
+        self._climbs = climbs
+        self._last = start
         self._building = None if plan is None else plan.building
         self._layer = 0 if self._building is None else self._building.layer_of(start)
 

@@ -54,7 +54,8 @@ class Wheels:
 
     def approach(self, wanted: Wheels, for_s: float, limits: WheelLimits = BUILT_IN_LIMITS) -> Wheels:
         """What they do a moment later, if they are to do ``wanted``."""
-        gain, turn_gain = for_s * limits.gain_m_s2, for_s * limits.turn_gain_rad_s2
+        gain = for_s * limits.gain_m_s2
+        turn_gain = for_s * limits.turn_gain_rad_s2
         return Wheels(
             self.speed_m_s + max(-gain, min(gain, wanted.speed_m_s - self.speed_m_s)),
             self.turning_rad_s + max(-turn_gain, min(turn_gain, wanted.turning_rad_s - self.turning_rad_s)),
@@ -82,14 +83,19 @@ def foresee(
         tick_s: length of a tick.
         limits: of the body.
     """
-    (x, y), speed, turning = here, wheels.speed_m_s, wheels.turning_rad_s
-    gain, turn_gain = tick_s * limits.gain_m_s2, tick_s * limits.turn_gain_rad_s2
+    x, y = here
+    speed = wheels.speed_m_s
+    turning = wheels.turning_rad_s
+    gain = tick_s * limits.gain_m_s2
+    turn_gain = tick_s * limits.turn_gain_rad_s2
     for wanted in decided:  # as `Wheels.approach` does, in a quarter of the time
-        more, faster = wanted.speed_m_s - speed, wanted.turning_rad_s - turning
+        more = wanted.speed_m_s - speed
+        faster = wanted.turning_rad_s - turning
         speed += gain if more > gain else -gain if more < -gain else more
         turning += turn_gain if faster > turn_gain else -turn_gain if faster < -turn_gain else faster
         heading_rad += tick_s * turning
-        x, y = x + tick_s * speed * math.cos(heading_rad), y + tick_s * speed * math.sin(heading_rad)
+        x = x + tick_s * speed * math.cos(heading_rad)
+        y = y + tick_s * speed * math.sin(heading_rad)
     return (x, y), heading_rad, Wheels(speed, turning)
 
 
@@ -116,9 +122,11 @@ def steer(
     if len(ahead) <= 2 and end_m < AT_END_M:
         return REST
     aim = _aim(ahead, here)
-    error, forth = _wrap(math.atan2(aim[1] - here[1], aim[0] - here[0]) - heading_rad), 1.0
+    error = _wrap(math.atan2(aim[1] - here[1], aim[0] - here[0]) - heading_rad)
+    forth = 1.0
     if limits.reverses and abs(error) > 0.5 * math.pi and math.dist(here, aim) < BACK_M:
-        error, forth = _wrap(error + math.pi), -1.0
+        error = _wrap(error + math.pi)
+        forth = -1.0
     fastest_rad_s = min(limits.turning_rad_s, math.sqrt(2.0 * limits.turn_gain_rad_s2 * abs(error)))
     turning = max(-fastest_rad_s, min(fastest_rad_s, PER_S * error))
     if abs(error) > ASIDE_RAD:
@@ -128,12 +136,16 @@ def steer(
 
 def rest(way: Sequence[Point], here: Point) -> list[Point]:
     """The way from its point nearest to a place on, as far as the body can see ahead."""
-    best, index, gone_m = way[0], 0, 0.0
+    best = way[0]
+    index = 0
+    gone_m = 0.0
     off_m = math.dist(here, best)
     for number, (a, b) in enumerate(pairwise(way)):
         near = nearest_between(a, b, here)
         if (apart_m := math.dist(here, near)) < off_m - 1e-9:
-            best, index, off_m = near, number + 1, apart_m
+            best = near
+            index = number + 1
+            off_m = apart_m
         gone_m += math.dist(a, b)
         if gone_m > AHEAD_M:
             break
@@ -146,14 +158,16 @@ def _wrap(angle_rad: float) -> float:
 
 def _aim(ahead: Sequence[Point], here: Point) -> Point:
     """The farthest point of the way, up to :data:`AHEAD_M` on, such that the line there cuts no corner by too much."""
-    aim, gone_m = ahead[-1], 0.0
+    aim = ahead[-1]
+    gone_m = 0.0
     for number, (a, b) in enumerate(pairwise(ahead)):
         length_m = math.dist(a, b)
         share = min(1.0, (AHEAD_M - gone_m) / length_m) if length_m else 1.0
         point = a[0] + share * (b[0] - a[0]), a[1] + share * (b[1] - a[1])
         if any(distance_off(here, point, corner) > CUTS_M for corner in ahead[1 : number + 1]):
             return a
-        aim, gone_m = point, gone_m + length_m
+        aim = point
+        gone_m = gone_m + length_m
         if gone_m >= AHEAD_M:
             break
     return aim
@@ -161,7 +175,8 @@ def _aim(ahead: Sequence[Point], here: Point) -> Point:
 
 def _fastest(ahead: Sequence[Point], speed_m_s: float, limits: WheelLimits) -> float:
     """The greatest speed from which the body can slow down for the bends ahead, and stop at the end of the way."""
-    slows, gone_m = 2.0 * BRAKES * limits.gain_m_s2, 0.0
+    slows = 2.0 * BRAKES * limits.gain_m_s2
+    gone_m = 0.0
     turns: list[tuple[float, float]] = []
     for number, (a, b) in enumerate(pairwise(ahead)):
         gone_m += math.dist(a, b)

@@ -65,7 +65,8 @@ STANDING = Leg((0.0, 0.0), 0.0)
 
 def nearest_between(a: Point, b: Point, position: Point) -> Point:
     """The point of the segment from ``a`` to ``b`` that is nearest to a place."""
-    dx, dy = b[0] - a[0], b[1] - a[1]
+    dx = b[0] - a[0]
+    dy = b[1] - a[1]
     along = (position[0] - a[0]) * dx + (position[1] - a[1]) * dy
     share = min(1.0, max(0.0, along / ((dx * dx + dy * dy) or 1.0)))
     return a[0] + share * dx, a[1] + share * dy
@@ -86,7 +87,8 @@ def straight_to(place: Point, position: Point, speed_m_s: float, *then: Point) -
 
 def slowed(leg: Leg, position: Point, share: float, for_s: float) -> Leg:
     """A part of a leg, driven at a share of its speed. A body with inertia still knows where the leg ends."""
-    (x, y), (u, v) = position, leg.velocity
+    x, y = position
+    u, v = leg.velocity
     way = leg.way or ((x + u * leg.lasts_s, y + v * leg.lasts_s),)
     lasts_s = min(for_s, leg.lasts_s / share)
     return msgspec.structs.replace(leg, velocity=(share * u, share * v), lasts_s=lasts_s, way=way, at_most_s=for_s)
@@ -103,7 +105,8 @@ def passed(start: Point, ahead: Sequence[Point], position: Point, within_m: floa
         position: of the body.
         within_m: greatest distance from a waypoint; or it is nearer to the way behind by half of this.
     """
-    count, off_m = 0, distance_off(start, ahead[0], position)
+    count = 0
+    off_m = distance_off(start, ahead[0], position)
     for number, (a, b) in enumerate(pairwise(ahead), start=1):
         if off_m <= BESIDE_M < math.dist(position, a):
             return count
@@ -112,7 +115,8 @@ def passed(start: Point, ahead: Sequence[Point], position: Point, within_m: floa
         turns_back = math.dist(position, a) <= TIP_M and _is_hairpin(ahead[number - 2] if number > 1 else start, a, b)
         at_it = (turns_back or aside_m <= off_m + ARRIVED_M) and _is_at(ahead[count:number], position, within_m)
         if at_it or aside_m <= off_m - 0.5 * within_m:
-            count, off_m = number, aside_m
+            count = number
+            off_m = aside_m
     return len(ahead) if _is_at(ahead[count:], position, within_m) else count
 
 
@@ -128,7 +132,8 @@ class PathFollower:
     """Follows one path at a time, at full speed, without cutting a corner and without overshooting."""
 
     def __init__(self, routes: Routes, speed_m_s: float, building: Building | None = None) -> None:
-        self._routes, self._space = routes, Space.of(building)
+        self._routes = routes
+        self._space = Space.of(building)
         self._speed_m_s = speed_m_s
         self._ahead: list[Point] = []
         self.target: Point | None = None
@@ -177,7 +182,8 @@ class PathFollower:
         if not self._ahead or self.rides_to(position) is not None:
             return STANDING
         x, y = self._space.project(self._ahead[0], position)
-        dx, dy = x - position[0], y - position[1]
+        dx = x - position[0]
+        dy = y - position[1]
         distance_m = math.hypot(dx, dy)
         scale = self._speed_m_s / distance_m
         return Leg((dx * scale, dy * scale), distance_m / self._speed_m_s)

@@ -31,7 +31,8 @@ class PoseCheckpoint:
     """
 
     def __init__(self, robot: RobotTraits) -> None:
-        self._speed_m_s, self._error_m = FASTER * robot.speed_m_s, robot.pose_error_m
+        self._speed_m_s = FASTER * robot.speed_m_s
+        self._error_m = robot.pose_error_m
         self.known_s = -math.inf
         """Time of the last pose that was believed."""
         self._place: Point = (math.nan, math.nan)
@@ -49,7 +50,8 @@ class PoseCheckpoint:
         if isinstance(pose, Wrong):
             return pose
         place = pose.x_m, pose.y_m
-        jump_m, passed_s = math.dist(place, self._place), at_s - self.known_s
+        jump_m = math.dist(place, self._place)
+        passed_s = at_s - self.known_s
         if jump_m > self._reach_m(passed_s):
             since_s = at_s
             if self._elsewhere is not None and math.dist(place, self._elsewhere[0]) <= self._reach_m(
@@ -59,7 +61,9 @@ class PoseCheckpoint:
             self._elsewhere = place, at_s, since_s
             if at_s - since_s < STEADY_S:
                 return Wrong(f"the pose jumped {jump_m:.2f} m in {passed_s:.2f} s")
-        self._place, self.known_s, self._elsewhere = place, at_s, None
+        self._place = place
+        self.known_s = at_s
+        self._elsewhere = None
         return pose
 
     def _reach_m(self, passed_s: float) -> float:

@@ -81,7 +81,8 @@ class _Belief:
 
     def widened(self, offset: Floats) -> _Belief:
         """The least disc around this belief, and around a held position that is ``offset`` (2,) from its middle."""
-        (x, y, turn_rad), apart_m = self.frame, math.hypot(*offset)
+        x, y, turn_rad = self.frame
+        apart_m = math.hypot(*offset)
         more_m = max(0.5 * (apart_m + HELD_M - self.error_m), 0.0)
         dx, dy = (offset * more_m / max(apart_m, 1e-9)).tolist()
         return _Belief((x + dx, y + dy, turn_rad), self.error_m + more_m)
@@ -102,7 +103,9 @@ class PoseJudge:
         """Why the last pose is not good enough, with a remedy after a semicolon; empty if scans have no part in it."""
         self.fit: ScanFit | None = None
         """The fit of the last scan; None if that showed nothing."""
-        self._plan, self._walls, self._allowed_m = plan, _walls_of(plan), allowed_m
+        self._plan = plan
+        self._walls = _walls_of(plan)
+        self._allowed_m = allowed_m
         self._tolerated_m = max(TOLERATED_M, allowed_m + 0.2)
         self._belief: _Belief | None = None
         self._before: tuple[Place, Place] | None = None
@@ -114,8 +117,10 @@ class PoseJudge:
         """Whether walls have held the belief in both directions since it began."""
         self._nudged: Floats = np.zeros(2)
         """By how much scans have moved the pose, without proof and beyond the drift of the odometry."""
-        self._searched_s, self._strikes = -math.inf, 0
-        self._refuted, self._share_before = "", 1.0
+        self._searched_s = -math.inf
+        self._strikes = 0
+        self._refuted = ""
+        self._share_before = 1.0
         """Why scans have refuted the pose, and the share of their hits that lay on walls before."""
 
     def use_plan(self, plan: Environment) -> None:
@@ -135,9 +140,12 @@ class PoseJudge:
         odometry = pose.odometry or stated
         frame = composed(stated, inverted(odometry)) if pose.odometry else SAME_FRAME
         self._follow(frame, odometry, is_tracked=pose.odometry is not None)
-        self.correction, self.doubt = SAME_FRAME, ""
+        self.correction = SAME_FRAME
+        self.doubt = ""
         if self._is_off_the_plan(stated):
-            self._belief, self._refuted, self.fit = None, "", None
+            self._belief = None
+            self._refuted = ""
+            self.fit = None
             return pose, scan
         if scan is not None:
             self._take(pose, scan, frame, now_s)
@@ -160,14 +168,19 @@ class PoseJudge:
 
     def _follow(self, frame: Place, odometry: Place, *, is_tracked: bool) -> None:
         """Let the belief grow by the drift of the odometry, or drop it if the localiser has begun anew."""
-        before, self._before = self._before, (frame, odometry)
+        before = self._before
+        self._before = (frame, odometry)
         if before is None:
             return
-        was, now = composed(before[0], odometry if is_tracked else before[1]), composed(frame, odometry)
+        was = composed(before[0], odometry if is_tracked else before[1])
+        now = composed(frame, odometry)
         jump_m = math.dist(was[:2], now[:2])
         most_m = SEARCH_M if self._is_proven and not self._refuted else NEW_POSE_M if is_tracked else TOLERATED_M
         if jump_m > most_m or (is_tracked and _apart_rad(was, now) > NEW_POSE_RAD):
-            self._belief, self._scene, self._refuted, self._strikes = None, None, "", 0
+            self._belief = None
+            self._scene = None
+            self._refuted = ""
+            self._strikes = 0
         elif (belief := self._belief) is not None:
             belief.turned_rad += math.remainder(odometry[2] - before[1][2], math.tau)
             driven_m = math.dist(before[1][:2], odometry[:2])
@@ -178,41 +191,49 @@ class PoseJudge:
 
     def _is_off_the_plan(self, place: Place) -> bool:
         """Whether the robot is in unexplored space, where the plan has no walls to compare with."""
-        plan, here = self._plan, [place[:2]]
+        plan = self._plan
+        here = [place[:2]]
         if plan is None or plan.unwalled is None:
             return plan is None
         return bool(plan.unwalled.contains(here)[0] and not plan.contains(here)[0])
 
     def _take(self, pose: Pose, scan: Scanned, frame: Place, now_s: float) -> None:
         """Fit a scan, which is in the frame that the localiser has now."""
-        on_map, self.fit = ScanOnMap(scan.origin, scan.hits, scan.blanks_rad, self._walls, self._wall_error), None
+        on_map = ScanOnMap(scan.origin, scan.hits, scan.blanks_rad, self._walls, self._wall_error)
+        self.fit = None
         if not on_map.shows_anything:
             if self._scene is not None and now_s <= self._scene[0] + SAME_SCENE_S and len(self._scene[1]) >= FULL_HITS:
-                self._refuted, self._strikes = _FITS_NOWHERE, 0
+                self._refuted = _FITS_NOWHERE
+                self._strikes = 0
             return
         belief = self._belief if pose.odometry and self._belief else _Belief(frame, max(pose.error_m, TOLERATED_M))
         correction = composed(belief.frame, inverted(frame))
         before = np.array(carried(correction, scan.origin))
         fit = on_map.fit(before, correction[2])
-        is_found, is_first = False, pose.odometry is not None and belief is not self._belief
+        is_found = False
+        is_first = pose.odometry is not None and belief is not self._belief
         is_due = self._strikes or self._refuted or is_first or now_s >= self._searched_s + SEARCHES_S
         if is_due and (fit.is_doubtful or (is_first and fit.is_open)):
             self._searched_s, rival = now_s, on_map.search()
             # A first pose has only the localiser's word for it, so less evidence overrules it.
             if is_found := rival.beats(fit) or (is_first and rival.explains_more(fit)):
-                fit, belief = rival, _Belief(frame, SEARCH_M)
+                fit = rival
+                belief = _Belief(frame, SEARCH_M)
         moved_m = math.dist(fit.position, before)
         nudged = fit.position - before + (0.0 if belief is not self._belief else self._nudged)
         is_far = math.hypot(*nudged) > NUDGE_M
         may_be_furniture = is_far and not on_map.rules_out(before, fit)
         if may_be_furniture and not is_first:
-            fit, is_found = fit._replace(position=before, held=0), False
+            fit = fit._replace(position=before, held=0)
+            is_found = False
         else:
             self._nudged = nudged * (0.5 if may_be_furniture else not (is_far or is_first))
-        self.fit, off_m = fit, math.dist(fit.position, scan.origin)
+        self.fit = fit
+        off_m = math.dist(fit.position, scan.origin)
         in_odometry = scan.carried(inverted(frame))
         if self._is_new_scene(in_odometry.hits, fit, now_s) and not is_found:
-            self._refuted, self._strikes = _FITS_NOWHERE, 0
+            self._refuted = _FITS_NOWHERE
+            self._strikes = 0
         elif pose.odometry is None and off_m > self._tolerated_m:
             self._strike(_found_off(off_m))
         elif pose.odometry is not None and fit.share < 0.35 and fit.through_walls > 0.15 * fit.hits:
@@ -233,11 +254,13 @@ class PoseJudge:
         """Count a scan that speaks against the pose for this reason, or for it if there is none."""
         self._strikes = self._strikes + 1 if bool(why) != bool(self._refuted) else 0
         if self._strikes >= STRIKES:
-            self._refuted, self._strikes = why, 0
+            self._refuted = why
+            self._strikes = 0
 
     def _is_new_scene(self, hits: Floats, fit: ScanFit, now_s: float) -> bool:
         """Whether the surroundings have changed at once, and no longer fit: the robot was put somewhere else."""
-        scene, self._scene = self._scene, (now_s, hits, fit.share)
+        scene = self._scene
+        self._scene = (now_s, hits, fit.share)
         if scene is None or now_s > scene[0] + SAME_SCENE_S or fit.share > scene[2] - 0.2:
             return False
         return bool(np.mean(KDTree(scene[1]).query(hits)[0] <= SAME_SCENE_M) < 0.6)
@@ -276,13 +299,15 @@ def _narrowed(
         turn_rad: of that frame in the map, by the localiser.
         is_new: whether the belief is only where to look for the robot.
     """
-    position, half = fit.position, np.zeros(2)
+    position = fit.position
+    half = np.zeros(2)
     held_m = HELD_M + fit.wall_error.shift_m
     if fit.held == 1:
         low_m, high_m = on_map.slide(fit, abs(float(belief.half @ fit.along)) + belief.radius_m)
         if is_new:
             nearest_m = min(max(0.0, low_m), high_m)
-            low_m, high_m = max(low_m, nearest_m - ASSUMED_M), min(high_m, nearest_m + ASSUMED_M)
+            low_m = max(low_m, nearest_m - ASSUMED_M)
+            high_m = min(high_m, nearest_m + ASSUMED_M)
         position = position + 0.5 * (low_m + high_m) * fit.along
         half = max(0.5 * (high_m - low_m) - held_m, 0.0) * fit.along
     return _Belief(composed((*position.tolist(), turn_rad + fit.turn_rad), inverted((*scanner, 0.0))), held_m, half)

@@ -32,7 +32,8 @@ class PoseVelocity:
     def add(self, position: Point, measured_s: float) -> None:
         """Take in a position, with the time of its measurement."""
         if self._last is not None:
-            (x, y), passed_s = self._last[0], measured_s - self._last[1]
+            x, y = self._last[0]
+            passed_s = measured_s - self._last[1]
             if passed_s < APART_S:
                 return
             self._velocities.append(((position[0] - x) / passed_s, (position[1] - y) / passed_s))

@@ -17,14 +17,17 @@ from planning.arrays import Bools, Floats, Ints
 
 DEGREES: Final = 360
 
-SAME_M, FLICKERS_S = 0.06, 2.0
+SAME_M = 0.06
+FLICKERS_S = 2.0
 """An echo from the body keeps its range within this distance, and comes at least once in this time."""
 
-SPINS_RAD, TURNS_RAD = 1.9, 0.8
+SPINS_RAD = 1.9
+TURNS_RAD = 0.8
 """An echo within the robot's diameter is its own if it has stayed through the first turn, which no flat wall's does.
 For one within its radius, the second turn will do. A drive will not: the robot may be pushing something."""
 
-DUE_S, DEAD_RAD = 1.0, 1.5
+DUE_S = 1.0
+DEAD_RAD = 1.5
 """A ray is dead if it has swept this angle in vain, over directions from which others had echoes within that time."""
 
 SUSPECT_S: Final = 1.0
@@ -44,7 +47,8 @@ class RayWatch:
     def __init__(self, radius_m: float) -> None:
         self.is_own: Bools = np.zeros(DEGREES, np.bool_)
         """Which degrees of the scanner's own frame hit the robot."""
-        self._radius_m, self._heading_rad = radius_m, math.nan
+        self._radius_m = radius_m
+        self._heading_rad = math.nan
         self._near_m, self._missed_rad = np.zeros((2, DEGREES))
         self._near_s, self._echoed_s = np.full((2, DEGREES), -math.inf)
         """When each degree last had its near echo, and when each direction of the map last had any."""
@@ -62,14 +66,18 @@ class RayWatch:
         """The scan in which both kinds of ray have failed. A scan without bearings stays as it is."""
         if scan.bearings_rad is None:
             return scan
-        degrees, middle = in_degrees(scan.bearings_rad), len(scan.ranges_m) // 2
+        degrees = in_degrees(scan.bearings_rad)
+        middle = len(scan.ranges_m) // 2
         heading_rad = float(scan.angles_rad[middle] - scan.bearings_rad[middle])
         is_own = self._find_own(scan, degrees, heading_rad, now_s)
-        echoes, directions = np.isfinite(scan.ranges_m) & ~is_own, in_degrees(scan.angles_rad)
+        echoes = np.isfinite(scan.ranges_m) & ~is_own
+        directions = in_degrees(scan.angles_rad)
         if (turned_rad := abs(math.remainder(heading_rad - self._heading_rad, math.tau))) > 0.0:
             self._missed_rad[degrees[self._echoed_s[directions] > now_s - DUE_S]] += turned_rad
-        self._missed_rad[degrees[echoes]], self._echoed_s[directions[echoes]] = 0.0, now_s
-        self._heading_rad, fails = heading_rad, is_own | self.is_dead[degrees]
+        self._missed_rad[degrees[echoes]] = 0.0
+        self._echoed_s[directions[echoes]] = now_s
+        self._heading_rad = heading_rad
+        fails = is_own | self.is_dead[degrees]
         return replace(scan, ranges_m=np.where(fails, np.nan, scan.ranges_m)) if fails.any() else scan
 
     def find_dead(self, scan: Scanned) -> Bools:
@@ -89,10 +97,12 @@ class RayWatch:
         self.is_own &= now_s <= self._near_s + FLICKERS_S
         if not (is_near := scan.ranges_m < 2.0 * self._radius_m).any():
             return is_near
-        rows, ranges_m = degrees[is_near], scan.ranges_m[is_near]
+        rows = degrees[is_near]
+        ranges_m = scan.ranges_m[is_near]
         is_same = (np.abs(ranges_m - self._near_m[rows]) <= SAME_M) & (now_s <= self._near_s[rows] + FLICKERS_S)
         begins = ~is_same & ~self.is_own[rows]
-        self._near_m[rows[begins]], self._begun_rad[rows[begins]] = ranges_m[begins], heading_rad
+        self._near_m[rows[begins]] = ranges_m[begins]
+        self._begun_rad[rows[begins]] = heading_rad
         self._near_s[rows[is_same | begins]] = now_s
         # A ray that has got past has no part of the body in its way.
         passes = degrees[np.isfinite(scan.ranges_m) & ~is_near]

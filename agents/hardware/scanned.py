@@ -93,6 +93,7 @@ class Scanned:
 
     def carried(self, frame: Place) -> Scanned:
         """The same scan in the map, if its positions and directions are given in the frame of a place."""
-        cos, sin = math.cos(frame[2]), math.sin(frame[2])
+        cos = math.cos(frame[2])
+        sin = math.sin(frame[2])
         origins = None if self.origins is None else self.origins @ np.array([[cos, sin], [-sin, cos]]) + frame[:2]
         return replace(self, origin=carried(frame, self.origin), angles_rad=self.angles_rad + frame[2], origins=origins)

@@ -23,7 +23,10 @@ from planning.arrays import Bools, Floats
 GRAZING: Final = 0.4
 """This share of the remaining echoes is lost where rays run along a surface."""
 
-LEG_RAYS, LEG_BEFORE_M, LEG_WITHIN_M, LEG_LOST = 31, 0.15, 3.0, 0.03
+LEG_RAYS = 31
+LEG_BEFORE_M = 0.15
+LEG_WITHIN_M = 3.0
+LEG_LOST = 0.03
 """A leg is narrower than so many rays, and stands so far before its background. Within the second distance, it loses
 only this share of its echoes."""
 
@@ -74,7 +77,8 @@ def find_lost(
     away_m = np.clip(ranges_m, 1e-3, 1e3)
     ends = origins.T + away_m * np.array([np.cos(angles_rad), np.sin(angles_rad)])
     columns, rows = np.floor(ends / flaws.patch_m + 1 / math.pi).astype(np.int64) % _PATCHES  # no wall lies on a border
-    steps_m, apart_m = np.abs(np.diff(away_m, prepend=math.inf, append=math.inf)), math.radians(1.0) * away_m
+    steps_m = np.abs(np.diff(away_m, prepend=math.inf, append=math.inf))
+    apart_m = math.radians(1.0) * away_m
     facing = apart_m / np.hypot(apart_m, np.minimum(steps_m[:-1], steps_m[1:]))
     kept = (1.0 + flaws.lost * np.expm1(-away_m / flaws.fades_m)) * (1.0 - GRAZING * (1.0 - facing) ** 2)
     noise = chance.standard_normal(len(away_m))

@@ -32,7 +32,9 @@ class SimulatedBattery:
     def __init__(self, battery_s: float, charge_s: float, charge: float, base: Point) -> None:
         self.charge = charge
         """From 0 to 1."""
-        self._battery_s, self._charge_s, self._base = battery_s, charge_s, base
+        self._battery_s = battery_s
+        self._charge_s = charge_s
+        self._base = base
         self._charging = False
         self._last: tuple[Point, float] | None = None
 

@@ -56,12 +56,15 @@ class SimulatedScanner:
     def __init__(
         self, floor: Environment, seed: str, cast: RayCast | None = None, limits: ScannerLimits = BUILT_IN_SCANNER
     ) -> None:
-        self._space, self._limits, self._flaws = floor.space, limits, FLAWS.get(limits.model)
+        self._space = floor.space
+        self._limits = limits
+        self._flaws = FLAWS.get(limits.model)
         self._cast = cast or (
             lambda place, first_rad, _: cast_rays(place, first_rad, RAYS, limits.reach_m, floor.walls, ())
         )
         self._chance = np.random.default_rng(Random(seed).getrandbits(64))
-        self._looked_s, self._heading_rad = -math.inf, 0.0
+        self._looked_s = -math.inf
+        self._heading_rad = 0.0
         self._rays: Floats = np.empty((0, 8))
         """For each ray of the sweep that is under way: its believed and its true origin, the robot's turning rate, its
         direction, its true range, and its time."""
@@ -85,15 +88,18 @@ class SimulatedScanner:
 
     def _measure(self, place: Point, pose: Callable[[], Point], now_s: float, heading_rad: float) -> None:
         """Cast the rays that the head has passed since the last look."""
-        limits, period_s = self._limits, 1.0 / self._limits.rate_hz
+        limits = self._limits
+        period_s = 1.0 / self._limits.rate_hz
         if period_s < READ_S and now_s < self._looked_s + READ_S:
             return
         if not limits.sees_behind:  # the sweep begins at the right edge of the field
             heading_rad -= 0.5 * math.radians(limits.field_deg)
         passed = (now_s - self._looked_s) / period_s
         if passed >= 1.0:
-            self._rays, self._heading_rad = self._rays[:0], heading_rad
-        count, missing = round(RAYS * min(passed, 1.0)), RAYS - len(self._rays)
+            self._rays = self._rays[:0]
+            self._heading_rad = heading_rad
+        count = round(RAYS * min(passed, 1.0))
+        missing = RAYS - len(self._rays)
         if count <= 0:
             return
         if count < missing <= count + 0.1 * RAYS:  # the robot looks at its own moments, which are not evenly apart
@@ -105,8 +111,11 @@ class SimulatedScanner:
         sweep[:-count], new = self._rays, sweep[-count:]
         new[:, 6] = self._cast(place, first_rad, now_s)[rays % RAYS]
         new[:, :5] = *pose(), *place, turned_rad[-1] / (now_s - self._looked_s)
-        new[:, 5], new[:, 7] = first_rad + _STEP_RAD * rays, now_s - period_s / RAYS * np.arange(count, 0, -1)
-        self._looked_s, self._heading_rad, self._rays = now_s, heading_rad, sweep
+        new[:, 5] = first_rad + _STEP_RAD * rays
+        new[:, 7] = now_s - period_s / RAYS * np.arange(count, 0, -1)
+        self._looked_s = now_s
+        self._heading_rad = heading_rad
+        self._rays = sweep
         if len(self._rays) >= RAYS:
             due_s = now_s if self._flaws is None else now_s + self._flaws.late_s
             self._ended.append((due_s, self._rays[: round(RAYS * limits.field_deg / 360.0)]))
@@ -114,7 +123,9 @@ class SimulatedScanner:
 
     def _report(self, sweep: Floats, place: Point, now_s: float) -> Scanned:
         """What the robot at a place gets of the rays (n, 8) of a sweep."""
-        limits, flaws, (turning_rad_s, angles_rad, true_m, times_s) = self._limits, self._flaws, sweep[:, 4:].T
+        limits = self._limits
+        flaws = self._flaws
+        turning_rad_s, angles_rad, true_m, times_s = sweep[:, 4:].T
         ranges_m = np.maximum(true_m + self._chance.normal(0.0, NOISE_M, len(sweep)), NOISE_M)
         ranges_m[ranges_m > limits.reach_m] = np.inf
         starts = self._space.project_all(sweep[:, :2], np.array(place))  # the robot may have crossed a gate meanwhile
@@ -125,7 +136,8 @@ class SimulatedScanner:
         ranges_m[find_lost(flaws, sweep[:, 2:4], angles_rad, true_m, self._chance)] = np.inf
         first_deg = 0.5 if limits.sees_behind else 0.5 - 0.5 * limits.field_deg
         bearings_rad: Floats = math.radians(first_deg) + _STEP_RAD * np.arange(len(sweep), dtype=np.float64)
-        skewed_rad, age_s = angles_rad + flaws.skew_s * turning_rad_s, now_s - float(times_s[0])
+        skewed_rad = angles_rad + flaws.skew_s * turning_rad_s
+        age_s = now_s - float(times_s[0])
         return Scanned(
             (x, y), skewed_rad, ranges_m, starts, bearings_rad, age_s, hides_failures=True, least_m=flaws.least_m
         )

@@ -21,7 +21,8 @@ class SimulatorBody(DifferentialDriver):
     def moved(self, place: Point, heading_rad: float, now_s: float, *, is_touching: bool) -> None:
         """Take the true pose at the end of the tick that began at ``now_s``; metres and radians, map frame."""
         step = place[0] - self._place[0], place[1] - self._place[1]
-        self._place, self._heading_rad = place, heading_rad
+        self._place = place
+        self._heading_rad = heading_rad
         if is_touching:
             self._bumped_s = now_s
         self._reckon(step, now_s)

@@ -56,7 +56,8 @@ class SimulatorClock:
 
     def set(self, now_s: float, pace: float) -> None:
         """Show this time and this pace to all readers."""
-        self._cells[0], self._cells[1] = now_s, pace
+        self._cells[0] = now_s
+        self._cells[1] = pace
 
 
 class SimulatorDriver(Protocol):

@@ -40,7 +40,8 @@ class Troubles:
     """
 
     def __init__(self, robot: str, part: str = "driver") -> None:
-        self._robot, self._subject = robot, f"{part} of {robot}"
+        self._robot = robot
+        self._subject = f"{part} of {robot}"
         self._present: dict[str, _Trouble] = {}
         self._mishaps: list[Mishap | LogLine] = []
         self._informed: set[str] = set()
@@ -74,7 +75,8 @@ class Troubles:
 
     def take(self) -> Sequence[Mishap | LogLine]:
         """What is new since the last call."""
-        mishaps, self._mishaps = self._mishaps, []
+        mishaps = self._mishaps
+        self._mishaps = []
         return mishaps
 
     def _note(self, text: str, *, over: bool = False) -> None:

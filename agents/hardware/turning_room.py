@@ -22,10 +22,13 @@ robot is blind within the disc itself."""
 WALKED_M: Final = 1.5
 """A passer-by comes so far until a robot has ended its turn."""
 
-NEARER_M, NEARER_DEG, BESIDE_DEG = 0.1, 3, 5
+NEARER_M = 0.1
+NEARER_DEG = 3
+BESIDE_DEG = 5
 """Something has come nearer if so many degrees read so much less than all echoes in so wide a sector did before."""
 
-COMPARED_S, WAITS_S = 0.5, 3.0
+COMPARED_S = 0.5
+WAITS_S = 3.0
 """A scan is compared with one of the first age. A robot waits for the second time after something has come nearer."""
 
 
@@ -35,7 +38,8 @@ class TurningRoom:
     def __init__(self, robot: RobotTraits) -> None:
         self.hindrance = ""
         """Why the robot must not turn, by its last scan; empty if it may."""
-        self._clear_m, self._has_corners = robot.radius_m + ROOM_M, not robot.box.is_disc
+        self._clear_m = robot.radius_m + ROOM_M
+        self._has_corners = not robot.box.is_disc
         self._earlier: deque[tuple[float, Floats]] = deque()
         self._came_s = -math.inf
 

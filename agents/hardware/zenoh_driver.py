@@ -86,7 +86,8 @@ class ZenohDriver(Driver):
     def __init__(self, name: str, listen: str = "", keys: str = "", wheels: Mapping[str, float] | None = None) -> None:
         self._wheels = _read_wheels(wheels)
         number = int((re.search(r"\d+\Z", name) or ["0"])[0])
-        self._name, self._number = name, time.time_ns() // 1_000_000  # greater than all of the process before
+        self._name = name
+        self._number = time.time_ns() // 1_000_000  # greater than all of the process before
         self._pose: tuple[BodyPose, float] | None = None
         self._refused_pose = "", -math.inf
         """Why the last pose that could not be read was none, and when it arrived."""
@@ -249,9 +250,11 @@ class ZenohDriver(Driver):
         """Say ``velocity``."""
         self._number += 1
         velocity = BodyVelocity(
-            number=self._number, speed_m_s=float(speed_m_s), turning_rad_s=float(turning_rad_s),
+            number=self._number,
+            speed_m_s=float(speed_m_s),
+            turning_rad_s=float(turning_rad_s),
             valid_for_s=float(valid_for_s),
-        )  # fmt: skip
+        )
         self._say("velocity", velocity)
 
     def stop(self) -> None:
@@ -276,7 +279,8 @@ class ZenohDriver(Driver):
         self._say("storey", storey)
 
     def _say(self, kind: str, message: BodyMessage) -> None:
-        key, payload = body_key(self._name, kind), msgspec.json.encode(message)
+        key = body_key(self._name, kind)
+        payload = msgspec.json.encode(message)
         seal = None if self._identity is None else self._identity.seal(key, payload)
         self._session.put(key, payload, encoding="application/json", attachment=seal)
 
@@ -316,7 +320,8 @@ class ZenohDriver(Driver):
             self._pressures.append(pressure)
 
     def _hear_link(self, sample: Any) -> None:
-        link, now_s = self._read(sample, "link", BodyLink), time.monotonic()
+        link = self._read(sample, "link", BodyLink)
+        now_s = time.monotonic()
         if link is not None:
             fresh = {peer: said for peer, said in self._links.items() if said[1] >= now_s - SILENT_S}
             self._links = fresh | {link.to: (link, now_s)}  # replaced whole, as another thread reads it

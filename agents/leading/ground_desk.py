@@ -47,11 +47,17 @@ class GroundDesk:
         building: Building | None = None,
     ) -> None:
         self._building = building
-        self._team, self._needs, self._allegiance, self._orders = team, ground_needs(team, rates), allegiance, orders
-        self._held, self._own_report, self._voters = held, own_report, frozenset(team.voters.voters)
+        self._team = team
+        self._needs = ground_needs(team, rates)
+        self._allegiance = allegiance
+        self._orders = orders
+        self._held = held
+        self._own_report = own_report
+        self._voters = frozenset(team.voters.voters)
         self._term: Term | None = None
         self._book: GroundBook | None = None
-        self._rhythm, self._granted_s = Rhythm(1.0 / rates.control_hz, 0.0), -math.inf
+        self._rhythm = Rhythm(1.0 / rates.control_hz, 0.0)
+        self._granted_s = -math.inf
         self._own: GroundReport | None = None
         self._unbounded: list[str] = []
         """The robots for which the log says that all others wait."""
@@ -65,9 +71,12 @@ class GroundDesk:
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Enter reports in the book, and answer the claims."""
-        allegiance, term = self._allegiance, self._allegiance.term
+        allegiance = self._allegiance
+        term = self._allegiance.term
         if term is not self._term and term != self._term:
-            self._term, self._book, self._own = term, None, None
+            self._term = term
+            self._book = None
+            self._own = None
             if term is not None:
                 authority = Authority(epoch=term.epoch, leader=term.leader, sequence=0)
                 self._book = GroundBook(authority, self._needs, self._team.voters, now_s, self._building)
@@ -85,13 +94,15 @@ class GroundDesk:
         return ()
 
     def _grant(self, book: GroundBook, term: Term, now_s: float) -> Iterable[Effect]:
-        orders, self._granted_s = self._orders.in_force(now_s), now_s
+        orders = self._orders.in_force(now_s)
+        self._granted_s = now_s
         tasks = () if orders is None else orders.tasks
         freed = [one.robot for one in self._orders.instructions if one.what == "free" and one.robot]
         grants = book.grant([task.robot for task in tasks], now_s, freed)
         self._held.take(grants, term, now_s)
         effects: list[Effect] = [Publish(grants)]
-        unbounded, told = [robot for robot in book.unbounded if book.is_silent(robot, now_s)], self._unbounded
+        unbounded = [robot for robot in book.unbounded if book.is_silent(robot, now_s)]
+        told = self._unbounded
         for robot in (robot for robot in unbounded if robot not in told):
             text = (
                 f"no robot may drive: {robot} is silent, and the peers that knew its reserved area have restarted; "

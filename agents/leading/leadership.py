@@ -116,11 +116,19 @@ class Leadership:
         *,
         motion: Steering | type[TermOfOffice],
     ) -> None:
-        self._briefing, self._allegiance, self._tree, self._orders = briefing, allegiance, tree, orders
-        self._reports, self._requests, self._planner, self._body = reports, requests, planner, body
+        self._briefing = briefing
+        self._allegiance = allegiance
+        self._tree = tree
+        self._orders = orders
+        self._reports = reports
+        self._requests = requests
+        self._planner = planner
+        self._body = body
         self._complete_by_s = now_s + GRACE_S
-        self._auctioneer, self._relief = auctioneer, relief
-        self._motion, self._desk = motion, OperatorDesk(briefing.team, briefing.planning, orders)
+        self._auctioneer = auctioneer
+        self._relief = relief
+        self._motion = motion
+        self._desk = OperatorDesk(briefing.team, briefing.planning, orders)
         self._prepared = False
         self._leading: TermOfOffice | None = None
         self._asked: TermOfOffice | None = None
@@ -134,7 +142,8 @@ class Leadership:
     @property
     def next_s(self) -> float:
         """When leading needs attention next."""
-        term, leading = self._term, self._leading
+        term = self._term
+        leading = self._leading
         if leading is None:
             return math.inf if term is None else AT_ONCE_S
         return leading.next_s if term == leading.term else AT_ONCE_S
@@ -176,7 +185,8 @@ class Leadership:
             self._leading = self._begin(term, now_s)
         leading = self._leading
         if isinstance(event, JobDone) and event.job == PLANNING:
-            asked, self._asked = self._asked, None
+            asked = self._asked
+            self._asked = None
             if leading is not None and leading is asked:
                 leading.take(event, now_s)
         if leading is not None:
@@ -191,9 +201,16 @@ class Leadership:
 
     def _begin(self, term: Term, now_s: float) -> TermOfOffice:
         arguments = (
-            self._briefing, term, self._allegiance, self._tree, self._orders, self._reports, self._requests,
-            self._body, self._desk,
-        )  # fmt: skip
+            self._briefing,
+            term,
+            self._allegiance,
+            self._tree,
+            self._orders,
+            self._reports,
+            self._requests,
+            self._body,
+            self._desk,
+        )
         if not isinstance(self._motion, Steering):
             return self._motion(*arguments, now_s=now_s, complete_by_s=self._complete_by_s)
         kind = ActingTerm if self._motion.direction.acts else SteeredTerm

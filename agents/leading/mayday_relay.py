@@ -27,7 +27,9 @@ class MaydayRelay:
         instructions: Callable[[], Sequence[Instruction]],
         tell_own: Callable[[Mayday], None],
     ) -> None:
-        self._persons, self._instructions, self._tell_own = persons, instructions, tell_own
+        self._persons = persons
+        self._instructions = instructions
+        self._tell_own = tell_own
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002
         """Note a call, and tell programs of it."""

@@ -39,13 +39,15 @@ STRETCHED_DB: Final = AMPLE_DB + 8.0
 RELIEF_S: Final = 3.0
 """A relay does not wait longer for the robot that is to take over its post."""
 
-ANSWERS_S, RETRY_S = 3.0, 30.0
+ANSWERS_S = 3.0
+RETRY_S = 30.0
 """A robot that has not reported a drop within the first time is not asked again for the second."""
 
 OBEYS_S: Final = 20.0
 """A person who confirms a router so soon after the request began has not walked on meanwhile."""
 
-EXACT_M, UNKNOWN_M = 0.3, 10.0
+EXACT_M = 0.3
+UNKNOWN_M = 10.0
 """The least error of the position at which a person has put a router down, and the greatest that is of any use."""
 
 REACH_M: Final = 0.7
@@ -62,9 +64,13 @@ class NodeDrops:
     """
 
     def __init__(self, briefing: Briefing, requests: RequestMaker, order: DeploymentOrder) -> None:
-        self._team, self._fixed, self._margin_m = briefing.team, briefing.radio.routers, briefing.radio.margin_m
-        self._requests, self._carried = requests, requests.carried
-        self._nodes, self._known = order.nodes, {node.name for node in order.nodes}
+        self._team = briefing.team
+        self._fixed = briefing.radio.routers
+        self._margin_m = briefing.radio.margin_m
+        self._requests = requests
+        self._carried = requests.carried
+        self._nodes = order.nodes
+        self._known = {node.name for node in order.nodes}
         self._drops: Router | None = None
         self._asked_s: dict[str, float] = {}
         """Router → when its robot was last told to drop it."""
@@ -100,7 +106,8 @@ class NodeDrops:
 
     def _place(self, name: str, now_s: float) -> Router | None:
         """A router that is down, at the position of its carrier; None if that is unknown."""
-        (down_s, position), carrier = self._carried.down[name], self._carried.carriers[name]
+        down_s, position = self._carried.down[name]
+        carrier = self._carried.carriers[name]
         if position is not None:
             return Router(name=name, position=position)
         person = self._requests.tracker.latest(carrier, now_s) if carrier in self._team.persons else None
@@ -116,14 +123,16 @@ class NodeDrops:
         if not is_sure and (asked := self._carried.asked.get(name)) and down_s < asked.time_s + OBEYS_S:
             # Without good ranges the track walks on while the person stops, so the estimate at the request is better.
             spots = choose_spots(self._requests.world.likely, np.array([asked.position]), asked.trail)
-            (x, y), error_m = spots.positions[0].tolist(), math.hypot(asked.error_m, WALKS_M)
+            x, y = spots.positions[0].tolist()
+            error_m = math.hypot(asked.error_m, WALKS_M)
         if error_m > UNKNOWN_M:
             return None
         return Router(name=name, position=(round(x, 2), round(y, 2)), error_m=round(max(error_m, EXACT_M), 1))
 
     def _place_by_steps(self, name: str, track: ParticleTrack, walked_m: float) -> Router | None:
         """The same for a person whose steps have shown their way to the wall, and who may have walked on since."""
-        floor, position = self._requests.world.likely, track.middle
+        floor = self._requests.world.likely
+        position = track.middle
         error_m = math.hypot(state_radius_m(position, track.places, floor.space), REACH_M) + walked_m
         spots = list_wall_spots(floor, position, error_m).positions
         spots = spots[np.asarray(floor.line_of_sight(position, spots))] if len(spots) else spots
@@ -144,7 +153,8 @@ class NodeDrops:
             if name is None or now_s < self._asked_s.get(name, -math.inf) + RETRY_S:
                 continue
             if self._is_replaceable(robot, request, is_urgent=is_urgent):
-                self._drops, self._asked_s[name] = Router(name=name, position=request.onset.places[robot]), now_s
+                self._drops = Router(name=name, position=request.onset.places[robot])
+                self._asked_s[name] = now_s
                 return
 
     def _list_needed(self, request: PlanRequest, plan: Plan, tasks: Sequence[Assignment]) -> Iterator[str]:
@@ -163,7 +173,8 @@ class NodeDrops:
 
     def _is_replaceable(self, robot: str, request: PlanRequest, *, is_urgent: bool) -> bool:
         """Whether a router would do a relay's work where that relay is, and leave room to pass."""
-        team, position = self._team, request.onset.places[robot]
+        team = self._team
+        position = request.onset.places[robot]
         fixed = [team.base_position, *request.links.working_routers.values()]
         if any(math.dist(position, one) < APART_M for one in fixed):
             return False

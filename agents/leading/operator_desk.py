@@ -35,8 +35,11 @@ class OperatorDesk:
     """
 
     def __init__(self, team: Team, planning: PlanningChoices, orders: StandingOrders) -> None:
-        self._agent, self._crew, self._chains = team.first_person.name, team.named_persons, planning.redundancy
-        self._orders, self._book = orders, orders.book
+        self._agent = team.first_person.name
+        self._crew = team.named_persons
+        self._chains = planning.redundancy
+        self._orders = orders
+        self._book = orders.book
 
     @property
     def standing(self) -> tuple[Instruction, ...]:

@@ -17,10 +17,15 @@ UnorderedLinks = set[frozenset[object]]
 def first_order(leader: str) -> DeploymentOrder:
     """The order before the first plan: hold."""
     return DeploymentOrder(
-        authority=Authority(epoch=0, leader=leader, sequence=0), warrant=Warrant(lease_s=0.0, marks=()),
-        decision=0, placements=(), edges=(), cost=0.0, relays_needed=0,
+        authority=Authority(epoch=0, leader=leader, sequence=0),
+        warrant=Warrant(lease_s=0.0, marks=()),
+        decision=0,
+        placements=(),
+        edges=(),
+        cost=0.0,
+        relays_needed=0,
         reason="all robots hold until the first plan is ready",
-    )  # fmt: skip
+    )
 
 
 def renew(
@@ -43,7 +48,8 @@ def changes_topology(plan: Plan, before: Plan | None) -> bool:
     """Whether a plan changes the links themselves, and not only which robots stand at their ends."""
     if before is None:
         return False
-    (names, places), (old_names, old_places) = _links(plan), _links(before)
+    names, places = _links(plan)
+    old_names, old_places = _links(before)
     return names != old_names and places != old_places
 
 

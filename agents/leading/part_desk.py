@@ -35,11 +35,21 @@ class PartDesk:
     hears = frozenset({"state"})
 
     def __init__(
-        self, team: Team, rates: Rates, direction: Direction, held: HeldGround,
-        own_report: Callable[[], GroundReport | None], building: Building | None,
-    ) -> None:  # fmt: skip
-        self._needs, self._direction, self._held, self._building = ground_needs(team, rates), direction, held, building
-        self._own_report, self._rhythm, self._granted_s = own_report, Rhythm(1.0 / rates.control_hz, 0.0), -math.inf
+        self,
+        team: Team,
+        rates: Rates,
+        direction: Direction,
+        held: HeldGround,
+        own_report: Callable[[], GroundReport | None],
+        building: Building | None,
+    ) -> None:
+        self._needs = ground_needs(team, rates)
+        self._direction = direction
+        self._held = held
+        self._building = building
+        self._own_report = own_report
+        self._rhythm = Rhythm(1.0 / rates.control_hz, 0.0)
+        self._granted_s = -math.inf
         self._book: PartBook | None = None
         self._own: GroundReport | None = None
         self._reports: dict[str, tuple[int, GroundReport, float]] = {}
@@ -66,8 +76,10 @@ class PartDesk:
             self._book = None
             return ()
         if (book := self._book) is None:
-            book, self._granted_s = PartBook(term.leader, self._needs, now_s, self._building), -math.inf
-            self._book, self._own = book, None
+            book = PartBook(term.leader, self._needs, now_s, self._building)
+            self._granted_s = -math.inf
+            self._book = book
+            self._own = None
             for robot, report in self._reports.items():
                 book.hear(robot, *report)
         if not (self._rhythm.due(now_s) and self._direction.directs(now_s)):
@@ -77,7 +89,8 @@ class PartDesk:
             book.hear(term.leader, term.incarnation, own, now_s)
         if not (book.is_wanted or now_s >= self._granted_s + IDLE_S):
             return ()
-        current, self._granted_s = self._direction.current(now_s), now_s
+        current = self._direction.current(now_s)
+        self._granted_s = now_s
         holdings = book.grant([] if current is None else [task.robot for task in current[0].tasks], now_s)
         authority = Authority(epoch=term.epoch, leader=term.leader, sequence=book.sequence)
         grants = Grants(authority=authority, holdings=holdings)

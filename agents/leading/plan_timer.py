@@ -30,7 +30,8 @@ QUICK_S: Final = 0.1
 SLOWEST_S: Final = 0.6
 """The greatest allowance: one long search says little of the next plan."""
 
-OVERRUNS, RECENT_PLANS = 3, 10
+OVERRUNS = 3
+RECENT_PLANS = 10
 """A host is too slow if so many of the recent plans cost a period. A single one, such as a term's first, may do so."""
 
 
@@ -54,7 +55,9 @@ class PlanTimer:
     """
 
     def __init__(self, period_s: float, person_m_s: float, now_s: float, *, skips: bool) -> None:
-        self._period_s, self._person_m_s, self._skips = period_s, person_m_s, skips
+        self._period_s = period_s
+        self._person_m_s = person_m_s
+        self._skips = skips
         # At multiples of the period, as then the set of the person is worked out for the reports anyway.
         self._rhythm = Rhythm(period_s, period_s * math.floor(now_s / period_s))
         self._planned_s = -math.inf
@@ -82,7 +85,8 @@ class PlanTimer:
             now_s: the present time.
             driving: whether a robot drives, or waits to drive on.
         """
-        before, passed_s = self._glance, now_s - self._planned_s
+        before = self._glance
+        passed_s = now_s - self._planned_s
         if not self._skips or glance is None or before is None:
             return True
         if passed_s >= (DRIVING_S if driving else STANDING_S) - EARLY_S:
@@ -93,7 +97,8 @@ class PlanTimer:
 
     def note_request(self, glance: Glance | None, now_s: float) -> None:
         """A plan is being made for the person as they are now."""
-        self._glance, self._planned_s = glance, now_s
+        self._glance = glance
+        self._planned_s = now_s
 
     def note_result(self, planning_s: float, now_s: float) -> str:
         """A plan has taken so long; returns a sentence if the leader keeps missing its period, else nothing."""

@@ -28,13 +28,15 @@ CHOOSES_S: Final = 0.5
 NEAR_M: Final = 2.5
 """A robot that is so near to the feasible set is slowed by the rule for the person."""
 
-HIDDEN, FADES_M = 0.2, 12.0
+HIDDEN = 0.2
+FADES_M = 12.0
 """The weight of a radio behind a wall, and the distance at which any weight halves because answers get lost."""
 
 KEEPS: Final = 1.3
 """The weight of a radio that is chosen already counts so many times, so that equal radios do not alternate."""
 
-SILENT_S, RESTS_S = 1.5, 4.0
+SILENT_S = 1.5
+RESTS_S = 4.0
 """A radio that was chosen and silent for the first time comes last for the second."""
 
 _KNOWN: Final = 0.01 * np.eye(2)
@@ -58,7 +60,8 @@ def choose_radios(
         arm = np.subtract(person, positions[radio])
         return np.asarray(weights[radio] * np.outer(arm, arm) / max(float(arm @ arm), 1e-9))
 
-    chosen, rest = [*first][: max(number - 1, 1)], {radio: information(radio) for radio in weights}
+    chosen = [*first][: max(number - 1, 1)]
+    rest = {radio: information(radio) for radio in weights}
     known = sum((rest.pop(radio) for radio in chosen), _KNOWN)
     while rest and len(chosen) < number:
         chosen.append(max(rest, key=lambda radio: float(np.linalg.det(known + rest[radio]))))
@@ -91,8 +94,13 @@ class RadioChoice:
         position_of: Callable[[str], Point | None],
         floor: Callable[[], Environment],
     ) -> None:
-        self._team, self._person, self._number = team, person, ranging.radios_at_once or len(team.radios)
-        self._direction, self._tracker, self._position_of, self._floor = direction, tracker, position_of, floor
+        self._team = team
+        self._person = person
+        self._number = ranging.radios_at_once or len(team.radios)
+        self._direction = direction
+        self._tracker = tracker
+        self._position_of = position_of
+        self._floor = floor
         self._choosing = Rhythm(CHOOSES_S, 0.0)
         self._chosen_s: dict[str, float] = {}
         """Each chosen radio → when it was chosen, or last had a range."""
@@ -130,12 +138,15 @@ class RadioChoice:
         team = self._team
         found = {radio: team.base_position if radio == team.base else self._position_of(radio) for radio in team.radios}
         positions = {radio: position for radio, position in found.items() if position is not None}
-        weights, near, floor = {}, [], self._floor()
+        weights = {}
+        near = []
+        floor = self._floor()
         seen = {radio: floor.sees(position, person) for radio, position in positions.items()}
         around = floor.space.as_seen_from(person, np.array([*positions.values()])).tolist()
         positions = {radio: (x, y) for radio, (x, y) in zip(positions, around, strict=True)}
         for radio, position in positions.items():
-            distance_m, sees = math.dist(position, person), seen[radio]
+            distance_m = math.dist(position, person)
+            sees = seen[radio]
             weights[radio] = (1.0 if sees else HIDDEN) / (1.0 + (distance_m / FADES_M) ** 2)
             weights[radio] *= 1e-3 if radio in resting else KEEPS if radio in self._chosen_s else 1.0
             if radio != team.base and radio not in resting and np.hypot(*(possible - position).T).min() < NEAR_M:

@@ -44,7 +44,8 @@ CHANGED_DB: Final = 1.5
 NEWS_DB: Final = 3.0
 """The log tells of the loss of a wall when it has changed by so much."""
 
-SURPRISE_DB, SAME_PLACE_M = 12.0, 4.0
+SURPRISE_DB = 12.0
+SAME_PLACE_M = 4.0
 """It also tells of a link that is given up for losing so much more, unless it has told of one with ends so near."""
 
 
@@ -89,15 +90,24 @@ class RadioSurvey:
         floor: Callable[[], Environment],
         position_of: Callable[[str], Point | None],
     ) -> None:
-        self._team, self._allegiance, self._known, self._meter, self._links = team, allegiance, known, meter, links
-        self._floor, self._measured = floor, TeamLinks(allegiance.name, meter)
+        self._team = team
+        self._allegiance = allegiance
+        self._known = known
+        self._meter = meter
+        self._links = links
+        self._floor = floor
+        self._measured = TeamLinks(allegiance.name, meter)
         self._counted_on: Environment | None = None
-        self._position_of, self._book = position_of, ReadingBook(radio.model, self._locate)
-        self._learning, self._is_busy = Rhythm(PERIOD_S, 0.0), False
+        self._position_of = position_of
+        self._book = ReadingBook(radio.model, self._locate)
+        self._learning = Rhythm(PERIOD_S, 0.0)
+        self._is_busy = False
         self._before = self._published = known.map
         """The map that the book's readings are added to, and the last one that this peer has put into force."""
-        self._closes, self._told_odd = False, set[str]()
-        self._told_wall_db, self._told_floor_db = known.map.wall_db, known.map.floor_db
+        self._closes = False
+        self._told_odd = set[str]()
+        self._told_wall_db = known.map.wall_db
+        self._told_floor_db = known.map.floor_db
         self._told_links = deque[tuple[Point, Point]](maxlen=32)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
@@ -129,7 +139,8 @@ class RadioSurvey:
         return self._position_of(name) if is_located else None
 
     def _begin(self, now_s: float) -> Effect:
-        links, book = self._known.inform(self._links()), self._book
+        links = self._known.inform(self._links())
+        book = self._book
         if self._known.map is not self._published:  # another voter knew more
             self._before = self._published = self._known.map
             book.begin_anew()
@@ -139,7 +150,8 @@ class RadioSurvey:
         self._counted_on = floor
         book.note(self._allegiance.name, self._meter.links.values(), has_routers=bool(links.routers))
         readings = book.readings[-2 * MOST_READINGS :]
-        self._is_busy, self._closes = True, len(readings) >= MOST_READINGS
+        self._is_busy = True
+        self._closes = len(readings) >= MOST_READINGS
         if self._closes:
             book.begin_anew()
         members = {name: place for name in (self._team.base, *self._team.robots) if (place := self._locate(name))}
@@ -158,7 +170,8 @@ class RadioSurvey:
         return [relays[name] for name in reached[1:]]
 
     def _finish(self, done: JobDone, now_s: float) -> Iterator[Effect]:
-        self._is_busy, term = False, self._allegiance.term
+        self._is_busy = False
+        term = self._allegiance.term
         if done.failure or term is None or self._known.map is not self._published:
             return
         known, strips, surprises = done.result
@@ -207,7 +220,8 @@ def survey(
         reached: the positions of the robots and routers that measured links join to the base station, metres.
     """
     assert links.radio is not None
-    known, boxes = links.radio.known, [layer.bounds for layer in floor.layers]
+    known = links.radio.known
+    boxes = [layer.bounds for layer in floor.layers]
     # A peer may claim to be anywhere, and the work grows with the length of a link.
     readings = [
         one
@@ -224,7 +238,8 @@ def survey(
 
 def _find_surprises(links: LinkModel, known: RadioMap, readings: Sequence[Reading]) -> list[tuple[Point, Point, float]]:
     assert links.radio is not None
-    radio, ends = links.radio.radio, (np.array([one.p for one in readings]), np.array([one.q for one in readings]))
+    radio = links.radio.radio
+    ends = (np.array([one.p for one in readings]), np.array([one.q for one in readings]))
     beyond_db = [one.least_db for one in readings] - expected_loss_db(radio, links.sight, links.radio.known, *ends)
     is_given_up = (links.spare_db(*ends) >= 0.0) & (links.knowing(known).spare_db(*ends) < 0.0)
     rows = np.flatnonzero(is_given_up & (beyond_db >= SURPRISE_DB)).tolist()

@@ -46,7 +46,9 @@ class ReadingBook:
     def __init__(self, radio: RadioModel, position_of: Callable[[str], Point | None]) -> None:
         self._entries: dict[frozenset[tuple[int, int]], tuple[Reading, int]] = {}
         """The places of a link's ends → its reading, and the number of reports that this is the mean of."""
-        self._radio, self._position_of, self.signals = radio, position_of, SignalCheck()
+        self._radio = radio
+        self._position_of = position_of
+        self.signals = SignalCheck()
         self._silences: dict[tuple[str, str], int] = {}
 
     @property
@@ -92,7 +94,8 @@ class ReadingBook:
 
     def _bound_db(self, peer: str, link: MeasuredLink, *, is_direct: bool) -> tuple[float, float] | None:
         """The least and the greatest loss. What is heard over routers shows only that the direct link is no better."""
-        radio, silences = self._radio, self._silences
+        radio = self._radio
+        silences = self._silences
         silences[peer, link.to] = 0 if link.delivery else silences.get((peer, link.to), 0) + 1
         # A radio may go on telling the last signal of a lost link, and some tell 0 for none.
         if link.signal_dbm and link.delivery:

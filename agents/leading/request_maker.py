@@ -48,11 +48,15 @@ class RequestMaker:
         margins: Callable[[], Margins] = Margins,
         carried: CarriedRouters | None = None,
     ) -> None:
-        self._margins, self.carried = margins, carried or CarriedRouters(team)
+        self._margins = margins
+        self.carried = carried or CarriedRouters(team)
         self.last: PlanRequest | None = None
         """The request that was made last."""
-        self.tracker, self._world, self._link_watch = tracker, world, link_watch
-        self._robots, self._margin_m = team.robots, radio.margin_m
+        self.tracker = tracker
+        self._world = world
+        self._link_watch = link_watch
+        self._robots = team.robots
+        self._margin_m = radio.margin_m
         self._links = self._explained = radio.planned_links(world().sight(radio.margin_m))
 
     @property
@@ -85,7 +89,8 @@ class RequestMaker:
 
     def explain(self, links: LinkModel) -> Iterator[Effect]:
         """Log what the next plan does without, and the one before did not: nobody else says why a chain moves."""
-        before, self._explained = self._explained, links
+        before = self._explained
+        self._explained = links
         for router in sorted(links.silent_routers - before.silent_routers):
             yield _warning(f"no messages arrive via {router}: plans avoid it where possible")
         rooms = links.sight.rooms if links.sight.building else ()

@@ -7,7 +7,8 @@ from typing import Final
 ODD_DB: Final = 10.0
 """Two ends disagree if their signals differ by more than this on average."""
 
-LEAST_PAIRS, MOST_PAIRS = 3, 10
+LEAST_PAIRS = 3
+MOST_PAIRS = 10
 """The average needs so many pairs of readings, and is that of about so many."""
 
 

@@ -44,15 +44,24 @@ class SteeredTerm(TermOfOffice):
     """
 
     def __init__(
-        self, *arguments: Any, held: HeldGround, direction: Direction, silences: Silences, now_s: float,
+        self,
+        *arguments: Any,
+        held: HeldGround,
+        direction: Direction,
+        silences: Silences,
+        now_s: float,
         complete_by_s: float,
-    ) -> None:  # fmt: skip
+    ) -> None:
         super().__init__(*arguments, now_s=now_s, complete_by_s=complete_by_s)
-        self._held, self._direction, self._silences, self._planned_on = held, direction, silences, self._requests.world
+        self._held = held
+        self._direction = direction
+        self._silences = silences
+        self._planned_on = self._requests.world
         before = direction.last or self._order
         self._tasks = tuple(rebuild(one, now_s) for one in before.tasks)
         """The state of each robot. The robots go on with the tasks of the leader before."""
-        self._gap, self._paths = before.gap, dict[str, tuple[Point, ...]]()
+        self._gap = before.gap
+        self._paths = dict[str, tuple[Point, ...]]()
         self._latest: Plan | None = self._plan
         """The plan that the tasks come from."""
         self._states: dict[str, State] = {}
@@ -80,7 +89,9 @@ class SteeredTerm(TermOfOffice):
         self._call_roll(now_s)
         self._desk.note_return(self._states)
         if self._desk.standing != self._instructions:
-            self._instructions, self._urgent, self._order_at_s = self._desk.standing, True, now_s
+            self._instructions = self._desk.standing
+            self._urgent = True
+            self._order_at_s = now_s
         facts = self._available(now_s), self._silences.news(now_s), self._requests.tracker.goal(), self._requests.world
         self._facts, self._urgent = facts, self._urgent or facts != self._facts
         self._mind_tree(now_s)
@@ -89,12 +100,15 @@ class SteeredTerm(TermOfOffice):
 
     def inherit(self, before: SteeredTerm) -> None:
         """Go on with what this voter knew in a term that has just ended, as when its lease has lapsed."""
-        self._latest, self._memory, self._planned_on = before._latest, before._memory, before._planned_on
+        self._latest = before._latest
+        self._memory = before._memory
+        self._planned_on = before._planned_on
         self._stuck_s = before._stuck_s
 
     def _mind_tree(self, now_s: float) -> None:
         if self._nodes.look(now_s):
-            self._urgent, self._order_at_s = True, now_s
+            self._urgent = True
+            self._order_at_s = now_s
         self._settle(now_s)
 
     def _call_roll(self, now_s: float) -> None:
@@ -158,10 +172,13 @@ class SteeredTerm(TermOfOffice):
         self._urgent = False
         self._timer.note_request(self._requests.tracker.glance(now_s), now_s)
         if (world := self._requests.world) is not self._planned_on:
-            self._planned_on, self._memory = world, self._memory.on_another_map
-        team, available = self._team, self._available(now_s)
+            self._planned_on = world
+            self._memory = self._memory.on_another_map
+        team = self._team
+        available = self._available(now_s)
         places = {team.base: team.base_position, **{name: _soon(self._states[name]) for name in available}}
-        unheard, grants = self._silences.unheard(now_s), self._held.latest
+        unheard = self._silences.unheard(now_s)
+        grants = self._held.latest
         standing = {name: one.position for name, one in self._states.items() if name not in (*available, *unheard)}
         if self._direction.drives_in_parts:
             lost, blocked = find_by_sight(team, standing, unheard, (*available, *self._desk.excused))
@@ -223,7 +240,8 @@ class SteeredTerm(TermOfOffice):
         return tuple(one.message for one in tasks if one.robot not in held)
 
     def _give_order(self, now_s: float) -> None:
-        tasks, self._order = self._tasks_to_give(now_s), structs.replace(self._order, gap=self._gap)
+        tasks = self._tasks_to_give(now_s)
+        self._order = structs.replace(self._order, gap=self._gap)
         if self._take_next_order(self._expected_motion(tasks), tasks, now_s):
             self._effects += [Publish(self._order), *self._tree.look(now_s)]
 
@@ -231,19 +249,29 @@ class SteeredTerm(TermOfOffice):
         """The paths that the leader expects, for programs that watch. They schedule and certify nothing."""
         ways = []
         for task in tasks:
-            own, waypoints = self._team.robots[task.robot], self._paths.get(task.robot, (task.goal,))
+            own = self._team.robots[task.robot]
+            waypoints = self._paths.get(task.robot, (task.goal,))
             ways.append(
                 MemberWay(
-                    member=task.robot, radius_m=own.clear_radius_m, speed_m_s=own.speed_m_s, waypoints=waypoints,
-                    stages=(0, len(waypoints) - 1), scheduled=False,
+                    member=task.robot,
+                    radius_m=own.clear_radius_m,
+                    speed_m_s=own.speed_m_s,
+                    waypoints=waypoints,
+                    stages=(0, len(waypoints) - 1),
+                    scheduled=False,
                 )
-            )  # fmt: skip
+            )
         if not ways:
             return None
         return OrderedMotion(
-            plan=0, revision=0, first_stage=0, released=-1, ways=tuple(ways), connection="none",
+            plan=0,
+            revision=0,
+            first_stage=0,
+            released=-1,
+            ways=tuple(ways),
+            connection="none",
             map_revision=self._planned_on.revision,
-        )  # fmt: skip
+        )
 
 
 def _soon(state: State) -> Point:

@@ -85,14 +85,21 @@ class TermOfOffice(ABC):
         complete_by_s: float,
     ) -> None:
         self.term = term
-        self._briefing, self._team = briefing, briefing.team
-        self._allegiance, self._standing, self._reports = allegiance, orders, reports
-        self._requests, self._tree, self._desk, self._body = requests, tree, desk, body
+        self._briefing = briefing
+        self._team = briefing.team
+        self._allegiance = allegiance
+        self._standing = orders
+        self._reports = reports
+        self._requests = requests
+        self._tree = tree
+        self._desk = desk
+        self._body = body
         self._complete_by_s = complete_by_s
         last = first_order(term.leader) if orders.latest is None else orders.latest
         self._order = structs.replace(last, authority=Authority(epoch=term.epoch, leader=term.leader, sequence=0))
         """The last order given, or the next one."""
-        self._nodes, self._memory = NodeDrops(briefing, requests, last), PlanMemory()
+        self._nodes = NodeDrops(briefing, requests, last)
+        self._memory = PlanMemory()
         self._plan: Plan | None = last if last.decision else None
         """The plan whose tree is in force, also if another leader made it."""
         self._pending: PendingPlan | None = None
@@ -100,7 +107,9 @@ class TermOfOffice(ABC):
         """The operators' instructions that the leader plans with."""
         skips = abilities_of(briefing.planning).is_steady
         self._timer = PlanTimer(briefing.rates.planning_period_s, self._team.person_speed_m_s, now_s, skips=skips)
-        self._urgent, self._order_at_s, self._ordered_s = True, now_s, -math.inf
+        self._urgent = True
+        self._order_at_s = now_s
+        self._ordered_s = -math.inf
         self._complaints: dict[str, str] = {}
         """Subject → last complaint about it, so that the log has each complaint once."""
         self._left_out: dict[str, Point] = {}
@@ -143,7 +152,8 @@ class TermOfOffice(ABC):
 
     def collect(self) -> list[Effect]:
         """Effects since the last call."""
-        effects, self._effects = self._effects, []
+        effects = self._effects
+        self._effects = []
         return effects
 
     def _find_targets(self, missing: Iterable[str], now_s: float) -> tuple[Target, ...]:
@@ -184,7 +194,8 @@ class TermOfOffice(ABC):
 
     def _decide(self, plan: Plan, planning_s: float) -> None:
         """Make a plan the one that stands."""
-        before, self._plan = self._plan, plan
+        before = self._plan
+        self._plan = plan
         if plan.serves != (before is None or before.serves):
             # A search that gives up no relay costs nothing, and the person's silence has an alarm of its own.
             only_searches = plan.why is not None and plan.why.searches and (before is None or not before.relays)
@@ -210,12 +221,19 @@ class TermOfOffice(ABC):
             return False
         authority = structs.replace(self._order.authority, sequence=self._order.authority.sequence + 1)
         order = structs.replace(
-            self._order, authority=authority, warrant=warrant, instructions=self._instructions, tasks=tasks,
-            motion=motion, **self._nodes.news,
-        )  # fmt: skip
+            self._order,
+            authority=authority,
+            warrant=warrant,
+            instructions=self._instructions,
+            tasks=tasks,
+            motion=motion,
+            **self._nodes.news,
+        )
         if self._standing.give(order, now_s):
             return False
-        self._order, self._ordered_s, self._order_at_s = order, now_s, now_s + REPEAT_S
+        self._order = order
+        self._ordered_s = now_s
+        self._order_at_s = now_s + REPEAT_S
         return True
 
     def _complain(self, level: Literal["info", "warning", "error"], what: str, why: str) -> None:

@@ -33,7 +33,8 @@ class IioBarometer:
     """
 
     def __init__(self, _name: str, *, device: str = "") -> None:
-        self._device, self._trouble = device, ""
+        self._device = device
+        self._trouble = ""
         self._channel: Path | None = None
         self._read_s = self._changed_s = -math.inf
         self._last_pa = math.nan
@@ -52,10 +53,12 @@ class IioBarometer:
             self._channel = self._channel or _find_channel(self._device)
             pressure_pa = _read_pa(self._channel)
         except Unreadable as problem:
-            self._channel, self._trouble = None, str(problem)  # a chip that comes back may have another number
+            self._channel = None  # a chip that comes back may have another number
+            self._trouble = str(problem)
             return None
         if pressure_pa != self._last_pa:
-            self._last_pa, self._changed_s = pressure_pa, now_s
+            self._last_pa = pressure_pa
+            self._changed_s = now_s
         frozen = f"{self._channel.parent} repeats one pressure; check the barometer's wiring, or reload its driver"
         self._trouble = frozen if now_s >= self._changed_s + FROZEN_S else ""
         return pressure_pa  # also a repeated one, so that the team raises its alarm

@@ -24,7 +24,8 @@ SETTINGS_EVERY_S: Final = 10.0
 
 ANSWERS_S: Final = 1.5
 
-QUICKEST_S, SLOWEST_S = 1.0, 2.0
+QUICKEST_S = 1.0
+SLOWEST_S = 2.0
 """Shorter intervals than the first are not told apart. With longer ones than the second, a robot outruns the table."""
 
 SYSTEM_PROGRAMS: Final = "/usr/sbin:/sbin:/usr/local/sbin"
@@ -58,7 +59,9 @@ class BatmanNeighbours:
     """
 
     def __init__(self, _name: str, *, interface: str = "bat0", batctl: str = "batctl") -> None:
-        self._interface, self._batctl, self._trouble = interface, batctl, ""
+        self._interface = interface
+        self._batctl = batctl
+        self._trouble = ""
         self._addresses: tuple[str, ...] = ()
         self._announcements = Announcements(QUICKEST_S)
         self._neighbours: dict[str, float] | None = None
@@ -75,9 +78,11 @@ class BatmanNeighbours:
             if now_s > self._read_s + self._announcements.interval_s:  # announcements have gone by unseen
                 self._announcements = Announcements(self._announcements.interval_s)
             try:
-                self._neighbours, self._trouble = self._read(now_s), ""
+                self._neighbours = self._read(now_s)
+                self._trouble = ""
             except Unreadable as problem:
-                self._neighbours, self._trouble = None, str(problem)
+                self._neighbours = None
+                self._trouble = str(problem)
                 self._announcements = Announcements(self._announcements.interval_s)
             self._read_s = now_s
         return self._neighbours
@@ -100,15 +105,18 @@ class BatmanNeighbours:
         return self._announcements.note(silences_s, monotonic())
 
     def _read_settings(self) -> None:
-        name, mesh = self._interface, self._ask("mesh_json", _Mesh)
+        name = self._interface
+        mesh = self._ask("mesh_json", _Mesh)
         below = [one for one in self._rows("hardifs_json", _HardInterface) if one.active]
         if not below:
             remedy = f"bring the Wi-Fi interface up, and run `batctl meshif {name} interface add CARD`"
             raise Unreadable(f"{name} has no active interface; {remedy}")
         self._addresses = tuple(one.hard_address for one in below)
-        interval_ms, setting = mesh.orig_interval, f"meshif {name} orig_interval 1000"
+        interval_ms = mesh.orig_interval
+        setting = f"meshif {name} orig_interval 1000"
         if mesh.algo_name == "BATMAN_V":
-            interval_ms, setting = max(one.elp_interval for one in below), "hardif CARD elp_interval 500"
+            interval_ms = max(one.elp_interval for one in below)
+            setting = "hardif CARD elp_interval 500"
         if (interval_s := max(interval_ms / 1e3, QUICKEST_S)) > SLOWEST_S:
             raise Unreadable(
                 f"{name} announces itself only every {interval_s:g} s; run `batctl {setting}` on each host"
@@ -130,9 +138,13 @@ class BatmanNeighbours:
             raise Unreadable(f"the program {self._batctl} is missing; install it in version 2024.4 or newer")
         try:
             done = subprocess.run(
-                [program, "meshif", self._interface, query], stdin=subprocess.DEVNULL, capture_output=True,
-                timeout=ANSWERS_S, check=False, env={**os.environ, "LC_ALL": "C"},
-            )  # fmt: skip
+                [program, "meshif", self._interface, query],
+                stdin=subprocess.DEVNULL,
+                capture_output=True,
+                timeout=ANSWERS_S,
+                check=False,
+                env={**os.environ, "LC_ALL": "C"},
+            )
         except subprocess.TimeoutExpired as problem:
             raise Unreadable(f"{program} does not answer; check the mesh with `batctl neighbors`") from problem
         except OSError as problem:

@@ -18,7 +18,10 @@ READS_EVERY_S: Final = 0.3
 
 ANSWERS_S: Final = 1.5
 
-STATION, ACCESS_POINT, AD_HOC, MESH = 2, 3, 1, 7
+STATION = 2
+ACCESS_POINT = 3
+AD_HOC = 1
+MESH = 7
 """The types of interfaces that have stations, as ``enum nl80211_iftype`` numbers them."""
 
 ESTABLISHED: Final = 4
@@ -33,9 +36,11 @@ class WifiSignals:
     """
 
     def __init__(self, _name: str, *, interface: str = "") -> None:
-        self._wanted, self._trouble = interface, ""
+        self._wanted = interface
+        self._trouble = ""
         self._addresses: tuple[str, ...] = ()
-        self._signals, self._read_s = StationSignals(), -math.inf
+        self._signals = StationSignals()
+        self._read_s = -math.inf
 
     @staticmethod
     def check_options(_name: str, *, interface: object = "") -> None:
@@ -118,8 +123,10 @@ def _choose(interfaces: Sequence[Any], wanted: str) -> Any:
 def _stations(rows: Iterable[Any]) -> Iterator[Station]:
     """The stations with a link. A row without the time of its last frame may be a minute old, and is left out."""
     for row in rows:
-        address, info = row.get_attr("NL80211_ATTR_MAC"), row.get_attr("NL80211_ATTR_STA_INFO")
+        address = row.get_attr("NL80211_ATTR_MAC")
+        info = row.get_attr("NL80211_ATTR_STA_INFO")
         is_linked = address and info and info.get_attr("NL80211_STA_INFO_PLINK_STATE") in (None, ESTABLISHED)
         if is_linked and (inactive_ms := info.get_attr("NL80211_STA_INFO_INACTIVE_TIME")) is not None:
-            last_dbm, mean_dbm = info.get_attr("NL80211_STA_INFO_SIGNAL"), info.get_attr("NL80211_STA_INFO_SIGNAL_AVG")
+            last_dbm = info.get_attr("NL80211_STA_INFO_SIGNAL")
+            mean_dbm = info.get_attr("NL80211_STA_INFO_SIGNAL_AVG")
             yield Station(address, inactive_ms / 1e3, last_dbm, mean_dbm)

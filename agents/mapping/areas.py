@@ -56,10 +56,12 @@ def corrected_floor(plan: Environment, areas: Collection[MapArea]) -> CorrectedF
     walls = np.concatenate([np.empty((0, 2, 2)), *(seen_walls(area) for area in areas if area.walls)])
     added, solid, low = (shapes_of(areas, kinds) for kinds in (ADDS_FLOOR, STOPS_SIGHT, STOPS_ONLY_WHEELS))
     if (building := plan.building) is not None:
-        solid, low = (*solid, *building.across_gates(solid)), (*low, *building.across_gates(low))
+        solid = (*solid, *building.across_gates(solid))
+        low = (*low, *building.across_gates(low))
     if plan.walkable is not None:  # the overlap leaves no hairline of floor along the see-through areas
         low += tuple(shapely.buffer(plan.walkable.see_through, 1e-3, join_style="mitre"))
-    closed, seen = shapes_of(areas, {"closed"}), shapes_of((one for one in areas if not one.since_s), {"obstacle"})
+    closed = shapes_of(areas, {"closed"})
+    seen = shapes_of((one for one in areas if not one.since_s), {"obstacle"})
     scanned = tuple(one for one in seen if not any(map(one.intersects, closed)))
     return CorrectedFloor(plan, added, solid, low, walls, shapes_of(areas, {"opened"}), scanned)
 

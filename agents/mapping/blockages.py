@@ -29,7 +29,8 @@ DOOR_M: Final = 2.2
 
 def blocked_area(robot: RobotTraits, world: World, position: Point, velocity: Point, now_s: float) -> MapArea | None:
     """What has stopped a robot that wanted to drive on at a velocity; None if the map has something there already."""
-    floor, speed_m_s = (world.drivable or world.free).polygon, math.hypot(*velocity)
+    floor = (world.drivable or world.free).polygon
+    speed_m_s = math.hypot(*velocity)
     if speed_m_s == 0.0 or not floor.contains(shapely.Point(position).buffer(robot.radius_m + robot.pose_error_m)):
         return None
     ahead = np.array(velocity) / speed_m_s

@@ -97,8 +97,11 @@ class KnownBodies:
         reports: LatestReports,
         persons: Sequence[LocatedPerson],
     ) -> None:
-        self._robot, self._reports, self._persons = team.envelope, reports, persons
-        self._patience_s, self._is_relayed = patience_s(rates.control_hz), radio.is_relayed
+        self._robot = team.envelope
+        self._reports = reports
+        self._persons = persons
+        self._patience_s = patience_s(rates.control_hz)
+        self._is_relayed = radio.is_relayed
         self._starts = {robot: team.starts[robot] for robot in team.robots if robot != name}
         self.names = [*self._starts]
         self.radii_m = np.array([team.robots[robot].radius_m for robot in self._starts])
@@ -108,7 +111,8 @@ class KnownBodies:
 
     def teammates(self, now_s: float) -> Floats:
         """Discs (t, 5), metres, that contain the other robots, as capsules. A far one reports seldom, and gets more."""
-        robot, discs = self._robot, []
+        robot = self._robot
+        discs = []
         for name, start in self._starts.items():
             state = self._reports.last_state(name)
             driven_m = OLD_S * robot.speed_m_s * (state is not None and state.velocity != (0.0, 0.0))
@@ -156,7 +160,8 @@ class KnownBodies:
         own, person = min(fresh, key=lambda one: one[0].range_m)
         if own.range_m > FARTHEST_M:
             return None
-        (runs, widths_m), radius_m = find_runs(hits, STEP_M), person.radius_m
+        runs, widths_m = find_runs(hits, STEP_M)
+        radius_m = person.radius_m
         counts = np.bincount(runs)
         arms = np.column_stack([np.bincount(runs, hits[:, axis]) for axis in (0, 1)]) / counts[:, None] - origin
         # The hits on a disc lie, on average, so far before its centre.
@@ -189,7 +194,8 @@ def on_walkers(origin: Point, hits: Floats, on_open_floor: Bools, movers: Sequen
 
 
 def _on_person(located: LocatedPerson, hits: Floats, now_s: float, around: Unfolding | None) -> Bools:
-    person, known = located.person, located.source.where(now_s)
+    person = located.person
+    known = located.source.where(now_s)
     is_gone = located.source.is_out_of_sight(now_s - SILENT_S * located.wears_tag)
     circle = None if known is None or is_gone else known[0].circle
     if known is None or circle is None or not len(hits):

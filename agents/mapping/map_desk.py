@@ -24,7 +24,9 @@ class MapDesk:
     """
 
     def __init__(self, book: OrderBook, voters: Roster, leader: str) -> None:
-        self._book, self._voters, self._leader = book, voters, leader
+        self._book = book
+        self._voters = voters
+        self._leader = leader
         self._at_hand: list[LedgerEntry] = []
         """The orders of the last :meth:`news`."""
         self._awaited: dict[LedgerEntry, MapRevision] = {}
@@ -39,17 +41,22 @@ class MapDesk:
             return None
         undone = [entry for entry in ledger.about(AREAS) if not entry.done and entry not in self._awaited]
         opening = next((entry for entry in undone if entry.order.what == "open"), None)
-        closed, before = closed_areas(ledger), [area for area in revised.areas if area.kind == "closed"]
-        removed, added = [area for area in before if area not in closed], [one for one in closed if one not in before]
+        closed = closed_areas(ledger)
+        before = [area for area in revised.areas if area.kind == "closed"]
+        removed = [area for area in before if area not in closed]
+        added = [one for one in closed if one not in before]
         self._at_hand = [entry for entry in undone if entry.order.what == "close" or entry is opening]
         self._seen = ledger, revised.revision
         if opening is None:
             return MapNews(removed=removed, added=added) if undone or removed or added else None
         order = opening.order
         return MapNews(
-            removed=removed, added=added, opened=shapely.Polygon(order.area),
-            keeps_walls=order.keeps_walls or opening.blocked, only_seen=order.only_seen,
-        )  # fmt: skip
+            removed=removed,
+            added=added,
+            opened=shapely.Polygon(order.area),
+            keeps_walls=order.keeps_walls or opening.blocked,
+            only_seen=order.only_seen,
+        )
 
     def settle(self, revision: MapRevision) -> None:
         """Learn which revision holds the last :meth:`news`."""

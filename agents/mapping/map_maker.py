@@ -113,12 +113,15 @@ class MapMaker:
         estimates: Sequence[SharedEstimate],
         book: OrderBook,
     ) -> None:
-        self._needs_sight, self._reads_long = (
-            ranging.needs_sight,
-            ranging.tag is not None or atlas.plan.world.free.building is not None,
-        )
-        self._team, self._atlas, self._map, self._allegiance = team, atlas, team_map, allegiance
-        self._position_of, self._link_watch, self._book = position_of, link_watch, book
+        self._needs_sight = ranging.needs_sight
+        self._reads_long = ranging.tag is not None or atlas.plan.world.free.building is not None
+        self._team = team
+        self._atlas = atlas
+        self._map = team_map
+        self._allegiance = allegiance
+        self._position_of = position_of
+        self._link_watch = link_watch
+        self._book = book
         self._estimates = estimates if has_plan(atlas.plan.world.free) else ()
         self._term: _Term | None = None
         self._job: tuple[_Term, MapRevision, bool] | None = None
@@ -127,13 +130,15 @@ class MapMaker:
 
     def observe(self, robot: str, observation: MapObservation, now_s: float) -> None:
         """Take an observation of a robot, which may be this one."""
-        term, position = self._term, self._position_of(robot)
+        term = self._term
+        position = self._position_of(robot)
         if term is None or position is None:
             return
         room = MOST_SEEN - sum(sender == robot for sender, _, _ in term.seen)
         column, row = (value / (TILE * CELL_M) for value in position)
         for tile in observation.tiles[: max(room, 0)]:
-            index, is_near = (tile.column, tile.row), max(abs(tile.column - column), abs(tile.row - row)) < TILES
+            index = (tile.column, tile.row)
+            is_near = max(abs(tile.column - column), abs(tile.row - row)) < TILES
             if is_near and (cells := unpack_tile(tile)) is not None:
                 term.seen.append((robot, index, term.disputes.weigh(robot, index, cells, now_s)))
         blocked = observation.blocked
@@ -186,17 +191,20 @@ class MapMaker:
             text = f"other robots see through obstacles that {robot} reports: its hits do not count for {MUTED_S:g} s"
             yield from _complain(term, f"{text}; check its scanner and its localisation")
         if ordered is None:
-            term.seen, term.added = [], {}
+            term.seen = []
+            term.added = {}
         revision = term.term.epoch, before.revision[1] + 1 if before.revision[0] == term.term.epoch else 1
         tiles = term.tiles[1] if term.tiles is not None and term.tiles[0] == before.revision else None
-        self._job, term.revises_s = (term, before.revision, ordered is not None), now_s + PERIOD_S
+        self._job = (term, before.revision, ordered is not None)
+        term.revises_s = now_s + PERIOD_S
         yield Compute(REVISING, revise, (self._atlas, before, revision, tiles, news, now_s))
 
     def _check_walls(self, term: _Term, now_s: float) -> None:
         for estimate, check in zip(self._estimates, term.walls, strict=True):
             if self._reads_long or not check.is_due(estimate.newest_s, now_s):  # a long range refutes no wall
                 continue
-            walls, ranges = self._map.tables.world.possible, estimate.latest(now_s).ranges
+            walls = self._map.tables.world.possible
+            ranges = estimate.latest(now_s).ranges
             shape = check.look(walls, ranges, stopped_by_walls=estimate.radios.stopped_by_walls)
             if shape is not None:
                 term.added[""] = area_of("doubted", shape, now_s + AHEAD_S)
@@ -217,7 +225,8 @@ class MapMaker:
         return MapNews(seen, aged.removed, added, postponed=term.postponed, may_postpone=is_quiet)
 
     def _finish(self, done: JobDone, now_s: float) -> Iterator[Effect]:
-        job, self._job = self._job, None
+        job = self._job
+        self._job = None
         if job is None or job[0] is not self._term:
             return
         term, base, is_order = job

@@ -52,7 +52,9 @@ class Atlas:
     """
 
     def __init__(self, roadmap: Roadmap, planner_for: Callable[[Roadmap], TeamPlanner] = TeamPlanner) -> None:
-        self.roadmap, self.briefing, self.planner_for = roadmap, roadmap.briefing, planner_for
+        self.roadmap = roadmap
+        self.briefing = roadmap.briefing
+        self.planner_for = planner_for
         self.plan = MapTables(self, PLAN)
         self._revised = lru_cache(KEPT)(lambda corrections: MapTables(self, corrections))
         self.possible = lru_cache(KEPT)(self._find_possible)
@@ -77,8 +79,10 @@ class Atlas:
 
     def _find_agent_sight(self, doubted: tuple[MapArea, ...], name: str) -> AgentSight:
         """Only the plan's walls count: what scanners see may be a door. Unexplored space hides nobody for certain."""
-        robots, person = self.briefing.team.envelope, self.briefing.team.persons[name]
-        plan, possible = self.roadmap.world, self.possible(doubted)
+        robots = self.briefing.team.envelope
+        person = self.briefing.team.persons[name]
+        plan = self.roadmap.world
+        possible = self.possible(doubted)
         walked = World(possible, plan.anchor) if doubted or (robots.scanner and possible is not plan.free) else plan
         off_walls_m = person.radius_m - (UNNOTICED_M if robots.scanner else CLEARANCE_M)
         return AgentSight(
@@ -102,8 +106,11 @@ class MapTables:
     """
 
     def __init__(self, atlas: Atlas, corrections: MapCorrections) -> None:
-        self.corrections, self._atlas, self._plan = corrections, atlas, atlas.roadmap.world
-        self._team, self._radio = atlas.briefing.team, atlas.briefing.radio
+        self.corrections = corrections
+        self._atlas = atlas
+        self._plan = atlas.roadmap.world
+        self._team = atlas.briefing.team
+        self._radio = atlas.briefing.radio
         self._sights: dict[str, AgentSight] = {}
         self._floors: dict[str, SteeredFloor] = {}
         self.doubted = tuple(area for area in corrections.areas if area.kind == "doubted")
@@ -193,14 +200,17 @@ class MapTables:
     @cached_property
     def hidden(self) -> dict[str, HiddenGround]:
         """For each person who is ranged, where they may be hidden from a position. Things that were found hide too."""
-        margin_m, ranged = self._radio.margin_m, (name for name, one in self._team.persons.items() if not one.announces)
+        margin_m = self._radio.margin_m
+        ranged = (name for name, one in self._team.persons.items() if not one.announces)
         certain = self.world.sight(margin_m)
         return {name: partial(hidden_ground, self.sight_of(name).room, certain, margin_m) for name in ranged}
 
     def particle_filter(self, person: str) -> ParticleFilter:
         """The filter for a person's track. Its tables take long to build at first."""
-        speed_m_s, ranging = self._team.persons[person].speed_m_s, self._atlas.briefing.ranging
-        links, goals = self.likely_links.in_sight, self.roadmap.destinations
+        speed_m_s = self._team.persons[person].speed_m_s
+        ranging = self._atlas.briefing.ranging
+        links = self.likely_links.in_sight
+        goals = self.roadmap.destinations
         return ParticleFilter(links, goals, speed_m_s, 1.0 / ranging.rate_hz, ranging.tag)
 
     @cached_property
@@ -212,7 +222,8 @@ class MapTables:
     @cached_property
     def expectation(self) -> Expectation:
         """What scanners should see. They know nothing of operators' orders, nor of what a bumper has felt."""
-        floor, areas = self.floor, self.corrections.areas
+        floor = self.floor
+        areas = self.corrections.areas
         things = shapely.union_all(shapes_of(areas, {"obstacle", "thin"}))
         thin = [one for one in shapes_of(areas, {"thin"}) if fits_between_rays(one)]
         return Expectation(

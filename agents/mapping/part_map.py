@@ -41,7 +41,8 @@ class PartMap:
     next_s = math.inf
 
     def __init__(self, team_map: TeamMap, direction: Direction) -> None:
-        self._map, self._direction = team_map, direction
+        self._map = team_map
+        self._direction = direction
         self._areas: tuple[MapArea, ...] = ()
         self._seen: list[tuple[Index, Int8s]] = []
         self._tiles: Tiles | None = None
@@ -57,7 +58,8 @@ class PartMap:
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Follow the acting leader's obstacles, or find them."""
-        direction, last = self._direction, self._direction.last
+        direction = self._direction
+        last = self._direction.last
         if isinstance(event, Heard) and isinstance(event.envelope.body, MapObservation):
             self.observe(event.envelope.body)
         elif isinstance(event, JobDone) and event.job == FINDING:
@@ -67,7 +69,8 @@ class PartMap:
                 self._tiles = found.tiles
                 self._use([one for one in found.things if one not in self._map.revised.areas][-MOST_PART_AREAS:])
         if not direction.acts:
-            self._tiles, self._seen = None, []
+            self._tiles = None
+            self._seen = []
             # One that has just been elected has given no order yet, and its own last tasks have no obstacles.
             if last is not None and not last.term.epoch and direction.term is None:
                 self._use(last.areas)
@@ -77,7 +80,9 @@ class PartMap:
             self._unled_s = now_s
         if not (direction.acts and self._seen and now_s >= self._finds_s):
             return ()
-        seen, self._seen, self._finds_s = self._seen, [], math.inf
+        seen = self._seen
+        self._seen = []
+        self._finds_s = math.inf
         areas = (*self._map.revised.areas, *self._areas)
         return (Compute(FINDING, find_things, (self._map.atlas.plan.world.free, areas, self._tiles, seen)),)
 

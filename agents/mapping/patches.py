@@ -16,7 +16,8 @@ MOST_CORNERS: Final = 20_000
 
 def patch_between(before: MapCorrections, after: MapCorrections) -> MapPatch:
     """The patch that leads from one revision to another, with the areas in their order. O(n) for n corners."""
-    kept, removed = 0, []
+    kept = 0
+    removed = []
     for number, area in enumerate(before.areas):
         if kept < len(after.areas) and after.areas[kept] == area:
             kept += 1
@@ -29,7 +30,8 @@ def patched(before: MapCorrections, patch: MapPatch) -> MapCorrections | None:
     """The revision that a patch leads to; None if it has another base, or leads beyond the limits."""
     if patch.base not in (before.revision, PLAN.revision):
         return None
-    removed, old = set(patch.removed), before.areas if patch.base == before.revision else ()
+    removed = set(patch.removed)
+    old = before.areas if patch.base == before.revision else ()
     areas = (*(area for number, area in enumerate(old) if number not in removed), *patch.added)
     return MapCorrections(revision=patch.revision, areas=areas) if is_within_limits(areas) else None
 

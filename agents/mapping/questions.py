@@ -71,7 +71,8 @@ def opened_by_answer(plan: Environment, areas: Sequence[MapArea], shape: shapely
 
 def _undecided(plan: Environment, areas: Sequence[MapArea]) -> tuple[BaseGeometry, BaseGeometry]:
     """What is seen through and what is ground, each without the areas that operators have closed."""
-    floor, closed = corrected_floor(plan, areas), shapes_of(areas, {"closed"})
+    floor = corrected_floor(plan, areas)
+    closed = shapes_of(areas, {"closed"})
     if not closed or floor.seen_through.is_empty:
         return floor.seen_through, floor.ground
     shut = shapely.union_all(closed)

@@ -139,7 +139,8 @@ def find_things(
 
 def _is_slight(before: Sequence[MapArea], after: Sequence[MapArea]) -> bool:
     def is_matched(area: MapArea) -> bool:
-        shape, others = shape_of(area), shapes_of(after if area in before else before, {"obstacle"})
+        shape = shape_of(area)
+        others = shapes_of(after if area in before else before, {"obstacle"})
         return bool(shapely.union_all([*filter(shape.intersects, others)]).buffer(SLIGHT_M).covers(shape))
 
     return all(area.kind == "thin" or (area.kind == "obstacle" and is_matched(area)) for area in {*before} ^ {*after})
@@ -219,7 +220,8 @@ def _draw(areas: Sequence[MapArea]) -> dict[Index, Int8s]:
     for area in sorted((area for area in areas if not area.since_s), key=lambda area: area.kind != "floor"):
         edges = edges_of(shape_of(area))
         for index, window in _windows(shape_of(area)) if area.kind in ("floor", "obstacle", "thin") else ():
-            cells, within = tiles.setdefault(index, np.zeros((TILE, TILE), dtype=np.int8)), inside(edges, *window)
+            cells = tiles.setdefault(index, np.zeros((TILE, TILE), dtype=np.int8))
+            within = inside(edges, *window)
             if area.kind == "floor":
                 cells[within] = FREE
                 cells[near(seen_walls(area), CELL_M, *window) & (cells != FREE)] = OCCUPIED

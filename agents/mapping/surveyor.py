@@ -40,7 +40,8 @@ from protocol.messages import MOST_TILES, MapObservation, Point, State
 SCAN_S: Final = 0.15
 """Least time between two scans that enter the grid, because a passer-by has to have moved on after three."""
 
-STILL_S, SETTLED_S = 0.95, 3.0
+STILL_S = 0.95
+SETTLED_S = 3.0
 """That time for a robot that has stood for the second time, and has seen nothing but what the map explains."""
 
 TELL_S: Final = 0.35
@@ -50,7 +51,8 @@ AGAIN_S: Final = 1.6
 LONGEST_S: Final = 13.0
 """Time until a tile is told again, which doubles each time, and the most of it."""
 
-LEAST_OCCUPIED, LEAST_FREE = 2, 4
+LEAST_OCCUPIED = 2
+LEAST_FREE = 4
 """At least this many cells of a tile have to contradict the map."""
 
 
@@ -96,12 +98,17 @@ class Surveyor:
         tell_own: Callable[[MapObservation, float], None],
         strangers: Callable[[], Collection[str]] = tuple,
     ) -> None:
-        self._traits, self._present, self._bodies, self._view, self._robot = traits, tables, bodies, view, robot
+        self._traits = traits
+        self._present = tables
+        self._bodies = bodies
+        self._view = view
+        self._robot = robot
         self._tables = tables()
         """The tables that the grid compares with."""
         # The headings of real robots are not exact.
         self._matches = traits.steers_by_walls or traits.pose_error_m > MATCHED_M or traits.has_driver
-        self._tell_own, self._strangers = tell_own, strangers
+        self._tell_own = tell_own
+        self._strangers = strangers
         self._grid: ScanGrid | None = None
         """None before the first scan."""
         self._added_s = self._stirred_s = self._told_s = self._blocked_s = -math.inf
@@ -118,7 +125,8 @@ class Surveyor:
 
     def _follow_map(self) -> None:
         """Compare with the present revision. Where a new one has followed a tile only in part, the rest is news."""
-        earlier, self._tables = self._tables, self._present()
+        earlier = self._tables
+        self._tables = self._present()
         if self._grid is not None and self._tables is not earlier:
             before = self._grid.contradictions()
             self._grid.use_map(self._tables.expectation)
@@ -135,7 +143,8 @@ class Surveyor:
     def _take(self, scan: Scanned, now_s: float) -> Iterator[Effect]:
         self._follow_map()
         grid = self._grid = self._grid or ScanGrid(self._tables.expectation)
-        scan, floor_m = self._view.rays.check(scan, now_s), None
+        scan = self._view.rays.check(scan, now_s)
+        floor_m = None
         scan = self._matched(scan) if self._matches and len(scan.hits) else scan
         grid.centre(scan.origin)
         building = self._tables.world.free.building
@@ -147,14 +156,17 @@ class Surveyor:
             )
             floor_m = np.where(is_floor, scan.ranges_m, np.nan)
             scan = replace(scan, ranges_m=np.where(is_floor, np.nan, scan.ranges_m)) if is_floor.any() else scan
-        team, kinds, ranges_m = self._bodies.teammates(now_s), grid.classify(scan.hits), scan.ranges_m
+        team = self._bodies.teammates(now_s)
+        kinds = grid.classify(scan.hits)
+        ranges_m = scan.ranges_m
         if around is not None:
             team = np.concatenate([team[:0], *(around.met(one[None], REACH_M) for one in team)])
             kinds, ranges_m = self._across_gates(scan, kinds, around)
         on_team = self._bodies.on_team(scan.hits, team)
         known = on_team | self._bodies.on_person(scan.hits, now_s, around)
         kept = [row for row, name in enumerate(self._bodies.names) if name not in self._strangers()]
-        walls, others = self._tables.plan_walls, TeamBodies(team[kept], self._bodies.radii_m[kept])
+        walls = self._tables.plan_walls
+        others = TeamBodies(team[kept], self._bodies.radii_m[kept])
         self._view.see(scan, now_s, mapped=~kinds.on_open_floor, known=known, walls=walls, team=others, floor_m=floor_m)
         self._robot.person_at = self._bodies.find_person(scan.origin, scan.hits[~(kinds.explained | on_team)], now_s)
         stands = self._robot.state is not None and self._robot.state.velocity == (0.0, 0.0)
@@ -164,7 +176,8 @@ class Surveyor:
         apart_s = SCAN_S if now_s < self._stirred_s + SETTLED_S else STILL_S
         if now_s < self._added_s + apart_s or (building is not None and find_tilt(building, scan.origin) is not None):
             return  # the ranges of a tilted scanner are too long for the map
-        self._added_s, marks = now_s, np.isfinite(scan.ranges_m)
+        self._added_s = now_s
+        marks = np.isfinite(scan.ranges_m)
         on_bodies = known | (kinds.on_open_floor & self._bodies.on_unranged(scan.hits, now_s))
         if len(door := self._view.shared_door(now_s)):
             on_bodies |= kinds.on_open_floor & ~find_clear(scan.hits, door, 0.0)
@@ -186,7 +199,8 @@ class Surveyor:
             return kinds, scan.ranges_m
         there = around.building.move_all(scan.hits, layers[is_hit])
         rows = around.building.layers_of(around.building.mirror(there, around.layer)) != around.layer
-        explained, on_open_floor = kinds.explained.copy(), kinds.on_open_floor.copy()
+        explained = kinds.explained.copy()
+        on_open_floor = kinds.on_open_floor.copy()
         on_open_floor[rows] = find_clear(there[rows], self._tables.plan_walls, PLAN_GATE_M)
         explained[rows] = ~on_open_floor[rows]
         is_beyond[is_hit] = rows
@@ -194,10 +208,13 @@ class Surveyor:
 
     def _matched(self, scan: Scanned) -> Scanned:
         """The scan laid onto the walls."""
-        walls, (x, y) = walls_near(self._tables.world.free.walls, scan.origin, REACH_M), scan.origin
+        walls = walls_near(self._tables.world.free.walls, scan.origin, REACH_M)
+        x, y = scan.origin
         dx, dy, turn_rad, _ = match_scan(scan.origin, scan.hits, walls, self._traits.pose_error_m)
         if not self._traits.steers_by_walls:
-            dx, dy = 0.0, 0.0  # the guard needs hits and pose in one frame
+            # The guard needs hits and pose in one frame.
+            dx = 0.0
+            dy = 0.0
         self._view.shift = dx, dy
         return scan.carried(composed((x + dx, y + dy, turn_rad), (-x, -y, 0.0)))
 

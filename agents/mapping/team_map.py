@@ -55,13 +55,17 @@ class TeamMap:
     next_s = math.inf
 
     def __init__(self, atlas: Atlas, allegiance: Allegiance, reports: LatestReports, book: OrderBook) -> None:
-        self.atlas, self.tables = atlas, atlas.plan
+        self.atlas = atlas
+        self.tables = atlas.plan
         """The tables in force, with this voter's own areas. Its components read them here whenever they need the
         map."""
         self.revised = PLAN
         """The revision in force, as a leader has published it."""
-        self._allegiance, self._reports, self._book = allegiance, reports, book
-        self._voters, self._base = atlas.briefing.team.voters.voters, atlas.briefing.team.base
+        self._allegiance = allegiance
+        self._reports = reports
+        self._book = book
+        self._voters = atlas.briefing.team.voters.voters
+        self._base = atlas.briefing.team.base
         self._latest = PLAN
         """The latest revision received. A job may still be building its tables."""
         self._added: tuple[MapArea, ...] = ()
@@ -137,7 +141,8 @@ class TeamMap:
                 yield Compute(BUILDING, object_to_tables, (self._building[1],))
 
     def _finish(self, done: JobDone, now_s: float) -> Iterator[Effect]:
-        built, self._building = self._building, None
+        built = self._building
+        self._building = None
         if built is None or built[0].revision < self.revision:
             return
         if fault := done.failure or done.result:
@@ -145,7 +150,8 @@ class TeamMap:
             if self._added:
                 self._added = ()
             elif built[0].revision > self.revision:
-                self._latest, self._built = self.revised, None
+                self._latest = self.revised
+                self._built = None
             yield Record(LogLine(level="warning", text=f"{what} cannot be used: {fault}"))
             return
         revised, self.tables = built
@@ -154,7 +160,9 @@ class TeamMap:
         yield from self._build()
 
     def _adopt(self, revised: MapCorrections, now_s: float) -> Iterator[Effect]:
-        self.revised, self._recent, self._helps_s = revised, (revised, *self._recent[: KEPT - 1]), now_s + ANSWERED_S
+        self.revised = revised
+        self._recent = (revised, *self._recent[: KEPT - 1])
+        self._helps_s = now_s + ANSWERED_S
         if self._allegiance.term is not None or self._allegiance.name == self._base:
             yield Publish(revised, repeats=True)  # for programs only
 

@@ -50,7 +50,8 @@ class WallCheck:
     """
 
     def __init__(self, person_speed_m_s: float, pose_error_m: float, *, needs_sight: bool) -> None:
-        self._speed_m_s, self._needs_sight = person_speed_m_s, needs_sight
+        self._speed_m_s = person_speed_m_s
+        self._needs_sight = needs_sight
         self._eyes = _AROUND * pose_error_m if pose_error_m else _AROUND[:1]
         self._taken_s = self._allowed_s = -math.inf
         """Time of the last batch, and of the last one that the walls allowed."""
@@ -80,25 +81,30 @@ class WallCheck:
             reach_m = self._speed_m_s * (time_s - self._allowed_s) + 2.0 * PITCH_M
             away_m, rows = KDTree(self._allowed).query(agreeing, [*range(1, min(NEIGHBOURS, len(self._allowed)) + 1)])
             is_near = np.asarray(away_m)[:, 0] <= reach_m
-            agreeing, starts = agreeing[is_near], self._allowed[np.asarray(rows)[is_near]]
+            agreeing = agreeing[is_near]
+            starts = self._allowed[np.asarray(rows)[is_near]]
         if not len(agreeing):
             self._strikes = 0
             return None
         allowed = self._are_allowed(walls, agreeing, starts, batch)
         if allowed.any():
-            self._allowed, self._allowed_s, self._strikes = agreeing[allowed], time_s, 0
+            self._allowed = agreeing[allowed]
+            self._allowed_s = time_s
+            self._strikes = 0
             return None
         self._strikes += 1
         if self._strikes < STRIKES:
             return None
-        self._allowed, self._strikes = np.empty((0, 2)), 0
+        self._allowed = np.empty((0, 2))
+        self._strikes = 0
         return self._blame(walls, agreeing, starts[:, 0], batch)
 
     def _agreeing(self, batch: Sequence[ReadRange], time_s: float) -> Floats:
         """Samples (n, 2) of the positions that agree with all ranges of a batch."""
         slacks_m = [one.bound_m + self._speed_m_s * (time_s - one.time_s) + PITCH_M / 2.0 for one in batch]
         nearest = min(range(len(batch)), key=lambda row: batch[row].range_m)
-        range_m, slack_m = batch[nearest].range_m, slacks_m[nearest]
+        range_m = batch[nearest].range_m
+        slack_m = slacks_m[nearest]
         radii_m = np.maximum(np.linspace(range_m - slack_m, range_m + slack_m, 5), 0.0)
         angles = np.linspace(0.0, math.tau, math.ceil(math.tau * radii_m[-1] / PITCH_M), endpoint=False)
         rays = np.column_stack([np.cos(angles), np.sin(angles)])

@@ -34,8 +34,12 @@ class LedgerKeeper:
     def __init__(
         self, briefing: Briefing, allegiance: Allegiance, book: OrderBook, notary: Notary, is_mapped: Callable[[], bool]
     ) -> None:
-        self._briefing, self._allegiance, self._book = briefing, allegiance, book
-        self._notary, self._is_mapped, voters = notary, is_mapped, briefing.team.voters.voters
+        self._briefing = briefing
+        self._allegiance = allegiance
+        self._book = book
+        self._notary = notary
+        self._is_mapped = is_mapped
+        voters = briefing.team.voters.voters
         self._others = tuple(voter for voter in voters if voter != allegiance.name)
         self._exchange = Exchange(allegiance.name, voters.index(allegiance.name))
         self._unmatched: dict[str, LedgerReport] = {}
@@ -53,7 +57,8 @@ class LedgerKeeper:
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Merge what another voter sends, and say what is due."""
         if isinstance(event, Heard):
-            sender, report = event.envelope.sender, event.envelope.body
+            sender = event.envelope.sender
+            report = event.envelope.body
             return self._hear(sender, report, now_s) if isinstance(report, LedgerReport) else ()
         return self._speak(now_s) if self._book.ledger.entries or now_s >= self.next_s else ()
 
@@ -79,7 +84,8 @@ class LedgerKeeper:
 
     def _is_sound(self, entry: LedgerEntry, beside: Sequence[LedgerEntry], now_s: float) -> bool:
         """Whether an entry counts, and names not too many orders once it is merged with its other versions."""
-        order, briefing = entry.order, self._briefing
+        order = entry.order
+        briefing = self._briefing
         if object_to_form(order, briefing.team, briefing.planning) or entry.subject not in subjects_of(order):
             return False
         versions = (one for one in (*self._book.ledger.entries_of(order), *beside) if one.order == order)
@@ -94,8 +100,10 @@ class LedgerKeeper:
             self._book.receipts.note(voter, ledger.marks, stored=report.stored, mapped=report.mapped)
 
     def _speak(self, now_s: float) -> Iterator[Effect]:
-        book, allegiance = self._book, self._allegiance
-        stored, mapped = allegiance.is_stored, self._is_mapped()
+        book = self._book
+        allegiance = self._allegiance
+        stored = allegiance.is_stored
+        mapped = self._is_mapped()
         if (own := (book.ledger.digest, stored, mapped)) != self._noted:
             self._noted = own
             book.receipts.note(allegiance.name, book.ledger.marks, stored=stored, mapped=mapped)

@@ -96,7 +96,8 @@ def _object_to_locating(order: OperatorOrder, team: Team) -> str:
         return "the order 'locate' needs a position, and takes neither a robot nor an area"
     if objection := _object_to_name(order, team.named_persons):
         return objection
-    person, called = team.persons[order.agent or team.first_person.name], order.agent or team.naming.the
+    person = team.persons[order.agent or team.first_person.name]
+    called = order.agent or team.naming.the
     if person.announces:
         return f"{called} announces their own position, and has no track: correct the position on their device"
     if not person.has_steps:
@@ -124,7 +125,8 @@ def _object_to_shape(order: OperatorOrder) -> str:
 
 
 def _object_to_person(order: OperatorOrder, team: Team) -> str:
-    is_personal, crew = order.what in ("prefer", "mayday"), team.named_persons
+    is_personal = order.what in ("prefer", "mayday")
+    crew = team.named_persons
     if order.agent is None and not is_personal:
         return ""
     if objection := _object_to_name(order, crew) if crew else NO_CREW:

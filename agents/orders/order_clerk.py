@@ -94,9 +94,14 @@ class OrderClerk:
         team_map: TeamMap,
         position_of: Callable[[str], Point | None],
     ) -> None:
-        self._team, self._planning, self._allegiance = briefing.team, briefing.planning, allegiance
-        self._orders, self._book, self._notary = orders, orders.book, notary
-        self._map, self._position_of = team_map, position_of
+        self._team = briefing.team
+        self._planning = briefing.planning
+        self._allegiance = allegiance
+        self._orders = orders
+        self._book = orders.book
+        self._notary = notary
+        self._map = team_map
+        self._position_of = position_of
         self._requests: dict[str, _Request] = {}
         self._dropped = DroppedOrders()
         self._open_until_s = -math.inf
@@ -108,7 +113,8 @@ class OrderClerk:
         if isinstance(event, Heard) and isinstance(event.envelope.body, OperatorOrder):
             return self._receive(event, event.envelope.body, now_s)
         if isinstance(event, JobDone) and event.job == LOOKING and self._looking is not None:
-            (request, given_ms, proof), self._looking = self._looking, None
+            request, given_ms, proof = self._looking
+            self._looking = None
             request.refusal = event.failure or event.result or self._take(request, given_ms, proof)
         if now_s > self._open_until_s and not self._dropped:
             return ()
@@ -131,7 +137,9 @@ class OrderClerk:
                 yield Record(OrderReceived(operator=heard.envelope.sender, order=order))
         if not heard.dropped:
             self._dropped.withdraw(order.correlation)
-        request.latest_s, request.ignored, self._open_until_s = now_s, heard.ignored, now_s + OPEN_S
+        request.latest_s = now_s
+        request.ignored = heard.ignored
+        self._open_until_s = now_s + OPEN_S
         request.is_judged = request.is_judged or bool(self._book.ledger.entries_of(order))
         is_turn = self._looking is None and now_s >= request.first_s + self._wait_s(now_s)
         if not request.is_judged and (is_turn or is_urgent(order)):
@@ -150,7 +158,9 @@ class OrderClerk:
         return LEADERLESS_S if is_first and allegiance.obeyed(now_s) is None else STAND_IN_S
 
     def _judge(self, request: _Request, heard: Heard, now_s: float) -> Iterator[Effect]:
-        order, tables, proof = request.order, self._map.tables, None
+        order = request.order
+        tables = self._map.tables
+        proof = None
         if (signed := heard.signed) is not None:
             proof = OrderProof(operator=heard.envelope.sender, payload=signed.payload, seal=signed.seal)
         request.refusal = self._object(order, proof)
@@ -175,7 +185,8 @@ class OrderClerk:
         if proof is not None and max(len(proof.payload), len(proof.seal)) > MOST_SIGNED_BYTES:
             return f"a signed order has at most {MOST_SIGNED_BYTES} bytes: leave out what is no field of it"
         robots = {name: at for name in team.robots if (at := self._position_of(name)) is not None}
-        positions, possible = {team.base: team.base_position, **robots}, self._map.tables.world.possible
+        positions = {team.base: team.base_position, **robots}
+        possible = self._map.tables.world.possible
         return object_to_form(order, team, self._planning) or object_at_present(
             order, team, self._book.ledger, positions, possible
         )
@@ -189,7 +200,8 @@ class OrderClerk:
 
     def _take(self, request: _Request, given_ms: int, proof: OrderProof | None) -> str:
         """Enter an order in the ledger. Return why that is impossible, or nothing."""
-        order, ledger = request.order, self._book.ledger
+        order = request.order
+        ledger = self._book.ledger
         if ledger.entries_of(order):  # another voter was faster than the job
             return ""
         if not self._notary.has_keys and order.given_s is None:  # its envelope may have any time
@@ -211,12 +223,14 @@ class OrderClerk:
             return
         is_due = is_asked and now_s >= request.said_s + (REPLY_S if speaks else STAND_IN_REPLY_S)
         if is_due or (speaks and reply != request.said):
-            request.said, request.said_s = reply, now_s
+            request.said = reply
+            request.said_s = now_s
             yield Publish(reply)
 
     def _conclude(self, request: _Request, now_s: float) -> OrderReply | None:
         """What this voter can say of an order; None if there is nothing that the operator would understand."""
-        order, voters = request.order, self._team.voters.voters
+        order = request.order
+        voters = self._team.voters.voters
         entries = self._book.ledger.entries_of(order)
         if request.refusal and not entries:
             reason = request.refusal[:500]
@@ -230,9 +244,12 @@ class OrderClerk:
         freed = {one.robot for one in self._orders.instructions if one.what == "free"}
         unconfirmed = tuple(voter for voter in voters if voter not in confirmed and voter not in freed)
         return OrderReply(
-            correlation=order.correlation, accepted=request.is_accepted, confirmed=confirmed, unconfirmed=unconfirmed,
+            correlation=order.correlation,
+            accepted=request.is_accepted,
+            confirmed=confirmed,
+            unconfirmed=unconfirmed,
             ignored=request.ignored,
-        )  # fmt: skip
+        )
 
     def _accepts(self, entries: list[LedgerEntry], confirmed: tuple[str, ...], now_s: float) -> bool:
         if not (self._allegiance.leads(now_s) and self._team.voters.is_majority(confirmed)):

@@ -23,7 +23,9 @@ class PersonLocator:
     next_s = math.inf
 
     def __init__(self, book: OrderBook, tracks: Mapping[str | None, LateSteps], began_s: float) -> None:
-        self._book, self._tracks, self._began_s = book, tracks, began_s
+        self._book = book
+        self._tracks = tracks
+        self._began_s = began_s
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - it reads only the ledger
         """Pass the orders on. A track takes each of them once."""

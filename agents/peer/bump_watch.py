@@ -31,5 +31,6 @@ class BumpWatch:
         """Note that the body touches something. Returns whether a new bump begins with that."""
         if now_s > self._moves_until_s:
             return False
-        before_s, self._bumped_s = self._bumped_s, now_s
+        before_s = self._bumped_s
+        self._bumped_s = now_s
         return now_s > before_s + APART_S

@@ -87,7 +87,9 @@ class Casting:
         scenery: Scenery = NO_SCENERY,
     ) -> None:
         mission = mission.as_run()
-        self.environment, self.scenery, self._mission = environment, scenery, mission
+        self.environment = environment
+        self.scenery = scenery
+        self._mission = mission
         self.true_floor = environment if true_floor is None and scenery else true_floor
         """The true floor without things; None if the team's map is the whole truth."""
         world = World(environment, mission.base_station.start)
@@ -165,12 +167,15 @@ class Casting:
             KeyError: the roster does not have this name.
             ValueError: the map has no room for the peer's disc at its start, or the roster is invalid.
         """
-        mission, briefing = self._mission, brief(self._mission)
+        mission = self._mission
+        briefing = brief(self._mission)
         mission.entry(name)  # raises for a stranger
-        team, radio = briefing.team, briefing.radio
+        team = briefing.team
+        radio = briefing.radio
         sensors, has_kits = (None, False) if equipment is None else (equipment.sensors, equipment.plays_kits)
         if (person := team.persons.get(name)) is not None:
-            carried, routes = CarriedRouters(team), DataRoutes(team, radio, briefing.channels, name)
+            carried = CarriedRouters(team)
+            routes = DataRoutes(team, radio, briefing.channels, name)
             taps = LeavingTaps(routes.past_texts)
             parts = self._person_parts(briefing, person, carried, taps, incarnation, now_s, has_kit=has_kits)
             if person.has_steps and not person.simulated and equipment is not None:
@@ -234,10 +239,12 @@ class Casting:
         return {name: self.cast(name, now_s=starts_s[name]) for name in brief(self._mission).team.starts}
 
     def _make_body(self, briefing: Briefing, name: str, incarnation: int, parts: Sequence[Part]) -> PeerBody:
-        mission, plan = self._mission, self.environment
+        mission = self._mission
+        plan = self.environment
         if (choice := mission.drivers.get(name)) is None:
             return self.truth.body(mission, name, incarnation)
-        driver, building = partial(self._build_driver, choice, name), None if plan.building is None else plan
+        driver = partial(self._build_driver, choice, name)
+        building = None if plan.building is None else plan
         if side := next((part for part in parts if isinstance(part, TagSide)), None):
             return TagRadio(briefing, name, driver, lambda: side.radios, building)
         drawn = plan if building or has_plan(plan) else None
@@ -303,7 +310,8 @@ class Casting:
 
     def _with_radios(self, briefing: Briefing, name: str, voter: VoterParts, *, has_kit: bool) -> list[Part]:
         """A voter's components, and before its meter and each ranger the simulated radio that it reads."""
-        (parts, rangers, meter, reports), persons = voter, briefing.team.persons
+        parts, rangers, meter, reports = voter
+        persons = briefing.team.persons
         simulated = [persons[person] for person in rangers if persons[person].simulated]
         if simulated and not briefing.radio.is_relayed:  # else peers know their links by what they hear
             answers = self.truth.teammate_answers(self._mission, name, meter, reports.state)

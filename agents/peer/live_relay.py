@@ -80,10 +80,17 @@ class LiveRelay:
         wait_s: Callable[[float], float] = lambda span_s: span_s,
         right_of_way: RightOfWay | None = None,
     ) -> None:
-        name, self._endpoints = programs.name, {entry.name: entry.endpoint for entry in mission.processes}
-        self._programs, self._now, self._record, self._passes = programs, now, record, passes
-        self._lock, self._is_open, self._wait_s = threading.Lock(), True, wait_s
-        self._deliver, self._news = deliver, deque[BusEvent]()
+        name = programs.name
+        self._endpoints = {entry.name: entry.endpoint for entry in mission.processes}
+        self._programs = programs
+        self._now = now
+        self._record = record
+        self._passes = passes
+        self._lock = threading.Lock()
+        self._is_open = True
+        self._wait_s = wait_s
+        self._deliver = deliver
+        self._news = deque[BusEvent]()
         self._right_of_way = right_of_way or RightOfWay()
         sys.setswitchinterval(SWITCH_S)
         self._arrivals: SimpleQueue[bytes] = SimpleQueue()
@@ -92,12 +99,23 @@ class LiveRelay:
         )
         self._below = _Below(programs, self._datagrams)
         bus = pass_on(
-            mission, name, incarnation, self._below, kinds=role.hears, deliver=self._news.append, now=now,
-            record=record, seals=identity, role=role,
-        )  # fmt: skip
+            mission,
+            name,
+            incarnation,
+            self._below,
+            kinds=role.hears,
+            deliver=self._news.append,
+            now=now,
+            record=record,
+            seals=identity,
+            role=role,
+        )
         assert bus is not None
-        self._bus, self.reached = bus, bus.reached
-        self._looks_s, self._counts_s, self._was_ad_hoc = -math.inf, now() + COUNTED_S, bus.is_ad_hoc
+        self._bus = bus
+        self.reached = bus.reached
+        self._looks_s = -math.inf
+        self._counts_s = now() + COUNTED_S
+        self._was_ad_hoc = bus.is_ad_hoc
         self._sleeps_s = -math.inf
         """Until when the thread sleeps if nothing arrives."""
         self._thread = threading.Thread(target=self._serve, name="relay", daemon=True)
@@ -190,7 +208,8 @@ class LiveRelay:
                 self._sleeps_s = self._now() + LOOK_S
 
     def _turn(self, arrived: Collection[bytes]) -> None:
-        bus, names = self._bus, self._bus.relay.members.names
+        bus = self._bus
+        names = self._bus.relay.members.names
         wants = self._programs.subscribed_kinds() if self._now() >= self._looks_s else None
         with self._lock:
             for datagram in arrived:
@@ -214,7 +233,8 @@ class LiveRelay:
 
     def _tell(self, now_s: float) -> None:
         if now_s >= self._counts_s:
-            self._counts_s, below = now_s + COUNTED_S, self._below
+            self._counts_s = now_s + COUNTED_S
+            below = self._below
             self._record(
                 now_s, ChannelUse(frames=below.frames, length_bytes=below.length_bytes, is_full=self._bus.is_full)
             )
@@ -239,7 +259,9 @@ class _Below:
 
     def __init__(self, programs: ZenohBus, datagrams: Datagrams) -> None:
         self.frames = self.length_bytes = 0
-        self.echo, self.repeat, self._datagrams = programs.echo, programs.repeat, datagrams
+        self.echo = programs.echo
+        self.repeat = programs.repeat
+        self._datagrams = datagrams
 
     def publish(self, key: str, payload: bytes) -> None:
         self.frames += 1

@@ -20,7 +20,8 @@ class LoadGauge:
 
     def note(self, slept_s: float, worked_s: float) -> None:
         """Note a turn, in which the loop slept and then worked."""
-        asleep, at_work = math.exp(-slept_s / MEMORY_S), math.exp(-worked_s / MEMORY_S)
+        asleep = math.exp(-slept_s / MEMORY_S)
+        at_work = math.exp(-worked_s / MEMORY_S)
         self._busy = 1.0 - (1.0 - self._busy * asleep) * at_work
         self._all = 1.0 - (1.0 - self._all) * asleep * at_work
 

@@ -43,7 +43,8 @@ class MissionClock:
     """
 
     def __init__(self, run: Path, epoch_unix_s: float, factor: float = 1.0) -> None:
-        self._epoch_unix_s, self._factor = epoch_unix_s, factor
+        self._epoch_unix_s = epoch_unix_s
+        self._factor = factor
         self._led = LedClock(run / LED_CLOCK) if (run / LED_CLOCK).exists() else None
         self.simulator = SimulatorClock(run / SIMULATOR_CLOCK) if (run / SIMULATOR_CLOCK).exists() else None
         """The source of mission time if the run follows a simulator; else None."""
@@ -91,12 +92,15 @@ class MissionClock:
         ahead_s = self._wall_ahead_s()
         if ahead_s is None:
             return 0.0
-        before_s, self._ahead_s = self._ahead_s, ahead_s
+        before_s = self._ahead_s
+        self._ahead_s = ahead_s
         return ahead_s - before_s if before_s is not None and abs(ahead_s - before_s) > STEP_S else 0.0
 
     def _wall_ahead_s(self) -> float | None:
         """By how much the wall clock is ahead of this one; None if the process was interrupted meanwhile."""
-        before_s, wall_s, after_s = self.wall_s(), time.time(), self.wall_s()
+        before_s = self.wall_s()
+        wall_s = time.time()
+        after_s = self.wall_s()
         return wall_s - before_s if after_s - before_s < _HASTE_S else None
 
 

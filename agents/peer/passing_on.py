@@ -52,16 +52,28 @@ def pass_on(
     """
     if not mission.is_relayed:
         return None
-    team, names = mission.team, [entry.name for entry in mission.processes]
+    team = mission.team
+    names = [entry.name for entry in mission.processes]
     members = Members(team, names, name, mission.base_station.name, mission.person_traits, mission.router_traits)
     link_keys = Checksums(team, name, incarnation) if seals is None else seals.frame_keys(team)
     close = next((part for part in getattr(role, "parts", ()) if isinstance(part, ClosePeers)), None)
     network = mission.network_kind if mission.meeting else "ad-hoc"
     relay = Relay(
-        members, incarnation, link_keys, now(), close=None if close is None else lambda: close.names, seals=seals,
-        relays=network != "routed", unpack=decode,
-    )  # fmt: skip
+        members,
+        incarnation,
+        link_keys,
+        now(),
+        close=None if close is None else lambda: close.names,
+        seals=seals,
+        relays=network != "routed",
+        unpack=decode,
+    )
     return RelayingBus(
-        below, relay, kinds=kinds, deliver=deliver, now=now, network=network,
+        below,
+        relay,
+        kinds=kinds,
+        deliver=deliver,
+        now=now,
+        network=network,
         note=lambda last_hops: record(now(), Hearing(last_hops=last_hops)),
-    )  # fmt: skip
+    )

@@ -38,7 +38,8 @@ class LaterRecords:
     """
 
     def __init__(self, recorder: Recorder, name: str) -> None:
-        self._recorder, self._name = recorder, name
+        self._recorder = recorder
+        self._name = name
         self._waiting: deque[tuple[float, AnyRecord]] = deque()
 
     def record(self, time_s: float, what: AnyRecord) -> None:
@@ -90,10 +91,16 @@ class PeerLoop:
         right_of_way: RightOfWay | None = None,
         load: LoadGauge | None = None,
     ) -> None:
-        self._right_of_way, self._load = right_of_way or RightOfWay(), load or LoadGauge()
+        self._right_of_way = right_of_way or RightOfWay()
+        self._load = load or LoadGauge()
         self._wait_s = wait_s or (lambda span_s: span_s / factor)
-        self._shell, self._relaying, self._inbox, self._records = shell, relaying, inbox, records
-        self._now, self._wake, self._gauge = now, wake, LatenessGauge(records.record)
+        self._shell = shell
+        self._relaying = relaying
+        self._inbox = inbox
+        self._records = records
+        self._now = now
+        self._wake = wake
+        self._gauge = LatenessGauge(records.record)
         self._put_off_s: float | None = None
         """When the wake-up was due that the last turn has put off for the records."""
 
@@ -108,9 +115,12 @@ class PeerLoop:
             self._load.note(woke_s - begun_s, self._now() - woke_s)
 
     def _work(self, events: list[BusEvent | JobDone | Written | Called], ends: Callable[[], bool]) -> None:
-        shell, relaying, now = self._shell, self._relaying, self._now
+        shell = self._shell
+        relaying = self._relaying
+        now = self._now
         asked_s = shell.wake_at_s  # each message moves a time that has passed to the present
-        put_off_s, self._put_off_s = self._put_off_s, None
+        put_off_s = self._put_off_s
+        self._put_off_s = None
         for event in events:
             if ends():
                 return

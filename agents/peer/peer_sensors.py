@@ -118,7 +118,9 @@ class PeerSensors:
         """Each sensor that knows its own addresses → the other peers that carry one."""
         self.address_book = AddressBook(name, self._addressed)
         """The component that exchanges these addresses."""
-        self._name, self._team, self._lines = name, briefing.team, mission.sensors
+        self._name = name
+        self._team = briefing.team
+        self._lines = mission.sensors
         self._sensors = {
             sensor: CheckedSensor(f"{sensor} of {name}", partial(build_sensor, one, name, sensor_team(mission, sensor)))
             for sensor, one in choices.items()
@@ -129,7 +131,8 @@ class PeerSensors:
         self._locates = self._is_tag == briefing.ranging.at_tag
         """Whether ranges between a person and a radio count at this end. Some kits give them at both."""
         self._speed_m_s = 0.0 if self._is_tag else briefing.team.speed_of(name)
-        self._bound_m, self._longer_m = briefing.team.traits_of(name).range_bound_m, briefing.ranging.longer_m
+        self._bound_m = briefing.team.traits_of(name).range_bound_m
+        self._longer_m = briefing.ranging.longer_m
         self._latest: dict[str, Readings] = {}
         self._late: dict[str, int] = {}
         self._looked_s = -LOOKS_EVERY_S
@@ -165,7 +168,8 @@ class PeerSensors:
 
     def read_pressure(self, _position: Point, _now_s: float) -> float | None:
         """The newest pressure, pascals; None if there is none since the last call."""
-        pressure, self._pressure = self._pressure, None
+        pressure = self._pressure
+        self._pressure = None
         return pressure[0] if pressure is not None and monotonic() <= pressure[1] + FRESH_S else None
 
     def failed_sensors(self) -> dict[str, str]:
@@ -205,7 +209,8 @@ class PeerSensors:
         """Keep a sensor's pressure. Say what is wrong if it has stopped giving any."""
         readings = self._latest[sensor]
         if readings.pressure_pa is not None:
-            self._pressure, self._pressure_s[sensor] = (readings.pressure_pa, readings.at_s), readings.at_s
+            self._pressure = (readings.pressure_pa, readings.at_s)
+            self._pressure_s[sensor] = readings.at_s
         is_silent = readings.at_s > self._pressure_s.get(sensor, readings.at_s) + SILENT_S
         return "air_pressure() gives no more readings; check the barometer" if is_silent else ""
 
@@ -222,9 +227,11 @@ class PeerSensors:
 
     def _level(self, sensor: str, place: Point, now_s: float) -> Iterator[Ranged]:
         """The usable ranges of a sensor's last look, along the floor and from the body's present place."""
-        readings, own = self._latest[sensor], self._lines[self._name][sensor]
+        readings = self._latest[sensor]
+        own = self._lines[self._name][sensor]
         for slant in readings.ranges:
-            to, age_s = self._owners(sensor).get(slant.to.lower(), ""), slant.age_s + monotonic() - readings.at_s
+            to = self._owners(sensor).get(slant.to.lower(), "")
+            age_s = slant.age_s + monotonic() - readings.at_s
             line = self._lines.get(to, {}).get(sensor)
             if line is None or line.height_m is None or own.height_m is None or age_s > STALE_S:
                 continue

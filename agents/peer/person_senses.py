@@ -66,8 +66,13 @@ class PersonSenses:
         is_calm: Callable[[float], bool],
         leads: Callable[[], bool] = lambda: False,
     ) -> None:
-        self.person, self._briefing, self._name, self._tables, self._reports = person, briefing, name, tables, reports
-        team, ranging = briefing.team, briefing.ranging
+        self.person = person
+        self._briefing = briefing
+        self._name = name
+        self._tables = tables
+        self._reports = reports
+        team = briefing.team
+        ranging = briefing.ranging
         self.estimate: SharedEstimate | None = None
         self.ranger: Ranger | None = None
         self.source: SharedEstimate | AnnouncedPlace
@@ -83,7 +88,8 @@ class PersonSenses:
         estimate: SharedEstimate | None = None
         if person.announces or not person.is_located:
             self.source = place = AnnouncedPlace(person.name, team.envelope.pose_error_m, person.pose_error_m)
-            self.in_view, self.parts = AnnouncedInView(lambda: tables().nominal_links, place), [place, self.lying]
+            self.in_view = AnnouncedInView(lambda: tables().nominal_links, place)
+            self.parts = [place, self.lying]
             chains = briefing.planning.redundancy
             if person.is_robot and briefing.planning.motion == "steering":
                 self.tracker = reported = ReportedTracker(team, person, name, reports, place, tables, chains)
@@ -94,15 +100,33 @@ class PersonSenses:
                 return
         else:
             self.source = self.estimate = estimate = SharedEstimate(
-                team, person, ranging, name, incarnation, self.sight, seed=briefing.seed, begun_s=now_s,
-                is_calm=is_calm, things=lambda: tables().obstacles, is_relayed=briefing.radio.is_relayed,
-            )  # fmt: skip
+                team,
+                person,
+                ranging,
+                name,
+                incarnation,
+                self.sight,
+                seed=briefing.seed,
+                begun_s=now_s,
+                is_calm=is_calm,
+                things=lambda: tables().obstacles,
+                is_relayed=briefing.radio.is_relayed,
+            )
         if building is not None:
             self.height = HeightWatch(building, person, team.base, self._outlines)
         self.tracker = tracker = RangedTracker(
-            team, person, ranging, name, reports, estimate, tables, briefing.planning, self.height,
-            lambda: self.lying.has_called, leads,
-        )  # fmt: skip
+            team,
+            person,
+            ranging,
+            name,
+            reports,
+            estimate,
+            tables,
+            briefing.planning,
+            self.height,
+            lambda: self.lying.has_called,
+            leads,
+        )
         heights = [self.height] if self.height else []
         if estimate is None:
             self.parts += [tracker, *heights]
@@ -147,7 +171,9 @@ class PersonSenses:
         return self.tracker.likely_place(now_s) if isinstance(self.tracker, RangedTracker) else None
 
     def _build_ranger(self, estimate: SharedEstimate) -> Ranger:
-        team, ranging, name = self._briefing.team, self._briefing.ranging, self._name
+        team = self._briefing.team
+        ranging = self._briefing.ranging
+        name = self._name
         if ranging.at_tag:
             return ToldRanger(team.traits_of(name), self.person, ranging, name, estimate, team.speed_of(name))
         checks = None
@@ -193,22 +219,34 @@ class PersonSenses:
 
     def watched(self, is_led: Callable[[float], bool], is_near: Callable[[float], bool]) -> WatchedPerson:
         """Build the components with which this voter, a robot, minds the person."""
-        briefing, person, source = self._briefing, self.person, self.source
-        robot, ranging, radio = briefing.team.robots[self._name], briefing.ranging, briefing.radio
+        briefing = self._briefing
+        person = self.person
+        source = self.source
+        robot = briefing.team.robots[self._name]
+        ranging = briefing.ranging
+        radio = briefing.radio
         hazards: HazardFinder
         if isinstance(source, AnnouncedPlace):
             hazards = AnnouncedHazards(robot, person, ranging, source, has_shadows=radio.is_relayed)
         else:
             silent = SilentRadio(
-                ranging, radio, self._name, lambda: self._tables().hidden[person.name], source,
-                self._reports.heard_at, is_led, self._tables().world.free.building,
-                None if self.height is None else self.height.trusted_bounds_m, self._reports.reported_s,
+                ranging,
+                radio,
+                self._name,
+                lambda: self._tables().hidden[person.name],
+                source,
+                self._reports.heard_at,
+                is_led,
+                self._tables().world.free.building,
+                None if self.height is None else self.height.trusted_bounds_m,
+                self._reports.reported_s,
                 self._is_swayed_by_steps,
-            )  # fmt: skip
+            )
             tracker = self.tracker
             assert isinstance(tracker, RangedTracker)
             hazards = RangedHazards(robot, person, ranging, source, silent, self.height, lambda: tracker.track)
-        hazards.may_lie, hazards.has_called = self.lying.may_lie, lambda: self.lying.has_called
+        hazards.may_lie = self.lying.may_lie
+        hazards.has_called = lambda: self.lying.has_called
         return WatchedPerson(PersonLookout(robot, person, ranging, self.tracker), hazards, is_near)
 
     @property

@@ -79,8 +79,11 @@ class PhoneInlet:
     """
 
     def __init__(self, address: str, now_s: Callable[[], float]) -> None:
-        self._now_s, self._counter, self._lock = now_s, StepCounter(), threading.Lock()
-        self._listener, self._closed = socket.socket(socket.AF_UNIX), threading.Event()
+        self._now_s = now_s
+        self._counter = StepCounter()
+        self._lock = threading.Lock()
+        self._listener = socket.socket(socket.AF_UNIX)
+        self._closed = threading.Event()
         self._listener.settimeout(PATIENCE_S)
         is_bound = self._bind(address)
         threading.Thread(target=self._serve, args=(address, is_bound), name="phone", daemon=True).start()

@@ -21,21 +21,39 @@ from protocol.messages import MapObservation, Router
 
 
 def build_steered_robot(
-    briefing: Briefing, name: str, team_map: TeamMap, held: HeldGround, watched: Mapping[str, WatchedPerson],
-    senses: Iterable[PersonSenses], reports: LatestReports, direction: Direction, silences: Silences,
-    orders: StandingOrders, now_s: float, *, observe: Callable[[MapObservation, float], None],
+    briefing: Briefing,
+    name: str,
+    team_map: TeamMap,
+    held: HeldGround,
+    watched: Mapping[str, WatchedPerson],
+    senses: Iterable[PersonSenses],
+    reports: LatestReports,
+    direction: Direction,
+    silences: Silences,
+    orders: StandingOrders,
+    now_s: float,
+    *,
+    observe: Callable[[MapObservation, float], None],
     measure: Callable[[LinkModel, float], LinkModel],
-) -> tuple[SteeredRobot, Surveyor]:  # fmt: skip
+) -> tuple[SteeredRobot, Surveyor]:
     """The component that steers the named robot, and the one that takes its scans.
 
     ``observe`` takes what the scans add to the map, and ``measure`` adds to a link model what is known at a time.
     """
-    team, rates, own = briefing.team, briefing.rates, briefing.team.robots[name]
+    team = briefing.team
+    rates = briefing.rates
+    own = briefing.team.robots[name]
     placed = tuple(Router(name=router, position=one.position) for router, one in team.routers.items() if one.position)
     seat = DriverSeat(
-        briefing, name, lambda: team_map.tables, held, watched, needs_scans=own.scanner, measure=measure,
+        briefing,
+        name,
+        lambda: team_map.tables,
+        held,
+        watched,
+        needs_scans=own.scanner,
+        measure=measure,
         put_down=lambda: placed if orders.latest is None else placed + orders.latest.nodes,
-    )  # fmt: skip
+    )
     robot = SteeredRobot(
         own,
         rates,

@@ -95,8 +95,15 @@ MAXIMUM_KEYS: Final = 1024
 """Most keys remembered at a time: the number of operators' keys is unlimited."""
 
 OPERATORS_HEAR: Final = (
-    ChainReport, EstimateReport, AlarmReport, OrderReply, GoalReply, MapCorrections, ReliefReport, CoverageReport,
-)  # fmt: skip
+    ChainReport,
+    EstimateReport,
+    AlarmReport,
+    OrderReply,
+    GoalReply,
+    MapCorrections,
+    ReliefReport,
+    CoverageReport,
+)
 """Messages that go into the recording as they are."""
 
 Placed = TypeVar("Placed", Track, RangeRequest)
@@ -195,7 +202,8 @@ class PeerShell:
         self.faults = 0
         """Number of events on which the role failed."""
         self._role = role
-        self._driver, self._sensors = driver, sensors
+        self._driver = driver
+        self._sensors = sensors
         self._follows = driver if isinstance(driver, WayDriver) else None
         self._wheeled = driver if isinstance(driver, VelocityDriver) else None
         self._fallible = driver if isinstance(driver, FallibleDriver) else None
@@ -204,10 +212,14 @@ class PeerShell:
         self._bumping = driver if isinstance(driver, BumpingDriver) else None
         self._dropping = driver if isinstance(driver, DroppingDriver) else None
         self._dropped: list[tuple[str, Point]] = []
-        self._bumps, self._scans = BumpWatch(), ScanThinning()
+        self._bumps = BumpWatch()
+        self._scans = ScanThinning()
         self._turning = driver if isinstance(driver, TurningBody) else None
-        self._delivery, self._send_data, self._battery = delivery, send_data, battery
-        self._bus, self._middle_x_m = bus, None if building is None else building.middle_x_m
+        self._delivery = delivery
+        self._send_data = send_data
+        self._battery = battery
+        self._bus = bus
+        self._middle_x_m = None if building is None else building.middle_x_m
         self._layers = () if building is None else building.layer_names
         self._name = name
         self._team = team
@@ -219,7 +231,9 @@ class PeerShell:
         self._execute = execute
         self._persist = persist
         self._truth = truth
-        self._drop, self._hears, self._read = drop, hears, read
+        self._drop = drop
+        self._hears = hears
+        self._read = read
         self._repeat = repeat or bus.publish
         self._sequence = 0
         self._listened: dict[str, Address] = {}
@@ -280,7 +294,8 @@ class PeerShell:
         """Bring the body up to date and wake the role. Without ``scans``, a new scan stays with the driver."""
         now_s = self._now()
         self.wake_at_s = math.inf
-        woken, ranges = self._look(now_s), self._driver.ranges()
+        woken = self._look(now_s)
+        ranges = self._driver.ranges()
         if self._sensors is not None:
             woken, ranges, mishaps = self._sensors.add_to(woken, ranges, now_s)
             for mishap in mishaps:
@@ -288,7 +303,8 @@ class PeerShell:
         for router in () if self._dropping is None else self._dropping.take_dropped():
             self._note_drop(DropNode(router))
         if self._dropped:
-            woken, self._dropped = structs.replace(woken, dropped=tuple(self._dropped)), []
+            woken = structs.replace(woken, dropped=tuple(self._dropped))
+            self._dropped = []
         for ranged in ranges:
             self._tell(ranged, now_s)
         if scans and self._sensing is not None and (scan := self._sensing.scan()) is not None:
@@ -315,17 +331,28 @@ class PeerShell:
             return Woken(pose, False, self._hears(), self._delivery(), None, blocked, battery, heading_rad, wheels)
         for mishap in self._fallible.mishaps():
             self._record(now_s, mishap)
-        measuring, pose = self._measuring, self._driver.pose()
+        measuring = self._measuring
+        pose = self._driver.pose()
         qualities, battery = (None, None) if measuring is None else (measuring.link_qualities, measuring.battery)
-        lost, heading_rad = self._fallible.lost, self._fallible.heading_rad
+        lost = self._fallible.lost
+        heading_rad = self._fallible.heading_rad
         signals_dbm = None if measuring is None else measuring.signal_strengths
         bumped = self._bumping is not None and self._bumping.has_bumped
         if bumped and self._bumps.touch(now_s):
             self._record(now_s, Bump(position=pose))
         return Woken(
-            pose, lost, self._hears(), self._delivery(), qualities, blocked, battery, heading_rad, wheels, signals_dbm,
+            pose,
+            lost,
+            self._hears(),
+            self._delivery(),
+            qualities,
+            blocked,
+            battery,
+            heading_rad,
+            wheels,
+            signals_dbm,
             bumped=bumped,
-        )  # fmt: skip
+        )
 
     def _listen(self, key: str) -> Address | None:
         """The address of a new key, if its messages are for this peer."""
@@ -346,8 +373,10 @@ class PeerShell:
 
     def _is_news(self, address: Address, envelope: Envelope) -> bool:
         """Whether this is the sender's latest message of its kind about its person; remembers it if so."""
-        speaker, incarnation = address.speaker, envelope.incarnation
-        source, order = (speaker, address.kind + address.about), (incarnation, envelope.sequence)
+        speaker = address.speaker
+        incarnation = envelope.incarnation
+        source = (speaker, address.kind + address.about)
+        order = (incarnation, envelope.sequence)
         if address.operator:
             memory = self._operators
         else:
@@ -477,9 +506,12 @@ class PeerShell:
 
     def _publish(self, body: AnyBody, *, repeats: bool) -> None:
         envelope = Envelope(
-            sender=self._name, incarnation=self._incarnation, sequence=self._sequence,
-            sent_at_s=round(self._wall_clock(), 4), body=body,
-        )  # fmt: skip
+            sender=self._name,
+            incarnation=self._incarnation,
+            sequence=self._sequence,
+            sent_at_s=round(self._wall_clock(), 4),
+            body=body,
+        )
         self._sequence += 1
         key = _key(self._team, self._name, kind_of(body), addressee_of(body), subject_of(body))
         (self._repeat if repeats else self._bus.publish)(key, encode(envelope, self._middle_x_m))

@@ -28,7 +28,9 @@ class SlicedMind(Mind):
 
     def __init__(self, parts: Sequence[Part], now: Callable[[], float]) -> None:
         super().__init__(parts)
-        self._now, self._done, self._has_started = now, 0, False
+        self._now = now
+        self._done = 0
+        self._has_started = False
 
     @property
     def is_interrupted(self) -> bool:
@@ -45,7 +47,9 @@ class SlicedMind(Mind):
 
     def _take_slice(self) -> Iterator[Part]:
         until_s = self._now() + SLICE_S if self._has_started else math.inf  # each part's first event is a wake-up
-        first, self._done, self._has_started = self._done, 0, True
+        first = self._done
+        self._done = 0
+        self._has_started = True
         for done, part in enumerate(self.parts[first:], first + 1):
             yield part
             if isinstance(part, COSTLY) and self._now() > until_s:

@@ -38,8 +38,13 @@ class StandIn:
         is_plugged: Callable[[], bool] = lambda: True,
         seed: str = "",
     ) -> None:
-        self._port, self._boot, self._ranges_m, self._is_plugged = port, boot, ranges_m, is_plugged
-        self._chance, self._ends, self._is_up = Random(seed), threading.Event(), threading.Event()
+        self._port = port
+        self._boot = boot
+        self._ranges_m = ranges_m
+        self._is_plugged = is_plugged
+        self._chance = Random(seed)
+        self._ends = threading.Event()
+        self._is_up = threading.Event()
         self._thread = threading.Thread(target=self._run, name=f"stand-in {port.name}", daemon=True)
         self._thread.start()
         self._is_up.wait(5.0)

@@ -54,7 +54,9 @@ def carry_data(
         called: is told the name of a person whose mayday has reached the base station; any thread calls it.
         relay: takes the packets to their far ends; None: they go over the bus.
     """
-    name, file, kept = bus.name, folder / TEXTS / f"{bus.name}.msgpack", b""
+    name = bus.name
+    file = folder / TEXTS / f"{bus.name}.msgpack"
+    kept = b""
     with suppress(FileNotFoundError):
         kept = file.read_bytes()
     routes = next(part for part in getattr(role, "parts", ()) if isinstance(part, DataRoutes))
@@ -69,13 +71,20 @@ def carry_data(
             called(passage.caller)
 
     data = DataBus(
-        bus.session, mission.team, name, routes.carrier(incarnation, kept, None if relay is None else relay.reached),
+        bus.session,
+        mission.team,
+        name,
+        routes.carrier(incarnation, kept, None if relay is None else relay.reached),
         others=[entry.name for entry in mission.roster if entry.name != name],
-        is_end=mission.entry(name).role != "robot", now=now, identity=identity,
-        keep=lambda content: _keep(file, content), note=note,
-        passes=(lambda _: True) if links is None else links.passes, has_restarted=incarnation > 0,
+        is_end=mission.entry(name).role != "robot",
+        now=now,
+        identity=identity,
+        keep=lambda content: _keep(file, content),
+        note=note,
+        passes=(lambda _: True) if links is None else links.passes,
+        has_restarted=incarnation > 0,
         relay=None if relay is None else relay.carry,
-    )  # fmt: skip
+    )
     if relay is not None:
         relay.give_data_to(data.arrive)
     return data

@@ -118,7 +118,8 @@ class VoterFactory:
             notary: judges the operators' orders.
         """
         voter = VoterBuilder(self, briefing, allegiance, incarnation, now_s, notary.began_s)
-        moving, tree = voter.moving(), voter.tree()
+        moving = voter.moving()
+        tree = voter.tree()
         return voter.assemble([*voter.knowing, *moving, tree, *voter.leading(tree), *voter.taking_orders(notary)])
 
 
@@ -126,11 +127,21 @@ class VoterBuilder:
     """One voter while it is composed: first what it knows, then its body, then what it does as the leader."""
 
     def __init__(
-        self, factory: VoterFactory, briefing: Briefing, allegiance: Allegiance, incarnation: int, now_s: float,
+        self,
+        factory: VoterFactory,
+        briefing: Briefing,
+        allegiance: Allegiance,
+        incarnation: int,
+        now_s: float,
         began_s: float = 0.0,
-    ) -> None:  # fmt: skip
-        self.factory, self.briefing, self.allegiance, self.now_s = factory, briefing, allegiance, now_s
-        team, radio, name = briefing.team, briefing.radio, allegiance.name
+    ) -> None:
+        self.factory = factory
+        self.briefing = briefing
+        self.allegiance = allegiance
+        self.now_s = now_s
+        team = briefing.team
+        radio = briefing.radio
+        name = allegiance.name
         self.steers = briefing.planning.motion == "steering"
         starts = {one.name: one.start if one.announces and radio.is_relayed else None for one in team.persons.values()}
         space = factory.atlas.roadmap.world.free.space
@@ -153,7 +164,8 @@ class VoterBuilder:
             for person, one in team.persons.items()
         }
         self.estimates = {person: one.estimate for person, one in senses.items() if one.estimate is not None}
-        sources, heard_s = {one: senses[one].source for one in senses}, {one: senses[one].heard_s for one in senses}
+        sources = {one: senses[one].source for one in senses}
+        heard_s = {one: senses[one].heard_s for one in senses}
         self.attendance = Attendance(team.persons, sources, heard_s, self.instructions)
         for person, estimate in self.estimates.items():
             estimate.is_wanted = partial(self.attendance.may_be_near, person)
@@ -164,24 +176,41 @@ class VoterBuilder:
         self.team_links = TeamLinks(name, self.meter)
         self.known_radio = KnownRadio(radio, team.voters.voters, now_s)
         self.link_watch = LinkWatch(
-            [*team.starts], reports.neighbours, self.team_links.between, self.known_radio.inform,
+            [*team.starts],
+            reports.neighbours,
+            self.team_links.between,
+            self.known_radio.inform,
             tuple if self.routers is None else self.routers.missed,
-        )  # fmt: skip
+        )
         routes = DataRoutes(team, radio, briefing.channels, name)
         self.calls = OpenCalls(team, name, routes.past_texts)
         self.probes = Probes(team, name) if radio.is_relayed else None
         self.map_maker = MapMaker(
-            team, briefing.ranging, factory.atlas, self.team_map, allegiance, self.position_of, self.link_watch,
-            [*self.estimates.values()], orders.book,
-        )  # fmt: skip
+            team,
+            briefing.ranging,
+            factory.atlas,
+            self.team_map,
+            allegiance,
+            self.position_of,
+            self.link_watch,
+            [*self.estimates.values()],
+            orders.book,
+        )
         self.robot: Robot | SteeredRobot | None = None
         self.held: HeldGround | None = None
         self.silences = Silences(briefing, name, self.planned_links, now_s)
         sensitivity_dbm = radio.model.sensitivity_dbm if radio.links_by_radio else None
         self.margin_watch = MarginWatch(
-            team, sensitivity_dbm, self.team_links, self.silences, self.position_of,
-            lambda: radio.known_routers(orders.latest), self.locate, space, lambda: self.carried.names,
-        )  # fmt: skip
+            team,
+            sensitivity_dbm,
+            self.team_links,
+            self.silences,
+            self.position_of,
+            lambda: radio.known_routers(orders.latest),
+            self.locate,
+            space,
+            lambda: self.carried.names,
+        )
         for person, one in senses.items():
             if isinstance(one.tracker, RangedTracker) and radio.links_by_radio:
                 one.tracker.signals = partial(self.signals_of, person)
@@ -202,9 +231,12 @@ class VoterBuilder:
         self.knowing += [self.known_radio] if radio.links_by_radio else []
         if self.steers:
             self.held = HeldGround(
-                name, incarnation, direction.granter, is_restarted=allegiance.is_restarted,
+                name,
+                incarnation,
+                direction.granter,
+                is_restarted=allegiance.is_restarted,
                 drives_in_parts=briefing.drives_in_parts,
-            )  # fmt: skip
+            )
             self.knowing.append(self.held)
         self.knowing.append(self.margin_watch)
 
@@ -231,7 +263,8 @@ class VoterBuilder:
 
     def working_links(self) -> LinkModel:
         """The planned links without those of the routers that this voter does not reach."""
-        links, relays = self.planned_links(), () if self.routers is None else self.routers.relays
+        links = self.planned_links()
+        relays = () if self.routers is None else self.routers.relays
         silent = frozenset(name for name, _ in links.routers if name in self.briefing.team.routers).difference(relays)
         return replace(links, silent_routers=silent) if silent else links
 
@@ -246,12 +279,14 @@ class VoterBuilder:
         if person.track is None:
             return person.position, 0.0, True
         position, error_m = locate_particles(person.track.places, self.tables().world.free.space)
-        is_fresh, is_ranged = now_s < person.track.time_s + STEADY_S, person.is_located
+        is_fresh = now_s < person.track.time_s + STEADY_S
+        is_ranged = person.is_located
         return position if is_fresh else None, 0.0 if is_ranged else error_m, is_ranged
 
     def signals_of(self, person: str) -> HeardSignals | None:
         """How well the members hear a person's radio; None if none does, since the radio may then be off."""
-        team, heard_db = self.briefing.team, self.margins().of(person)
+        team = self.briefing.team
+        heard_db = self.margins().of(person)
         places = {name: team.base_position if name == team.base else self.position_of(name) for name in heard_db}
         routers = self.briefing.radio.known_routers(self.orders.latest)
         places |= {name: routers[name] for name in heard_db if name in routers}
@@ -299,12 +334,21 @@ class VoterBuilder:
 
     def moving(self) -> list[Part]:
         """The components of the voter's body."""
-        briefing, team, name = self.briefing, self.briefing.team, self.allegiance.name
+        briefing = self.briefing
+        team = self.briefing.team
+        name = self.allegiance.name
         if name == team.base:
             base = BaseStation(
-                team, briefing.rates, briefing.radio, self.nominal_links,
-                lambda: self.team_map.revision, self.orders, self.reports, self.now_s, self.own_ground,
-            )  # fmt: skip
+                team,
+                briefing.rates,
+                briefing.radio,
+                self.nominal_links,
+                lambda: self.team_map.revision,
+                self.orders,
+                self.reports,
+                self.now_s,
+                self.own_ground,
+            )
             return [base]
         watched = {
             person: one.watched(self.direction.is_heard, partial(self.attendance.may_be_near, person))
@@ -313,7 +357,8 @@ class VoterBuilder:
         parts: list[Part] = []
         sightings = [one.tracker.sightings for one in self.senses.values() if isinstance(one.tracker, RangedTracker)]
         if self.held is None:
-            floor, hazards = self.tables().steered_floor(name), watched[team.first_person.name].hazards
+            floor = self.tables().steered_floor(name)
+            hazards = watched[team.first_person.name].hazards
             self.robot = self.factory.staged_robots.build(
                 briefing, self.allegiance, self.orders, self.reports, floor, hazards, self.now_s
             )
@@ -329,12 +374,23 @@ class VoterBuilder:
         return [*parts, self.robot]
 
     def _steered_robot(self, held: HeldGround, watched: dict[str, WatchedPerson]) -> tuple[SteeredRobot, Surveyor]:
-        radio, orders = self.briefing.radio, self.orders
+        radio = self.briefing.radio
+        orders = self.orders
         return build_steered_robot(
-            self.briefing, self.allegiance.name, self.team_map, held, watched, self.senses.values(), self.reports,
-            self.direction, self.silences, orders, self.now_s, observe=self._observe,
+            self.briefing,
+            self.allegiance.name,
+            self.team_map,
+            held,
+            watched,
+            self.senses.values(),
+            self.reports,
+            self.direction,
+            self.silences,
+            orders,
+            self.now_s,
+            observe=self._observe,
             measure=lambda links, at_s: self.link_watch.measure(links, radio.known_routers(orders.latest), at_s),
-        )  # fmt: skip
+        )
 
     def _observe(self, observation: MapObservation, now_s: float) -> None:
         self.map_maker.observe(self.allegiance.name, observation, now_s)
@@ -342,17 +398,33 @@ class VoterBuilder:
 
     def tree(self) -> TeamTree:
         """The component that agrees with the others on the team's tree. Call :meth:`moving` first."""
-        team, allegiance, orders, reports = self.briefing.team, self.allegiance, self.orders, self.reports
+        team = self.briefing.team
+        allegiance = self.allegiance
+        orders = self.orders
+        reports = self.reports
         surroundings = Surroundings(
-            team, self.briefing.radio, lambda: self.known_radio.inform(self.tables().roadmap.links.strained),
-            allegiance.name, orders, reports, self.robot, self.estimates, steers=self.steers,
-        )  # fmt: skip
+            team,
+            self.briefing.radio,
+            lambda: self.known_radio.inform(self.tables().roadmap.links.strained),
+            allegiance.name,
+            orders,
+            reports,
+            self.robot,
+            self.estimates,
+            steers=self.steers,
+        )
         return TeamTree(team, allegiance, orders, reports, surroundings)
 
     def leading(self, tree: TeamTree, advised: Collection[str] | None = None) -> list[Part]:
         """The components that work while this voter leads. They advise the persons in ``advised``, or else all."""
-        briefing, allegiance, orders, reports = self.briefing, self.allegiance, self.orders, self.reports
-        team, radio, name, tables = briefing.team, briefing.radio, allegiance.name, self.tables
+        briefing = self.briefing
+        allegiance = self.allegiance
+        orders = self.orders
+        reports = self.reports
+        team = briefing.team
+        radio = briefing.radio
+        name = allegiance.name
+        tables = self.tables
         parts: list[Part] = []
         auctioneer = None
         if briefing.planning.topology == "auction":
@@ -362,20 +434,37 @@ class VoterBuilder:
             parts.append(auctioneer)
         crew = CrewTracker(team.persons, {person: one.guide for person, one in self.senses.items()}, self.attendance)
         requests = RequestMaker(team, radio, lambda: tables().world, crew, self.link_watch, self.margins, self.carried)
-        batteries, rooms = BatteryWatch(team.robots, name), tables().nominal_links.sight.rooms
+        batteries = BatteryWatch(team.robots, name)
+        rooms = tables().nominal_links.sight.rooms
         relief = ReliefDesk(
             team, allegiance, orders, batteries, self.position_of, lambda: tables().roadmap, rooms, self.direction
         )
         leadership = Leadership(
-            briefing, allegiance, tree, orders, reports, requests, lambda: tables().planner, auctioneer, self.robot,
-            self.now_s, relief, motion=self._motion(),
-        )  # fmt: skip
+            briefing,
+            allegiance,
+            tree,
+            orders,
+            reports,
+            requests,
+            lambda: tables().planner,
+            auctioneer,
+            self.robot,
+            self.now_s,
+            relief,
+            motion=self._motion(),
+        )
         parts += [self.map_maker, batteries, relief] if self.steers else []
         if radio.links_by_radio:
             survey = RadioSurvey(
-                team, radio, allegiance, self.known_radio, self.meter, self.working_links,
-                lambda: self.tables().nominal_links.sight, self.position_of,
-            )  # fmt: skip
+                team,
+                radio,
+                allegiance,
+                self.known_radio,
+                self.meter,
+                self.working_links,
+                lambda: self.tables().nominal_links.sight,
+                self.position_of,
+            )
             parts.append(survey)
         if name == team.base:
             parts.append(MaydayRelay(team.persons, self.instructions, leadership.note_mayday))
@@ -399,7 +488,9 @@ class VoterBuilder:
 
     def taking_orders(self, notary: Notary) -> list[Part]:
         """The components that take the operators' orders and pass them on, whoever leads."""
-        briefing, allegiance, team_map = self.briefing, self.allegiance, self.team_map
+        briefing = self.briefing
+        allegiance = self.allegiance
+        team_map = self.team_map
         tracks = {
             name if one.person.is_named else None: one.tracker.steps
             for name, one in self.senses.items()
@@ -413,7 +504,8 @@ class VoterBuilder:
 
     def _choosing_radios(self) -> list[Part]:
         """The components that tell the persons' tags which radios to range; none if a tag ranges all of them."""
-        team, ranging = self.briefing.team, self.briefing.ranging
+        team = self.briefing.team
+        ranging = self.briefing.ranging
         if ranging.radios_at_once is None or ranging.radios_at_once >= len(team.radios):
             return []
         return [
@@ -432,29 +524,60 @@ class VoterBuilder:
 
     def _telling(self, leadership: Leadership, advised: Collection[str] | None) -> list[Part]:
         """The components that tell the operator and the persons how the mission stands."""
-        team, radio, attendance = self.briefing.team, self.briefing.radio, self.attendance
+        team = self.briefing.team
+        radio = self.briefing.radio
+        attendance = self.attendance
         silences = self.silences if self.steers and radio.is_relayed else None
         failures_s = tuple if self.routers is None else self.routers.failures_s
         gaps = GapWatch(team, self.allegiance, self.orders, self.reports, self.direction, silences, failures_s)
         health = SensorHealth(self.allegiance.name, listens=True)
         situation = SituationReports(
-            team, self.briefing.rates, radio, self.tables, self.allegiance, self.orders, self.reports,
-            {person: one.in_view for person, one in self.senses.items()}, leadership, self.robot, self.link_watch,
-            gaps, self.now_s, self.team_links, attendance.is_inside, self.known_radio.inform, self.probes,
-            self.calls.alarms, lambda: {person: one.at_limit_s for person, one in advisors.items()},
-            lambda: any(estimate.is_short for estimate in self.estimates.values()), self.routers, health.faults,
+            team,
+            self.briefing.rates,
+            radio,
+            self.tables,
+            self.allegiance,
+            self.orders,
+            self.reports,
+            {person: one.in_view for person, one in self.senses.items()},
+            leadership,
+            self.robot,
+            self.link_watch,
+            gaps,
+            self.now_s,
+            self.team_links,
+            attendance.is_inside,
+            self.known_radio.inform,
+            self.probes,
+            self.calls.alarms,
+            lambda: {person: one.at_limit_s for person, one in advisors.items()},
+            lambda: any(estimate.is_short for estimate in self.estimates.values()),
+            self.routers,
+            health.faults,
             lambda person, at_s: self.senses[person].likely_place(at_s),
             {person: one.plugged for person, one in self.senses.items() if one.plugged is not None},
-        )  # fmt: skip
+        )
         self.margin_watch.holds = situation.holds
         advisors: dict[str, Advisor] = {
             person: Advisor(
-                team, one.person, radio, self.tables, self.allegiance, self.orders, self.reports, one.guide,
-                self.robot, partial(situation.holds, person), partial(attendance.is_inside, person),
-                self.known_radio.inform, self.direction, self.margins, carried=self.carried,
+                team,
+                one.person,
+                radio,
+                self.tables,
+                self.allegiance,
+                self.orders,
+                self.reports,
+                one.guide,
+                self.robot,
+                partial(situation.holds, person),
+                partial(attendance.is_inside, person),
+                self.known_radio.inform,
+                self.direction,
+                self.margins,
+                carried=self.carried,
                 is_leaving=partial(attendance.is_leaving, person),
             )
             for person, one in self.senses.items()
             if advised is None or person in advised
-        }  # fmt: skip
+        }
         return [health, situation, *advisors.values(), *([DirectionLog(self.direction)] if self.steers else [])]

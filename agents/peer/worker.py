@@ -45,7 +45,10 @@ class Worker:
         now: Callable[[], float],
         record: Callable[[float, LogLine], None],
     ) -> None:
-        self._right_of_way, self._deliver, self._now, self._record = right_of_way, deliver, now, record
+        self._right_of_way = right_of_way
+        self._deliver = deliver
+        self._now = now
+        self._record = record
         self._jobs: SimpleQueue[Compute] = SimpleQueue()
         self._running: Compute | None = None
         self._overdue: Compute | None = None
@@ -66,7 +69,8 @@ class Worker:
             ended.set()
 
     def _run(self, compute: Compute) -> JobDone:
-        result, failure = None, ""
+        result = None
+        failure = ""
         with self._right_of_way.yielding():
             begun_s = self._now()
             stamp_thread()
@@ -81,7 +85,9 @@ class Worker:
         return JobDone(compute.job, result, self._now() - begun_s, failure)
 
     def _watch(self, ended: threading.Event) -> None:
-        seen, looks, patience = None, 0, PATIENCE_LOOKS
+        seen = None
+        looks = 0
+        patience = PATIENCE_LOOKS
         while not ended.wait(LOOK_S):
             running = self._running
             seen, looks = running, looks + 1 if running is seen else 0

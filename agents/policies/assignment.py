@@ -33,9 +33,15 @@ class Assignment(RobotTask, frozen=True, kw_only=True):
 
 
 def assign(
-    robot: str, why: Transition, goal: Point, detail: str = "", *,
-    escorts: str | None = None, behind: int = 0, insists: bool = False,
-) -> Assignment:  # fmt: skip
+    robot: str,
+    why: Transition,
+    goal: Point,
+    detail: str = "",
+    *,
+    escorts: str | None = None,
+    behind: int = 0,
+    insists: bool = False,
+) -> Assignment:
     """The assignment of a robot that takes a transition.
 
     Args:
@@ -49,9 +55,15 @@ def assign(
     """
     reason = " ".join(filter(None, (why.row.reason, detail)))
     return Assignment(
-        robot=robot, goal=goal, escorts=escorts, behind=behind, insists=insists, source=why.row.source, reason=reason,
+        robot=robot,
+        goal=goal,
+        escorts=escorts,
+        behind=behind,
+        insists=insists,
+        source=why.row.source,
+        reason=reason,
         why=why,
-    )  # fmt: skip
+    )
 
 
 def rebuild(task: RobotTask, now_s: float) -> Assignment:
@@ -75,7 +87,8 @@ def date_modes(planned: Iterable[Assignment], before: Sequence[Assignment], now_
 
 def describe_changes(planned: Iterable[Assignment], before: Sequence[Assignment], now_s: float) -> list[str]:
     """A sentence for each robot that a new plan has taken through another transition than the plan before."""
-    earlier, sentences = {one.robot: one for one in before}, []
+    earlier = {one.robot: one for one in before}
+    sentences = []
     for one in planned:
         last = earlier.get(one.robot)
         if last is not None and last.why is one.why:

@@ -56,7 +56,8 @@ class _Check:
         row = [site.base, *relays.values()]
         if posts.relays == situation.relays:  # the last chain, which a death or a shut door may have broken
             whole = [*takewhile(lambda pair: site.joins(*pair), pairwise(row))]
-            relays, row = dict(islice(relays.items(), len(whole))), row[: 1 + len(whole)]
+            relays = dict(islice(relays.items(), len(whole)))
+            row = row[: 1 + len(whole)]
             posts = Posts(relays, posts.spares)
         for (before, place), name in zip(pairwise(row), relays, strict=True):
             if not site.joins(before, place):

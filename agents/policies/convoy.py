@@ -22,7 +22,8 @@ class Convoy:
 
     def _find_joined(self, situation: Situation) -> dict[str, Point]:
         """The present relays up to the first gap, which a relay that has dropped out or a new wall may have left."""
-        joined, last = {}, self._site.base
+        joined = {}
+        last = self._site.base
         for name, position in situation.relays.items():
             if not self._site.joins(last, position):
                 break

@@ -39,7 +39,8 @@ def find_detours(kind: RobotKind, blocked: Blocked) -> Detours | None:
         shapely.buffer(shapely.LineString([one[:2], one[2:4]]), one[4] + kind.clear_radius_m, quad_segs=4)
         for one in blocked
     )
-    free, shapes = kind.graph.free.polygon, shapely.get_parts(shapely.union_all([*grown])).tolist()
+    free = kind.graph.free.polygon
+    shapes = shapely.get_parts(shapely.union_all([*grown])).tolist()
     # An obstacle closes a passage if the floor touches it on separate sides.
     closing = [one for one in shapes if shapely.get_num_geometries(shapely.line_merge(one.boundary & free)) > 1]
     return Detours(kind.graph, shapely.union_all(closing)) if closing else None
@@ -69,7 +70,8 @@ class Detours:
     """
 
     def __init__(self, graph: PlacementGraph, closed: shapely.Geometry) -> None:
-        self._graph, self._left = graph, shapely.difference(graph.free.polygon, closed)
+        self._graph = graph
+        self._left = shapely.difference(graph.free.polygon, closed)
         self._inside = shapely.buffer(self._left, -INSIDE_M, join_style="mitre")
         self._parts: list[tuple[GeodesicTable, Ints]] = []
         """For each part of the floor that was asked for, the paths to its placements, and the rows of these."""
@@ -106,7 +108,8 @@ class Detours:
         return x, y
 
     def _part_at(self, position: Point) -> tuple[GeodesicTable, Ints] | None:
-        position, placements = self._pull_inside(position), self._graph.positions
+        position = self._pull_inside(position)
+        placements = self._graph.positions
         for part in self._parts:
             if part[0].geodesics.environment.contains([position])[0]:
                 return part

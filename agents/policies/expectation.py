@@ -16,13 +16,16 @@ from planning.paths.polyline import tail
 
 def expect_whereabouts(roadmap: Roadmap, request: PlanRequest) -> Whereabouts:
     """Where the target may be at the onset of the request, and where it may go from there."""
-    target, team = request.target, roadmap.team
+    target = request.target
+    team = roadmap.team
     if target.is_meeting_place:  # no link to the person can be promised
         found = replace(announce(target.announced_path), announced=False)
     elif target.announced_path:
         found = announce(tail(target.announced_path, request.lead_s * team.person_speed_m_s))
     else:
-        region, positions, search_map = target.region, request.onset.places, request.memory.search_map
+        region = target.region
+        positions = request.onset.places
+        search_map = request.memory.search_map
         if region is not None and search_map is None:
             ranging, silent = (
                 np.reshape([position for name, position in positions.items() if name in names], (-1, 2))

@@ -42,7 +42,8 @@ Fleet: TypeAlias = Mapping[str, RobotKind]
 
 def alike(team: Team, graph: PlacementGraph) -> Fleet:
     """The robots of a team as if each were the largest and the slowest, on a graph that is made for that size."""
-    paces_m_s, clear_m = [one.climb_m_s for one in team.robots.values()], team.envelope.clear_radius_m
+    paces_m_s = [one.climb_m_s for one in team.robots.values()]
+    clear_m = team.envelope.clear_radius_m
     climb_m_s = None if None in paces_m_s else min(filter(None, paces_m_s), default=None)
     if graph.free.building is not None and climb_m_s is None:
         graph = widen(graph, 0.0, team.base_position, wheels_m=clear_m)
@@ -62,14 +63,18 @@ def each_its_own(team: Team, graph: PlacementGraph, world: World) -> Fleet:
         more_m = clear_radius_m - team.envelope.margin_m - graph.radius_m
         if more_m <= SAME_M and not on_wheels:
             return graph
-        lanes, wheels_m = world.lanes(team.door_radii, clear_radius_m), clear_radius_m if on_wheels else None
+        lanes = world.lanes(team.door_radii, clear_radius_m)
+        wheels_m = clear_radius_m if on_wheels else None
         return widen(graph, more_m * (more_m > SAME_M), team.base_position, lanes, wheels_m)
 
     has_stairs = graph.free.building is not None
     return {
         name: RobotKind(
-            own.speed_m_s, own.clear_radius_m, own.braking_s,
-            graph_for(own.clear_radius_m, has_stairs and own.climb_m_s is None), own.climb_m_s,
+            own.speed_m_s,
+            own.clear_radius_m,
+            own.braking_s,
+            graph_for(own.clear_radius_m, has_stairs and own.climb_m_s is None),
+            own.climb_m_s,
         )
         for name, own in team.robots.items()
-    }  # fmt: skip
+    }

@@ -93,7 +93,9 @@ class KeptLinks:
     def __init__(self, roadmap: Roadmap, request: PlanRequest, relays: Collection[str]) -> None:
         places = {**request.margins.places, **request.onset.places}
         heard = {name: at for name, at in places.items() if name not in request.unheard}
-        self._roadmap, self._request, self.names = roadmap, request, [*heard]
+        self._roadmap = roadmap
+        self._request = request
+        self.names = [*heard]
         self.places = np.array([*heard.values(), *request.links.working_routers.values()], dtype=np.float64)
         self._links_db = request.belief.between(self.places, self.places).margins_db
         self._base = self.names.index(roadmap.team.base)
@@ -117,7 +119,8 @@ class KeptLinks:
 
     def try_steps(self, robot: str, steps: Floats, *, carries: bool = False) -> Trial:
         """Judge some steps (k, 2) of a robot, from its position on. ``carries``: it does so although it is no relay."""
-        request, row = self._request, self.names.index(robot)
+        request = self._request
+        row = self.names.index(robot)
         believed = request.belief.between(steps, self.places)
         reserve_db = (carries or robot in self._relays) * (believed.doubts_db - believed.doubts_db[0]).clip(0.0)
         links_db = np.repeat(self._links_db[None], len(steps), axis=0)
@@ -176,7 +179,8 @@ class KeptLinks:
                     trial = self.try_steps(name, steps[: STEPS + 1])
                     if last := (len(trial.links_db) if name in exempt else trial.count_permitted()) - 1:
                         self.places[self.names.index(name)], self._links_db = steps[last], trial.links_db[last]
-                        paths[name], has_moved = steps[last:], True
+                        paths[name] = steps[last:]
+                        has_moved = True
         breaks = (
             Break(name, (steps.item(1, 0), steps.item(1, 1)), length(steps))
             for name, steps in paths.items()

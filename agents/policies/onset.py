@@ -70,9 +70,13 @@ class Onset:
                 for name, way in ways.items()
             }
         return structs.replace(
-            motion, plan=self.plan, revision=self.revision, first_stage=self.first_stage,
-            released=self.first_stage - 1, ways=tuple(ways.values()),
-        )  # fmt: skip
+            motion,
+            plan=self.plan,
+            revision=self.revision,
+            first_stage=self.first_stage,
+            released=self.first_stage - 1,
+            ways=tuple(ways.values()),
+        )
 
 
 def _join(before: MemberWay, after: MemberWay) -> MemberWay:

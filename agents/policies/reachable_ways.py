@@ -52,8 +52,11 @@ class ReachableWays:
         home: Point,
         table: GeodesicTable | None = None,
     ) -> None:
-        self._constants, self._piece_m = constants.DEPLOYMENTS.reach, constants.DEPLOYMENTS.chain.piece_m
-        self._geodesics, self._speed_m_s, self._home = geodesics, speed_m_s, home
+        self._constants = constants.DEPLOYMENTS.reach
+        self._piece_m = constants.DEPLOYMENTS.chain.piece_m
+        self._geodesics = geodesics
+        self._speed_m_s = speed_m_s
+        self._home = home
         self.table = table or spread(geodesics)
         self._nodes = self.table.places
         self._between = self.table.between
@@ -122,7 +125,8 @@ class ReachableWays:
         # Nobody asks how far it is to places beyond.
         far_m = gone_m + max(reach_m, *self._constants.growths_m) + ROUNDING_M
         rows = np.array([self.table.lengths(start, far_m) for start in samples])
-        nearest, lengths = rows.argmin(axis=0), rows.min(axis=0)
+        nearest = rows.argmin(axis=0)
+        lengths = rows.min(axis=0)
         ends = self._far_apart(np.flatnonzero((lengths > self._piece_m) & (lengths <= reach_m + gone_m)), lengths)
         going = [self._geodesics.path(samples[nearest[end]], self._nodes[end]) for end in ends]
         chances = self._chances(going, drift)

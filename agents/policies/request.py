@@ -180,7 +180,8 @@ class PlanRequest:
 
     def for_target(self, target: Target) -> PlanRequest:
         """The request as if this person were the only one; the request itself if that changes nothing."""
-        previous, search_map = self.previous, self.memory.search_maps.get(target.name)
+        previous = self.previous
+        search_map = self.memory.search_maps.get(target.name)
         if self.targets == (target,) and search_map is None and (previous is None or not previous.branches):
             return self
         return replace(

@@ -66,8 +66,13 @@ class Roadmap:
         deployments: ChainPlanner | None = None,
     ) -> None:
         self._plan_chains = plan_chains
-        self.briefing, self.team, self.world, self._deployments = briefing, briefing.team, world, deployments
-        self._robots, self._radio, self._planning = briefing.team.envelope, briefing.radio, briefing.planning
+        self.briefing = briefing
+        self.team = briefing.team
+        self.world = world
+        self._deployments = deployments
+        self._robots = briefing.team.envelope
+        self._radio = briefing.radio
+        self._planning = briefing.planning
         self.apart_m = 2.0 * self._robots.clear_radius_m + DEPLOYMENTS.apart_m
         """Least distance between the positions of two robots."""
 
@@ -142,14 +147,20 @@ class Roadmap:
     def search_party(self) -> SearchParty:
         """Spreads the robots that look for such a person."""
         return SearchParty(
-            self.links, self.graph, self.destinations.places, apart_m=self.apart_m,
-            speed_m_s=self._robots.speed_m_s, joined=self._radio.ends_at_walls, fleet=self.fleet,
-        )  # fmt: skip
+            self.links,
+            self.graph,
+            self.destinations.places,
+            apart_m=self.apart_m,
+            speed_m_s=self._robots.speed_m_s,
+            joined=self._radio.ends_at_walls,
+            fleet=self.fleet,
+        )
 
     @cached_property
     def reachable_ways(self) -> ReachableWays:
         """Gives the whereabouts of a person who is only ranged, for policies that read them."""
-        team, table = self.team, self.destinations
+        team = self.team
+        table = self.destinations
         return ReachableWays(table.geodesics, team.person_speed_m_s, self.links.in_sight, team.base_position, table)
 
     @property
@@ -191,7 +202,8 @@ class Roadmap:
     @cached_property
     def linked_graph(self) -> PlacementGraph:
         """The placements with all planned links, also those over the placed routers."""
-        graph, routers = limit_links(self.graph, self.links), [*self._radio.routers.values()]
+        graph = limit_links(self.graph, self.links)
+        routers = [*self._radio.routers.values()]
         return link_over_routers(graph, routers) if routers else graph
 
     @cached_property
@@ -201,7 +213,9 @@ class Roadmap:
 
     @cached_property
     def _compiled(self) -> CompiledMap:
-        world, radius_m, margin_m = self.world, self._robots.radius_m, self._robots.margin_m
+        world = self.world
+        radius_m = self._robots.radius_m
+        margin_m = self._robots.margin_m
         if self._tells_apart:
             beyond_m = (one.radius_m + (one.margin_m - margin_m) for one in self.team.robots.values())
             radius_m = max(min(beyond_m), LEAST_RADIUS_M)

@@ -44,7 +44,9 @@ class RoutedChain:
         may_end: bool,
         robot: float,
     ) -> None:
-        self._base, self._agent, self._names = base, agent, tuple(routers)
+        self._base = base
+        self._agent = agent
+        self._names = tuple(routers)
         self.routers = np.array(list(routers.values()), dtype=np.float64).reshape(-1, 2)
         """(R, 2) float, metres."""
         self.may_end = may_end
@@ -83,7 +85,8 @@ class RoutedChain:
         beside the chain, and the links are a tree all the same.
         """
         stops = self.stops(relays, agent)
-        joined, links = {stops[0][0]}, []
+        joined = {stops[0][0]}
+        links = []
         for (before, _), (name, _) in pairwise(stops):
             if name not in joined:
                 links.append((before, name))

@@ -18,8 +18,11 @@ def plan_search(roadmap: Roadmap, situation: Situation, *, keeps_relays: bool) -
         keeps_relays: whether the relays stay, because the person has probably just gone round a corner. If all robots
             are relays, the last one looks: from its position the person is out of sight.
     """
-    request, robots, team = situation.plan_request, situation.robots, roadmap.team
-    search_map, previous = request.memory.search_map, situation.previous
+    request = situation.plan_request
+    robots = situation.robots
+    team = roadmap.team
+    search_map = request.memory.search_map
+    previous = situation.previous
     assert search_map is not None
     chain = Plan(placements=(), edges=(), cost=0.0, relays_needed=0)
     if keeps_relays and previous is not None and len(situation.relays) == len(previous.relays):

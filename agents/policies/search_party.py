@@ -51,9 +51,13 @@ class SearchParty:
         joined: bool = False,
         fleet: Fleet | None = None,
     ) -> None:
-        self._joined, self._fleet = joined, fleet or {}
-        self._links, self._graph, self._hides = LinkModel.of(environment), graph, hides
-        self._apart_m, self._speed_m_s = apart_m, speed_m_s
+        self._joined = joined
+        self._fleet = fleet or {}
+        self._links = LinkModel.of(environment)
+        self._graph = graph
+        self._hides = hides
+        self._apart_m = apart_m
+        self._speed_m_s = speed_m_s
 
     @cached_property
     def _sees(self) -> Bools:
@@ -79,7 +83,8 @@ class SearchParty:
 
         Complexity: O(k N n) for k robots.
         """
-        chosen, places = SEARCH, self._graph.positions
+        chosen = SEARCH
+        places = self._graph.positions
         left = chances.astype(np.float64)
         free = np.ones(len(places), dtype=np.bool_)
         for obstacle in obstacles:
@@ -131,7 +136,8 @@ class SearchParty:
         """The goals, and a place for each of the others: where it is, or the nearest that is clear of all goals."""
         settled = dict(goals)
         for name in sorted(robots.keys() - goals.keys()):
-            here, taken = robots[name], [*obstacles, *settled.values()]
+            here = robots[name]
+            taken = [*obstacles, *settled.values()]
             if any(math.dist(here, other) <= self._apart_m for other in taken):
                 free = np.logical_and.reduce([self._clear_of(other) for other in taken])
                 away_s = np.where(free, self._drives_s(name, here), np.inf)

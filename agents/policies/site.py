@@ -42,8 +42,11 @@ class Site:
         agent_speed_m_s: float,
         apart_m: float,
     ) -> None:
-        self.environment, self.base = environment, base
-        self.robot_speed_m_s, self.agent_speed_m_s, self.apart_m = robot_speed_m_s, agent_speed_m_s, apart_m
+        self.environment = environment
+        self.base = base
+        self.robot_speed_m_s = robot_speed_m_s
+        self.agent_speed_m_s = agent_speed_m_s
+        self.apart_m = apart_m
         self._source = planner
 
     @classmethod

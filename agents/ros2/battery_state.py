@@ -35,5 +35,6 @@ def battery_of(message: Any, topic: str, full: float = 1.0, empty: float = 0.0) 
     if not 0.0 <= charge <= OVERFULL:
         remedy = "publish it from 0 to 1, as BatteryState defines it, or set the option battery_full"
         raise ValueError(f"{topic} has a percentage of {charge * full:g}; {remedy}")
-    charge, status = max(charge - empty / full, 0.0) / (1.0 - empty / full), message.power_supply_status
+    charge = max(charge - empty / full, 0.0) / (1.0 - empty / full)
+    status = message.power_supply_status
     return Battery(min(charge, 1.0), charging=status in ON_CHARGER or (status == UNKNOWN and message.current > 0.0))

@@ -52,7 +52,9 @@ class BodyPlace:
         self.frame = SAME_FRAME
         """The odometry's frame in the map, by the latest pose."""
         self._is_spread = is_spread
-        self._frame, self._odometry, self._localisation = frame, odometry, localisation
+        self._frame = frame
+        self._odometry = odometry
+        self._localisation = localisation
         self._driven: deque[tuple[float, Place, float]] = deque(maxlen=KEPT)
         """Stamp, place, and metres driven until then, by odometry."""
         self._origin: tuple[Place, float, float] | None = None
@@ -98,7 +100,8 @@ class BodyPlace:
             ValueError: it has no numbers, or its frame is not that of the map.
         """
         self._check(message, self._localisation)
-        place, error_m = place_of(message), error_of(message)
+        place = place_of(message)
+        error_m = error_of(message)
         if not self._odometry:
             self.take(place, error_m, stamp_of(message), now_s)
         elif self._driven:
@@ -159,12 +162,12 @@ class BodyPlace:
         if len(times_s) > 1:
             before = min(int(np.searchsorted(times_s, times_s[-1] - PACE_S)), len(times_s) - 2)
             pace = (places[-1] - places[before]) / (times_s[-1] - times_s[before])
-            times_s, places = (
-                np.append(times_s, times_s[-1] + AHEAD_S),
-                np.vstack([places, places[-1] + AHEAD_S * pace]),
-            )
+            times_s = np.append(times_s, times_s[-1] + AHEAD_S)
+            places = np.vstack([places, places[-1] + AHEAD_S * pace])
         x, y, heading = (np.interp(stamps_s, times_s, column) for column in places.T)
-        cos, sin, (u, v, turn) = np.cos(heading), np.sin(heading), mount
+        cos = np.cos(heading)
+        sin = np.sin(heading)
+        u, v, turn = mount
         return np.column_stack([x + cos * u - sin * v, y + sin * u + cos * v, heading + turn])
 
     def take(
@@ -189,7 +192,8 @@ class BodyPlace:
         """
         if self._recent and is_overtaken(stamp_s, now_s, self.newest_stamp_s, self._heard_s):
             return
-        self._pose, self._heard_s = Pose(*place, error_m, odometry if is_spread else None), now_s
+        self._pose = Pose(*place, error_m, odometry if is_spread else None)
+        self._heard_s = now_s
         self.frame = SAME_FRAME if odometry is None else composed(place, inverted(odometry))
         self._recent.append((stamp_s, odometry or place))
 
@@ -212,7 +216,8 @@ def place_at(track: Iterable[tuple[float, Place]], stamp_s: float) -> Place | No
     nearest = sorted(track, key=lambda one: abs(one[0] - stamp_s))[:2]
     if not nearest or abs(nearest[0][0] - stamp_s) > FITS_S:
         return None
-    (at_s, place), (other_s, other) = nearest[0], nearest[-1]
+    at_s, place = nearest[0]
+    other_s, other = nearest[-1]
     # A robot that turns would otherwise smear far walls. Beyond the last pose, this goes on for one period at most.
     share = max((stamp_s - at_s) / (other_s - at_s), -1.0) if other_s != at_s else 0.0
     u, v, turn = composed(inverted(place), other)
@@ -222,7 +227,10 @@ def place_at(track: Iterable[tuple[float, Place]], stamp_s: float) -> Place | No
 def place_of(message: Any) -> Place:
     """The place in a message with a ``PoseWithCovariance``. Raises ValueError if it is not finite."""
     pose = message.pose.pose
-    x, y, z, w = pose.orientation.x, pose.orientation.y, pose.orientation.z, pose.orientation.w
+    x = pose.orientation.x
+    y = pose.orientation.y
+    z = pose.orientation.z
+    w = pose.orientation.w
     place = pose.position.x, pose.position.y, math.atan2(2.0 * (w * z + x * y), 1.0 - 2.0 * (y * y + z * z))
     if not all(map(math.isfinite, place)):
         raise ValueError(f"a pose is not finite: {place}")

@@ -15,7 +15,10 @@ _HEADER: Final = Field("header", "std_msgs/Header", None)
 _DETECTION: Final = OwnType("irobot_create_msgs/HazardDetection", [_HEADER, Field("type", "uint8", None)])
 HAZARDS: Final = OwnType("irobot_create_msgs/HazardDetectionVector", [_HEADER, Field("detections", _DETECTION, 0)])
 
-BUMP, CLIFF, STALL, WHEEL_DROP = 1, 2, 3, 4
+BUMP = 1
+CLIFF = 2
+STALL = 3
+WHEEL_DROP = 4
 MEANINGS: Final = {
     BUMP: "its bumper has touched something",
     CLIFF: "its cliff sensors see a drop; close that area by an order",
@@ -44,13 +47,15 @@ class Bumpers:
 
     def __init__(self, node: Node, topic: str) -> None:
         self._reports = node.subscription(topic, HAZARDS, depth=MOST_KEPT) if topic else None
-        self._type, self._felt_s = WHEEL_DROP, -math.inf
+        self._type = WHEEL_DROP
+        self._felt_s = -math.inf
 
     def listen(self, now_s: float) -> None:
         """Take in the reports that have arrived."""
         for report in () if self._reports is None else iter(self._reports.take, None):
             if types := MEANINGS.keys() & {one.type for one in report.detections}:
-                self._type, self._felt_s = max(types, key=_urgency), now_s
+                self._type = max(types, key=_urgency)
+                self._felt_s = now_s
 
     def hazard(self, now_s: float) -> str:
         """What keeps the robot from driving forwards; empty if nothing does."""

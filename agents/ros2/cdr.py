@@ -65,7 +65,9 @@ class _Reader:
     """Reads values one after another. A false length soon runs into the end of the bytes, which raises struct.error."""
 
     def __init__(self, body: bytes, byte_order: str) -> None:
-        self._body, self._byte_order, self._offset = body, byte_order, 0
+        self._body = body
+        self._byte_order = byte_order
+        self._offset = 0
 
     def read(self, element: str, count: int) -> list[Any]:
         if is_message(element):

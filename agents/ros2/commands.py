@@ -80,7 +80,8 @@ class VelocityCommands:
         self.may_advance = True
         """Whether the robot may drive forwards. It may always turn."""
         self._limits = limits
-        self._wheels, self._decided = REST, deque([REST] * max(1, round(latency_s / TICK_S)))
+        self._wheels = REST
+        self._decided = deque([REST] * max(1, round(latency_s / TICK_S)))
         """What the wheels do, by what they were told; and what has yet to take effect."""
 
     def tick(self, pose: Pose, way: Sequence[Point], speed_m_s: float) -> None:
@@ -121,14 +122,17 @@ class WayCommands:
     """
 
     def __init__(self, node: Node, topic: str, frame: str, speed_topic: str = "") -> None:
-        self._node, self._topic, self._frame = node, topic, frame
+        self._node = node
+        self._topic = topic
+        self._frame = frame
         self._paths = node.publisher(topic, "nav_msgs/Path")
         self._speeds = node.publisher(speed_topic, "std_msgs/Float64") if speed_topic else None
         self._way: tuple[Point, ...] = ()
         self._began: Point = (0.0, 0.0)
         """Where the robot was when the path was first published."""
         self._message: Any = None
-        self._speed_m_s, self._ticks = 0.0, 0
+        self._speed_m_s = 0.0
+        self._ticks = 0
 
     def tick(self, pose: Pose, way: Sequence[Point], speed_m_s: float) -> None:
         """Publish the path. The message stays the same for :data:`RENEWED_M`, as each new one is a new goal."""
@@ -156,7 +160,8 @@ class WayCommands:
         return f"no node subscribes to {self._topic} as nav_msgs/Path; start ros2_follow_path.py beside Nav2"
 
     def _replace(self, way: tuple[Point, ...]) -> None:
-        self._way, self._ticks = way, 0
+        self._way = way
+        self._ticks = 0
         self._message = path_message(way, self._frame)
 
     def _repeat(self) -> None:

@@ -14,7 +14,8 @@ from agents.ros2.middleware import LOOPBACK
 OWN_FILE: Final = "CYCLONEDDS_URI"
 """The variable with a user's own configuration. Its name also stands for the interfaces that it chooses."""
 
-CABLE, CABLE_ADDRESS = "usb0", "192.168.186.3"
+CABLE = "usb0"
+CABLE_ADDRESS = "192.168.186.3"
 """A TurtleBot 4's computer reaches its base there. Its stock ``CYCLONEDDS_URI`` names only the Wi-Fi card."""
 
 _GET_ADDRESS: Final = 0x8915

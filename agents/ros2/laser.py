@@ -67,8 +67,10 @@ class LaserReader:
     """
 
     def __init__(self, topic: str, no_echo: str = "inf", body_sectors_deg: Sequence[Sequence[float]] = ()) -> None:
-        self._no_echo, self._body_sectors_deg = no_echo, body_sectors_deg
-        self._topic, self._misfits_m = topic, np.zeros(len(TIMINGS))
+        self._no_echo = no_echo
+        self._body_sectors_deg = body_sectors_deg
+        self._topic = topic
+        self._misfits_m = np.zeros(len(TIMINGS))
         self._still: _Still | None = None
 
     @property
@@ -99,11 +101,14 @@ class LaserReader:
         Raises:
             ValueError: no pose has a stamp near to that of the scan.
         """
-        stamp_s, ranges_m, sense = stamp_of(message), _ranges_m(message, self._no_echo), -1.0 if is_upside_down else 1.0
+        stamp_s = stamp_of(message)
+        ranges_m = _ranges_m(message, self._no_echo)
+        sense = -1.0 if is_upside_down else 1.0
         if not body.was_heard_at(stamp_s):
             fault = f"no pose has a stamp within {FITS_S} s of the scans on {self._topic}"
             raise ValueError(f"{fault}; give both the same clock, and check that the scans are not delayed")
-        first_rad, step_rad = sense * message.angle_min, sense * message.angle_increment
+        first_rad = sense * message.angle_min
+        step_rad = sense * message.angle_increment
         angles_rad = first_rad + step_rad * np.arange(len(ranges_m))
         for from_deg, to_deg in self._body_sectors_deg:
             ranges_m[(np.degrees(angles_rad + mount[2]) - from_deg) % 360.0 <= (to_deg - from_deg) % 360.0] = math.nan
@@ -115,16 +120,24 @@ class LaserReader:
         places = body.track(stamp_s + sweep_s * np.linspace(*self.timing, POSES if sweep_s else 1), mount)
         poses = [Pose(*composed(frame, (x, y, heading_rad))) for x, y, heading_rad in places.tolist()]
         if is_upside_down:
-            first_rad, step_rad = first_rad + step_rad * (len(ranges_m) - 1), -step_rad
-            poses, ranges_m = poses[::-1], ranges_m[::-1]
+            first_rad = first_rad + step_rad * (len(ranges_m) - 1)
+            step_rad = -step_rad
+            poses = poses[::-1]
+            ranges_m = ranges_m[::-1]
         oldest_s, newest_s = sorted(stamp_s + sweep_s * share for share in self.timing)
         age_s = max(body.newest_stamp_s + silent_s, newest_s) - oldest_s
         return Scan(
-            poses[0], first_rad, step_rad, ranges_m.tolist(), tuple(poses[1:]), age_s, self._no_echo != "free",
+            poses[0],
+            first_rad,
+            step_rad,
+            ranges_m.tolist(),
+            tuple(poses[1:]),
+            age_s,
+            self._no_echo != "free",
             least_m=message.range_min if message.range_min > 0.0 else None,
             reach_m=None if message.range_max == math.inf else message.range_max,
             centre_at=carried((0.0, 0.0, -mount[2]), (-mount[0], -mount[1])),
-        )  # fmt: skip
+        )
 
     def _learn(
         self, body: BodyPlace, mount: Place, stamp_s: float, sweep_s: float, angles_rad: Floats, ranges_m: Floats
@@ -142,7 +155,8 @@ class LaserReader:
         if turned_rad < STILL_RAD:
             self._still = _Still(stamp_s, hits(self.timing, rays))
         elif turned_rad > TURNS_RAD and self._still is not None and 0.0 < stamp_s - self._still.stamp_s <= COMPARED_S:
-            before, some = KDTree(self._still.hits), rays[:: max(len(rays) // COMPARED_HITS, 1)]
+            before = KDTree(self._still.hits)
+            some = rays[:: max(len(rays) // COMPARED_HITS, 1)]
             misfits_m = [np.minimum(before.query(hits(timing, some))[0], APART_M).mean() for timing in TIMINGS]
             self._misfits_m = FADES * self._misfits_m + misfits_m
 

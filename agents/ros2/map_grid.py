@@ -53,9 +53,12 @@ def map_grid(environment: Environment, frame: str, areas: Collection[MapArea] = 
     ground = shown.corrected.ground
     inside = shapely.union(ground, shown.unexplored)
     (low, high), (first, last) = (np.reshape(shapely.bounds(shape), (2, 2)) for shape in (inside, ground))
-    low, high = np.maximum(low, first - AROUND_M), np.minimum(high, last + AROUND_M)
+    low = np.maximum(low, first - AROUND_M)
+    high = np.minimum(high, last + AROUND_M)
     cell_m = max(CELL_M, math.sqrt(float(np.prod(high - low)) / MOST_CELLS))
-    low, high = (np.floor(low / cell_m) - 2.0) * cell_m, high + 2.0 * cell_m  # a border of unknown cells
+    # A border of unknown cells.
+    low = (np.floor(low / cell_m) - 2.0) * cell_m
+    high = high + 2.0 * cell_m
 
     building = shapely.union_all(shapely.polygons(shapely.get_exterior_ring(shapely.get_parts(inside))))
     walled = shapely.buffer(building, OUTER_WALL_M, join_style="mitre", mitre_limit=1.5)

@@ -55,8 +55,12 @@ class MissionMarkers:
         storey: int = 0,
         footprints: Mapping[str, Footprint] | None = None,
     ) -> None:
-        self._frame, self._radius_m, self._space, self._storey = frame, radius_m, Space.of(building), storey
-        self._footprints, self._headings_rad = footprints or {}, dict[str, float]()
+        self._frame = frame
+        self._radius_m = radius_m
+        self._space = Space.of(building)
+        self._storey = storey
+        self._footprints = footprints or {}
+        self._headings_rad = dict[str, float]()
         self._bodies: dict[str, tuple[Point, Color, float]] = {}
         """Peer → place, colour, when it said so."""
         self._estimates: dict[str, tuple[EstimateReport, float]] = {}
@@ -118,7 +122,8 @@ class MissionMarkers:
         sides: list[tuple[Point, Point]] = []
         for track in tracks:
             if self._is_shown(track.position):
-                (x, y), radius_m = self._space.in_frame(track.position), track.radius_m
+                x, y = self._space.in_frame(track.position)
+                radius_m = track.radius_m
                 angles_rad = (math.tau * side / CIRCLE_SIDES for side in range(CIRCLE_SIDES + 1))
                 sides += pairwise((x + radius_m * math.cos(one), y + radius_m * math.sin(one)) for one in angles_rad)
             legs = (leg for leg in pairwise(() if track.is_lost else track.path) if all(map(self._is_shown, leg)))

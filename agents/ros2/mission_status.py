@@ -13,7 +13,9 @@ from planning.building import Building
 from planning.space import Space
 from protocol.messages import AlarmReport, ChainReport, Envelope, EstimateReport, Point
 
-CONTACT, PERSON, DIAGNOSTICS = "/sightline/contact", "/sightline/person", "/diagnostics"
+CONTACT = "/sightline/contact"
+PERSON = "/sightline/person"
+DIAGNOSTICS = "/diagnostics"
 TRACK: Final = "/sightline/track"
 
 _KINDS: Final = {
@@ -50,7 +52,8 @@ class MissionStatus:
     def __init__(
         self, frame: str, persons: Sequence[str], building: Building | None = None, with_steps: Collection[str] = ()
     ) -> None:
-        self._frame, self._space = frame, Space.of(building)
+        self._frame = frame
+        self._space = Space.of(building)
         self._endings = {person: f"/{person}" if len(persons) > 1 else "" for person in persons}
         self.topics = {
             topic + ending: _KINDS[topic] for ending in self._endings.values() for topic in (CONTACT, PERSON)
@@ -72,7 +75,8 @@ class MissionStatus:
     def messages(self, now_s: float, stamp_ns: int) -> Iterator[tuple[str, Any]]:
         """Topics with their messages. ``now_s`` is by the clock of :meth:`hear`, ``stamp_ns`` by that of ROS."""
         header = {"stamp": {"sec": stamp_ns // 10**9, "nanosec": stamp_ns % 10**9}, "frame_id": self._frame}
-        chain, statuses = self._fresh(ChainReport, now_s), []
+        chain = self._fresh(ChainReport, now_s)
+        statuses = []
         for person, ending in self._endings.items():
             own = None if chain is None else chain.for_person(person)
             estimate = self._fresh(EstimateReport, now_s, person)

@@ -47,7 +47,8 @@ class _Publisher:
     """Publishes on a topic. The node has no thread, so each message also lets it look at the graph."""
 
     def __init__(self, writer: DataWriter[Any], look: Callable[[], object]) -> None:
-        self._writer, self._look = writer, look
+        self._writer = writer
+        self._look = look
 
     def write(self, message: Any, /) -> None:
         self._look()
@@ -59,7 +60,9 @@ class _Discovery:
 
     def __init__(self, participant: Any, *, publishes: bool) -> None:
         topic = BuiltinTopicDcpsPublication if publishes else BuiltinTopicDcpsSubscription
-        self._changes, self._publishes, self._own = BuiltinDataReader(participant, topic), publishes, participant.guid
+        self._changes = BuiltinDataReader(participant, topic)
+        self._publishes = publishes
+        self._own = participant.guid
         self._alive: dict[Any, Endpoint] = {}
         self.id_bytes: dict[Any, int] = {}
         """For each other endpoint on the graph's own topic, the size of the ids in its release of ROS."""
@@ -87,7 +90,8 @@ class _GraphEntry:
     """Keeps a node's entry in the graph up to date (:mod:`agents.ros2.node_entry`)."""
 
     def __init__(self, participant: Any, name: str) -> None:
-        self._participant, self._name = participant, name
+        self._participant = participant
+        self._name = name
         self.readers: WeakValueDictionary[bytes, Any] = WeakValueDictionary()
         self.writers: WeakValueDictionary[bytes, Any] = WeakValueDictionary()
         """By their GUIDs."""
@@ -98,7 +102,9 @@ class _GraphEntry:
     def publish(self, id_bytes: int) -> None:
         """Publish the entry with ids of this size, if anything has changed."""
         if id_bytes != self._id_bytes:
-            kind, self._id_bytes, self._listed = entry_type(id_bytes), id_bytes, None
+            kind = entry_type(id_bytes)
+            self._id_bytes = id_bytes
+            self._listed = None
             topic = Topic(self._participant, TOPIC, message_type(kind))
             self._writer = DataWriter(self._participant, topic, _hashed(kind, _reliable(latched=True)))
         if (listed := ([*self.readers], [*self.writers])) != self._listed:
@@ -121,7 +127,8 @@ class Ros2Node:
     """
 
     def __init__(self, domain: int | None = None, interface: str = "", name: str = "sightline") -> None:
-        number, chosen = domain_number(domain), choose_interface(interface)
+        number = domain_number(domain)
+        chosen = choose_interface(interface)
         refusal = f"ROS domain {number} cannot be joined {describe_interface(chosen)}"
         if number in _domains and (joined := _domains[number][1]) != chosen:
             raise NoRosDomain(

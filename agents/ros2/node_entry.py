@@ -14,7 +14,8 @@ from agents.ros2.messages import Field, OwnType, message
 
 TOPIC: Final = "ros_discovery_info"
 
-SHORT_ID, LONG_ID = 16, 24
+SHORT_ID = 16
+LONG_ID = 24
 
 
 @cache

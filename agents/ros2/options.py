@@ -199,9 +199,15 @@ class Ros2Options:
         """What the driver takes the base to be able to do."""
         turn_gain_rad_s2 = self.turning_rad_s2 or 4.0 * self.turning_rad_s
         return WheelLimits(
-            self.acceleration_m_s2, self.turning_rad_s, turn_gain_rad_s2, self.latency_s, self.wheel_m_s, self.axle_m,
-            self.reverses, self.command_timeout_s,
-        )  # fmt: skip
+            self.acceleration_m_s2,
+            self.turning_rad_s,
+            turn_gain_rad_s2,
+            self.latency_s,
+            self.wheel_m_s,
+            self.axle_m,
+            self.reverses,
+            self.command_timeout_s,
+        )
 
     def _check_cloud(self) -> None:
         if self.cloud and not self.scan:

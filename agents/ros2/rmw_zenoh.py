@@ -94,9 +94,11 @@ def endpoint_in(token: str) -> Endpoint | None:
     parts = token.split("/")
     if len(parts) < 13 or parts[5] not in (PUBLISHER, SUBSCRIPTION):
         return None
-    namespace, topic = parts[7].replace("%", "/"), parts[9].replace("%", "/")
+    namespace = parts[7].replace("%", "/")
+    topic = parts[9].replace("%", "/")
     reliability, durability, *_ = *parts[12].split(":"), ""
-    kind, node = marked_kind(*type_in(token)), f"{namespace.rstrip('/')}/{parts[8]}"
+    kind = marked_kind(*type_in(token))
+    node = f"{namespace.rstrip('/')}/{parts[8]}"
     return Endpoint(
         topic, kind, parts[5] == PUBLISHER, reliability != _BEST_EFFORT, durability == _TRANSIENT_LOCAL, node
     )

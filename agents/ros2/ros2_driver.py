@@ -54,14 +54,17 @@ class Ros2Driver(Driver):
         self._way: tuple[Point, ...] = ()
         self._wheels: Wheels | None = None
         """The velocity that it obeys in place of a way."""
-        self._speed_m_s, self._until_s, self._limits = 0.0, 0.0, options.limits
+        self._speed_m_s = 0.0
+        self._until_s = 0.0
+        self._limits = options.limits
         self._turned_from: Place | None = None
         """Where by its odometry the robot began to turn on the spot; None: it does not turn."""
         self._frame: Place | None = None
         """The localiser's correction in the last pose. The next scan gets it, too, even if a new one has come."""
         self._unsent = ""
         """Why the last command could not be published."""
-        self._may_turn, self._battery_scale = options.turn_to_localise, (options.battery_full, options.battery_empty)
+        self._may_turn = options.turn_to_localise
+        self._battery_scale = (options.battery_full, options.battery_empty)
         self._node = node = open_node(options.domain, options.interface, options.zenoh_router, f"sightline_{name}")
         self._discovered_s = self._now_s() + DISCOVERY_S
         self._locator = Locator(node, options)
@@ -78,7 +81,8 @@ class Ros2Driver(Driver):
         if options.command == "path":
             self._commands = WayCommands(node, topic, options.frame, f"{topic}/speed")
         else:
-            limits, header = options.limits, self._locator.header
+            limits = options.limits
+            header = self._locator.header
             self._commands = VelocityCommands(
                 node, topic, options.stamped, options.latency_s, limits, header, options.monitored_at
             )
@@ -101,14 +105,17 @@ class Ros2Driver(Driver):
         with self._lock:
             if self._unsent:
                 raise ValueError(self._unsent)
-            pose, self._frame = self._locator.pose(self._now_s()), self._locator.place.frame
+            pose = self._locator.pose(self._now_s())
+            self._frame = self._locator.place.frame
             return pose
 
     def drive(self, way: Sequence[Point], speed_m_s: float, valid_for_s: float) -> None:
         """Follow the way, in the thread of this driver."""
         with self._lock:
             here = self._locator.pose(self._now_s())
-            self._way, self._speed_m_s, self._turned_from = ((here.x_m, here.y_m), *way), speed_m_s, None
+            self._way = ((here.x_m, here.y_m), *way)
+            self._speed_m_s = speed_m_s
+            self._turned_from = None
             self._wheels, self._until_s = None, self._now_s() + valid_for_s
 
     def wheel_limits(self) -> WheelLimits | None:
@@ -138,7 +145,9 @@ class Ros2Driver(Driver):
                 return 'command = "path" sends no velocities'
             if odometry is None:
                 return "it has no odometry apart from its pose"
-            self._way, self._wheels, self._turned_from = (), None, self._turned_from or odometry
+            self._way = ()
+            self._wheels = None
+            self._turned_from = self._turned_from or odometry
             if self._has_strayed():
                 return f"it moved more than {STRAYS_M} m while it turned"
             self._until_s = self._now_s() + valid_for_s
@@ -147,7 +156,9 @@ class Ros2Driver(Driver):
     def stop(self) -> None:
         """Have the robot stand."""
         with self._lock:
-            self._way, self._wheels, self._turned_from = (), None, None
+            self._way = ()
+            self._wheels = None
+            self._turned_from = None
             if not self._ended.is_set():
                 self._commands.stand()
 
@@ -158,7 +169,8 @@ class Ros2Driver(Driver):
             ValueError: the message is no scan, its stamp fits no pose, or the place of the scanner is unknown.
         """
         with self._lock:
-            frame, self._frame = self._frame or self._locator.place.frame, None
+            frame = self._frame or self._locator.place.frame
+            self._frame = None
             return None if self._ended.is_set() else self._scans.take(frame, self._now_s())
 
     def ranges(self) -> Sequence[Ranged]:
@@ -242,7 +254,9 @@ class Ros2Driver(Driver):
                     self._tick(self._now_s())
                     self._unsent = ""
                 except Exception as problem:  # this thread lives on, and the peer is told when it asks for the pose
-                    self._unsent, self._way, self._until_s = str(problem) or type(problem).__name__, (), 0.0
+                    self._unsent = str(problem) or type(problem).__name__
+                    self._way = ()
+                    self._until_s = 0.0
 
     def _tick(self, now_s: float, *, is_new: bool = False) -> None:
         """Listen, and say how to move: not at all without a fresh pose."""
@@ -279,5 +293,6 @@ class Ros2Driver(Driver):
 
     def _has_strayed(self) -> bool:
         """Whether the robot is not on the spot where it began to turn, or was not told to turn."""
-        began, odometry = self._turned_from, self._locator.odometry
+        began = self._turned_from
+        odometry = self._locator.odometry
         return began is None or odometry is None or math.dist(began[:2], odometry[:2]) > STRAYS_M

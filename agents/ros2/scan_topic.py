@@ -14,7 +14,8 @@ class ScanTopic:
     """Subscribes to the topic that the option ``scan`` names, if it names one."""
 
     def __init__(self, node: Node, options: Ros2Options, locator: Locator) -> None:
-        topic, self._locator = options.resolve(options.scan), locator
+        topic = options.resolve(options.scan)
+        self._locator = locator
         self._laser = LaserReader(topic, options.no_echo, options.body_sectors_deg)
         self._scans = node.subscription(topic, "sensor_msgs/LaserScan") if topic else None
 

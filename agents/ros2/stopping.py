@@ -118,7 +118,8 @@ def try_stopping(node: Node, options: Ros2Options, wait_s: float) -> Stopping:
     ends_s = began_s + (delay_s or 0.0) + silence_s(options)
     samples += base.watch(ends_s + ZEROS_S - time.monotonic(), zeros=True)
     silence = [sample for sample in samples if sample.arrived_s <= ends_s]
-    speed_m_s, final_m_s = _last_speed_m_s(silence), _last_speed_m_s(base.watch(3.0 * WINDOW_S, zeros=True))
+    speed_m_s = _last_speed_m_s(silence)
+    final_m_s = _last_speed_m_s(base.watch(3.0 * WINDOW_S, zeros=True))
     if speed_m_s is None or silence[-1].arrived_s < ends_s - WINDOW_S:
         raise Inconclusive(
             f"{base.odometry} failed during the test; make sure that the robot stands still, and run the test again"
@@ -140,7 +141,8 @@ class _Base:
     """The odometry and the commands of a robot."""
 
     def __init__(self, node: Node, options: Ros2Options) -> None:
-        self.odometry, self._header = options.resolve(options.odometry), CommandHeader()
+        self.odometry = options.resolve(options.odometry)
+        self._header = CommandHeader()
         self.twists = TwistPublisher(node, options.commands_to, options.stamped, self._header)
         self._subscription = node.subscription(self.odometry, "nav_msgs/Odometry")
 
@@ -157,7 +159,9 @@ class _Base:
 
     def watch(self, for_s: float, *, zeros: bool, unless: Sequence[int] = ()) -> list[_Sample]:
         """The odometry of the next ``for_s``, or until ``unless`` has an entry."""
-        samples, zero_s, until_s = [], -math.inf, time.monotonic() + for_s
+        samples = []
+        zero_s = -math.inf
+        until_s = time.monotonic() + for_s
         while (now_s := time.monotonic()) < until_s and not unless:
             if (sample := self._take(now_s)) is not None:
                 samples.append(sample)
@@ -185,7 +189,8 @@ class _Base:
             raise Inconclusive(f"on {self.odometry}, {problem}; fix the node that publishes it") from problem
         if odometry is None:
             return None
-        stamp, position = odometry.header.stamp, odometry.pose.pose.position
+        stamp = odometry.header.stamp
+        position = odometry.pose.pose.position
         if not math.isfinite(position.x + position.y):
             raise Inconclusive(f"a position on {self.odometry} is not a number; fix the node that publishes it")
         self._header.follow(odometry, now_s)
@@ -208,7 +213,8 @@ def _last_speed_m_s(samples: Sequence[_Sample]) -> float | None:
     earlier = [sample for sample in samples if sample.arrived_s <= samples[-1].arrived_s - WINDOW_S]
     if not earlier:
         return None
-    first, last = earlier[-1], samples[-1]
+    first = earlier[-1]
+    last = samples[-1]
     # By the robot's clock, if it gives one: a simulator may be slow, and a network may deliver in bursts.
     passed_s = last.stamp_s - first.stamp_s if last.stamp_s else last.arrived_s - first.arrived_s
     return math.dist(first.position, last.position) / passed_s if passed_s > 0.0 else None

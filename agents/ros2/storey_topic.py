@@ -10,7 +10,8 @@ class StoreyTopic:
     """A latched topic of ``std_msgs/String``, which exists only from the first storey on."""
 
     def __init__(self, node: Node, topic: str) -> None:
-        self._node, self._topic = node, topic
+        self._node = node
+        self._topic = topic
         self._publisher: Publisher | None = None
 
     def publish(self, name: str, stairs_to: str) -> None:

@@ -19,7 +19,8 @@ ECHO_S: Final = 1.0
 YIELDS_S: Final = 2.0
 """The other node keeps the robot for so long after its last command. A keyboard sends one for each keystroke."""
 
-STREAM, STREAM_S = 3, 0.4
+STREAM = 3
+STREAM_S = 0.4
 """So many surplus commands within so long a time are somebody's, even if they are zeros."""
 
 WATCHDOG_TIMEOUTS: Final = 1.5

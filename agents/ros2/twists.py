@@ -27,17 +27,22 @@ class CommandHeader:
     """
 
     def __init__(self) -> None:
-        self._stamp_ns, self._received_s, self._frame = 0, 0.0, BASE_FRAME
+        self._stamp_ns = 0
+        self._received_s = 0.0
+        self._frame = BASE_FRAME
         self._clock_ns: int | None = None
 
     def follow(self, pose: Any, now_s: float) -> None:
         """Take in a ``nav_msgs/Odometry`` or another stamped pose, which arrived at ``now_s`` (monotonic clock)."""
-        self._stamp_ns, self._received_s = pose.header.stamp.sec * _NS + pose.header.stamp.nanosec, now_s
+        self._stamp_ns = pose.header.stamp.sec * _NS + pose.header.stamp.nanosec
+        self._received_s = now_s
         self._frame = getattr(pose, "child_frame_id", "") or BASE_FRAME
 
     def follow_stamp(self, stamp_s: float, frame: str, now_s: float) -> None:
         """Take in the stamp and the base frame of a robot that has only transforms."""
-        self._stamp_ns, self._received_s, self._frame = round(stamp_s * _NS), now_s, frame
+        self._stamp_ns = round(stamp_s * _NS)
+        self._received_s = now_s
+        self._frame = frame
 
     def follow_clock(self, message: Any) -> None:
         """Take in a ``rosgraph_msgs/Clock``. From then on, only such messages move the time."""
@@ -67,7 +72,9 @@ class TwistPublisher:
     """
 
     def __init__(self, node: Node, topic: str, stamped: bool | None, header: CommandHeader) -> None:
-        self._node, self._topic, self._header = node, topic, header
+        self._node = node
+        self._topic = topic
+        self._header = header
         self._kinds = {TWIST, TWIST_STAMPED} if stamped is None else {TWIST_STAMPED if stamped else TWIST}
         self._publishers: dict[str, Publisher] = {}
         if stamped is not None:
@@ -90,5 +97,6 @@ class TwistPublisher:
         if not subscribed:
             return f"no node subscribes to {self._topic}; start the robot's base, or name its topic as command_topic"
         remedy = "remove the option command" if subscribed & {TWIST, TWIST_STAMPED} else "name another command_topic"
-        wanted, offered = " and ".join(sorted(subscribed)), " or ".join(sorted(self._kinds))
+        wanted = " and ".join(sorted(subscribed))
+        offered = " or ".join(sorted(self._kinds))
         return f"{self._topic} is subscribed as {wanted}, not as {offered}; {remedy}"

@@ -22,7 +22,8 @@ from agents.ros2.twists import TWIST, TWIST_STAMPED, CommandHeader, TwistPublish
 
 RESTS_S: Final = 1.0
 
-STILL_M, STILL_RAD = 0.01, 0.02
+STILL_M = 0.01
+STILL_RAD = 0.02
 """A robot stands while its pose changes by no more."""
 
 MOST_KEPT: Final = 32
@@ -44,11 +45,15 @@ class VelocityOutlet:
     def __init__(
         self, node: Node, topic: str, stamped: bool | None, header: CommandHeader, monitored_at: str, timeout_s: float
     ) -> None:
-        self._node, self._topic, self._header, self._monitored_at = node, topic, header, monitored_at
+        self._node = node
+        self._topic = topic
+        self._header = header
+        self._monitored_at = monitored_at
         self._base = TwistPublisher(node, topic, stamped, header)
         self._monitor: TwistPublisher | None = None
         self._heard: dict[str, Receiver] = {}
-        self._watch, self._last = TakeoverWatch(timeout_s), REST
+        self._watch = TakeoverWatch(timeout_s)
+        self._last = REST
         self._now_s = self._stirred_s = 0.0
         """The time of the last look, and the last time at which the robot was not known to rest."""
         self._rests_at: Place | None = None
@@ -60,7 +65,8 @@ class VelocityOutlet:
 
     def listen(self, place: Place | None, now_s: float) -> None:
         """Look at the graph and at the base's commands. ``place`` is the robot's; None if it is not known."""
-        before_s, self._now_s = self._now_s, now_s
+        before_s = self._now_s
+        self._now_s = now_s
         kinds = self._node.subscribed_types(self._topic) & {TWIST, TWIST_STAMPED}
         self._heard = {  # a subscription of any other type would pass for the base's, as the watchdog sees it
             kind: self._heard.get(kind) or self._node.subscription(self._topic, kind, depth=MOST_KEPT) for kind in kinds
@@ -73,7 +79,8 @@ class VelocityOutlet:
             self._end_command()
             self._monitor = TwistPublisher(self._node, self._monitored_at, None, self._header)
         if not (kinds and _is_still(self._rests_at, place)) or self.is_taken:
-            self._rests_at, self._stirred_s = place, now_s
+            self._rests_at = place
+            self._stirred_s = now_s
 
     def publish(self, wheels: Wheels) -> None:
         """Publish a velocity, unless the outlet is to be silent."""

@@ -109,7 +109,8 @@ class _Graph:
     """The node's view of the ROS graph, and its own entries there."""
 
     def __init__(self, session: Any, node: NodeId) -> None:
-        self._session, self._node = session, node
+        self._session = session
+        self._node = node
         self._tokens = [session.liveliness().declare_token(node.token())]
         self._watches: dict[tuple[str, str], _Watch] = {}
         self._hashed_only: list[_Endpoint] = []
@@ -134,7 +135,8 @@ class _Graph:
                 self._hashed_only.remove(endpoint)
 
     def _declare(self, endpoint: _Endpoint, hashed: str) -> None:
-        topic, kind = endpoint.topic, endpoint.kind
+        topic = endpoint.topic
+        kind = endpoint.kind
         token = self._node.endpoint_token(len(self._tokens), endpoint.role, topic, kind, hashed, endpoint.latched)
         endpoint.declare(self._session, topic_key(self._node.domain, topic, kind, hashed), token)
         self._tokens.append(self._session.liveliness().declare_token(token))
@@ -163,7 +165,10 @@ class _Endpoint(ABC):
     role: str
 
     def __init__(self, graph: _Graph, topic: str, kind: str, latched: bool) -> None:
-        self.topic, self.kind, self.latched, self._graph = topic, kind, latched, graph
+        self.topic = topic
+        self.kind = kind
+        self.latched = latched
+        self._graph = graph
         graph.add(self)
 
     @abstractmethod
@@ -177,7 +182,8 @@ class _Publisher(_Endpoint):
     def __init__(self, graph: _Graph, topic: str, kind: str, latched: bool) -> None:
         self._declared: dict[str, Any] = {}
         """zenoh's publishers, by their tokens."""
-        self._sequence, self._payload = 0, b""
+        self._sequence = 0
+        self._payload = b""
         super().__init__(graph, topic, kind, latched)
 
     def declare(self, session: Any, key: str, token: str, /) -> None:

@@ -53,7 +53,8 @@ class AnnouncedHazards(HazardFinder):
         self, robot: RobotTraits, person: Person, ranging: Ranging, source: AnnouncedPlace, *, has_shadows: bool
     ) -> None:
         super().__init__(robot, person, ranging)
-        self._source, self._has_shadows = source, has_shadows
+        self._source = source
+        self._has_shadows = has_shadows
         self._touch_m += person.pose_error_m
         self._verdict = -math.inf, False
         """The time of the last report before a silence, and whether that silence began in plain sight."""
@@ -62,7 +63,8 @@ class AnnouncedHazards(HazardFinder):
         """The person in the scan of that time."""
 
     def _find(self, near: Vicinity, body: Body, now_s: float, scans: ScanView | None) -> PersonHazards:
-        latest, position = self._source.latest, near.position
+        latest = self._source.latest
+        position = near.position
         is_lost = latest is None or 2.0 * self._speed_m_s * (now_s - latest[1]) >= LOST_M
         if self._has_shadows and is_lost and not self._has_failed(near, body, now_s):
             if not self._can_have_come(near, body, now_s):
@@ -70,11 +72,14 @@ class AnnouncedHazards(HazardFinder):
             return PersonHazards((*self._unheard(position, now_s), *self._coming_back(near, body, now_s)))
         if latest is None:
             return PersonHazards((self._walking(position + AROUND, 0.0),))
-        place, age_s = latest[0], now_s - latest[1]
-        places, reach_m = np.array([place]), self._reach_m(body, age_s)
+        place = latest[0]
+        age_s = now_s - latest[1]
+        places = np.array([place])
+        reach_m = self._reach_m(body, age_s)
         hazards: tuple[Hazard, ...] = ()
         if len(beyond := near.beyond_gates(places, reach_m)):
-            hazards, place = (self._walking(beyond, age_s),), (float(beyond[0, 0]), place[1])
+            hazards = (self._walking(beyond, age_s),)
+            place = (float(beyond[0, 0]), place[1])
         elif math.dist(place, position) <= reach_m:
             receding = self._source.receding(position, now_s)
             if near.sees(places)[0]:
@@ -112,7 +117,8 @@ class AnnouncedHazards(HazardFinder):
         """Whether an agent that is a robot has lately fallen silent nearby, with nowhere to hide from this robot."""
         if not self._person.is_robot or (latest := self._source.latest) is None or now_s > latest[1] + FAILED_S:
             return False
-        (place, said_s), floor = latest, near.floor.possible
+        place, said_s = latest
+        floor = near.floor.possible
         if self._verdict[0] != said_s:
             driven_m = self._speed_m_s * (now_s - said_s) + self._person.pose_error_m
             ends = np.vstack([place, place + 0.5 * driven_m * _RING, place + driven_m * _RING])
@@ -129,7 +135,8 @@ class AnnouncedHazards(HazardFinder):
         return near.space.from_above_m(latest[0], near.position) <= reach_m
 
     def _unheard(self, position: Point, now_s: float) -> tuple[Hazard, ...]:
-        latest, anywhere = self._source.latest, self._walking(position + AROUND, 0.0, creep_m_s=self._creep_m_s)
+        latest = self._source.latest
+        anywhere = self._walking(position + AROUND, 0.0, creep_m_s=self._creep_m_s)
         if latest is None or (receding := self._source.receding(position, now_s)) is None or receding.away_m_s:
             return (anywhere,)
         return anywhere, self._walking(np.array([latest[0]]), 0.0, away_m_s=0.0)

@@ -57,39 +57,53 @@ class SteeredBody(Body):
 
     @classmethod
     def of(
-        cls, robot: RobotTraits, door_radii: DoorRadii, rates: Rates, wheels: WheelLimits | None = None,
+        cls,
+        robot: RobotTraits,
+        door_radii: DoorRadii,
+        rates: Rates,
+        wheels: WheelLimits | None = None,
         lasts_periods: float = LASTS_PERIODS,
-    ) -> SteeredBody:  # fmt: skip
+    ) -> SteeredBody:
         """The body of a robot in a team with these door radii. ``wheels`` is given if its driver takes velocities."""
-        top_m_s, period_s, limits = robot.speed_m_s, 1.0 / rates.control_hz, wheels or robot.wheel_limits
+        top_m_s = robot.speed_m_s
+        period_s = 1.0 / rates.control_hz
+        limits = wheels or robot.wheel_limits
         takes: Literal["velocities", "paths", "steps"] = "steps"
-        gain_m_s2, late_s = math.inf, 0.0
+        gain_m_s2 = math.inf
+        late_s = 0.0
         if robot.braking_s:
             brakes_s = max(2.0 * (robot.braking_s - robot.braking_m / top_m_s), 1e-3)
-            takes, gain_m_s2 = "velocities" if wheels else "paths", top_m_s / brakes_s
+            takes = "velocities" if wheels else "paths"
+            gain_m_s2 = top_m_s / brakes_s
             late_s = max(robot.braking_s - brakes_s, 0.0)
-        usual_s, unsure_s = USUAL_DELAY * late_s, 0.0
+        usual_s = USUAL_DELAY * late_s
+        unsure_s = 0.0
         if takes == "velocities":
-            gain_m_s2, usual_s = min(gain_m_s2, limits.gain_m_s2), limits.latency_s or usual_s
+            gain_m_s2 = min(gain_m_s2, limits.gain_m_s2)
+            usual_s = limits.latency_s or usual_s
             unsure_s = robot.has_driver * (max(late_s - usual_s, 0.0) if limits.latency_s else usual_s)
         # A velocity begins at the robot's pose, so only half of the tracking error can build up until it stands.
         slack_m = 0.5 * robot.tracking_error_m
         wall_m = robot.clear_radius_m - (min(slack_m, PATH_SLACK_M) if takes == "paths" else slack_m)
         door_m = door_radii.least_m(robot.clear_radius_m) + (robot.radius_m - robot.box.side_m)
         ground_m = robot.clear_radius_m if takes == "paths" else wall_m
-        top_m_s, turning_rad_s = (
-            limits.within_wheels(top_m_s, 0.0)[0],
-            limits.within_wheels(0.0, limits.turning_rad_s)[1],
-        )
+        top_m_s = limits.within_wheels(top_m_s, 0.0)[0]
+        turning_rad_s = limits.within_wheels(0.0, limits.turning_rad_s)[1]
         lasts_s = (PATH_PERIODS if takes == "paths" else lasts_periods) * period_s
         wheel_m_s = math.inf if limits.wheel_m_s is None or limits.axle_m is None else limits.wheel_m_s
         reverses = takes == "velocities" and robot.reverses and limits.reverses
         body = cls(
             takes=takes,
             dynamics=Dynamics(
-                float(top_m_s), REVERSE * top_m_s * reverses, float(gain_m_s2), float(gain_m_s2),
-                float(turning_rad_s), float(limits.turn_gain_rad_s2), period_s,
-                float(wheel_m_s), float(limits.axle_m or 0.0),
+                float(top_m_s),
+                REVERSE * top_m_s * reverses,
+                float(gain_m_s2),
+                float(gain_m_s2),
+                float(turning_rad_s),
+                float(limits.turn_gain_rad_s2),
+                period_s,
+                float(wheel_m_s),
+                float(limits.axle_m or 0.0),
             ),
             late_s=max(late_s, usual_s),
             usual_s=usual_s,
@@ -106,7 +120,7 @@ class SteeredBody(Body):
             door_m=min(wall_m, 0.5 * (door_m + robot.radius_m)) if door_m < robot.clear_radius_m - SAME_M else wall_m,
             outline=robot.box if takes == "velocities" and not robot.box.is_disc else None,
             ground_m=max(ground_m, robot.radius_m + LEAST_SPARE_M),
-        )  # fmt: skip
+        )
         if (scanner := robot.scanner_limits) is None:
             return body
         top_m_s = min(body.top_m_s, body.sighted_m_s(scanner.reach_m, scanner.rate_hz))
@@ -120,8 +134,10 @@ class SteeredBody(Body):
         It solves (v + w) t + (v / 2 + w) v / b = room for the robot's speed v, with the passer-by's speed w. The result
         is a crawl at least.
         """
-        unaware_s, brake_m_s2 = self.unaware_s + SWEEPS / scan_hz, self.dynamics.brake_m_s2
-        left_m, linear_s = max(reach_m - self.clear_m - WALKS_M_S * unaware_s, 0.0), unaware_s + WALKS_M_S / brake_m_s2
+        unaware_s = self.unaware_s + SWEEPS / scan_hz
+        brake_m_s2 = self.dynamics.brake_m_s2
+        left_m = max(reach_m - self.clear_m - WALKS_M_S * unaware_s, 0.0)
+        linear_s = unaware_s + WALKS_M_S / brake_m_s2
         return max(2.0 * left_m / (linear_s + math.sqrt(linear_s**2 + 2.0 * left_m / brake_m_s2)), CRAWL_M_S)
 
     @property
@@ -131,7 +147,8 @@ class SteeredBody(Body):
 
     def braking_at(self, brake_m_s2: float) -> SteeredBody:
         """The same body with weaker brakes. It is so much slower that it stops within the same distance."""
-        stated, unaware_s = self.dynamics, self.unaware_s
+        stated = self.dynamics
+        unaware_s = self.unaware_s
         room_m = self.stopping_m(stated.top_m_s)
         top_m_s = brake_m_s2 * (math.sqrt(unaware_s**2 + 2.0 * room_m / brake_m_s2) - unaware_s)
         weakened = stated._replace(

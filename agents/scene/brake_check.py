@@ -19,7 +19,8 @@ from protocol.messages import Point
 WATCHED_S: Final = 2.0
 """A pose is compared with those of so long a time before."""
 
-ERRORS, ROUNDING_M = 1.5, 0.03
+ERRORS = 1.5
+ROUNDING_M = 0.03
 """Two poses may be farther apart than the body was by so many times their error, and by so much besides."""
 
 IN_A_ROW: Final = 2
@@ -57,13 +58,17 @@ class BrakeCheck:
     """
 
     def __init__(self, log: CommandLog, space: Space) -> None:
-        self._log, self._apart_m, self._overruns = log, space.from_above_m, 0
+        self._log = log
+        self._apart_m = space.from_above_m
+        self._overruns = 0
         self._seen: deque[_Seen] = deque()
         self._slide: _Slide | None = None
 
     def see(self, position: Point, now_s: float) -> float | None:
         """Take the pose of a period, metres. Returns the braking, m/s², if the pose has changed what is known of it."""
-        log, body, seen = self._log, self._log.body, self._seen
+        log = self._log
+        body = self._log.body
+        seen = self._seen
         brake_m_s2 = body.dynamics.brake_m_s2
         fastest_m_s = log.fastest_m_s(now_s, brake_m_s2, body.late_s)
         while seen and seen[0].time_s < now_s - WATCHED_S:
@@ -92,7 +97,8 @@ class BrakeCheck:
         Its first few centimetres are mostly noise, and make the brakes seem weaker than they are. So it is followed to
         its end, unless the robot is told to drive on.
         """
-        log, times_s = self._log, np.linspace(slide.first.time_s, now_s, 25)
+        log = self._log
+        times_s = np.linspace(slide.first.time_s, now_s, 25)
         gone_m = self._apart_m(slide.first.position, position) + log.body.pose_error_m + 0.5 * ROUNDING_M
         for brake_m_s2 in (slide.before_m_s2 * WEAKER).tolist():
             speeds_m_s = [log.fastest_m_s(time_s, brake_m_s2, log.body.usual_s) for time_s in times_s.tolist()]

@@ -45,18 +45,22 @@ class CommandLog:
     """
 
     def __init__(self, body: Body) -> None:
-        self.body, self._top_m_s = body, body.top_m_s
+        self.body = body
+        self._top_m_s = body.top_m_s
         self.drove_s = -math.inf
         """The time of the last command that had a speed."""
         self._told: deque[Told] = deque()
-        self._time_s, self._speed_m_s, self._turning_rad_s = -math.inf, 0.0, 0.0
+        self._time_s = -math.inf
+        self._speed_m_s = 0.0
+        self._turning_rad_s = 0.0
         """What the wheels will do when a command of that time takes effect."""
         self._steps: deque[_Step] = deque()
 
     def tell(self, speed_m_s: float, turning_rad_s: float, for_s: float, now_s: float) -> None:
         """Note a command, which replaces the one before."""
         self._live(now_s)
-        told, self.drove_s = self._told, now_s if speed_m_s else self.drove_s
+        told = self._told
+        self.drove_s = now_s if speed_m_s else self.drove_s
         if told and told[-1].until_s > now_s:
             told[-1] = told[-1]._replace(until_s=now_s)
         if speed_m_s or turning_rad_s:
@@ -88,7 +92,8 @@ class CommandLog:
 
     def farthest_m(self, from_s: float, until_s: float) -> float:
         """How far such a body gets between two recent times, if it brakes as believed and as late as it may."""
-        body, steps = self.body, max(round((until_s - from_s) / self.body.period_s), 1)
+        body = self.body
+        steps = max(round((until_s - from_s) / self.body.period_s), 1)
         step_s = (until_s - from_s) / steps
         speeds_m_s = [
             self.fastest_m_s(from_s + k * step_s, body.dynamics.brake_m_s2, body.late_s) for k in range(steps + 1)
@@ -106,13 +111,16 @@ class CommandLog:
         driven_m = turned_rad = 0.0
         for end_s, for_s, speed_m_s, turning_rad_s in self._steps:
             within_s = max(min(end_s, until_s) - max(end_s - for_s, from_s), 0.0)
-            driven_m, turned_rad = driven_m + speed_m_s * within_s, turned_rad + turning_rad_s * within_s
+            driven_m = driven_m + speed_m_s * within_s
+            turned_rad = turned_rad + turning_rad_s * within_s
         return driven_m, turned_rad
 
     def reckon(self, heading_rad: float, since_s: float, now_s: float) -> complex:
         """The vector x + iy by which a body on wheels has moved lately, given its heading now; metres, map frame."""
         self._live(now_s)
-        from_s, until_s, moved = since_s - self.body.usual_s, now_s - self.body.usual_s, 0j
+        from_s = since_s - self.body.usual_s
+        until_s = now_s - self.body.usual_s
+        moved = 0j
         for end_s, for_s, speed_m_s, turning_rad_s in reversed(self._steps):
             if (for_s := min(end_s, until_s) - max(end_s - for_s, from_s)) > 0.0:
                 moved += cmath.rect(speed_m_s * for_s, heading_rad - 0.5 * turning_rad_s * for_s)
@@ -122,25 +130,30 @@ class CommandLog:
     def foresee(self, position: Point, heading_rad: float, now_s: float) -> BodyState:
         """The state of a body on wheels when a command of now takes effect; metres and radians, map frame."""
         self._live(now_s)
-        (x, y), since_s = position, now_s - self.body.usual_s
+        x, y = position
+        since_s = now_s - self.body.usual_s
         while self._steps and self._steps[0].end_s <= since_s - RECKONED_S:
             self._steps.popleft()
         for end_s, for_s, speed_m_s, turning_rad_s in (one for one in self._steps if one.end_s > since_s):
             for_s = min(for_s, end_s - since_s)
             middle_rad = heading_rad + 0.5 * for_s * turning_rad_s
-            x, y = x + for_s * speed_m_s * math.cos(middle_rad), y + for_s * speed_m_s * math.sin(middle_rad)
+            x = x + for_s * speed_m_s * math.cos(middle_rad)
+            y = y + for_s * speed_m_s * math.sin(middle_rad)
             heading_rad += for_s * turning_rad_s
         return BodyState(x, y, heading_rad, self._speed_m_s, self._turning_rad_s)
 
     def _live(self, now_s: float) -> None:
         if self.body.takes != "velocities":
             return
-        dynamics, time_s = self.body.dynamics, max(self._time_s, now_s - 2.0 * self.body.stands_after_s)
+        dynamics = self.body.dynamics
+        time_s = max(self._time_s, now_s - 2.0 * self.body.stands_after_s)
         _, until_s, told_m_s, told_rad_s = self._told[-1] if self._told else Told(-math.inf, -math.inf, 0.0, 0.0)
         while time_s < now_s and (time_s < until_s or self._speed_m_s or self._turning_rad_s):
             obeys = time_s < until_s
             for_s = min(now_s, time_s + STEP_S, until_s if obeys else math.inf) - time_s
-            before_m_s, before_rad_s, most = self._speed_m_s, self._turning_rad_s, dynamics.turn_gain_rad_s2 * for_s
+            before_m_s = self._speed_m_s
+            before_rad_s = self._turning_rad_s
+            most = dynamics.turn_gain_rad_s2 * for_s
             self._speed_m_s = next_speed(before_m_s, obeys * told_m_s, dynamics.gain_m_s2, dynamics.brake_m_s2, for_s)
             self._turning_rad_s = max(before_rad_s - most, min(obeys * told_rad_s, before_rad_s + most))
             time_s = min(now_s, time_s + STEP_S, until_s if obeys else math.inf)

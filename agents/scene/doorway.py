@@ -21,7 +21,8 @@ from protocol.messages import Point
 AHEAD_M: Final = 1.4
 """A robot measures a door whose middle is so near: before it reaches the tip of an open leaf."""
 
-DEEP_M, BESIDE_M = 0.4, 0.2
+DEEP_M = 0.4
+BESIDE_M = 0.2
 """The jambs reach so far before and behind the narrowest place, and so far to either side of the opening."""
 
 JAMB_HITS: Final = 3
@@ -32,13 +33,15 @@ NARROWER: Final = 4.0
 
 ROUNDING_M: Final = 0.005
 
-ASIDE_M, SHARE = 0.1, 0.4
+ASIDE_M = 0.1
+SHARE = 0.4
 """A robot follows a door that is up to so far beside its place on the map. Each scan counts with this share."""
 
 SCATTER_M: Final = 0.09
 """The hits nearest to the middle of a door are those that noise has shortened most, so it seems so much narrower."""
 
-LEAF_M, LEAF_BESIDE_M = 1.1, 0.12
+LEAF_M = 1.1
+LEAF_BESIDE_M = 0.12
 """An open leaf reaches so far from a door, and stands so near to the line along a jamb."""
 
 IN_DOOR_M: Final = 0.2
@@ -60,7 +63,8 @@ class DoorOpening(NamedTuple):
         A robot that ``is_inside`` the door may have one jamb behind its scanner. The width is then that of the map.
         """
         aside_m = np.sort((hits[self.is_at_jambs(hits)] - self.middle) @ self.across)
-        one, other = aside_m[aside_m < 0.0][-JAMB_HITS:], aside_m[aside_m >= 0.0][:JAMB_HITS]
+        one = aside_m[aside_m < 0.0][-JAMB_HITS:]
+        other = aside_m[aside_m >= 0.0][:JAMB_HITS]
         if len(one) + len(other) < 2 * JAMB_HITS:
             if not is_inside or len(jamb := max(one, other, key=len)) < JAMB_HITS:
                 return None
@@ -94,7 +98,8 @@ class DoorWatch:
 
     def look(self, walls: Floats, origin: Point, hits: Floats, body: SteeredBody) -> tuple[Floats, float, Floats]:
         """The walls (w, 5) with the jambs where hits (h, 2) show them, the slack, and a disc in too narrow a door."""
-        needed_m, has_margin = 2.0 * body.box.side_m + 4.0 * (body.door_m - body.radius_m), body.door_m < body.wall_m
+        needed_m = 2.0 * body.box.side_m + 4.0 * (body.door_m - body.radius_m)
+        has_margin = body.door_m < body.wall_m
         way = find_doorway(walls, origin, needed_m - 2.0 * OUTLINE_M, 2.0 * body.clear_m) if has_margin else None
         if way is None or (self._way is not None and math.dist(self._way.middle, way.middle) > DEEP_M):
             self._way = None
@@ -105,7 +110,8 @@ class DoorWatch:
             self._way = way
         if (way := self._way) is None:
             return walls, 0.0, NO_CAPSULES
-        shift, plug = self._measured[:2], NO_CAPSULES
+        shift = self._measured[:2]
+        plug = NO_CAPSULES
         if self._measured[2] < needed_m - SCATTER_M and abs(way.ahead_m(np.array([origin]))[0]) > IN_DOOR_M:
             plug = np.array([(*way.middle + shift, *way.middle + shift, body.radius_m + SCATTER_M)])
         return way.moved(walls, float(shift @ way.across)), body.wall_m - body.door_m, plug
@@ -136,16 +142,19 @@ def find_doorway(walls: Floats, position: Point, least_m: float, most_m: float) 
     # The narrowest place between two walls has a corner at one end. A long passage is measured beside the robot.
     nearest = shapely.linestrings(walls[gaps_m.argmin(), :4].reshape(2, 2))
     beside = shapely.get_coordinates(shapely.shortest_line(nearest, shapely.points(position)))[0]
-    corners, sides = np.vstack([near[:, :2], beside]), near[:, 2:4] - near[:, :2]
+    corners = np.vstack([near[:, :2], beside])
+    sides = near[:, 2:4] - near[:, :2]
     arms = corners[:, None] - near[:, :2]
     shares = np.clip((arms * sides).sum(axis=2) / np.maximum((sides**2).sum(axis=1), 1e-18), 0.0, 1.0)
     spans = arms - shares[..., None] * sides
-    widths_m, middles = np.linalg.norm(spans, axis=2), corners[:, None] - 0.5 * spans
+    widths_m = np.linalg.norm(spans, axis=2)
+    middles = corners[:, None] - 0.5 * spans
     away_m = np.linalg.norm(middles - position, axis=2)
     is_over_floor = sides[:, 0] * spans[..., 1] - sides[:, 1] * spans[..., 0] > 0.0
     found = (widths_m >= least_m) & (widths_m <= most_m) & (away_m <= AHEAD_M) & is_over_floor
     for corner, wall in np.argwhere(found)[np.argsort((away_m + NARROWER * widths_m)[found], kind="stable")].tolist():
-        width_m, (x, y) = float(widths_m[corner, wall]), middles[corner, wall].tolist()
+        width_m = float(widths_m[corner, wall])
+        x, y = middles[corner, wall].tolist()
         if distance_to_capsules(x, y, near) > 0.5 * width_m - ROUNDING_M:
             return DoorOpening(middles[corner, wall], spans[corner, wall] / width_m, width_m)
     return None

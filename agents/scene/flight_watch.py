@@ -60,7 +60,9 @@ def may_be_ranged_on(
 
 def may_have_walked_onto(building: Building, gate: Gate, said: Point, age_s: float, speed_m_s: float) -> bool:
     """Whether a person who has announced a position, metres, so long ago may be on the first steps behind a gate."""
-    flight, around, first_m = building.flight_of(gate.flight), Unfolding(building, said), building.first_steps_m(gate)
+    flight = building.flight_of(gate.flight)
+    around = Unfolding(building, said)
+    first_m = building.first_steps_m(gate)
     assert flight is not None
     if around.layer == gate.flight:
         away_m = max(around.walk_to_gate_m(gate) - first_m, 0.0)

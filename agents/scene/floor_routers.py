@@ -45,7 +45,9 @@ class _Stack:
 
     def of(self, first: Floats, second: Floats) -> Floats:
         if first is not self._first or second is not self._second:
-            self._first, self._second, self._both = first, second, np.vstack([first, second]) if len(second) else first
+            self._first = first
+            self._second = second
+            self._both = np.vstack([first, second]) if len(second) else first
         return self._both
 
 
@@ -60,7 +62,8 @@ class FloorRouters:
         self._routers = routers
         self._made_of: tuple[Sequence[Router], Environment | None] = (), None
         self._discs = self._minded = self._islands = NO_CAPSULES
-        self._walls, self._ground = _Stack(), _Stack()
+        self._walls = _Stack()
+        self._ground = _Stack()
 
     def look(self, floor: Environment, free: Environment, body: SteeredBody, position: Point) -> None:
         """Begin a control period. ``free`` is where the robot's centre can be on the floor."""
@@ -73,7 +76,8 @@ class FloorRouters:
         minded = self._discs[np.hypot(*(self._discs[:, :2] - position).T) > self._discs[:, 4] + body.box.side_m]
         if not np.array_equal(minded, self._minded):
             is_island = cdist(minded[:, :2], [one.position for one in routers]).min(axis=1) == 0.0
-            self._minded, self._islands = minded, minded[is_island]
+            self._minded = minded
+            self._islands = minded[is_island]
 
     def add_to(self, walls: Floats) -> Floats:
         """Some walls (w, 5) together with all that the routers may fill."""

@@ -61,5 +61,6 @@ def _cut(points: deque[tuple[Point, float]], position: Point) -> deque[tuple[Poi
             x, y = (position + np.subtract(point, position) * left_m / step_m).tolist()
             end = [((x, y), time_s)] if step_m < BACKS_M else []  # a longer step is a jump, or crosses a gate
             return deque([*points][:row] + end)
-        position, left_m = point, left_m - step_m
+        position = point
+        left_m = left_m - step_m
     return points

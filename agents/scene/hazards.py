@@ -80,9 +80,11 @@ class HazardFinder(ABC):
     """
 
     def __init__(self, robot: RobotTraits, person: Person, ranging: Ranging) -> None:
-        self._person, self._pose_error_m = person, robot.pose_error_m
+        self._person = person
+        self._pose_error_m = robot.pose_error_m
         self._touch_m = robot.radius_m + person.radius_m + robot.pose_error_m
-        self._speed_m_s, self._period_s = float(person.speed_m_s), 1.0 / ranging.rate_hz
+        self._speed_m_s = float(person.speed_m_s)
+        self._period_s = 1.0 / ranging.rate_hz
         self._creep_m_s = CREEP_M / self._period_s
         self.may_lie: Callable[[float], bool] = lambda _: False
         """Says whether the person may be lying at a mission time."""
@@ -116,9 +118,13 @@ class HazardFinder(ABC):
         return touch_m + body.stopping_m(body.top_m_s) + self._speed_m_s * (body.stands_after_s + age_s)
 
     def _walking(
-        self, places: Floats, age_s: float, behind_m: Floats | float = 0.0, creep_m_s: float = 0.0,
+        self,
+        places: Floats,
+        age_s: float,
+        behind_m: Floats | float = 0.0,
+        creep_m_s: float = 0.0,
         away_m_s: Floats | float = -math.inf,
-    ) -> Hazard:  # fmt: skip
+    ) -> Hazard:
         """A person who was so far behind some places (n, 2) so long ago. By default they come at full speed."""
         touch_m, away = np.empty((2, len(places)))
         touch_m[:], away[:] = self._touch_m - behind_m, np.maximum(away_m_s, -self._speed_m_s)
@@ -158,11 +164,14 @@ def _lying(upright: Hazard, position: Point) -> Hazard:
 
     A robot that is within its reach already may only go straight away from the tag, since the legs may lie beside it.
     """
-    places, touch_m = upright.places, upright.touch_m + BODY_M
+    places = upright.places
+    touch_m = upright.touch_m + BODY_M
     arms = places - position
     lengths_m = np.hypot(*arms.T)
     if not upright.creep_m_s and (is_within := lengths_m < touch_m).any():
-        near, aside = places[is_within], ASIDE * arms[is_within, ::-1] * (-1.0, 1.0)
+        near = places[is_within]
+        aside = ASIDE * arms[is_within, ::-1] * (-1.0, 1.0)
         beside_m = math.hypot(1.0, ASIDE) * lengths_m[is_within] + PITCH_M
-        places, touch_m = np.vstack([places, near + aside, near - aside]), np.concatenate([touch_m, beside_m, beside_m])
+        places = np.vstack([places, near + aside, near - aside])
+        touch_m = np.concatenate([touch_m, beside_m, beside_m])
     return Hazard(upright.who, places, touch_m, np.zeros(len(places)), 0.0, 0.0, upright.creep_m_s)

@@ -84,7 +84,8 @@ class MotionWatch:
 
         ``shift`` is what matching a scan adds to the position. It changes from scan to scan, and that is no motion.
         """
-        position, self._rolls_m = (pose[0] + shift[0], pose[1] + shift[1]), 0.0
+        position = (pose[0] + shift[0], pose[1] + shift[1])
+        self._rolls_m = 0.0
         if self.body.takes == "steps":  # an ideal disc has no inertia
             return Motion(BodyState(*position, heading_rad, 0.0, 0.0))
         if self.odometry.trusted_m_s < math.inf:  # motion that arrives late would look like a slide
@@ -98,7 +99,8 @@ class MotionWatch:
         if self.body.takes == "paths":
             more_m = math.hypot(forth_m, left_m) - told_m
             return self._on_path(position, heading_rad, more_m / over_s if more_m > error_m else 0.0, now_s)
-        state, more_m_s = self.log.foresee(position, heading_rad, now_s), 0.0
+        state = self.log.foresee(position, heading_rad, now_s)
+        more_m_s = 0.0
         if forth_m * told_m < 0.0 and abs(forth_m) > error_m:
             more_m_s = forth_m / over_s - state.speed_m_s
         elif abs(forth_m) > abs(told_m) + error_m and forth_m * state.speed_m_s >= 0.0:
@@ -106,7 +108,9 @@ class MotionWatch:
         sideways_m_s = left_m / over_s if abs(left_m) > error_m else 0.0
         if more_m_s or sideways_m_s:
             slid = self.body.usual_s * complex(more_m_s, sideways_m_s) * complex(*_unit(heading_rad))
-            x, y, speed_m_s = state.x_m + slid.real, state.y_m + slid.imag, state.speed_m_s + more_m_s
+            x = state.x_m + slid.real
+            y = state.y_m + slid.imag
+            speed_m_s = state.speed_m_s + more_m_s
             state = state._replace(x_m=x, y_m=y, speed_m_s=speed_m_s)
         return Motion(
             state, abs(state.speed_m_s), sideways_m_s, self._astray_m(state, now_s), self.odometry.trusted_m_s
@@ -129,17 +133,23 @@ class MotionWatch:
         return self.log.fastest_m_s(time_s, self.body.dynamics.brake_m_s2, self.body.late_s)
 
     def _note_step(self, position: Point, heading_rad: float, now_s: float) -> None:
-        last, self._last, steps = self._last, (position, heading_rad, now_s), self._steps
+        last = self._last
+        self._last = (position, heading_rad, now_s)
+        steps = self._steps
         if last is None or now_s <= last[2]:
             return
-        (x, y), from_s = self._space.project(last[0], position), last[2]
+        x, y = self._space.project(last[0], position)
+        from_s = last[2]
         turn_rad = math.remainder(heading_rad - last[1], math.tau)
         if self.body.takes == "paths":  # its heading may be unknown
-            (u, v), told_m = (1.0, 0.0), self.log.farthest_m(from_s, now_s)
+            u = 1.0
+            v = 0.0
+            told_m = self.log.farthest_m(from_s, now_s)
         else:
             u, v = _unit(last[1] + 0.5 * turn_rad)
             told_m = self.log.driven_m(from_s, now_s)
-        dx, dy = position[0] - x, position[1] - y
+        dx = position[0] - x
+        dy = position[1] - y
         steps.append(_Step(from_s, dx * u + dy * v, dy * u - dx * v, told_m))
         if self.body.may_lag:
             self.odometry.see(steps[-1].forth_m, turn_rad, now_s)

@@ -38,7 +38,8 @@ class NearZone:
         """(u, 2): points all over those parts of a zone that the scanner has told of which could hold a leg."""
         self.walkers = NOWHERE
         """(w, 2): where those may be who have walked into the zone."""
-        self._radius_m, self._time_s = radius_m, -math.inf
+        self._radius_m = radius_m
+        self._time_s = -math.inf
         self._origin = 0.0, 0.0
         self._echoes_m: Floats = np.zeros(DEGREES)
         """The range of an echo of the last scan in each direction; 0 without one."""
@@ -52,12 +53,15 @@ class NearZone:
             things: (t, 2): its hits on unmapped obstacles, each of which may be somebody who sets off.
             time_s: of the new scan.
         """
-        echoes, had_echo = np.isfinite(scan.ranges_m), self._echoes_m > 0.0
+        echoes = np.isfinite(scan.ranges_m)
+        had_echo = self._echoes_m > 0.0
         if scan.least_m is not None:
             self.least_m = scan.least_m
         else:
             self.least_m = float(scan.ranges_m.min(initial=self.least_m, where=echoes)) * scan.hides_failures
-        passed_s, self._time_s, self._origin = time_s - self._time_s, time_s, scan.origin
+        passed_s = time_s - self._time_s
+        self._time_s = time_s
+        self._origin = scan.origin
         self._echoes_m = np.zeros(DEGREES)
         self._echoes_m[in_degrees(scan.angles_rad[echoes])] = scan.ranges_m[echoes]
         inside_m = max(self._radius_m - math.hypot(*scan.centre_at), 0.0)
@@ -69,7 +73,8 @@ class NearZone:
         if scan.least_m is not None:
             vanished = things[self._echoes_m[self._degrees_of(things)] == 0.0]
             # Anybody may have come before the first scan, or during a gap.
-            self.unknown, movers = blank, np.vstack([movers, vanished]) if passed_s < SILENT_S else blank
+            self.unknown = blank
+            movers = np.vstack([movers, vanished]) if passed_s < SILENT_S else blank
         if len(movers) or len(self.walkers):
             may_spread = had_echo | (scan.least_m is not None)  # a mere guess must not shut the robot in
             self._follow_shadows(blank, movers, may_spread, LEG_M + WALKS_M_S * min(passed_s, SILENT_S))
@@ -89,7 +94,8 @@ class NearZone:
 
     def shift(self, by: Floats) -> None:
         """Move all by a vector (2,), because the robot's frame has jumped."""
-        self.unknown, self.walkers = self.unknown + by, self.walkers + by
+        self.unknown = self.unknown + by
+        self.walkers = self.walkers + by
 
     def _degrees_of(self, points: Floats) -> Ints:
         return in_degrees(np.arctan2(*(points - self._origin).T[::-1]))

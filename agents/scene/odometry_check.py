@@ -122,7 +122,8 @@ class OdometryCheck:
         self._told: _Series = deque()
         self._shown: _Series = deque()
         """The motion by the commands without a delay, and by the poses."""
-        self._hesitant_log, self._hesitant = CommandLog(log.body), _Series()
+        self._hesitant_log = CommandLog(log.body)
+        self._hesitant = _Series()
         self._asked_s = -math.inf
         """The robot waits for the answer to its commands from this time on."""
 
@@ -164,17 +165,21 @@ class OdometryCheck:
         if self._phase == "drives":
             has_moved = now_s < self._moved_s + self._log.body.late_s + WATCHED_S
             if has_moved and self._lacks_motion(now_s):
-                self._phase, self._since_s, self._doubted_s = "waits", now_s, now_s
+                self._phase = "waits"
+                self._since_s = now_s
+                self._doubted_s = now_s
                 self._asked_s = now_s - self._log.body.late_s
         elif self._phase == "waits":
             self._wait(now_s)
         elif self._phase == "pauses":
             if now_s >= self._since_s + LONGEST_S:
-                self._phase, self._asked_s = "tries", now_s
+                self._phase = "tries"
+                self._asked_s = now_s
         elif now_s > self._moved_s + LONGEST_S:  # the robot has no reason to drive, so it is not stuck either
             self._asked_s = self._doubted_s = now_s
         elif self._extent_m(_since(self._told, self._asked_s)[:, 1:]) >= self._margin_m:
-            self._phase, self._since_s = "waits", now_s
+            self._phase = "waits"
+            self._since_s = now_s
 
     @property
     def _margin_m(self) -> float:
@@ -182,7 +187,8 @@ class OdometryCheck:
 
     def _follow_hesitant(self, from_s: float, now_s: float) -> None:
         """Give the last period's command to the hesitant base, and note that base's motion."""
-        log, (speed_m_s, turning_rad_s, for_s) = self._hesitant_log, self._log.rest_of_command(from_s)
+        log = self._hesitant_log
+        speed_m_s, turning_rad_s, for_s = self._log.rest_of_command(from_s)
         log.body = self._log.body
         late_s = min(HESITATES_S, for_s, now_s - from_s) if speed_m_s and not log.rest_of_command(from_s)[0] else 0.0
         log.tell(speed_m_s, turning_rad_s, for_s - late_s, from_s + late_s)
@@ -199,7 +205,8 @@ class OdometryCheck:
 
     def _unconfirmed_m(self, fit: _Fit, now_s: float) -> float:
         """How far the body may end from its stopping track, if it has made the motion that its poses lack."""
-        body, (due, shown) = self._log.body, fit.until_now
+        body = self._log.body
+        due, shown = fit.until_now
         lacks_m, lacks_rad = ((due - shown).max(axis=0) * fit.is_late).tolist()
         # At a steady speed all delays fit alike, and only a pose that stands still is evidence.
         frozen_m = fit.missing_m(LEAST_SHARE) - body.pose_error_m
@@ -209,23 +216,32 @@ class OdometryCheck:
     def _wait(self, now_s: float) -> None:
         due_s = self._moved_s + self._log.body.late_s + STILL_S
         if now_s > max(self._moved_s, self._since_s) + LONGEST_S + STILL_S:
-            self._phase, self._asked_s = "tries", now_s
+            self._phase = "tries"
+            self._asked_s = now_s
         elif now_s >= due_s and self._has_arrived(now_s):
-            fit, weights = self._fit(self._told, self._asked_s), np.array([1.0, self._log.body.radius_m**2])
-            errors, variance = fit.errors @ weights, len(fit.shown) * fit.shown.var(axis=0) @ weights
-            best, is_explained = int(errors.argmin()), errors <= UNEXPLAINED * variance
+            fit = self._fit(self._told, self._asked_s)
+            weights = np.array([1.0, self._log.body.radius_m**2])
+            errors = fit.errors @ weights
+            variance = len(fit.shown) * fit.shown.var(axis=0) @ weights
+            best = int(errors.argmin())
+            is_explained = errors <= UNEXPLAINED * variance
             if best >= len(fit.due) and fit.is_late.any():
                 if is_explained[best] and now_s >= self._moved_s + DELAYS_S[best]:
-                    self._phase, self._since_s, self.delay_s = "pauses", now_s, float(DELAYS_S[best])
+                    self._phase = "pauses"
+                    self._since_s = now_s
+                    self.delay_s = float(DELAYS_S[best])
             elif now_s < due_s + STILL_S or is_explained[: len(fit.due)].any():
-                self._phase, self.delay_s = "drives", None
+                self._phase = "drives"
+                self.delay_s = None
                 self._shown.clear()
             else:  # no single delay fits, as when it has grown meanwhile
-                self._phase, self._asked_s = "tries", now_s
+                self._phase = "tries"
+                self._asked_s = now_s
 
     def _has_arrived(self, now_s: float) -> bool:
         """Whether the poses have shown the motion that the robot waits for, and its end."""
-        shown, told = _since(self._shown, self._asked_s)[:, 1:], _since(self._told, self._asked_s)[:, 1:]
+        shown = _since(self._shown, self._asked_s)[:, 1:]
+        told = _since(self._told, self._asked_s)[:, 1:]
         if len(shown) < 3 or self._extent_m(_since(self._shown, now_s - STILL_S - 1e-6)[[0, -1], 1:]) > STILL_M:
             return False
         smoothed = (shown[2:] + shown[1:-1] + shown[:-2]) / 3.0
@@ -236,8 +252,10 @@ class OdometryCheck:
         return float(np.ptp(motion, axis=0) @ (1.0, self._log.body.radius_m))
 
     def _fit(self, commanded: _Series, from_s: float) -> _Fit:
-        poses, told = _since(self._shown, from_s), np.array(commanded)
-        times_s, shown = poses[:, 0] - DELAYS_S[:, None], poses[:, 1:] - poses[:, 1:].mean(axis=0)
+        poses = _since(self._shown, from_s)
+        told = np.array(commanded)
+        times_s = poses[:, 0] - DELAYS_S[:, None]
+        shown = poses[:, 1:] - poses[:, 1:].mean(axis=0)
         due = np.stack([np.interp(times_s, told[:, 0], told[:, part]) for part in (1, 2)], axis=2)
         due -= due.mean(axis=1, keepdims=True)
         gains = ((due * shown).sum(axis=1) / np.maximum(np.square(due).sum(axis=1), 1e-12)).clip(*GAINS)

@@ -29,7 +29,8 @@ from planning.mapping.moved_hits import find_near, group
 from planning.segments import find_clear
 from protocol.messages import Point
 
-GAP_M, STRIDE_M = 0.2, 1.0
+GAP_M = 0.2
+STRIDE_M = 1.0
 """The hits of a run have no larger gap, and both legs of a walker fit into this width."""
 
 FEWEST_HITS: Final = 2
@@ -43,19 +44,23 @@ GATE_M: Final = 0.65
 OVER_S: Final = 0.55
 """A velocity is measured over so long a time, which is about one step."""
 
-STEP_M, WALKED_M = 0.15, 0.5
+STEP_M = 0.15
+WALKED_M = 0.5
 """A body has moved when it has come the first distance, and is a walker after the second."""
 
-MISSED_S, COASTS_S = 0.5, 1.0
+MISSED_S = 0.5
+COASTS_S = 1.0
 """A walker who is missing from the scans is kept for the first time, and beside a teammate for the second."""
 
 LINGERS_S: Final = 10.0
 """A passer-by who has stopped may set off again at any moment. After so long they are an obstacle like any other."""
 
-JOINED_M, SMEAR_M = 0.12, 0.25
+JOINED_M = 0.12
+SMEAR_M = 0.25
 """The hits on a teammate have no larger gap. Noise and its motion during a sweep make a body seem so much wider."""
 
-ANKLE_M, STANCE_M = 0.05, 0.5
+ANKLE_M = 0.05
+STANCE_M = 0.5
 """A leg is at least so wide, and two that stand side by side at most so wide."""
 
 
@@ -107,14 +112,17 @@ class Mover:
     @property
     def velocity(self) -> Point:
         """Its mean velocity during the latest scans, m/s; zero if it stands."""
-        (from_s, (x, y)), (until_s, (u, v)) = self.centres[0], self.centres[-1]
+        from_s, (x, y) = self.centres[0]
+        until_s, (u, v) = self.centres[-1]
         if self.stands or until_s == from_s:
             return 0.0, 0.0
         return (u - x) / (until_s - from_s), (v - y) / (until_s - from_s)
 
     def expected(self, time_s: float) -> Point:
         """Where it is at a later time if it goes on."""
-        (x, y), (u, v), passed_s = self.centre, self.velocity, time_s - self.seen_s
+        x, y = self.centre
+        u, v = self.velocity
+        passed_s = time_s - self.seen_s
         return x + u * passed_s, y + v * passed_s
 
     def foresee(self) -> Floats:
@@ -139,7 +147,8 @@ class Mover:
     def note(self, hits: Floats, centre: Point, time_s: float, *, is_fresh: bool, has_left: bool) -> None:
         """Take its hits (h, 2) in a new scan. ``has_left`` says that nothing is hit any more where it was found."""
         if (is_fresh or self.is_new or not self.stands) and math.dist(centre, self.stepped) > STEP_M:
-            self.stepped, self.moved_s = centre, time_s
+            self.stepped = centre
+            self.moved_s = time_s
             self.has_walked |= has_left and len(self.centres) > 1 and math.dist(self.first, centre) > WALKED_M
         if has_left and len(self.centres) > 1 and len(hits) >= 2 * FEWEST_HITS:  # fewer may graze a shelf
             self.has_set_off |= math.dist(self.first, centre) > 2.0 * STEP_M
@@ -169,7 +178,8 @@ def follow(
         is_fresh |= (cells.hit_s < time_s - STAYS_S) & ~mapped & find_near(hits, np.array(ahead_of), WALKED_M)
     runs = _find_fresh_runs(hits, is_fresh, cells.was_empty)
     bodies = _share_out(runs, hits, movers, origin, time_s)
-    is_left, kept = np.ones(len(hits), np.bool_), []
+    is_left = np.ones(len(hits), np.bool_)
+    kept = []
     for mover, rows in bodies.items():
         is_left[rows] = False
         has_left = not find_near(np.array([mover.first]), np.delete(hits, rows, axis=0), 2.0 * DEPTH_M)[0]
@@ -241,7 +251,8 @@ def find_teammates(hits: Floats, origin: Point, team: TeamBodies, walkers: list[
     for disc, radius_m in zip(team.discs, team.radii_m.tolist(), strict=True):
         if not len(near := np.flatnonzero(~is_taken & ~find_clear(hits, disc[None], 0.0))):
             continue
-        said, own = disc[:2].tolist(), near[:0]
+        said = disc[:2].tolist()
+        own = near[:0]
         runs = [(centre_of(hits[near[rows]], origin), near[rows]) for rows in split(hits[near], JOINED_M)]
         for centre, rows in sorted(runs, key=lambda one: math.dist(one[0], said)):
             if all(math.dist(centre, said) <= math.dist(centre, walker) for walker in walkers):

@@ -127,7 +127,10 @@ class RangedHazards(HazardFinder):
     ) -> None:
         super().__init__(robot, person, ranging)
         self._track = track
-        self._estimate, self._radio, self._height, self._has_radio = estimate, radio, height, robot.ranges
+        self._estimate = estimate
+        self._radio = radio
+        self._height = height
+        self._has_radio = robot.ranges
         self._has_tag = ranging.tag is not None
         self._is_asked = ranging.radios_at_once is None
         """Whether the tag ranges this robot whenever it ranges others."""
@@ -138,7 +141,8 @@ class RangedHazards(HazardFinder):
         """The time of this robot's last range, and of its last sight of the person if they were walking away then."""
 
     def _find(self, near: Vicinity, body: Body, now_s: float, scans: ScanView | None) -> PersonHazards:
-        position, known = near.position, self._estimate.where(now_s)
+        position = near.position
+        known = self._estimate.where(now_s)
         is_silent = self._is_silent(position, now_s)
         if known is None:
             reach_m = self._reach_m(body, self._period_s)
@@ -150,7 +154,8 @@ class RangedHazards(HazardFinder):
         self._note_leaving(near, now_s)
         if self._last_place is not None:
             self._last_place.follow(*known, now_s)
-        region, age_s = known[0], now_s - known[1]
+        region = known[0]
+        age_s = now_s - known[1]
         is_level = near.is_level(reach_m := self._reach_m(body, age_s))
         scans = scans if is_level or not self._lies else None  # a tilted scanner looks over somebody who lies
         beyond = np.empty((0, 2)) if is_level else near.beyond_gates(self._outline(region), reach_m)
@@ -179,7 +184,8 @@ class RangedHazards(HazardFinder):
         """As :meth:`HazardFinder.may_be_on`."""
         known = self._estimate.where(now_s)
         heights_m = (-math.inf, math.inf) if self._height is None else self._height.trusted_bounds_m(now_s)
-        region, own_m = None if known is None else known[0].shape, self._read_own_m(position, now_s)
+        region = None if known is None else known[0].shape
+        own_m = self._read_own_m(position, now_s)
         return may_be_ranged_on(building, gate, region, heights_m, position, own_m)
 
     def _if_mistaken(self, case: _Case, mover: Mover, scans: ScanView) -> tuple[Hazard, ...]:
@@ -191,7 +197,10 @@ class RangedHazards(HazardFinder):
 
     def _of_sight(self, case: _Case, scans: ScanView | None) -> tuple[Hazard, ...]:
         """The hazards of a person whose ranges have a bound on both sides."""
-        near, region, now_s, outline = case.near, case.region, case.now_s, self._outline(case.region)
+        near = case.near
+        region = case.region
+        now_s = case.now_s
+        outline = self._outline(case.region)
         is_inside = bool(shapely.contains_xy(region.shape, *near.position))
         left = self._narrow(case, scans) if self._has_fresh_range(now_s) else None
         if left is not None and len(left):  # a range proves that they are in sight somewhere
@@ -217,7 +226,10 @@ class RangedHazards(HazardFinder):
 
     def _of_tag(self, case: _Case, scans: ScanView | None) -> tuple[Hazard, ...]:
         """The hazards of a person with a worn tag: of the part of the set that is in sight, and of the rest."""
-        near, region, now_s, outline = case.near, case.region, case.now_s, self._outline(case.region)
+        near = case.near
+        region = case.region
+        now_s = case.now_s
+        outline = self._outline(case.region)
         seen = near.sees(outline)
         hidden = () if seen.all() else self._hidden(case, outline[~seen])
         is_lost = self._is_lost(region, now_s) if self._is_asked else self._estimate.is_out_of_sight(now_s)
@@ -286,13 +298,17 @@ class RangedHazards(HazardFinder):
 
         ``is_inside`` says that the robot is in the set, so that the points are only its far side.
         """
-        estimate, position, now_s = self._estimate, case.near.position, case.now_s
+        estimate = self._estimate
+        position = case.near.position
+        now_s = case.now_s
         own = estimate.own_ranges
         if not self._has_fresh_range(now_s):
             return None
-        last, receding = own[-1], estimate.receding(position, now_s)
+        last = own[-1]
+        receding = estimate.receding(position, now_s)
         space = case.near.space
-        anchor, level = space.project(last.anchor, position), 1.0 if case.near.is_level(last.range_m) else LEVEL
+        anchor = space.project(last.anchor, position)
+        level = 1.0 if case.near.is_level(last.range_m) else LEVEL
         arms = points - anchor
         lengths_m = np.maximum(np.hypot(*arms.T), 1e-6)
         walked_m = self._speed_m_s * abs(last.time_s - (now_s - case.age_s))
@@ -324,7 +340,8 @@ class RangedHazards(HazardFinder):
         corners = case.near.blind_corners(case.reach_m)
         behind_m = case.near.walks_m(corners, outline, 2.0 * case.reach_m)
         behind_m[shapely.intersects_xy(case.region.shape, *corners.T) & (not self._has_tag)] = 0.0
-        corners, behind_m = np.vstack([corners, case.beyond]), np.append(behind_m, np.zeros(len(case.beyond)))
+        corners = np.vstack([corners, case.beyond])
+        behind_m = np.append(behind_m, np.zeros(len(case.beyond)))
         if self._has_tag and self.has_called() and not case.has_scans and self._has_ranged_nearby(case.now_s):
             # A caller's legs may lie round the corner. No crawl is slow enough for a robot that cannot see them.
             return self._standing(corners, behind_m, 0.0), *self._creeping(corners, behind_m, case.body, case.now_s)
@@ -333,7 +350,8 @@ class RangedHazards(HazardFinder):
         if self._has_tag and case.is_level and self._has_ranged_nearby(case.now_s):  # the track may be wrong
             rows = is_expected = np.ones(len(corners), np.bool_)
         elif case.now_s > self._estimate.newest_s + FOLLOWED_S:  # no corner is likelier than another
-            rows, is_expected = np.ones(len(corners), np.bool_), np.zeros(len(corners), np.bool_)
+            rows = np.ones(len(corners), np.bool_)
+            is_expected = np.zeros(len(corners), np.bool_)
         else:
             is_expected = self._is_expected_at(corners, case)
             # Elsewhere the person is no likelier than a passer-by, for whom a robot relies on its scanner.
@@ -348,7 +366,8 @@ class RangedHazards(HazardFinder):
         self, corners: Floats, behind_m: Floats, body: Body, now_s: float, is_expected: Bools | bool = True
     ) -> tuple[Hazard, ...]:
         """The hazards of a lost person, who is at least so far behind each of some corners (n, 2)."""
-        behind_m, creep_m_s = np.maximum(behind_m, 0.0), self._creep_m_s
+        behind_m = np.maximum(behind_m, 0.0)
+        creep_m_s = self._creep_m_s
         walking = self._walking(corners, self._period_s, behind_m, creep_m_s)
         if now_s < self._left_s + GONE_S or not body.late_s:
             return (walking,)
@@ -362,18 +381,22 @@ class RangedHazards(HazardFinder):
         """Whether the barometers put the person far above or below a position, and the robot's radio gets no answer."""
         if (height := self._height) is None:
             return False
-        (low_m, high_m), own_m = height.trusted_bounds_m(now_s), float(height.building.elevations_m([position])[0])
+        low_m, high_m = height.trusted_bounds_m(now_s)
+        own_m = float(height.building.elevations_m([position])[0])
         return not low_m - ABOVE_M <= own_m <= high_m + ABOVE_M and self._read_own_m(position, now_s) == []
 
     def _read_own_m(self, position: Point, now_s: float) -> list[float] | None:
         """The least distance that each recent range of the robot allows; None if its silence proves nothing."""
-        estimate, since_s = self._estimate, now_s - UNANSWERED[self._has_tag] * self._period_s
+        estimate = self._estimate
+        since_s = now_s - UNANSWERED[self._has_tag] * self._period_s
         least_m = [read_least(one, estimate.radios) for one in estimate.own_ranges if one.time_s >= since_s]
         return least_m if least_m or (self._is_asked and self._is_silent(position, now_s)) else None
 
     def _note_leaving(self, near: Vicinity, now_s: float) -> None:
         """Also from afar: a robot that lags would otherwise creep up to each corner, and never catch up."""
-        own, position, space = self._estimate.own_ranges, near.position, near.space
+        own = self._estimate.own_ranges
+        position = near.position
+        space = near.space
         if own and own[-1].time_s != self._ranged_s:
             self._ranged_s, receding = own[-1].time_s, self._estimate.receding(position, now_s)
             if receding is not None and receding.gap.least_m > 0.0:

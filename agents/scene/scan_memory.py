@@ -24,20 +24,25 @@ from planning.segments import find_clear, gaps_to_capsules
 from planning.space import Space
 from protocol.messages import Point
 
-SCATTER_M, ON_WALL_M = 0.06, 0.1
+SCATTER_M = 0.06
+ON_WALL_M = 0.1
 """The error of a range, as three standard deviations. A hit within the second distance of a wall is that wall."""
 
 MOST_HITS: Final = 500
 """Movers are looked for among no more hits."""
 
-FOLLOWED_M, NOTICES_S = 5.0, 0.8
+FOLLOWED_M = 5.0
+NOTICES_S = 0.8
 """Movers are followed from this distance, or from so long before the robot has to brake for them."""
 
-SWEEP_S, DRIVER_S = 0.25, 0.1
+SWEEP_S = 0.25
+DRIVER_S = 0.1
 """A sweep lasts until the next scan, and at most the first time unless its stated rate is lower. A driver's scan that
 has no time may be older by the second."""
 
-NEAR_M, RECENT_S, HIDDEN_S = 4.0, 0.35, 2.0
+NEAR_M = 4.0
+RECENT_S = 0.35
+HIDDEN_S = 2.0
 """An obstacle so near stays one for the first time without a new hit, and for the second while no ray passes it. Floor
 counts as seen for the first."""
 
@@ -85,24 +90,36 @@ class ScanMemory:
     def __init__(self, robot: RobotTraits, space: Space) -> None:
         self.shift: Point = (0.0, 0.0)
         """What matching the last scan with the walls adds to the robot's pose."""
-        self.rays, self.grid = RayWatch(robot.radius_m), LocalGrid(1.5 * SCATTER_M + min(robot.pose_error_m, MATCHED_M))
+        self.rays = RayWatch(robot.radius_m)
+        self.grid = LocalGrid(1.5 * SCATTER_M + min(robot.pose_error_m, MATCHED_M))
         self.near_zone = NearZone(robot.radius_m)
         self.movers: list[Mover] = []
         self._gone_behind: list[Mover] = []
         self._rear_m = robot.radius_m + WALKED_M
         """A corner may touch somebody who is foreseen so near. The edge of the field of view distorts their track."""
         self.latest: Sweep | None = None
-        self._robot, self.space = robot, space
-        self._arrived_s, self._older_s, self._followed_m, self._longest_m = -math.inf, SWEEP_S, FOLLOWED_M, 0.0
+        self._robot = robot
+        self.space = space
+        self._arrived_s = -math.inf
+        self._older_s = SWEEP_S
+        self._followed_m = FOLLOWED_M
+        self._longest_m = 0.0
         self._velocity: Floats = np.zeros(2)
         self._anybody = HiddenWalker(self.grid, WALKS_M_S)
         self._watched: tuple[Point, Floats, Floats, float] | None = None
         """The last scan as a hidden walker follows it. None in a building, where rays may pass over heads."""
 
     def see(
-        self, scan: Scanned, now_s: float, *, mapped: Bools, known: Bools, walls: Floats, team: TeamBodies,
+        self,
+        scan: Scanned,
+        now_s: float,
+        *,
+        mapped: Bools,
+        known: Bools,
+        walls: Floats,
+        team: TeamBodies,
         floor_m: Floats | None = None,
-    ) -> None:  # fmt: skip
+    ) -> None:
         """Take a scan that :attr:`rays` has checked, and that has been matched with the walls.
 
         Args:
@@ -114,7 +131,9 @@ class ScanMemory:
             team: the other robots.
             floor_m: (r,): the ranges of the rays that were left out because they end on steps; NaN for all others.
         """
-        time_s, origin, hits = self._date(scan, now_s), scan.origin, scan.hits
+        time_s = self._date(scan, now_s)
+        origin = scan.origin
+        hits = scan.hits
         if self.latest is not None and time_s <= self.latest.time_s:
             return
         self.follow_into(origin)
@@ -122,14 +141,16 @@ class ScanMemory:
 
         # The rays show floor free.
         free_m = np.fmin(self._measure_free_m(scan, walls), np.nan if floor_m is None else floor_m)
-        shown_m, tells = np.minimum(np.fmax(free_m, 0.0), self._followed_m + WALKED_M), free_m > 0.0
+        shown_m = np.minimum(np.fmax(free_m, 0.0), self._followed_m + WALKED_M)
+        tells = free_m > 0.0
         self.grid.add_rays(
             scan.starts, scan.angles_rad, shown_m, np.isfinite(scan.ranges_m), time_s, scan.least_m or 0.0
         )
         silent_s, is_out = self.rays.measure_silence(scan, tells, time_s)
 
         # Hits on no wall and no teammate may be movers.
-        away_m, stays = np.hypot(*(hits - origin).T), np.ones(len(hits), np.bool_)
+        away_m = np.hypot(*(hits - origin).T)
+        stays = np.ones(len(hits), np.bool_)
         near = walls[gaps_to_capsules(*origin, *origin, walls) < self._followed_m + ON_WALL_M]
         rows = np.flatnonzero((away_m < self._followed_m) & find_clear(hits, near, ON_WALL_M))
         if self.space.building is None:
@@ -152,13 +173,22 @@ class ScanMemory:
         is_dead = self.rays.find_dead(scan)
         cover = self._find_cover(scan, silent_s, is_out, near, time_s)
         self.latest = Sweep(
-            time_s, origin, hits, mapped, known, loose=hits[rows],
+            time_s,
+            origin,
+            hits,
+            mapped,
+            known,
+            loose=hits[rows],
             things=self._remember(hits[stays & ~mapped & ~known & (away_m < NEAR_M)], scan, time_s),
-            telling_rad=scan.angles_rad[tells], live_rad=scan.angles_rad[~is_dead], has_dead=bool(is_dead.any()),
-            field_rad=scan.field_rad, reach_m=scan.reach_m,
+            telling_rad=scan.angles_rad[tells],
+            live_rad=scan.angles_rad[~is_dead],
+            has_dead=bool(is_dead.any()),
+            field_rad=scan.field_rad,
+            reach_m=scan.reach_m,
             cover=cover[self._anybody.may_be_at(cover)] - origin,
-            at_rear=self._follow_behind(movers, scan, time_s) - origin, to_centre=np.subtract(scan.centre, origin),
-        )  # fmt: skip
+            at_rear=self._follow_behind(movers, scan, time_s) - origin,
+            to_centre=np.subtract(scan.centre, origin),
+        )
 
     def watch(self, walker: HiddenWalker) -> bool:
         """Let a hidden walker on this grid follow the last scan. False if that tells it nothing new."""
@@ -221,7 +251,8 @@ class ScanMemory:
 
     def _date(self, scan: Scanned, now_s: float) -> float:
         """When the last ray of a scan was measured. Notes how much older its first ray may be."""
-        sweep_s, self._arrived_s = min(now_s - self._arrived_s, SWEEP_S), now_s
+        sweep_s = min(now_s - self._arrived_s, SWEEP_S)
+        self._arrived_s = now_s
         if (limits := self._robot.scanner_limits) is not None:
             sweep_s = max(sweep_s, 1.0 / limits.rate_hz)
         self._older_s = sweep_s + DRIVER_S * self._robot.has_driver if scan.age_s is None else min(sweep_s, scan.age_s)
@@ -229,7 +260,9 @@ class ScanMemory:
 
     def _measure_free_m(self, scan: Scanned, walls: Floats) -> Floats:
         """How far (r,) each ray shows free floor. A driver's scanner proves nothing before its first echo."""
-        ranges_m, limits, told_m = scan.ranges_m, self._robot.scanner_limits, scan.reach_m or math.inf
+        ranges_m = scan.ranges_m
+        limits = self._robot.scanner_limits
+        told_m = scan.reach_m or math.inf
         reach_m = self._longest_m = float(ranges_m.max(initial=self._longest_m, where=np.isfinite(ranges_m)))
         if not self._robot.has_driver or (limits is not None and reach_m):
             reach_m = max(reach_m, (limits or BUILT_IN_SCANNER).reach_m)
@@ -244,7 +277,8 @@ class ScanMemory:
         for mover in (one for one in self.movers if not one.stands):
             things = things[~find_near(things, mover.hits, SCATTER_M)]
         if len(earlier := np.empty((0, 3)) if self.latest is None else self.latest.things):
-            places, hit_s = earlier[:, :2].copy(), earlier[:, 2]
+            places = earlier[:, :2].copy()
+            hit_s = earlier[:, 2]
             kept_s = np.where(self.grid.read(places, time_s).free_s > hit_s, RECENT_S, HIDDEN_S)
             stays = (time_s < hit_s + kept_s) & ~find_near(places, scan.hits, SCATTER_M)
             is_hidden = self.near_zone.hides(places) | self._is_at_rear(places, scan, 2.0 * self._robot.radius_m)
@@ -256,7 +290,8 @@ class ScanMemory:
 
     def _is_at_rear(self, places: Floats, scan: Scanned, within_m: float) -> Bools:
         """Which places (p, 2) within a distance are outside the field of view of a robot that has corners."""
-        arms, middle_rad = (places - scan.origin) @ (1.0, 1.0j), scan.angles_rad[len(scan.angles_rad) // 2]
+        arms = (places - scan.origin) @ (1.0, 1.0j)
+        middle_rad = scan.angles_rad[len(scan.angles_rad) // 2]
         is_near = (np.abs(arms) < within_m) & bool(self._robot.footprint)
         return np.asarray(
             is_near & (np.cos(np.angle(arms) - middle_rad) < math.cos(0.5 * min(scan.field_rad, math.tau)))
@@ -266,7 +301,8 @@ class ScanMemory:
         """Move the grid with a jump of the localiser. All furniture would otherwise seem to have moved."""
         if (before := self.latest) is None:
             return
-        step, passed_s = np.subtract(scan.origin, before.origin), time_s - before.time_s
+        step = np.subtract(scan.origin, before.origin)
+        passed_s = time_s - before.time_s
         if math.hypot(*(jump := step - passed_s * self._velocity)) > self.grid.margin_m:
             stayed, jumped = (self.grid.read(one, time_s).is_fixed.sum() for one in (scan.hits, scan.hits - jump))
             if jumped >= stayed + JUMPED_HITS:

@@ -45,7 +45,8 @@ unless its scanner shows that the person is not behind one."""
 BLIND_RAD: Final = 0.6
 """A robot does not drive into a sector of dead rays that is so wide."""
 
-SHALLOW_M, SHALLOW_HITS = 0.05, 5
+SHALLOW_M = 0.05
+SHALLOW_HITS = 5
 """Something stands along a wall if most of so many hits in a row are so far from it. The wall's margin covers less."""
 
 NOISY_STEP: Final = 6.0
@@ -79,12 +80,14 @@ class ScanView(ScanMemory):
 
     def __init__(self, robot: RobotTraits, space: Space, *, needs_scans: bool, ranges_tag: bool = False) -> None:
         super().__init__(robot, space)
-        self._needs_scans, self._door = needs_scans, DoorWatch()
+        self._needs_scans = needs_scans
+        self._door = DoorWatch()
         self._least_followed_m = WEARER_M if ranges_tag else FOLLOWED_M
         self._rate_hz = (robot.scanner_limits or BUILT_IN_SCANNER).rate_hz
         self._read: tuple[Sweep, Floats, ScanReading] | None = None
         """A scan, the walls of a map, and what follows from them."""
-        self._shared, self._shared_s = NO_CAPSULES, -math.inf
+        self._shared = NO_CAPSULES
+        self._shared_s = -math.inf
 
     @property
     def is_narrow(self) -> bool:
@@ -93,7 +96,8 @@ class ScanView(ScanMemory):
 
     def share_door(self, disc: Floats, now_s: float) -> None:
         """Note that the robot takes turns with a stranger at a door, within a disc (1, 5)."""
-        self._shared, self._shared_s = disc, now_s
+        self._shared = disc
+        self._shared_s = now_s
 
     def shared_door(self, now_s: float) -> Floats:
         """That disc, or none (0, 5) if the two are done. Mapped there, the stranger would shut the door for good."""
@@ -106,7 +110,8 @@ class ScanView(ScanMemory):
         to where the commands have taken the robot since the sweep, unless it is farther off than noise and a jump
         explain. A pose without noise is always believed.
         """
-        sweep, robot = self.latest, self._robot
+        sweep = self.latest
+        robot = self._robot
         is_matched = robot.steers_by_walls and log.body.takes == "velocities"
         if sweep is None or not (robot.pose_noise_m and is_matched) or now_s > sweep.time_s + SILENT_S:
             return self.shift
@@ -154,7 +159,8 @@ class ScanView(ScanMemory):
 
     def _read_sweep(self, sweep: Sweep, walls: Floats, body: SteeredBody) -> ScanReading:
         walls, slack_m, plug = self._door.look(walls, sweep.origin, sweep.hits[~sweep.known], body)
-        things, is_leaf = sweep.things[:, :2], self._door.find_leaf(sweep.things[:, :2])
+        things = sweep.things[:, :2]
+        is_leaf = self._door.find_leaf(sweep.things[:, :2])
         fringes = _list_discs(sweep, things, np.full(len(things), _fringe_m(body)), body)
         fixtures = np.vstack([_find_shallow(sweep, walls, body), things[is_leaf]])
         frames = _list_discs(sweep, fixtures, np.full(len(fixtures), _thing_m(body)), body)
@@ -185,7 +191,8 @@ class ScanView(ScanMemory):
         if self.is_narrow and self._needs_scans:
             return ScanScene(math.inf)
         hazards = [self._hazard_of(one, now_s) for one in self.passers_by(persons, now_s)]
-        sweep, age_s = self.latest, self.age_s(self.latest.time_s, now_s)
+        sweep = self.latest
+        age_s = self.age_s(self.latest.time_s, now_s)
         covered = (
             self._hazard_at(sweep.origin + sweep.cover, age_s) if len(sweep.cover) and not self.is_narrow else None
         )
@@ -196,9 +203,17 @@ class ScanView(ScanMemory):
             hazards.append(Hazard(None, sweep.origin + sweep.at_rear, touch_m, np.zeros(len(touch_m)), 0.0, 0.0))
         due_s = sweep.time_s + DRIVER_S + max(SWEEP_S, 1.0 / self._rate_hz)
         return ScanScene(
-            now_s - sweep.time_s, reading.hits, hazards, reading.unseen, reading.blind, covered, now_s > due_s,
-            reading.fringes, reading.sighted_m_s, reading.frames,
-        )  # fmt: skip
+            now_s - sweep.time_s,
+            reading.hits,
+            hazards,
+            reading.unseen,
+            reading.blind,
+            covered,
+            now_s > due_s,
+            reading.fringes,
+            reading.sighted_m_s,
+            reading.frames,
+        )
 
     def passers_by(self, persons: Collection[Mover], now_s: float) -> list[Mover]:
         """The movers that have the right of way, but for these persons."""
@@ -219,8 +234,10 @@ class ScanView(ScanMemory):
 
     def _hazard_of(self, mover: Mover, now_s: float) -> Hazard:
         """Somebody who moves may come at any speed at once. Somebody who stands has to gain it."""
-        is_still, each = mover.stands and not mover.is_new, np.ones(len(mover.hits))
-        away_m_s, age_s = 0.0 if is_still else -WALKS_M_S, self.age_s(mover.seen_s, now_s)
+        is_still = mover.stands and not mover.is_new
+        each = np.ones(len(mover.hits))
+        away_m_s = 0.0 if is_still else -WALKS_M_S
+        age_s = self.age_s(mover.seen_s, now_s)
         return Hazard(None, mover.hits, self.touch_m() * each, away_m_s * each, age_s, WALKS_M_S, 0.0, not mover.stands)
 
 
@@ -251,7 +268,8 @@ def _leg_m(body: SteeredBody) -> float:
 
 def _find_shallow(sweep: Sweep, walls: Floats, body: SteeredBody) -> Floats:
     """The hits (s, 2) that the map takes for its walls (w, 5), although they stand out by more than their noise."""
-    within_m, hits = _reach_m(body) + body.wall_m, sweep.hits
+    within_m = _reach_m(body) + body.wall_m
+    hits = sweep.hits
     rows = np.flatnonzero(np.hypot(*(hits - sweep.origin).T) < within_m)
     if len(rows) < SHALLOW_HITS:
         return NOWHERE

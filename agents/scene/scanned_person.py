@@ -62,7 +62,8 @@ class ScannedPerson:
     """
 
     def __init__(self, person: Person, estimate: SharedEstimate, *, has_tag: bool) -> None:
-        self._person, self._estimate = person, estimate
+        self._person = person
+        self._estimate = estimate
         self._top_m_s = max(float(person.speed_m_s), WALKS_M_S * has_tag)
         self._mover: Mover | None = None
         self._is_proven = False
@@ -86,7 +87,8 @@ class ScannedPerson:
         if (sweep := scans.latest) is None or now_s > sweep.time_s + FRESH_S:
             return None
         if sweep.time_s != self._checked_s:
-            self._checked_s, slack_m = sweep.time_s, SLACK_M + self._person.speed_m_s * max(age_s, FRESH_S)
+            self._checked_s = sweep.time_s
+            slack_m = SLACK_M + self._person.speed_m_s * max(age_s, FRESH_S)
             fitting = [
                 one
                 for one in scans.movers
@@ -95,7 +97,8 @@ class ScannedPerson:
                 if region.is_near(slack_m, one.centre) or (beyond is not None and _is_at(one, beyond, slack_m))
             ]
             if self._mover not in fitting:
-                self._mover, self._is_proven = fitting[0] if len(fitting) == 1 else None, False
+                self._mover = fitting[0] if len(fitting) == 1 else None
+                self._is_proven = False
             self._is_visible |= self._mover is not None
         return self._mover
 
@@ -105,7 +108,8 @@ class ScannedPerson:
         Once no such place was left, the mover is the person until another body moves. A robot that retreats from the
         mover also retreats from the places behind it.
         """
-        arms, arm = (unshown - position) @ (1.0, 1.0j), complex(*np.subtract(mover.centre, position))
+        arms = (unshown - position) @ (1.0, 1.0j)
+        arm = complex(*np.subtract(mover.centre, position))
         is_behind = (np.abs(np.angle(arms * arm.conjugate())) < BEHIND_RAD) & (np.abs(arms) > abs(arm) - DEPTH_M)
         is_alone = all(one is mover or not one.has_walked for one in scans.movers)
         self._is_proven = is_alone and (self._is_proven or bool(is_behind.all()))
@@ -117,7 +121,8 @@ class ScannedPerson:
         away_m_s = arms @ mover.velocity / np.maximum(np.hypot(*arms.T), 1e-6) - UNSURE_M_S * (not mover.stands)
         if not mover.is_one_person(self._person.radius_m):  # somebody else may be in it, and walk another way
             away_m_s[:] = -self._top_m_s
-        touch_m, age_s = np.full(len(arms), scans.touch_m()), scans.age_s(mover.seen_s, now_s)
+        touch_m = np.full(len(arms), scans.touch_m())
+        age_s = scans.age_s(mover.seen_s, now_s)
         seen = Hazard(self._person.name, mover.hits, touch_m, away_m_s, age_s, self._top_m_s)
         if mover.stands:
             return (seen,)
@@ -128,9 +133,15 @@ class ScannedPerson:
         return seen, Hazard(self._person.name, heading, touch_m, np.zeros(len(heading)), 0.0, 0.0)
 
     def find_hiding_places(
-        self, scans: ScanView, region: WalkedRegion, outline: Floats, near: Vicinity, reach_m: float, age_s: float,
+        self,
+        scans: ScanView,
+        region: WalkedRegion,
+        outline: Floats,
+        near: Vicinity,
+        reach_m: float,
+        age_s: float,
         now_s: float,
-    ) -> Floats:  # fmt: skip
+    ) -> Floats:
         """The places (k, 2) in the robot's sight and within a reach at which its last scan would not show the person.
 
         These lie at the edge of the floor that the scan shows free, or on the set's outline (n, 2) beyond that edge.
@@ -143,7 +154,8 @@ class ScannedPerson:
         walker = self._follow_hidden(scans, region, age_s, now_s)
         edge = edge[walker.may_be_at(edge)]
         edge = edge[near.sees(edge)]
-        arms, walked_m = edge - sweep.origin, self._person.speed_m_s * scans.age_s(sweep.time_s, now_s)
+        arms = edge - sweep.origin
+        walked_m = self._person.speed_m_s * scans.age_s(sweep.time_s, now_s)
         nearer = edge - arms * np.minimum(walked_m / np.maximum(np.hypot(*arms.T), DEPTH_M), 0.5)[:, None]
         edge = np.vstack([edge, nearer])
         is_in_set = shapely.contains_xy(region.shape, *near.space.settle_all(edge).T)
@@ -155,7 +167,8 @@ class ScannedPerson:
         """Where the person can have got unseen, without leaving the feasible sets. The present one has some age."""
         walker = self._hidden = self._hidden or HiddenWalker(scans.grid, self._top_m_s)
         if scans.watch(walker) and now_s >= self._confined_s + CONFINES_S:
-            self._confined_s, walked_m = now_s, self._top_m_s * abs(walker.time_s - (now_s - age_s))
+            self._confined_s = now_s
+            walked_m = self._top_m_s * abs(walker.time_s - (now_s - age_s))
             walker.confine(lambda places, off_m: _is_within(places, region, off_m + walked_m))
         return walker
 
@@ -163,7 +176,8 @@ class ScannedPerson:
         """The places (k, 2) just behind the hits in a set of some age; None if the last scan proves nothing."""
         if not self._is_visible or (sweep := scans.latest) is None or now_s > sweep.time_s + FRESH_S:
             return None
-        arms, slack_m = sweep.loose - sweep.origin, SLACK_M + self._person.speed_m_s * age_s
+        arms = sweep.loose - sweep.origin
+        slack_m = SLACK_M + self._person.speed_m_s * age_s
         behind = sweep.loose + arms * (DEPTH_M / np.maximum(np.hypot(*arms.T), DEPTH_M))[:, None]
         return np.asarray(
             behind[shapely.dwithin(shapely.points(scans.space.settle_all(behind)), region.shape, slack_m)]
@@ -174,7 +188,8 @@ class ScannedPerson:
         if own is None or now_s > own.time_s + RANGED_S:
             return mover is self._mover
         slack_m = SLACK_M + self._person.speed_m_s * (abs(own.time_s - mover.seen_s) + 0.5 * FRESH_S)
-        least_m, most_m = read_least(own, self._estimate.radios), own.range_m + float(np.max(own.bound_m))
+        least_m = read_least(own, self._estimate.radios)
+        most_m = own.range_m + float(np.max(own.bound_m))
         return least_m - slack_m <= math.dist(mover.centre, own.anchor) <= most_m + slack_m
 
 
@@ -192,6 +207,8 @@ def _is_at(mover: Mover, points: Floats, within_m: float) -> bool:
 
 def _passes(mover: Mover, position: Point, apart_m: float) -> bool:
     """Whether somebody who walks on straight will pass a robot. One who walks at it must find it free to retreat."""
-    (x, y), (u, v) = mover.centre, mover.velocity
-    dx, dy = position[0] - x, position[1] - y
+    x, y = mover.centre
+    u, v = mover.velocity
+    dx = position[0] - x
+    dy = position[1] - y
     return dx * u + dy * v > 0.0 and abs(dx * v - dy * u) > apart_m * math.hypot(u, v)

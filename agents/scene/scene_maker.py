@@ -53,20 +53,27 @@ class SceneMaker:
     """
 
     def __init__(self, scans: ScanView, persons: Mapping[str, MindedPerson], climb_m_s: float | None) -> None:
-        self._scans, self._persons, self._climb_m_s = scans, persons, climb_m_s
+        self._scans = scans
+        self._persons = persons
+        self._climb_m_s = climb_m_s
 
     def surround(self, bare: Scene, body: SteeredBody, near: Vicinity, now_s: float) -> Surroundings:
         """The whole scene, given one that has only the body, its motion, its lease and its ground."""
-        scans, present = self._scans, {name: one.hazards for name, one in self._persons.items() if one.is_near(now_s)}
+        scans = self._scans
+        present = {name: one.hazards for name, one in self._persons.items() if one.is_near(now_s)}
         scans.follow_into(near.position)
         found = [finder.find(near, body, now_s, None if scans.is_narrow else scans) for finder in present.values()]
-        reading, persons = scans.read(near.floor.walls, body), [one.body for one in found if one.body is not None]
+        reading = scans.read(near.floor.walls, body)
+        persons = [one.body for one in found if one.body is not None]
         for mover in persons:
             mover.is_person = True
         scene = replace(
-            bare, walls=reading.walls, door_slack_m=reading.door_slack_m,
-            scan=scans.scene(reading, persons, now_s), persons=[each for one in found for each in one.hazards],
-        )  # fmt: skip
+            bare,
+            walls=reading.walls,
+            door_slack_m=reading.door_slack_m,
+            scan=scans.scene(reading, persons, now_s),
+            persons=[each for one in found for each in one.hazards],
+        )
         around = Surroundings(scene, reading.things, tuple(scans.passers_by(persons, now_s)))
         if near.unfolding is None:
             return around
@@ -81,10 +88,15 @@ def _with_stairs(
     now_s: float,
 ) -> Surroundings:
     """Add the flights that a robot can enter from its storey, or over a short landing from the flight that it is on."""
-    building, position, layer = unfolding.building, unfolding.position, unfolding.layer
-    is_climbing, body = building.flight_of(layer) is not None, around.scene.body
+    building = unfolding.building
+    position = unfolding.position
+    layer = unfolding.layer
+    is_climbing = building.flight_of(layer) is not None
+    body = around.scene.body
     reach_m = body.stopping_m(body.top_m_s) + body.wall_m if is_climbing else GATE_M
-    entries, barred, pace_m_s = [], dict[Gate, str](), climb_m_s or CLIMB_M_S
+    entries = []
+    barred = dict[Gate, str]()
+    pace_m_s = climb_m_s or CLIMB_M_S
     for gate in unfolding.gates_within(reach_m):
         is_taken = climb_m_s is not None or not building.has_steps[gate.flight]
         if is_taken and (gate.storey == layer or (is_climbing and gate.flight != layer)):

@@ -85,7 +85,8 @@ class Strangers:
         self._mates = {
             name: _Teammate(one, np.array([(*starts[name], *starts[name], 0.0)])) for name, one in robots.items()
         }
-        self._scans, self._book = scans, _Teammate.book
+        self._scans = scans
+        self._book = _Teammate.book
         self._widest_m = max((one.radius_m for one in robots.values()), default=0.0)
         self._sweep: Sweep | None = None
 
@@ -114,7 +115,8 @@ class Strangers:
     def look(self, unheard: Collection[str], keeper: str | None, now_s: float, freed: Collection[str] = ()) -> None:
         """Begin a control period, given the voter whose grants this robot takes. ``freed`` robots leave no ground."""
         self._book = self._book if keeper == self._book[0] else (keeper, now_s)
-        before, has_changed = self.names, False
+        before = self.names
+        has_changed = False
         self.names = frozenset(
             name
             for name, one in self._mates.items()
@@ -126,13 +128,16 @@ class Strangers:
             away_m = {one: math.dist(one.centre, (x, y)) for one in self._scans.movers}
             if min(away_m.values(), default=math.inf) < radius_m + self._mates[name].traits.speed_m_s * NOTICES_S:
                 self._scans.movers.remove(min(away_m, key=away_m.__getitem__))
-        sweep, self._sweep = self._scans.latest if self._scans.latest is not self._sweep else None, self._scans.latest
+        sweep = self._scans.latest if self._scans.latest is not self._sweep else None
+        self._sweep = self._scans.latest
         for name, one in self._mates.items():
             left = one.left
             if name not in unheard:
-                one.left, one.is_found = None, False
+                one.left = None
+                one.is_found = False
             elif name in freed:
-                one.left, one.is_found = NOWHERE, False
+                one.left = NOWHERE
+                one.is_found = False
             elif one.left is None:
                 one.left = np.concatenate([_sample(capsule[:4].reshape(2, 2), math.inf) for capsule in one.holds])
             elif sweep is not None and len(one.left):
@@ -150,8 +155,12 @@ class Strangers:
         """A scene with what follows from the strangers. ``path`` (m, 2) is the last path to the robot's goal."""
         if scene.scan is None or not (is_wary or len(self.ground)):
             return scene
-        body, hazards, sweep = scene.body, [*scene.scan.passers_by], self._scans.latest
-        ground, blind, pace_m_s = self.ground, scene.scan.blind, scene.pace_m_s
+        body = scene.body
+        hazards = [*scene.scan.passers_by]
+        sweep = self._scans.latest
+        ground = self.ground
+        blind = scene.scan.blind
+        pace_m_s = scene.pace_m_s
         if near.unfolding is not None:
             ground = np.concatenate([NO_CAPSULES, *(near.unfolding.met(one[None], LOOKS_M) for one in ground)])
         if is_wary and sweep is not None:
@@ -166,7 +175,9 @@ class Strangers:
         return replace(scene, pace_m_s=pace_m_s, scan=scene.scan._replace(hits=hits, passers_by=hazards, blind=blind))
 
     def _search(self, mate: _Teammate, left: Floats, sweep: Sweep) -> None:
-        origin, radius_m, met = sweep.origin, mate.traits.radius_m, left
+        origin = sweep.origin
+        radius_m = mate.traits.radius_m
+        met = left
         if (
             building := self._scans.space.building
         ) is not None:  # the ground may lie on a flight, in the scanner's view
@@ -186,9 +197,11 @@ class Strangers:
                 1.0 + 0.25 * math.pi * min(0.5 * width_m(hits), radius_m) / max(math.hypot(*arm), radius_m)
             )
             if not mate.is_found or math.dist(centre, met[0]) > PITCH_M:
-                mate.left, mate.is_found = self._scans.space.project_all(centre[None], left[0]), True
+                mate.left = self._scans.space.project_all(centre[None], left[0])
+                mate.is_found = True
         elif (is_free := self._scans.shows_free(met, 2.0 * PITCH_M if mate.is_found else PITCH_M)).any():
-            mate.left, mate.is_found = left[~is_free], False
+            mate.left = left[~is_free]
+            mate.is_found = False
 
 
 def _sample(path: Floats, longest_m: float) -> Floats:
@@ -220,7 +233,8 @@ def _behind_corners(near: Vicinity, path: Floats | None, touch_m: float, radius_
         return []
     points = _sample(path, LOOKS_M + math.dist(path[0], near.position))
     ahead = points[int(np.hypot(*(points - near.position).T).argmin()) :]
-    hidden, corners = ahead[~near.sees(ahead)][:1], near.blind_corners(LOOKS_M)
+    hidden = ahead[~near.sees(ahead)][:1]
+    corners = near.blind_corners(LOOKS_M)
     gaps = find_doors(near.floor.possible).gaps(0.0)
     on_path = gaps[distances(points, 0.5 * (gaps[:, :2] + gaps[:, 2:4])) < THROUGH_M]
     corners = corners[~find_clear(corners, on_path, PITCH_M)]

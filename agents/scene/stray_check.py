@@ -34,8 +34,10 @@ class StrayCheck:
     """
 
     def __init__(self, tracking_m: float, top_m_s: float) -> None:
-        self.has_strayed, self.top_m_s = False, top_m_s
-        self._allowed_m, self._too_far = tracking_m + NOISE_M, 0
+        self.has_strayed = False
+        self.top_m_s = top_m_s
+        self._allowed_m = tracking_m + NOISE_M
+        self._too_far = 0
         self._offs_m = deque([0.0] * WATCHED, WATCHED)
 
     def see(self, off_m: float) -> None:

@@ -34,7 +34,9 @@ class Vicinity:
     """The floor around a position, metres in the map frame. In a building it is unfolded onto the position's level."""
 
     def __init__(self, floor: WalledFloor, position: Point) -> None:
-        self.floor, self.position, self.space = floor, position, floor.possible.space
+        self.floor = floor
+        self.position = position
+        self.space = floor.possible.space
 
     @cached_property
     def unfolding(self) -> Unfolding | None:

@@ -30,7 +30,8 @@ class AnnouncedPlace:
     next_s = math.inf
 
     def __init__(self, agent: str, pose_error_m: float = 0.0, error_m: float = 0.0) -> None:
-        self._pose_error_m, self.error_m = pose_error_m, error_m
+        self._pose_error_m = pose_error_m
+        self.error_m = error_m
         self._agent = agent
         self._place: Point | None = None
         self.velocity: Point = (0.0, 0.0)
@@ -47,10 +48,13 @@ class AnnouncedPlace:
         match event:
             case Heard(_, envelope) if isinstance(envelope.body, Intent) and envelope.sender == self._agent:
                 if envelope.incarnation != self._incarnation:
-                    self._incarnation, self._spoke_s, self._ahead_s = envelope.incarnation, -math.inf, math.inf
+                    self._incarnation = envelope.incarnation
+                    self._spoke_s = -math.inf
+                    self._ahead_s = math.inf
                 self._ahead_s = min(self._ahead_s, now_s - envelope.sent_at_s)
                 if envelope.sent_at_s >= self._spoke_s:
-                    self._place, self._spoke_s = envelope.body.position, envelope.sent_at_s
+                    self._place = envelope.body.position
+                    self._spoke_s = envelope.sent_at_s
                     self.velocity = envelope.body.velocity
         return ()
 
@@ -75,7 +79,8 @@ class AnnouncedPlace:
         """Judge by the announced position and velocity, for a robot at a position; None until the person is heard."""
         if (known := self.latest) is None or (apart_m := math.dist(known[0], position)) == 0.0:
             return None
-        ((x, y), time_s), (u, v) = known, self.velocity
+        (x, y), time_s = known
+        u, v = self.velocity
         away_m_s = (u * (x - position[0]) + v * (y - position[1])) / apart_m
         return Receding(Gap(apart_m - self._pose_error_m - self.error_m, now_s, time_s), away_m_s)
 

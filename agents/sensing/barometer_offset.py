@@ -22,10 +22,13 @@ from typing import Final, NamedTuple
 WITHIN_M: Final = 1.2
 """The bound of the error of a height: three standard deviations of a reading and of the offset together."""
 
-KNOWN_READINGS, LEAST_READINGS = 120, 3
+KNOWN_READINGS = 120
+LEAST_READINGS = 3
 """The calibrated offset is the median of readings on a known storey: at most and at least so many."""
 
-CLIMBS_M_S, NOISE_M, RECENT_S = 0.7, 0.7, 3.0
+CLIMBS_M_S = 0.7
+NOISE_M = 0.7
+RECENT_S = 3.0
 """On stairs, a height changes at most so fast. A change that exceeds this by more than the noise, within so long, is a
 jump of the pressure."""
 
@@ -66,7 +69,8 @@ class BarometerOffset:
         """The times of the last readings, and their elevations by the followed offset."""
         self._drawn_m = 0.0
         """What has been taken up as drift since the height was last level with a storey."""
-        self._jumped_s, self._contradictions = -math.inf, 0
+        self._jumped_s = -math.inf
+        self._contradictions = 0
         self._proven_m: set[float] | None = None
         """The known elevations at which the barometers have been right since the set refuted them."""
 
@@ -105,7 +109,8 @@ class BarometerOffset:
         self._known_m.append(self._height_m - elevation_m)
         if len(self._known_m) < LEAST_READINGS:
             return
-        is_first, self._calibrated_m = math.isnan(self._calibrated_m), median(self._known_m)
+        is_first = math.isnan(self._calibrated_m)
+        self._calibrated_m = median(self._known_m)
         self._followed_m = self._calibrated_m if is_first else self._followed_m
         if self._proven_m is not None:
             self._proven_m.add(elevation_m)
@@ -133,7 +138,8 @@ class BarometerOffset:
         elif self._drawn_m:
             # A drift that is too quick to follow also leaves the storey in the end, so only a part is given back.
             back_m = math.copysign(min(abs(self._drawn_m), LEVEL_M), self._drawn_m)
-            self._followed_m, self._drawn_m = self._followed_m - back_m, 0.0
+            self._followed_m = self._followed_m - back_m
+            self._drawn_m = 0.0
             self._recent = deque((at_s, elevation_m + back_m) for at_s, elevation_m in self._recent)
 
     def _keep_to_set(self, reach: Reach, now_s: float) -> None:
@@ -152,7 +158,9 @@ class BarometerOffset:
         if self._contradictions < LEAST_READINGS:
             return self._contradictions > 0
         self._known_m.clear()
-        self._calibrated_m, self._proven_m, self._contradictions = math.nan, set(), 0
+        self._calibrated_m = math.nan
+        self._proven_m = set()
+        self._contradictions = 0
         return True
 
     def _remember(self, now_s: float) -> None:

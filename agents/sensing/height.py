@@ -73,7 +73,8 @@ class _Repeats:
             self._count += 1
             return False
         self._last_pa.append(pressure_pa)
-        self._new_s, self._count = now_s, 0
+        self._new_s = now_s
+        self._count = 0
         return True
 
     def is_frozen(self, now_s: float) -> bool:
@@ -93,7 +94,9 @@ class Barometer:
     def __init__(
         self, read: Callable[[Point, float], float | None], tell: Callable[[float, float], None] = lambda *_: None
     ) -> None:
-        self._read, self._tell, self._rhythm = read, tell, Rhythm(PERIOD_S, 0.0)
+        self._read = read
+        self._tell = tell
+        self._rhythm = Rhythm(PERIOD_S, 0.0)
 
     @property
     def next_s(self) -> float:
@@ -126,12 +129,16 @@ class HeightWatch:
     def __init__(
         self, building: Building, person: Person, base: str, outlines: Callable[[], Sequence[Sequence[Point]]]
     ) -> None:
-        self.building, self._person, self._base, self._outlines = building, person, base, outlines
+        self.building = building
+        self._person = person
+        self._base = base
+        self._outlines = outlines
         self._cabins = [cabin for lift in building.lifts for cabin in building.cabins(lift)]
         self._at_base = math.nan, -math.inf
         """The pressure at the base station, pascals, and its time."""
         self._storeys_m = [storey.elevation_m for storey in building.storeys]
-        self._offset, self._read_s = BarometerOffset(self._storeys_m), -math.inf
+        self._offset = BarometerOffset(self._storeys_m)
+        self._read_s = -math.inf
         self._repeats = {base: _Repeats(), person.name: _Repeats()}
         self._reached: tuple[object, Reach] = None, Reach(())
         """The rings of the last set, and what they say of the height."""
@@ -151,7 +158,8 @@ class HeightWatch:
             self._at_base = pressure_pa, now_s
 
     def _note_person(self, pressure_pa: float, now_s: float) -> None:
-        person, (base_pa, base_s) = self._person, self._at_base
+        person = self._person
+        base_pa, base_s = self._at_base
         if not self._repeats[person.name].is_new(pressure_pa, now_s) or now_s >= base_s + BASE_HOLDS_S:
             return
         is_at_start = now_s < person.enters_s + AT_START_S + LEAST_READINGS * PERIOD_S
@@ -163,7 +171,8 @@ class HeightWatch:
         """What is wrong with the barometers at present; at most one fault for each."""
         name = self._person.name
         called = name if self._person.is_named else PERSON
-        whose, ask = f"the barometer of {called}", f"ask {called} for the storey"
+        whose = f"the barometer of {called}"
+        ask = f"ask {called} for the storey"
         frozen = [peer for peer, repeats in self._repeats.items() if repeats.is_frozen(now_s)]
         for peer in frozen:
             text = f"the barometer of {called if peer == name else peer} repeats one value, and is ignored"
@@ -206,10 +215,12 @@ class HeightWatch:
 
     def storeys(self, rings: Sequence[Sequence[Point]], likeliest: Point, now_s: float) -> tuple[str, ...]:
         """The names of the storeys that a set and the barometers allow; first that of the likeliest position."""
-        building, found = self.building, [self.building.storey_of(likeliest)]
+        building = self.building
+        found = [self.building.storey_of(likeliest)]
         for ring, low_m, high_m in self.narrow(rings, now_s):
             layer = building.layer_of(ring[0])
-            flight, middle_m = building.flight_of(layer), 0.5 * sum(building.heights_m(layer))
+            flight = building.flight_of(layer)
+            middle_m = 0.5 * sum(building.heights_m(layer))
             found += (
                 [layer] if flight is None else [flight.foot] * (low_m < middle_m) + [flight.head] * (high_m >= middle_m)
             )
@@ -222,7 +233,8 @@ class HeightWatch:
         """
         if (both_m := self._offset.elevations_m) is None:
             return low_m, high_m
-        followed_m, storeys_m = both_m[1], self._storeys_m
+        followed_m = both_m[1]
+        storeys_m = self._storeys_m
         if any(abs(followed_m - storey_m) <= LEVEL_M for storey_m in storeys_m):
             return low_m, high_m
         below_m = max((storey_m for storey_m in storeys_m if storey_m < followed_m), default=-math.inf)

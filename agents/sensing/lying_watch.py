@@ -23,7 +23,8 @@ from protocol.messages import LyingReport, Point, Slant
 BODY_M: Final = 1.6
 """The body of a person who lies reaches so far from the tag, besides their radius."""
 
-WALKS_M_S, WALKED_S = 0.5, 4.0
+WALKS_M_S = 0.5
+WALKED_S = 4.0
 """A person walks who has got on at this speed in each part of so long a time. One leap of the estimate is no walk."""
 
 SLOW_PACE: Final = 0.8
@@ -35,13 +36,16 @@ CALLED_S: Final = 120.0
 SETTLES_S: Final = 2.0
 """For so long after a call, the estimate may still catch up with a person who has fallen, and overshoot."""
 
-SHORTER_M, SHORT_IN_A_ROW = 0.1, 2
+SHORTER_M = 0.1
+SHORT_IN_A_ROW = 2
 """A tag is low if so many ranges are so much shorter than that to a person who stands against the robot."""
 
-WARY_M, WARY_S = 1.0, 1.0
+WARY_M = 1.0
+WARY_S = 1.0
 """A robot without a scanner is wary from so far beyond a body's reach, and for so long after a range."""
 
-LOOK_S, AGAIN_S = 0.25, 1.0
+LOOK_S = 0.25
+AGAIN_S = 1.0
 """Times between two looks at the person, and between two reports."""
 
 
@@ -65,7 +69,9 @@ class LyingWatch:
         position: Callable[[float], Point | None],
         space: Space = ONE_FLOOR,
     ) -> None:
-        self._person, self._position, self._apart_m = person.name, position, space.from_above_m
+        self._person = person.name
+        self._position = position
+        self._apart_m = space.from_above_m
         self._touch_m = 0.0 if robot is None else robot.radius_m + person.radius_m
         self._walks_m_s = min(WALKS_M_S, SLOW_PACE * person.speed_m_s)
         self._is_blind = robot is not None and not robot.scanner
@@ -75,7 +81,8 @@ class LyingWatch:
         """The same by maydays alone."""
         self._walked_s = self._looks_s = self._tells_s = self._near_s = self._slant_s = -math.inf
         self._own: LyingReport | None = None
-        self._shorts, self._walks = 0, False
+        self._shorts = 0
+        self._walks = False
         self._trail: deque[tuple[float, Point]] = deque()
 
     def may_lie(self, now_s: float) -> bool:
@@ -111,7 +118,8 @@ class LyingWatch:
             self._note_call(now_s + CALLED_S)
             return self._tell(now_s)
         elif isinstance(event, Woken) and now_s >= self._looks_s:
-            self._looks_s, self._walks = now_s + LOOK_S, False
+            self._looks_s = now_s + LOOK_S
+            self._walks = False
             if self._walked_s < self._until_s or now_s < self._slant_s + WALKED_S:
                 self._look(now_s)
                 return self._tell(now_s)
@@ -120,17 +128,20 @@ class LyingWatch:
     def _note_call(self, until_s: float) -> None:
         """The walk up to a new call proves nothing: people call as they fall."""
         if until_s > self._called_until_s:
-            self._called_until_s, self._walks = until_s, False
+            self._called_until_s = until_s
+            self._walks = False
             self._trail.clear()
 
     def _find(self, found: LyingReport) -> None:
         if (until_s := _until_s(found, math.inf)) > self._until_s:
-            self._own, self._until_s = found, until_s
+            self._own = found
+            self._until_s = until_s
 
     def _tell(self, now_s: float) -> Iterable[Effect]:
         if self._own is None or now_s < self._tells_s:
             return ()
-        is_news, self._tells_s = now_s > self._tells_s + AGAIN_S, now_s + AGAIN_S
+        is_news = now_s > self._tells_s + AGAIN_S
+        self._tells_s = now_s + AGAIN_S
         text = describe_lying(self._person, self._own.why)
         return (Publish(self._own), *([Record(LogLine(level="info", text=text))] if is_news else []))
 

@@ -51,14 +51,17 @@ LEAST_WALK_M: Final = 0.05
 SIMPLER_M: Final = 0.01
 """Tolerance by which the outline is simplified before each step of a walk. The step is longer by as much."""
 
-LONG_WALK_M, SHORT_WALK_M = 60.0, 1.5
+LONG_WALK_M = 60.0
+SHORT_WALK_M = 1.5
 """A longer walk leads through walls, which hardly matter any more. The second limit applies when time is short."""
 
-SLIVER, SLIVER_M2 = 0.25, 0.5
+SLIVER = 0.25
+SLIVER_M2 = 0.5
 """A lower bound is left out if it would keep less than this share of the set, and less than this area. The range is
 then more likely an outlier, and a set that has missed a person at top speed takes long to reach them again."""
 
-MISFITS, LATELY = 3, 0xFFFF
+MISFITS = 3
+LATELY = 0xFFFF
 """The set begins again when so many of the last sixteen ranges, one bit each, were too long for all of it."""
 
 _SIDES: Final = 48
@@ -90,8 +93,12 @@ class OneSidedSteps:
     """
 
     def __init__(self, room: Environment, certain: Environment, margin_m: float, stated: LearnedBounds) -> None:
-        self._room, self._ground, self._certain, self._margin_m = room, WalkableGround(room), certain, margin_m
-        self._stated_m, self._longer_m = stated.bound_m + stated.pose_error_m, stated.longer_m
+        self._room = room
+        self._ground = WalkableGround(room)
+        self._certain = certain
+        self._margin_m = margin_m
+        self._stated_m = stated.bound_m + stated.pose_error_m
+        self._longer_m = stated.longer_m
         self.taken = lru_cache(KEPT)(self._taken)
         """A region, the walk since, a range, its bound, and how far its view is clear → the next region, and the walk
         that it has to grow by."""
@@ -144,7 +151,8 @@ class OneSidedSteps:
         self, shape: shapely.Geometry, anchor: Point, range_m: float, bound_m: float, clear_m: float
     ) -> shapely.Geometry:
         """A region less the positions that are too near for a range, in sight of its anchor or through walls."""
-        least_m, moved_m = range_m - bound_m - self._longer_m, max(bound_m - self._stated_m, 0.0)
+        least_m = range_m - bound_m - self._longer_m
+        moved_m = max(bound_m - self._stated_m, 0.0)
         if least_m <= 0.0 or not shapely.dwithin(shape, shapely.points(anchor), least_m):
             return shape
         if least_m > WALLS_M and shapely.dwithin(shape, shapely.points(anchor), least_m - WALLS_M):
@@ -207,7 +215,9 @@ class OneSidedSet:
     """
 
     def __init__(self, sight: _Sight, held: RangedRegion | None = None, walked_m: float = 0.0) -> None:
-        self._sight, self.held, self.walked_m = sight, held, walked_m
+        self._sight = sight
+        self.held = held
+        self.walked_m = walked_m
 
     def __deepcopy__(self, memo: object) -> OneSidedSet:
         return OneSidedSet(self._sight, self.held, self.walked_m)
@@ -220,7 +230,9 @@ class OneSidedSet:
     def doubt_walls(self, sight: _Sight) -> None:
         """Begin again with fewer walls, unless the set has these or later ones: a wrong wall may have made it false."""
         if sight.since_s > self._sight.since_s:
-            self._sight, self.held, self.walked_m = sight, None, 0.0
+            self._sight = sight
+            self.held = None
+            self.walked_m = 0.0
 
     def take(self, record: TimedRange, bound_m: float | tuple[float, float]) -> None:
         """Take a range into account."""
@@ -250,7 +262,8 @@ class OneSidedSet:
     def hurry(self) -> None:
         """Let all but a short walk since the last range lead through walls: a larger region, for much less work."""
         if self.held is not None and self.walked_m > SHORT_WALK_M:
-            self.held, self.walked_m = self._sight.one_sided.leap(self.held, self.walked_m), 0.0
+            self.held = self._sight.one_sided.leap(self.held, self.walked_m)
+            self.walked_m = 0.0
 
     @property
     def region(self) -> shapely.Geometry | None:
@@ -266,7 +279,8 @@ class OneSidedSet:
         # Each step of a walk adds its tolerance, and rounds outwards.
         reach_m = 1.1 * (self.walked_m + 2.0 * SIMPLER_M)
         circle = (0.5 * (x0 + x1), 0.5 * (y0 + y1)), 0.5 * math.hypot(x1 - x0, y1 - y0) + reach_m
-        steps, walked_m = self._sight.one_sided, self.walked_m
+        steps = self._sight.one_sided
+        walked_m = self.walked_m
         if self._sight.room.building is not None:  # a walk may lead into another layer, which no circle holds
             return WalkedRegion(lambda: steps.as_met(steps.walk(held, walked_m)), circle=circle, may_jump=True)
         return WalkedRegion(partial(steps.walk, held, walked_m), lambda: held.shape, reach_m, circle=circle)

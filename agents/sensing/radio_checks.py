@@ -39,8 +39,10 @@ class RadioChecks:
         floor: Callable[[], Environment],
         state_of: Callable[[str], State | None],
     ) -> None:
-        self._ranging, self._name = ranging, name
-        self._floor, self._state_of = floor, state_of
+        self._ranging = ranging
+        self._name = name
+        self._floor = floor
+        self._state_of = state_of
         self._reach_m = radio.planned_reach_m
         self._others = [peer for peer in team.voters.voters if peer != name and team.traits_of(peer).ranges]
         self._turn = 0
@@ -66,7 +68,8 @@ class RadioChecks:
         if place is None:
             return None
         floor = self._floor()
-        hidden, unwalled = not floor.line_of_sight(anchor, place), floor.unwalled
+        hidden = not floor.line_of_sight(anchor, place)
+        unwalled = floor.unwalled
         if hidden and unwalled is not None and unwalled.line_of_sight(anchor, place):
             return None
         if range_m is None:  # it tells that walls stop the radio, unless the distance or an unknown wall may be why

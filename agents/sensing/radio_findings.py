@@ -39,7 +39,8 @@ def findings(known: LearnedBounds, peer: str, speaks_for_all: bool) -> dict[str,
 
 
 def _describe(span: Span) -> str:
-    middle, half = 0.5 * (span.low + span.high), 0.5 * (span.high - span.low)
+    middle = 0.5 * (span.low + span.high)
+    half = 0.5 * (span.high - span.low)
     if abs(middle) < NOTABLE_M:
         return f"are up to {half:.2f} m off; the estimate allows for this"
     return f"read {_off(middle)}; after correction they are up to {half:.2f} m off"

@@ -30,7 +30,8 @@ def checks_of(said: tuple[RangeCheck, ...]) -> tuple[Check, ...]:
 
 def radios_to_wire(known: LearnedBounds) -> KnownRadios:
     """The message of what is known; exact."""
-    errors, spans = dict(known.errors), dict(known.spans)
+    errors = dict(known.errors)
+    spans = dict(known.spans)
     return KnownRadios(
         radios=tuple(
             RadioErrors(owner=owner, errors_m=errors.get(owner, ()), span_m=spans.get(owner))

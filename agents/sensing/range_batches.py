@@ -52,7 +52,9 @@ class RangeBatches:
     """
 
     def __init__(self, ranges: SharedRanges[PersonSet], period_s: float, speed_m_s: float) -> None:
-        self._ranges, self._period_s, self._speed_m_s = ranges, period_s, speed_m_s
+        self._ranges = ranges
+        self._period_s = period_s
+        self._speed_m_s = speed_m_s
         self.next_s = math.inf
         """When to :meth:`take` the open batch; infinite if there is none."""
         self.ranged_s: dict[str, float] = {}
@@ -69,7 +71,8 @@ class RangeBatches:
     def note(self, peer: str, time_s: float, now_s: float) -> None:
         """A new range of a peer has entered the log."""
         if self.next_s == math.inf:
-            since_s, until_s = now_s - 1.75 * self._period_s, now_s - 0.5 * self._period_s
+            since_s = now_s - 1.75 * self._period_s
+            until_s = now_s - 0.5 * self._period_s
             self._awaited = {name for name, last_s in self.ranged_s.items() if since_s < last_s < until_s}
             self.next_s = max(now_s + 0.5 * self._period_s, self._rests_until_s)
         if time_s > self.ranged_s.get(peer, -math.inf):

@@ -54,15 +54,23 @@ def range_to_wire(record: TimedRange) -> SharedRange:
     owner, start = _parts(record.peer)
     bound_m = max(record.bound_m) if isinstance(record.bound_m, tuple) else record.bound_m
     return SharedRange(
-        owner=owner, start=start, number=record.number, time_s=record.time_s, anchor=record.anchor,
-        range_m=record.range_m, bound_m=bound_m, checks=checks_to_wire(record.checks), spare=record.spare,
+        owner=owner,
+        start=start,
+        number=record.number,
+        time_s=record.time_s,
+        anchor=record.anchor,
+        range_m=record.range_m,
+        bound_m=bound_m,
+        checks=checks_to_wire(record.checks),
+        spare=record.spare,
         clear_m=record.clear_m if record.clear_m < math.inf else UNSET,
-    )  # fmt: skip
+    )
 
 
 @lru_cache(maxsize=256)  # messages repeat the last ranges, and all peers of a simulation hear them
 def _range_of(said: SharedRange) -> TimedRange:
-    source, checks = source_of(said.owner, said.start), checks_of(said.checks)
+    source = source_of(said.owner, said.start)
+    checks = checks_of(said.checks)
     clear_m = math.inf if said.clear_m is UNSET else said.clear_m
     return TimedRange(
         source, said.number, said.time_s, said.anchor, said.range_m, said.bound_m, checks, said.spare, clear_m
@@ -79,13 +87,20 @@ def base_to_wire(base: LogBase[PersonSet]) -> RangeBase:
     time_s, source, number = base.key
     owner, start = _parts(source)
     message = partial(
-        RangeBase, time_s=time_s, owner=owner, start=start, number=number, heard=_heard_to_wire(base.heard),
+        RangeBase,
+        time_s=time_s,
+        owner=owner,
+        start=start,
+        number=number,
+        heard=_heard_to_wire(base.heard),
         fingerprint=base.fingerprint,
-    )  # fmt: skip
+    )
     if isinstance(state := base.state, OneSidedSet):
-        region, (origin, box) = region_to_wire(state.held), box_around(state.region)
+        region = region_to_wire(state.held)
+        origin, box = box_around(state.region)
         return message(origin=origin, pieces=(box,), rings=(), rejections=0, slack_m=state.walked_m, region=region)
-    held, seen = state.tight.snapshot(), state.seen
+    held = state.tight.snapshot()
+    seen = state.seen
     return message(
         origin=held.origin,
         pieces=tuple(ConvexPiece(corners=piece.corners, checked_m=piece.checked_m) for piece in held.pieces),

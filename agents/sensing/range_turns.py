@@ -34,7 +34,9 @@ class RangeTurns:
     """
 
     def __init__(self, name: str, period_s: float, pose_error_m: float) -> None:
-        self._name, self._period_s, self._pose_error_m = name, period_s, pose_error_m
+        self._name = name
+        self._period_s = period_s
+        self._pose_error_m = pose_error_m
         self._anchor: Point = (math.inf, math.inf)
         """Where it measured the last range that counted."""
 

@@ -75,11 +75,13 @@ class Ranger:
         checks: RadioChecks | None = None,
     ) -> None:
         self._name = name
-        self._ranging, self._checks = ranging, checks
+        self._ranging = ranging
+        self._checks = checks
         self._simulated: deque[Check] = deque(maxlen=MOST_CHECKS)
         self._real: deque[Check] = deque(maxlen=MOST_CHECKS)
         """Kept apart from the others: a peer with a radio of its own learns nothing from the built-in one."""
-        self._robot, self._person = robot, person
+        self._robot = robot
+        self._person = person
         self._estimate = estimate
         self.note_slant: Callable[[Slant | None, float], None] = lambda *_: None
         """Is told each distance in space to the person, and the time."""
@@ -109,7 +111,8 @@ class Ranger:
                 self.note_slant(event.slant, now_s)
                 return self._share(anchor, range_m, bound_m, self._real, now_s, LATE_S)
             case Woken(position, lost) if self._is_answered and self._asking.due(now_s):
-                reading, self._reading = self._reading, None
+                reading = self._reading
+                self._reading = None
                 if lost:
                     return ()  # a range from an unknown place tells nothing
                 if reading is None:

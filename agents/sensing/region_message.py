@@ -47,5 +47,6 @@ def region_of(said: OneSidedRegion, room: Environment) -> RangedRegion | None:
 def box_around(shape: shapely.Geometry | None) -> tuple[Point, ConvexPiece]:
     """An origin and a piece that contain a region, for programs that read only the pieces of a base."""
     x0, y0, x1, y1 = (0.0, 0.0, 0.0, 0.0) if shape is None else shapely.bounds(shape).tolist()
-    wide_m, high_m = x1 - x0, y1 - y0
+    wide_m = x1 - x0
+    high_m = y1 - y0
     return (x0, y0), ConvexPiece(corners=((0.0, 0.0), (wide_m, 0.0), (wide_m, high_m), (0.0, high_m)), checked_m=0.0)

@@ -114,14 +114,19 @@ class SharedEstimate:
         things: Callable[[], NDArray[np.object_]] = lambda: NO_THINGS,
         is_relayed: bool = False,
     ) -> None:
-        self._name, self._speaks_for_all = name, name == team.base
+        self._name = name
+        self._speaks_for_all = name == team.base
         self.agent = person.name
         self._reported: set[str] = set()
         self._checks: tuple[Check, ...] = ()
-        voters, first = team.voters.voters, sight()
-        self._present_sight, self._ranging = sight, ranging
-        self._things, self._speed_m_s = things, person.speed_m_s
-        self._sights, self._vetting = [first], Vetting(voters, ranging, first)
+        voters = team.voters.voters
+        first = sight()
+        self._present_sight = sight
+        self._ranging = ranging
+        self._things = things
+        self._speed_m_s = person.speed_m_s
+        self._sights = [first]
+        self._vetting = Vetting(voters, ranging, first)
         """The walls that ranges are read with, each from its time on."""
         self._ranges: SharedRanges[PersonSet] = SharedRanges(
             name,
@@ -140,8 +145,11 @@ class SharedEstimate:
         self._debts = Debts(others, f"{seed}/{name}/{incarnation}/turns")
         share = voters.index(name) / len(voters)
         self._digest = Rhythm(DIGEST_S, DIGEST_S * (share - 1.0))
-        self._is_calm, self._is_relayed, self._digested_s = is_calm, is_relayed, -math.inf
-        self._joining, self._asks_s = True, math.inf
+        self._is_calm = is_calm
+        self._is_relayed = is_relayed
+        self._digested_s = -math.inf
+        self._joining = True
+        self._asks_s = math.inf
         self._shown: dict[str, tuple[float, Mapping[str, KnownRanges]]] = {}
         """When each peer's digest has come since this peer's last one, and what it has shown."""
         """Whether it has yet to hear a digest of another peer; when to send a digest out of turn."""
@@ -174,7 +182,9 @@ class SharedEstimate:
     @property
     def next_s(self) -> float:
         """When a digest, an answer or a record is due."""
-        next_s, debts_s, recording_s = self._digest.next_s, self._debts.next_s, self._recording.next_s
+        next_s = self._digest.next_s
+        debts_s = self._debts.next_s
+        recording_s = self._recording.next_s
         if self._asks_s < next_s:  # after every message: comparing takes a quarter of the time of `min`
             next_s = self._asks_s
         if self._batches.next_s < next_s:
@@ -275,7 +285,8 @@ class SharedEstimate:
         if not len(things := self._things()):
             return math.inf
         region, since_s = self.where(now_s) or (None, now_s)
-        least_m, walked_m = range_m - bound_m - self._ranging.longer_m, self._speed_m_s * (now_s - since_s)
+        least_m = range_m - bound_m - self._ranging.longer_m
+        walked_m = self._speed_m_s * (now_s - since_s)
         return find_clear_m(things, anchor, self._sights[-1].pose_error_m, least_m, region, walked_m)
 
     @property
@@ -402,7 +413,8 @@ class SharedEstimate:
         asks = asks or any(misses(digest.heard, has) for at_s, has in self._shown.values() if at_s < now_s - FLIGHT_S)
         self._shown.clear()
         repeats = not asks and now_s < self._digested_s + CALM_DIGEST_S and self._is_calm(now_s)
-        self._asks_s, self._digested_s = math.inf, self._digested_s if repeats else now_s
+        self._asks_s = math.inf
+        self._digested_s = self._digested_s if repeats else now_s
         yield Publish(structs.replace(digest_to_wire(digest), agent=self.agent), repeats)
 
     def _describe(self, target: TargetSet, now_s: float) -> Estimate:
@@ -451,7 +463,8 @@ class SharedEstimate:
         self._shown[peer] = now_s, digest.heard
         if self._joining and digest.heard:
             # This peer may have sent its first digest before it was linked with anybody who has what it lacks.
-            self._joining, self._asks_s = False, now_s
+            self._joining = False
+            self._asks_s = now_s
         lacks: list[tuple[str, int]] = [BASE] if self._ranges.needs_base(digest) else []
         lacks += [
             (record.peer, record.number)

@@ -98,7 +98,8 @@ class AgentSight:
         margin_m: float = 0.0,
         since_s: float = 0.0,
     ) -> None:
-        self.environment, self.since_s = environment, since_s
+        self.environment = environment
+        self.since_s = since_s
         self._certain = certain or environment
         self.pose_error_m = pose_error_m
         self._pitch_m = max(pose_error_m / POSES_ALIKE, LEAST_PITCH_M) if pose_error_m else 0.0
@@ -109,9 +110,14 @@ class AgentSight:
         self.nothing = TightSet()
         """The set before the first range."""
         self.stated = LearnedBounds(
-            ranging.bound_m, speed_m_s, ranging.outliers, pose_error_m, told_of_walls=ranging.through_walls,
-            silences=ENOUGH if ranging.needs_sight else 0, longer_m=ranging.longer_m,
-        )  # fmt: skip
+            ranging.bound_m,
+            speed_m_s,
+            ranging.outliers,
+            pose_error_m,
+            told_of_walls=ranging.through_walls,
+            silences=ENOUGH if ranging.needs_sight else 0,
+            longer_m=ranging.longer_m,
+        )
         """What is known of the radios before the first range."""
         self.taken = lru_cache(maxsize=KEPT_STEPS)(self._taken)
         """What is known, moves that the set has yet to grow by, a range and its bound → what is known then."""
@@ -182,17 +188,21 @@ class AgentSight:
 
     def _walk(self, seen: Sighting, distance_m: float) -> shapely.Geometry:
         strides = int(distance_m / STRIDE_M)
-        region, rest_m = self._strides(seen, strides), distance_m - strides * STRIDE_M
+        region = self._strides(seen, strides)
+        rest_m = distance_m - strides * STRIDE_M
         return self.ground.walked(region, rest_m) if rest_m > 0.0 else region
 
     def where(self, seen: Sighting, distance_m: float) -> WalkedRegion:
         """What :attr:`walk` gives, if it is needed."""
         strides = int(distance_m / STRIDE_M)
         return WalkedRegion(
-            partial(self.walk, seen, distance_m), partial(self._strides, seen, strides),
-            distance_m - strides * STRIDE_M, self._pieces(seen.held), distance_m,
+            partial(self.walk, seen, distance_m),
+            partial(self._strides, seen, strides),
+            distance_m - strides * STRIDE_M,
+            self._pieces(seen.held),
+            distance_m,
             can_walk=partial(can_walk, self.environment, self.room, seen.anchor),
-        )  # fmt: skip
+        )
 
     def _follow(self, seen: Sighting, strides: int) -> shapely.Geometry:
         if strides:
@@ -211,7 +221,8 @@ class AgentSight:
 
     def _step(self, before: TightSet, step: AgentMoved | Seen) -> tuple[TightSet, bool]:
         """The next set, and whether the anchor of a range sees nothing of it."""
-        after, unseen = deepcopy(before), False
+        after = deepcopy(before)
+        unseen = False
         match step:
             case AgentMoved(distance_m):
                 after.predict(distance_m)
@@ -222,7 +233,8 @@ class AgentSight:
                     kept = np.ones(len(pieces[1]) - 1, dtype=np.bool_)
                     if not through_walls:
                         distances_m = self._distances_m(anchor, pieces, sight_m)
-                        kept, unseen = distances_m <= sight_m, bool(distances_m.min() > min(moved_m, sight_m))
+                        kept = distances_m <= sight_m
+                        unseen = bool(distances_m.min() > min(moved_m, sight_m))
                     if walk is not None:
                         kept &= shapely.dwithin(self.walk(*walk), outlines(after.polygons), sight_m)
                     if kept.any() and not kept.all():
@@ -270,7 +282,8 @@ class SightedSet:
         moves_m: tuple[float, ...] = (),
     ) -> None:
         self._sight = sight
-        self._tight, self._moves_m = tight or sight.nothing, moves_m
+        self._tight = tight or sight.nothing
+        self._moves_m = moves_m
         self.seen = seen
         """What the last range has left; None before the first one, and after one that contradicts the set."""
         self.radios = radios or sight.stated
@@ -287,7 +300,10 @@ class SightedSet:
     def doubt_walls(self, sight: AgentSight) -> None:
         """Begin again with fewer walls, unless the set has these or later ones: a wrong wall may have made it false."""
         if sight.since_s > self._sight.since_s:
-            self._sight, self.tight, self.seen, self._walked_m = sight, sight.nothing, None, 0.0
+            self._sight = sight
+            self.tight = sight.nothing
+            self.seen = None
+            self._walked_m = 0.0
 
     def take(self, record: TimedRange, bound_m: float | tuple[float, float]) -> None:
         """Take a range into account, and what it tells of the radios."""
@@ -305,7 +321,8 @@ class SightedSet:
 
     @tight.setter
     def tight(self, tight: TightSet) -> None:
-        self._tight, self._moves_m = tight, ()
+        self._tight = tight
+        self._moves_m = ()
 
     @property
     def value(self) -> SightedState:
@@ -353,7 +370,9 @@ class SightedSet:
         changes = self.radios.changes(radios)
         self.radios = radios
         if changes:
-            self.tight, self.seen, self._walked_m = self._sight.nothing, None, 0.0
+            self.tight = self._sight.nothing
+            self.seen = None
+            self._walked_m = 0.0
         return changes
 
     def measure(

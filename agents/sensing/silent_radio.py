@@ -83,12 +83,19 @@ class SilentRadio:
         reported_s: Callable[[str], float] = lambda _: math.inf,
         is_swayed: Callable[[], bool] = lambda: False,
     ) -> None:
-        self._reported_s, self._is_swayed = reported_s, is_swayed
-        self._is_heard, self._building, self._heights_m = is_heard, building, heights_m
-        self._name, self._estimate, self._place_of = name, estimate, place_of
+        self._reported_s = reported_s
+        self._is_swayed = is_swayed
+        self._is_heard = is_heard
+        self._building = building
+        self._heights_m = heights_m
+        self._name = name
+        self._estimate = estimate
+        self._place_of = place_of
         self._reach_m = radio.planned_reach_m
-        self._unseen_s, self._has_tag = 2.0 / ranging.rate_hz, ranging.tag is not None
-        self._hidden, self._failed = hidden, False
+        self._unseen_s = 2.0 / ranging.rate_hz
+        self._has_tag = ranging.tag is not None
+        self._hidden = hidden
+        self._failed = False
         self._judged: tuple[float, HiddenGround] | None = None
         """The time of the last range, and the map, of the last verdict."""
         self._turning_m: tuple[float, float] | None = None
@@ -161,7 +168,8 @@ class SilentRadio:
         """Whether the barometers allow the far end of the stairs on which the tag fell silent, and not the near one."""
         if self._turning_m is None or self._heights_m is None:
             return False
-        (near_m, far_m), (low_m, high_m) = self._turning_m, self._heights_m(now_s)
+        near_m, far_m = self._turning_m
+        low_m, high_m = self._heights_m(now_s)
         return low_m <= far_m <= high_m and not low_m <= near_m <= high_m
 
     def _hidden_m2(self, region: shapely.Geometry, places: Iterable[Point]) -> float:

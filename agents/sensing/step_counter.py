@@ -56,7 +56,8 @@ class StepCounter:
         self._sources: dict[str, _Source] = {}
         """In the order of their first batches."""
         self._counted: _Source | None = None
-        self._fed_s, self._is_regripped = -math.inf, False
+        self._fed_s = -math.inf
+        self._is_regripped = False
         self._found: list[Strides] = []
 
     def feed(self, name: str, sent_s: float, readings: Sequence[MotionReading], now_s: float) -> bool:
@@ -75,7 +76,8 @@ class StepCounter:
         if source is not next(one for one in self._sources.values() if now_s < one.heard_s + TURN_S):
             return False
         self._is_regripped |= self._counted is not None and self._counted is not source
-        self._counted, fresh = source, []
+        self._counted = source
+        fresh = []
         for reading in readings:
             if self._fed_s < (time_s := reading.time_s + source.offset_s) and reading.time_s <= sent_s:
                 self._fed_s = time_s
@@ -86,7 +88,8 @@ class StepCounter:
 
     def take(self) -> list[Strides]:
         """What has been found since the last call, in mission time."""
-        found, self._found = self._found, []
+        found = self._found
+        self._found = []
         return found
 
     def _flagged(self, strides: Strides) -> Strides:

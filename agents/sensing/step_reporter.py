@@ -55,10 +55,14 @@ class StepReporter:
         *,
         waits: bool = False,
     ) -> None:
-        self._person, self._read, self._reckoning = person, read, DeadReckoning(now_s)
+        self._person = person
+        self._read = read
+        self._reckoning = DeadReckoning(now_s)
         self._marks = [Mark(now_s, 0.0, 0.0)]
         """From the last one that the team has confirmed."""
-        self._sent_s, self._read_s, self._late_s = -math.inf, now_s, late_s
+        self._sent_s = -math.inf
+        self._read_s = now_s
+        self._late_s = late_s
         self._waits = waits
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:

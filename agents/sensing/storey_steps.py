@@ -54,9 +54,11 @@ class StoreySteps(OneSidedSteps):
         rise_m: float = 0.0,
     ) -> None:
         super().__init__(room, certain, margin_m, stated)
-        self._rise_m, self._antennas_m = rise_m, max(rise_m, ANTENNAS_M)
+        self._rise_m = rise_m
+        self._antennas_m = max(rise_m, ANTENNAS_M)
         assert room.building is not None
-        self._building, self._seen_from = room.building, seen_from
+        self._building = room.building
+        self._seen_from = seen_from
         self._floors = {room.building.layer_of((float(one.outer[0, 0]), 0.0)): one.polygon for one in room.layers}
         self._cabins = [
             [areas(room.free_part(cabin)) for cabin in room.building.cabins(lift)] for lift in room.building.lifts
@@ -73,7 +75,8 @@ class StoreySteps(OneSidedSteps):
         near = widened(
             shapely.convex_hull(shapely.union_all([self._moved(one, -k) for k, one in parts.items()])), distance_m
         )
-        reached, onward = set(parts), list(parts)
+        reached = set(parts)
+        onward = list(parts)
         while onward:
             layer = onward.pop()
             nexts = [
@@ -120,7 +123,8 @@ class StoreySteps(OneSidedSteps):
         return self._settle(self._within(self._room.polygon, anchor, most_m, 0.0))
 
     def _within(self, shape: shapely.Geometry, anchor: Point, most_m: float, moved_m: float) -> shapely.Geometry:
-        building, kept = self._building, []
+        building = self._building
+        kept = []
         elevation_m = float(building.elevations_m([anchor])[0])
         for layer, part in self._by_layer(shape).items():
             low_m, high_m = building.heights_m(layer)
@@ -140,7 +144,8 @@ class StoreySteps(OneSidedSteps):
             return areas(shapely.intersection(part, widened(self._seen_from(anchor), moved_m + self._stated_m)))
         if np.ptp([*self._building.heights_m(own), *self._building.heights_m(layer)]) < ANTENNAS_M:
             return part  # a few steps need not hide anybody
-        gates, seen = self._building.gates_of, []
+        gates = self._building.gates_of
+        seen = []
         for near in gates[own]:
             looks_along = own == near.flight or math.dist(anchor, near.at(own)) <= LANDING_M + self._stated_m
             if layer == near.flight:
@@ -155,7 +160,8 @@ class StoreySteps(OneSidedSteps):
         """All of a storey that a radio on the flight, or at its other end, may see through the gate."""
         inside_m, left_m = gate.measure(anchor, self._building.layer_of(anchor))
         looks_m = LANDING_M + self._stated_m if inside_m > OVERLAP_M + self._stated_m else CLEAR_M
-        half_m, corners = 0.5 * gate.width_m, [(-2.0 * looks_m, 0.0)]
+        half_m = 0.5 * gate.width_m
+        corners = [(-2.0 * looks_m, 0.0)]
         for side in (1.0, -1.0):  # each post, and far along the outermost ray that passes it
             ray_rad = math.atan2(max(half_m + self._stated_m - side * left_m, 0.0), max(inside_m - self._stated_m, 0.0))
             far = -2.0 * looks_m * math.cos(ray_rad), side * (half_m + 2.0 * looks_m * math.sin(ray_rad))
@@ -166,7 +172,8 @@ class StoreySteps(OneSidedSteps):
     def _without_near(
         self, shape: shapely.Geometry, anchor: Point, range_m: float, bound_m: float, clear_m: float
     ) -> shapely.Geometry:
-        own, parts = self._building.layer_of(anchor), self._by_layer(shape)
+        own = self._building.layer_of(anchor)
+        parts = self._by_layer(shape)
         slack_m = bound_m + self._longer_m
         if own in parts:
             level_m = self._level_m(own, range_m - slack_m, is_straight=False) + slack_m
@@ -188,13 +195,15 @@ class StoreySteps(OneSidedSteps):
         # Over a level distance d, r is at most slope * d, plus the steps that a line saves by cutting across turns.
         slope = self._building.slope_of(layer)
         saved_m = 0.0 if is_straight else slope * (len(flight.path) - 2) * flight.width_m
-        lifted_m, stretch = slope * (saved_m + self._rise_m), math.hypot(1.0, slope)
+        lifted_m = slope * (saved_m + self._rise_m)
+        stretch = math.hypot(1.0, slope)
         left_m2 = max(range_m**2 - saved_m * (saved_m + 2.0 * self._rise_m), 0.0)
         return max(level_m, (math.sqrt(left_m2 + (lifted_m / stretch) ** 2) - lifted_m / stretch) / stretch)
 
     def _look_along(self, gate: Gate, anchor: Point) -> shapely.Geometry | None:
         """What a radio on a storey surely sees of a flight's first run; None if it is not in front of the gate."""
-        flight, (inside_m, left_m) = self._building.flight_of(gate.flight), gate.measure(anchor, gate.storey)
+        flight = self._building.flight_of(gate.flight)
+        inside_m, left_m = gate.measure(anchor, gate.storey)
         assert flight is not None
         half_m = 0.5 * gate.width_m - self._margin_m - SIMPLER_M
         if half_m <= 0.0 or inside_m > 0.0 or math.hypot(inside_m, left_m) > LANDING_M - self._margin_m:

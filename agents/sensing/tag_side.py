@@ -33,7 +33,8 @@ class TagSide:
     hears = frozenset({"tag_radios"})
 
     def __init__(self, team: Team, ranging: Ranging, person: str, looks_s: float | None) -> None:
-        self._person, self._voters = person, frozenset(team.voters.voters)
+        self._person = person
+        self._voters = frozenset(team.voters.voters)
         self._queue = [*team.radios]
         """All radios. The one that has waited longest for a try comes first."""
         self._most = ranging.radios_at_once or len(self._queue)
@@ -41,7 +42,8 @@ class TagSide:
         """The radios that the tag is to range now."""
         self._looks = None if looks_s is None else Rhythm(looks_s, 0.0)
         self._turns = Rhythm(TURN_PERIODS / ranging.rate_hz, TURN_PERIODS / ranging.rate_hz)
-        self._epoch, self._void_s = 0, -math.inf
+        self._epoch = 0
+        self._void_s = -math.inf
         self._answered: set[str] = set()
         self._measured: dict[str, TagRange] = {}
 
@@ -66,7 +68,8 @@ class TagSide:
             if self._turns.due(now_s):
                 self._take_turn(now_s)
             if self._measured:
-                ranges, self._measured = tuple(self._measured.values()), {}
+                ranges = tuple(self._measured.values())
+                self._measured = {}
                 return (Publish(TagRanges(time_s=now_s, ranges=ranges[:MOST_TAG_RANGES])),)
         return ()
 
@@ -77,7 +80,8 @@ class TagSide:
 
     def _take_turn(self, now_s: float) -> None:
         """Without a leader, give the places of silent radios to others. At least one place changes hands."""
-        answered, self._answered = self._answered, set()
+        answered = self._answered
+        self._answered = set()
         if now_s >= self._void_s and self._most < len(self._queue):
             self._queue.sort(key=lambda radio: radio in self.radios)
             kept = [radio for radio in reversed(self.radios) if radio in answered][: self._most - 1][::-1]

@@ -104,7 +104,8 @@ def _spread(points: Floats, most: int) -> Floats:
     """At most ``most`` of the points: the first, then repeatedly the one farthest from those taken."""
     if len(points) <= most:
         return points
-    taken, (x, y) = [0], points.T
+    taken = [0]
+    x, y = points.T
     away = np.full(len(points), math.inf)
     while len(taken) < most:
         np.minimum(away, np.hypot(x - x[taken[-1]], y - y[taken[-1]]), out=away)

@@ -48,7 +48,8 @@ def find_clear_m(
     """
     slack_m = UNSCANNED_M + pose_error_m
     away_m = np.maximum(shapely.distance(things, shapely.points(anchor)) - slack_m, 0.0)
-    things, away_m = things[away_m < least_m], away_m[away_m < least_m]
+    things = things[away_m < least_m]
+    away_m = away_m[away_m < least_m]
     if len(things) and region is not None:
         too_near = shapely.intersection(widened(region.shape, walked_m), disc(anchor, AROUND * least_m))
         parts = shapely.get_parts(too_near)

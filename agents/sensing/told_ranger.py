@@ -34,7 +34,8 @@ class ToldRanger(Ranger):
         speed_m_s: float,
     ) -> None:
         super().__init__(robot, person, ranging, name, estimate)
-        self._is_answered, self._speed_m_s = False, speed_m_s
+        self._is_answered = False
+        self._speed_m_s = speed_m_s
         self._trail: deque[tuple[float, float, float]] = deque()
         """Time, x and y of this peer's last poses, oldest first; empty while it is lost."""
 

@@ -35,7 +35,8 @@ class WalkableGround:
     """
 
     def __init__(self, room: Environment) -> None:
-        self._room, self.polygon = room, room.polygon
+        self._room = room
+        self.polygon = room.polygon
 
     def clip(self, pieces: Sequence[Floats]) -> shapely.Geometry:
         """The part of convex pieces, (n, 2) float each, in free space; if none, the free point nearest to the first."""

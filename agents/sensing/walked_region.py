@@ -51,11 +51,16 @@ class WalkedRegion:
         can_walk: Callable[[Point, Point], bool] | None = None,
         may_jump: bool = False,
     ) -> None:
-        self._find, self._begin, self._hull = find, begin, hull
-        self._reach_m, self._hull_reach_m = OUTWARDS * walked_m + SURE_M, OUTWARDS * hull_walked_m + 2.0 * ROUNDING_M
+        self._find = find
+        self._begin = begin
+        self._hull = hull
+        self._reach_m = OUTWARDS * walked_m + SURE_M
+        self._hull_reach_m = OUTWARDS * hull_walked_m + 2.0 * ROUNDING_M
         self._shape: shapely.Geometry | None = None
         self._may_jump = may_jump
-        self._circle, self._can_walk, self._hull_walked_m = circle, can_walk, hull_walked_m
+        self._circle = circle
+        self._can_walk = can_walk
+        self._hull_walked_m = hull_walked_m
 
     @property
     def shape(self) -> shapely.Geometry:
@@ -68,7 +73,8 @@ class WalkedRegion:
     def circle(self) -> tuple[Point, float] | None:
         """Centre and radius, metres, of a circle around the region, not the smallest one; None: not known."""
         if self._circle is None and self._hull is not None:
-            (x0, y0), (x1, y1) = self._hull[0].min(axis=0).tolist(), self._hull[0].max(axis=0).tolist()
+            x0, y0 = self._hull[0].min(axis=0).tolist()
+            x1, y1 = self._hull[0].max(axis=0).tolist()
             radius_m = 0.5 * math.hypot(x1 - x0, y1 - y0)
             self._circle = (0.5 * (x0 + x1), 0.5 * (y0 + y1)), radius_m + self._hull_reach_m
         return self._circle

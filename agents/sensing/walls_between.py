@@ -152,21 +152,24 @@ def _hidden_part(
 
 def _narrowed(held: TightSet, which: NDArray[np.bool_], within: Callable[[Tile], shapely.Geometry]) -> TightSet | None:
     """Hulls of what lies on some ground of these pieces of a set; None if nothing does."""
-    indices, polygons = np.flatnonzero(which), held.polygons
+    indices = np.flatnonzero(which)
+    polygons = held.polygons
     around = outlines([polygons[index] for index in indices.tolist()])
     ground = within(tile_around(around))
     meeting = np.flatnonzero(shapely.intersects(ground, around))
     if len(meeting) == 0:
         return None
     state = held.snapshot()
-    origin, pieces = np.array(state.origin), []
+    origin = np.array(state.origin)
+    pieces = []
     on_ground = around[meeting]
     partly = ~shapely.contains_properly(ground, on_ground)
     on_ground[partly] = shapely.intersection(on_ground[partly], ground)
     parts, owners = shapely.get_parts(on_ground, return_index=True)
     hulls = shapely.orient_polygons(shapely.convex_hull(parts))
     for hull, owner in zip(hulls, indices[meeting[owners]].tolist(), strict=True):
-        piece, corners = state.pieces[owner], shapely.get_coordinates(hull)[:-1] - origin
+        piece = state.pieces[owner]
+        corners = shapely.get_coordinates(hull)[:-1] - origin
         if len(corners) > MOST_VERTICES:
             pieces.append(piece)
         elif len(corners) >= 3:

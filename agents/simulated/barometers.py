@@ -15,7 +15,8 @@ USUAL_PA: Final = 101_325.0
 OFFSET_PA: Final = 60.0
 """The standard deviation of a barometer's offset. It is as much as five metres of height."""
 
-ERROR_M, WANDERS_S = 0.29 / math.sqrt(2.0), 5.0
+ERROR_M = 0.29 / math.sqrt(2.0)
+WANDERS_S = 5.0
 """The standard deviation of its error, so that two are good to 0.29 m (arXiv 2601.02184), and the time for which the
 error stays alike, which is chosen."""
 
@@ -27,13 +28,16 @@ class SimulatedBarometer:
     """The barometer of one peer in a building. Equal seeds give equal readings."""
 
     def __init__(self, building: Building, seed: str) -> None:
-        self._building, self._chance = building, Random(seed)
-        self._offset_pa, self._error_m = self._chance.gauss(0.0, OFFSET_PA), self._chance.gauss(0.0, ERROR_M)
+        self._building = building
+        self._chance = Random(seed)
+        self._offset_pa = self._chance.gauss(0.0, OFFSET_PA)
+        self._error_m = self._chance.gauss(0.0, ERROR_M)
         self._read_s = 0.0
 
     def read(self, position: Point, now_s: float) -> float:
         """The pressure at a position, metres, at a mission time: pascals."""
-        kept, self._read_s = math.exp(min(self._read_s - now_s, 0.0) / WANDERS_S), now_s
+        kept = math.exp(min(self._read_s - now_s, 0.0) / WANDERS_S)
+        self._read_s = now_s
         self._error_m = kept * self._error_m + self._chance.gauss(0.0, ERROR_M * math.sqrt(1.0 - kept**2))
         height_m = float(self._building.elevations_m([position])[0]) + self._error_m
         return USUAL_PA - WEATHER_PA_S * now_s + self._offset_pa - PA_PER_M * height_m

@@ -31,7 +31,8 @@ IN_SIGHT_M: Final = (-0.35, -0.27, -0.17, -0.08, -0.02, 0.04, 0.13, 0.65, 1.0)
 HIDDEN_M: Final = (-0.22, -0.01, 0.16, 0.33, 0.58, 1.24, 3.14, 4.46, 4.92)
 """Range minus distance at the shares 0.1, 1, 5, 25, 50, 75, 95, 99 and 99.9 %."""
 
-SHADOW_M, SHADOW_SPREAD = 0.33, 0.65
+SHADOW_M = 0.33
+SHADOW_SPREAD = 0.65
 """What the body adds is log-normal, with this median and this standard deviation of the logarithm."""
 
 SHADOW_RAD: Final = (math.radians(90.0), math.radians(135.0))
@@ -43,7 +44,10 @@ REPEATS_M: Final = 0.03
 CHANGES_M: Final = 1.2
 """After a move by so much, 1/e of the correlation is left. Measured for signal strength in a flat."""
 
-HALF_M, WALL_DB, PLACE_DB, PACKET_DB = 15.5, 5.5, 5.0, 3.3
+HALF_M = 15.5
+WALL_DB = 5.5
+PLACE_DB = 5.0
+PACKET_DB = 3.3
 """Half of the answers arrive over this distance in sight. A wall or the body costs so much, and the loss spreads by so
 much from place to place, and from packet to packet."""
 
@@ -66,7 +70,9 @@ class BuildingRanges:
 
     def __init__(self, seed: int, tag: Tag | None, chance: Random, space: Space = ONE_FLOOR) -> None:
         self._space = space
-        self._field, self._is_shadowed, self._chance = Shadowing(seed, 1.0), tag == "body", chance
+        self._field = Shadowing(seed, 1.0)
+        self._is_shadowed = tag == "body"
+        self._chance = chance
         self._stepped: Point | None = None
         self._heading_rad = 0.0
 
@@ -74,7 +80,8 @@ class BuildingRanges:
         """Note where the tag is now; metres, map frame. Its wearer turns to where they walk."""
         x, y = self._stepped = self._space.project(self._stepped or position, position)
         if math.dist((x, y), position) >= STEP_M:
-            self._stepped, self._heading_rad = position, math.atan2(position[1] - y, position[0] - x)
+            self._stepped = position
+            self._heading_rad = math.atan2(position[1] - y, position[0] - x)
 
     def error_m(self, anchor: Point, position: Point, walls: int) -> float | None:
         """Range minus distance between a radio and the tag, with so many walls between them; None: no answer."""

@@ -43,8 +43,11 @@ class Bystander:
         self, world: World, starts: Floats, seed: tuple[int, int], speed_m_s: float = BYSTANDER_SPEED_M_S
     ) -> None:
         self._space = world.space(BYSTANDER_RADIUS_M, world.anchor)
-        self._starts, self._chance, self._speed_m_s = starts, np.random.default_rng(seed), speed_m_s
-        self._times_s, self._corners = [0.0], [self._draw()]
+        self._starts = starts
+        self._chance = np.random.default_rng(seed)
+        self._speed_m_s = speed_m_s
+        self._times_s = [0.0]
+        self._corners = [self._draw()]
 
     def place(self, time_s: float) -> Point:
         """The position at a mission time; metres, map frame."""

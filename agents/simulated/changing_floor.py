@@ -35,7 +35,8 @@ class ChangingFloor:
 
     def __init__(self, bare: Environment, things: Sequence[Thing] = ()) -> None:
         bare = bare.in_sight
-        self.bare, self.things = bare, tuple(things)
+        self.bare = bare
+        self.things = tuple(things)
         self.shapes = np.array([shapely.Polygon(thing.outline) for thing in things], dtype=np.object_)
         """(n,) shapely polygons: the outlines of the things."""
         self.changes_s = sorted({time_s for thing in things for time_s in thing.span_s if isfinite(time_s)})
@@ -92,7 +93,8 @@ class ChangingFloor:
         """
         chosen = frozenset(indices)
         if chosen not in self._floors:
-            shapes, unwalled = shapely.union_all(self.shapes[sorted(chosen)]), self.bare.unwalled
+            shapes = shapely.union_all(self.shapes[sorted(chosen)])
+            unwalled = self.bare.unwalled
             floor = _cut_out(self.bare, shapes, unwalled and _cut_out(unwalled, shapes, None))
             self._floors[chosen] = floor.with_walkable(
                 self.bare.walkable and _cut_out(self.bare.walkable, shapes, None)

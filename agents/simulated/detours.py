@@ -32,7 +32,8 @@ class ReachableGoals(Routine):
     """
 
     def __init__(self, routine: Routine, free: Environment) -> None:
-        self.free, self.may_change = free, True
+        self.free = free
+        self.may_change = True
         self._routine = routine
         self._goal: Point | None = None
 
@@ -85,7 +86,11 @@ class Detours:
         passing_on: Callable[[Environment, Environment], Passing],
     ) -> None:
         self._passing_on = passing_on
-        self._radius_m, self._floor, self._walker, self._goals, self._now_s = radius_m, floor, walker, goals, now_s
+        self._radius_m = radius_m
+        self._floor = floor
+        self._walker = walker
+        self._goals = goals
+        self._now_s = now_s
         self._minded = frozenset[int]()
         self._robots: dict[str, tuple[State, float]] = {}
 
@@ -108,7 +113,8 @@ class Detours:
     def _on_top(self, present: frozenset[int], position: Point) -> set[int]:
         """The new things that leave the person no room at a position."""
         # Grown walls have corners that reach a little beyond the radius.
-        here, room_m = shapely.Point(position), 1.01 * self._radius_m + CLEARANCE_M
+        here = shapely.Point(position)
+        room_m = 1.01 * self._radius_m + CLEARANCE_M
         return {index for index in present - self._minded if self._floor.shapes[index].distance(here) < room_m}
 
     def _mind(self, things: frozenset[int], position: Point, now_s: float) -> None:

@@ -79,7 +79,9 @@ class GroundTruth:
     """
 
     def __init__(self, world: World, scenery: Scenery = NO_SCENERY) -> None:
-        self._world, self.scenery, self._stage = world, scenery, Stage()
+        self._world = world
+        self.scenery = scenery
+        self._stage = Stage()
         self.changing = ChangingFloor(world.free, scenery.things)
         """The floor at each moment."""
         self._bystanders: dict[int, tuple[Bystander, ...]] = {}
@@ -154,12 +156,15 @@ class GroundTruth:
             person = mission.person_traits[name]
             room = self.room(person.radius_m, entry.start)
             return DiscDriver(entry.start, person.speed_m_s, room, passes=self._bumper(person.radius_m))
-        build, seed, localisation = mission.build_of(name), f"{mission.seed}/{name}/{incarnation}", None
+        build = mission.build_of(name)
+        seed = f"{mission.seed}/{name}/{incarnation}"
+        localisation = None
         if build.pose_noise_m > 0.0 or build.pose_jump_m > 0.0:
             localisation = Localisation(
                 f"{seed}/pose", noise_m=build.pose_noise_m, jump_m=build.pose_jump_m, bound_m=build.pose_error_m
             )
-        physics, sees = self._stage.physics, build.scanner_limits or BUILT_IN_SCANNER
+        physics = self._stage.physics
+        sees = build.scanner_limits or BUILT_IN_SCANNER
         legs: Mapping[str | int, Legs] | None = None if sees.model == "ideal" else defaultdict(Legs)
         cast = (
             partial(self._cast, brief(mission), name, _trailing(mission), legs, reach_m=sees.reach_m)
@@ -176,9 +181,15 @@ class GroundTruth:
         kind = partial(DifferentialDriver, limits=wheels, bumper=bumper) if build.body == "differential" else DiscDriver
         room = self.room(hull.inner_m, entry.start)
         return kind(
-            entry.start, build.robot_speed_m_s, room, localisation, slip=build.slip, seed=f"{seed}/slip",
-            scanner=scanner, passes=None if bumper else self._bumper(hull.radius_m),
-        )  # fmt: skip
+            entry.start,
+            build.robot_speed_m_s,
+            room,
+            localisation,
+            slip=build.slip,
+            seed=f"{seed}/slip",
+            scanner=scanner,
+            passes=None if bumper else self._bumper(hull.radius_m),
+        )
 
     def _bumper(self, radius_m: float) -> ThingBumper | None:
         return ThingBumper(self.changing, max(radius_m - CLEARANCE_M, CLEARANCE_M)) if self.scenery.things else None
@@ -248,7 +259,8 @@ class GroundTruth:
             shown: returns the whole advice on their device.
             has_kit: whether stand-ins play the ranges, and not the built-in radio.
         """
-        briefing, person = brief(mission), mission.person_traits[name]
+        briefing = brief(mission)
+        person = mission.person_traits[name]
         walking: list[Part]
         reacts_s = ROBOT_REACTS_S if person.is_robot else REACTS_S
         puts_down = person.manners.puts_routers_down and name in mission.carriers.values()
@@ -284,7 +296,8 @@ class GroundTruth:
 
     def _tag(self, mission: Mission, name: str) -> Part:
         """The component that plays a person's tag: it answers the radios, or ranges them itself."""
-        briefing, radio = brief(mission), self.transponder(mission, name)
+        briefing = brief(mission)
+        radio = self.transponder(mission, name)
         if not mission.ranging.at_tag:
             return radio
         return TagReadings(briefing, TagSide(briefing.team, briefing.ranging, name, None), radio, self._stage.place_of)
@@ -299,10 +312,12 @@ class GroundTruth:
         self, briefing: Briefing, name: str, person: PersonTraits, now_s: float, heeding: Heeding | None
     ) -> list[Part]:
         """The components of a person who chooses the path."""
-        team, rates = briefing.team, briefing.rates
+        team = briefing.team
+        rates = briefing.rates
         seed = briefing.seed + SEEDS_APART * [*team.persons].index(name)
         crew = partial(self._places_of, team, [other for other in team.persons if other != name])
-        space, place_of = self._world.space(person.radius_m, team.starts[name]), partial(self._place_of, team)
+        space = self._world.space(person.radius_m, team.starts[name])
+        place_of = partial(self._place_of, team)
         passing_on = partial(Passing, person, team, crew=crew)
         passing = passing_on(self.floor, space.free)
         start = partial(begin, person.behaviour, seed, space.free, space.geodesics, self.floor, place_of=place_of)
@@ -316,7 +331,8 @@ class GroundTruth:
 
     def _place_of(self, team: Team, name: str) -> Point | None:
         """Where a body truly is; None if that is not known here, or it is that of a person outside the building."""
-        place, person = self._stage.place_of(name), team.persons.get(name)
+        place = self._stage.place_of(name)
+        person = team.persons.get(name)
         return place if place is None or person is None or is_there(person, place, self._stage.now_s()) else None
 
     def _places_of(self, team: Team, names: Sequence[str]) -> list[Point]:
@@ -340,7 +356,8 @@ class GroundTruth:
         if mission.radio.links == "sight" or mission.meeting or not self.scenery.gives_signal:
             return []
         others = [peer.name for peer in mission.processes if peer.name != name]
-        coverage, persons = self.coverage(mission), mission.person_traits
+        coverage = self.coverage(mission)
+        persons = mission.person_traits
         return [SignalStrengths(name, others, coverage, self.changing, self._stage, meter, mission.seed, persons)]
 
     def radio(self, mission: Mission, name: str, person: Person, ranger: Ranger) -> list[Part]:
@@ -358,10 +375,15 @@ class GroundTruth:
         return [
             TeammateRanges(ranger, self.transponder(mission, person.name, name), name),
             PersonRanges(
-                ranger, answering, name, person.name, lambda at: is_there(person, at, self._stage.now_s()),
-                last_place, 1.0 / mission.control_hz,
+                ranger,
+                answering,
+                name,
+                person.name,
+                lambda at: is_there(person, at, self._stage.now_s()),
+                last_place,
+                1.0 / mission.control_hz,
             ),
-        ]  # fmt: skip
+        ]
 
 
 def _trailing(mission: Mission) -> dict[str, TrailingBody]:

@@ -34,7 +34,8 @@ class Hull:
 
         A result above ``exact_m`` is only a lower bound, the distance of the disc.
         """
-        centres, headings_rad = np.asarray(positions), np.asarray(headings_rad, dtype=np.float64)
+        centres = np.asarray(positions)
+        headings_rad = np.asarray(headings_rad, dtype=np.float64)
         gaps_m: Floats = shapely.distance(shape, np.asarray(shapely.points(centres))) - self.radius_m
         if self.footprint and (is_near := (gaps_m <= exact_m) & ~np.isnan(headings_rad)).any():
             gaps_m[is_near] = shapely.distance(shape, self.place(centres[is_near], headings_rad[is_near]))

@@ -29,8 +29,11 @@ class HullBumper:
     """
 
     def __init__(self, hull: Hull, walls: Floats, floor: ChangingFloor) -> None:
-        self._hull, self._walls, self._floor = hull, np.asarray(shapely.linestrings(walls)), floor
-        self._period, self._obstacles = -1, shapely.STRtree([])
+        self._hull = hull
+        self._walls = np.asarray(shapely.linestrings(walls))
+        self._floor = floor
+        self._period = -1
+        self._obstacles = shapely.STRtree([])
         self._measured: Stance = (0.0, 0.0, 0.0)
         self._clear_m = 0.0
 
@@ -43,7 +46,8 @@ class HullBumper:
         if math.dist((x, y), end[:2]) + self._hull.radius_m * abs(end[2] - heading_rad) < self._clear_m:
             return end
         _, gaps_m = self._obstacles.query_nearest(self._outline(end), return_distance=True)
-        self._measured, self._clear_m = end, float(gaps_m[0])
+        self._measured = end
+        self._clear_m = float(gaps_m[0])
         if self._clear_m > 0.0 or self._touched(end) <= (excused := self._touched(start)):
             return end
         for _ in range(HALVINGS):

@@ -7,14 +7,17 @@ from typing import Final
 
 from protocol.messages import Point
 
-LEG, ASIDE, SWING = 0.35, 0.5, 0.7
+LEG = 0.35
+ASIDE = 0.5
+SWING = 0.7
 """In radii of the person's disc: the radius of a leg, its distance from the line of the walk, and how far it swings
 ahead. At full stride, a leg reaches a fifth of that radius beyond the disc."""
 
 STRIDE_M: Final = 1.2
 """The length of two steps."""
 
-FULL_SWING_M_S, SETTLES_S = 0.8, 0.3
+FULL_SWING_M_S = 0.8
+SETTLES_S = 0.3
 """Legs swing less below this speed, and follow a change of speed with this time constant."""
 
 
@@ -27,7 +30,8 @@ class Legs:
 
     def follow(self, position: Point, radius_m: float, now_s: float) -> list[tuple[float, float, float]]:
         """Note where the person's disc is. Return x, y and the radius of each leg; metres, map frame."""
-        (x, y), (before, before_s) = position, self._last or (position, now_s)
+        x, y = position
+        before, before_s = self._last or (position, now_s)
         self._last = position, now_s
         if (passed_s := now_s - before_s) > 0.0:
             if step_m := math.dist(before, position):
@@ -35,7 +39,10 @@ class Legs:
                 self._phase_rad += math.tau * step_m / STRIDE_M
             wanted = SWING * min(step_m / passed_s / FULL_SWING_M_S, 1.0)
             self._swing = wanted + (self._swing - wanted) * math.exp(-passed_s / SETTLES_S)
-        ahead_m, aside_m = radius_m * self._swing * math.sin(self._phase_rad), radius_m * ASIDE
-        cos, sin = math.cos(self._heading_rad), math.sin(self._heading_rad)
-        u, v = cos * ahead_m - sin * aside_m, sin * ahead_m + cos * aside_m
+        ahead_m = radius_m * self._swing * math.sin(self._phase_rad)
+        aside_m = radius_m * ASIDE
+        cos = math.cos(self._heading_rad)
+        sin = math.sin(self._heading_rad)
+        u = cos * ahead_m - sin * aside_m
+        v = sin * ahead_m + cos * aside_m
         return [(x + u, y + v, LEG * radius_m), (x - u, y - v, LEG * radius_m)]

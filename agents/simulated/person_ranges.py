@@ -40,9 +40,13 @@ class PersonRanges:
         last_place: Callable[[], Point | None] = lambda: None,
         age_s: float = 0.0,
     ) -> None:
-        self.person, self._is_there = person, is_there
-        self._ranger, self._radio, self._name = ranger, radio, name
-        self._last_place, self._age_s = last_place, age_s
+        self.person = person
+        self._is_there = is_there
+        self._ranger = ranger
+        self._radio = radio
+        self._name = name
+        self._last_place = last_place
+        self._age_s = age_s
         self.locate: Callable[[], tuple[Point, Point] | None] | None = None
         """Returns where this peer and the person truly are, metres, map frame; None if the ranger has to ask over the
         bus. A simulation of both sets it."""

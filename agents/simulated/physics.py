@@ -38,7 +38,9 @@ class Physics:
 
     def __init__(self, choice: SimulatorChoice, setup: SimulatorSetup) -> None:
         self.testimony = Testimony()
-        self._name, self._now_s, self._robots = choice.simulator, 0.0, tuple(setup.robots)
+        self._name = choice.simulator
+        self._now_s = 0.0
+        self._robots = tuple(setup.robots)
         self._fault: SimulatorFault | None = None
         self._bodies: dict[str, SimulatorBody] = {}
         made = SIMULATORS.load(choice.simulator, choice.folder, METHODS)

@@ -32,7 +32,8 @@ class Puppets:
 
     def __init__(self, mission: Mission, truth: GroundTruth) -> None:
         self._persons = {name: one for name, one in brief(mission).team.persons.items() if one.simulated}
-        self._truth, self._seed = truth, mission.seed
+        self._truth = truth
+        self._seed = mission.seed
         self._legs: dict[str, Legs] = defaultdict(Legs)
         self.people = {name: SimulatedDisc(one.start, one.radius_m) for name, one in self._persons.items()}
         """Simulated agents and bystanders at their starts. Joints: ``x``, ``y``, ``z``, ``leg_x`` and ``leg_y``."""

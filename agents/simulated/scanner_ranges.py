@@ -39,7 +39,8 @@ def find_ranges(
     """
     if building is None:
         return cast_rays(origin, first_rad, RAYS, reach_m, walls, discs)
-    bodies, own = np.array(discs, dtype=np.float64).reshape(-1, 3), building.layer_of(origin)
+    bodies = np.array(discs, dtype=np.float64).reshape(-1, 3)
+    own = building.layer_of(origin)
     height_m, *heights_m = building.elevations_m(np.vstack([origin, bodies[:, :2]])).tolist()
     bodies = bodies[(building.layers_of(bodies[:, :2]) == own) | (np.abs(np.subtract(heights_m, height_m)) < LEVEL_M)]
     angles_rad: Floats = first_rad + math.tau / RAYS * np.arange(RAYS, dtype=np.float64)

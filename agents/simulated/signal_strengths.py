@@ -55,14 +55,21 @@ class SignalStrengths:
         seed: int,
         persons: Iterable[str] = (),
     ) -> None:
-        self._name, self._others, self._stage, self._meter = name, others, stage, meter
-        self._coverage, self._floor, self._facing = coverage, floor, Facing(persons)
-        self._reading, self._noise = Rhythm(PERIOD_S, 0.0), Random(f"{seed}/{name}/signals")
+        self._name = name
+        self._others = others
+        self._stage = stage
+        self._meter = meter
+        self._coverage = coverage
+        self._floor = floor
+        self._facing = Facing(persons)
+        self._reading = Rhythm(PERIOD_S, 0.0)
+        self._noise = Random(f"{seed}/{name}/signals")
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Read the signals once a period. A peer that is not heard has none, even if its radio would reach."""
         if isinstance(event, Woken) and self._reading.due(now_s):
-            here, heard = self._stage.place_of(self._name), event.delivery or {}
+            here = self._stage.place_of(self._name)
+            heard = event.delivery or {}
             places = {other: at for other in self._others if (at := self._stage.place_of(other))}
             self._coverage = self._coverage.facing(self._facing.note(places))
             places = {other: at for other, at in places.items() if other in heard}

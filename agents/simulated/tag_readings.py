@@ -30,8 +30,11 @@ class TagReadings:
     def __init__(
         self, briefing: Briefing, side: TagSide, radio: Transponder, place_of: Callable[[str], Point | None]
     ) -> None:
-        self._side, self._radio, self._place_of = side, radio, place_of
-        team, period_s = briefing.team, 1.0 / briefing.ranging.rate_hz
+        self._side = side
+        self._radio = radio
+        self._place_of = place_of
+        team = briefing.team
+        period_s = 1.0 / briefing.ranging.rate_hz
         self._bounds_m = {
             name: team.traits_of(name).range_bound_m + team.speed_of(name) / briefing.rates.control_hz
             for name in team.radios

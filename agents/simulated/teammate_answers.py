@@ -39,7 +39,9 @@ class TeammateAnswers:
         state_of: Callable[[str], State | None],
     ) -> None:
         self._others = [voter for voter in team.voters.voters if voter != name]
-        self._radio, self._meter, self._state_of = radio, meter, state_of
+        self._radio = radio
+        self._meter = meter
+        self._state_of = state_of
         period_s = 1.0 / ranging.rate_hz
         self._asking = Rhythm(period_s, -AHEAD * period_s)  # when the ranger wakes the mind anyway
 

@@ -23,7 +23,9 @@ class TeammateRanges:
     next_s = math.inf
 
     def __init__(self, ranger: Ranger, radio: Transponder, name: str) -> None:
-        self._ranger, self._radio, self._name = ranger, radio, name
+        self._ranger = ranger
+        self._radio = radio
+        self._name = name
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Hand the ranger a reading, or the lack of one."""

@@ -27,18 +27,22 @@ class ThingBumper:
     """
 
     def __init__(self, floor: ChangingFloor, radius_m: float) -> None:
-        self._floor, self._radius_m = floor, radius_m
+        self._floor = floor
+        self._radius_m = radius_m
         self._centre: Point = (math.inf, math.inf)
-        self._period, self._near = -1, floor.shapes[:0]
+        self._period = -1
+        self._near = floor.shapes[:0]
 
     def __call__(self, start: Point, end: Point, time_s: float) -> bool:
         """Whether the disc's centre gets from ``start`` to ``end`` (metres, map frame) at a mission time."""
-        floor, period = self._floor, self._floor.period(time_s)
+        floor = self._floor
+        period = self._floor.period(time_s)
         if period != self._period or max(math.dist(start, self._centre), math.dist(end, self._centre)) > NEAR_M:
             shapes = floor.shapes[sorted(floor.present(time_s))]
             within_m = self._radius_m + max(NEAR_M, math.dist(start, end))
             self._near = shapes[shapely.dwithin(shapes, shapely.Point(start), within_m)]
-            self._centre, self._period = start, period
+            self._centre = start
+            self._period = period
         if not len(self._near):
             return True
         touched = self._near[shapely.distance(self._near, shapely.linestrings([start, end])) < self._radius_m]

@@ -57,7 +57,8 @@ class Transponder:
         self._reach_m = nominal_reach_m(mission.radio)
         self._person = person = person or mission.tracked_agent.name
         traits = mission.person_traits[person]
-        self._postures, self._now_s = traits.manners.postures, now_s
+        self._postures = traits.manners.postures
+        self._now_s = now_s
         self.upright_tag_m = None if owner else traits.tag_height_m
         """The tag's height while the person stands; None: heights count for nothing."""
         seed = f"{mission.seed}/{person}" if person in mission.crew else mission.seed
@@ -82,7 +83,8 @@ class Transponder:
         """Keep questions, and answer them when woken."""
         match event:
             case Woken(position):
-                waiting, self._waiting = self._waiting, {}
+                waiting = self._waiting
+                self._waiting = {}
                 for asker, request in waiting.items():
                     if (range_m := self.read_m(asker, request.position, position)) is not None:
                         yield Publish(self._reply(asker, request, range_m))

@@ -50,11 +50,18 @@ class Visit:
         radio: Sequence[Part],
         others: Callable[[], Sequence[Point]],
     ) -> None:
-        self._team, self._name, self._walking, self._radio, self._others = team, name, walking, radio, others
-        self._traits, self._door = team.persons[name], team.starts[name]
+        self._team = team
+        self._name = name
+        self._walking = walking
+        self._radio = radio
+        self._others = others
+        self._traits = team.persons[name]
+        self._door = team.starts[name]
         self._beats = Rhythm(1.0 / rates.heartbeat_hz, 0.0)
         self.hears = frozenset({"goal"}).union(*(part.hears for part in (*walking, *radio)))
-        self._is_inside, self._is_there, self._looks_s = not self._traits.enters_s, False, -math.inf
+        self._is_inside = not self._traits.enters_s
+        self._is_there = False
+        self._looks_s = -math.inf
 
     @property
     def next_s(self) -> float:
@@ -89,7 +96,8 @@ class Visit:
                 yield from part.handle(event, now_s)
 
     def _pass_door(self, position: Point, now_s: float) -> Iterable[Effect]:
-        self._is_there, self._looks_s = is_there(self._traits, position, now_s), now_s + LOOK_S
+        self._is_there = is_there(self._traits, position, now_s)
+        self._looks_s = now_s + LOOK_S
         if self._is_inside and not self._is_there:
             self._is_inside = False
             return Drive((0.0, 0.0)), Record(Attended(inside=False))

@@ -73,7 +73,8 @@ class AnnouncedInView:
     """
 
     def __init__(self, links: Callable[[], LinkModel], place: AnnouncedPlace) -> None:
-        self._links, self._place = links, place
+        self._links = links
+        self._place = place
 
     @property
     def heard_s(self) -> float:
@@ -130,8 +131,10 @@ class RangedInView:
         height: HeightWatch | None = None,
         guesses_in: Callable[[TargetSet], Floats | None] = lambda _: None,
     ) -> None:
-        self._height, self._guesses_in = height, guesses_in
-        self._links, self._estimate = links, estimate
+        self._height = height
+        self._guesses_in = guesses_in
+        self._links = links
+        self._estimate = estimate
         self._silent_s = 2.5 / ranging.rate_hz if ranging.tag is None else math.inf
         """A worn tag may be silent in plain sight, and where the radio for messages still carries."""
 
@@ -145,8 +148,10 @@ class RangedInView:
         target = self._estimate.target(now_s)
         if target is None:
             return None
-        position, guesses = self._estimate.position_in(target), self._guesses_in(target)
-        age_s, height = max(0.0, now_s - target.newest_s), self._height
+        position = self._estimate.position_in(target)
+        guesses = self._guesses_in(target)
+        age_s = max(0.0, now_s - target.newest_s)
+        height = self._height
         if height is None:
             return AgentRegion(position, age_s, target.area_m2, target.rings, guesses=guesses)
         rings = tuple(tuple(ring) for ring, _, _ in height.narrow(target.rings, now_s))

@@ -80,18 +80,21 @@ class AlarmBook:
 
     def note(self, concerns: list[Concern], now_s: float) -> tuple[list[Concern], list[Concern]]:
         """Note all concerns of this moment; return those that have become alarms now, and those whose alarm is over."""
-        before_s, self._noted_s = self._noted_s, now_s
+        before_s = self._noted_s
+        self._noted_s = now_s
         for concern in concerns:
             subject = concern.cause, concern.who
             entry = self._entries.setdefault(subject, _Entry(concern, now_s, now_s, now_s))
             if entry.seen_s < before_s:
                 entry.returned_s = now_s
-            entry.concern, entry.seen_s = concern, now_s
+            entry.concern = concern
+            entry.seen_s = now_s
         present = [self._entries[subject] for subject in dict.fromkeys((one.cause, one.who) for one in concerns)]
         for entry in present:
             if entry.concern.cause in SILENCES and entry.concern.who is not None:
                 _take_over(entry, _effects_of(entry, present), now_s, self._naming)
-        raised, ended = [], []
+        raised = []
+        ended = []
         for subject, entry in list(self._entries.items()):
             if now_s > entry.seen_s + CALM_S or (not entry.raised and entry.seen_s < now_s):
                 del self._entries[subject]
@@ -148,7 +151,8 @@ def _take_over(silent: _Entry, effects: list[_Entry], now_s: float, naming: Nami
 
 
 def _alarm(concern: Concern, since_s: float, *, abated: bool = True) -> Alarm:
-    text, remedy = concern.text[:LONGEST], concern.remedy[:LONGEST]
+    text = concern.text[:LONGEST]
+    remedy = concern.remedy[:LONGEST]
     return Alarm(
         cause=concern.cause,
         who=concern.who,

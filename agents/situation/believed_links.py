@@ -55,7 +55,9 @@ class BelievedLinks:
         measured: Callable[[str, str], LinkFinding | None],
         unplaced: Collection[str] = (),
     ) -> None:
-        self._links, self._places, self._names = links, places, [*places, *unplaced]
+        self._links = links
+        self._places = places
+        self._names = [*places, *unplaced]
         self._measured = measured
         self._routers = [row for row, name in enumerate(places) if name in routers]
         self._by_map = np.pad(links.matrix(list(places.values())), (0, len(unplaced)))
@@ -86,7 +88,8 @@ class BelievedLinks:
         by_map = np.zeros(count, dtype=np.bool_)
         if self._routers and position is not None:
             by_map[: len(self._places)] = self._links.between([position], list(self._places.values()))[0]
-        names, costs = [*self._names, person], np.pad(self._costs, (0, 1))
+        names = [*self._names, person]
+        costs = np.pad(self._costs, (0, 1))
         for row, name in enumerate(self._names):
             if (place := self._places.get(name)) is None:
                 found = self._measured(name, person) or LinkFinding(None)

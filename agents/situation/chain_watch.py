@@ -54,8 +54,11 @@ class ChainWatch:
         link_watch: LinkWatch,
         measured: Callable[[str, str, float], LinkFinding | None] = lambda *_: None,
     ) -> None:
-        self._link_model, self._base, self._agent = links, base, agent
-        self._link_watch, self._measured = link_watch, measured
+        self._link_model = links
+        self._base = base
+        self._agent = agent
+        self._link_watch = link_watch
+        self._measured = measured
         self.holds: bool | None = None
         """Whether links join the person to a base station that is heard; None: nobody can tell."""
         self.by_map = True
@@ -130,9 +133,12 @@ class ChainWatch:
         self.lacks_probe = False
         if probed is not None and probed.has_peer and self.joined:
             if self._agent not in probed.peers:
-                self.lacks_probe, self.holds, self.by_map = self.holds is not False, False, False
+                self.lacks_probe = self.holds is not False
+                self.holds = False
+                self.by_map = False
             elif probed.is_routed:
-                self.holds, self.by_map = True, False
+                self.holds = True
+                self.by_map = False
         found[WHOLE] = self.holds
         before = self._since
         self._since = {
@@ -141,11 +147,15 @@ class ChainWatch:
         }
         self.links = tuple(
             ChainLink(
-                ends=ends, sees=found[frozenset(ends)], since_s=now_s - self._since[frozenset(ends)][1],
-                holds=one.holds, rests_on=one.rests_on, delivery=one.delivery,
+                ends=ends,
+                sees=found[frozenset(ends)],
+                since_s=now_s - self._since[frozenset(ends)][1],
+                holds=one.holds,
+                rests_on=one.rests_on,
+                delivery=one.delivery,
             )
             for ends, one in zip(edges, findings, strict=True)
-        )  # fmt: skip
+        )
         return {what: sees for what, (sees, _) in before.items()} != found
 
     def _judge(
@@ -156,7 +166,8 @@ class ChainWatch:
         now_s: float,
     ) -> list[LinkFinding]:
         """Whether each planned link holds. A router that is no peer is judged by the peers that it joins."""
-        findings, is_peer = [], self._link_watch.is_peer
+        findings = []
+        is_peer = self._link_watch.is_peer
         for row, ends in enumerate(edges):
             near = next((one for one, _ in reversed(edges[: row + 1]) if is_peer(one)), ends[0])
             far = next((other for _, other in edges[row:] if is_peer(other)), ends[1])
@@ -223,12 +234,14 @@ class ChainWatch:
         names = [self._base, *(name for name in places if name != self._base)]
         linked = np.pad(self._link_model().matrix([places[name] for name in names]), (0, len(unplaced)))
         names += unplaced
-        measured, is_heard = np.eye(len(names), dtype=np.bool_), False
+        measured = np.eye(len(names), dtype=np.bool_)
+        is_heard = False
         for one, other in combinations(range(len(names)), 2):
             ends = names[one], names[other]
             holds = bool(linked[one, other]) and not self._is_dead(ends, places, now_s)
             if (found := self._measured(*ends, now_s)) is not None:
-                holds, is_heard = bool(found.holds), is_heard or found.rests_on == "heard"
+                holds = bool(found.holds)
+                is_heard = is_heard or found.rests_on == "heard"
                 measured[one, other] = measured[other, one] = holds
             linked[one, other] = linked[other, one] = holds
         surely = _with_first(names, measured)

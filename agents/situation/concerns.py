@@ -144,7 +144,8 @@ def chain_concerns(
         if is_robot:
             remedy = f"check that {agent} is on and localised, and that its pose driver runs"
         elif likely is not None and chain.holds:
-            lacks, where = "range to", f"; by their steps, they are {describe_likely(likely)}"
+            lacks = "range to"
+            where = f"; by their steps, they are {describe_likely(likely)}"
             remedy = "check that the ranging radio is on, or send a robot there"
         elif likely is not None:
             where = f"; {describe_time(likely.later_s)} ago, they were {describe_likely(likely)}"
@@ -157,7 +158,8 @@ def chain_concerns(
     # A policy may plan its chain to another position, as the thesis' does to the person's goal, and still keep contact.
     if plan is None or plan.decision == 0 or plan.serves or searches or chain.holds:
         return concerns
-    needed, there = plan.relays_needed, len(plan.relays)
+    needed = plan.relays_needed
+    there = len(plan.relays)
     if needed > there or plan.why is None or not plan.why.meets:
         text = f"the planned chain does not reach {agent}"
         remedy = f"ask {agent} to come back"
@@ -258,9 +260,11 @@ def _under_orders(concern: Concern, instructions: Sequence[Instruction]) -> Conc
     for_all = {one.what for one in instructions if one.robot is None}
     robots = sorted({one.robot for one in instructions if one.robot is not None})
     if "hold" in for_all:
-        cause, remedy = "the robots cannot follow, because an operator has ordered them to hold", "the team"
+        cause = "the robots cannot follow, because an operator has ordered them to hold"
+        remedy = "the team"
     elif "meet" in for_all:
-        cause, remedy = "the robots do not follow, because an operator has sent them to a meeting point", "the team"
+        cause = "the robots do not follow, because an operator has sent them to a meeting point"
+        remedy = "the team"
     elif robots:
         remedy = ", ".join(robots) if len(robots) <= MOST_NAMED else f"{len(robots)} robots"
         cause = f"an operator's order keeps {remedy} from helping"
@@ -292,12 +296,14 @@ def way_concerns(
     goals = {one.robot: one.place for one in instructions if one.robot and one.place}
     if any(one.what == "meet" for one in instructions):
         goals |= {relay.robot: relay.position for relay in order.placements if not relay.spare}
-    concerns, distance_m = [], space_of(rooms).distance_m
+    concerns = []
+    distance_m = space_of(rooms).distance_m
     for robot, goal in goals.items():
         place = standing.get(robot)
         if place is None or distance_m(place, goal) < AT_PLACE_M or distance_m(place, last.center) > BESIDE_M:
             continue
-        where, there = describe_position(place, rooms), describe_place(goal, rooms)
+        where = describe_position(place, rooms)
+        there = describe_place(goal, rooms)
         text = f"{robot} is on its way to {there}, but has stopped {where} and cannot get past {agent}"
         concerns.append(Concern("agent_in_way", text, f"ask {agent} to make room", robot))
     return concerns
@@ -366,7 +372,8 @@ def sensor_concerns(faults: Mapping[str, Sequence[SensorFault]], naming: Naming 
     """One concern for each peer that has failed sensors, given their faults. These have lasted already."""
     concerns = []
     for peer, own in faults.items():
-        names, owner = " and ".join(one.sensor for one in own), naming.call(peer)
+        names = " and ".join(one.sensor for one in own)
+        owner = naming.call(peer)
         failed = f"the sensors {names} of {owner} fail" if own[1:] else f"the sensor {names} of {owner} fails"
         remedy = "check the device, its cable and its settings; the team lacks its readings meanwhile"
         if names == "pose":  # of a robot that is the agent
@@ -445,7 +452,8 @@ def voter_concerns(
     acting: str | None = None,
 ) -> list[Concern]:
     """What is wrong with leading, given the voters of the roster that are there, and the one that acts as a leader."""
-    voters, can_elect = len(roster.voters), roster.is_majority(there)
+    voters = len(roster.voters)
+    can_elect = roster.is_majority(there)
     count = f"{len(there)} of {voters} voters are reachable, and a majority is {roster.describe_votes_needed()}"
     remedy = "restart the silent peers, or repair the network"
     if can_elect:

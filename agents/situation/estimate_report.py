@@ -32,10 +32,17 @@ def report_region(region: AgentRegion, rooms: Sequence[Room], epoch: int = 0, ag
     """
     ranked = rank_rooms(region, rooms)
     report = EstimateReport(
-        epoch=epoch, agent=agent, center=shortened(ranked.center), area_m2=region.area_m2, age_s=region.age_s,
+        epoch=epoch,
+        agent=agent,
+        center=shortened(ranked.center),
+        area_m2=region.area_m2,
+        age_s=region.age_s,
         outline=tuple(tuple(map(shortened, ring)) for ring in region.outline if len(ring) > 2),
-        rooms=ranked.rooms, storeys=ranked.storeys, likely=ranked.likely, within_m=region.error_m,
-    )  # fmt: skip
+        rooms=ranked.rooms,
+        storeys=ranked.storeys,
+        likely=ranked.likely,
+        within_m=region.error_m,
+    )
     disc = disc_around(report, 0.0, 0.0, building_of(rooms))
     assert disc is not None
     return structs.replace(report, within_m=math.ceil(1e3 * disc.radius_m) / 1e3, text=tell_where(disc))
@@ -46,17 +53,25 @@ def report_track(place: LikelyPlace, rooms: Sequence[Room]) -> TrackReport:
     place, likely = rank_likely_rooms(place, rooms)
     heading_rad, offset_rad = (one and round(one, 2) for one in (place.heading_rad, place.offset_rad))
     return TrackReport(
-        position=shortened(place.position), radius_m=math.ceil(10.0 * place.radius_m) / 10.0, likely=likely,
-        storey=space_of(rooms).name_storey(place.position), is_lost=place.is_lost, age_s=round(place.age_s, 1),
-        path=place.path, heading_rad=heading_rad, offset_rad=offset_rad, stride=round(place.stride, 2),
+        position=shortened(place.position),
+        radius_m=math.ceil(10.0 * place.radius_m) / 10.0,
+        likely=likely,
+        storey=space_of(rooms).name_storey(place.position),
+        is_lost=place.is_lost,
+        age_s=round(place.age_s, 1),
+        path=place.path,
+        heading_rad=heading_rad,
+        offset_rad=offset_rad,
+        stride=round(place.stride, 2),
         stepped_s=place.stepped_s,
-    )  # fmt: skip
+    )
 
 
 def with_track(report: EstimateReport, track: TrackReport, rooms: Sequence[Room]) -> EstimateReport:
     """An estimate with a track, which then comes first in its words. The rooms know their building."""
     building = building_of(rooms)
-    disc, likely = disc_around(report, 0.0, 0.0, building), likely_around(track, 0.0, 0.0, building)
+    disc = disc_around(report, 0.0, 0.0, building)
+    likely = likely_around(track, 0.0, 0.0, building)
     return structs.replace(report, track=track, text=tell_where(disc, report.nearest or None, likely))
 
 

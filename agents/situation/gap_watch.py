@@ -42,8 +42,13 @@ class GapWatch:
         router_failures_s: Callable[[], Sequence[float]] = tuple,
     ) -> None:
         self.drives_in_parts = direction.drives_in_parts
-        self._team, self._allegiance, self._orders, self._reports = team, allegiance, orders, reports
-        self._direction, self._silences, self._router_failures_s = direction, silences, router_failures_s
+        self._team = team
+        self._allegiance = allegiance
+        self._orders = orders
+        self._reports = reports
+        self._direction = direction
+        self._silences = silences
+        self._router_failures_s = router_failures_s
 
     def acts_for_base(self, now_s: float) -> bool:
         """Whether this voter acts as the leader of the base station's part."""
@@ -59,7 +64,8 @@ class GapWatch:
 
     def gap(self, now_s: float) -> Gap | None:
         """The gap for which this voter plans. Robots that an operator holds close none."""
-        last, is_held = self._direction.last, Instruction(what="hold") in self._orders.instructions
+        last = self._direction.last
+        is_held = Instruction(what="hold") in self._orders.instructions
         return None if last is None or is_held or not self._direction.directs(now_s) else last.gap
 
     def unheard(self, now_s: float) -> tuple[UnheardRobot, ...]:

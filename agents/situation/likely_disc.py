@@ -43,6 +43,14 @@ def likely_around(track: TrackReport, speed_m_s: float, later_s: float, building
     """
     walked_m = speed_m_s * abs(later_s)
     return LikelyDisc(
-        track.position, track.radius_m + walked_m, track.likely, track.storey, track.is_lost, track.path, track.age_s,
-        later_s, walked_m, 0.0 if building is None else building.middle_x_m,
-    )  # fmt: skip
+        track.position,
+        track.radius_m + walked_m,
+        track.likely,
+        track.storey,
+        track.is_lost,
+        track.path,
+        track.age_s,
+        later_s,
+        walked_m,
+        0.0 if building is None else building.middle_x_m,
+    )

@@ -31,7 +31,8 @@ WALL_M: Final = 0.05
 DOORWAY_M: Final = 0.3
 """Floor that is this near to a named room is its doorway, and no place of its own."""
 
-TRUSTED, VAGUE_M2 = 0.9, 70.0
+TRUSTED = 0.9
+VAGUE_M2 = 70.0
 """The weight of the particles in a small region, and the area at which it has halved. In a large region, few radios
 have measured, and the particles have settled on one of several explanations."""
 
@@ -64,7 +65,8 @@ def rank_rooms(region: AgentRegion, rooms: Sequence[Room]) -> RankedRooms:
         region: where the person may be.
         rooms: the named rooms of the map, which know their building.
     """
-    space, center = space_of(rooms), region.center
+    space = space_of(rooms)
+    center = region.center
     if not rooms and space.building is None:
         return RankedRooms(center, (), (), ())
     areas_m2, near = _divide(region.outline, rooms, space)
@@ -102,14 +104,16 @@ def rank_likely_rooms(place: LikelyPlace, rooms: Sequence[Room]) -> tuple[Likely
         place: by the track.
         rooms: the named rooms of the map, which know their building.
     """
-    space, guesses = space_of(rooms), place.guesses[:: len(place.guesses) // COMPARED or 1]
+    space = space_of(rooms)
+    guesses = place.guesses[:: len(place.guesses) // COMPARED or 1]
     if not rooms and space.building is None:
         return place, ()
     distances_m = shapely.distance([room.polygon for room in rooms], shapely.multipoints(guesses)) if rooms else ()
     near = [room for room, away_m in zip(rooms, distances_m, strict=True) if away_m <= DOORWAY_M]
     near.sort(key=lambda room: room.polygon.area)
     *places, own = _places_of(np.vstack([guesses, place.position]), near, space)
-    counts, trust = Counter(places).most_common(MOST_LIKELY), TRACK_TRUSTED * math.exp(-place.radius_m / VAGUE_M)
+    counts = Counter(places).most_common(MOST_LIKELY)
+    trust = TRACK_TRUSTED * math.exp(-place.radius_m / VAGUE_M)
     if own != (first := counts[0][0]):
         place = place.moved_to(_middle_one(guesses[[one == first for one in places]]), space)
     if space.building is None and not any(name for (name, *_), _ in counts):

@@ -31,7 +31,8 @@ def choose_nearest(
     """
 
     def strength(name: str) -> tuple[float, float, bool]:
-        link, is_kept = links[name], before is not None and name == before.name
+        link = links[name]
+        is_kept = before is not None and name == before.name
         return (link.signal_dbm or -math.inf) + STRONGER_DB * is_kept, link.delivery, is_kept
 
     name = max((name for name, link in links.items() if link.delivery), key=strength, default=None)

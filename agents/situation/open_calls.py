@@ -40,7 +40,9 @@ class OpenCalls:
 
     def __init__(self, team: Team, name: str, texts: Callable[[], Sequence[PastText]]) -> None:
         self._naming = team.naming
-        self._team, self._name, self._texts = team, name, texts
+        self._team = team
+        self._name = name
+        self._texts = texts
         self._calls: tuple[OpenCall, ...] = ()
         self._repeating = Rhythm(REPEAT_S, 0.0)
 
@@ -85,6 +87,9 @@ def alarm_of(call: OpenCall, now_s: float, naming: Naming = PERSONS) -> Alarm:
     remedy = "end it in the console when the caller is safe" if call.is_acknowledged else "answer it in the console"
     words = "".join(sign if sign.isprintable() else " " for sign in call.text[:QUOTED])  # programs print alarms
     return Alarm(
-        cause="mayday", who=who, text=f'{text}: "{words}"' if words else text, remedy=remedy,
+        cause="mayday",
+        who=who,
+        text=f'{text}: "{words}"' if words else text,
+        remedy=remedy,
         since_s=max(0.0, now_s - call.at_s),
-    )  # fmt: skip
+    )

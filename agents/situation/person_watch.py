@@ -110,13 +110,19 @@ class PersonWatch:
         """Where a person with steps probably was when they were last located."""
         self._last_track: tuple[float, TrackReport] | None = None
         """The last track of a person whose steps arrived or who was in contact, with its time; None if it was lost."""
-        self._probes, self._peers, self._routers = probes, team.peers, team.routers
-        self.name, self._in_view, self._team_links = person.name, in_view, team_links
-        self._base, self._voters = team.base, team.voters.voters
+        self._probes = probes
+        self._peers = team.peers
+        self._routers = team.routers
+        self.name = person.name
+        self._in_view = in_view
+        self._team_links = team_links
+        self._base = team.base
+        self._voters = team.voters.voters
         self._rooms = links().sight.rooms
         """The rooms of the plan; revisions of the map have none."""
         self._called = person.name if person.is_named else person.called
-        self._is_named, self._is_robot = person.is_named, person.is_robot
+        self._is_named = person.is_named
+        self._is_robot = person.is_robot
         self.chain = ChainWatch(links, self._base, person.name, link_watch, self._measured)
         self._order: DeploymentOrder | None = None
         self._own: DeploymentOrder | None = None
@@ -126,7 +132,8 @@ class PersonWatch:
         self._heard_s = -math.inf
         """When that was."""
         self._route: tuple[str, ...] = ()
-        self._has_robots, self._is_located = bool(team.robots), person.is_located
+        self._has_robots = bool(team.robots)
+        self._is_located = person.is_located
         self._nearest: NearestRadio | None = None
 
     def look(
@@ -162,7 +169,8 @@ class PersonWatch:
         reported = self._team_links.reported(now_s) if self.chain.holds else ()
         links = {peer: link for peer, link in reported if link.to == self.name and peer in radios}
         if nearest := choose_nearest(links, places, self._rooms, self._nearest):
-            self._nearest, self._heard_s = nearest, now_s
+            self._nearest = nearest
+            self._heard_s = now_s
         elif self._nearest is not None:
             self._nearest = structs.replace(self._nearest, age_s=round(max(now_s - self._heard_s, 0.0), 1))
 
@@ -173,14 +181,18 @@ class PersonWatch:
         self._track = None if self._place is None else report_track(self._place, self._rooms)
         if self.chain.holds or (self._track is not None and self._track.age_s < OLD_S):
             self._last_track = None if self._track is None or self._track.is_lost else (now_s, self._track)
-        region, heard_s = self._in_view.region(now_s), self._in_view.heard_s
+        region = self._in_view.region(now_s)
+        heard_s = self._in_view.heard_s
         if region is not None and heard_s > self._heard_s:
-            self._last, self._heard_s = region, heard_s
+            self._last = region
+            self._heard_s = heard_s
         return region
 
     def report_contact(self, now_s: float) -> PersonContact:
         """The contact at the last look."""
-        chain, since_s, last = self.chain, self.chain.since_s(now_s), self._last_place(now_s)
+        chain = self.chain
+        since_s = self.chain.since_s(now_s)
+        last = self._last_place(now_s)
         branch = None if self._own is None or self._order is None else self._order.branch(self.name)
         return PersonContact(
             agent=self.name,
@@ -194,11 +206,21 @@ class PersonWatch:
             last_place_s=None if last is None else last.age_s,
             last_within_m=None if last is None else _reach_m(last),
             text=describe_chain(
-                chain.holds, since_s, chain.links, self.name, last, silent=None if chain.joined else self._base,
-                dead=chain.dead, by_map=chain.by_map, called=self._called, rooms=self._rooms,
-                lacks_probe=chain.lacks_probe, is_only_ranged=self._is_only_ranged, likely=self._last_likely(now_s),
+                chain.holds,
+                since_s,
+                chain.links,
+                self.name,
+                last,
+                silent=None if chain.joined else self._base,
+                dead=chain.dead,
+                by_map=chain.by_map,
+                called=self._called,
+                rooms=self._rooms,
+                lacks_probe=chain.lacks_probe,
+                is_only_ranged=self._is_only_ranged,
+                likely=self._last_likely(now_s),
             ),
-        )  # fmt: skip
+        )
 
     @property
     def _is_only_ranged(self) -> bool:
@@ -244,16 +266,27 @@ class PersonWatch:
 
         ``at_limit_s`` is when the person was last told that the team reaches no farther.
         """
-        last, order, rooms = self._last_place(now_s), self._order, self._rooms
+        last = self._last_place(now_s)
+        order = self._order
+        rooms = self._rooms
         own_gap = gap if gap is not None and self.name in gap.agents else None
         scarce = [] if order is None or own_gap else priority_concerns(order, self.name)
         is_planned = order is not None and not scarce and (not order.branches or order.branch(self.name) is not None)
         plan = self._own if is_planned and not own_gap else None  # the robots that close a gap follow no deployment
         if self._is_located:
             found = chain_concerns(
-                self.chain, plan, self._called, last, places, text, rooms, instructions, own_gap,
-                self._last_likely(now_s), is_robot=self._is_robot,
-            )  # fmt: skip
+                self.chain,
+                plan,
+                self._called,
+                last,
+                places,
+                text,
+                rooms,
+                instructions,
+                own_gap,
+                self._last_likely(now_s),
+                is_robot=self._is_robot,
+            )
         else:
             found = unlocated_concerns(self.chain, self._called, self._nearest, text)
         found += [*scarce, *self._in_view.concerns(now_s), *track_concerns(self._called, self._track)]

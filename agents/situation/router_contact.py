@@ -31,7 +31,9 @@ class RouterContact:
     next_s = math.inf
 
     def __init__(self, team: Team, name: str, carried: Callable[[], Collection[str]]) -> None:
-        self._team, self._carried, self._reached = team, carried, {name}
+        self._team = team
+        self._carried = carried
+        self._reached = {name}
         self._neighbours: dict[str, set[str]] = {}
         """Router that has ever been reached → the peers to which it has last reported a link."""
         self._silent_s: dict[str, float] = {}
@@ -45,7 +47,8 @@ class RouterContact:
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Note who comes and goes, and the neighbours of each router."""
         if isinstance(event, Heard):
-            sender, body = event.envelope.sender, event.envelope.body
+            sender = event.envelope.sender
+            body = event.envelope.body
             if isinstance(body, LinkReport) and sender in self._team.routers:
                 self._neighbours[sender] = {link.to for link in body.links if link.delivery}
         elif isinstance(event, PeerAppeared):
@@ -62,12 +65,15 @@ class RouterContact:
         errors_m = {router.name: router.error_m for router in put_down}
         return tuple(
             RouterStatus(
-                name=name, state="carried" if name in self._carried() else "put_down" if one.carried_by else "placed",
-                is_heard=name in self._reached, position=positions.get(name), carrier=one.carried_by,
+                name=name,
+                state="carried" if name in self._carried() else "put_down" if one.carried_by else "placed",
+                is_heard=name in self._reached,
+                position=positions.get(name),
+                carrier=one.carried_by,
                 error_m=errors_m.get(name, 0.0),
             )
             for name, one in self._team.routers.items()
-        )  # fmt: skip
+        )
 
     def missed(self) -> list[str]:
         """The routers that should be heard and are not."""

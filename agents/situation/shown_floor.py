@@ -30,7 +30,8 @@ class ShownFloor:
     """
 
     def __init__(self, plan: Environment, areas: Collection[MapArea] = ()) -> None:
-        self.plan, self.areas = plan, areas
+        self.plan = plan
+        self.areas = areas
         self.corrected = corrected_floor(plan, areas)
         self._possible = (plan.unwalled or plan).polygon
 

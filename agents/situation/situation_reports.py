@@ -172,16 +172,32 @@ class SituationReports:
         likely_place: Callable[[str, float], LikelyPlace | None] = lambda *_: None,
         estimators: Mapping[str, WatchedEstimator] | None = None,
     ) -> None:
-        self._routers, self._sensor_faults = routers, sensor_faults
-        self._team, self._rates, self._radio, self._tables = team, rates, radio, tables
+        self._routers = routers
+        self._sensor_faults = sensor_faults
+        self._team = team
+        self._rates = rates
+        self._radio = radio
+        self._tables = tables
         self._environment = tables().nominal_links.sight
         """The plan, which has the rooms. Revisions of the map have none."""
-        self._allegiance, self._orders, self._reports = allegiance, orders, reports
-        self._is_inside, self._leading, self._body = is_inside, leading, body
-        self._base, self._robots = team.base, tuple(team.robots)
-        self._team_links, self._probes, self._changes = team_links, probes, 0
-        self._link_watch, self._inform, self._gaps, self._maydays = link_watch, inform, gaps, maydays
-        self._at_limit_s, self._is_short, self._locating = at_limit_s, is_short, Rhythm(SELDOM_S, 0.0)
+        self._allegiance = allegiance
+        self._orders = orders
+        self._reports = reports
+        self._is_inside = is_inside
+        self._leading = leading
+        self._body = body
+        self._base = team.base
+        self._robots = tuple(team.robots)
+        self._team_links = team_links
+        self._probes = probes
+        self._changes = 0
+        self._link_watch = link_watch
+        self._inform = inform
+        self._gaps = gaps
+        self._maydays = maydays
+        self._at_limit_s = at_limit_s
+        self._is_short = is_short
+        self._locating = Rhythm(SELDOM_S, 0.0)
         self._watches = {
             name: PersonWatch(
                 team,
@@ -200,9 +216,12 @@ class SituationReports:
         """The watches of the persons who were in the building at the last look."""
         self._alarm_s = math.inf
         """When the next concern becomes an alarm."""
-        self._alarms, self._standstill = AlarmBook(team.naming), Standstill(tables().nominal_links.sight.space)
+        self._alarms = AlarmBook(team.naming)
+        self._standstill = Standstill(tables().nominal_links.sight.space)
         self._looking, self._speaking, self._listening = (Rhythm(time_s, 0.0) for time_s in (LOOK_S, SPEAK_S, LISTEN_S))
-        self._begun_s, self._begun, self._looked_s = now_s, False, now_s
+        self._begun_s = now_s
+        self._begun = False
+        self._looked_s = now_s
 
     @property
     def next_s(self) -> float:
@@ -213,7 +232,8 @@ class SituationReports:
         return self._alarm_s if self._count_changes() == self._changes else -math.inf
 
     def _count_changes(self) -> int:
-        links, probes = self._team_links, self._probes
+        links = self._team_links
+        probes = self._probes
         return (0 if links is None else links.changes) + (0 if probes is None else probes.changes)
 
     def holds(self, person: str) -> bool | None:
@@ -230,9 +250,12 @@ class SituationReports:
             effects.append(Publish(describe_map(self._environment.walkable or self._environment)))
         self._begun = True
         is_blind = now_s > self._looked_s + max(BLIND_S, 2.0 / self._rates.control_hz)
-        before, self._inside = self._inside, [one for one in self._watches.values() if self._is_inside(one.name, now_s)]
-        self._looked_s, changed = now_s, before != self._inside
-        latest, places = self._orders.latest, self._places()
+        before = self._inside
+        self._inside = [one for one in self._watches.values() if self._is_inside(one.name, now_s)]
+        self._looked_s = now_s
+        changed = before != self._inside
+        latest = self._orders.latest
+        places = self._places()
         routers, unplaced = self._relaying_routers()
         everywhere = {**routers, **places}
         for watch in self._inside:
@@ -271,7 +294,8 @@ class SituationReports:
         """Whether this is the base station, and nobody has led for a while, or a break has cut the leader off."""
         if self._allegiance.name != self._base or self._gaps.follows_acting(now_s):
             return False
-        followed, broken = self._allegiance.followed, (one.chain for one in self._inside if one.chain.holds is False)
+        followed = self._allegiance.followed
+        broken = (one.chain for one in self._inside if one.chain.holds is False)
         if self._radio.is_relayed and followed and any(followed.leader not in chain.joined for chain in broken):
             return True
         return now_s > max(self._allegiance.obeyed_until_s, self._begun_s) + LEADERLESS_S
@@ -302,16 +326,20 @@ class SituationReports:
 
     def _connect(self, places: Mapping[str, Point], now_s: float) -> dict[str, Connection]:
         """Each person who is in contact → the route, and the robots and routers that contact depends on."""
-        in_contact, team_links = [watch for watch in self._inside if watch.chain.holds], self._team_links
+        in_contact = [watch for watch in self._inside if watch.chain.holds]
+        team_links = self._team_links
         if not in_contact or self._base not in places:
             return {}
         known, unplaced = self._relaying_routers()
         silent = self._link_watch.routers.silent(now_s).difference(self._team.routers)
         routers = {name: position for name, position in known.items() if name not in silent}
         believed = BelievedLinks(
-            self._inform(self._tables().nominal_links), {**routers, **places}, routers.keys() - self._team.routers,
-            lambda one, other: None if team_links is None else team_links.between(one, other, now_s), unplaced,
-        )  # fmt: skip
+            self._inform(self._tables().nominal_links),
+            {**routers, **places},
+            routers.keys() - self._team.routers,
+            lambda one, other: None if team_links is None else team_links.between(one, other, now_s),
+            unplaced,
+        )
         return {watch.name: watch.connect(believed, now_s) for watch in in_contact}
 
     def _report_chain(
@@ -325,7 +353,8 @@ class SituationReports:
     ) -> ChainReport:
         whole = sum_up(persons, self._team.naming) if self._team.named_persons else persons[0]
         latest = self._orders.latest
-        known, put_down = self._radio.known_routers(latest), () if latest is None else latest.nodes
+        known = self._radio.known_routers(latest)
+        put_down = () if latest is None else latest.nodes
         return ChainReport(
             epoch=epoch,
             leader=self._allegiance.name if led else None,
@@ -363,7 +392,8 @@ class SituationReports:
         """Note what is wrong; whoever speaks records what is new."""
         if now_s < self._begun_s + BEGIN_S:
             return []
-        allegiance, name = self._allegiance, self._allegiance.name
+        allegiance = self._allegiance
+        name = self._allegiance.name
         silent = {
             other
             for other in (self._base, *self._robots)
@@ -371,18 +401,26 @@ class SituationReports:
         }
         lost = {robot for robot in self._robots if robot not in silent and robot not in places}
         stood = {robot: places.get(robot, self._reports.heard_at(robot)) for robot in self._robots}
-        latest, instructed = self._orders.latest, self._orders.instructions
+        latest = self._orders.latest
+        instructed = self._orders.instructions
         left = {order.robot for order in instructed if order.what in ("leave", "free")}
-        cut_off, in_parts = [one.robot for one in unheard if one.is_cut_off], self._gaps.drives_in_parts
+        cut_off = [one.robot for one in unheard if one.is_cut_off]
+        in_parts = self._gaps.drives_in_parts
         stood = {robot: place for robot, place in stood.items() if robot not in left and robot not in cut_off}
         stuck = self._leading.aside.keys() - {order.robot for order in instructed}
-        everywhere, standing = {**self._radio.known_routers(latest), **places}, self._standstill.look(places, now_s)
+        everywhere = {**self._radio.known_routers(latest), **places}
+        standing = self._standstill.look(places, now_s)
         concerns = [
             *(
                 one
                 for watch in self._inside
                 for one in watch.concerns(
-                    contacts[watch.name].text, everywhere, standing, instructed, now_s, gap,
+                    contacts[watch.name].text,
+                    everywhere,
+                    standing,
+                    instructed,
+                    now_s,
+                    gap,
                     self._at_limit_s().get(watch.name, -math.inf),
                 )
             ),
@@ -395,10 +433,14 @@ class SituationReports:
             *sensor_concerns(self._sensor_faults(now_s), self._team.naming),
             *split_concerns(name, cut_off, drives_in_parts=in_parts),
             *voter_concerns(
-                self._rates, self._team.voters, {self._base, *self._robots} - silent, led=led or not speaks,
-                drives_in_parts=in_parts, acting=name if self._gaps.acts_for_base(now_s) else None,
+                self._rates,
+                self._team.voters,
+                {self._base, *self._robots} - silent,
+                led=led or not speaks,
+                drives_in_parts=in_parts,
+                acting=name if self._gaps.acts_for_base(now_s) else None,
             ),
-        ]  # fmt: skip
+        ]
         raised, ended = self._alarms.note(concerns, now_s)
         if not speaks:
             return []

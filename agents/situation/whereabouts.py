@@ -96,16 +96,24 @@ def disc_around(
         return None
     # The team lets a region grow until it reports it, but not an announced position.
     walked_m = speed_m_s * abs(later_s + (0.0 if estimate.outline else estimate.age_s or 0.0))
-    outline, storeys = estimate.outline, estimate.storeys
+    outline = estimate.outline
+    storeys = estimate.storeys
     flight = ""
     if building is not None and building.flight_of(layer := building.layer_of(center)):
         flight = building.name_layer(layer) if all(building.layer_of(ring[0]) == layer for ring in outline) else ""
     bound_m = reach_m(center, outline, has_layers=bool(storeys)) if outline else estimate.within_m or 0.0
     return PersonDisc(
-        center, bound_m + walked_m, estimate.rooms, walked_m, storeys,
-        flight, 0.0 if building is None else building.middle_x_m, estimate.likely,
-        None if estimate.age_s is None else max(estimate.age_s + later_s, 0.0), not outline,
-    )  # fmt: skip
+        center,
+        bound_m + walked_m,
+        estimate.rooms,
+        walked_m,
+        storeys,
+        flight,
+        0.0 if building is None else building.middle_x_m,
+        estimate.likely,
+        None if estimate.age_s is None else max(estimate.age_s + later_s, 0.0),
+        not outline,
+    )
 
 
 def disc_at(
@@ -198,7 +206,8 @@ def _names_in(likely: Sequence[LikelyRoom]) -> list[str]:
 
 def _fit(text: str, names: Iterable[str], most: int) -> str:
     """A text of at most so many characters. Long names are cut first, so that the figures after them stay."""
-    longest_first, fitted = sorted(set(names), key=lambda name: (-len(name), name)), text
+    longest_first = sorted(set(names), key=lambda name: (-len(name), name))
+    fitted = text
     for length in _NAME_LENGTHS:
         if len(fitted) <= most:
             break
@@ -255,7 +264,8 @@ def _without_chances(disc: LikelyDisc) -> PersonDisc:
 
 def _list_places(disc: PersonDisc) -> str:
     """All storeys and rooms that the region touches."""
-    is_old, parts = disc.walked_m > NEAR_M, []
+    is_old = disc.walked_m > NEAR_M
+    parts = []
     if disc.storeys:
         layer = f"the {disc.flight}" if disc.flight else f"storey {_either(disc.storeys, 'storeys')}"
         parts.append(f"{'last on' if is_old else 'on'} {layer}")

@@ -58,7 +58,8 @@ class ActivityWatch:
     def __init__(self, body: Body, pose_error_m: float) -> None:
         self.activity: Activity = "resting"
         self.is_stalled = False
-        self._body, self._jams = body, JamWatch(body, pose_error_m)
+        self._body = body
+        self._jams = JamWatch(body, pose_error_m)
         self._far_m = min(GOT_ON_M, 0.3 * body.top_m_s * BLOCKED_S) + pose_error_m
         self._patience_s = STALLED_S + 3.0 * self._far_m / body.top_m_s
         self._place: Point = (math.inf, math.inf)
@@ -76,17 +77,27 @@ class ActivityWatch:
         return min(1.0 + max(held_s, 0.0) / IMPATIENCE_S, MOST_HASTE)
 
     def note(
-        self, position: Point, heading_rad: float | None, goal: Point | None, command: Command, manoeuvre: Manoeuvre,
-        holder: str | None, now_s: float, *, is_unanswered: bool = False,
-    ) -> None:  # fmt: skip
+        self,
+        position: Point,
+        heading_rad: float | None,
+        goal: Point | None,
+        command: Command,
+        manoeuvre: Manoeuvre,
+        holder: str | None,
+        now_s: float,
+        *,
+        is_unanswered: bool = False,
+    ) -> None:
         """Take one control period.
 
         ``goal`` is None for a robot that holds, or escorts. ``holder`` is the teammate for whose ground it waits.
         ``is_unanswered`` says that the guard has long held the robot back, because its poses lack its motion.
         """
         if goal is None or self._goal is None or math.dist(goal, self._goal) > GOT_ON_M:
-            self._goal, self._goal_s = goal, now_s
-        passed_s, self._noted_s = min(now_s - self._noted_s, self._body.lasts_s), now_s
+            self._goal = goal
+            self._goal_s = now_s
+        passed_s = min(now_s - self._noted_s, self._body.lasts_s)
+        self._noted_s = now_s
         drives = math.hypot(*command.drive.velocity) > STANDS * self._body.top_m_s
         is_jammed = self._jams.note(position, heading_rad, command.drive, now_s) or is_unanswered
         self._scan_s += passed_s * (command.limit == "scan" and not (drives or command.yields_to_passer_by))
@@ -98,7 +109,10 @@ class ActivityWatch:
         if rests := is_there and not drives:
             self._jams.forget()
         if rests or math.dist(position, self._place) > self._far_m:
-            self._place, self._since_s, self._scan_s, self._idle_s = position, now_s, 0.0, 0.0
+            self._place = position
+            self._since_s = now_s
+            self._scan_s = 0.0
+            self._idle_s = 0.0
         self.is_stalled = self._idle_s >= self._patience_s * (0.5 if self.is_stalled else 1.0)
         if (is_jammed and not rests) or self._scan_s >= BLOCKED_S:
             self.activity = "stuck"

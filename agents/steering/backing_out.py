@@ -25,11 +25,14 @@ STRAIGHTER: Final = 0.02
 
 def back_out(body: Body, state: BodyState, way_back: Floats) -> tuple[Options, Floats]:
     """The options for reversing along a path (m, 2) from the robot on, and their rollout (STEPS + 1, 5)."""
-    speed_m_s, left_m, each = body.most_reverse_m_s, length(way_back), np.ones(len(TURN_SHARES))
+    speed_m_s = body.most_reverse_m_s
+    left_m = length(way_back)
+    each = np.ones(len(TURN_SHARES))
     aim = complex(*walk_points(way_back, np.array([min(AHEAD_M, left_m)]))[0])
     left_of_m = ((aim - complex(state.x_m, state.y_m)) * cmath.rect(1.0, -state.heading_rad)).imag
     turnings_rad_s = -speed_m_s * 2.0 * left_of_m / AHEAD_M**2 * TURN_SHARES
     track = np.tile(state._replace(speed_m_s=-speed_m_s), (STEPS + 1, 1))
     track[:, :2] = walk_points(way_back, np.minimum(speed_m_s * STEP_S * np.arange(STEPS + 1), left_m))
-    costs, paths = STRAIGHTER * (1.0 - TURN_SHARES), np.tile(track[:, :2], (len(each), 1, 1))
+    costs = STRAIGHTER * (1.0 - TURN_SHARES)
+    paths = np.tile(track[:, :2], (len(each), 1, 1))
     return Options(costs, -speed_m_s * each, turnings_rad_s, state.heading_rad * each, paths), track

@@ -16,7 +16,8 @@ from planning.environment.certain_sight import pulled_inside
 from planning.paths.geodesic import GeodesicMap
 from protocol.messages import Point
 
-PITCH_M, FARTHEST_M = 0.4, 8.0
+PITCH_M = 0.4
+FARTHEST_M = 8.0
 """Bays are chosen from a grid of this pitch, within so long a walk from the gate."""
 
 PASSES_M: Final = 0.7
@@ -44,13 +45,15 @@ class Bays(NamedTuple):
 @lru_cache(maxsize=16)
 def list_bays(routes: GeodesicMap, building: Building, gate: Gate, clear_m: float) -> Bays:
     """The bays of a robot with these routes and this clearance. None is on a flight."""
-    foot, steps = routes.nearest(gate.at(gate.storey, -clear_m)), np.arange(-FARTHEST_M, FARTHEST_M, PITCH_M)
+    foot = routes.nearest(gate.at(gate.storey, -clear_m))
+    steps = np.arange(-FARTHEST_M, FARTHEST_M, PITCH_M)
     grid = foot + np.stack(np.meshgrid(steps, steps), axis=-1).reshape(-1, 2)
     places = pulled_inside(routes.environment, grid)  # a narrow corridor can lie between the grid's lines
     places = places[(np.hypot(*(places - grid).T) < PITCH_M) & routes.environment.contains(places)]
     places = np.vstack([foot, places[(building.settle_all(places) == places).all(axis=1)]])
     walks_m = routes.lengths(foot, places)
-    places, walks_m = places[walks_m <= FARTHEST_M], walks_m[walks_m <= FARTHEST_M]
+    places = places[walks_m <= FARTHEST_M]
+    walks_m = walks_m[walks_m <= FARTHEST_M]
     # Of two places beside each other, neither is much farther from the gate than the other.
     apart_m = np.linalg.norm(places[:, None] - places, axis=2)
     is_beside = (apart_m >= PASSES_M) & (apart_m < 2.0 * PASSES_M) & (abs(walks_m[:, None] - walks_m) < 0.5 * apart_m)

@@ -73,7 +73,8 @@ class Commander:
     def __init__(self, log: CommandLog, handed: HandedPath | None) -> None:
         self.heading_rad = 0.0
         """Stands in for the heading of a body that gives none."""
-        self._log, self._handed = log, handed
+        self._log = log
+        self._handed = handed
 
     @property
     def has_strayed(self) -> bool:
@@ -98,7 +99,8 @@ class Commander:
 
     def let_turn(self, scene: Scene, for_s: float, now_s: float) -> Drive:
         """The command for a robot without a pose: to turn on the spot for at most so long if it may, else to stand."""
-        stand, for_s = self.brake(now_s), min(for_s, turning_s(scene))
+        stand = self.brake(now_s)
+        for_s = min(for_s, turning_s(scene))
         return Drive((0.0, 0.0), for_s, may_turn=True) if for_s > 0.0 else stand
 
     def choose(self, scene: Scene, options: Options, now_s: float) -> Command:
@@ -115,7 +117,8 @@ class Commander:
         verdict = judge(scene, Commands(options.speeds_m_s, options.turnings_rad_s))
         stand = _pick(verdict, options.costs, scene)
         verdict, row = _ease(scene, verdict, stand.row)
-        speed_m_s, turning_rad_s = verdict.speeds_m_s.item(row), verdict.turnings_rad_s.item(row)
+        speed_m_s = verdict.speeds_m_s.item(row)
+        turning_rad_s = verdict.turnings_rad_s.item(row)
         if not speed_m_s and abs(turning_rad_s) <= TURNS_RAD_S:
             return stand
         self._log.tell(speed_m_s, turning_rad_s, verdict.for_s, now_s)
@@ -124,7 +127,8 @@ class Commander:
         return stand._replace(drive=drive, track=verdict.track_of(row))
 
     def _step(self, scene: Scene, options: Options, now_s: float) -> Command:
-        body, headings_rad = scene.body, np.where(np.isinf(options.headings_rad), np.nan, options.headings_rad)
+        body = scene.body
+        headings_rad = np.where(np.isinf(options.headings_rad), np.nan, options.headings_rad)
         paths = np.full((len(headings_rad), 2, 2), scene.motion.state[:2])
         paths[:, 1] += body.top_m_s * body.lasts_s * np.column_stack([np.cos(headings_rad), np.sin(headings_rad)])
         verdict = judge(scene, Commands(options.speeds_m_s, np.zeros(len(paths)), paths))
@@ -138,7 +142,8 @@ class Commander:
 
     def _hand_path(self, handed: HandedPath, scene: Scene, options: Options, now_s: float) -> Command:
         """The commands are the paths of the options and, in the last row, the path that the driver has."""
-        kept, position = len(options.costs), scene.motion.state[:2]
+        kept = len(options.costs)
+        position = scene.motion.state[:2]
         paths = [*map(handed.continued, options.paths), handed.rest]
         held = [head(path, held_m) if (held_m := length_on_ground(scene, path)) else path[:1] for path in paths]
         wished_m_s = np.where([*map(handed.is_worth_driving, paths)], [*options.speeds_m_s, options.speeds_m_s[0]], 0.0)
@@ -154,11 +159,9 @@ class Commander:
         padded = np.array([way[np.minimum(np.arange(longest), len(way) - 1)] for way in ways])
         verdict = judge(scene, Commands(wished_m_s, np.zeros(len(paths)), padded))
         stand = _pick(verdict, costs, scene)
-        path, speed_m_s, stand = (
-            held[stand.row],
-            verdict.speeds_m_s.item(stand.row),
-            stand._replace(row=stand.row % kept),
-        )
+        path = held[stand.row]
+        speed_m_s = verdict.speeds_m_s.item(stand.row)
+        stand = stand._replace(row=stand.row % kept)
         if not speed_m_s:
             return stand
         if not handed.is_worth_driving(path):
@@ -184,7 +187,8 @@ def _ease(scene: Scene, verdict: Verdict, row: int) -> tuple[Verdict, int]:
 
     A base without limits of its own would jerk at a sudden stop.
     """
-    now_m_s, change_m_s = scene.motion.state.speed_m_s, scene.body.dynamics.brake_m_s2 * scene.body.lasts_s
+    now_m_s = scene.motion.state.speed_m_s
+    change_m_s = scene.body.dynamics.brake_m_s2 * scene.body.lasts_s
     gentle_m_s = now_m_s - math.copysign(change_m_s, now_m_s)
     is_sudden = abs(now_m_s) > change_m_s and (gentle_m_s - verdict.speeds_m_s.item(row)) * now_m_s > 0.0
     if not is_sudden or verdict.levels[row]:

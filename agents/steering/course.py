@@ -30,7 +30,8 @@ WAY_CELL_M: Final = 0.15
 PITCH_M: Final = 0.08
 """Between the points of the route."""
 
-AHEAD, JUST_AHEAD = slice(2, 40, 2), 7
+AHEAD = slice(2, 40, 2)
+JUST_AHEAD = 7
 """These points of the route show whether it leads through a narrow place, and so many whether that is imminent."""
 
 SHIFT_M: Final = 0.7
@@ -86,15 +87,18 @@ class CourseKeeper:
         self._drawn: tuple[Floats, ...] = ()
         """What the clearances were measured from."""
         self._course: Course | None = None
-        self._goal, self._made_s = self._middle, -math.inf
+        self._goal = self._middle
+        self._made_s = -math.inf
         self._barred: Mapping[int, str] = {}
 
     def update(self, snapshot: Snapshot, goal: Point, obstacles: Floats) -> Course:
         """The course to a goal. ``obstacles`` (o, 5) are bodies that stand, which the robot's centre should avoid."""
-        course, position = self._course, snapshot.position
+        course = self._course
+        position = snapshot.position
         drawn = snapshot.scene.walls, snapshot.silent, snapshot.things
         if course is None or math.dist(position, self._middle) > SHIFT_M or drawn[0] is not self._drawn[0]:
-            self._middle, course = position, None
+            self._middle = position
+            course = None
         if course is None or any(one is not known for one, known in zip(drawn, self._drawn, strict=True)):
             self._drawn, clearances = drawn, self._measure(np.concatenate(drawn))
         else:
@@ -106,18 +110,24 @@ class CourseKeeper:
             or barred != self._barred
             or snapshot.time_s > self._made_s + (KEPT_S if clearances is course.clearances else 0.3 * KEPT_S)
         ):
-            self._goal, self._made_s, self._barred = goal, snapshot.time_s, barred
+            self._goal = goal
+            self._made_s = snapshot.time_s
+            self._barred = barred
             course = self._plot(*self._find_path(snapshot, goal), clearances, obstacles)
         self._course = course._replace(clearances=clearances)
         return self._course
 
     def _measure(self, walls: Floats) -> Grid:
-        x0, y0, nodes = self._middle[0] - self._half_m, self._middle[1] - self._half_m, int(2 * self._half_m / CELL_M)
+        x0 = self._middle[0] - self._half_m
+        y0 = self._middle[1] - self._half_m
+        nodes = int(2 * self._half_m / CELL_M)
         return measure_clearances(walls, x0, y0, CELL_M, nodes, self._body.clear_m + 2.0 * ROOM_M), x0, y0, CELL_M
 
     def _find_path(self, snapshot: Snapshot, goal: Point) -> tuple[Floats, LocalPath]:
         """The shortest path, and its part in the robot's layer."""
-        routes, position, stairs = snapshot.floor.routes, snapshot.position, snapshot.stairs
+        routes = snapshot.floor.routes
+        position = snapshot.position
+        stairs = snapshot.stairs
         if stairs is None:
             path = self._avoid_silent(snapshot, _shortest(routes, position, goal), goal)
             return path, self._end_before_silent(snapshot, LocalPath(path))
@@ -153,7 +163,8 @@ class CourseKeeper:
 
     def _go_round(self, snapshot: Snapshot, capsules: Floats, path: Floats, goal: Point) -> Floats:
         """The path round some capsules (c, 5); the given one if they are not in its way, or leave no other."""
-        routes, clear_m = snapshot.floor.routes, self._body.clear_m
+        routes = snapshot.floor.routes
+        clear_m = self._body.clear_m
         if _is_barred(path, capsules, clear_m):
             discs = [(one[:4].reshape(2, 2), float(one[4])) for one in capsules]
             around = _shortest(carve(routes, discs, clear_m, path[:1]), snapshot.position, goal)
@@ -164,14 +175,16 @@ class CourseKeeper:
 
     def _plot(self, whole: Floats, local: LocalPath, clearances: Grid, obstacles: Floats) -> Course:
         path = local.points
-        clear_m, length_m = self._body.clear_m, length(path)
+        clear_m = self._body.clear_m
+        length_m = length(path)
         along_m = np.append(np.arange(0.0, min(length_m, 3.0 * self._half_m), PITCH_M), length_m)
         along_m = along_m if length_m <= 3.0 * self._half_m else along_m[:-1]
         route = walk(path, along_m)
         outside = np.flatnonzero(np.abs(route - self._middle).max(axis=1) > self._half_m - 0.4)
         route = route[: max(int(outside[0]), 1)] if len(outside) else route
         route = centre_route(route, clearances, clear_m + ROOM_M)
-        rest_m, body = local.rest_m + length_m - float(along_m[len(route) - 1]), self._body
+        rest_m = local.rest_m + length_m - float(along_m[len(route) - 1])
+        body = self._body
         if body.takes != "steps":
             wanted_m = body.box.side_m + (clear_m - body.radius_m) + ROOM_M
             route = _spaced(relax_band(_spaced(route, KNOT_M), clearances, wanted_m, body.box.side_m), PITCH_M)

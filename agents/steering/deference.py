@@ -9,9 +9,17 @@ from agents.steering import terms
 from planning.arrays import Floats
 
 _ROOM_TERMS: Final = (
-    terms.near_teammate, terms.detour, terms.near_person, terms.in_doorway, terms.past_person, terms.near_passer_by,
-    terms.near_blind_corner, terms.parked_in_door, terms.caught_in_door, terms.behind_door,
-)  # fmt: skip
+    terms.near_teammate,
+    terms.detour,
+    terms.near_person,
+    terms.in_doorway,
+    terms.past_person,
+    terms.near_passer_by,
+    terms.near_blind_corner,
+    terms.parked_in_door,
+    terms.caught_in_door,
+    terms.behind_door,
+)
 
 FOR_OTHERS: Final = frozenset((*terms.LINK_TERMS, *(term.__name__ for term in _ROOM_TERMS)))
 """The names of the cost terms that keep links, or leave room to persons and teammates."""

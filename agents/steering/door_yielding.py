@@ -46,19 +46,23 @@ from protocol.messages import Point
 NEAR_M: Final = 2.5
 """A robot minds the doors within this distance, and looks for bays there."""
 
-COMES, COMES_M = 0.5, 6.0
+COMES = 0.5
+COMES_M = 6.0
 """A person comes to a door if they near it at this share of their speed, from within this distance."""
 
 AT_DOOR_M: Final = 2.2
 """A person who has come so near may be waiting. From farther away, they do not keep a robot from moving."""
 
-HOLDS_S, PATIENCE_S = 1.0, 6.0
+HOLDS_S = 1.0
+PATIENCE_S = 6.0
 """A robot expects a person for so long after they last came nearer; for the second time while they are at the door."""
 
 STOPS_M: Final = 1.5
 """From about this distance on, the guard stops a robot that faces a person."""
 
-CORNERED_S, HELD_M, TURNS_RAD_S = 0.8, 0.5, 0.5
+CORNERED_S = 0.8
+HELD_M = 0.5
+TURNS_RAD_S = 0.5
 """A robot is cornered once it has stood in the door for so long, so close to the person, turning no faster."""
 
 GIVES_WAY: Final = cmath.rect(1.0, 1.0)
@@ -70,7 +74,8 @@ FACES_M: Final = 0.5
 INSISTS_S: Final = 5.0
 """The other one yields, too, once it has stood at the door for so long."""
 
-BAY_S, PITCH_M = 1.0, 0.2
+BAY_S = 1.0
+PITCH_M = 0.2
 """A robot chooses its bay anew after so long, from a grid of this pitch."""
 
 
@@ -133,7 +138,8 @@ class DoorYielding:
                 return Yielding(meeting.who, is_cornered=meeting.is_cornered)
             side = _choose_side(meeting, forecast, snapshot, body)
         if side != meeting.side or snapshot.time_s >= meeting.chosen_s + BAY_S:
-            meeting.side, meeting.chosen_s = side, snapshot.time_s
+            meeting.side = side
+            meeting.chosen_s = snapshot.time_s
             meeting.bay = _choose_bay(meeting, snapshot, body)
         return Yielding(meeting.who, meeting.bay, _find_way_back(meeting, snapshot, body), meeting.is_cornered)
 
@@ -153,11 +159,13 @@ def _nears(forecast: PersonForecast, middle: complex) -> float:
 
 def _find_meeting(snapshot: Snapshot, body: SteeredBody) -> _Meeting | None:
     """The robot's nearest door, if a person comes to it whom the robot does not follow there."""
-    doors, now_s = snapshot.floor.doors, snapshot.time_s
+    doors = snapshot.floor.doors
+    now_s = snapshot.time_s
     if not snapshot.forecasts or not len(doors.middles):
         return None
     row = int(np.hypot(*(doors.middles - snapshot.position).T).argmin())
-    middle, axis = complex(*doors.middles[row]), 1.0j * complex(*doors.across[row])
+    middle = complex(*doors.middles[row])
+    axis = 1.0j * complex(*doors.across[row])
     here = complex(*snapshot.position) - middle
     for who, forecast in snapshot.forecasts.items() if abs(here) < NEAR_M else ():
         person = complex(*forecast.likely[0, :2]) - middle
@@ -174,7 +182,8 @@ def _goes_on(meeting: _Meeting, snapshot: Snapshot) -> bool:
     """Whether the person still wants the door. Notes whether they come nearer."""
     if (forecast := snapshot.forecasts.get(meeting.who or "")) is None:
         return False
-    here, person = meeting.locate(snapshot.position), meeting.locate(forecast.likely[0])
+    here = meeting.locate(snapshot.position)
+    person = meeting.locate(forecast.likely[0])
     nears = _nears(forecast, meeting.middle)
     if nears >= COMES or meeting.is_cornered:
         meeting.came_s = snapshot.time_s
@@ -185,12 +194,15 @@ def _goes_on(meeting: _Meeting, snapshot: Snapshot) -> bool:
 
 def _find_stranger(snapshot: Snapshot, body: SteeredBody) -> _Meeting | None:
     """The door at which a robot is, if a passer-by that may be a teammate comes to its other side."""
-    doors, now_s = snapshot.floor.doors, snapshot.time_s
+    doors = snapshot.floor.doors
+    now_s = snapshot.time_s
     if not (snapshot.is_wary and snapshot.passers_by and len(doors.middles)):
         return None
     row = int(np.hypot(*(doors.middles - snapshot.position).T).argmin())
-    middle, axis = complex(*doors.middles[row]), 1.0j * complex(*doors.across[row])
-    here, mouth_m = (complex(*snapshot.position) - middle) / axis, doors.mouths(body.radius_m).item(row, 4)
+    middle = complex(*doors.middles[row])
+    axis = 1.0j * complex(*doors.across[row])
+    here = (complex(*snapshot.position) - middle) / axis
+    mouth_m = doors.mouths(body.radius_m).item(row, 4)
     for one in snapshot.passers_by:
         other = (complex(*one.likely[0, :2]) - middle) / axis
         side = math.copysign(1.0, (other - here).real)
@@ -225,7 +237,9 @@ def _gives_way(meeting: _Meeting, snapshot: Snapshot) -> bool:
 
 def _note_cornered(meeting: _Meeting, forecast: PersonForecast, snapshot: Snapshot, body: SteeredBody) -> None:
     """A robot stays cornered until it is out of the door, or the person has passed it or has left it room."""
-    state, here, person = snapshot.state, meeting.locate(snapshot.position), meeting.locate(forecast.likely[0])
+    state = snapshot.state
+    here = meeting.locate(snapshot.position)
+    person = meeting.locate(forecast.likely[0])
     within_m = AT_DOOR_M if meeting.is_cornered else body.radius_m + forecast.radius_m + HELD_M
     bars = abs(here) < meeting.mouth_m and person.real > here.real and abs(person - here) < within_m
     if not bars or abs(state.speed_m_s) > STANDS_M_S or abs(state.turning_rad_s) > TURNS_RAD_S:
@@ -240,14 +254,17 @@ def _note_cornered(meeting: _Meeting, forecast: PersonForecast, snapshot: Snapsh
 
 def _is_bound_elsewhere(meeting: _Meeting, snapshot: Snapshot) -> bool:
     """Whether a robot is out of the door, and has a goal on its own side that is in nobody's way."""
-    here, goal = meeting.locate(snapshot.position), meeting.locate(snapshot.task.goal)
+    here = meeting.locate(snapshot.position)
+    goal = meeting.locate(snapshot.task.goal)
     is_clear = abs(here) > meeting.mouth_m and abs(goal) > meeting.mouth_m + BACKS_M
     return is_clear and not snapshot.task.escorts and here.real * goal.real > 0.0
 
 
 def _choose_side(meeting: _Meeting, forecast: PersonForecast, snapshot: Snapshot, body: SteeredBody) -> float:
     """:attr:`_Meeting.side`. A robot in the door drives on if it has the time for that, or no way back."""
-    state, here, person = snapshot.state, meeting.locate(snapshot.position), meeting.locate(forecast.likely[0])
+    state = snapshot.state
+    here = meeting.locate(snapshot.position)
+    person = meeting.locate(forecast.likely[0])
     if abs(here) > meeting.mouth_m or (here.real > 0.0 and abs(here.imag) > 0.5 * meeting.mouth_m):
         return math.copysign(1.0, here.real)
     ahead = cmath.rect(1.0, state.heading_rad) / meeting.axis
@@ -264,7 +281,8 @@ def _choose_side(meeting: _Meeting, forecast: PersonForecast, snapshot: Snapshot
 
 def _choose_bay(meeting: _Meeting, snapshot: Snapshot, body: SteeredBody) -> Point | None:
     """The best place on the robot's side of the door; None if that side has no room."""
-    routes, steps_m = snapshot.floor.routes, np.arange(-NEAR_M, NEAR_M, PITCH_M)
+    routes = snapshot.floor.routes
+    steps_m = np.arange(-NEAR_M, NEAR_M, PITCH_M)
     grid = meeting.middle + meeting.axis * (steps_m[steps_m * meeting.side > 0.0, None] + 1.0j * steps_m).ravel()
     places = np.column_stack([grid.real, grid.imag])
     places = np.vstack([snapshot.position, places[routes.environment.contains(places)]])
@@ -274,7 +292,8 @@ def _choose_bay(meeting: _Meeting, snapshot: Snapshot, body: SteeredBody) -> Poi
         return None
     lacks_m = np.maximum(meeting.mouth_m + PITCH_M - np.abs(local), 0.0)
     if meeting.who is None:  # its guard wants more room than a person, and a robot that is cut off drives home
-        door, base = routes.nearest((meeting.middle.real, meeting.middle.imag)), routes.nearest(snapshot.base)
+        door = routes.nearest((meeting.middle.real, meeting.middle.imag))
+        base = routes.nearest(snapshot.base)
         home = routes.path(door, base if routes.joins(door, base) else door)
         lacks_m = np.maximum(meeting.mouth_m + PITCH_M + FACES_M - distances(home, places), 0.0)
     for mate in snapshot.teammates if meeting.side < 0.0 else ():
@@ -299,7 +318,8 @@ def _find_way_back(meeting: _Meeting, snapshot: Snapshot, body: SteeredBody) -> 
 
 def _list_behind(meeting: _Meeting, snapshot: Snapshot, body: SteeredBody) -> Floats:
     """The points (n, 2) along which a robot can back out. One that sees behind takes the door's axis."""
-    state, here = snapshot.state, meeting.locate(snapshot.position)
+    state = snapshot.state
+    here = meeting.locate(snapshot.position)
     ahead = cmath.rect(1.0, state.heading_rad)
     if body.backs_m_s:
         track = snapshot.scene.fresh_track

@@ -115,11 +115,17 @@ class DriverSeat:
         put_down: Callable[[], Sequence[Router]] = tuple,
     ) -> None:
         self._routers = FloorRouters(put_down)
-        team, rates, own = briefing.team, briefing.rates, briefing.team.robots[name]
-        self._name, self._tables, self._held, self._measure = name, tables, held, measure
+        team = briefing.team
+        rates = briefing.rates
+        own = briefing.team.robots[name]
+        self._name = name
+        self._tables = tables
+        self._held = held
+        self._measure = measure
         self.space = tables().steered_floor(name).possible.space
         self._body_with = partial(SteeredBody.of, own, team.door_radii, rates)
-        seed, flanks = [briefing.seed, team.voters.voters.index(name)], briefing.ranging.tag is not None and own.ranges
+        seed = [briefing.seed, team.voters.voters.index(name)]
+        flanks = briefing.ranging.tag is not None and own.ranges
         self._pilot_of = partial(Pilot, seed=seed, flanks=flanks)
         self._watch_of = partial(ActivityWatch, pose_error_m=min(own.pose_error_m, own.margin_m))
         self._lasts_periods: float
@@ -130,10 +136,8 @@ class DriverSeat:
         self.teammates = Teammates(name, {one: body.wall_m for one, body in bodies.items() if one != name})
         self.scans = ScanView(own, self.space, needs_scans=needs_scans, ranges_tag=flanks)
         others = {one: its for one, its in team.robots.items() if one != name and briefing.drives_in_parts}
-        self.strangers, self._drives_in_parts = (
-            Strangers(others, team.starts, self.scans),
-            briefing.drives_in_parts,
-        )
+        self.strangers = Strangers(others, team.starts, self.scans)
+        self._drives_in_parts = briefing.drives_in_parts
         self.costs: Mapping[str, float] = {}
         """Of the motion that the robot wished in the last period, by term; empty without a task."""
         self.obeyed: RobotTask | None = None
@@ -163,9 +167,15 @@ class DriverSeat:
         return self._motions.odometry.delay_s
 
     def drive(
-        self, woken: Woken, tasks: Sequence[RobotTask], lease_s: float, now_s: float, *, is_held: bool = False,
+        self,
+        woken: Woken,
+        tasks: Sequence[RobotTask],
+        lease_s: float,
+        now_s: float,
+        *,
+        is_held: bool = False,
         part: PartView = WHOLE,
-    ) -> tuple[Drive, State]:  # fmt: skip
+    ) -> tuple[Drive, State]:
         """The command for the body, and the robot's report without what only a peer knows.
 
         Args:
@@ -181,39 +191,46 @@ class DriverSeat:
         if self._wheels is not None and (lasts_periods := self._lateness.note(now_s)) != self._lasts_periods:
             self._lasts_periods = lasts_periods
             self._motions.restate(self._body_with(self._wheels, lasts_periods))
-        held, motions, scans = self._held, self._motions, self.scans
+        held = self._held
+        motions = self._motions
+        scans = self.scans
         if woken.blocked:
             motions.odometry.forget_poses()
         heading_rad = self._commander.heading_rad if woken.heading_rad is None else woken.heading_rad
         dx, dy = shift = scans.shift if woken.lost else scans.correct(woken.position, heading_rad, motions.log, now_s)
         position = woken.position[0] + dx, woken.position[1] + dy
         motion = motions.miss(position, now_s) if woken.lost else motions.see(woken.position, heading_rad, now_s, shift)
-        body, floor = motions.body, self._find_floor(now_s)
+        body = motions.body
+        floor = self._find_floor(now_s)
         task = None if woken.lost or is_held else next((one for one in tasks if one.robot == self._name), None)
         self._routers.look(floor.possible, floor.routes.environment, body, position)
         if task and (moved := self._routers.move_off(task.goal, floor.routes.environment, body)) != task.goal:
             task = structs.replace(task, goal=moved)
-        is_led, retreats = lease_s > 0.0 and not woken.lost, False
+        is_led = lease_s > 0.0 and not woken.lost
+        retreats = False
         if not is_led:
             held.decline()
             may_retreat = self._retreats and not (is_held or woken.lost)
             if may_retreat and (goal := self._trail.lead_back(position, now_s)) is not None:
                 task = RobotTask(robot=self._name, goal=goal, insists=True, source="return", reason="hears no leader")
-                lease_s, retreats = body.lasts_s, True
+                lease_s = body.lasts_s
+                retreats = True
         held.follow_into(position, self.space)
         scene = Scene(body=body, motion=motion, lease_s=lease_s, is_held=task is None, ground=held.usable)
         if woken.lost:
             self._track.forget()
         elif body.backs_m_s:
             scene = replace(scene, fresh_track=self._track.follow(position, motion.state.speed_m_s, now_s))
-        state, near = self._commander.foresee(scene, woken.heading_rad), Vicinity(floor, position)
+        state = self._commander.foresee(scene, woken.heading_rad)
+        near = Vicinity(floor, position)
         if self._drives_in_parts:
             self.strangers.look(part.unheard, None if held.heard is None else held.heard.leader, now_s, part.freed)
             self.teammates.see(self.strangers.sightings)
         teammates = self.teammates.now(tasks, now_s)
         self.obeyed = task if lease_s > 0.0 else None
         if self.obeyed is None:
-            command, manoeuvre = self._commander.choose(scene, _STANDING, now_s), Manoeuvre()
+            command = self._commander.choose(scene, _STANDING, now_s)
+            manoeuvre = Manoeuvre()
         else:
             # The pilot searches anew for a task that differs, and another reason alone is no cause for that.
             unexplained = structs.replace(self.obeyed, source="", reason="")
@@ -251,16 +268,25 @@ class DriverSeat:
 
     def _fit(self, wheels: WheelLimits | None) -> None:
         """Begin with a body whose driver has these limits, or takes no velocities."""
-        body, self._wheels = self._body_with(wheels), wheels
-        self._lateness, self._lasts_periods = LatenessWatch(body.period_s), LASTS_PERIODS
+        body = self._body_with(wheels)
+        self._wheels = wheels
+        self._lateness = LatenessWatch(body.period_s)
+        self._lasts_periods = LASTS_PERIODS
         self._motions, self._pilot = MotionWatch(body, self.space), self._pilot_of(body)
         self._watch, self._track = self._watch_of(body), FreshTrack()
         self._commander = Commander(self._motions.log, HandedPath(body, self.space) if body.takes == "paths" else None)
 
     def _steer(
-        self, bare: Scene, state: BodyState, near: Vicinity, floor: SteeredFloor, task: RobotTask,
-        teammates: Sequence[Teammate], part: PartView, now_s: float,
-    ) -> tuple[Command, Manoeuvre]:  # fmt: skip
+        self,
+        bare: Scene,
+        state: BodyState,
+        near: Vicinity,
+        floor: SteeredFloor,
+        task: RobotTask,
+        teammates: Sequence[Teammate],
+        part: PartView,
+        now_s: float,
+    ) -> tuple[Command, Manoeuvre]:
         body = self._motions.body
         if self._pilot.body is not body:
             self._pilot = self._pilot_of(body)
@@ -272,14 +298,26 @@ class DriverSeat:
         silent = self._held.silent
         if self._drives_in_parts:
             scene = self.strangers.guard(around.scene, near, self._path, is_wary=part.is_wary)
-            around, silent = around._replace(scene=scene), self.strangers.ground
+            around = around._replace(scene=scene)
+            silent = self.strangers.ground
         grounds = len(silent)
         silent = self._routers.add_islands_to(silent)
         wrecks = np.vstack([*part.wrecks, silent[grounds:]]) if self._drives_in_parts else None
         snapshot = self._snapshots.make(
-            around, body, state, near, floor, task, teammates, silent, self._tables().destinations, now_s,
-            is_cut_off=part.is_cut_off, is_wary=part.is_wary and self._drives_in_parts, wrecks=wrecks,
-        )  # fmt: skip
+            around,
+            body,
+            state,
+            near,
+            floor,
+            task,
+            teammates,
+            silent,
+            self._tables().destinations,
+            now_s,
+            is_cut_off=part.is_cut_off,
+            is_wary=part.is_wary and self._drives_in_parts,
+            wrecks=wrecks,
+        )
         command = self._commander.choose(around.scene, self._pilot.propose(snapshot, self._watch.haste(now_s)), now_s)
         manoeuvre = self._pilot.conclude(snapshot, command)
         self._path = manoeuvre.path

@@ -19,19 +19,30 @@ MOST_WAYPOINTS: Final = 40
 
 
 def report_driving(
-    command: Command, manoeuvre: Manoeuvre, watch: ActivityWatch, near: Vicinity, task: RobotTask | None,
-    teammates: Sequence[Teammate], holder: str | None, *, obeys: bool,
-) -> State:  # fmt: skip
+    command: Command,
+    manoeuvre: Manoeuvre,
+    watch: ActivityWatch,
+    near: Vicinity,
+    task: RobotTask | None,
+    teammates: Sequence[Teammate],
+    holder: str | None,
+    *,
+    obeys: bool,
+) -> State:
     """The state of a robot at the position of a vicinity.
 
     ``holder`` has the ground nearest to the robot's claim, and ``obeys`` says whether the task is still in force.
     """
-    activity, position, limit, cause = watch.activity, near.position, command.limit, command.because_of
+    activity = watch.activity
+    position = near.position
+    limit = command.limit
+    cause = command.because_of
     waits_for = holder if limit == "ground" else None
     if cause is not None:
         waits_for = cause.who if isinstance(cause, Hazard) else cause.barred_by
     if not limit and manoeuvre.waits_for is not None:
-        limit, waits_for = "stairs", manoeuvre.waits_for
+        limit = "stairs"
+        waits_for = manoeuvre.waits_for
     mode: Mode = "moving" if activity == "driving" else "arrived" if activity == "resting" else "yielding"
     path = () if manoeuvre.path is None or mode == "arrived" else _points(manoeuvre.path[1:MOST_WAYPOINTS])
     mates = (_points(one.intention[:1])[0] for one in teammates if one.name == waits_for)

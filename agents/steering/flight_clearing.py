@@ -82,9 +82,14 @@ class FlightClearing:
         return None if self._reason is None else self._reason.who
 
     def update(
-        self, around: Unfolding, body: SteeredBody, routes: GeodesicMap, forecasts: Mapping[str, PersonForecast],
-        teammates: Sequence[Teammate], now_s: float,
-    ) -> Clearing | None:  # fmt: skip
+        self,
+        around: Unfolding,
+        body: SteeredBody,
+        routes: GeodesicMap,
+        forecasts: Mapping[str, PersonForecast],
+        teammates: Sequence[Teammate],
+        now_s: float,
+    ) -> Clearing | None:
         """What the robot clears now; None if nothing. Forecasts and teammates are in their own layers."""
         for gate, depth_m in self._exits(around):
             self._look(around.building, gate, depth_m, body, forecasts, now_s)
@@ -95,7 +100,9 @@ class FlightClearing:
             or now_s > max(reason.seen_s, reason.told_s) + HOLDS_S
             or around.layer not in (reason.gate.flight, reason.gate.storey)
         ):
-            self._reason, self._bay, self._is_aside = None, None, True
+            self._reason = None
+            self._bay = None
+            self._is_aside = True
             return None
         if self._bay is None or now_s >= self._bay[1] + BAY_S:
             here = around.position if around.layer == reason.gate.storey else reason.gate.at(reason.gate.storey)
@@ -114,9 +121,14 @@ class FlightClearing:
                 yield gate, depth_m
 
     def _look(
-        self, building: Building, gate: Gate, depth_m: float, body: SteeredBody,
-        forecasts: Mapping[str, PersonForecast], now_s: float,
-    ) -> None:  # fmt: skip
+        self,
+        building: Building,
+        gate: Gate,
+        depth_m: float,
+        body: SteeredBody,
+        forecasts: Mapping[str, PersonForecast],
+        now_s: float,
+    ) -> None:
         """Note a person who is deeper behind a gate than the robot, and comes towards it or is still there."""
         flight = building.flight_of(gate.flight)
         assert flight is not None
@@ -124,7 +136,8 @@ class FlightClearing:
             if flight.width_m >= 2.0 * (body.clear_m + 2.0 * forecast.radius_m):
                 continue
             paths_m = depths_m(building, gate, forecast.paths.reshape(-1, 2)).reshape(len(forecast.paths), -1)
-            now_m, far_m = paths_m[:, 0], flight.length_m + NEAR_M
+            now_m = paths_m[:, 0]
+            far_m = flight.length_m + NEAR_M
             is_ahead = (now_m > depth_m) & (now_m < far_m)
             heads_on = (paths_m < flight.length_m + (AT_GATE_M if depth_m > 0.0 else 0.0)).any(axis=1)
             comes = is_ahead & heads_on & (now_m > 0.0) & (paths_m[:, SOON] <= now_m - COMES_M)

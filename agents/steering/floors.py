@@ -27,5 +27,6 @@ def steered_floor(team: Team, radio: Radio, world: World, routes: GeodesicMap, *
     person_links = replace(links if team.all_announce else links.in_sight.without_routers, sight=world.likely)
     _ = links.tables, mate_links.tables, person_links.tables, routes.paths, world.possible.triangles
     capsules = np.column_stack([walls, np.zeros(len(walls))])
-    corners, doors = list_corners(world.possible), find_doors(world.likely)
+    corners = list_corners(world.possible)
+    doors = find_doors(world.likely)
     return SteeredFloor(capsules, routes, links, mate_links, person_links, world.possible, corners, doors)

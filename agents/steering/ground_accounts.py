@@ -27,7 +27,8 @@ from protocol.messages import GroundReport, Holding, Point
 CLAIM_PERIODS: Final = 3.5
 """An older claim is not granted."""
 
-SILENT_S, SILENT_PERIODS = 2.0, 6.0
+SILENT_S = 2.0
+SILENT_PERIODS = 6.0
 """A robot that has not answered for so long, and for so many control periods, counts as silent."""
 
 MOST_OPEN: Final = 12
@@ -98,7 +99,9 @@ class Accounts(dict[str, Account]):
         super().__init__()
         self.has_news = False
         """Whether a robot that was silent has answered."""
-        self._needs, self._began_s, self._space = needs, now_s, Space.of(building)
+        self._needs = needs
+        self._began_s = now_s
+        self._space = Space.of(building)
 
     @property
     def is_wanted(self) -> bool:
@@ -111,14 +114,17 @@ class Accounts(dict[str, Account]):
         account.claim = None
         if not report.holds:
             return
-        holds, account.reported_s = np.array(report.holds, dtype=np.float64), now_s
+        holds = np.array(report.holds, dtype=np.float64)
+        account.reported_s = now_s
         if answers is None:
             account.unasked = holds  # it may still take the grants of another leader
             return
         if answers > account.heard or incarnation != account.incarnation:
             self.has_news |= self.is_silent(robot, now_s)
             account.answered_s = now_s
-        account.holds, account.incarnation, account.heard = holds, incarnation, answers
+        account.holds = holds
+        account.incarnation = incarnation
+        account.heard = answers
         account.unasked = NO_CAPSULES
         account.open_grants = {number: one for number, one in account.open_grants.items() if number > answers}
         account.claim = np.array(report.claim, dtype=np.float64) if len(report.claim) > 1 else None
@@ -140,7 +146,8 @@ class Accounts(dict[str, Account]):
             sequence: of the message.
             now_s: the present time.
         """
-        self.has_news, granted = False, {}
+        self.has_news = False
+        granted = {}
         grounds = {name: ground for name, account in self.items() if len(ground := account.ground)}
         for name, within in bounds.items():
             account = self[name]
@@ -160,11 +167,10 @@ class Accounts(dict[str, Account]):
     def _find_free(self, claim: Floats, radius_m: float, others: list[Floats], within: Floats) -> Floats:
         if (building := self._space.building) is not None:
             x, y = claim[0].tolist()
-            around, reach_m = Unfolding(building, (x, y)), length(claim) + radius_m + LEEWAY_M
-            others, within = (
-                [around.met(ground, reach_m) for ground in others],
-                self._space.project_capsules(within, (x, y)),
-            )
+            around = Unfolding(building, (x, y))
+            reach_m = length(claim) + radius_m + LEEWAY_M
+            others = [around.met(ground, reach_m) for ground in others]
+            within = self._space.project_capsules(within, (x, y))
         return grant_claim(claim, radius_m, np.concatenate([NO_CAPSULES, *others]), within)
 
     def _sum_up(self, name: str, ground: Floats, granted: Floats | None, growth_m: float, now_s: float) -> Holding:

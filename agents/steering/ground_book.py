@@ -29,7 +29,8 @@ from planning.segments import NO_CAPSULES
 from protocol.election.roster import Roster
 from protocol.messages import Authority, Capsule, Grants, GroundReport
 
-GROWTH_M, GROWTH_PERIODS = 0.8, 4.0
+GROWTH_M = 0.8
+GROWTH_PERIODS = 4.0
 """The room to grow is at least so much, and what a robot drives in so many control periods: until a majority has heard
 of a grant, with one message lost."""
 
@@ -54,8 +55,12 @@ class GroundBook:
     ) -> None:
         self.unbounded: tuple[str, ...] = ()
         """The robots that may be anywhere, as voters have restarted. Nothing is granted while there are any."""
-        self._epoch, self._leader, self._sequence = authority.epoch, authority.leader, 0
-        self._needs, self._roster, self._accounts = robots, roster, Accounts(robots, now_s, building)
+        self._epoch = authority.epoch
+        self._leader = authority.leader
+        self._sequence = 0
+        self._needs = robots
+        self._roster = roster
+        self._accounts = Accounts(robots, now_s, building)
         for name, one in robots.items():
             self._accounts[name] = Account(np.array([(*one.start, *one.start, one.radius_m)]))
         self._heard: dict[str, int] = {}
@@ -142,7 +147,8 @@ class GroundBook:
         return [*self._bounds.values()]
 
     def _growth_m(self, name: str, now_s: float) -> float:
-        account, need = self._accounts[name], self._needs[name]
+        account = self._accounts[name]
+        need = self._needs[name]
         # If the leader dies, its successor has only this capsule. So the leader's own has no room while it rests.
         grows = account.heard >= 0 and (name != self._leader or account.claim is not None)
         return (grows and not self.is_silent(name, now_s)) * max(

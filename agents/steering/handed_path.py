@@ -32,7 +32,8 @@ from protocol.messages import Point
 LEAST_KEPT_S: Final = 0.35
 """A driver gets at most one new path in this time."""
 
-SAME_M, SAME_FOR_S = 0.12, 0.6
+SAME_M = 0.12
+SAME_FOR_S = 0.6
 """A path serves while the wished one stays so near to it, for so much of the robot's driving."""
 
 WAYPOINT_M: Final = 0.3
@@ -58,7 +59,8 @@ class HandedPath:
 
     def __init__(self, body: SteeredBody, space: Space) -> None:
         self._space = space
-        self._body, self._arrived_m = body, max(body.tracking_m, ARRIVED_M)
+        self._body = body
+        self._arrived_m = max(body.tracking_m, ARRIVED_M)
         self.strays = StrayCheck(self._arrived_m, body.top_m_s)
         self.rest: Floats = np.zeros((1, 2))
         """(m, 2): what is left of the path, from its point that is nearest to the body."""
@@ -70,8 +72,11 @@ class HandedPath:
 
     def follow(self, scene: Scene, heading_rad: float | None) -> BodyState:
         """Take the scene of a new period. Returns the state in which the body may leave its path."""
-        body, state, brake_m_s2 = scene.body, scene.motion.state, scene.body.dynamics.brake_m_s2
-        position, self._fastest_m_s = (state.x_m, state.y_m), scene.motion.fastest_m_s
+        body = scene.body
+        state = scene.motion.state
+        brake_m_s2 = scene.body.dynamics.brake_m_s2
+        position = (state.x_m, state.y_m)
+        self._fastest_m_s = scene.motion.fastest_m_s
         self.rest = self._space.project_all(self.rest, position)  # it may have crossed a gate
         self.rest = _from_nearest(self.rest, position, body.stopping_m(body.top_m_s) + WAYPOINT_M)
         off_m = math.dist(position, self.rest[0])
@@ -108,7 +113,9 @@ class HandedPath:
 
     def serves(self, wished: Floats, speed_m_s: float) -> bool:
         """Whether the handed path is as good as a wished one (m, 2) on held ground, for driving at a speed."""
-        body, rest_m, wished_m = self._body, length(self.rest), length(wished)
+        body = self._body
+        rest_m = length(self.rest)
+        wished_m = length(wished)
         if rest_m < min(body.stopping_m(speed_m_s) + self._arrived_m + SAMPLE_M, wished_m - SAME_M):
             return False
         compared_m = min(length(self._shared) + max(SAME_FOR_S * speed_m_s, WAYPOINT_M), wished_m, rest_m)
@@ -116,7 +123,8 @@ class HandedPath:
 
     def waypoints(self, path: Floats) -> Floats:
         """The waypoints (w, 2) of a path (m, 2), m ≥ 2, less those that the body may pass before it hears of them."""
-        reach_m, first = self._fastest_m_s * (self._body.late_s + self._body.period_s) + 2.0 * SAMPLE_M, 1
+        reach_m = self._fastest_m_s * (self._body.late_s + self._body.period_s) + 2.0 * SAMPLE_M
+        first = 1
         while first < len(path) - 1 and math.dist(path[0], path[first]) < reach_m:
             if distances(path[[0, first + 1]], path[1 : first + 1]).max() > 2.0 * STRAIGHT_M:
                 break
@@ -134,7 +142,8 @@ class HandedPath:
         has_stood = now_s > self._told_s + 1.5 * self._body.period_s  # the driver has then dropped its path
         if has_stood or distance(path[-1:], self.rest[-1:]) or len(path) != len(self.rest):
             self._handed_s = now_s
-        self.rest, self._told_s = path, now_s
+        self.rest = path
+        self._told_s = now_s
 
 
 def sampled(path: Floats) -> Floats:
@@ -148,9 +157,11 @@ def _keepable_m_s(path: Floats, body: Body) -> float:
     A bend at the distance s allows the speed u, its radius times the turning rate. With the reaction time t and the
     deceleration b, the speed v solves v t + (v² - u²) / 2b = s, and is at least u.
     """
-    end_m, brake_m_s2 = length(path), body.dynamics.brake_m_s2
+    end_m = length(path)
+    brake_m_s2 = body.dynamics.brake_m_s2
     along_m = np.arange(SAMPLE_M, end_m - SAMPLE_M, SAMPLE_M)
-    from_m, to_m = np.maximum(along_m - WAYPOINT_M, 0.0), np.minimum(along_m + WAYPOINT_M, end_m)
+    from_m = np.maximum(along_m - WAYPOINT_M, 0.0)
+    to_m = np.minimum(along_m + WAYPOINT_M, end_m)
     before, at, after = (walk(path, one_m) @ np.array([1.0, 1j]) for one_m in (from_m, along_m, to_m))
     turns_rad = np.abs(np.angle((after - at) * np.conj(at - before)))
     there_m_s = np.append(body.dynamics.turning_rad_s * 0.5 * (to_m - from_m) / np.maximum(turns_rad, 1e-6), 0.0)

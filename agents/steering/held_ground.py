@@ -26,7 +26,8 @@ from protocol.messages import ActingGrants, Authority, Capsule, Grants, GroundRe
 MOST_BEHIND: Final = 24
 """A robot keeps at most so many capsules for its trail, so that its report fits a message."""
 
-MOST_CLAIMED, FARTHEST_M = 32, 30.0
+MOST_CLAIMED = 32
+FARTHEST_M = 30.0
 """A report has room for so many points of a claim. A claim that leads so far along an axis is nonsense."""
 
 LARGEST_M: Final = 1e7
@@ -54,9 +55,14 @@ class HeldGround:
     next_s = math.inf
 
     def __init__(
-        self, name: str, incarnation: int, followed: Callable[[], Term | None], *, is_restarted: bool = False,
+        self,
+        name: str,
+        incarnation: int,
+        followed: Callable[[], Term | None],
+        *,
+        is_restarted: bool = False,
         drives_in_parts: bool = False,
-    ) -> None:  # fmt: skip
+    ) -> None:
         self._drives_in_parts = drives_in_parts
         self.latest: Grants | None = None
         """The last message with holdings that it has taken, of whichever leader."""
@@ -65,9 +71,12 @@ class HeldGround:
         self.heard: Authority | None = None
         self.silent: Floats = NO_CAPSULES
         """(s, 5): the ground of the other robots that do not answer the leader."""
-        self._name, self._incarnation, self._followed = name, incarnation, followed
+        self._name = name
+        self._incarnation = incarnation
+        self._followed = followed
         self._term: Term | None = None
-        self._is_restarted, self._began_s = is_restarted, math.inf
+        self._is_restarted = is_restarted
+        self._began_s = math.inf
         self._kept = self._ahead = NO_CAPSULES
         """All that it holds by its last report, and the rest of the latest grant among that."""
         self._granted: Floats | None = None
@@ -84,7 +93,8 @@ class HeldGround:
         """Take the grants of the leader."""
         if not isinstance(event, Heard):
             return ()
-        said, grants = event.envelope, event.envelope.body
+        said = event.envelope
+        grants = event.envelope.body
         if isinstance(grants, ActingGrants) and self._drives_in_parts:
             grants = Grants(authority=grants.authority, holdings=grants.holdings)
         if isinstance(grants, Grants):
@@ -97,7 +107,8 @@ class HeldGround:
         """Take a message of the leader of a term, which may be this peer itself."""
         followed = self._followed()
         if self._drives_in_parts and followed is not None:
-            term, followed = structs.replace(term, epoch=0), structs.replace(followed, epoch=0)
+            term = structs.replace(term, epoch=0)
+            followed = structs.replace(followed, epoch=0)
         if term != followed:
             return
         if term == self._term and self.heard is not None and grants.authority.sequence <= self.heard.sequence:
@@ -106,7 +117,8 @@ class HeldGround:
         granted = own.granted if own is not None and own.incarnation == self._incarnation else ()
         self._term, self.heard, self._granted = term, grants.authority, _capsules(granted)
         if grants.holdings:
-            self.latest, self.latest_s = grants, now_s
+            self.latest = grants
+            self.latest_s = now_s
             if self._drives_in_parts:
                 return
             if own is None:  # an operator has freed its ground
@@ -142,7 +154,8 @@ class HeldGround:
             claims: whether it wants to drive on.
         """
         self._tracks = [(track, until_s) for track, until_s in self._tracks if until_s > now_s]
-        (x, y), granted = trail[0].tolist(), self._ahead if self._granted is None else self._granted
+        x, y = trail[0].tolist()
+        granted = self._ahead if self._granted is None else self._granted
         ahead = from_here_on(granted, x, y) if claims else NO_CAPSULES
         pool = np.concatenate([ahead, self.usable])
         needed = np.zeros(len(pool), dtype=np.bool_)
@@ -153,7 +166,9 @@ class HeldGround:
         for track, _ in self._tracks:
             needed |= needed_capsules(track, x, y, pool, body.ground_m)
         needed[: len(ahead)] = True
-        self._kept, self._ahead, self._granted = pool[needed], ahead, None
+        self._kept = pool[needed]
+        self._ahead = ahead
+        self._granted = None
 
     def report(self, position: Point | None, body: SteeredBody, claim: Floats | None, now_s: float) -> GroundReport:
         """Say what the robot holds and claims. Call :meth:`let_go` or :meth:`decline` first.
@@ -182,12 +197,14 @@ class HeldGround:
 
     def holder_near(self, claim: Floats, body: SteeredBody) -> str | None:
         """The teammate whose ground is nearest to a claim (k, 2); None if the robot only waits for the leader."""
-        nearest, least_m = None, body.ground_m
+        nearest = None
+        least_m = body.ground_m
         for holding in () if self.latest is None else self.latest.holdings:
             within = np.array([holding.within])
             off_m = min(distance_to_capsules(x, y, within) for x, y in claim.tolist())
             if holding.robot != self._name and off_m < least_m:
-                nearest, least_m = holding.robot, off_m
+                nearest = holding.robot
+                least_m = off_m
         return nearest
 
     def acknowledge(self) -> GroundReport:

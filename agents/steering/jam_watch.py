@@ -17,10 +17,12 @@ from agents.role import Drive
 from planning.guard.body import Body, next_speed
 from protocol.messages import Point
 
-STUCK_SHARE, STUCK_S = 0.3, 2.0
+STUCK_SHARE = 0.3
+STUCK_S = 2.0
 """A body is jammed if it has made less than this share of the model's motion, over at least so long a time."""
 
-JUDGED_M, JUDGED_RAD = 0.1, 0.5
+JUDGED_M = 0.1
+JUDGED_RAD = 0.5
 """That share has to be at least so much beyond the error of its pose, or so large a turn."""
 
 LAG_S: Final = 0.8
@@ -36,10 +38,8 @@ class _Model:
     """A body that obeys with the usual latency, within the stated speeds and accelerations."""
 
     def __init__(self, body: Body) -> None:
-        self._body, self._wheels = (
-            body,
-            WheelLimits(wheel_m_s=body.dynamics.wheel_m_s, axle_m=body.dynamics.axle_m or None),
-        )
+        self._body = body
+        self._wheels = WheelLimits(wheel_m_s=body.dynamics.wheel_m_s, axle_m=body.dynamics.axle_m or None)
         self._commands = deque([(0.0, _STAND)])
         """The command in force and the later ones, each with the time at which it takes effect."""
         self._speed_m_s = self._turning_rad_s = 0.0
@@ -49,11 +49,14 @@ class _Model:
 
     def advance(self, from_s: float, until_s: float, heading_rad: float | None) -> tuple[complex, float]:
         """Its step (metres, map frame) and its turn meanwhile. It takes the true heading, so that it cannot drift."""
-        commands, step, turn_rad = self._commands, 0j, 0.0
+        commands = self._commands
+        step = 0j
+        turn_rad = 0.0
         while from_s < until_s:
             while len(commands) > 1 and commands[1][0] <= from_s:
                 commands.popleft()
-            (begins_s, drive), to_s = commands[0], min(commands[1][0], until_s) if len(commands) > 1 else until_s
+            begins_s, drive = commands[0]
+            to_s = min(commands[1][0], until_s) if len(commands) > 1 else until_s
             if from_s < (ends_s := begins_s + drive.for_s):
                 to_s = min(to_s, ends_s)
             else:
@@ -63,7 +66,8 @@ class _Model:
                 step += cmath.rect(self._speed_m_s * (to_s - from_s), heading_rad)
             elif velocity := complex(*drive.velocity):
                 step += abs(self._speed_m_s) * (to_s - from_s) * velocity / abs(velocity)
-            turn_rad, from_s = turn_rad + self._turning_rad_s * (to_s - from_s), to_s
+            turn_rad = turn_rad + self._turning_rad_s * (to_s - from_s)
+            from_s = to_s
         return step, turn_rad
 
     def _obey(self, drive: Drive, for_s: float) -> None:
@@ -86,7 +90,8 @@ class _Sweep:
 
     def turn(self, by_rad: float) -> float:
         """Take a turn, and return the whole angle that has been swept."""
-        self.left_rad, self.right_rad = max(self.left_rad - by_rad, 0.0), max(self.right_rad + by_rad, 0.0)
+        self.left_rad = max(self.left_rad - by_rad, 0.0)
+        self.right_rad = max(self.right_rad + by_rad, 0.0)
         return self.left_rad + self.right_rad
 
 
@@ -110,7 +115,8 @@ class JamWatch:
     """Follows one body, whose pose is off by ``pose_error_m`` at most."""
 
     def __init__(self, body: Body, pose_error_m: float) -> None:
-        self._model, self._pose_error_m = _Model(body), pose_error_m
+        self._model = _Model(body)
+        self._pose_error_m = pose_error_m
         self._trial: _Trial | None = None
         self._last: tuple[Drive, float | None, float] | None = None
         """The command, the heading and the time of the last period."""
@@ -124,11 +130,13 @@ class JamWatch:
         told, before_rad, before_s = self._last or (_STAND, None, now_s)
         step, turn_rad = self._model.advance(before_s, now_s, heading_rad)
         self._model.tell(drive, now_s)
-        self._last, passed_s = (drive, heading_rad, now_s), min(now_s - before_s, told.for_s)
+        self._last = (drive, heading_rad, now_s)
+        passed_s = min(now_s - before_s, told.for_s)
         trial = self._trial = self._trial or _Trial(position)
         trial.step += step
         trial.farthest_m = max(trial.farthest_m, abs(trial.step))
-        due_m, moved_m = STUCK_SHARE * trial.farthest_m, math.dist(position, trial.place)
+        due_m = STUCK_SHARE * trial.farthest_m
+        moved_m = math.dist(position, trial.place)
         # The speed of a path is only a limit, and a controller may stay far below it in a bend.
         is_in_bend = bool(told.way) and trial.body_sweep.turn(0.0) >= JUDGED_RAD
         if moved_m >= max(0.0 if is_in_bend else due_m, JUDGED_M + self._pose_error_m):

@@ -15,7 +15,8 @@ from agents.scene.body import LASTS_PERIODS
 DURATIONS: Final = (LASTS_PERIODS, 2.0, 3.0, 5.0)
 """A command lasts one of these numbers of control periods. A longer gap is a stall, through which no robot drives."""
 
-LATE_GAPS, REMEMBERED_S = 3, 10.0
+LATE_GAPS = 3
+REMEMBERED_S = 10.0
 """A duration is too short if so many gaps within this time have come near to it."""
 
 NEAR: Final = (0.9, 0.7, 0.7, 1.0)
@@ -26,13 +27,15 @@ class LatenessWatch:
     """Watches the control periods of one robot, which should be ``period_s`` apart."""
 
     def __init__(self, period_s: float) -> None:
-        self._period_s, self._last_s = period_s, -math.inf
+        self._period_s = period_s
+        self._last_s = -math.inf
         self._late: deque[tuple[float, float]] = deque()
         """The end of each long gap, and its length in periods."""
 
     def note(self, now_s: float) -> float:
         """Take the beginning of a period. Returns for how many periods its command should last."""
-        gap, self._last_s = (now_s - self._last_s) / self._period_s, now_s
+        gap = (now_s - self._last_s) / self._period_s
+        self._last_s = now_s
         if NEAR[0] * DURATIONS[0] < gap <= DURATIONS[-1]:
             self._late.append((now_s, gap))
         while self._late and self._late[0][0] < now_s - REMEMBERED_S:

@@ -25,7 +25,8 @@ PATHS: Final = 12
 TIMES_S: Final[Floats] = STEP_S * np.arange(STEPS + 9, dtype=np.float64)
 """A forecast is made for these times after its track, because it serves for several control periods."""
 
-GOALS, INSISTENCE = 12, 3.5
+GOALS = 12
+INSISTENCE = 3.5
 """A particle tries so many random destinations, and takes one straight ahead e to this power times as often as one at
 right angles."""
 
@@ -36,7 +37,8 @@ missing counts as overdue."""
 WALKS: Final = 0.3
 """A particle that is slower than this share of the person's speed stands."""
 
-LOYALTY, SAME_M = 6, 1.5
+LOYALTY = 6
+SAME_M = 1.5
 """The likeliest path jumps farther than this within a level only for a majority of so many paths. An escort would else
 turn to and fro between two rooms that are about as likely, and look into neither."""
 
@@ -54,7 +56,9 @@ class PersonLookout:
     def __init__(
         self, robot: RobotTraits, person: Person, ranging: Ranging, tracker: AnnouncedTracker | RangedTracker
     ) -> None:
-        self._person, self._tracker, self._period_s = person, tracker, 1.0 / ranging.rate_hz
+        self._person = person
+        self._tracker = tracker
+        self._period_s = 1.0 / ranging.rate_hz
         self._bound_m = robot.range_bound_m + ranging.longer_m
         self._track: ParticleTrack | None = None
         self._paths: Floats | None = None
@@ -62,8 +66,12 @@ class PersonLookout:
 
     def forecast(self, body: SteeredBody, destinations: GeodesicTable, now_s: float) -> PersonForecast | None:
         """The forecast for a rollout that begins now; None if nothing is known of the person."""
-        person, tracker, unaware_s, unsure_m = self._person, self._tracker, body.unaware_s, self._person.pose_error_m
-        begins_s, is_ranged = now_s + body.usual_s, isinstance(tracker, RangedTracker)
+        person = self._person
+        tracker = self._tracker
+        unaware_s = body.unaware_s
+        unsure_m = self._person.pose_error_m
+        begins_s = now_s + body.usual_s
+        is_ranged = isinstance(tracker, RangedTracker)
         if isinstance(tracker, AnnouncedTracker) and (announced := tracker.motion(now_s)) is not None:
             paths = walk(announced[0], announced[1] * (TIMES_S[: STEPS + 1] + begins_s - now_s))[None]
         else:
@@ -75,7 +83,8 @@ class PersonLookout:
             first = min(max(round((begins_s - track.time_s) / STEP_S), 0), len(TIMES_S) - STEPS - 1)
             paths = self._paths[:, first : first + STEPS + 1]
         if is_ranged:
-            unaware_s, unsure_m = unaware_s + 0.5 * self._period_s, self._bound_m
+            unaware_s = unaware_s + 0.5 * self._period_s
+            unsure_m = self._bound_m
         likely = np.empty((STEPS, 8))
         likely[:, :2], likely[:, 2:4] = (
             paths[0, :-1],
@@ -89,15 +98,18 @@ class PersonLookout:
         paths = _walk_particles(track, destinations, self._person.speed_m_s)
         if self._track is None or self._paths is None or track.time_s > self._track.time_s + TRACK_S:
             return rank_paths(paths, None)
-        before, space = self._paths[0, 0], destinations.geodesics.environment.space
+        before = self._paths[0, 0]
+        space = destinations.geodesics.environment.space
         return rank_paths(paths, None if space.spans_levels(np.vstack([before, paths[:, 0]])) else before)
 
 
 def _walk_particles(track: ParticleTrack, destinations: GeodesicTable, speed_m_s: float) -> Floats:
     """The paths (PATHS, t, 2) of some particles to destinations ahead of them."""
-    chance, geodesics = np.random.default_rng(abs(round(1e3 * track.time_s))), destinations.geodesics
+    chance = np.random.default_rng(abs(round(1e3 * track.time_s)))
+    geodesics = destinations.geodesics
     rows = (np.arange(PATHS) * len(track.places) + chance.integers(len(track.places))) // PATHS
-    places, velocities = pulled_inside(geodesics.environment, track.places[rows]), track.velocities[rows]
+    places = pulled_inside(geodesics.environment, track.places[rows])
+    velocities = track.velocities[rows]
     velocities[np.hypot(*velocities.T) < WALKS * speed_m_s] = 0.0
     paths = np.repeat(places[:, None], len(TIMES_S), axis=1)
     goals = chance.integers(len(destinations.places), size=(PATHS, GOALS))

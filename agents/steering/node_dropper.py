@@ -29,7 +29,10 @@ class NodeDropper:
     def __init__(
         self, name: str, orders: StandingOrders, rooms: Sequence[Room] = (), carried: CarriedRouters | None = None
     ) -> None:
-        self._name, self._orders, self._carried, self._rooms = name, orders, carried, rooms
+        self._name = name
+        self._orders = orders
+        self._carried = carried
+        self._rooms = rooms
         self._ordered: str | None = None
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
@@ -38,7 +41,8 @@ class NodeDropper:
             if self._carried is not None:
                 self._carried.put_down(router, PutDown(now_s, position))
             yield Record(LogLine(level="info", text=f"dropped {router} at {describe_place(position, self._rooms)}"))
-        latest, before = self._orders.latest, self._ordered
+        latest = self._orders.latest
+        before = self._ordered
         self._ordered = latest.drops.name if latest and latest.drops else None
         if self._ordered and self._ordered != before and self._carries(self._ordered):
             yield DropNode(self._ordered)

@@ -35,7 +35,9 @@ class PartBook:
     ) -> None:
         self.sequence = self._first = max(round(SEQUENCES_HZ * now_s), 0)
         """Of the last message."""
-        self._keeper, self._needs, self._accounts = keeper, robots, Accounts(robots, now_s, building)
+        self._keeper = keeper
+        self._needs = robots
+        self._accounts = Accounts(robots, now_s, building)
         self._heard_s: dict[str, float] = {}
 
     @property
@@ -47,7 +49,8 @@ class PartBook:
         """Take a voter's report. Reports have to come in their order, and none of an earlier process."""
         if voter not in self._needs:
             return
-        heard, self._heard_s[voter] = report.heard, now_s
+        heard = report.heard
+        self._heard_s[voter] = now_s
         answers = heard is not None and heard.leader == self._keeper and self._first < heard.sequence <= self.sequence
         if voter not in self._accounts or (report.holds and not answers and self._accounts.is_silent(voter, now_s)):
             self._accounts[voter] = Account(NO_CAPSULES)  # it has left all that it had here

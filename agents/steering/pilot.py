@@ -50,19 +50,23 @@ TRIES: Final = (100, 50)
 OPTIONS: Final = 3
 """This many of the cheapest rollouts are put before the guard, besides the two of the last period."""
 
-STEADY, SETTLED = 0.05, 0.4
+STEADY = 0.05
+SETTLED = 0.4
 """Another wish has to be so much cheaper than the last one; the same for an escort behind somebody who stays."""
 
-FADES_S, STRAIGHT_RAD_S = 3.0, 0.35
+FADES_S = 3.0
+STRAIGHT_RAD_S = 0.35
 """A robot remembers its last turn for about so long, or until it stands or turns the other way faster than this."""
 
-ESCORT_M, FILE_M = 1.0, 1.4
+ESCORT_M = 1.0
+FILE_M = 1.4
 """The first escort wants to be so near to its person, and each further one so much farther."""
 
 ESCORT_SLACK_M: Final = 1.0
 """An escort that is no more than this behind its place has no way left. The right of way keeps it from the rest."""
 
-STAYS_M, STAYS_S = 0.5, 3.0
+STAYS_M = 0.5
+STAYS_S = 3.0
 """Somebody stays who has kept within so many metres for so long. Their escort then ignores the noise of the track."""
 
 LEADING: Final = 2
@@ -87,12 +91,14 @@ PURSUIT: Final = 4.0
 CLAIM_PERIODS: Final = 4.0
 """A claim has to last for so many control periods, until the answer to the next one has surely arrived."""
 
-LONG_CLAIM_S, LONGEST_CLAIM_M = 1.6, 2.4
+LONG_CLAIM_S = 1.6
+LONGEST_CLAIM_M = 2.4
 """Where no teammate is near, a robot claims its intention for so long, so that lost messages do not slow it."""
 
 CLAIM_PITCH_M: Final = 0.3
 
-SETS_OFF_M, SETS_OFF_S = 0.3, 0.4
+SETS_OFF_M = 0.3
+SETS_OFF_S = 0.4
 """A driver that takes paths gets the greatest speed that a rollout has on so many metres, or within so many seconds."""
 
 SLOW_M_S: Final = 0.5
@@ -101,7 +107,8 @@ SLOW_M_S: Final = 0.5
 RESTS_S: Final = 0.3
 """A robot that wishes to stand, and is near no person, reconsiders after so long."""
 
-SEARCH_S, ALERT_M = 0.25, 2.5
+SEARCH_S = 0.25
+ALERT_M = 2.5
 """A robot follows its wish for so long without a new search, unless somebody is so near."""
 
 CREEPS_M_S2: Final = 0.1
@@ -163,12 +170,16 @@ class Pilot:
     """
 
     def __init__(self, body: SteeredBody, seed: list[int], *, flanks: bool = False) -> None:
-        self.body, self._flanks = body, flanks
-        self._chance, self._courses = np.random.default_rng(seed), CourseKeeper(body)
+        self.body = body
+        self._flanks = flanks
+        self._chance = np.random.default_rng(seed)
+        self._courses = CourseKeeper(body)
         self._proposal: _Proposal | None = None
         self._kept = np.zeros((2, 5))
         """The aims of the last wish, and of the last rollout that was driven."""
-        self._chosen_s, self._delay, self._stays = -math.inf, 0, True
+        self._chosen_s = -math.inf
+        self._delay = 0
+        self._stays = True
         self._turned_rad_s = 0.0
         self._is_hemmed_in = False
         """Whether walls or things have stopped the robot, and it has not got away yet."""
@@ -192,7 +203,8 @@ class Pilot:
 
     def _go_on(self, snapshot: Snapshot) -> Options | None:
         """The last wish from the present state, if that will do until the next search."""
-        last, (task, searched_s) = self._proposal, self._searched
+        last = self._proposal
+        task, searched_s = self._searched
         if last is None or task != snapshot.task or snapshot.time_s > searched_s + SEARCH_S:
             return None
         if self.body.takes != "velocities" or _has_to_be_alert(snapshot):
@@ -205,14 +217,17 @@ class Pilot:
         return Options(np.zeros(1), speeds_m_s, turnings_rad_s, headings_rad, tracks[:, :, :2])
 
     def _search(self, snapshot: Snapshot, haste: float, turned_rad_s: float) -> Options:
-        body, task, self._searched = self.body, snapshot.task, (snapshot.task, snapshot.time_s)
+        body = self.body
+        task = snapshot.task
+        self._searched = (snapshot.task, snapshot.time_s)
         bay = _find_bay(snapshot, body)
         goal, enough_m = self._find_goal(snapshot, task if bay is None else RobotTask(robot=task.robot, goal=bay))
         course = self._courses.update(snapshot, goal, _standing_bodies(snapshot, body))
         if snapshot.yielding is not None and (way_back := snapshot.yielding.way_back) is not None:
             options, wish = back_out(body, snapshot.state, way_back)
             standing = np.outer(options.headings_rad, (1.0, 0.0, 1.0, 0.0, 0.0))
-            self._proposal, self._searched = _Proposal(standing, wish, course, length(way_back), {}, True), _DUE
+            self._proposal = _Proposal(standing, wish, course, length(way_back), {}, True)
+            self._searched = _DUE
             return options
         draws = self._chance.random((TRIES[not (snapshot.scene.persons or snapshot.passers_by)], 8))
         aims = sample_aims(snapshot.state, _dynamics(snapshot, body), self._advance_kept(snapshot), course.ways, draws)
@@ -240,8 +255,10 @@ class Pilot:
     def conclude(self, snapshot: Snapshot, command: Command) -> Manoeuvre:
         """The intention and the claim, given what has become of the last options."""
         assert self._proposal is not None
-        (aims, wish, course, left_m, costs, holds_back), drive = self._proposal, command.drive
-        self._kept, self._chosen_s = aims[[0, command.row]], snapshot.time_s
+        aims, wish, course, left_m, costs, holds_back = self._proposal
+        drive = command.drive
+        self._kept = aims[[0, command.row]]
+        self._chosen_s = snapshot.time_s
         is_barred = (
             command.limit in ("walls", "scan") and command.because_of is None and self.body.takes == "velocities"
         )
@@ -253,7 +270,8 @@ class Pilot:
         stays = self._stays = farthest_m < 0.02 or fastest_m_s <= STANDS_M_S  # it would be told to stand
         is_held = command.limit and math.hypot(*drive.velocity) < 0.3 * self.body.top_m_s
         self._delay = min(self._delay + 2, MOST_DELAY) if is_held else max(self._delay - 4, 0)
-        clearing, yielding = snapshot.clearing, snapshot.yielding
+        clearing = snapshot.clearing
+        yielding = snapshot.yielding
         waits_for = course.waits_for if clearing is None or not _find_bay(snapshot, self.body) else clearing.who
         manoeuvre = Manoeuvre(
             intention=None if stays else wish[_DELAYED_STEPS[self._delay], :2],
@@ -303,11 +321,15 @@ class Pilot:
         kept[:, 4] -= min(snapshot.time_s - self._chosen_s, 1.0)
         for aim in kept:
             if aim[4] <= 0.0:
-                aim[:2], aim[4] = aim[2:4], 1.0
+                aim[:2] = aim[2:4]
+                aim[4] = 1.0
         return kept
 
     def _roll_out(self, snapshot: Snapshot, course: Course, aims: Floats) -> tuple[Floats, Floats, Floats]:
-        body, state, scene, dynamics = self.body, snapshot.state, snapshot.scene, _dynamics(snapshot, self.body)
+        body = self.body
+        state = snapshot.state
+        scene = snapshot.scene
+        dynamics = _dynamics(snapshot, self.body)
         persons = np.array([one.likely for one in (*snapshot.forecasts.values(), *snapshot.passers_by)])
         if snapshot.clearing is not None:
             persons = _list_nearest_hazards(snapshot, body)
@@ -328,7 +350,8 @@ class Pilot:
 
         The arguments after the snapshot are those that :func:`planning.steering.rollouts.measure_rollout` returns.
         """
-        body, far = self.body, path[_FAR_STEPS].tolist()
+        body = self.body
+        far = path[_FAR_STEPS].tolist()
         wanted_m = max(CLAIM_PERIODS * body.period_s * speed_m_s + body.stopping_m(speed_m_s), CLAIM_PITCH_M)
         wanted_m += body.keeps_s * speed_m_s
         wanted = (place for one in snapshot.teammates for place in one.intention.tolist())
@@ -358,7 +381,8 @@ def _end_refused(snapshot: Snapshot, tracks: Floats, commands: Floats, crashes: 
     for permit in (*limits.walls(scene, stops), *limits.scan(scene, stops)):
         permitted &= True if permit.speeds is None else permit.speeds
     is_refused = ~permitted.reshape(-1, len(commands), SPEEDS).all(axis=0).any(axis=1)
-    tracks[is_refused], crashes[is_refused] = tracks[0, 0], (STANDS_M_S, 0.0)
+    tracks[is_refused] = tracks[0, 0]
+    crashes[is_refused] = (STANDS_M_S, 0.0)
 
 
 def _list_nearest_hazards(snapshot: Snapshot, body: SteeredBody) -> Floats:
@@ -366,7 +390,8 @@ def _list_nearest_hazards(snapshot: Snapshot, body: SteeredBody) -> Floats:
 
     With a person close behind in a bend, only a few headings lead away. A forecast is too coarse to show which.
     """
-    scene, rows = snapshot.scene, []
+    scene = snapshot.scene
+    rows = []
     for one in (*scene.persons, *(() if scene.scan is None else scene.scan.passers_by)):
         arms = (one.places - snapshot.position) @ (1.0, 1.0j)
         if not one.creep_m_s and len(near := np.flatnonzero(np.abs(arms) < VERY_NEAR_M)):
@@ -379,7 +404,8 @@ def _list_nearest_hazards(snapshot: Snapshot, body: SteeredBody) -> Floats:
 
 def _dynamics(snapshot: Snapshot, body: SteeredBody) -> Dynamics:
     """Those of a body at the pace that its place allows."""
-    dynamics, pace_m_s = body.dynamics, float(snapshot.scene.pace_m_s)
+    dynamics = body.dynamics
+    pace_m_s = float(snapshot.scene.pace_m_s)
     if pace_m_s >= dynamics.top_m_s:
         return dynamics
     return dynamics._replace(top_m_s=pace_m_s, reverse_m_s=min(dynamics.reverse_m_s, pace_m_s))
@@ -387,7 +413,9 @@ def _dynamics(snapshot: Snapshot, body: SteeredBody) -> Dynamics:
 
 def _has_to_be_alert(snapshot: Snapshot) -> bool:
     """Whether a robot is a first escort, or is near somebody, a narrow door or stairs."""
-    task, scene, walkers = snapshot.task, snapshot.scene, (*snapshot.forecasts.values(), *snapshot.passers_by)
+    task = snapshot.task
+    scene = snapshot.scene
+    walkers = (*snapshot.forecasts.values(), *snapshot.passers_by)
     if (task.escorts and not task.behind) or scene.door_slack_m or scene.flights or scene.pace_m_s < math.inf:
         return True
     return any(math.dist(one.likely[0, :2], snapshot.position) < ALERT_M for one in walkers)
@@ -435,7 +463,8 @@ def _standing_bodies(snapshot: Snapshot, body: SteeredBody) -> Floats:
         if one.stands or (is_slow and np.array_equal(one.intention[0], one.intention[2]))
     ]
     for one in snapshot.forecasts.values():
-        (x, y, u, v), walks_m_s = one.likely[0, :4].tolist(), one.likely.item(0, 6)
+        x, y, u, v = one.likely[0, :4].tolist()
+        walks_m_s = one.likely.item(0, 6)
         if max(body.top_m_s, math.hypot(u, v)) < LEAST_PACE * walks_m_s:
             discs.append((x, y, x, y, one.radius_m + body.radius_m + PERSON[0][0]))
         elif snapshot.task.insists and math.hypot(u, v) < LEAST_PACE * walks_m_s:

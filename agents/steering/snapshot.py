@@ -50,7 +50,8 @@ class SteeredFloor:
 
     def as_measured(self, team_links: LinkModel) -> SteeredFloor:
         """The same floor with these ``team_links``, and with all that they know in the other two models."""
-        dead, silent = team_links.dead, team_links.silent_routers
+        dead = team_links.dead
+        silent = team_links.silent_routers
         mate_links = replace(team_links, sight=self.mate_links.sight)
         radio = self.person_links.radio and team_links.radio
         person_links = replace(self.person_links, dead=dead, silent_routers=silent, radio=radio)

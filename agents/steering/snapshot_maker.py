@@ -50,20 +50,41 @@ class SnapshotMaker:
     """
 
     def __init__(
-        self, base: Point, persons: Mapping[str, MindedPerson],
-        lookouts: Mapping[str, PersonLookout], scans: ScanView, *, drives_in_parts: bool = False,
-    ) -> None:  # fmt: skip
-        self._base, self._scans, self._clearing = base, scans, FlightClearing()
-        self._persons, self._lookouts, self._drives_in_parts = persons, lookouts, drives_in_parts
+        self,
+        base: Point,
+        persons: Mapping[str, MindedPerson],
+        lookouts: Mapping[str, PersonLookout],
+        scans: ScanView,
+        *,
+        drives_in_parts: bool = False,
+    ) -> None:
+        self._base = base
+        self._scans = scans
+        self._clearing = FlightClearing()
+        self._persons = persons
+        self._lookouts = lookouts
+        self._drives_in_parts = drives_in_parts
         self._doors = DoorYielding()
         self._silent: tuple[Floats, Floats] | None = None
         """The ground of silent robots, and the same as it was last met in a building."""
 
     def make(
-        self, around: Surroundings, body: SteeredBody, state: BodyState, near: Vicinity, floor: SteeredFloor,
-        task: RobotTask, teammates: Sequence[Teammate], silent: Floats, destinations: GeodesicTable, now_s: float,
-        *, is_cut_off: bool = False, is_wary: bool = False, wrecks: Floats | None = None,
-    ) -> Snapshot:  # fmt: skip
+        self,
+        around: Surroundings,
+        body: SteeredBody,
+        state: BodyState,
+        near: Vicinity,
+        floor: SteeredFloor,
+        task: RobotTask,
+        teammates: Sequence[Teammate],
+        silent: Floats,
+        destinations: GeodesicTable,
+        now_s: float,
+        *,
+        is_cut_off: bool = False,
+        is_wary: bool = False,
+        wrecks: Floats | None = None,
+    ) -> Snapshot:
         """The snapshot of a period. ``state`` is where rollouts begin, and ``silent`` the ground of silent robots.
 
         Robots that are cut off from the base station, and need their leader, keep together round their first escort.
@@ -84,7 +105,8 @@ class SnapshotMaker:
                 forecasts |= {} if forecast is None else {name: forecast}
         stairs = clearing = None
         if (unfolding := near.unfolding) is not None:
-            building, layer = unfolding.building, unfolding.layer
+            building = unfolding.building
+            layer = unfolding.layer
             clearing = self._clearing.update(unfolding, body, floor.routes, forecasts, teammates, now_s)
             stairs = Stairs(building, layer, _find_waits(unfolding, around.barred, forecasts))
             silent = self._met(unfolding, silent)
@@ -94,11 +116,24 @@ class SnapshotMaker:
                     likely = np.hstack([building.mirror(one.likely[:, :2], layer), one.likely[:, 2:]])
                     forecasts[name] = one._replace(paths=building.mirror(one.paths, layer), likely=likely)
         snapshot = Snapshot(
-            time_s=now_s, position=near.position, state=state, scene=around.scene, floor=floor, base=base,
-            task=task, teammates=teammates, silent=silent, forecasts=forecasts, stairs=stairs, things=around.things,
+            time_s=now_s,
+            position=near.position,
+            state=state,
+            scene=around.scene,
+            floor=floor,
+            base=base,
+            task=task,
+            teammates=teammates,
+            silent=silent,
+            forecasts=forecasts,
+            stairs=stairs,
+            things=around.things,
             passers_by=[self._forecast(one, body, now_s) for one in around.passers_by],
-            clearing=clearing, is_wary=is_wary, may_part=self._drives_in_parts, wrecks=wrecks,
-        )  # fmt: skip
+            clearing=clearing,
+            is_wary=is_wary,
+            may_part=self._drives_in_parts,
+            wrecks=wrecks,
+        )
         yielding = self._doors.update(snapshot, body)
         if (disc := self._doors.shared) is not None:
             self._scans.share_door(disc, now_s)
@@ -114,7 +149,8 @@ class SnapshotMaker:
     def _forecast(self, mover: Mover, body: SteeredBody, now_s: float) -> PersonForecast:
         """A passer-by goes on straight."""
         path = np.asarray(mover.expected(now_s + body.usual_s) + _TIMES_S * mover.velocity, dtype=np.float64)
-        likely, unaware_s = np.empty((STEPS, 8)), body.unaware_s + self._scans.age_s(now_s, now_s)
+        likely = np.empty((STEPS, 8))
+        unaware_s = body.unaware_s + self._scans.age_s(now_s, now_s)
         likely[:, :2], likely[:, 2:4] = path[:-1], mover.velocity
         likely[:, 4:] = self._scans.touch_m() + DEPTH_M, unaware_s, WALKS_M_S, 0.0 if mover.stands else -WALKS_M_S
         return PersonForecast(path[None, STEPS_PER_MOMENT::STEPS_PER_MOMENT].copy(), likely, DEPTH_M)

@@ -75,7 +75,8 @@ def is_in_the_way(building: Building, gate: Gate, paths: Floats) -> bool:
     """
     flight = building.flight_of(gate.flight)
     assert flight is not None
-    on_flight, is_head = paths[building.layers_of(paths[:, 0]) == gate.flight], gate.storey == flight.head
+    on_flight = paths[building.layers_of(paths[:, 0]) == gate.flight]
+    is_head = gate.storey == flight.head
     now_m, later_m = (depths_m(building, gate, on_flight[:, moment]) for moment in (0, -1))
     kept_m = building.straight_m(gate) if is_head and not flight.is_ramp else building.first_steps_m(gate)
     return 2 * int(np.count_nonzero((now_m <= kept_m) | (later_m <= now_m - COMES_M))) >= len(paths)
@@ -86,7 +87,8 @@ def depths_m(building: Building, gate: Gate, positions: Floats) -> Floats:
 
     That is negative on the gate's own storey, and NaN in any layer that the flight does not join.
     """
-    flight, layers = building.flight_of(gate.flight), building.layers_of(positions)
+    flight = building.flight_of(gate.flight)
+    layers = building.layers_of(positions)
     assert flight is not None
     (other,) = {*building.gates_of[gate.flight]} - {gate}
     along_m = building.along_m(gate.flight, positions)
@@ -108,7 +110,8 @@ def direction_to(building: Building, gate: Gate) -> Literal["down", "up"]:
 
 def in_mouth_m(gate: Gate, positions: Floats, clear_m: float) -> Floats:
     """How deep a robot with this clearance is in a gate's mouth, at positions (n, 2) of its storey: (n,), metres."""
-    arms, (u, v) = positions - gate.at(gate.storey), gate.inward
+    arms = positions - gate.at(gate.storey)
+    u, v = gate.inward
     is_in_line = (np.abs(arms @ (-v, u)) < 0.5 * gate.width_m + clear_m) & (arms @ (u, v) < clear_m)
     return np.asarray(np.maximum(np.where(is_in_line, *MOUTH_M) - np.hypot(*arms.T), 0.0))
 
@@ -126,7 +129,8 @@ def localise(path: Floats, routes: GeodesicMap, stairs: Stairs) -> LocalPath:
     """The part of a robot's shortest path (m, 2), metres, up to just beyond its first gate, or to where it waits."""
     if not (jumps := Space.of(stairs.building).find_transitions(path)):
         return LocalPath(path)
-    near, layer = path[: jumps[0] + 1], stairs.layer
+    near = path[: jumps[0] + 1]
+    layer = stairs.layer
     gate = min(stairs.building.gates_of[layer], key=lambda one: math.dist(one.at(layer), near[-1]))
     rest_m = length(path[jumps[0] :])
     if gate.flight in stairs.barred:

@@ -67,20 +67,28 @@ class SteeredRobot:
         pass_on: PassOn = lambda _: UNSET,
         naming: Naming = PERSONS,
     ) -> None:
-        self._pass_on, self._naming = pass_on, naming
+        self._pass_on = pass_on
+        self._naming = naming
         self.state: State | None = None
         """The robot's last report; None while it has no pose."""
         self.said: State | None = None
         """The robot's last report, also without a pose."""
         self.person_at: Point | None = None
         """Where its last scan shows the person."""
-        self._name, self._seat, self._direction, self._orders = name, seat, direction, orders
-        self._revision, self._report = revision, SelfReport(rates, "robot", robot.radius_m, now_s)
-        self._period_s, self._steered_s = 1.0 / rates.control_hz, -math.inf
+        self._name = name
+        self._seat = seat
+        self._direction = direction
+        self._orders = orders
+        self._revision = revision
+        self._report = SelfReport(rates, "robot", robot.radius_m, now_s)
+        self._period_s = 1.0 / rates.control_hz
+        self._steered_s = -math.inf
         self._has_footprint = bool(robot.footprint)
-        self._silences, self._complaint = silences, ""
+        self._silences = silences
+        self._complaint = ""
         self._troubles = Troubles(name)
-        self._weighing, self._weighed = Rhythm(WEIGH_S, now_s), Weighed(costs={})
+        self._weighing = Rhythm(WEIGH_S, now_s)
+        self._weighed = Weighed(costs={})
         self._obeyed: Obeyed | None = None
         self._given: tuple[RobotTask, str, float] | None = None
         """The last task, who gave it, and when it was last in force."""
@@ -105,7 +113,8 @@ class SteeredRobot:
 
     def steer(self, woken: Woken, now_s: float) -> list[Effect]:
         """Run one control period. The first effect is the command for the body."""
-        current, latest = self._direction.current(now_s), self._orders.latest
+        current = self._direction.current(now_s)
+        latest = self._orders.latest
         tasks, lease_s = ((), 0.0) if current is None else (self._tasks_by(current[0], now_s), current[1])
         part = self._view_part(woken.position, None if current is None else current[0].gap, now_s)
         had_strayed = self._seat.has_strayed
@@ -114,7 +123,8 @@ class SteeredRobot:
         )
         self._silences.note_sightings(state.sightings, now_s)
         turns_back = state.mode == "retreating" and (self.said is None or self.said.mode != "retreating")
-        self._steered_s, has_braked_well = now_s, self.said is None or self.said.brakes_m_s2 is None
+        self._steered_s = now_s
+        has_braked_well = self.said is None or self.said.brakes_m_s2 is None
         has_begun = state.mode == "retreating" or tasks or (latest is not None and latest.decision)
         self.said = state = structs.replace(
             state,
@@ -143,7 +153,8 @@ class SteeredRobot:
 
     def _record_task(self, state: State) -> list[Effect]:
         """Record the task that the robot has obeyed, if that has changed."""
-        task, before = self._seat.obeyed, self._obeyed
+        task = self._seat.obeyed
+        before = self._obeyed
         leader = None if task is None or self._given is None or state.mode == "retreating" else self._given[1]
         self._obeyed = Obeyed(task=task, leader=leader)
         return [] if self._obeyed == before else [Record(self._obeyed)]
@@ -160,7 +171,8 @@ class SteeredRobot:
         return directive.tasks
 
     def _view_part(self, position: Point, gap: Gap | None, now_s: float) -> PartView:
-        unheard, apart_m = self._silences.names(now_s), self._seat.space.from_above_m
+        unheard = self._silences.names(now_s)
+        apart_m = self._seat.space.from_above_m
         # Two parts hear each other well before they share a book of ground.
         meets = any(apart_m(position, one) < WARY_M for one in self._seat.strangers.locate_heard(unheard))
         if not unheard:

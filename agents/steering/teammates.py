@@ -32,7 +32,8 @@ class Teammates:
     """
 
     def __init__(self, name: str, grounds_m: Mapping[str, float]) -> None:
-        self._name, self._grounds_m = name, grounds_m
+        self._name = name
+        self._grounds_m = grounds_m
         self._heard: dict[str, tuple[Point, DrivingReport, float]] = {}
 
     def hear(self, robot: str, position: Point, driving: DrivingReport | None, now_s: float) -> None:
@@ -52,13 +53,17 @@ class Teammates:
         own = ranks.get(self._name, (math.inf,))[0]
         return [
             Teammate(
-                name, _shifted(position, said.intention, now_s - heard_s), self._grounds_m[name], not said.intention,
-                ranks[name][1] if name in ranks else None, name not in ranks or ranks[name][0] < own,
+                name,
+                _shifted(position, said.intention, now_s - heard_s),
+                self._grounds_m[name],
+                not said.intention,
+                ranks[name][1] if name in ranks else None,
+                name not in ranks or ranks[name][0] < own,
                 said.clears if now_s < heard_s + FOLLOWED_S else None,
             )
             for name, (position, said, heard_s) in self._heard.items()
             if now_s < heard_s + REMEMBERED_S
-        ]  # fmt: skip
+        ]
 
 
 def _shifted(position: Point, intention: tuple[Point, ...], age_s: float) -> Floats:

@@ -44,25 +44,33 @@ PROGRESS_S: Final = 2.25
 PROGRESS_MOMENTS: Final[Ints] = np.array([2, 5, 7])
 """The moments of a rollout at which the way left counts."""
 
-TO_TURN_M, FACES_AWAY = 1.0, 1.3
+TO_TURN_M = 1.0
+FACES_AWAY = 1.3
 """A robot drives about so far to where it can turn round, and back. It has to if it faces away by so much, of 2."""
 
-METRE, RADIAN = 0.1, 0.04
+METRE = 0.1
+RADIAN = 0.04
 """The costs of driving and of turning."""
 
-SWERVE, SHARP, SWERVE_STEPS = 2.5, 1.0, 13
+SWERVE = 2.5
+SHARP = 1.0
+SWERVE_STEPS = 13
 """The costs of each second of full angular acceleration within so many steps: against an earlier turn, and into any."""
 
 MOST_SWERVE: Final = 0.4
 """The first counts up to this share of the greatest turning rate, or a robot would rather turn the long way round."""
 
-FACING, FACING_MOMENT = 0.25, 3
+FACING = 0.25
+FACING_MOMENT = 3
 """The cost of facing at right angles to the way at this moment."""
 
-WALL_M, WALL = 0.1, 3.0
+WALL_M = 0.1
+WALL = 3.0
 """A robot that has less than this room beyond its limit pays so much for each metre and second."""
 
-CRASH, LATE_CRASH, SOON_STEPS = 12.0, 0.3, 6
+CRASH = 12.0
+LATE_CRASH = 0.3
+SOON_STEPS = 6
 """The cost of each m/s at which a rollout meets a wall: within so many steps, and later, when it can still turn."""
 
 TEAMMATE_M: Final = 0.25
@@ -73,35 +81,44 @@ OUTRANKED: Final[Floats] = TEAMMATE * np.array([1.0, 0.6, 0.3, 0.1, 0.05, 0.05, 
 """These costs, reduced for the robot that has the right of way: the other one will have made way by the later
 moments."""
 
-DETOUR, STAYS_STEPS = 1.2, 15
+DETOUR = 1.2
+STAYS_STEPS = 15
 """The cost of meeting a teammate that stays, within so many steps. It is below that of standing for want of a way."""
 
 PERSON: Final = ((0.45, 8.0), (0.95, 0.6))
 """Room wanted between the discs of robot and person, metres, and the cost of each metre that it lacks at a moment."""
 
-DOORWAY, STAYS_MOMENT, LANE_ROOM_M = 4.0, 3, 0.15
+DOORWAY = 4.0
+STAYS_MOMENT = 3
+LANE_ROOM_M = 0.15
 """The cost of each metre inside the lane through a door, from this moment on; and the room wanted beside the lane."""
 
-IN_DOOR_M, THROUGH_M = 1.3, 0.5
+IN_DOOR_M = 1.3
+THROUGH_M = 0.5
 """A robot whose path ends the second distance beyond a door drives through, unless somebody comes towards it or is
 within the first."""
 
 AT_DOOR_M: Final = 2.5
-LEAVES, LEAVES_STEPS = 0.3, 10
+LEAVES = 0.3
+LEAVES_STEPS = 10
 """A person who is so near to a door may want to pass, unless they leave the robot at this share of their speed during
 so many steps."""
 
-CAUGHT, LEAVES_DOOR_S = 20.0, 1.4
+CAUGHT = 20.0
+LEAVES_DOOR_S = 1.4
 """The cost of each metre that a robot could not back out of a door. It needs this time to notice that the person has
 turned round, and to get from the door's middle out of its mouth."""
 
-VERY_NEAR_M, SETS_OFF_STEPS, REFUSED = 0.7, 2, 1.0
+VERY_NEAR_M = 0.7
+SETS_OFF_STEPS = 2
+REFUSED = 1.0
 """The cost of not driving away, within so many steps, from a place so near where somebody may be."""
 
 PASSER_BY: Final = ((0.35, 4.0),)
 """As :data:`PERSON`, for a passer-by."""
 
-BLIND_M, BLIND = 0.6, 1.0
+BLIND_M = 0.6
+BLIND = 1.0
 """Room and cost for a blind corner that a lost person may come round. It is low, because each door has two such
 corners."""
 
@@ -111,17 +128,20 @@ WIDEST_M: Final = 0.3
 PASSED_M: Final = 0.1
 """That room for a corner at which the person is not expected. The guard lets a robot pass it without a crawl."""
 
-OUT_OF_CONTACT, OUT_OF_SIGHT = 3.0, 1.5
+OUT_OF_CONTACT = 3.0
+OUT_OF_SIGHT = 1.5
 """The cost of a moment at which a person is not joined to the base station, and at which nobody sees the person."""
 
 CUT_OFF: Final = 0.5
 """The cost of a moment at which this robot is not joined to the base station."""
 
-MATE_CUT_OFF, MATE_LEFT = 1.2, 0.3
+MATE_CUT_OFF = 1.2
+MATE_LEFT = 0.3
 """The cost of a moment for each teammate that is not joined, and so could not follow this robot. That outweighs
 progress, except for a first escort."""
 
-TRUSTED_MOMENT, WALKS_M = 4, 0.3
+TRUSTED_MOMENT = 4
+WALKS_M = 0.3
 """From this moment on an escort counts on the robots behind it, if its place moves on by so much during a rollout.
 They see its intention, and have time to follow."""
 
@@ -161,7 +181,9 @@ def progress(rollouts: Rollouts) -> Floats:
 
 def _find_wedged(rollouts: Rollouts, left_m: Floats) -> list[int]:
     """The rollouts that leave a robot without room to turn round, if it needs and lacks that now and cannot reverse."""
-    body, course, snapshot = rollouts.body, rollouts.course, rollouts.snapshot
+    body = rollouts.body
+    course = rollouts.course
+    snapshot = rollouts.snapshot
     if body.outline is None or body.dynamics.reverse_m_s or left_m.min() < TO_TURN_M:
         return []
     # Driving on would take a robot that yields deeper into the door.
@@ -175,7 +197,8 @@ def _find_wedged(rollouts: Rollouts, left_m: Floats) -> list[int]:
 
 def _pace_m_s(rollouts: Rollouts) -> float:
     """The speed that a robot can have on its way. Judged by its top speed, a crawl would not seem worth the trouble."""
-    body, course = rollouts.body, rollouts.course
+    body = rollouts.body
+    course = rollouts.course
     if body.takes != "velocities":
         return body.top_m_s
     stops_m_s = math.sqrt(body.dynamics.brake_m_s2 * length(course.path))
@@ -226,7 +249,9 @@ def near_wall(rollouts: Rollouts) -> Floats:
 
     A robot asks for only a little more room than its route has. That centres it in a door, and does not keep it out.
     """
-    (speeds_m_s, steps), body, course = rollouts.crashes.T, rollouts.body, rollouts.course
+    speeds_m_s, steps = rollouts.crashes.T
+    body = rollouts.body
+    course = rollouts.course
     wanted_m = min(body.wall_m + WALL_M, course.narrowest_m + 0.5 * WALL_M)
     lacks = measure_wall_nearness(rollouts.tracks, course.clearances, Room(body.box, Margin(wanted_m)), WALL_M)
     lacks *= body.top_m_s / course.paces_m_s.item(0)  # progress counts more on a slow route
@@ -245,7 +270,8 @@ def near_teammate(rollouts: Rollouts) -> Floats | None:
 
 def detour(rollouts: Rollouts) -> Floats | None:
     """Driving through a teammate that is not about to move. So a robot goes round where it can, however it hastens."""
-    position, ground_m = rollouts.snapshot.position, rollouts.body.ground_m
+    position = rollouts.snapshot.position
+    ground_m = rollouts.body.ground_m
     discs = []
     for mate in rollouts.snapshot.teammates:
         here, _, soon = mate.intention[:3].tolist()
@@ -274,7 +300,8 @@ def in_doorway(rollouts: Rollouts) -> Floats | None:
 
     A person who is held up stands, and so no forecast shows that they want to pass.
     """
-    snapshot, doors = rollouts.snapshot, rollouts.snapshot.floor.doors
+    snapshot = rollouts.snapshot
+    doors = rollouts.snapshot.floor.doors
     if not snapshot.forecasts:
         return None
     is_wanted = np.zeros(len(doors.middles), np.bool_)
@@ -294,7 +321,8 @@ def in_doorway(rollouts: Rollouts) -> Floats | None:
 
 def parked_in_door(rollouts: Rollouts) -> Floats | None:
     """For an escort behind somebody who stays: ending in a door or at its mouth. The leader places all other robots."""
-    snapshot, doors = rollouts.snapshot, rollouts.snapshot.floor.doors
+    snapshot = rollouts.snapshot
+    doors = rollouts.snapshot.floor.doors
     if not snapshot.task.escorts or np.ptp(rollouts.enough_m) > 0.0:
         return None
     near = np.flatnonzero(np.hypot(*(doors.middles - snapshot.position).T) < AT_DOOR_M)
@@ -310,7 +338,9 @@ def caught_in_door(rollouts: Rollouts) -> Floats | None:
     So it follows through only when they are so far ahead that it gets out, even if they turn round at once. It does not
     wait for a person who turns aside behind the door, because it would lose sight of them.
     """
-    snapshot, body, doors = rollouts.snapshot, rollouts.body, rollouts.snapshot.floor.doors
+    snapshot = rollouts.snapshot
+    body = rollouts.body
+    doors = rollouts.snapshot.floor.doors
     forecast = snapshot.forecasts.get(snapshot.task.escorts or "")
     if not body.backs_m_s or forecast is None or forecast.is_lost or rollouts.is_settled or snapshot.yielding:
         return None
@@ -320,9 +350,11 @@ def caught_in_door(rollouts: Rollouts) -> Floats | None:
         or doors.widths_m[row := away_m.argmin()] > 2.0 * body.radius_m + PASSES_M
     ):
         return None
-    middle, axis = complex(*doors.middles[row]), 1.0j * complex(*doors.across[row])
+    middle = complex(*doors.middles[row])
+    axis = 1.0j * complex(*doors.across[row])
     axis *= math.copysign(1.0, ((complex(*forecast.likely[0, :2]) - middle) / axis).real)
-    person, mouth_m = (forecast.likely[:, :2] @ (1.0, 1.0j) - middle) / axis, doors.mouths(body.radius_m).item(row, 4)
+    person = (forecast.likely[:, :2] @ (1.0, 1.0j) - middle) / axis
+    mouth_m = doors.mouths(body.radius_m).item(row, 4)
     x, y, headings_rad, speeds_m_s, _ = np.moveaxis(rollouts.tracks[:, :-1], 2, 0)
     brakes_m = speeds_m_s * (body.period_s + 0.5 * np.abs(speeds_m_s) / body.dynamics.brake_m_s2)
     stops_m = ((x + 1.0j * y + brakes_m * np.exp(1.0j * headings_rad) - middle) / axis).real
@@ -336,12 +368,14 @@ def caught_in_door(rollouts: Rollouts) -> Floats | None:
 
 def behind_door(rollouts: Rollouts) -> Floats | None:
     """Closing up to a teammate that is slow in a door near a person. That teammate may have to back out."""
-    snapshot, body = rollouts.snapshot, rollouts.body
+    snapshot = rollouts.snapshot
+    body = rollouts.body
     if body.outline is None or not snapshot.forecasts:
         return None
     discs = []
     for mate in snapshot.teammates:
-        (x, y), end = mate.intention[0].tolist(), mate.intention[-1]
+        x, y = mate.intention[0].tolist()
+        end = mate.intention[-1]
         if mate.goes_first and math.dist((x, y), end) < BACKS_M and is_in_door(snapshot.floor.possible, (x, y)):
             discs.append((x, y, x, y, body.ground_m + mate.ground_m + BACKS_M))
     return DOORWAY * measure_depths(rollouts.tracks, np.array(discs), STAYS_MOMENT) if discs else None
@@ -360,7 +394,8 @@ def past_person(rollouts: Rollouts) -> Floats | None:
 
     The guard would refuse that. So the robot turns on the spot first.
     """
-    snapshot, scene = rollouts.snapshot, rollouts.snapshot.scene
+    snapshot = rollouts.snapshot
+    scene = rollouts.snapshot.scene
     if snapshot.yielding is None or snapshot.yielding.bay is None:
         return None
     hazards = (*scene.persons, *(() if scene.scan is None else scene.scan.passers_by))
@@ -399,16 +434,20 @@ def near_blind_corner(rollouts: Rollouts) -> Floats | None:
 
     So an escort takes it on a line from which it sees round it in time, and on which the guard need not slow it.
     """
-    snapshot, costs = rollouts.snapshot, []
+    snapshot = rollouts.snapshot
+    costs = []
     for one in () if _is_leaving_flight(snapshot) else snapshot.scene.persons:
         if one.creep_m_s:
             # The outline of a set that has grown past the robot is no corner, and would bar its way like a wall.
             rows = np.isin(one.places @ (1.0, 1.0j), snapshot.floor.corners[:, 1] @ (1.0, 1.0j))
-            corners, room_m = one.places[rows], np.full(rows.sum(), BLIND_M if one.top_m_s else PASSED_M)
+            corners = one.places[rows]
+            room_m = np.full(rows.sum(), BLIND_M if one.top_m_s else PASSED_M)
             if (forecast := snapshot.forecasts.get(one.who or "")) is not None:
-                first, second = forecast.paths[:, 0], forecast.paths[:, 1]
+                first = forecast.paths[:, 0]
+                second = forecast.paths[:, 1]
                 room_m[~is_expected_at(corners, first, (second - first) / MOMENT_S)] = PASSED_M
-            standing, weights = np.repeat(corners[:, None], MOMENTS, axis=1), np.full((len(corners), MOMENTS), BLIND)
+            standing = np.repeat(corners[:, None], MOMENTS, axis=1)
+            weights = np.full((len(corners), MOMENTS), BLIND)
             # The zone in which a robot crawls may fill the corridor. No line avoids it, and waiting gains nothing.
             touch_m = np.minimum(one.touch_m[rows], rollouts.body.radius_m + rollouts.body.pose_error_m + WIDEST_M)
             wanted_m = np.maximum(touch_m + room_m, 0.0)  # none where the person is still far behind
@@ -467,7 +506,8 @@ def _has_to_catch_up(rollouts: Rollouts) -> bool:
 
     It would else stay wherever it sees far along a corridor, and never drive through the shadow of a cabinet.
     """
-    floor, task = rollouts.snapshot.floor, rollouts.snapshot.task
+    floor = rollouts.snapshot.floor
+    task = rollouts.snapshot.task
     is_for_ranges = floor.team_links.radio is not None and floor.person_links.radio is None
     return is_for_ranges and not task.behind and length(rollouts.course.path) > LAGS_M
 
@@ -479,7 +519,9 @@ def price_links(rollouts: Rollouts, so_far: Floats, cheapest: int) -> Floats:
     that has no forecast of a person takes that person's first escort for the end of the chain.
     """
     snapshot = rollouts.snapshot
-    mates, forecasts, floor = snapshot.teammates, snapshot.forecasts, snapshot.floor
+    mates = snapshot.teammates
+    forecasts = snapshot.forecasts
+    floor = snapshot.floor
     members = np.array([standing_at(snapshot.base), *(one.intention for one in mates)])
     ends = (
         one.task is not None and not one.task.behind and one.task.escorts not in (None, *forecasts) for one in mates
@@ -498,6 +540,15 @@ def price_links(rollouts: Rollouts, so_far: Floats, cheapest: int) -> Floats:
     enough_m = rollouts.enough_m.tolist()
     trusted = TRUSTED_MOMENT if max(enough_m) - min(enough_m) > WALKS_M else MOMENTS
     return measure_breaks(
-        rollouts.tracks, so_far, members, paths, chances, np.array([*weights, OUT_OF_CONTACT, OUT_OF_SIGHT]),
-        floor.mate_links.tables, floor.team_links.tables, floor.person_links.tables, cheapest, trusted,
-    )  # fmt: skip
+        rollouts.tracks,
+        so_far,
+        members,
+        paths,
+        chances,
+        np.array([*weights, OUT_OF_CONTACT, OUT_OF_SIGHT]),
+        floor.mate_links.tables,
+        floor.team_links.tables,
+        floor.person_links.tables,
+        cheapest,
+        trusted,
+    )

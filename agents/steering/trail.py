@@ -28,7 +28,8 @@ That is longer than a lease, for which a leader that is cut off with the robot g
 SOONER: Final = 0.1
 """There a robot also retreats after this share of ``retreat_after_s``: the radio's shadow is the likeliest cause."""
 
-PITCH_M, MOST_POINTS = 0.1, 60
+PITCH_M = 0.1
+MOST_POINTS = 60
 """The least distance between two points of the trail, and their greatest number."""
 
 ROOM_M: Final = 1.0
@@ -71,7 +72,9 @@ class RetreatTrail:
         Returns:
             (n, 2): the trail, from the position backwards.
         """
-        points, has_news, self._led_s = self._points, heard_s > self._led_s, now_s
+        points = self._points
+        has_news = heard_s > self._led_s
+        self._led_s = now_s
         if points and not self._space.share_level(points[0][0], position):
             points.clear()  # no robot retreats back across a gate
         is_there = bool(points) and math.dist(points[0][0], position) < PITCH_M

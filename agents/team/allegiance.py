@@ -84,7 +84,9 @@ class Allegiance:
         now_s: float,
         load: Callable[[], float | None] = lambda: None,
     ) -> None:
-        self.name, self.incarnation, self._load = name, incarnation, load
+        self.name = name
+        self.incarnation = incarnation
+        self._load = load
         self.is_restarted = promise is not None
         """Whether an earlier process of this voter has taken part in the team."""
         self.election = Election(
@@ -104,7 +106,8 @@ class Allegiance:
         self._election_s = self._membership_s = now_s
         self._recorded = TermChange(incarnation=incarnation, standing="", leads=None, obeys=None)
         """The last record of whom this peer obeys, and whether it leads."""
-        self._lapsed_s, self._warns_s = -math.inf, math.inf
+        self._lapsed_s = -math.inf
+        self._warns_s = math.inf
         """When this peer's lease last expired, and when it warns unless it obeys a leader again."""
         self._effects: list[Effect] = []
 
@@ -161,7 +164,8 @@ class Allegiance:
         Returns:
             Why the order does not count; empty if it does, for as long as its term is obeyed.
         """
-        term, before = Term(epoch=authority.epoch, leader=sender, incarnation=incarnation), self.obeyed(now_s)
+        term = Term(epoch=authority.epoch, leader=sender, incarnation=incarnation)
+        before = self.obeyed(now_s)
         refusal = self.election.obedience.take(kind, authority, term, warrant, now_s)
         if self.obeyed(now_s) != before:
             self._election_s = AT_ONCE_S  # the election has to notice that another leader is obeyed now
@@ -175,7 +179,8 @@ class Allegiance:
             now_s: the present time.
         """
         self._note_terms(self.election.lease_until_s, until_s, now_s)
-        effects, self._effects = self._effects, []
+        effects = self._effects
+        self._effects = []
         return effects
 
     def given_after_s(self, warrant: Warrant) -> float:
@@ -204,7 +209,9 @@ class Allegiance:
         word: core.PeerSaid | Written | None = None
         if isinstance(event, Heard):
             envelope = event.envelope
-            peer, incarnation, body = envelope.sender, envelope.incarnation, envelope.body
+            peer = envelope.sender
+            incarnation = envelope.incarnation
+            body = envelope.body
             if self.membership.refresh(peer, incarnation, now_s):
                 self._membership_s = self.membership.due_s
             else:
@@ -217,7 +224,8 @@ class Allegiance:
                 self.election.hasten(now_s)
                 self._election_s = now_s
         elif isinstance(event, Written):
-            word, written = event, self._writing.popleft() if self._writing else self._stored
+            word = event
+            written = self._writing.popleft() if self._writing else self._stored
             if event.failure:
                 self._write_s = now_s + WRITE_AGAIN_S
             else:
@@ -234,7 +242,8 @@ class Allegiance:
             self._effects.append(self._persist(self._file, INSTRUCTIONS))
         if not self._effects:
             return ()
-        effects, self._effects = self._effects, []
+        effects = self._effects
+        self._effects = []
         return effects
 
     def _vote(self, effects: Iterable[ElectionEffect], now_s: float) -> None:
@@ -258,7 +267,8 @@ class Allegiance:
                     self._log("info", f"following leader {term.leader} in epoch {term.epoch}")
                 case ObeysNobody(reason):
                     self._log("warning" if now_s < self._lapsed_s + RARE_LAPSE_S else "info", reason)
-                    self._lapsed_s, self._warns_s = now_s, now_s + BRIEF_LAPSE_S
+                    self._lapsed_s = now_s
+                    self._warns_s = now_s + BRIEF_LAPSE_S
 
     def _persist(self, content: bytes, token: int) -> Persist:
         """Write the voter's file with the instructions known now."""
@@ -283,7 +293,9 @@ class Allegiance:
         A peer that hung finds out late that a lease ran out. The record says when that was.
         """
         before = self._recorded
-        standing, leads, obeys = self.election.standing.value, self.term, self.obeyed(now_s)
+        standing = self.election.standing.value
+        leads = self.term
+        obeys = self.obeyed(now_s)
         if standing == before.standing and leads == before.leads and obeys == before.obeys:
             return
         self._recorded = change = structs.replace(before, standing=standing, leads=leads, obeys=obeys)

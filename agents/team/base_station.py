@@ -49,8 +49,13 @@ class BaseStation:
         now_s: float,
         ground: Callable[[], GroundReport | None] = lambda: None,
     ) -> None:
-        self._team, self._radio, self._links, self._revision = team, radio, links, revision
-        self._orders, self._reports, self._ground = orders, reports, ground
+        self._team = team
+        self._radio = radio
+        self._links = links
+        self._revision = revision
+        self._orders = orders
+        self._reports = reports
+        self._ground = ground
         self._report = SelfReport(rates, "base_station", team.envelope.radius_m, now_s)
         self._others = (team.first_person.name, *team.robots)
         self._expected = 1 + len(team.robots) + team.all_announce
@@ -81,7 +86,8 @@ class BaseStation:
         return effects
 
     def _judge_network(self, state: State) -> Connectivity:
-        latest, places = self._orders.latest, {self._team.base: state.position}
+        latest = self._orders.latest
+        places = {self._team.base: state.position}
         for peer in self._others:
             body = self._reports.body(peer)
             if body is not None:

@@ -13,7 +13,8 @@ from agents.briefing import Team
 from agents.role import Effect, Event, Heard, Publish
 from protocol.messages import DeploymentOrder, Point, RouterDown
 
-SOON_S, REPEAT_S = 0.5, 3.0
+SOON_S = 0.5
+REPEAT_S = 3.0
 """A carrier repeats a new report at the first interval, and at the second when it is older than that."""
 
 PAUSE_S: Final = 5.0
@@ -82,7 +83,8 @@ class CarriedRouters:
     def put_down(self, router: str, how: PutDown) -> None:
         """Note that this peer has put a router down. Only the first call for a router counts."""
         if router not in self._reports_s:
-            self.down[router], self._reports_s[router] = how, -math.inf
+            self.down[router] = how
+            self._reports_s[router] = -math.inf
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take in a carrier's report or the leader's list, or publish the reports that are due."""

@@ -26,7 +26,8 @@ NEAR_M: Final = 8.0
 NEAREST: Final = 2
 """A robot gets every state of so many nearest teammates. In a file, these are the one ahead and the one behind."""
 
-MEETS_M, MEETS_S = 1.5, 2.0
+MEETS_M = 1.5
+MEETS_S = 2.0
 """Two robots are about to meet if their velocities bring their bodies so near within so long."""
 
 LOOK_S: Final = 0.29
@@ -56,8 +57,10 @@ def needs_states(hearer: str, sender: str, robots: Mapping[str, Disc], tasks: Se
 
 def _least_gap_m(one: Disc, other: Disc) -> float:
     """The gap between two bodies at their closest approach within :data:`MEETS_S`."""
-    x, y = other.position[0] - one.position[0], other.position[1] - one.position[1]
-    u, v = other.velocity[0] - one.velocity[0], other.velocity[1] - one.velocity[1]
+    x = other.position[0] - one.position[0]
+    y = other.position[1] - one.position[1]
+    u = other.velocity[0] - one.velocity[0]
+    v = other.velocity[1] - one.velocity[1]
     time_s = min(max(-(x * u + y * v) / max(u * u + v * v, 1e-9), 0.0), MEETS_S)
     return math.hypot(x + time_s * u, y + time_s * v) - one.radius_m - other.radius_m
 
@@ -91,13 +94,19 @@ class ClosePeers:
         is_near: Mapping[str, Callable[[float, Point, float], bool]],
         space: Space,
     ) -> None:
-        self._space, self._traits = space, team.robots
+        self._space = space
+        self._traits = team.robots
         self.names: tuple[str, ...] = team.peers
         """Replaced whole, so that other threads may read it."""
-        self._name, self._robots = name, [robot for robot in team.robots if robot != name]
-        self._direction, self._orders, self._reports, self._is_near = direction, orders, reports, is_near
+        self._name = name
+        self._robots = [robot for robot in team.robots if robot != name]
+        self._direction = direction
+        self._orders = orders
+        self._reports = reports
+        self._is_near = is_near
         self._near: list[str] = []
-        self._looked_s, self._position = -math.inf, team.starts[name]
+        self._looked_s = -math.inf
+        self._position = team.starts[name]
         """When and where it has last looked."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
@@ -105,9 +114,11 @@ class ClosePeers:
         if not isinstance(event, Woken):
             return ()
         if now_s >= self._looked_s + LOOK_S:
-            here, order = event.position, self._orders.latest
+            here = event.position
+            order = self._orders.latest
             self._near = self._find_robots(here, now_s)
-            self._looked_s, self._position = now_s, here
+            self._looked_s = now_s
+            self._position = here
             self._near += [person for person, is_near in self._is_near.items() if is_near(NEAR_M, here, now_s)]
             edges = () if order is None else order.edges
             self._near += [end for ends in edges if self._name in ends for end in ends]
@@ -117,18 +128,22 @@ class ClosePeers:
 
     def _find_robots(self, here: Point, now_s: float) -> list[str]:
         """The robots that need every state because of where they are."""
-        space, order = self._space, self._orders.in_force(now_s)
+        space = self._space
+        order = self._orders.in_force(now_s)
         places = {robot: self._reports.heard_at(robot) for robot in self._robots}
         near = [robot for robot, place in places.items() if place is None or space.from_above_m(here, place) <= NEAR_M]
         if order is None or order.gap is not None:
             return near
         if self._name not in self._traits:  # the base station never moves
             return []
-        (x, y), since_s = space.project(self._position, here), now_s - self._looked_s
+        x, y = space.project(self._position, here)
+        since_s = now_s - self._looked_s
         velocity = (here[0] - x) / since_s, (here[1] - y) / since_s
         discs = {self._name: Disc(here, velocity, self._traits[self._name].radius_m)}
         for robot in near:  # one on another level hides no teammate, and gets every state
             if (state := self._reports.state(robot)) is not None and space.share_level(here, state.position):
-                (x, y), (u, v), age_s = state.position, state.velocity, now_s - self._reports.reported_s(robot)
+                x, y = state.position
+                u, v = state.velocity
+                age_s = now_s - self._reports.reported_s(robot)
                 discs[robot] = Disc((x + age_s * u, y + age_s * v), (u, v), self._traits[robot].radius_m)
         return [robot for robot in near if robot not in discs or needs_states(robot, self._name, discs, order.tasks)]

@@ -30,7 +30,9 @@ class DataRoutes:
     next_s = math.inf
 
     def __init__(self, team: Team, radio: Radio, channels: Mapping[str, ChannelKind], name: str) -> None:
-        self._team, self._name, self._channels = team, name, channels
+        self._team = team
+        self._name = name
+        self._channels = channels
         self._helpers = () if radio.is_relayed else tuple(team.robots)
         self._linked = frozenset[str]()
         """The peers whose tokens are there. Replaced whole, so that other threads may read it."""
@@ -79,7 +81,10 @@ def describe_arrival(arrival: Arrival, now_s: float) -> Carried:
     """The record of a message that arrives now."""
     datum = arrival.datum
     return Carried(
-        sender=datum.sender, channel=datum.channel, length_bytes=len(datum.payload), links=arrival.links,
+        sender=datum.sender,
+        channel=datum.channel,
+        length_bytes=len(datum.payload),
+        links=arrival.links,
         text=datum.payload.decode(errors="replace") if arrival.kind == "text" else "",
         took_s=max(now_s - datum.taken_s, 0.0),
-    )  # fmt: skip
+    )

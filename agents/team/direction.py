@@ -78,19 +78,31 @@ class Direction:
     next_s = math.inf
 
     def __init__(
-        self, team: Team, allegiance: Allegiance, orders: StandingOrders, silences: Silences, now_s: float, *,
+        self,
+        team: Team,
+        allegiance: Allegiance,
+        orders: StandingOrders,
+        silences: Silences,
+        now_s: float,
+        *,
         drives_in_parts: bool,
-    ) -> None:  # fmt: skip
-        self.drives_in_parts, self.acts = drives_in_parts, False
+    ) -> None:
+        self.drives_in_parts = drives_in_parts
+        self.acts = False
         self.areas: tuple[MapArea, ...] = ()
         """The obstacles that go out with this voter's tasks (:mod:`agents.mapping.part_map`)."""
-        self._allegiance, self._orders, self._silences = allegiance, orders, silences
-        self._voters, self._base = team.voters.voters, team.base
+        self._allegiance = allegiance
+        self._orders = orders
+        self._silences = silences
+        self._voters = team.voters.voters
+        self._base = team.base
         self._own = Term(epoch=0, leader=allegiance.name, incarnation=allegiance.incarnation)
         self._last: Directive | None = None
         self._order: DeploymentOrder | None = None
         self._offers: dict[str, _Offer] = {}
-        self._begins_s, self._directed_s, self._sequence = now_s + BEGINS_S, now_s, 0
+        self._begins_s = now_s + BEGINS_S
+        self._directed_s = now_s
+        self._sequence = 0
 
     @property
     def term(self) -> Term | None:
@@ -128,7 +140,8 @@ class Direction:
         """What this voter is to follow, and for how much longer; None: it holds."""
         left_s = 0.0
         if (order := self._orders.in_force(now_s)) is not None:
-            left_s, term = self._allegiance.obeyed_until_s - now_s, self._allegiance.followed
+            left_s = self._allegiance.obeyed_until_s - now_s
+            term = self._allegiance.followed
             if order is not self._order and term is not None:
                 self._order, self._last = order, Directive(term, order.tasks, order.gap, now_s)
         if self.drives_in_parts and self._last is not None:
@@ -186,7 +199,9 @@ class Direction:
         return self._voters.index(voter) < self._voters.index(self._own.leader)
 
     def _follow(self, offer: _Offer, now_s: float) -> None:
-        self._last, self._order, self._directed_s = offer.directive, None, now_s
+        self._last = offer.directive
+        self._order = None
+        self._directed_s = now_s
 
     def _should_act(self, now_s: float) -> bool:
         heard = {*self._voters} - {*self._silences.names(now_s)}

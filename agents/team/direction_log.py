@@ -26,12 +26,14 @@ class DirectionLog:
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - any event may change it
         """Record what is new."""
-        direction, last = self._direction, self._direction.last
+        direction = self._direction
+        last = self._direction.last
         gap = None if last is None or last.gap is None or last.term != direction.term else last.gap
         news = direction.acts, gap and (gap.silent, gap.closers, gap.is_assumed, gap.closes_in_s is None, gap.agents)
         if news == self._recorded:
             return ()
-        self._recorded, posts = news, {}
+        self._recorded = news
+        posts = {}
         if last is not None and gap is not None:
             posts = {task.robot: task.goal for task in last.tasks if task.robot in gap.closers}
         return (Record(Directed(acts=direction.acts, gap=gap, posts=posts)),)

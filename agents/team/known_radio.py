@@ -39,7 +39,8 @@ class KnownRadio:
 
     def __init__(self, radio: Radio, voters: Collection[str], now_s: float) -> None:
         self.map = self._first = radio.model.known
-        self._voters, self._agreed_s = voters, now_s
+        self._voters = voters
+        self._agreed_s = now_s
         self._models: dict[LinkModel, LinkModel] = {}
 
     def inform(self, links: LinkModel) -> LinkModel:
@@ -56,7 +57,8 @@ class KnownRadio:
         """Put a map into force that all others have been told of."""
         self._agreed_s = now_s
         if known != self.map:
-            self.map, self._models = known, {}
+            self.map = known
+            self._models = {}
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take a better map, and pass on one that the others lack."""

@@ -22,7 +22,8 @@ from protocol.messages import Intent, LastReport, Point, State, Term
 MOST_WAYPOINTS: Final = 1000
 """Waypoints remembered of the way that each robot has come; it says far fewer."""
 
-PASSES_S, SILENT_S = 3.0, 1.0
+PASSES_S = 3.0
+SILENT_S = 1.0
 """How long after a change of leader a voter passes on robots' reports, and after how long a robot counts as silent."""
 
 UNHEARD_S: Final = 1.5
@@ -69,11 +70,15 @@ class LatestReports:
         staged_robots: Collection[str] = (),
         robot_agents: Collection[str] = (),
     ) -> None:
-        self._space, self._staged_robots, self._robot_agents = space, staged_robots, robot_agents
+        self._space = space
+        self._staged_robots = staged_robots
+        self._robot_agents = robot_agents
         self._followed: tuple[Term | None, float] = None, -math.inf
         """The term that this peer follows, and since when."""
-        self._allegiance, self._is_there = allegiance, allegiance.is_there
-        self._agent, self._starts = agent, {agent: start, **(crew or {})}
+        self._allegiance = allegiance
+        self._is_there = allegiance.is_there
+        self._agent = agent
+        self._starts = {agent: start, **(crew or {})}
         self._known: dict[str, Known] = {}
         self._reported_s: dict[str, float] = {}
         """When each peer's last report came."""
@@ -89,7 +94,8 @@ class LatestReports:
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Remember a report, and whom this peer hears itself."""
         if isinstance(event, Heard):  # the most frequent first
-            peer, body = event.envelope.sender, event.envelope.body
+            peer = event.envelope.sender
+            body = event.envelope.body
             if isinstance(body, Intent if peer in self._starts else State):
                 if isinstance(body, State):
                     if body.hears is not None:
@@ -121,17 +127,27 @@ class LatestReports:
         return tuple(self._sum_up(peer, now_s) for peer in silent[:MOST_PASSED]) or msgspec.UNSET
 
     def _sum_up(self, peer: str, now_s: float) -> LastReport:
-        known, body = self._known[peer], self._known[peer].body
+        known = self._known[peer]
+        body = self._known[peer].body
         obeying, progress = (body.obeying, body.progress) if isinstance(body, State) else (None, None)
         return LastReport(
-            peer=peer, incarnation=known.incarnation, sequence=known.sequence,
-            age_s=round(max(now_s - self._reported_s[peer], 0.0), 2), position=body.position, velocity=body.velocity,
-            mode=body.mode, path=body.path, behind=self.behind(peer), obeying=obeying, progress=progress,
-        )  # fmt: skip
+            peer=peer,
+            incarnation=known.incarnation,
+            sequence=known.sequence,
+            age_s=round(max(now_s - self._reported_s[peer], 0.0), 2),
+            position=body.position,
+            velocity=body.velocity,
+            mode=body.mode,
+            path=body.path,
+            behind=self.behind(peer),
+            obeying=obeying,
+            progress=progress,
+        )
 
     def _take_passed(self, last: LastReport, now_s: float) -> None:
         """Take a report that another voter passes on, if it is a later one of a peer that is not heard here."""
-        peer, known = last.peer, self._known.get(last.peer)
+        peer = last.peer
+        known = self._known.get(last.peer)
         if peer == self._allegiance.name or self.body(peer) is not None:
             return
         if known is not None and (known.incarnation, known.sequence) >= (last.incarnation, last.sequence):
@@ -142,9 +158,13 @@ class LatestReports:
         elif peer in self._staged_robots:
             self._behind[peer] = last.behind[:MOST_WAYPOINTS]
             body = State(
-                position=last.position, velocity=last.velocity, mode=last.mode, path=last.path, obeying=last.obeying,
+                position=last.position,
+                velocity=last.velocity,
+                mode=last.mode,
+                path=last.path,
+                obeying=last.obeying,
                 progress=last.progress,
-            )  # fmt: skip
+            )
         else:
             return
         self._known[peer], self._reported_s[peer] = Known(body, last.incarnation, last.sequence), now_s - last.age_s
@@ -157,7 +177,8 @@ class LatestReports:
         known = self._known.get(robot)
         before = known.body if known is not None else None
         if isinstance(before, State) and before.path[1:2] != now.path[1:2] and not _turned(now):
-            ahead, passed = {now.position, *now.path[1:]}, [before.position]
+            ahead = {now.position, *now.path[1:]}
+            passed = [before.position]
             if not ahead.isdisjoint(before.path):
                 passed = [*takewhile(lambda place: place not in ahead, before.path[1:])]
             self._behind[robot] = (*reversed(passed), *self._behind.get(robot, ()))[:MOST_WAYPOINTS]
@@ -199,7 +220,8 @@ class LatestReports:
         One that is not heard any more is supposed to have gone on as it said.
         """
         person = person or self._agent
-        known, start = self._known.get(person), self._starts[person]
+        known = self._known.get(person)
+        start = self._starts[person]
         if known is None or not isinstance(known.body, Intent):
             return () if start is None else (start,)
         intent = known.body

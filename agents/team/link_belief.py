@@ -29,7 +29,9 @@ from planning.links.nearest_links import find_nearest_links
 from planning.links.radio_links import NOTHING_DB
 from planning.radio.path_loss import path_loss_db
 
-SHADOW_M, LACK_M, FARTHEST_M = 6.0, 4.0, 12.0
+SHADOW_M = 6.0
+LACK_M = 4.0
+FARTHEST_M = 12.0
 """What a reading adds to the model falls to 1/e over the first distance, as shadowing does. What it takes away may be
 an unknown wall, and stays almost whole for half of the second distance. Beyond the third, a reading says nothing."""
 
@@ -45,7 +47,8 @@ GRAZING_DB: Final = 9.0
 WHOLE_DB: Final = GOOD_DB + 1.0
 """The least margin of a link that loses too few packets to tell, and has no signal strength."""
 
-SPREAD_DB, SURE = 3.0, 0.95
+SPREAD_DB = 3.0
+SURE = 0.95
 """The odds of reaching a person grow e-fold with each spread, up to this chance: the model may be wrong."""
 
 
@@ -91,13 +94,17 @@ class LinkBelief:
         ``model_db`` (m, n) is what the model says of them, for a caller who keeps that in a table.
         """
         model_db = self.predict_db(points[:, None], others) if model_db is None else model_db
-        margins_db, doubts_db = model_db.copy(), self._doubt_model(points, others, model_db)
+        margins_db = model_db.copy()
+        doubts_db = self._doubt_model(points, others, model_db)
         if self.measured.readings:
             ends, read_db, surprises_db = self._surprises
             rows, away_m = find_nearest_links(cdist(ends[:, 0], points), cdist(ends[:, 1], others), FARTHEST_M)
             is_near = rows >= 0
-            rows, away_m, near_db = rows[is_near], away_m[is_near], model_db[is_near]
-            likeness, lost_db = np.exp(-away_m / SHADOW_M), read_db[rows] - near_db
+            rows = rows[is_near]
+            away_m = away_m[is_near]
+            near_db = model_db[is_near]
+            likeness = np.exp(-away_m / SHADOW_M)
+            lost_db = read_db[rows] - near_db
             # A link with a wall less has gained in the model what the reading may have had round that wall.
             credit_db = np.maximum(surprises_db[rows] + np.minimum(lost_db + WALL_DB, 0.0), 0.0) * likeness
             margins_db[is_near] += credit_db + np.minimum(surprises_db[rows], 0.0) * np.exp(-((away_m / LACK_M) ** 2))
@@ -151,7 +158,8 @@ class LinkBelief:
         """The doubt grows with the number of walls, which is read off the loss that the distance does not explain."""
         if (radio := self.links.radio) is None:
             return np.zeros_like(model_db)
-        known, lengths_m = radio.known, self.links.lengths_m(points[:, None], others)
+        known = radio.known
+        lengths_m = self.links.lengths_m(points[:, None], others)
         in_sight_db = radio.radio.budget_db - known.offset_db - path_loss_db(radio.radio, lengths_m, np.array(0))
         walls = (in_sight_db - model_db).clip(0.0) / max(known.wall_db, WALL_DB)
         return np.asarray(np.sqrt(np.polynomial.polynomial.polyval(walls, known.variances).clip(0.0)))
@@ -160,10 +168,13 @@ class LinkBelief:
     def _surprises(self) -> tuple[Floats, Floats, Floats]:
         """The ends (r, 2, 2) of the readings that tell anything, both ways; the model's margins; what they add."""
         readings = self.measured.readings
-        ends, measured_db = np.array([(one.ends, one.before) for one in readings]), [one.margin_db for one in readings]
-        p, q = ends[:, :, 0], ends[:, :, 1]
+        ends = np.array([(one.ends, one.before) for one in readings])
+        measured_db = [one.margin_db for one in readings]
+        p = ends[:, :, 0]
+        q = ends[:, :, 1]
         # A report is up to a second old, so it is no surprise if the model explains it anywhere on that stretch.
-        model_db, most_db = self.predict_db(p, q), self.drawn.expected_margins_db(p, q).max(axis=1)
+        model_db = self.predict_db(p, q)
+        most_db = self.drawn.expected_margins_db(p, q).max(axis=1)
         most_db = np.where(np.ptp(ends, axis=1).max(axis=(1, 2)) > MOVED_M, most_db, model_db.max(axis=1))
         known_db = np.where(np.equal(measured_db, math.inf), most_db.clip(WHOLE_DB), measured_db).clip(NOTHING_DB)
         surprises_db = known_db - known_db.clip(model_db.min(axis=1), most_db)

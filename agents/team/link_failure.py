@@ -20,7 +20,9 @@ WEAK_DB: Final = 7.0
 GAINED_DB: Final = 3.0
 """A smaller gain may be fading."""
 
-BREAK_S, RESTS_S, KEPT_S = 1.25, 4.0, 60.0
+BREAK_S = 1.25
+RESTS_S = 4.0
+KEPT_S = 60.0
 """A break counts after the first time. The person stands by the second time after it. A record is forgotten when the
 link has been ample for the third, because the building may have changed."""
 
@@ -44,9 +46,16 @@ def locate_particles(places: Floats, space: Space) -> tuple[Point, float]:
 
 
 def follow_failure(
-    last: LinkFailure | None, margin_db: float, person: Point | None, radios: tuple[Point, ...], space: Space,
-    now_s: float, *, is_seen: bool = False, error_m: float = 0.0,
-) -> LinkFailure | None:  # fmt: skip
+    last: LinkFailure | None,
+    margin_db: float,
+    person: Point | None,
+    radios: tuple[Point, ...],
+    space: Space,
+    now_s: float,
+    *,
+    is_seen: bool = False,
+    error_m: float = 0.0,
+) -> LinkFailure | None:
     """The record after one more look at a person's link; None if there is nothing to remember.
 
     Args:
@@ -66,7 +75,8 @@ def follow_failure(
     state = "holds" if last is None else last.state
     away_m = 0.0 if last is None else apart_m(person, last.place) - error_m - last.error_m
     if (state == "holds" and margin_db < WEAK_DB) or (state == "weak" and margin_db < FAILING_DB):
-        new, state = LinkFailure(person, radios, now_s, now_s, error_m=error_m), "weak"
+        new = LinkFailure(person, radios, now_s, now_s, error_m=error_m)
+        state = "weak"
         if last is not None and away_m <= SAME_M:
             new = new._replace(breaks_s=last.breaks_s, lost_at=last.lost_at, had_broken=last.had_broken)
             if now_s < last.failed_s + RESTS_S:  # the link flickers while the person goes back

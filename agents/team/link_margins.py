@@ -122,7 +122,8 @@ class Margins:
     @cached_property
     def routes_db(self) -> dict[str, float]:
         """Peer that has a route to the base station → the least margin on its best route, dB. O(n²)."""
-        found, border = {}, {self.base: math.inf}
+        found = {}
+        border = {self.base: math.inf}
         peers = sorted({end for ends in self.links_db for end in ends})
         while border:
             peer = max(border, key=border.__getitem__)
@@ -162,7 +163,8 @@ def margin_db(link: MeasuredLink, sensitivity_dbm: float, *, has_routers: bool =
     if not link.signal_dbm:
         return by_delivery_db
     by_signal_db = link.signal_dbm - sensitivity_dbm
-    mean_db, is_direct = 0.5 * (by_signal_db + by_delivery_db), link.by == "driver" or not has_routers
+    mean_db = 0.5 * (by_signal_db + by_delivery_db)
+    is_direct = link.by == "driver" or not has_routers
     if is_direct and by_signal_db < FAILING_DB:
         # Many radios hear better than their stated sensitivity, so only lost packets make a margin negative.
         return min(mean_db, max(by_signal_db, 0.0))

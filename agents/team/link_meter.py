@@ -40,7 +40,8 @@ STEADY: Final = 5
 COUNTED: Final = 8
 """The delivery rate of ranges is counted over so many periods."""
 
-NEWS_DB, NEWS_SHARE = 5.0, 0.2
+NEWS_DB = 5.0
+NEWS_SHARE = 0.2
 """A link to a person is reported early if its signal or its delivery has changed by so much. The advice rests on it."""
 
 LEAST_SHARE: Final = 0.01
@@ -81,7 +82,8 @@ class LinkMeter:
         self._told: frozenset[str] | None = None
         """The peers that the last report gave a link that holds."""
         self._told_links: Mapping[str, MeasuredLink] = {}
-        self._told_s, self._tells_s = -math.inf, math.inf
+        self._told_s = -math.inf
+        self._tells_s = math.inf
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Note a range to a team member; look at the links when woken."""
@@ -101,7 +103,8 @@ class LinkMeter:
                 links[other] = MeasuredLink(to=other, by="driver", delivery=1.0)
             for other in links.keys() & signals_dbm.keys():
                 links[other] = structs.replace(links[other], signal_dbm=float(min(round(signals_dbm[other]), -1)))
-            self._inputs, self.links = inputs, links
+            self._inputs = inputs
+            self.links = links
             holding = self._holding()
             if (self.links or self._told) and holding != self._told:
                 is_lost = self._told is None or not self._told <= holding
@@ -112,7 +115,9 @@ class LinkMeter:
             return ()
         holding = self._holding()
         self._tells_s = now_s + (REPEAT_S if holding == self._told else AGAIN_S)
-        self._told, self._told_s, self._told_links = holding, now_s, self.links
+        self._told = holding
+        self._told_s = now_s
+        self._told_links = self.links
         report = LinkReport(links=tuple(self.links.values()))
         return Publish(report), Record(Measured(links=report.links))
 

@@ -109,7 +109,8 @@ def _first_stage(scene: Scene, link: NamedEdge) -> int | None:
         return next((number for number, one in enumerate(moments) if _first_stage(one, link) is not None), None)
     for person in scene.crew.keys() & link:
         scene = replace(scene, agent=person, may_be=scene.crew[person])
-    motion, links = scene.motion, LinkModel.of(scene.environment)
+    motion = scene.motion
+    links = LinkModel.of(scene.environment)
     moving = {}
     if motion is not None:
         # A router that is somewhere on its way is where it always is.
@@ -130,7 +131,8 @@ def _first_stage(scene: Scene, link: NamedEdge) -> int | None:
     if not _links_all(links) and not links.direct(both[0].waypoints[-1], both[1].waypoints[-1]):
         return None
     # If two see each other from a stage on, they do from any later one on.
-    low, high = 0, len(both[0].stages) - 1
+    low = 0
+    high = len(both[0].stages) - 1
     while low < high:
         middle = (low + high) // 2
         if _see_each_other(links, motion, both, middle):

@@ -70,7 +70,10 @@ class LinkWatch:
         missed: Callable[[], Collection[str]] = tuple,
     ) -> None:
         self._missed = missed
-        self._peers, self._hears, self._measured, self._inform = frozenset(peers), hears, measured, inform
+        self._peers = frozenset(peers)
+        self._hears = hears
+        self._measured = measured
+        self._inform = inform
         self.routers = RouterWatch(peers, hears)
         self._silences: dict[frozenset[str], _Silence] = {}
         self._found_s: dict[PlacePair, float] = {}
@@ -96,7 +99,8 @@ class LinkWatch:
         if silence is None or now_s > silence.looked_s + LOOKED_S:
             silence = self._silences[key] = _Silence(places, now_s, now_s)
         elif any(math.dist(*pair) > STOOD_M for pair in zip(silence.places, places, strict=True)):
-            silence.places, silence.since_s = places, now_s
+            silence.places = places
+            silence.since_s = now_s
         silence.looked_s = now_s
         if now_s >= silence.since_s + PATIENCE_S:
             silence.dead = True
@@ -121,7 +125,8 @@ class LinkWatch:
 
     def _hear(self, one: str, other: str) -> bool:
         """Whether both hear each other, as far as they say."""
-        first, second = self._hears(one), self._hears(other)
+        first = self._hears(one)
+        second = self._hears(other)
         return (first is None or other in first) and (second is None or one in second)
 
 

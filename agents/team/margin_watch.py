@@ -31,7 +31,8 @@ PROVEN_S: Final = 1.0
 STEADY_S: Final = 2.0
 """A route counts as good once it has been so for this time. A report may be almost as old."""
 
-KEPT_S, MOST_KEPT = 40.0, 100
+KEPT_S = 40.0
+MOST_KEPT = 100
 """Readings are remembered for so long. Of weak or broken links, one is kept for each metre, and the latest so many."""
 
 
@@ -60,19 +61,32 @@ class MarginWatch:
     next_s = math.inf
 
     def __init__(
-        self, team: Team, sensitivity_dbm: float | None, links: TeamLinks, silences: Silences,
-        position_of: Callable[[str], Point | None], routers: Callable[[], Mapping[str, Point]] = dict,
+        self,
+        team: Team,
+        sensitivity_dbm: float | None,
+        links: TeamLinks,
+        silences: Silences,
+        position_of: Callable[[str], Point | None],
+        routers: Callable[[], Mapping[str, Point]] = dict,
         locate: Callable[[str, float], tuple[Point | None, float, bool]] = lambda *_: (None, 0.0, False),
-        space: Space = ONE_FLOOR, carried: Callable[[], Set[str]] = frozenset,
-    ) -> None:  # fmt: skip
+        space: Space = ONE_FLOOR,
+        carried: Callable[[], Set[str]] = frozenset,
+    ) -> None:
         self.margins = Margins(team.base)
         self.holds: Callable[[str], bool | None] = lambda _: None
         """Says whether the chain to a person holds, which stands in for a margin that is not measured."""
-        self._locate, self._space, self._carried = locate, space, carried
+        self._locate = locate
+        self._space = space
+        self._carried = carried
         self._joined: set[str] = set()
         """The persons who have ever had a link."""
-        self._team, self._sensitivity_dbm, self._links, self._silences = team, sensitivity_dbm, links, silences
-        self._position_of, self._routers, self._looking = position_of, routers, Rhythm(LOOK_S, 0.0)
+        self._team = team
+        self._sensitivity_dbm = sensitivity_dbm
+        self._links = links
+        self._silences = silences
+        self._position_of = position_of
+        self._routers = routers
+        self._looking = Rhythm(LOOK_S, 0.0)
         self._read: dict[tuple[str, str], tuple[MeasuredLink, float]] = {}
         """One end and the other → the last report of that link, and the smoothed margin."""
         self._down_s: dict[tuple[str, str], float] = {}
@@ -91,15 +105,18 @@ class MarginWatch:
         return ()
 
     def _look(self, now_s: float) -> None:
-        team, unheard = self._team, set(self._silences.names(now_s))
+        team = self._team
+        unheard = set(self._silences.names(now_s))
         heard = {name: at for name in team.robots if (at := self._position_of(name)) is not None}
         if team.routers:
             unheard |= team.routers.keys() - {end for end, _ in self._links.reported(now_s)}
             heard |= {name: at for name, at in self._routers().items() if name in team.routers.keys() - unheard}
         measured = Margins(team.base, self._measure(unheard, now_s), persons=frozenset(team.persons))
         self._looks.append(_Look({**self._looks[-1].places, **heard}, measured))
-        then, steady = self._looks[0], set()
-        places, routes = dict(self.margins.good_places), dict(self.margins.good_routes)
+        then = self._looks[0]
+        steady = set()
+        places = dict(self.margins.good_places)
+        routes = dict(self.margins.good_routes)
         for name, looks in self._good_looks.items():
             route_db = measured.routes_db.get(name, math.inf if name in heard else -math.inf)
             route_db = -math.inf if unheard & {team.base, name} else route_db
@@ -111,15 +128,19 @@ class MarginWatch:
             elif route_db < FAILING_DB and name in routes and routes[name].failed_s == math.inf:
                 routes[name] = routes[name]._replace(failed_s=now_s)
         self.margins = replace(
-            measured, good_places=places, steady=frozenset(steady), good_routes=routes,
+            measured,
+            good_places=places,
+            steady=frozenset(steady),
+            good_routes=routes,
             places={name: at for name, at in heard.items() if name in team.robots},
             readings=self._list_readings(unheard, now_s),
             failures={name: one for name in team.persons if (one := self._follow(name, heard, unheard, now_s))},
-        )  # fmt: skip
+        )
 
     def _follow(self, name: str, robots: Mapping[str, Point], unheard: Set[str], now_s: float) -> LinkFailure | None:
         """The record of a person's link. A break farther up their route says nothing about the place where they are."""
-        last, route = self.margins.failures.get(name), self.margins.good_routes.get(name)
+        last = self.margins.failures.get(name)
+        route = self.margins.good_routes.get(name)
         measured = self._looks[-1].margins
         if (link_db := measured.joining_db(name)) is None:
             if (holds := self.holds(name)) is None:
@@ -143,7 +164,9 @@ class MarginWatch:
 
         A silent member may be dead, so its failed links say nothing. Its last good ones show where another could stand.
         """
-        (places, margins), before, present = self._looks[-1], self._looks[(len(self._looks) - 1) // 2].places, []
+        places, margins = self._looks[-1]
+        before = self._looks[(len(self._looks) - 1) // 2].places
+        present = []
         for link, link_db in margins.links_db.items():
             if link <= before.keys():
                 one, other = sorted(link)
@@ -162,14 +185,16 @@ class MarginWatch:
         return (*present, *weak, *good)
 
     def _has_moved(self, link: Set[str]) -> bool:
-        then, now = self._looks[0].places, self._looks[-1].places
+        then = self._looks[0].places
+        now = self._looks[-1].places
         return any(math.dist(then.get(end, now[end]), now[end]) > MOVED_M for end in link)
 
     def _measure(self, unheard: set[str], now_s: float) -> dict[frozenset[str], float]:
         if self._sensitivity_dbm is None:
             return {}
         found: dict[frozenset[str], float] = {}
-        team, routers = self._team, self._routers()
+        team = self._team
+        routers = self._routers()
         members = {team.base, *team.robots, *team.persons, *team.routers, *routers} - {*self._carried()}
         has_mute_routers = not routers.keys() <= team.routers.keys()
         for end, link in self._links.reported(now_s):

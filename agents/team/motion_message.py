@@ -51,7 +51,8 @@ def to_motion(
         scheduled = name not in schedule.unscheduled
         if not scheduled:  # then each piece is the whole way
             pieces[1:] = [pieces[0][-1:]] * (schedule.stage_count - 1)
-        waypoints, marks = pieces[0][:1], [0]
+        waypoints = pieces[0][:1]
+        marks = [0]
         for piece in pieces:
             waypoints += [place for before, place in pairwise(piece) if place != before]
             marks.append(len(waypoints) - 1)
@@ -66,9 +67,13 @@ def to_motion(
             )
         )
     return OrderedMotion(
-        plan=plan, revision=revision, first_stage=first_stage, released=released, ways=tuple(ways),
+        plan=plan,
+        revision=revision,
+        first_stage=first_stage,
+        released=released,
+        ways=tuple(ways),
         connection=connection,
-    )  # fmt: skip
+    )
 
 
 def to_schedule(motion: OrderedMotion) -> Schedule:
@@ -126,7 +131,8 @@ def _check(ways: tuple[MemberWay, ...]) -> None:
 
 def put_off(motion: OrderedMotion, stages: Mapping[str, int]) -> OrderedMotion:
     """The motion in which some scheduled members stand for so many stages first. It has to be certified anew."""
-    most, ways = max(stages.values(), default=0), []
+    most = max(stages.values(), default=0)
+    ways = []
     for way in motion.ways:
         own = stages.get(way.member, 0)
         ways.append(structs.replace(way, stages=(0,) * own + way.stages + way.stages[-1:] * (most - own)))
@@ -147,7 +153,8 @@ def _time(way: MemberWay) -> TimedPath:
     """The way, driven at full speed from 0 s on."""
     points = np.array(way.waypoints)
     points = points[np.append(True, np.any(np.diff(points, axis=0) != 0.0, axis=1))]
-    times_s, time_s = [0.0], 0.0
+    times_s = [0.0]
+    time_s = 0.0
     for length_m in np.hypot(*np.diff(points, axis=0).T):
         time_s = max(time_s + float(length_m) / way.speed_m_s, float(np.nextafter(time_s, np.inf)))
         times_s.append(time_s)

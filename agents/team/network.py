@@ -58,9 +58,12 @@ def describe_network(
         useful = [name not in routers or label[row] == label[[*places].index(base)] for row, name in enumerate(places)]
         places = {name: place for (name, place), counts in zip(places.items(), useful, strict=True) if counts}
         seen = seen[np.ix_(useful, useful)]
-    names, points, rows = list(places), list(places.values()), seen.tolist()
+    names = list(places)
+    points = list(places.values())
+    rows = seen.tolist()
     component, lambda2 = _join(tuple(map(tuple, rows)))
-    here, there = names.index(base), names.index(agent) if agent in places else None
+    here = names.index(base)
+    there = names.index(agent) if agent in places else None
     return Connectivity(
         links=tuple((points[i], points[j]) for i, j in combinations(range(len(points)), 2) if rows[i][j]),
         agent_visible=there is not None

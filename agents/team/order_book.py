@@ -33,11 +33,13 @@ class OrderBook:
         self.receipts = Receipts()
         self.unsent: list[LedgerEntry] = []
         """Entries that only this voter has, until they are passed on."""
-        self._allegiance, self._began_s = allegiance, began_s
+        self._allegiance = allegiance
+        self._began_s = began_s
 
     def add(self, entries: Iterable[LedgerEntry], *, is_shared: bool = False) -> None:
         """Merge entries into the ledger. ``is_shared`` says that the other voters probably have them already."""
-        before, self.ledger = self.ledger, self.ledger.merge(entries)
+        before = self.ledger
+        self.ledger = self.ledger.merge(entries)
         if self.ledger is not before:
             self._allegiance.remember(self.ledger)
             if not is_shared:

@@ -23,7 +23,8 @@ class PoseReporter:
     hears = frozenset[str]()
 
     def __init__(self, agent: Person, rates: Rates, read: Callable[[], Intent | None], now_s: float) -> None:
-        self._read, self._report = read, SelfReport(rates, "tracked_agent", agent.radius_m, now_s)
+        self._read = read
+        self._report = SelfReport(rates, "tracked_agent", agent.radius_m, now_s)
 
     @property
     def next_s(self) -> float:

@@ -33,11 +33,14 @@ class Probes:
     def __init__(self, team: Team, name: str) -> None:
         self.changes = 0
         """Rises whenever a peer begins to reply."""
-        self._base, self._is_base, self._peers = team.base, name == team.base, frozenset(team.peers)
+        self._base = team.base
+        self._is_base = name == team.base
+        self._peers = frozenset(team.peers)
         self.hears = frozenset({"probe_reply" if self._is_base else "probe"})
         lacks_peer = any(person not in team.peers for person in team.persons)
         self._replies = name in team.persons or (lacks_peer and name in team.robots)
-        self._probing, self._number = Rhythm(PERIOD_S, 0.0), 0
+        self._probing = Rhythm(PERIOD_S, 0.0)
+        self._number = 0
         self._recent: deque[tuple[int, float]] = deque(maxlen=round(COUNTS_S / PERIOD_S) + 1)
         """The numbers and times of the latest probes."""
         self._replied_s: dict[str, float] = {}
@@ -54,7 +57,8 @@ class Probes:
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Probe when that is due, reply, and note who has replied."""
         if isinstance(event, Heard):
-            sender, body = event.envelope.sender, event.envelope.body
+            sender = event.envelope.sender
+            body = event.envelope.body
             if isinstance(body, ProbeReply):
                 if any(number == body.number and now_s <= sent_s + COUNTS_S for number, sent_s in self._recent):
                     self._note(sender, now_s, now_s)

@@ -34,8 +34,10 @@ class RouterReport:
     hears = frozenset({"deployment"})
 
     def __init__(self, name: str, rates: Rates, locate: Callable[[], Point | None], now_s: float) -> None:
-        self._name, self._locate = name, locate
-        self._tracking, self._beating = Rhythm(1.0 / rates.control_hz, now_s), Rhythm(1.0 / rates.heartbeat_hz, now_s)
+        self._name = name
+        self._locate = locate
+        self._tracking = Rhythm(1.0 / rates.control_hz, now_s)
+        self._beating = Rhythm(1.0 / rates.heartbeat_hz, now_s)
         self._ordered: Point | None = None
         """Where the router has been put down, according to the leader."""
 

@@ -58,7 +58,8 @@ class RouterWatch:
     """
 
     def __init__(self, peers: Collection[str], hears: Callable[[str], frozenset[str] | None]) -> None:
-        self._peers, self._hears = frozenset(peers), hears
+        self._peers = frozenset(peers)
+        self._hears = hears
         self._chains: dict[str, _Chain] = {}
         """Person → the chain to them at the last look."""
         self._found_s: dict[str, float] = {}
@@ -94,9 +95,10 @@ class RouterWatch:
                 self._found_s |= dict.fromkeys(run.routers if has_moved else (), now_s)
         # The person says nothing of whom they hear, so a run from the base station to them fails when that is gone.
         cut_off = {
-            run for run in self._over_routers(edges) if (run.near, run.far) == (edges[0][0], edges[-1][1])
-            and run.near not in places
-        }  # fmt: skip
+            run
+            for run in self._over_routers(edges)
+            if (run.near, run.far) == (edges[0][0], edges[-1][1]) and run.near not in places
+        }
         runs = tuple(
             run
             for run in self._over_routers(edges)
@@ -114,10 +116,12 @@ class RouterWatch:
         return frozenset(name for name, found_s in self._found_s.items() if now_s < found_s + TRIED_AGAIN_S)
 
     def _over_routers(self, edges: Sequence[NamedEdge]) -> Iterator[_Run]:
-        near, routers = "", list[str]()
+        near = ""
+        routers = list[str]()
         for one, other in edges:
             if one in self._peers:
-                near, routers = one, []
+                near = one
+                routers = []
             if other not in self._peers:
                 routers.append(other)
             elif routers:
@@ -125,7 +129,8 @@ class RouterWatch:
 
     def _is_heard(self, run: _Run) -> bool:
         """Whether its ends hear each other, as far as they say."""
-        near, far = self._hears(run.near), self._hears(run.far)
+        near = self._hears(run.near)
+        far = self._hears(run.far)
         return (near is None or run.far in near) and (far is None or run.near in far)
 
 

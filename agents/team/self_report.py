@@ -39,7 +39,8 @@ class SelfReport:
     """
 
     def __init__(self, rates: Rates, role: RoleName, radius_m: float, now_s: float) -> None:
-        self._role, self._radius_m = role, radius_m
+        self._role = role
+        self._radius_m = radius_m
         self._control_s = 1.0 / rates.control_hz
         self._control = Rhythm(self._control_s, now_s)
         self._heartbeat_s = 1.0 / rates.heartbeat_hz
@@ -60,7 +61,8 @@ class SelfReport:
     @property
     def next_s(self) -> float:
         """When the next report is due."""
-        control_s, heartbeat_s = self._control.next_s, self._heartbeat.next_s
+        control_s = self._control.next_s
+        heartbeat_s = self._heartbeat.next_s
         return control_s if control_s < heartbeat_s else heartbeat_s
 
     def is_body_due(self, now_s: float) -> bool:
@@ -87,7 +89,8 @@ class SelfReport:
             may_wait = calm and not urgent and now_s + self._control_s <= self._sent_s + self._calm_s + EARLY_S
             repeats = may_wait and _stands_as_before(body, self._sent)
             if not repeats:
-                self._sent, self._sent_s = body, now_s
+                self._sent = body
+                self._sent_s = now_s
                 if isinstance(body, State) and body.behind is not None:
                     self._told_s = now_s
             effects.append(Publish(body, repeats))

@@ -39,7 +39,9 @@ class SensorHealth:
         self.hears = frozenset({"sensor_faults"} if listens else ())
         self.sources: list[Callable[[], Mapping[str, str]]] = []
         """Each returns some failed sensors of this peer, and what is wrong with them."""
-        self._name, self._told, self._told_s = name, frozenset[str](), -math.inf
+        self._name = name
+        self._told = frozenset[str]()
+        self._told_s = -math.inf
         self._reports: dict[str, tuple[tuple[SensorFault, ...], float]] = {}
         """Peer → its faults, and when they were last reported."""
 
@@ -57,5 +59,7 @@ class SensorHealth:
         if failed.keys() == self._told and not (failed and now_s >= self._told_s + REPEAT_S):
             return ()
         own = tuple(SensorFault(sensor=sensor[:LONGEST], text=text[:LONGEST]) for sensor, text in failed.items())
-        self._told, self._told_s, self._reports[self._name] = frozenset(failed), now_s, (own, now_s)
+        self._told = frozenset(failed)
+        self._told_s = now_s
+        self._reports[self._name] = (own, now_s)
         return (Publish(SensorFaults(faults=own[:MOST_SENSOR_FAULTS])),)

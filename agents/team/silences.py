@@ -21,7 +21,8 @@ from planning.environment.certain_sight import pulled_inside
 from planning.links.link_model import LinkModel
 from protocol.messages import Capsule, Point, Sighting, State
 
-SILENT_S, SILENT_REPORTS = 0.7, 1.4
+SILENT_S = 0.7
+SILENT_REPORTS = 1.4
 """A voter is unheard after so long without a word, and after so many of its reports. Each speaks twice a second."""
 
 REROUTED_S: Final = 0.2
@@ -40,7 +41,8 @@ ESCORTS_S: Final = 20.0
 WINDING: Final = 1.5
 """A robot takes so much longer to its post than it would on a straight line at full speed."""
 
-APART_M, MOST_PLACES = 1.0, 8
+APART_M = 1.0
+MOST_PLACES = 8
 """The places from which a voter is missed are so far apart, and the latest so many are kept."""
 
 
@@ -99,13 +101,18 @@ class Silences:
     next_s = math.inf
 
     def __init__(self, briefing: Briefing, name: str, links: Callable[[], LinkModel], now_s: float) -> None:
-        team, rates, self._drives_in_parts = briefing.team, briefing.rates, briefing.drives_in_parts
+        team = briefing.team
+        rates = briefing.rates
+        self._drives_in_parts = briefing.drives_in_parts
         self.silent_s = max(SILENT_S, SILENT_REPORTS / max(rates.control_hz, rates.heartbeat_hz))
         self.silent_s += REROUTED_S * briefing.radio.is_relayed
         self._voters = {one: _Voter(team.starts[one], now_s) for one in team.voters.voters if one != name}
-        self._team, self._hears_all = team, not briefing.radio.is_relayed
+        self._team = team
+        self._hears_all = not briefing.radio.is_relayed
         """Where every peer hears every other, no gap explains a silence."""
-        self._links, self._position, self._looking = links, team.starts[name], Rhythm(LOOK_S, now_s)
+        self._links = links
+        self._position = team.starts[name]
+        self._looking = Rhythm(LOOK_S, now_s)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Note who is heard, and look who should be."""
@@ -115,7 +122,10 @@ class Silences:
                 voter.state, voter.position = state, state.position
                 self.note_sightings(state.sightings, now_s, event.envelope.sender)
             if voter.linked_s is not None or voter.missed_from or voter.sighting is not None:
-                voter.linked_s, voter.missed_from, voter.sighting, voter.sightings = None, [], None, {}
+                voter.linked_s = None
+                voter.missed_from = []
+                voter.sighting = None
+                voter.sightings = {}
         elif isinstance(event, Woken):
             self._position = event.position
             if self._looking.due(now_s) and (names := self.names(now_s)):
@@ -143,9 +153,11 @@ class Silences:
         """What is known of each voter that is unheard."""
         found = {}
         for name in self.names(now_s):
-            one, links = self._voters[name], self._links()
+            one = self._voters[name]
+            links = self._links()
             # A revision of the map may explain the silence, as by a door that has shut.
-            post, stands = one.post or one.position, one.sighting is not None and one.sighting.position is not None
+            post = one.post or one.position
+            stands = one.sighting is not None and one.sighting.position is not None
             missed = tuple(at for at in one.missed_from if stands or _joins(links, [at], post) is not None)
             missed = (post,) if self._hears_all else missed
             escorts = None if one.state is None or one.state.driving is None else one.state.driving.escorts
@@ -180,7 +192,8 @@ class Silences:
         return [(name, bool(self._voters[name].missed_from), self._voters[name].sighting) for name in self.names(now_s)]
 
     def _look(self, names: list[str], now_s: float) -> None:
-        links, heard = self._links(), [one for name, one in self._voters.items() if name not in names]
+        links = self._links()
+        heard = [one for name, one in self._voters.items() if name not in names]
         members = [self._position, *(member.position for member in heard)]
         for name in names:
             one = self._voters[name]

@@ -90,8 +90,10 @@ class StandingOrders:
         """Take an order, or log once why not. One that a later order has merely overtaken needs no log line."""
         if not isinstance(event, Heard) or not isinstance(event.envelope.body, DeploymentOrder):
             return ()
-        envelope, orders = event.envelope, event.envelope.body
-        before, overtaken = self.latest, self._term == _term(orders, envelope.sender, envelope.incarnation)
+        envelope = event.envelope
+        orders = event.envelope.body
+        before = self.latest
+        overtaken = self._term == _term(orders, envelope.sender, envelope.incarnation)
         until_s = self._allegiance.obeyed_until_s
         refusal = self._judge(orders, envelope.sender, envelope.incarnation, now_s)
         if not refusal and not (overtaken and before is not None and _what(before) == _what(orders)):
@@ -144,9 +146,14 @@ def _describe(orders: DeploymentOrder, sent_at_s: float) -> Taken:
     decision, motion = _what(orders)
     authority = orders.authority
     return Taken(
-        epoch=authority.epoch, leader=authority.leader, sequence=authority.sequence, decision=decision, motion=motion,
-        lease_s=orders.warrant.lease_s, sent_at_s=sent_at_s,
-    )  # fmt: skip
+        epoch=authority.epoch,
+        leader=authority.leader,
+        sequence=authority.sequence,
+        decision=decision,
+        motion=motion,
+        lease_s=orders.warrant.lease_s,
+        sent_at_s=sent_at_s,
+    )
 
 
 def _term(orders: DeploymentOrder, sender: str, incarnation: int) -> Term:

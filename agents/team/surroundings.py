@@ -71,8 +71,15 @@ class Surroundings:
         *,
         steers: bool,
     ) -> None:
-        self._team, self._radio, self._links, self._name, self._steers = team, radio, links, name, steers
-        self._orders, self._others, self._body, self._estimates = orders, others, body, estimates
+        self._team = team
+        self._radio = radio
+        self._links = links
+        self._name = name
+        self._steers = steers
+        self._orders = orders
+        self._others = others
+        self._body = body
+        self._estimates = estimates
 
     @property
     def routers(self) -> dict[str, Point]:

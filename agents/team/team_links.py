@@ -37,7 +37,8 @@ class TeamLinks:
     def __init__(self, name: str, meter: LinkMeter) -> None:
         self.changes = 0
         """Rises whenever a link comes or goes."""
-        self._name, self._meter = name, meter
+        self._name = name
+        self._meter = meter
         self._reports: dict[str, tuple[Mapping[str, MeasuredLink], float]] = {}
         """Peer → its links, and when they were heard. Replaced whole, so that other threads may read it."""
 

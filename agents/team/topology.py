@@ -87,8 +87,13 @@ class TeamTree:
         self, team: Team, allegiance: Allegiance, orders: StandingOrders, others: Others, surroundings: Surroundings
     ) -> None:
         self.held = HeldTree(allegiance.name)
-        self._name, self._voters, self._persons = allegiance.name, team.voters.voters, set(team.persons)
-        self._allegiance, self._orders, self._others, self._surroundings = allegiance, orders, others, surroundings
+        self._name = allegiance.name
+        self._voters = team.voters.voters
+        self._persons = set(team.persons)
+        self._allegiance = allegiance
+        self._orders = orders
+        self._others = others
+        self._surroundings = surroundings
         self._negotiation = Negotiation(self._voters)
         self._term: Term | None = None
         """The term of this peer's negotiation; None while it does not lead."""
@@ -210,7 +215,8 @@ class TeamTree:
         return isinstance(event, Woken) and self.held.proposal is None and now_s < self._answer_at_s - ANSWER_EARLY_S
 
     def _collect(self) -> list[Effect]:
-        effects, self._effects = self._effects, []
+        effects = self._effects
+        self._effects = []
         return effects
 
     def _members(self, edges: Collection[NamedEdge]) -> tuple[str, ...]:
@@ -221,7 +227,9 @@ class TeamTree:
         term = self._allegiance.term
         if term == self._term:
             return
-        self._term, self._said, self._wish = term, 0, None
+        self._term = term
+        self._said = 0
+        self._wish = None
         if term is None:
             self._negotiate(Deposed(), now_s)
         else:
@@ -275,7 +283,8 @@ class TeamTree:
             self._effects.append(Compute(JUDGING, judge_links, (scene, self._name, ready)))
 
     def _judged(self, done: JobDone) -> None:
-        judging, self._judging = self._judging, None
+        judging = self._judging
+        self._judging = None
         if judging is None:
             return
         number, links = judging
@@ -289,7 +298,8 @@ class TeamTree:
 
     def _foreseen(self, done: JobDone, now_s: float) -> None:
         """Propose the wished tree, now that the job has found from which stage on its links hold."""
-        wish, self._wish = self._wish, None
+        wish = self._wish
+        self._wish = None
         if wish is None or self._term is None:
             return
         self._news = True
@@ -302,7 +312,8 @@ class TeamTree:
         self._complain("info" if is_harmless else "warning", "cannot propose the links ", fault)
         if fault:
             return
-        motion, epoch = wish.motion, self._term.epoch
+        motion = wish.motion
+        epoch = self._term.epoch
         since = {
             frozenset(edge): Milestone(epoch=epoch, plan=motion.plan, revision=motion.revision, stage=stage)
             for edge, stage in zip(wish.edges, stages, strict=True)
@@ -314,7 +325,8 @@ class TeamTree:
 
     def _settle(self, done: Settled) -> None:
         self._news = True
-        proposal, before = done.proposal, done.before
+        proposal = done.proposal
+        before = done.before
         since = next((link.since for link in proposal.links if link.since is not None), None)
         self._effects.append(
             Record(
@@ -345,7 +357,8 @@ class TeamTree:
         repeats = answer == self._answer and not is_asked and self._orders.is_calm(now_s)
         if answer != self._answer:
             self._effects.append(Record(_describe(answer)))
-        self._answer, self._answer_at_s = answer, now_s + ANSWER_S
+        self._answer = answer
+        self._answer_at_s = now_s + ANSWER_S
         self._effects.append(Publish(answer, repeats))
         if self._allegiance.leads(now_s):
             self._negotiate(core.PeerSaid(self._name, self._allegiance.incarnation, answer), now_s)

@@ -99,7 +99,9 @@ class Auctioneer:
     def __init__(self, allegiance: Allegiance, planner: LotPlanner, base: str) -> None:
         self.latest: Auction | None = None
         """The last auction of another leader that this peer took part in."""
-        self._allegiance, self._planner, self._base = allegiance, planner, base
+        self._allegiance = allegiance
+        self._planner = planner
+        self._base = base
         self._name = allegiance.name
         self._numbers = self._said = 0
         self._held: _Held | None = None
@@ -135,7 +137,8 @@ class Auctioneer:
 
     def take(self) -> Bids | None:
         """The outcome of a closed auction, once; without offers if the auction could not be held."""
-        bids, self._bids = self._bids, None
+        bids = self._bids
+        self._bids = None
         return bids
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
@@ -159,12 +162,14 @@ class Auctioneer:
             elif now_s >= held.again_s:
                 self._say(held, now_s)
         self._look_for_an_offer()
-        effects, self._effects = self._effects, []
+        effects = self._effects
+        self._effects = []
         return effects
 
     def _open(self, done: JobDone, now_s: float) -> None:
         """Publish the auction, now that its lot is described."""
-        held, term = self._held, self._allegiance.term
+        held = self._held
+        term = self._allegiance.term
         if held is None:
             return
         if done.failure or term is None:
@@ -182,7 +187,8 @@ class Auctioneer:
         self._say(held, now_s)
 
     def _say(self, held: _Held, now_s: float) -> None:
-        term, warrant = self._allegiance.term, self._allegiance.warrant(now_s)
+        term = self._allegiance.term
+        warrant = self._allegiance.warrant(now_s)
         held.again_s = now_s + AGAIN_S
         if term is not None and warrant is not None and held.auction_lot is not None:
             self._said += 1
@@ -206,12 +212,14 @@ class Auctioneer:
     def _look_for_an_offer(self) -> None:
         if self._wanted is not None and self._bidding is None:
             *order, auction_lot = self._wanted
-            self._bidding, self._wanted = (order[0], order[1]), None
+            self._bidding = (order[0], order[1])
+            self._wanted = None
             self._effects.append(Compute(BIDDING, self._planner.bid, (auction_lot, self._name)))
 
     def _offer(self, done: JobDone) -> None:
         """Bid what the job has found."""
-        order, self._bidding = self._bidding, None
+        order = self._bidding
+        self._bidding = None
         if done.failure or order is None:
             self._log(f"could not compute a bid: {done.failure}")
             return
@@ -223,7 +231,8 @@ class Auctioneer:
             self._effects.append(Publish(self._bid))
 
     def _count(self, bidder: str, bid: Bid) -> None:
-        held, term = self._held, self._allegiance.term
+        held = self._held
+        term = self._allegiance.term
         if held is None or term is None or (bid.epoch, bid.auction) != (term.epoch, held.number):
             return
         if bidder in held.bidders and all(self._is_sound(offer, held) for offer in bid.offers):

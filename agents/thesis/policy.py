@@ -20,7 +20,9 @@ from planning.arrays import Floats, Ints
 from planning.trees.redeployment import redeploy
 from protocol.messages import Point
 
-BASE, AGENT, FIRST_ROBOT = 0, 1, 2
+BASE = 0
+AGENT = 1
+FIRST_ROBOT = 2
 """Numbers of the nodes in the tree."""
 
 MOST_FOR_ALL_TREES: Final = 10
@@ -55,7 +57,8 @@ class ThesisPolicy:
 
     def _redeploy(self, situation: Situation, goal: Point) -> Posts | None:
         """The cheapest redeployment for a goal; None if there is none. Its tree is noted."""
-        names, notes = list(situation.robots), situation.notes
+        names = list(situation.robots)
+        notes = situation.notes
         move, W = self._costs(situation, goal)
         line = [BASE, *range(FIRST_ROBOT, len(move)), AGENT]
         tree = notes["tree"] if notes.get("team") == names else np.array([*pairwise(line)], dtype=np.int64)
@@ -69,7 +72,8 @@ class ThesisPolicy:
 
     def _costs(self, situation: Situation, goal: Point) -> tuple[Floats, Floats]:
         """What it costs each node to go to each place, (k + 2, N + 2), and each link, (N + 2, N + 2), in metres."""
-        graph, number = self._site.links, len(self._links)
+        graph = self._site.links
+        number = len(self._links)
         W = np.full((number + 2, number + 2), np.inf)
         W[:number, :number] = self._links
         for place, at in enumerate((self._site.base, goal), number):

@@ -42,7 +42,8 @@ class Ambiguity:
     """
 
     def __init__(self, radios: Floats, person: Floats, possible: Floats, links: LinkModel) -> None:
-        self._radios, arms = radios, person - radios[:, None]
+        self._radios = radios
+        arms = person - radios[:, None]
         self.sees: Bools = np.all(
             [_look(links, radios[:, None], arms, side * ASIDE_M, 0.0) for side in (-1, 1)], axis=0
         )
@@ -77,7 +78,8 @@ class Ambiguity:
 
     def _along_m(self, rows: Ints, others: Sequence[int]) -> Floats:
         """How far the set reaches along the ring of each of r radios, which walls and other radios cut: (r, h)."""
-        rings, kept = self._rings[rows], self._in_sight[rows]
+        rings = self._rings[rows]
+        kept = self._in_sight[rows]
         for row in others:
             if self.sees[row].any():
                 x, y = self._radios[row]
@@ -90,5 +92,6 @@ class Ambiguity:
 def _look(links: LinkModel, eyes: Floats, arms: Floats, eye_m: float, end_m: float) -> Bools:
     """Whether each arm (..., 2) from an eye is a link, if its eye and its end are moved so far to the left."""
     left = arms[..., ::-1] * (-1.0, 1.0) / np.maximum(np.linalg.norm(arms, axis=-1, keepdims=True), 1e-6)
-    starts, ends = eyes + eye_m * left, eyes + arms + end_m * left
+    starts = eyes + eye_m * left
+    ends = eyes + arms + end_m * left
     return np.reshape(links.direct(starts.reshape(-1, 2), ends.reshape(-1, 2)), arms.shape[:-1])

@@ -48,7 +48,10 @@ class Attendance:
         heard_s: Mapping[str, Callable[[], float]],
         instructions: Callable[[], Sequence[Instruction]],
     ) -> None:
-        self._persons, self._sources, self._heard_s, self._instructions = persons, sources, heard_s, instructions
+        self._persons = persons
+        self._sources = sources
+        self._heard_s = heard_s
+        self._instructions = instructions
         self._leaves_s = {name: one.leaves_s for name, one in persons.items() if one.leaves_s is not None}
         self._at_door: set[str] = set()
         """The persons who were at their start when they were last heard."""
@@ -64,7 +67,8 @@ class Attendance:
                 self._at_door.discard(name)  # so that an operator can take the instruction back
             elif now_s >= leaves_s and now_s < self._heard_s[name]() + HEARD_S:
                 known = self._sources[name].where(now_s)
-                circle, door = None if known is None else known[0].circle, self._persons[name].start
+                circle = None if known is None else known[0].circle
+                door = self._persons[name].start
                 is_there = circle is not None and math.dist(circle[0], door) + circle[1] <= AT_THE_DOOR_M
                 self._at_door = self._at_door | {name} if is_there else self._at_door - {name}
         return ()

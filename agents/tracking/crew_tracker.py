@@ -55,7 +55,9 @@ class CrewTracker:
         trackers: Mapping[str, PersonTracker],
         attendance: Attendance,
     ) -> None:
-        self._persons, self._trackers, self.attendance = persons, trackers, attendance
+        self._persons = persons
+        self._trackers = trackers
+        self.attendance = attendance
 
     def goal(self) -> object:
         """A value that changes when anybody announces another goal, or says that they are leaving."""

@@ -49,13 +49,15 @@ class EmptyFloor(NamedTuple):
 
     def contains(self, places: Floats) -> Bools:
         """Which positions (n, 2) have echoes from behind them close on both sides, and only walls nearby: (n,)."""
-        rays, arms = (self.hits - self.origin) @ (1.0, 1.0j), (places - self.origin) @ (1.0, 1.0j)
+        rays = (self.hits - self.origin) @ (1.0, 1.0j)
+        arms = (places - self.origin) @ (1.0, 1.0j)
         away_m = np.abs(arms)
         if len(rays) < 2 or away_m.min() > FARTHEST_M:
             return np.zeros(len(places), np.bool_)
         rays = rays[np.angle(rays).argsort()]
         rows = np.searchsorted(np.angle(rays), np.angle(arms))
-        right, left = rays[rows - 1], rays[rows % len(rays)]
+        right = rays[rows - 1]
+        left = rays[rows % len(rays)]
         is_passed = away_m < np.minimum(np.abs(right), np.abs(left)).clip(max=FARTHEST_M)
         is_passed &= away_m * (np.angle(left * right.conj()) % math.tau) < BODY_M
         near = self.hits[find_near(self.hits, passed := places[is_passed], LEGS_M)]

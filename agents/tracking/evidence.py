@@ -64,7 +64,8 @@ class Walks:
         last = self.places.shape[1] - 1
         moment = min(max((time_s - self.since_s) / self.lasts_s, 0.0), 1.0) * last
         first = min(int(moment), last - 1)
-        before, after = self.places[:, first], self.places[:, first + 1]
+        before = self.places[:, first]
+        after = self.places[:, first + 1]
         if self.space.building is not None:
             return self.space.between(before, after, moment - first)
         return np.asarray((first + 1 - moment) * before + (moment - first) * after)

@@ -11,7 +11,8 @@ from planning.arrays import Bools, Floats
 from planning.building_limits import STAIRS_M_S
 from planning.unfolding import Unfolding
 
-EXPECTED_M, LEAVES_M_S = 6.0, 0.3
+EXPECTED_M = 6.0
+LEAVES_M_S = 0.3
 """A person who is nearer to a corner, and does not leave it at this speed, may come round it at any moment."""
 
 EXPECTED_SHARE: Final = 0.25
@@ -36,9 +37,13 @@ def is_expected_at(corners: Floats, places: Floats, velocities: Floats, within_m
 
 
 def ask_track(
-    track: ParticleTrack | None, corners: Floats, within_m: float, stairs: Unfolding | None, speed_m_s: float,
+    track: ParticleTrack | None,
+    corners: Floats,
+    within_m: float,
+    stairs: Unfolding | None,
+    speed_m_s: float,
     now_s: float,
-) -> Bools:  # fmt: skip
+) -> Bools:
     """At which corners (c, 2) a track expects the person; at all of them if it cannot tell. Metres, map frame.
 
     Args:

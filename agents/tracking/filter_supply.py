@@ -33,7 +33,9 @@ class FilterSupply:
     """
 
     def __init__(self, person: str, tables: Callable[[], TrackingTables]) -> None:
-        self._person, self._job, self._tables = person, f"{PREPARING} {person}", tables
+        self._person = person
+        self._job = f"{PREPARING} {person}"
+        self._tables = tables
         self.wanted = tables()
         """The tables for which a filter is wanted. Only a peer that advances the track wants those of a later map."""
         self._built: TrackingTables | None = None
@@ -49,10 +51,12 @@ class FilterSupply:
         """The job that builds the wanted filter; None if that is built, or another job runs."""
         if self.wanted is self._built or self._is_building:
             return None
-        self._built, self._is_building = self.wanted, True
+        self._built = self.wanted
+        self._is_building = True
         return Compute(self._job, self.wanted.particle_filter, (self._person,))
 
     def note(self, event: Event) -> None:
         """Take the result of that job, if an event has it."""
         if isinstance(event, JobDone) and event.job == self._job:
-            self.filter, self._is_building = event.result or self.filter, False
+            self.filter = event.result or self.filter
+            self._is_building = False

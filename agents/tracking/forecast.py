@@ -68,7 +68,8 @@ class PathForecast:
 
         A person who may stand gets a path that stays there.
         """
-        places, chances = [], []
+        places = []
+        chances = []
         for one in forecasts:
             places += [one.places, np.tile(one.start, (1, one.places.shape[1], 1))]
             chances += [(1.0 - one.stands) * one.chances, np.array([one.stands])]
@@ -100,7 +101,9 @@ class Forecaster:
     """
 
     def __init__(self, goals: GeodesicTable, speed_m_s: float) -> None:
-        self._goals, self._geodesics, self._speed_m_s = goals, goals.geodesics, speed_m_s
+        self._goals = goals
+        self._geodesics = goals.geodesics
+        self._speed_m_s = speed_m_s
         self._space = goals.geodesics.environment.space
 
     def of_track(
@@ -139,21 +142,24 @@ class Forecaster:
 
     def of_path(self, way: Floats, times_s: Floats) -> PathForecast:
         """The forecast for a person at the beginning of their announced path (m, 2), metres, at these times (t,)."""
-        arrives_s, end = length(way) / self._speed_m_s, self._geodesics.nearest(way[-1])
+        arrives_s = length(way) / self._speed_m_s
+        end = self._geodesics.nearest(way[-1])
         away_m = self._measure_m(end)
         goals, chances = self._choose(self._weigh(end, np.zeros(2), away_m, FORECAST.errands), away_m)
         walks = self._walk(end, goals, times_s - arrives_s - REST_S)
         ends_s = arrives_s + REST_S + away_m[goals] / self._speed_m_s
         announced = walk(way, times_s * self._speed_m_s)
         walks[:, times_s <= arrives_s] = announced[times_s <= arrives_s]
-        chances, ends_s = np.append((1.0 - FORECAST.stays) * chances, FORECAST.stays), np.append(ends_s, arrives_s)
+        chances = np.append((1.0 - FORECAST.stays) * chances, FORECAST.stays)
+        ends_s = np.append(ends_s, arrives_s)
         rested_s = np.maximum(times_s - ends_s[:, None], 0.0)
         paths = np.concatenate([walks, [announced]])
         return PathForecast(paths, chances, rested_s, stands=float(arrives_s == 0.0), space=self._space)
 
     def of_route(self, route: Floats, track: ParticleTrack, times_s: Floats) -> PathForecast:
         """The forecast for a robot at the beginning of its route (m, 2), metres, which may also stay where it is."""
-        driven, stays = self.of_path(route, times_s), FORECAST.stays
+        driven = self.of_path(route, times_s)
+        stays = FORECAST.stays
         return replace(
             driven,
             places=np.concatenate([driven.places, np.tile(route[0], (1, len(times_s), 1))]),
@@ -171,7 +177,8 @@ class Forecaster:
         paths += [np.tile(start, (len(times_s), 1)) for start in starts]
         ends_s = np.concatenate([*(self._measure_m(start)[end] / self._speed_m_s for start in starts), 0.0 * shares])
         chances = np.concatenate([(1.0 - FORECAST.stays) * shares, FORECAST.stays * shares])
-        rested_s, stands = np.maximum(times_s - ends_s[:, None], 0.0), self._chance_of_standing(track)
+        rested_s = np.maximum(times_s - ends_s[:, None], 0.0)
+        stands = self._chance_of_standing(track)
         return PathForecast(np.array(paths), chances, rested_s, purpose=1.0, stands=stands, space=self._space)
 
     def _chance_of_standing(self, track: ParticleTrack) -> float:
@@ -200,7 +207,8 @@ class Forecaster:
 
     def _choose(self, chances: Floats, away_m: Floats) -> tuple[Ints, Floats]:
         """Goals that are likely and far from each other, each with the chance of all that are nearest to it."""
-        between, matters = self._between_m, chances / (away_m + FORECAST.errand_m)
+        between = self._between_m
+        matters = chances / (away_m + FORECAST.errand_m)
         chosen = [int(chances.argmax())]
         gaps_m = between[chosen[0]]
         for _ in range(min(FORECAST.ways, len(chances)) - 1):
@@ -211,7 +219,8 @@ class Forecaster:
 
     def _walk(self, start: Floats, goals: Ints, times_s: Floats) -> Floats:
         """Places (g, t, 2) on the ways to some goals."""
-        geodesics, walked_m = self._geodesics, np.tile(times_s * self._speed_m_s, (len(goals), 1))
+        geodesics = self._geodesics
+        walked_m = np.tile(times_s * self._speed_m_s, (len(goals), 1))
         return drive(start, self._goals.places[goals], walked_m, geodesics.environment.triangles, geodesics.paths)
 
 

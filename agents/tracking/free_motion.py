@@ -50,11 +50,14 @@ class FreeMotion:
     """
 
     def __init__(self, floor: Environment, goals: GeodesicTable, speed_m_s: float) -> None:
-        self._floor, self._goals, self._speed_m_s = floor, goals, speed_m_s
+        self._floor = floor
+        self._goals = goals
+        self._speed_m_s = speed_m_s
 
     def change(self, velocities: Floats, chance: np.random.Generator) -> Floats:
         """New velocities (n, 2): a third stand, half are at full speed. A moving particle seldom turns right round."""
-        number, stood = len(velocities), ~velocities.any(axis=1)
+        number = len(velocities)
+        stood = ~velocities.any(axis=1)
         speeds = self._speed_m_s * np.clip(chance.uniform(-2.0, 4.0, number), 0.0, 1.0)
         turns = np.where(stood, chance.uniform(-np.pi, np.pi, number), chance.normal(0.0, 1.2, number))
         return _turned(velocities, turns, speeds)
@@ -63,7 +66,9 @@ class FreeMotion:
         self, before: ParticleTrack, times_s: Floats, chance: np.random.Generator
     ) -> tuple[Floats, Floats, Floats]:
         """The positions (n, t, 2) of the particles at times (t,) after theirs, their last velocities, and weights."""
-        passed_s, number, paths = times_s[-1], len(before.places), self._goals.geodesics
+        passed_s = times_s[-1]
+        number = len(before.places)
+        paths = self._goals.geodesics
         veers = chance.normal(0.0, VEERS_RAD * math.sqrt(passed_s), number)
         velocities = _turned(before.velocities, veers, np.hypot(*before.velocities.T))
         changes = chance.random(number) < -math.expm1(-passed_s / CHANGES_S)
@@ -76,7 +81,8 @@ class FreeMotion:
         goals = chance.integers(len(self._goals.places), size=(number, GOALS))
         least = 1.0 - chance.exponential(1.0 / INSISTENCE, (number, GOALS))
         tries = GOALS * (chance.random(number) < PURPOSEFUL)
-        onward, triangles = self._goals.onward, paths.environment.triangles
+        onward = self._goals.onward
+        triangles = paths.environment.triangles
         found = walk_on(tracks, velocities, goals, least, tries, times_s, onward, triangles, paths.paths)
         velocities /= paces
         stopped = np.logical_not(found | straight_on)

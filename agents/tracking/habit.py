@@ -57,10 +57,8 @@ def share_of_errands(course: ParticleTrack, geodesics: GeodesicMap, speed_m_s: f
     """
     if len(course.footprints) <= STRETCH:
         return FORECAST.errands
-    places, times_s = (
-        [geodesics.nearest(one.place) for one in course.footprints],
-        [one.time_s for one in course.footprints],
-    )
+    places = [geodesics.nearest(one.place) for one in course.footprints]
+    times_s = [one.time_s for one in course.footprints]
     briefly, at_length = (
         sorted(
             geodesics.length(places[end - steps], places[end]) / (times_s[end] - times_s[end - steps])

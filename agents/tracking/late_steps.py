@@ -58,7 +58,8 @@ class LateSteps:
     """One voter's track of one person with steps. Positions are metres in the map frame, times are mission time."""
 
     def __init__(self, person: Person) -> None:
-        self._start, self.log = person.start, StepLog(person.north_rad)
+        self._start = person.start
+        self.log = StepLog(person.north_rad)
         self.settled: ParticleTrack | None = None
         self.read_s = -math.inf
         """The time of the last settled track that has moved by steps."""
@@ -87,7 +88,8 @@ class LateSteps:
     def place(self, position: Point, time_s: float) -> None:
         """Begin anew from where an operator says that the person was at a time. Only a later time counts again."""
         if time_s > self._placed_s:
-            self._placed, self._placed_s = _Placed(time_s, position), time_s
+            self._placed = _Placed(time_s, position)
+            self._placed_s = time_s
 
     def rest(self) -> None:
         """Drop the track, as this voter no longer plans or reports."""
@@ -97,19 +99,25 @@ class LateSteps:
     def advance(self, follower: ParticleFilter, moment: Moment, guess: ParticleTrack | None) -> ParticleTrack:
         """The present track at one more moment. ``guess`` is a track without steps to begin from, if there is one."""
         if (begun := self._begin(follower, moment.time_s, guess)) is not None:
-            self.settled, self._present, self._is_stale = begun, None, True
+            self.settled = begun
+            self._present = None
+            self._is_stale = True
         self._moments.append(moment)
         has_caught_up = self._settle(follower, moment.time_s)
         assert self.settled is not None
         if self._present is None or (self._is_stale and has_caught_up):
-            self._present, self._is_stale = follower.thin(self.settled), False
+            self._present = follower.thin(self.settled)
+            self._is_stale = False
         for one in _thin_moments(self._moments, self._present.time_s, moment.time_s):
             self._present = follower.advance(self._present, one)
         return self._present
 
     def _begin(self, follower: ParticleFilter, now_s: float, guess: ParticleTrack | None) -> ParticleTrack | None:
         """A new settled track; None if the one that there is goes on."""
-        settled, published, placed, self._placed = self.settled, self._published, self._placed, None
+        settled = self.settled
+        published = self._published
+        placed = self._placed
+        self._placed = None
         known_s = now_s - KEPT_S if settled is None else settled.time_s
         has_gap = settled is None or known_s < self.log.since_s - LONGEST_S < math.inf
         published = published if has_gap and published is not None and published.time_s > known_s else None
@@ -121,7 +129,8 @@ class LateSteps:
             return _walk_as(follower.begin_at(placed.position, PLACED_M, self.read_s), settled)
         if published is not None:
             time_s, report = published
-            position, self.read_s = None if report.is_lost else report.position, time_s - report.age_s
+            position = None if report.is_lost else report.position
+            self.read_s = time_s - report.age_s
             return _resume(follower.begin_at(position, min(report.radius_m, LOST_M) / RADII, time_s), report)
         if settled is not None:
             return None
@@ -135,7 +144,8 @@ class LateSteps:
 
     def _settle(self, follower: ParticleFilter, now_s: float) -> bool:
         """Run the settled track through the moments that steps cover; return whether it has been through all."""
-        moments, until_s = self._moments, max(self.log.until_s, now_s - KEPT_S)
+        moments = self._moments
+        until_s = max(self.log.until_s, now_s - KEPT_S)
         for _ in range(MOST_MOMENTS):
             settled = self.settled
             assert settled is not None
@@ -148,14 +158,16 @@ class LateSteps:
             if moment.time_s > until_s:
                 return True
             walked = self.log.walked(settled.time_s, moment.time_s)
-            self.settled, self._is_stale = follower.advance(settled, moment, walked), True
+            self.settled = follower.advance(settled, moment, walked)
+            self._is_stale = True
             self.read_s = self.read_s if walked.path_m is None else moment.time_s
         return False
 
 
 def _thin_moments(moments: Sequence[Moment], since_s: float, until_s: float) -> list[Moment]:
     """As few of some moments as take a track through a span of time without leaps. The last is among them."""
-    apart_s, kept = max(LONGEST_S, (until_s - since_s) / MOST_MOMENTS), list[Moment]()
+    apart_s = max(LONGEST_S, (until_s - since_s) / MOST_MOMENTS)
+    kept = list[Moment]()
     for one in reversed(moments):
         if one.time_s > since_s and (
             not kept or since_s + 0.5 * apart_s < one.time_s < kept[-1].time_s - 0.9 * apart_s

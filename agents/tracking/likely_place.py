@@ -72,7 +72,8 @@ def find_likely_place(
     present: ParticleTrack, settled: ParticleTrack, space: Space, age_s: float = 0.0, stepped_s: float | None = None
 ) -> LikelyPlace:
     """The likely place by the two tracks of :class:`~agents.tracking.late_steps.LateSteps`. O(n) for n particles."""
-    gait, guesses = settled.gait, present.places[:: len(present.places) // COMPARED]
+    gait = settled.gait
+    guesses = present.places[:: len(present.places) // COMPARED]
     assert gait is not None
     # The square root keeps the middle within the heavier of two clouds.
     x, y = guesses[np.sqrt(np.linalg.norm(guesses[:, None] - guesses, axis=2)).sum(axis=1).argmin()].tolist()
@@ -86,11 +87,18 @@ def find_likely_place(
     least_radius_m = _hold_askew_m((x, y), settled, space) if age_s <= ON_TIME_S else 0.0
     radius_m = max(state_radius_m((x, y), present.places, space, age_s), least_radius_m)
     return LikelyPlace(
-        position=(x, y), radius_m=radius_m, least_radius_m=least_radius_m, guesses=present.places,
-        path=trace_path(gait, settled.places, (x, y), MOST_WALKED, space), offset_rad=offset_rad,
+        position=(x, y),
+        radius_m=radius_m,
+        least_radius_m=least_radius_m,
+        guesses=present.places,
+        path=trace_path(gait, settled.places, (x, y), MOST_WALKED, space),
+        offset_rad=offset_rad,
         heading_rad=math.remainder((offset_rad or 0.0) + gait.headings_rad[-1], math.tau) if has_heading else None,
-        stride=float(weights @ gait.strides), stepped_s=stepped_s, is_lost=is_lost, age_s=age_s,
-    )  # fmt: skip
+        stride=float(weights @ gait.strides),
+        stepped_s=stepped_s,
+        is_lost=is_lost,
+        age_s=age_s,
+    )
 
 
 def state_radius_m(position: Point, guesses: Floats, space: Space, age_s: float = 0.0) -> float:

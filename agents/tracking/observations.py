@@ -40,22 +40,37 @@ class Observations:
     """
 
     def __init__(
-        self, team: Team, ranging: Ranging, name: str, reports: LatestReports, estimate: SharedEstimate | None,
-        height: HeightWatch | None, signals: Callable[[], HeardSignals | None],
-    ) -> None:  # fmt: skip
-        self._voters, self._name, self._reports, self._estimate = team.voters.voters, name, reports, estimate
-        self._period_s, self._has_tag = 1.0 / ranging.rate_hz, ranging.tag is not None
-        self._height, self._signals = height, signals
+        self,
+        team: Team,
+        ranging: Ranging,
+        name: str,
+        reports: LatestReports,
+        estimate: SharedEstimate | None,
+        height: HeightWatch | None,
+        signals: Callable[[], HeardSignals | None],
+    ) -> None:
+        self._voters = team.voters.voters
+        self._name = name
+        self._reports = reports
+        self._estimate = estimate
+        self._period_s = 1.0 / ranging.rate_hz
+        self._has_tag = ranging.tag is not None
+        self._height = height
+        self._signals = signals
         self.own_position: Point | None = None
         """Where this voter is; None while it is lost."""
 
     def gather(self, time_s: float, region: TargetSet | None, model: RangingModel, *scanned: Evidence | None) -> Moment:
         """The moment at a time, with the feasible set of that time if there is one, and with what scanners show."""
-        estimate, height, shape = self._estimate, self._height, None
+        estimate = self._estimate
+        height = self._height
+        shape = None
         evidence: list[Evidence | None] = []
-        anchors, ranged_by = tuple[Point, ...](), frozenset[str]()
+        anchors = tuple[Point, ...]()
+        ranged_by = frozenset[str]()
         if estimate is not None and region is not None:
-            heard, ranged_by = estimate.latest(time_s), estimate.seen_by(time_s)
+            heard = estimate.latest(time_s)
+            ranged_by = estimate.seen_by(time_s)
             evidence += model.list_evidence(heard, self._find_silent(estimate, ranged_by))
             anchors = heard.anchors
             shape = None if self._has_tag else estimate.state_at(time_s).region  # a worn tag's track is renewed instead

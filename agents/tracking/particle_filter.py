@@ -80,9 +80,13 @@ class ParticleFilter:
     ) -> None:
         self.ranging = RangingModel(LinkModel.of(links), period_s, tag)
         """Makes evidence of ranges on this map."""
-        floor, self._room, self._anywhere = self.ranging.links.sight, goals.geodesics.environment, goals.places
-        self._space, self._speed_m_s = floor.space, speed_m_s
-        self._free, self._stepped = FreeMotion(floor, goals, speed_m_s), SteppedMotion(self._room)
+        floor = self.ranging.links.sight
+        self._room = goals.geodesics.environment
+        self._anywhere = goals.places
+        self._space = floor.space
+        self._speed_m_s = speed_m_s
+        self._free = FreeMotion(floor, goals, speed_m_s)
+        self._stepped = SteppedMotion(self._room)
 
     def advance(self, before: ParticleTrack | None, moment: Moment, walked: Walked | None = None) -> ParticleTrack:
         """The track at the next moment.
@@ -142,7 +146,8 @@ class ParticleFilter:
             spread_m: the standard deviation of its error along each axis. The error leads through no wall.
             time_s: the mission time.
         """
-        number, chance = STEPPED_PARTICLES, _chance_at(time_s)
+        number = STEPPED_PARTICLES
+        chance = _chance_at(time_s)
         middles = self._anywhere[chance.integers(len(self._anywhere), size=number)]
         if position is not None:
             middles = np.resize(pulled_inside(self._room, position), (number, 2))
@@ -152,9 +157,13 @@ class ParticleFilter:
             places[hidden] = 0.5 * (places[hidden] + middles[hidden])
         places = pulled_inside(self._room, places)
         gait = Gait(
-            np.zeros(number), draw_strides(number, chance), np.zeros((number, 2)), np.zeros(number), places[:, None],
+            np.zeros(number),
+            draw_strides(number, chance),
+            np.zeros((number, 2)),
+            np.zeros(number),
+            places[:, None],
             is_regripped=True,
-        )  # fmt: skip
+        )
         return ParticleTrack(time_s, places, np.zeros((number, 2)), gait=gait, is_stepped=True)
 
     def thin(self, track: ParticleTrack) -> ParticleTrack:
@@ -177,33 +186,44 @@ class ParticleFilter:
     def _advance_freely(self, before: ParticleTrack, moment: Moment, chance: np.random.Generator) -> ParticleTrack:
         times_s = np.linspace(0.0, max(moment.time_s - before.time_s, INSTANT_S), MOMENTS)
         tracks, velocities, weights = self._free.move(before, times_s, chance)
-        lost, walked_m = LostTag(was_lost=False, found_from=None), None
+        lost = LostTag(was_lost=False, found_from=None)
+        walked_m = None
         if before.is_stepped:
-            weights, walked_m = _steadied(weights, before), times_s[-1] * self._speed_m_s
+            weights = _steadied(weights, before)
+            walked_m = times_s[-1] * self._speed_m_s
         # Without ranges, the set of a person with steps has grown far beyond what is likely.
         if moment.region is not None and (moment.anchors or not before.is_stepped):
-            fresh, (x, y) = self._draw(moment.region, FRESH, chance), self._space.mean(before.places).tolist()
+            fresh = self._draw(moment.region, FRESH, chance)
+            x, y = self._space.mean(before.places).tolist()
             if self.ranging.tag is not None and not before.is_stepped:
                 lost = renewal.follow_tag(before, moment, (x, y), times_s[-1], self._space)
             came = fresh.places[:, None] - times_s[::-1, None] * fresh.velocities[:, None]
-            tracks, velocities = np.concatenate([tracks, came]), np.concatenate([velocities, fresh.velocities])
+            tracks = np.concatenate([tracks, came])
+            velocities = np.concatenate([velocities, fresh.velocities])
             usual = renewal.weigh_fresh(fresh.places, (x, y), self._space)
             weights = np.concatenate([weights, usual if lost.weight is None else np.full(FRESH, lost.weight)])
         walks = self._list_walks(before, tracks, velocities, times_s[-1], walked_m)
         fit = np.log(weights) + _weigh(walks, moment)
         kept = _resample(np.exp(fit - fit.max()), PARTICLES, 0.5)
         return ParticleTrack(
-            moment.time_s, walks.ends[kept], velocities[kept], was_lost=lost.was_lost, found_from=lost.found_from,
-            biases=_keep_biases(walks.biases.items(), kept, moment.time_s), is_stepped=before.is_stepped,
-        )  # fmt: skip
+            moment.time_s,
+            walks.ends[kept],
+            velocities[kept],
+            was_lost=lost.was_lost,
+            found_from=lost.found_from,
+            biases=_keep_biases(walks.biases.items(), kept, moment.time_s),
+            is_stepped=before.is_stepped,
+        )
 
     def _advance_gait(
         self, before: ParticleTrack, gait: Gait, moment: Moment, walked: Walked, chance: np.random.Generator
     ) -> ParticleTrack:
-        lasts_s, weights = max(moment.time_s - before.time_s, INSTANT_S), gait.weights
+        lasts_s = max(moment.time_s - before.time_s, INSTANT_S)
+        weights = gait.weights
         if walked.path_m is None:
             tracks, velocities, changed = self._free.move(before, np.linspace(0.0, lasts_s, MOMENTS), chance)
-            by_walls, walked_m = np.zeros(len(tracks)), lasts_s * self._speed_m_s
+            by_walls = np.zeros(len(tracks))
+            walked_m = lasts_s * self._speed_m_s
             gait = replace(gait, log_weights=gait.log_weights + np.log(_steadied(changed, before)), is_regripped=True)
         else:
             tracks, velocities, by_walls, gait = self._stepped.move(before, gait, walked, lasts_s, chance)
@@ -223,9 +243,13 @@ class ParticleFilter:
         kept = _resample(np.exp(log_shares), STEPPED_PARTICLES, chance.random())
         places = walks.ends[kept]
         return ParticleTrack(
-            moment.time_s, places, walks.velocities[kept], gait=extend_trails(gait.of_rows(kept), places, walked_m),
-            biases=_keep_biases(walks.biases.items(), kept, moment.time_s), is_stepped=True,
-        )  # fmt: skip
+            moment.time_s,
+            places,
+            walks.velocities[kept],
+            gait=extend_trails(gait.of_rows(kept), places, walked_m),
+            biases=_keep_biases(walks.biases.items(), kept, moment.time_s),
+            is_stepped=True,
+        )
 
     def _list_walks(
         self, before: ParticleTrack, tracks: Floats, velocities: Floats, lasts_s: float, walked_m: float | None
@@ -237,7 +261,8 @@ class ParticleFilter:
 
 def _steadied(weights: Floats, before: ParticleTrack) -> Floats:
     """The weights (n,) of particles that have moved freely. Those that walked keep their weight as a group."""
-    walked, steadied = before.velocities.any(axis=1), weights**STEADIER
+    walked = before.velocities.any(axis=1)
+    steadied = weights**STEADIER
     return np.where(walked, steadied / (steadied[walked].mean() if walked.any() else 1.0), 1.0)
 
 

@@ -33,7 +33,8 @@ LASTS_M: Final = 0.8
 
 MOST_LASTING: Final = 0.9
 
-WALL, BODY = (0.68, 0.95), (0.33, 0.65)
+WALL = (0.68, 0.95)
+BODY = (0.33, 0.65)
 """What a wall and the body add is log-normal: its median, metres, and the standard deviation of its logarithm."""
 
 MISTAKEN: Final = 0.03
@@ -58,7 +59,9 @@ def _density(*delays: tuple[float, float]) -> Floats:
     return np.asarray(density)
 
 
-_CLEAR, _SHADOWED, _HIDDEN = _density(), _density(BODY), _density(WALL)
+_CLEAR = _density()
+_SHADOWED = _density(BODY)
+_HIDDEN = _density(WALL)
 
 
 def chance_of_answer(distances_m: Floats, in_sight: Bools) -> Floats:
@@ -82,7 +85,8 @@ def fit_range(
     arms = places - one.anchor
     distances_m = np.hypot(*arms.T)
     errors_m = one.range_m - distances_m
-    seen, hidden = np.interp(errors_m, _ERRORS_M, _CLEAR), np.interp(errors_m, _ERRORS_M, _HIDDEN)
+    seen = np.interp(errors_m, _ERRORS_M, _CLEAR)
+    hidden = np.interp(errors_m, _ERRORS_M, _HIDDEN)
     if tag == "body":
         away = (arms * velocities).sum(axis=1) / np.maximum(distances_m * np.hypot(*velocities.T), 1e-9)
         seen += np.clip(0.4 + away, 0.1, 0.9) * (np.interp(errors_m, _ERRORS_M, _SHADOWED) - seen)

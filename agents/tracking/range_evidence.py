@@ -94,8 +94,11 @@ class Silence(NamedTuple):
 
     def weigh(self, walks: Walks) -> Floats:
         """As :meth:`~agents.tracking.evidence.Evidence.weigh`."""
-        now_s, sees, period_s = walks.since_s + walks.lasts_s, self.model.links.direct, self.model.period_s
-        asked, lost = walks.at(now_s - 0.5 * period_s), np.zeros(len(walks.places))
+        now_s = walks.since_s + walks.lasts_s
+        sees = self.model.links.direct
+        period_s = self.model.period_s
+        asked = walks.at(now_s - 0.5 * period_s)
+        lost = np.zeros(len(walks.places))
         for eye in self.silent:
             lost[sees(eye, asked)] = 2.0
         for one in {one.peer: one for one in self.heard.ranges}.values():
@@ -113,7 +116,8 @@ class TagRanges(NamedTuple):
 
     def weigh(self, walks: Walks) -> Floats:
         """As :meth:`~agents.tracking.evidence.Evidence.weigh`. It brings the particles' biases up to date."""
-        fit, biases = np.zeros(len(walks.places)), walks.biases
+        fit = np.zeros(len(walks.places))
+        biases = walks.biases
         for one in self.heard.ranges:
             if one.time_s > walks.since_s:
                 then = walks.at(one.time_s)
@@ -138,7 +142,8 @@ class SilentTag(NamedTuple):
 
     def weigh(self, walks: Walks) -> Floats:
         """As :meth:`~agents.tracking.evidence.Evidence.weigh`."""
-        places, answers = walks.ends, np.zeros(len(walks.places))
+        places = walks.ends
+        answers = np.zeros(len(walks.places))
         for eye in self.silent:
             in_sight = np.asarray(self.model.links.sight.sees(eye, places))
             answers = np.maximum(answers, chance_of_answer(np.hypot(*(places - eye).T), in_sight))

@@ -116,11 +116,9 @@ def can_go_on(before: ParticleTrack, moment: Moment, speed_m_s: float) -> bool:
 def follow_tag(before: ParticleTrack, moment: Moment, middle: Point, lasts_s: float, space: Space) -> LostTag:
     """Whether the worn tag of a track without steps is lost at a moment."""
     assert moment.region is not None
-    is_silent, was_lost, found_from = (
-        moment.time_s > moment.region.newest_s + STALE_S,
-        before.was_lost,
-        before.found_from,
-    )
+    is_silent = moment.time_s > moment.region.newest_s + STALE_S
+    was_lost = before.was_lost
+    found_from = before.found_from
     weight: float | None = LOST_WEIGHT
     if moment.anchors:
         level = [anchor for anchor in moment.anchors if space.share_level(anchor, middle)]
@@ -135,9 +133,13 @@ def follow_tag(before: ParticleTrack, moment: Moment, middle: Point, lasts_s: fl
 
 
 def draw_doubters(
-    places: Floats, gait: Gait, anywhere: Floats, room: Environment, ahead_rad: float | None,
+    places: Floats,
+    gait: Gait,
+    anywhere: Floats,
+    room: Environment,
+    ahead_rad: float | None,
     chance: np.random.Generator,
-) -> tuple[Floats, Gait]:  # fmt: skip
+) -> tuple[Floats, Gait]:
     """The positions (k, 2) of the fresh particles of a track with steps, the near ones first, and their gait.
 
     Args:
@@ -151,7 +153,8 @@ def draw_doubters(
     rows = chance.choice(len(places), NEAR + FAR, p=gait.weights)
     near = places[rows[:NEAR]] + chance.normal(0.0, NEAR_M, (NEAR, 2))
     far = anywhere[chance.integers(len(anywhere), size=FAR)] + chance.normal(0.0, 0.3, (FAR, 2))
-    parents, whole = gait.of_rows(rows), _add_up(gait.log_weights, 1.0)
+    parents = gait.of_rows(rows)
+    whole = _add_up(gait.log_weights, 1.0)
     drawn_rad, _ = draw_offsets_rad(len(rows), ahead_rad, chance)
     offsets_rad = np.where(np.arange(len(rows)) % 2, parents.offsets_rad, drawn_rad)
     shares = np.minimum(UNDOUBTED * math.exp(gait.doubt) * np.array([1.0, FAR_SHARE]), MOST_FRESH) / (NEAR, FAR)
@@ -174,7 +177,8 @@ def update_doubt(
         walked_m: how far the person has walked since the moment before.
         lasts_s: the time since then.
     """
-    own, fresh = by_evidence[: len(weights)], by_evidence[len(weights) :]
+    own = by_evidence[: len(weights)]
+    fresh = by_evidence[len(weights) :]
     better = float(np.sort(fresh)[round(FOUND_SHARE * len(fresh))]) - _add_up(own, weights)
     surprise = min(better, MOST_SURPRISE) - _add_up(by_walls, weights)
     return min(max(doubt + surprise - USUAL_PER_M * walked_m - USUAL_PER_S * lasts_s, 0.0), MOST_DOUBT)

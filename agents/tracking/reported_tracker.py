@@ -63,11 +63,19 @@ class ReportedTracker(AnnouncedTracker):
     next_s = math.inf
 
     def __init__(
-        self, team: Team, person: Person, name: str, reports: LatestReports, source: AnnouncedPlace,
-        tables: Callable[[], TrackingTables], chains: int,
-    ) -> None:  # fmt: skip
+        self,
+        team: Team,
+        person: Person,
+        name: str,
+        reports: LatestReports,
+        source: AnnouncedPlace,
+        tables: Callable[[], TrackingTables],
+        chains: int,
+    ) -> None:
         super().__init__(person.name, reports, chains)
-        self._traits, self._source, self._supply = person, source, FilterSupply(person.name, tables)
+        self._traits = person
+        self._source = source
+        self._supply = FilterSupply(person.name, tables)
         self._others = [one for one in team.voters.voters if one != name]
         self._own_position: Point | None = None
         self._track: ParticleTrack | None = None
@@ -98,7 +106,9 @@ class ReportedTracker(AnnouncedTracker):
     def fresh_track(self, time_s: float) -> ParticleTrack | None:
         """The track at a recent time, or a later one; None until the robot is heard and the filter is built."""
         self._supply.want_present()
-        before, follower, latest = self._track, self._supply.filter, self._source.latest
+        before = self._track
+        follower = self._supply.filter
+        latest = self._source.latest
         if follower is None or latest is None or (before is not None and time_s < before.time_s + FRESH_S):
             return before
         track = before
@@ -114,7 +124,8 @@ class ReportedTracker(AnnouncedTracker):
         return (latest := self._source.latest) is not None and now_s <= latest[1] + UNHEARD_S
 
     def _fix(self, position: Point, reported_s: float, now_s: float) -> Fix:
-        velocity, traits = np.array(self._source.velocity), self._traits
+        velocity = np.array(self._source.velocity)
+        traits = self._traits
         velocity *= math.hypot(*velocity) >= STANDS_M_S
         moved = position + min(max(now_s - reported_s, 0.0), CARRIES_S) * velocity
         return Fix(scatter_around(moved, velocity, now_s, traits.speed_m_s, traits.pose_error_m / BOUND_SPREADS))

@@ -39,7 +39,8 @@ def spread(geodesics: GeodesicMap) -> GeodesicTable:
     free = geodesics.environment
     storeys = 1 if free.building is None else len(free.building.storeys)
     spacing_m = math.sqrt(free.area / (SEARCH.nodes * math.sqrt(storeys)))  # their table grows with the square
-    low, high = np.array(free.bounds[:2]), np.array(free.bounds[2:])
+    low = np.array(free.bounds[:2])
+    high = np.array(free.bounds[2:])
     numbers = np.floor((high - low) / spacing_m).astype(int) + 1
     first = low + 0.5 * (high - low - (numbers - 1) * spacing_m)
     grid = np.stack(np.meshgrid(*(np.arange(number) for number in numbers), indexing="ij"), axis=-1).reshape(-1, 2)

@@ -55,7 +55,9 @@ class SearchMaps:
     """
 
     def __init__(self, environment: Environment | LinkModel, table: GeodesicTable, speed_m_s: float) -> None:
-        self._links, self._table, self._speed_m_s = LinkModel.of(environment), table, speed_m_s
+        self._links = LinkModel.of(environment)
+        self._table = table
+        self._speed_m_s = speed_m_s
         apart_m = (table.between + np.diag(np.full(len(table.places), np.inf))).min(axis=1, initial=np.inf)
         self._between_s = np.maximum(0.0, table.between - apart_m) / speed_m_s
         """From around one place to another: the person is between them most of the time."""
@@ -87,7 +89,8 @@ class SearchMaps:
 
     def begin(self, places: Floats, now_s: float) -> SearchMap:
         """The map of a person who may be at any of some places now, (m, 2) float, metres; without any: anywhere."""
-        nobody, never_s = np.empty((0, 2)), np.full(len(self._between_s), -np.inf)
+        nobody = np.empty((0, 2))
+        never_s = np.full(len(self._between_s), -np.inf)
         if not len(places):
             return SearchMap(now_s, np.full(len(self._between_s), now_s), nobody, never_s)
         rows = [self._table.lengths(place) for place in places]
@@ -98,7 +101,8 @@ class SearchMaps:
 
         Complexity: O(k n) lines of sight and O(n²).
         """
-        seen, since_s = self._sees(eyes, self._table.places), known.since_s
+        seen = self._sees(eyes, self._table.places)
+        since_s = known.since_s
         first_s = since_s[~seen].min(initial=np.inf)
         if first_s < np.inf:  # the person hides somewhere, perhaps between two positions: where they could be first
             since_s = since_s - max(0.0, first_s - now_s)

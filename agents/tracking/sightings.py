@@ -49,7 +49,8 @@ class Sightings:
     """
 
     def __init__(self, speed_m_s: float, counts: Callable[[Point, float], bool] = lambda *_: True) -> None:
-        self._speed_m_s, self._counts = speed_m_s, counts
+        self._speed_m_s = speed_m_s
+        self._counts = counts
         self._seen: deque[tuple[float, float, float]] = deque(maxlen=64)
         self._last: dict[str, Point] = {}
         self._own: Watcher | None = None
@@ -97,7 +98,8 @@ class Sightings:
             return None
         times = np.column_stack([seen[:, 0] - now_s, np.ones(len(seen))])
         line = np.linalg.lstsq(times, seen[:, 1:])[0]
-        (velocity, position), speed_m_s = line, float(np.hypot(*line[0]))
+        velocity, position = line
+        speed_m_s = float(np.hypot(*line[0]))
         if np.hypot(*(times @ line - seen[:, 1:]).T).max() > OFF_M or speed_m_s > 1.5 * self._speed_m_s:
             return None
         self._has_seen_walk |= speed_m_s >= STANDS_M_S

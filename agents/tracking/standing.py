@@ -33,7 +33,9 @@ LASTS_S: Final = 1.5
 REPEATS_M: Final = 0.12
 """A radio stands if its positions stay so near to their median, and the same goes for the ranges that it repeats."""
 
-DRIFT_M, DRIFT_NOISES, FEWEST = 0.2, 3.0, 8
+DRIFT_M = 0.2
+DRIFT_NOISES = 3.0
+FEWEST = 8
 """A slow walker stays within the bounds, but the residuals of a radio with so many ranges drift. They do if the halves
 of the window differ by this distance, and by so many times their noise."""
 
@@ -42,7 +44,9 @@ class StandingWatch:
     """Watches one person, whom each radio ranges once in ``period_s``. It should be asked about twice a second."""
 
     def __init__(self, period_s: float, *, has_tag: bool = False) -> None:
-        self._gap_s, self._since_s, self._has_tag = GAP * period_s, math.inf, has_tag
+        self._gap_s = GAP * period_s
+        self._since_s = math.inf
+        self._has_tag = has_tag
 
     def find(self, positions: Floats, ranges: Sequence[ReadRange], now_s: float) -> Floats | None:
         """The positions at which the person may have stood for the last seconds; None if they do not stand.

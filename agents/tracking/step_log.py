@@ -38,17 +38,22 @@ class StepLog:
     """
 
     def __init__(self, north_rad: float | None = None) -> None:
-        self._north_rad, self._has_north = north_rad, False
+        self._north_rad = north_rad
+        self._has_north = False
         self._marks: list[StepMark] = []
-        self._incarnation, self._behind_s = -1, math.inf
+        self._incarnation = -1
+        self._behind_s = math.inf
 
     def note(self, said: Steps, incarnation: int, now_s: float) -> None:
         """Take a message of a process of the person."""
         if incarnation < self._incarnation:
             return
         if incarnation > self._incarnation:  # its totals begin anew
-            self._incarnation, self._behind_s, self._marks = incarnation, math.inf, []
-        sent_s, marks = said.sent_s, self._marks
+            self._incarnation = incarnation
+            self._behind_s = math.inf
+            self._marks = []
+        sent_s = said.sent_s
+        marks = self._marks
         self._behind_s = min(self._behind_s, now_s - sent_s)
         if marks and sent_s >= said.marks[0].time_s > marks[-1].time_s + GAP_S:
             marks.clear()
@@ -83,8 +88,10 @@ class StepLog:
         ahead_rad = self._north_rad - 0.5 * math.pi if self._has_north and self._north_rad is not None else None
         if since_s < self.since_s - GAP_S / 4.0 or not since_s < until_s <= self.until_s:
             return Walked(None, ahead_rad=ahead_rad)
-        since_s, until_s = since_s - self._behind_s, until_s - self._behind_s
-        first, last = bisect_right(self._marks, since_s, key=_TIME), bisect_right(self._marks, until_s, key=_TIME)
+        since_s = since_s - self._behind_s
+        until_s = until_s - self._behind_s
+        first = bisect_right(self._marks, since_s, key=_TIME)
+        last = bisect_right(self._marks, until_s, key=_TIME)
         marks = self._marks[max(first - 1, 0) : last + 1]
         times_s, *values = np.array([(one.time_s, one.x_m, one.y_m, one.dark_s) for one in marks]).T
         x_m, y_m, dark_s = (float(np.ptp(np.interp((since_s, until_s), times_s, column))) for column in values)

@@ -133,7 +133,8 @@ class SteppedMotion:
     """
 
     def __init__(self, room: Environment) -> None:
-        self._room, self._space = room, room.space
+        self._room = room
+        self._space = room.space
         lifts = () if room.building is None else room.building.lifts
         self._lifts = [room.building.cabins(lift) for lift in lifts if room.building is not None]
 
@@ -142,8 +143,10 @@ class SteppedMotion:
     ) -> tuple[Floats, Floats, Floats, Gait]:
         """The particles' positions (n, t, 2), last velocities (n, 2), log-likelihood (n,) by the walls, and gait."""
         assert walked.path_m is not None
-        number, legs = len(before.places), np.diff(walked.path_m @ (1.0, 1.0j))
-        places, fit = [pulled_inside(self._room, self._ride(before.places, lasts_s, chance))], np.zeros(number)
+        number = len(before.places)
+        legs = np.diff(walked.path_m @ (1.0, 1.0j))
+        places = [pulled_inside(self._room, self._ride(before.places, lasts_s, chance))]
+        fit = np.zeros(number)
         gait = replace(gait, is_regripped=gait.is_regripped or walked.is_regripped)
         factors = np.zeros(number, np.complex128)
         if (walked_m := float(np.abs(legs).sum())) > 0.0:
@@ -166,19 +169,23 @@ class SteppedMotion:
 
     def _slide(self, starts: Floats, moves: NDArray[np.complex128]) -> tuple[Floats, Floats]:
         """Where some moves (n,) from positions (n, 2) end, and how far (n,) they count as leading into a wall."""
-        ends, lost_m = starts + _pairs(moves), np.zeros(len(starts))
+        ends = starts + _pairs(moves)
+        lost_m = np.zeros(len(starts))
         rows = np.flatnonzero(~np.asarray(self._room.line_of_sight(starts, ends)))
         slides = moves[rows, None] * np.cos(_SLIDES_RAD) * np.exp(1j * _SLIDES_RAD)
         tried = starts[rows, None] + _pairs(slides)
         is_free = self._room.line_of_sight(starts[rows].repeat(len(_SLIDES_RAD), axis=0), tried.reshape(-1, 2))
         by_slide: Bools = np.reshape(is_free, slides.shape)
-        first, slid = by_slide.argmax(axis=1), np.asarray(by_slide.any(axis=1))
+        first = by_slide.argmax(axis=1)
+        slid = np.asarray(by_slide.any(axis=1))
         ends[rows] = np.where(slid[:, None], tried[np.arange(len(rows)), first], starts[rows])
         lost_m[rows] = np.abs(moves[rows]) * np.where(slid, np.sin(_SLIDES_RAD[first]) ** 2, 1.0)
         rows = rows[(~slid | (np.abs(_SLIDES_RAD[first]) > STEEP_RAD)) & (np.abs(moves[rows]) > SWAYS_M)]
         aside = self._find_openings(starts[rows], moves[rows] / np.abs(moves[rows]))
-        rows, aside = rows[aside != 0.0], aside[aside != 0.0]
-        ends[rows], lost_m[rows] = starts[rows] + _pairs(aside + moves[rows]), np.abs(aside) * WALL_M / DOOR_M
+        rows = rows[aside != 0.0]
+        aside = aside[aside != 0.0]
+        ends[rows] = starts[rows] + _pairs(aside + moves[rows])
+        lost_m[rows] = np.abs(aside) * WALL_M / DOOR_M
         return ends, lost_m
 
     def _find_openings(self, starts: Floats, aheads: NDArray[np.complex128]) -> NDArray[np.complex128]:
@@ -210,11 +217,10 @@ def _follow_phone(
     gait: Gait, heading_rad: float, walked_m: float, ahead_rad: float | None, chance: np.random.Generator
 ) -> Gait:
     """The gait after some steps in a direction of the phone's frame."""
-    number, spread = len(gait.strides), math.sqrt(walked_m)
-    offsets_rad, log_weights = (
-        gait.offsets_rad + chance.normal(0.0, OFFSET_WANDERS_RAD * spread, number),
-        gait.log_weights,
-    )
+    number = len(gait.strides)
+    spread = math.sqrt(walked_m)
+    offsets_rad = gait.offsets_rad + chance.normal(0.0, OFFSET_WANDERS_RAD * spread, number)
+    log_weights = gait.log_weights
     before_rad = np.array(gait.headings_rad or (heading_rad,))
     turns_rad = np.angle(np.exp(1j * (heading_rad - chance.choice(before_rad, number))))
     if gait.is_regripped:
@@ -239,9 +245,14 @@ def _follow_phone(
     slips = lasting * gait.slips + math.sqrt(1.0 - lasting**2) * chance.normal(0.0, SLIPS, (number, 2))
     headings_rad = (heading_rad,) if gait.is_regripped else (*gait.headings_rad[1 - HEADINGS :], heading_rad)
     return replace(
-        gait, offsets_rad=offsets_rad, strides=strides, log_weights=log_weights, headings_rad=headings_rad,
-        slips=slips, is_regripped=False,
-    )  # fmt: skip
+        gait,
+        offsets_rad=offsets_rad,
+        strides=strides,
+        log_weights=log_weights,
+        headings_rad=headings_rad,
+        slips=slips,
+        is_regripped=False,
+    )
 
 
 def _pairs(numbers: NDArray[np.complex128]) -> Floats:

@@ -81,9 +81,14 @@ class Gait:
     def of_rows(self, rows: Ints) -> Gait:
         """What some of the particles believe."""
         return replace(
-            self, offsets_rad=self.offsets_rad[rows], strides=self.strides[rows], log_weights=self.log_weights[rows],
-            slips=self.slips[rows], trails=self.trails[rows], is_askew=self.is_askew[rows],
-        )  # fmt: skip
+            self,
+            offsets_rad=self.offsets_rad[rows],
+            strides=self.strides[rows],
+            log_weights=self.log_weights[rows],
+            slips=self.slips[rows],
+            trails=self.trails[rows],
+            is_askew=self.is_askew[rows],
+        )
 
     def joined(self, others: Gait) -> Gait:
         """The same with further particles."""

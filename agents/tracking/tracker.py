@@ -76,7 +76,9 @@ class AnnouncedTracker:
     """
 
     def __init__(self, person: str, reports: LatestReports, chains: int) -> None:
-        self._person, self._reports, self._chains = person, reports, chains
+        self._person = person
+        self._reports = reports
+        self._chains = chains
 
     def goal(self) -> object:
         """A value that changes when the person announces another goal, and when they are first heard."""
@@ -106,7 +108,8 @@ class AnnouncedTracker:
 
     def motion(self, now_s: float) -> tuple[tuple[Point, ...], float] | None:
         """The rest of the announced path, and the speed on it in m/s; None if nothing is known."""
-        path, intent = self._reports.agent_way(now_s, self._person), self._reports.intent(self._person)
+        path = self._reports.agent_way(now_s, self._person)
+        intent = self._reports.intent(self._person)
         return (path, 0.0 if intent is None else math.hypot(*intent.velocity)) if path else None
 
     def fresh_track(self, time_s: float) -> ParticleTrack | None:  # noqa: ARG002 - the path says it all
@@ -149,8 +152,12 @@ class RangedTracker:
     ) -> None:
         self.signals: Callable[[], HeardSignals | None] = lambda: None
         """Returns how well the members hear the person's radio. It counts while fewer than two range them."""
-        self._height, self._has_called = height, has_called
-        self._person, self._name, self._estimate, self._chains = person, name, estimate, planning.redundancy
+        self._height = height
+        self._has_called = has_called
+        self._person = person
+        self._name = name
+        self._estimate = estimate
+        self._chains = planning.redundancy
         self._observations = Observations(team, ranging, name, reports, estimate, height, lambda: self.signals())
         self.steps = LateSteps(person) if person.has_steps else None
         """Has the track of a person with steps."""
@@ -200,7 +207,8 @@ class RangedTracker:
 
     def glance(self, now_s: float) -> Glance | None:
         """The middle of the set, who ranges the person, and whether they stand; None while nobody does."""
-        known, seen_by = None if self._estimate is None else self._estimate.where(now_s), self._ranged_by(now_s)
+        known = None if self._estimate is None else self._estimate.where(now_s)
+        seen_by = self._ranged_by(now_s)
         circle = None if known is None or not seen_by else known[0].circle
         return None if circle is None else Glance(circle[0], seen_by, self._find_standing(now_s) is not None)
 
@@ -285,7 +293,8 @@ class RangedTracker:
         return frozenset() if self._estimate is None else self._estimate.seen_by(now_s)
 
     def _hear_steps(self, steps: LateSteps, envelope: Envelope, now_s: float) -> None:
-        said, name = envelope.body, self._person.name
+        said = envelope.body
+        name = self._person.name
         if isinstance(said, Steps) and envelope.sender == name:
             steps.log.note(said, envelope.incarnation, now_s)
         elif isinstance(said, EstimateReport) and said.agent == name and said.track and envelope.sender != name:
@@ -306,7 +315,9 @@ class RangedTracker:
     def _update(self, now_s: float) -> TargetSet | None:
         """Advance the track to the present, and return the present set."""
         self._supply.want_present()
-        region, steps, follower = self._find_region(now_s), self._steps_in_use(), self._supply.filter
+        region = self._find_region(now_s)
+        steps = self._steps_in_use()
+        follower = self._supply.filter
         if follower is not None and steps is not None:
             self._advance_by_steps(follower, steps, region, now_s)
         elif follower is not None and region is not None:
@@ -314,7 +325,8 @@ class RangedTracker:
         return region
 
     def _find_region(self, now_s: float) -> TargetSet | None:
-        estimate, explored = self._estimate, self._supply.wanted.world.guessed
+        estimate = self._estimate
+        explored = self._supply.wanted.world.guessed
         if estimate is None or (region := estimate.target(now_s)) is None:
             return None
         if explored is not None and (shape := estimate.state_at(now_s).region) is not None:
@@ -348,9 +360,12 @@ class RangedTracker:
         return (Fix(seen), None) if not has_turned and self._may_be_at((x, y), time_s) else (None, empty)
 
     def _advance(self, follower: ParticleFilter, region: TargetSet) -> None:
-        before, (fix, empty) = self.track, self._scan(region.time_s)
+        before = self.track
+        fix, empty = self._scan(region.time_s)
         if fix is not None:
-            before, moment, self._sighted_s = None, Moment(region.time_s, (fix,)), region.time_s
+            before = None
+            moment = Moment(region.time_s, (fix,))
+            self._sighted_s = region.time_s
         else:
             moment = self._observations.gather(region.time_s, region, follower.ranging, empty)
             if self._standby is not None or (before is not None and before.is_stepped):
@@ -365,7 +380,8 @@ class RangedTracker:
     ) -> None:
         if self.track is not None and self.track.is_stepped and now_s < self.track.time_s + FRESH_S:
             return
-        moment, self._standby = self._observations.gather(now_s, region, follower.ranging, *self._scan(now_s)), None
+        moment = self._observations.gather(now_s, region, follower.ranging, *self._scan(now_s))
+        self._standby = None
         self._follow(steps.advance(follower, moment, self.track), region)
 
     def _follow(self, track: ParticleTrack, region: TargetSet | None) -> None:
@@ -380,5 +396,6 @@ class RangedTracker:
     def _drift_m_s(self) -> Point:
         if not self._middles or (lasts_s := self._middles[-1][0] - self._middles[0][0]) < DRIFT_OVER_S / 2:
             return 0.0, 0.0
-        (x0, y0), (x1, y1) = self._space.project(self._middles[0][1], self._middles[-1][1]), self._middles[-1][1]
+        x0, y0 = self._space.project(self._middles[0][1], self._middles[-1][1])
+        x1, y1 = self._middles[-1][1]
         return (x1 - x0) / lasts_s, (y1 - y0) / lasts_s

@@ -34,10 +34,12 @@ def extend_trails(gait: Gait, places: Floats, walked_m: float) -> Gait:
     """The gait of particles that have walked some distance to positions (n, 2), metres."""
     if gait.trailed_m + walked_m < PITCH_M:
         return replace(gait, trailed_m=gait.trailed_m + walked_m)
-    trails, path = np.concatenate([gait.trails, places[:, None]], axis=1), gait.path
+    trails = np.concatenate([gait.trails, places[:, None]], axis=1)
+    path = gait.path
     if trails.shape[1] > TRAILED:
         x, y = trails[gait.log_weights.argmax(), 0].tolist()
-        trails, path = trails[:, 1:], (*path[1 - LONGEST :], (x, y))
+        trails = trails[:, 1:]
+        path = (*path[1 - LONGEST :], (x, y))
     return replace(gait, trails=trails, path=path, trailed_m=0.0)
 
 

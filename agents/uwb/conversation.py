@@ -39,13 +39,16 @@ class Conversation:
     """
 
     def __init__(self, kit: Kit, role: Role | None, now_s: float, *, stands_alone: bool = False) -> None:
-        self._kit, self._role = kit, role
+        self._kit = kit
+        self._role = role
         self._set_up = () if role is None else (*kit.set_up(role, stands_alone=stands_alone), *kit.start(role))
         self._steps: deque[Step] = deque()
         self._next_s = now_s if role is not None else now_s + 0.5 * STARTS_AGAIN_S
         """When the next command may be sent."""
         self._is_greeted = role is None
-        self._heard_s, self._noise_s, self._reported_s = now_s, -math.inf, -math.inf
+        self._heard_s = now_s
+        self._noise_s = -math.inf
+        self._reported_s = -math.inf
         self._on_until_s = self._toggled_s = -math.inf
         self._is_off = False
         """Whether the reports are known to be switched off."""
@@ -78,7 +81,8 @@ class Conversation:
             else:
                 self._hear_report(said, now_s)
         if all_said and not self._is_greeted:
-            self._is_greeted, self._next_s = True, min(self._next_s, now_s + 0.3)
+            self._is_greeted = True
+            self._next_s = min(self._next_s, now_s + 0.3)
             self._steps.extend(self._set_up)
         has_role = self.is_set_up and not self._ignores_role
         return [said for said in all_said if isinstance(said, KitRange)] if has_role else []
@@ -87,14 +91,17 @@ class Conversation:
         if reply.refusal and self._sent:  # a greeting may be refused for the noise before it
             self._refusal = f"{self._sent} with '{' '.join(reply.refusal.split())[:60]}'"
         if reply.has_restarted:
-            self._is_off, self._on_until_s = True, -math.inf
+            self._is_off = True
+            self._on_until_s = -math.inf
 
     def _hear_report(self, report: KitRange | NoRange, now_s: float) -> None:
-        self._reported_s, self.failure = now_s, report.why if isinstance(report, NoRange) else ""
+        self._reported_s = now_s
+        self.failure = report.why if isinstance(report, NoRange) else ""
         if self.is_set_up:
             self._refusal = ""
         if now_s > self._toggled_s:  # an earlier report may have been on its way
-            self._is_off, self._on_until_s = False, now_s + STAYS_ON_S
+            self._is_off = False
+            self._on_until_s = now_s + STAYS_ON_S
 
     def command(self, now_s: float) -> bytes:
         """The command that is due; empty if none is."""
@@ -115,7 +122,8 @@ class Conversation:
                 return b""
             if self._is_off:
                 self._on_until_s = now_s + STAYS_ON_S
-            self._is_off, self._toggled_s = False, now_s + step.pause_s
+            self._is_off = False
+            self._toggled_s = now_s + step.pause_s
         self._sent = step.command.decode().strip().partition(" ")[0]
         return step.command
 

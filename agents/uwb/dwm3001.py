@@ -39,7 +39,8 @@ class Dwm3001(TextKit):
     name = "dwm3001"
     greeting = _STOP.command
     needs = "use socket J20 with the CLI firmware of the QM33 SDK 1.1"
-    most_anchors, most_tags = 8, 1  # a board runs one session
+    most_anchors = 8
+    most_tags = 1  # a board runs one session
 
     def read(self, line: str) -> Iterator[Said]:
         """The measurements of a line, or its answer to a command."""

@@ -60,7 +60,8 @@ class KitSensor(Sensor):
         self._owners = {address: peer for peer, address in (*role.anchors.items(), *role.tags.items())}
         self._reader: threading.Thread | None = None
         """Reads the port far more often than the peer looks, so that the age of each range is known closely."""
-        self._lock, self._ends = threading.Lock(), threading.Event()
+        self._lock = threading.Lock()
+        self._ends = threading.Event()
         self._newest: dict[str, tuple[float, float]] = {}
         """Far end → the range that nobody has taken, and its time."""
         self._last_m: dict[str, float] = {}
@@ -95,7 +96,8 @@ class KitSensor(Sensor):
         with contextlib.closing(port):
             while not self._ends.wait(POLLS_EVERY_S):
                 with self._lock:
-                    at_s, polled_s = polled_s - self.kit.delay_s, monotonic()
+                    at_s = polled_s - self.kit.delay_s
+                    polled_s = monotonic()
                     new = {to: (one.range_m, at_s) for one in port.poll(polled_s) if (to := self._far_end(one))}
                     self._newest |= new
                     if self._awaits_s is not None:
@@ -103,7 +105,8 @@ class KitSensor(Sensor):
                         self._awaits_s = None if new else min(self._awaits_s, polled_s) if is_ready else math.inf
 
     def _trouble_of(self, port: SerialKit) -> str:
-        kit, conversation = f"the kit on {self._port}", port.conversation
+        kit = f"the kit on {self._port}"
+        conversation = port.conversation
         if (trouble := port.trouble(monotonic())) or conversation is None:
             return trouble
         if self._misnamed:
@@ -118,7 +121,8 @@ class KitSensor(Sensor):
     def _far_end(self, measured: KitRange) -> str:
         """The member of the team to whom this kit has measured a new range; empty if it is no such range."""
         own = self._role.address
-        near, far = measured.by or own, measured.to
+        near = measured.by or own
+        far = measured.to
         if self.kit.relays_ranges and not self._role.is_tag:
             near, far = far, near
         if not self.kit.relays_ranges:
@@ -128,7 +132,8 @@ class KitSensor(Sensor):
         if far not in self._owners:
             self._stranger = far
             return ""
-        before_m, self._last_m[far] = self._last_m.get(far, measured.range_m), measured.range_m
+        before_m = self._last_m.get(far, measured.range_m)
+        self._last_m[far] = measured.range_m
         return "" if self.kit.repeats and before_m == measured.range_m else self._owners[far]
 
 

@@ -24,7 +24,8 @@ def role_of(kit: type[Kit], peer: str, team: SensorTeam) -> Role:
     Raises:
         ValueError: the team is too large for the kit, or an address cannot be. The sentence has a remedy.
     """
-    anchors, tags = _addresses(kit, team, is_tag=False), _addresses(kit, team, is_tag=True)
+    anchors = _addresses(kit, team, is_tag=False)
+    tags = _addresses(kit, team, is_tag=True)
     for have, most, who in ((anchors, kit.most_anchors, "radios"), (tags, kit.most_tags, "persons")):
         if len(have) > most:
             raise ValueError(f"{len(have)} {who} have a {kit.name}, which serves at most {most}; choose another kit")

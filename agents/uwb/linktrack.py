@@ -44,7 +44,8 @@ class LinkTrack(Kit):
 
     def feed(self, data: bytes) -> list[Said]:
         """The ranges of the frames that these bytes complete. After a broken frame, the search goes on within it."""
-        stream, start = self._unfinished + data, 0
+        stream = self._unfinished + data
+        start = 0
         said: list[Said] = []
         waits_at = len(stream)
         while (start := stream.find(0x55, start)) >= 0:
@@ -54,7 +55,8 @@ class LinkTrack(Kit):
                 waits_at = min(waits_at, start)  # a whole frame further on will show that this one is broken
             elif length and sum(frame[:-1]) % 256 == frame[-1]:
                 said += _ranges(frame)
-                start, waits_at = start + length, len(stream)
+                start = start + length
+                waits_at = len(stream)
                 continue
             start += 1
         self._unfinished = stream[waits_at:]
@@ -72,7 +74,8 @@ def _length(stream: bytes, start: int) -> int:
     """The length of the frame at a place; 0 if none can begin there. If the stream ends too soon to tell, the least."""
     if len(stream) < start + 4:
         return 4
-    layout, length = _LAYOUTS.get(stream[start + 1]), int.from_bytes(stream[start + 2 : start + 4], "little")
+    layout = _LAYOUTS.get(stream[start + 1])
+    length = int.from_bytes(stream[start + 2 : start + 4], "little")
     if layout is None:
         return 0
     count, rest = divmod(length - layout.head - 1, layout.node)

@@ -42,12 +42,16 @@ class SerialKit:
     def __init__(
         self, kit: type[Kit], port: str, role: Role | None, baud: int | None = None, *, stands_alone: bool = False
     ) -> None:
-        self._kit, self._port, self._role = kit, port, role
-        self._baud, self._stands_alone = baud or kit.baud, stands_alone
+        self._kit = kit
+        self._port = port
+        self._role = role
+        self._baud = baud or kit.baud
+        self._stands_alone = stands_alone
         self._serial: serial.Serial | None = None
         self.conversation: Conversation | None = None
         """None while the port is not open."""
-        self._tried_s, self._fault = -math.inf, ""
+        self._tried_s = -math.inf
+        self._fault = ""
 
     def poll(self, now_s: float) -> list[KitRange]:
         """The ranges that have come since the last call, oldest first. ``now_s`` is by any steady clock."""

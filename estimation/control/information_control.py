@@ -133,7 +133,9 @@ def information_gradient(shared: EmbeddedSet, position: ArrayLike, limits: Limit
     L = np.array(held.factor).reshape(3, 3)
     L[2] -= 2 * c @ L[:2]
     P = L @ L.T
-    Pxx, Pxs, Pss = P[:2, :2], P[:2, 2], P[2, 2]
+    Pxx = P[:2, :2]
+    Pxs = P[:2, 2]
+    Pss = P[2, 2]
     b = (a - held.origin) - c
     if _is_at_estimate(b, Pxx):
         return _leave(Pxx)

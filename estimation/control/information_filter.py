@@ -45,7 +45,8 @@ class InformationFilter:
     @classmethod
     def from_guess(cls, mean: ArrayLike, covariance: ArrayLike) -> InformationFilter:
         """Start at a guess: mean (2,) float, metres, and covariance (2, 2) float, m², positive definite."""
-        x, P = np.asarray(mean, dtype=np.float64), np.asarray(covariance, dtype=np.float64)
+        x = np.asarray(mean, dtype=np.float64)
+        P = np.asarray(covariance, dtype=np.float64)
         if x.shape != (2,) or not np.isfinite(x).all() or not _is_covariance(P) or np.linalg.eigvalsh(P)[0] <= 0:
             raise NotInformative(
                 f"a guess is a finite position (2,) and a positive definite covariance (2, 2), not {x} and {P}"
@@ -111,11 +112,13 @@ class InformationFilter:
         if places.shape != (len(measured), 2) or not (np.isfinite(places).all() and np.isfinite(measured).all()):
             raise NotInformative(f"ranges (n,) need anchor positions (n, 2), all finite, not {measured} from {places}")
         x = self.mean
-        y, Y = self.vector, self.matrix
+        y = self.vector
+        Y = self.matrix
         for a, z in zip(places, measured, strict=True):
             H, r = _sight(x, a)
             i = H / deviation_m**2 * ((z - r) + H @ x)
-            y, Y = y + i, Y + np.outer(H, H) / deviation_m**2
+            y = y + i
+            Y = Y + np.outer(H, H) / deviation_m**2
         return InformationFilter(y, Y)
 
     def direction(self, position: ArrayLike, limits: Limits) -> Floats:

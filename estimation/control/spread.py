@@ -34,7 +34,9 @@ def spread_points(polygons: Sequence[Floats], count: int) -> Floats:
     if not corners:
         return np.empty((0, 2))
     triangles = np.concatenate(corners)
-    first, one, two = triangles[:, 0], triangles[:, 1] - triangles[:, 0], triangles[:, 2] - triangles[:, 0]
+    first = triangles[:, 0]
+    one = triangles[:, 1] - triangles[:, 0]
+    two = triangles[:, 2] - triangles[:, 0]
     areas = 0.5 * np.abs(one[:, 0] * two[:, 1] - one[:, 1] * two[:, 0])
     ends = np.cumsum(areas)
     if ends[-1] <= 0:
@@ -44,5 +46,6 @@ def spread_points(polygons: Sequence[Floats], count: int) -> Floats:
     s, t = np.mod(steps + 0.5, 1).T
     # Half of the square is folded onto the triangle.
     flip = s + t > 1
-    s, t = np.where(flip, 1 - s, s), np.where(flip, 1 - t, t)
+    s = np.where(flip, 1 - s, s)
+    t = np.where(flip, 1 - t, t)
     return np.asarray(first[chosen] + s[:, None] * one[chosen] + t[:, None] * two[chosen])

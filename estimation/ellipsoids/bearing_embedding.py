@@ -121,7 +121,8 @@ class BearingEmbedding:
                 f"a bearing of {bearing_rad} ± {bound_rad} rad is not a wedge: the bound must be at least 0 and below "
                 "π/2"
             )
-        right, left = bearing_rad - bound_rad, bearing_rad + bound_rad
+        right = bearing_rad - bound_rad
+        left = bearing_rad + bound_rad
         return np.array([-math.sin(right), math.cos(right)]), np.array([math.sin(left), -math.cos(left)])
 
     def _at(self, node: int, direction: Floats) -> Floats:

@@ -92,7 +92,8 @@ class BernsteinEmbedding:
     exponents: NDArray[np.int64] = field(init=False)
 
     def __post_init__(self) -> None:
-        lower, upper = np.array(self.lower, dtype=np.float64), np.array(self.upper, dtype=np.float64)
+        lower = np.array(self.lower, dtype=np.float64)
+        upper = np.array(self.upper, dtype=np.float64)
         if lower.ndim != 1 or lower.shape != upper.shape or not (np.isfinite(lower) & np.isfinite(upper)).all():
             raise NotAMeasurement(f"a box has two finite corners of the same length, not {self.lower} and {self.upper}")
         if not (lower < upper).all():
@@ -141,7 +142,8 @@ class BernsteinEmbedding:
         Raises:
             NotAMeasurement: neither bound is given, one is negative or not finite, or f is not finite in the box.
         """
-        d, n = len(self.lower), self.degree
+        d = len(self.lower)
+        n = self.degree
         nodes = 0.5 - 0.5 * np.cos(np.pi * (np.arange(n + 1) + 0.5) / (n + 1))
         values = self._evaluate(function, [nodes] * d)
         collocation = np.array([[_basis(n, nu, t) for nu in range(n + 1)] for t in nodes])
@@ -166,7 +168,8 @@ class BernsteinEmbedding:
         The basis vectors of the box lie in a standard simplex, whose smallest ellipsoid is a ball. This ball is mapped
         into the state, and cut by 0 ≤ b_ν ≤ max b_ν, which is well below 1 inside.
         """
-        d, n = len(self.lower), self.degree
+        d = len(self.lower)
+        n = self.degree
         indices = np.array(list(itertools.product(range(n + 1), repeat=d)))
         # Control points: monomial t^i has the Bernstein coefficients C(ν, i) / C(n, i).
         single = np.array([[math.comb(nu, i) / math.comb(n, i) for i in range(n + 1)] for nu in range(n + 1)])
@@ -191,7 +194,8 @@ class BernsteinEmbedding:
 
     def _linear(self, coefficients: Floats) -> tuple[Floats, float]:
         """A polynomial in Bernstein form, (n + 1,)·d float, as row and offset of the state."""
-        n, d = self.degree, len(self.lower)
+        n = self.degree
+        d = len(self.lower)
         powers = np.zeros((n + 1, n + 1))
         for nu in range(n + 1):
             for i in range(nu, n + 1):
@@ -207,7 +211,8 @@ class BernsteinEmbedding:
         self, coefficients: Floats, steps: Floats, curvatures: ArrayLike | None, slopes: ArrayLike | None
     ) -> float:
         """How far f − p can pass its values on the grid."""
-        n, d = self.degree, len(self.lower)
+        n = self.degree
+        d = len(self.lower)
         widths = self.upper - self.lower
         bounds = []
         for given, order in ((curvatures, 2), (slopes, 1)):

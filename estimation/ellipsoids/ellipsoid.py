@@ -82,7 +82,8 @@ class Ellipsoid:
         Raises:
             NotAnEllipsoid: E is not finite, not symmetric or has a negative eigenvalue, or the shapes do not fit.
         """
-        c, E = _array(center, 1, "centre"), _array(inverse_shape, 2, "inverse shape matrix")
+        c = _array(center, 1, "centre")
+        E = _array(inverse_shape, 2, "inverse shape matrix")
         n = len(c)
         if E.shape != (n, n):
             raise NotAnEllipsoid(f"a centre of {n} numbers needs an inverse shape matrix of {n} by {n}, not {E.shape}")
@@ -111,7 +112,8 @@ class Ellipsoid:
         Raises:
             NotAnEllipsoid: L is not finite, or the shapes do not fit.
         """
-        c, L = _array(center, 1, "centre"), _array(factor, 2, "factor")
+        c = _array(center, 1, "centre")
+        L = _array(factor, 2, "factor")
         if len(L) != len(c):
             raise NotAnEllipsoid(f"a centre of {len(c)} numbers needs a factor of as many rows, not {len(L)}")
         return cls.from_generators(c, L, np.empty((len(c), 0)))

@@ -84,8 +84,12 @@ def find_events(h: Floats, lines: Floats) -> Floats:
     events = np.empty((most, 2))
     k = 0
     # A stack of lines still to be compared with `left`, the nearest on top.
-    at, count, roots = np.empty(most), np.empty(most, dtype=np.int64), np.zeros((most, 4))
-    left, n, p = lines[0], 0, np.zeros(4)
+    at = np.empty(most)
+    count = np.empty(most, dtype=np.int64)
+    roots = np.zeros((most, 4))
+    left = lines[0]
+    n = 0
+    p = np.zeros(4)
     n = roots_on_line(h, left, p)
     for i in range(1, len(lines)):
         at[0] = lines[i]
@@ -102,7 +106,8 @@ def find_events(h: Floats, lines: Floats) -> Floats:
                 if not alike and k < most:
                     events[k] = left, at[top]
                     k += 1
-                left, n = at[top], count[top]
+                left = at[top]
+                n = count[top]
                 p[:] = roots[top]
                 pending = top
                 continue
@@ -127,11 +132,14 @@ def _critical_polynomial(h: Floats, scale: float) -> Floats:
     """The quintic H(w(ν)) − ν = 0 times s₁²s₂², s_i = 1 + 2νa_i, in units of 1/scale for ν; ascending (6,)."""
     nu = np.array([0.0, 1.0 / scale])
     total = np.zeros(6)
-    s1, s2 = np.array([1.0, 2.0 * h[3] / scale]), np.array([1.0, 2.0 * h[4] / scale])
-    s11, s22 = _times(s1, s1), _times(s2, s2)
+    s1 = np.array([1.0, 2.0 * h[3] / scale])
+    s2 = np.array([1.0, 2.0 * h[4] / scale])
+    s11 = _times(s1, s1)
+    s22 = _times(s2, s2)
     total += _times(np.array([h[0], -1.0 / scale]), _times(s11, s22))
     for i in range(2):
-        pull, a = h[1 + i] * h[1 + i], h[3 + i]
+        pull = h[1 + i] * h[1 + i]
+        a = h[3 + i]
         term = _times(nu, s1 if i == 0 else s2) * -pull + _times(nu, nu) * (a * pull)
         total[:5] += _times(term, s22 if i == 0 else s11)
     return total
@@ -143,7 +151,9 @@ def critical_lines(form: NormalForm) -> Floats:
     They are the critical points of |w|² on the graph: w_i = −ν h_i / (1 + 2ν a_i) and w₃ = ν for a multiplier ν, where
     H(w₁, w₂) = ν: the roots of a quintic. Where an h_i is zero, ν = −1 / (2 a_i) is another case; they are listed too.
     """
-    (h1, h2), (a1, a2), h0 = form.linear.tolist(), form.square.tolist(), form.constant
+    h1, h2 = form.linear.tolist()
+    a1, a2 = form.square.tolist()
+    h0 = form.constant
     scale = max(abs(a1), abs(a2), 1e-300)
     quintic = _critical_polynomial(form.coefficients, scale)
     roots = np.roots(quintic[::-1]) if np.isfinite(quintic).all() else np.empty(0)
@@ -189,7 +199,8 @@ def sweep(form: NormalForm, nodes: int, lines: Floats) -> tuple[list[Panel], Flo
                 events[-1][1] = last
             else:
                 events.append([first, last])
-        panels, surprises = [], []
+        panels = []
+        surprises = []
         for (_, first), (last, _) in pairwise(events):
             on = first + (last - first) * spread
             on[-1] = last
@@ -209,11 +220,14 @@ def sweep(form: NormalForm, nodes: int, lines: Floats) -> tuple[list[Panel], Flo
 @kernel
 def extents(lines: Floats, roots: Floats, M: Floats) -> tuple[float, float]:
     """Of a panel on the map, metres: the length of its boundary, and how far nodes lie from chords that skip them."""
-    length, gap = 0.0, 0.0
+    length = 0.0
+    gap = 0.0
     for i in range(roots.shape[1]):
         for k in range(2, len(lines), 2):
-            x, y = roots[k, i] - roots[k - 2, i], lines[k] - lines[k - 2]
-            u, v = roots[k - 1, i] - roots[k - 2, i], lines[k - 1] - lines[k - 2]
+            x = roots[k, i] - roots[k - 2, i]
+            y = lines[k] - lines[k - 2]
+            u = roots[k - 1, i] - roots[k - 2, i]
+            v = lines[k - 1] - lines[k - 2]
             x, y = M[0, 0] * x + M[0, 1] * y, M[1, 0] * x + M[1, 1] * y
             u, v = M[0, 0] * u + M[0, 1] * v, M[1, 0] * u + M[1, 1] * v
             chord = math.sqrt(x * x + y * y)
@@ -227,7 +241,8 @@ def _join(
     before: list[float], after: list[float]
 ) -> tuple[list[tuple[int, int]], list[tuple[int, int]], list[tuple[int, int]]]:
     """Which roots pass an event (old, new), which end there in pairs (old, old), and which begin there (new, new)."""
-    n, m = len(before), len(after)
+    n = len(before)
+    m = len(after)
     if n == m and all(max(before[i], after[i]) <= min(before[i + 1], after[i + 1]) for i in range(0, n, 2)):
         return [(i, i) for i in range(n)], [], []
     if abs(n - m) != 2:
@@ -249,7 +264,8 @@ def trace(panels: list[Panel]) -> list[Floats]:
     links: dict[tuple[int, int, bool], tuple[int, int, bool]] = {}
 
     def link(one: tuple[int, int, bool], other: tuple[int, int, bool]) -> None:
-        links[one], links[other] = other, one
+        links[one] = other
+        links[other] = one
 
     # An end of a piece of boundary: (panel, root, whether it is the upper end).
     for p in range(len(panels) + 1):
@@ -293,7 +309,8 @@ def moments(lines: Floats, roots: Floats) -> Floats:
         y = lines[k]
         weight = (4.0 if k % 2 else 2.0) * math.pi / (3.0 * n) * half * math.sin(math.pi * k / n)
         for i in range(0, roots.shape[1], 2):
-            low, high = roots[k, i], roots[k, i + 1]
+            low = roots[k, i]
+            high = roots[k, i + 1]
             length = weight * (high - low)
             total[0] += length
             total[1] += length * 0.5 * (high + low)

@@ -60,9 +60,12 @@ class FeasibleSet:
                 "a feasible set needs an origin (2,), a centre (3,) and a regular factor (3, 3), all finite"
             )
         range_cut.recentre(state)
-        self._origin, self._center, self._factor = state[:2], state[2:5], state[5:].reshape(3, 3)
+        self._origin = state[:2]
+        self._center = state[2:5]
+        self._factor = state[5:].reshape(3, 3)
         e, V = range_cut.spectrum(self._factor)
-        c, L = self._center, self._factor
+        c = self._center
+        L = self._factor
         g = V.T @ (L[:2].T @ c[:2] - 0.5 * L[2])
         self._form = NormalForm(
             float(c[0] ** 2 + c[1] ** 2 - c[2]) / (-2.0 * g[2]), g[:2] / -g[2], e[:2] / (-2.0 * g[2])
@@ -71,7 +74,8 @@ class FeasibleSet:
 
     @cached_property
     def _panels(self) -> list[Panel]:
-        nodes, lines = 32, first_lines(self._form)
+        nodes = 32
+        lines = first_lines(self._form)
         while True:
             panels, lines = sweep(self._form, nodes, lines)
             if not panels or nodes >= MOST_NODES:
@@ -104,7 +108,9 @@ class FeasibleSet:
         total = np.sum([moments(*panel) for panel in self._panels], axis=0) if self._panels else np.zeros(6)
         if total[0] <= 0.0:
             return 0.0, np.full(2, np.nan), np.full((2, 2), np.nan)
-        area, mean, second = total[0], total[1:3] / total[0], total[[[3, 4], [4, 5]]] / total[0]
+        area = total[0]
+        mean = total[1:3] / total[0]
+        second = total[[[3, 4], [4, 5]]] / total[0]
         covariance = self._to_map @ (second - np.outer(mean, mean)) @ self._to_map.T
         centroid = self._origin + self._center[:2] + self._to_map @ mean
         return float(area) * abs(float(np.linalg.det(self._to_map))), centroid, covariance

@@ -80,10 +80,13 @@ def choose_weight(first: Ellipsoid, second: Ellipsoid, *, size: Size = "volume")
     O(n); about 170 of them, by golden sections over log(λ / (1 − λ)). See :func:`fuse` for arguments and errors.
     """
     _check_dimensions(first, second)
-    G1, G2 = first.information, second.information
+    G1 = first.information
+    G2 = second.information
     left, sigma, right = np.linalg.svd(np.vstack([G1, G2]), full_matrices=False)
     known = sigma > 4 * max(left.shape) * EPSILON * sigma.max(initial=0.0)
-    left, sigma, right = left[:, known], sigma[known], right[known]
+    left = left[:, known]
+    sigma = sigma[known]
+    right = right[known]
     # The cosine-sine split: rows of E₁ and E₂ in these coordinates have squares that add up to the identity.
     _, cosines, turn = np.linalg.svd(left[: len(G1)])
     shares = np.zeros(len(sigma))
@@ -111,7 +114,9 @@ def _k_and_size(
     weight: float, rest: float, first: Floats, second: Floats, squares: Floats, spreads: Floats, trace: bool
 ) -> tuple[float, float]:
     """The k of eq. 5, and the logarithm of the size, up to a constant, for λ = weight and 1 − λ = rest."""
-    k, log_determinant, total = 1.0, 0.0, 0.0
+    k = 1.0
+    log_determinant = 0.0
+    total = 0.0
     for i in range(len(first)):
         entry = weight * first[i] + rest * second[i]
         if entry <= 0.0:
@@ -136,19 +141,26 @@ def _golden(
     k is convex in λ, and the volume has one minimum (Ros et al., theorem 3), so that both have one in θ as well.
     """
     ratio = 0.5 * (math.sqrt(5.0) - 1.0)
-    low, high = -36.0, 36.0
-    a, b = high - ratio * (high - low), low + ratio * (high - low)
-    rest_a, rest_b = 1.0 / (1.0 + math.exp(a)), 1.0 / (1.0 + math.exp(b))
+    low = -36.0
+    high = 36.0
+    a = high - ratio * (high - low)
+    b = low + ratio * (high - low)
+    rest_a = 1.0 / (1.0 + math.exp(a))
+    rest_b = 1.0 / (1.0 + math.exp(b))
     at_a = _k_and_size(1.0 / (1.0 + math.exp(-a)), rest_a, first, second, squares, spreads, trace)[column]
     at_b = _k_and_size(1.0 / (1.0 + math.exp(-b)), rest_b, first, second, squares, spreads, trace)[column]
     while high - low > 1e-9:
         if at_a < at_b:
-            high, b, at_b = b, a, at_a
+            high = b
+            b = a
+            at_b = at_a
             a = high - ratio * (high - low)
             rest = 1.0 / (1.0 + math.exp(a))
             at_a = _k_and_size(1.0 / (1.0 + math.exp(-a)), rest, first, second, squares, spreads, trace)[column]
         else:
-            low, a, at_a = a, b, at_b
+            low = a
+            a = b
+            at_a = at_b
             b = low + ratio * (high - low)
             rest = 1.0 / (1.0 + math.exp(b))
             at_b = _k_and_size(1.0 / (1.0 + math.exp(-b)), rest, first, second, squares, spreads, trace)[column]
@@ -171,5 +183,7 @@ def _search_weight(first: Floats, second: Floats, squares: Floats, spreads: Floa
     for end in (1.0, 0.0):
         at_end = _k_and_size(end, 1.0 - end, first, second, squares, spreads, trace)[1]
         if at_end <= size + 1e-12:
-            weight, k, size = end, 1.0, at_end
+            weight = end
+            k = 1.0
+            size = at_end
     return weight, k

@@ -41,18 +41,25 @@ def summing_parameter(L: Floats, D: Floats) -> float:
     L⁻¹ times entries of D: cofactors of L for one row and column, entries of L for two.
     """
     determinant = 0.0
-    E1, E2 = 0.0, 0.0
+    E1 = 0.0
+    E2 = 0.0
     for i in range(3):
         for j in range(3):
-            a, b, c, d = (i + 1) % 3, (i + 2) % 3, (j + 1) % 3, (j + 2) % 3
+            a = (i + 1) % 3
+            b = (i + 2) % 3
+            c = (j + 1) % 3
+            d = (j + 2) % 3
             cofactor = L[a, c] * L[b, d] - L[a, d] * L[b, c]
             if i == 0:
                 determinant += L[0, j] * cofactor
             E1 += (cofactor * D[i]) ** 2
             E2 += (L[i, j] * D[a] * D[b]) ** 2
     square = determinant * determinant
-    E1, E2, E3 = E1 / square, E2 / square, (D[0] * D[1] * D[2]) ** 2 / square
-    low, high = -60.0, 60.0
+    E1 = E1 / square
+    E2 = E2 / square
+    E3 = (D[0] * D[1] * D[2]) ** 2 / square
+    low = -60.0
+    high = 60.0
     for _ in range(52):
         middle = 0.5 * (low + high)
         p = math.exp(middle)

@@ -30,7 +30,8 @@ def root_between(c: Floats, degree: int, low: float, high: float, rising: bool) 
     """The root of a polynomial that changes its sign once between two points, from below to above zero if rising."""
     x = 0.5 * (low + high)
     for _ in range(80):
-        total, slope = c[degree], 0.0
+        total = c[degree]
+        slope = 0.0
         for i in range(degree - 1, -1, -1):
             slope = slope * x + total
             total = total * x + c[i]
@@ -54,14 +55,16 @@ def root_between(c: Floats, degree: int, low: float, high: float, rising: bool) 
 def _roots(c: Floats, degree: int, turning: Floats, turns: int, low: float, high: float, found: Floats) -> int:
     """Roots strictly inside (low, high), ascending, given the turning points there; their number."""
     n = 0
-    left, at_left = low, value(c, degree, low)
+    left = low
+    at_left = value(c, degree, low)
     for i in range(turns + 1):
         right = turning[i] if i < turns else high
         at_right = value(c, degree, right)
         if (at_left < 0.0) != (at_right < 0.0):
             found[n] = root_between(c, degree, left, right, at_right >= 0.0)
             n += 1
-        left, at_left = right, at_right
+        left = right
+        at_left = at_right
     return n
 
 
@@ -81,7 +84,8 @@ def negative_intervals(c: Floats, low: float, high: float, ends: Floats) -> int:
     c1 = np.array([c[1], 2.0 * c[2], 3.0 * c[3], 4.0 * c[4]])
     c2 = np.array([c1[1], 2.0 * c1[2], 3.0 * c1[3]])
     # The roots of the second derivative, a parabola, in the form that does not cancel.
-    bends, turns = np.empty(2), np.empty(3)
+    bends = np.empty(2)
+    turns = np.empty(3)
     n = 0
     discriminant = c2[1] * c2[1] - 4.0 * c2[0] * c2[2]
     if discriminant > 0.0:
@@ -94,12 +98,14 @@ def negative_intervals(c: Floats, low: float, high: float, ends: Floats) -> int:
                 n += 1
     n = _roots(c1, 3, bends, n, low, high, turns)
     count = 0
-    left, inside = low, False
+    left = low
+    inside = False
     for i in range(n + 1):
         right = turns[i] if i < n else high
         below = value(c, 4, right) < 0.0 if i < n else False
         if below != inside:
             ends[count] = root_between(c, 4, left, right, inside)
             count += 1
-        left, inside = right, below
+        left = right
+        inside = below
     return count

@@ -47,18 +47,22 @@ def begin(ax: float, ay: float, r0: float, r1: float, state: Floats) -> None:
     With τ = r², m̄ and w̄ the middle and half-width of [τ₀, τ₁] and e = 2w̄² / (m̄ + √(m̄² + 8w̄²)) it has the semi-axes
     t/√(2e) twice and t, t² = w̄² + e² + 2em̄, and its centre m̄ + e above the anchor. Nothing of it is degenerate.
     """
-    ox, oy = math.floor(ax / GRID_M + 0.5) * GRID_M, math.floor(ay / GRID_M + 0.5) * GRID_M
+    ox = math.floor(ax / GRID_M + 0.5) * GRID_M
+    oy = math.floor(ay / GRID_M + 0.5) * GRID_M
     m = 0.5 * (r0 * r0 + r1 * r1)
     w = 0.5 * (r1 - r0) * (r1 + r0)
     e = 2.0 * w * w / (m + math.sqrt(m * m + 8.0 * w * w))
     t = math.sqrt(w * w + e * e + 2.0 * e * m) * (1.0 + PADDING)
     state[:] = 0.0
     # In the frame of the anchor; then moved to the grid.
-    state[0], state[1], state[4] = ax, ay, m + e
+    state[0] = ax
+    state[1] = ay
+    state[4] = m + e
     state[5] = state[9] = t / math.sqrt(2.0 * e)
     state[13] = t
     move_origin(state, ox - ax, oy - ay)
-    state[0], state[1] = ox, oy
+    state[0] = ox
+    state[1] = oy
 
 
 @borrowing
@@ -78,7 +82,8 @@ def move_origin(state: Floats, dx: float, dy: float) -> None:
 @kernel
 def recentre(state: Floats) -> None:
     """Move the frame's origin to the grid point nearest to the centre."""
-    dx, dy = math.floor(state[2] / GRID_M + 0.5) * GRID_M, math.floor(state[3] / GRID_M + 0.5) * GRID_M
+    dx = math.floor(state[2] / GRID_M + 0.5) * GRID_M
+    dy = math.floor(state[3] / GRID_M + 0.5) * GRID_M
     if dx != 0.0 or dy != 0.0:
         move_origin(state, dx, dy)
 
@@ -86,7 +91,8 @@ def recentre(state: Floats) -> None:
 @kernel
 def squared_distances(state: Floats, ax: float, ay: float) -> tuple[float, float]:
     """Least and greatest s − 2a·x + |a|² on the ellipsoid: on the paraboloid, the squared distance from a, m²."""
-    px, py = ax - state[0], ay - state[1]
+    px = ax - state[0]
+    py = ay - state[1]
     middle = state[4] - 2.0 * (px * state[2] + py * state[3]) + px * px + py * py
     reach = 0.0
     for j in range(3):
@@ -103,7 +109,8 @@ def cut(state: Floats, ax: float, ay: float, low: float, high: float) -> tuple[i
         range changed nothing, near 0: the old set hardly matters across it); μ in 1/m². A state that comes out empty is
         as it was.
     """
-    px, py = ax - state[0], ay - state[1]
+    px = ax - state[0]
+    py = ay - state[1]
     direction = np.array([-2.0 * px, -2.0 * py, 1.0])
     offset = px * px + py * py
     outcome, ratio, first, last, center, factor = cut_factor(
@@ -115,7 +122,8 @@ def cut(state: Floats, ax: float, ay: float, low: float, high: float) -> tuple[i
         return REDUNDANT, 1.0, 0.0
     # λ from the cut's semi-axes: with E₂ = d⁻² u uᵀ for the strip, 1/q = 1 + d⁻² (1 − λ)/λ.
     d = max(0.5 * (min(last, 1.0) - max(first, -1.0)), THINNEST)
-    reach, before = 0.0, 0.0
+    reach = 0.0
+    before = 0.0
     for j in range(3):
         reach += (direction[0] * factor[0, j] + direction[1] * factor[1, j] + factor[2, j]) ** 2
         before += (direction[0] * state[5 + j] + direction[1] * state[8 + j] + state[11 + j]) ** 2
@@ -138,7 +146,8 @@ def cut(state: Floats, ax: float, ay: float, low: float, high: float) -> tuple[i
 def _slope(t: float, e_max: float, e1: float, e2: float, g: Floats, gamma: float) -> tuple[float, float, float, float]:
     """At log(1 + μ e_max) = t: μ, k, the size of the terms of k, and k times dF/dμ for F = 3/2 log k − ½ Σ log(…)."""
     mu = math.expm1(t) / e_max
-    s1, s2 = 1.0 + mu * e1, 1.0 + mu * e2
+    s1 = 1.0 + mu * e1
+    s2 = 1.0 + mu * e2
     pull = g[0] * g[0] / s1 + g[1] * g[1] / s2 + g[2] * g[2]
     k = 1.0 - mu * gamma + mu * mu * pull
     terms = 1.0 + abs(mu * gamma) + mu * mu * pull
@@ -171,8 +180,10 @@ def tighten(state: Floats) -> tuple[bool, float]:
     g = np.empty(3)
     for j in range(3):
         g[j] = V[0, j] * raw[0] + V[1, j] * raw[1] + V[2, j] * raw[2]
-    e1, e2 = e[0], e[1]
-    low, high = -12.0, 30.0
+    e1 = e[0]
+    e2 = e[1]
+    low = -12.0
+    high = 30.0
     for _ in range(48):
         t = 0.5 * (low + high)
         mu, k, terms, slope = _slope(t, e1, e1, e2, g, gamma)
@@ -190,7 +201,9 @@ def tighten(state: Floats) -> tuple[bool, float]:
         return False, 0.0
     grown = math.sqrt(k) * (1.0 + PADDING)
     for i in range(3):
-        x, y, z = L[i, 0], L[i, 1], L[i, 2]
+        x = L[i, 0]
+        y = L[i, 1]
+        z = L[i, 2]
         for j in range(3):
             turned = x * V[0, j] + y * V[1, j] + z * V[2, j]
             state[2 + i] -= mu * turned * g[j] / s[j]
@@ -209,7 +222,8 @@ def spectrum(L: Floats) -> tuple[Floats, Floats]:
     yy = L[1, 0] ** 2 + L[1, 1] ** 2 + L[1, 2] ** 2
     xy = L[0, 0] * L[1, 0] + L[0, 1] * L[1, 1] + L[0, 2] * L[1, 2]
     angle = 0.5 * math.atan2(2.0 * xy, xx - yy)
-    c, s = math.cos(angle), math.sin(angle)
+    c = math.cos(angle)
+    s = math.sin(angle)
     V = np.empty((3, 3))
     e = np.zeros(3)
     for j in range(3):
@@ -249,7 +263,8 @@ def grow(state: Floats, distance: float) -> None:
     top = state[4] + math.sqrt(L[2, 0] ** 2 + L[2, 1] ** 2 + L[2, 2] ** 2)
     rho = min(rho, math.sqrt(max(top, 0.0)))
     t = min(distance, rho)
-    down, up = -(2.0 * rho - t) * t, (2.0 * rho + distance) * distance
+    down = -(2.0 * rho - t) * t
+    up = (2.0 * rho + distance) * distance
     state[4] += 0.5 * (down + up)
     D = np.array([math.sqrt(1.5) * distance, math.sqrt(1.5) * distance, math.sqrt(3.0) * 0.5 * (up - down)])
     enlarge(L, D)

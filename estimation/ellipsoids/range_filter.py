@@ -87,7 +87,8 @@ class _Ellipsoids:
     def cut_or(self, held: Floats | None, fallback: Floats, annulus: Annulus) -> Floats:
         # The fallback lies in the held set, so a strip wide enough for it too is all that the union asks for.
         low, high = range_cut.squared_distances(fallback, annulus.x, annulus.y)
-        inner, outer = max(0.0, min(annulus.inner**2, low)), max(annulus.outer**2, high)
+        inner = max(0.0, min(annulus.inner**2, low))
+        outer = max(annulus.outer**2, high)
         if held is None:
             return self.begin(Annulus(annulus.x, annulus.y, math.sqrt(inner), math.sqrt(outer)))
         rest = self._cut(held, annulus.x, annulus.y, inner, outer)

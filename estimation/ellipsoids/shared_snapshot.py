@@ -74,9 +74,11 @@ def fuse_snapshots(
         target.
     """
     moved = predict_snapshot(other, own.time_s, speed_m_s, clock_bound_s)
-    first, second = _state(own), _state(moved)
+    first = _state(own)
+    second = _state(moved)
     range_cut.recentre(first)
-    dx, dy = first[0] - second[0], first[1] - second[1]
+    dx = first[0] - second[0]
+    dy = first[1] - second[1]
     range_cut.move_origin(second, dx, dy)
     sets = [Ellipsoid.from_factor(state[2:5], state[5:].reshape(3, 3)) for state in (first, second)]
     fused = fuse(sets[0], sets[1])

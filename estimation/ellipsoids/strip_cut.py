@@ -25,7 +25,9 @@ from estimation.ellipsoids.fusion import PADDING, fuse
 from estimation.ellipsoids.strip import Strip
 from estimation.kernel import kernel
 
-CUT, REDUNDANT, EMPTY = 0, 1, 2
+CUT = 0
+REDUNDANT = 1
+EMPTY = 2
 
 THINNEST = 1e-9
 """Least half-width of a slab of the unit ball; thinner slabs count as this thick, because rounding loses them when they
@@ -117,22 +119,30 @@ def cut_factor(
     # What rounding may have done to h·c and will do to the new centre; a set far from the origin and thinner than
     # that would be cut wrongly.
     rounding = 4.0 * EPSILON * len(center) * (np.dot(np.abs(direction), np.abs(center)) + reach)
-    low, high = low - rounding, high + rounding
+    low = low - rounding
+    high = high + rounding
     if reach == 0.0:
         inside = low <= middle <= high
         return (REDUNDANT if inside else EMPTY), (1.0 if inside else 0.0), -np.inf, np.inf, center, factor
-    first, last = (low - middle) / reach, (high - middle) / reach
+    first = (low - middle) / reach
+    last = (high - middle) / reach
     if first > 1.0 or last < -1.0:
         return EMPTY, 0.0, first, last, center, factor
-    lo, hi = max(first, -1.0), min(last, 1.0)
+    lo = max(first, -1.0)
+    hi = min(last, 1.0)
     if lo * hi <= -1.0 / n:
         return REDUNDANT, 1.0, first, last, center, factor
-    M, d = 0.5 * (lo + hi), 0.5 * (hi - lo)
+    M = 0.5 * (lo + hi)
+    d = 0.5 * (hi - lo)
     if d < THINNEST:
-        M, d = min(max(M, THINNEST - 1.0), 1.0 - THINNEST), THINNEST
-        lo, hi = M - d, M + d
+        M = min(max(M, THINNEST - 1.0), 1.0 - THINNEST)
+        d = THINNEST
+        lo = M - d
+        hi = M + d
     if n == 1:
-        q, across, along = 0.0, 1.0, d
+        q = 0.0
+        across = 1.0
+        along = d
     else:
         B = 0.5 * ((1.0 - lo) * (1.0 + lo) + (1.0 - hi) * (1.0 + hi))
         R = B + math.sqrt(B * B + 4.0 * (n * n - 1.0) * M * M * d * d)

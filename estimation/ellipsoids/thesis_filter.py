@@ -95,7 +95,8 @@ class ThesisRangeFilter:
         across = direction - self._spanned @ (self._spanned.T @ direction)
         length = float(np.linalg.norm(across))
         if rank < 3 and length > CROSSING * float(np.linalg.norm(direction)):
-            weight, k = self._cross(direction, middle, across / length), 1.0
+            weight = self._cross(direction, middle, across / length)
+            k = 1.0
         else:
             weight, k = self._fuse(direction, middle)
         determinant = float(np.linalg.det(self.inverse_shape)) if self._spanned.shape[1] == 3 else 0.0
@@ -126,7 +127,8 @@ class ThesisRangeFilter:
         within = self._spanned.T @ self.inverse_shape @ self._spanned
         solved = np.linalg.lstsq(within, self._spanned.T @ direction)[0]
         pull = self._spanned @ solved
-        g, nu = float(direction @ pull), middle - float(direction @ self.center)
+        g = float(direction @ pull)
+        nu = middle - float(direction @ self.center)
         weight = _stationary_weight(g, nu, self._spanned.shape[1])
         beta = weight + (1 - weight) * g
         k = 1 - weight * (1 - weight) * nu * nu / beta
@@ -139,7 +141,8 @@ class ThesisRangeFilter:
 def _stationary_weight(g: float, nu: float, rank: int) -> float:
     """λ in (0, 1) where det E is stationary and its size greatest; an end of [0, 1] where it is stationary nowhere."""
     # Coefficients by rising powers of λ: β = g + bλ, N = g + cλ + ν²λ².
-    b, square = 1 - g, nu * nu
+    b = 1 - g
+    square = nu * nu
     c = b - square
     cubic = (rank - 1) * np.array([g * g, g * (b + c), g * square + b * c, b * square])
     cubic[1:] += (rank + 1) * b * np.array([g, c, square])

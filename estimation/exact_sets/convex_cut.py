@@ -64,8 +64,11 @@ def cut_piece(
     Returns:
         k, and whether all cuts kept the tolerance; if not, ``most`` was too small.
     """
-    Q, other = scratch[0], scratch[1]
-    wedges, first, step = 1, 0.0, 0.0
+    Q = scratch[0]
+    other = scratch[1]
+    wedges = 1
+    first = 0.0
+    step = 0.0
     enough = True
     if inner:
         widest = 2.0 * math.acos(max(0.0, 1.0 - tolerance / r0))
@@ -94,17 +97,21 @@ def cut_piece(
         k = n
         Q[:k] = P[:k]
         if inner and wedges > 0:
-            low, high = first + wedge * step, first + (wedge + 1) * step
+            low = first + wedge * step
+            high = first + (wedge + 1) * step
             if inside or wedge > 0:
-                nx, ny = math.sin(low), -math.cos(low)
+                nx = math.sin(low)
+                ny = -math.cos(low)
                 k = clip(Q, k, nx, ny, nx * ax + ny * ay, other)
                 Q[:k] = other[:k]
             if k and (inside or wedge < wedges - 1):
-                nx, ny = -math.sin(high), math.cos(high)
+                nx = -math.sin(high)
+                ny = math.cos(high)
                 k = clip(Q, k, nx, ny, nx * ax + ny * ay, other)
                 Q[:k] = other[:k]
             if k:
-                nx, ny = -math.cos(0.5 * (low + high)), -math.sin(0.5 * (low + high))
+                nx = -math.cos(0.5 * (low + high))
+                ny = -math.sin(0.5 * (low + high))
                 k = clip(Q, k, nx, ny, nx * ax + ny * ay - r0 * math.cos(0.5 * step), other)
                 Q[:k] = other[:k]
         if k:
@@ -122,7 +129,8 @@ def cut_piece(
 @callee
 def _facing(P: Floats, n: int, ax: float, ay: float) -> float:
     """Direction from an anchor to the middle of a piece."""
-    mx, my = 0.0, 0.0
+    mx = 0.0
+    my = 0.0
     for i in range(n):
         mx += P[i, 0] - ax
         my += P[i, 1] - ay
@@ -134,8 +142,10 @@ def _facing(P: Floats, n: int, ax: float, ay: float) -> float:
 def _chord(P: Floats, n: int, i: int, ax: float, ay: float, r: float) -> tuple[float, float]:
     """Where the line of the edge that begins at vertex i enters and leaves a circle, from 0 to 1 along the edge."""
     j = i + 1 if i + 1 < n else 0
-    px, py = P[i, 0] - ax, P[i, 1] - ay
-    ex, ey = P[j, 0] - P[i, 0], P[j, 1] - P[i, 1]
+    px = P[i, 0] - ax
+    py = P[i, 1] - ay
+    ex = P[j, 0] - P[i, 0]
+    ey = P[j, 1] - P[i, 1]
     a = ex * ex + ey * ey
     half = px * ex + py * ey
     c = px * px + py * py - r * r
@@ -144,7 +154,8 @@ def _chord(P: Floats, n: int, i: int, ax: float, ay: float, r: float) -> tuple[f
         return np.inf, -np.inf
     # Roots of at² + 2·half·t + c in the form that does not cancel.
     q = -(half + math.copysign(math.sqrt(square), half))
-    one, two = q / a, c / q
+    one = q / a
+    two = c / q
     return min(one, two), max(one, two)
 
 
@@ -153,7 +164,8 @@ def _chord(P: Floats, n: int, i: int, ax: float, ay: float, r: float) -> tuple[f
 def _widen(span: Floats, P: Floats, n: int, i: int, t: float, ax: float, ay: float, facing: float) -> None:
     """Extend a span of angles (2,), relative to ``facing``, to the direction of a point on an edge."""
     j = i + 1 if i + 1 < n else 0
-    x, y = P[i, 0] + t * (P[j, 0] - P[i, 0]) - ax, P[i, 1] + t * (P[j, 1] - P[i, 1]) - ay
+    x = P[i, 0] + t * (P[j, 0] - P[i, 0]) - ax
+    y = P[i, 1] + t * (P[j, 1] - P[i, 1]) - ay
     angle = (math.atan2(y, x) - facing + math.pi) % (2.0 * math.pi) - math.pi
     span[0], span[1] = min(span[0], angle), max(span[1], angle)
 
@@ -174,14 +186,16 @@ def _leave_disc(P: Floats, n: int, ax: float, ay: float, r: float, tolerance: fl
                 _widen(span, P, n, i, t, ax, ay, facing)
     around = span[1] < span[0] or _holds(P, n, ax, ay)
     if around:
-        span[0], span[1] = -math.pi, math.pi
+        span[0] = -math.pi
+        span[1] = math.pi
     step = 2.0 * math.acos(1.0 / (1.0 + tolerance / r)) if r > 0.0 else math.pi
     tangents = min(MOST_TANGENTS, max(1, math.ceil((span[1] - span[0]) / step)))
     if around:
         tangents = MOST_TANGENTS
     for i in range(tangents):
         angle = facing + span[0] + (i + 0.5) * (span[1] - span[0]) / tangents
-        nx, ny = math.cos(angle), math.sin(angle)
+        nx = math.cos(angle)
+        ny = math.sin(angle)
         n = clip(P, n, nx, ny, nx * ax + ny * ay + r, other)
         P[:n] = other[:n]
         if n == 0:

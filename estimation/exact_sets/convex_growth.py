@@ -39,12 +39,14 @@ def part(P: Floats, n: int, Q: Floats, m: int, other: Floats) -> tuple[int, int,
     found = _crossings(P, n, Q, m, points)
     for i in range(found):
         for j in range(found):
-            ex, ey = points[j, 0] - points[i, 0], points[j, 1] - points[i, 1]
+            ex = points[j, 0] - points[i, 0]
+            ey = points[j, 1] - points[i, 1]
             length = math.sqrt(ex * ex + ey * ey)
             if length < 1e-7:
                 continue
             # P keeps the left of the line from i to j, Q the right.
-            nx, ny = ey / length, -ex / length
+            nx = ey / length
+            ny = -ex / length
             limit = nx * points[i, 0] + ny * points[i, 1]
             k = clip(P, n, -nx, -ny, -limit, other)
             if not _inside(other, k, Q, m):
@@ -66,7 +68,8 @@ def _separates(P: Floats, n: int, Q: Floats, m: int) -> bool:
     """Whether an edge of P has all of Q on its outer side, up to the distance by which clipping moves edges out."""
     for i in range(n):
         j = i + 1 if i + 1 < n else 0
-        ex, ey = P[j, 0] - P[i, 0], P[j, 1] - P[i, 1]
+        ex = P[j, 0] - P[i, 0]
+        ey = P[j, 1] - P[i, 1]
         slack = 4.0 * convex_polygon.ROUNDING_M * math.sqrt(ex * ex + ey * ey)
         beyond = slack > 0.0
         for k in range(m):
@@ -84,7 +87,8 @@ def _inside(P: Floats, n: int, Q: Floats, m: int) -> bool:
     """Whether P lies in Q, to within rounding."""
     for i in range(m):
         j = i + 1 if i + 1 < m else 0
-        ex, ey = Q[j, 0] - Q[i, 0], Q[j, 1] - Q[i, 1]
+        ex = Q[j, 0] - Q[i, 0]
+        ey = Q[j, 1] - Q[i, 1]
         slack = -4.0 * convex_polygon.ROUNDING_M * math.sqrt(ex * ex + ey * ey)
         for k in range(n):
             if ex * (P[k, 1] - Q[i, 1]) - ey * (P[k, 0] - Q[i, 0]) < slack:
@@ -99,10 +103,12 @@ def _crossings(P: Floats, n: int, Q: Floats, m: int, points: Floats) -> int:
     found = 0
     for i in range(n):
         j = i + 1 if i + 1 < n else 0
-        enter, leave = 0.0, 1.0
+        enter = 0.0
+        leave = 1.0
         for k in range(m):
             h = k + 1 if k + 1 < m else 0
-            ex, ey = Q[h, 0] - Q[k, 0], Q[h, 1] - Q[k, 1]
+            ex = Q[h, 0] - Q[k, 0]
+            ey = Q[h, 1] - Q[k, 1]
             slack = convex_polygon.ROUNDING_M * math.sqrt(ex * ex + ey * ey)
             first = ex * (P[i, 1] - Q[k, 1]) - ey * (P[i, 0] - Q[k, 0]) + slack
             last = ex * (P[j, 1] - Q[k, 1]) - ey * (P[j, 0] - Q[k, 0]) + slack
@@ -134,8 +140,10 @@ def grow(pieces: Floats, counts: Ints, distance: float, out: Floats, kept: Ints,
     the same convex set cross at no more than two points, so a line can part them again.
     """
     m = len(counts)
-    grown, box = np.empty((m, SCRATCH, 2)), np.empty((m, 4))
-    other, joint = np.empty((SCRATCH, 2)), np.empty((3 * SCRATCH, 2))
+    grown = np.empty((m, SCRATCH, 2))
+    box = np.empty((m, 4))
+    other = np.empty((SCRATCH, 2))
+    joint = np.empty((3 * SCRATCH, 2))
     for i in range(m):
         kept[i] = convex_polygon.grow(pieces[i], counts[i], distance, grown[i])
         _bound(grown[i], kept[i], box[i])
@@ -163,7 +171,9 @@ def grow(pieces: Floats, counts: Ints, distance: float, out: Floats, kept: Ints,
                 # An overlap costs area over and over again, a hull once.
                 if area(joint, n) <= 1.1 * max(area(grown[i], kept[i]), area(grown[j], kept[j])):
                     grown[j, :n] = joint[:n]
-                    kept[i], kept[j], overlaps = 0, n, True
+                    kept[i] = 0
+                    kept[j] = n
+                    overlaps = True
                     _bound(joint, n, box[j])
     k = 0
     for i in range(m):

@@ -67,12 +67,18 @@ def cut(
     Returns:
         The number of pieces, whether anything was cut off, and whether the last annulus restricts the set.
     """
-    scratch, P = np.empty((2, SCRATCH, 2)), np.empty((SCRATCH, 2))
+    scratch = np.empty((2, SCRATCH, 2))
+    P = np.empty((SCRATCH, 2))
     last = len(annuli) - 1
     # Pieces still to be cut wait at the end of out: at the annulus `stage`, with tolerances for the width `basis`.
-    stage, basis = np.empty(MOST_PIECES, dtype=np.int64), np.empty(MOST_PIECES)
-    m, top, changed, restricts = 0, MOST_PIECES - len(counts), False, False
-    coarse, before = False, np.inf
+    stage = np.empty(MOST_PIECES, dtype=np.int64)
+    basis = np.empty(MOST_PIECES)
+    m = 0
+    top = MOST_PIECES - len(counts)
+    changed = False
+    restricts = False
+    coarse = False
+    before = np.inf
     for i in range(len(counts)):
         out[top + i, : counts[i]] = pieces[i, : counts[i]]
         kept[top + i], passed[top + i] = counts[i], checked[i]
@@ -87,10 +93,15 @@ def cut(
             for i in range(m - 1, -1, -1):
                 top -= 1
                 _move(out, kept, i, top)
-                passed[top], stage[top] = passed[i], last + 1
-            m, coarse = 0, False
+                passed[top] = passed[i]
+                stage[top] = last + 1
+            m = 0
+            coarse = False
         while top < MOST_PIECES:
-            n, at, wide, after = kept[top], stage[top], basis[top], passed[top]
+            n = kept[top]
+            at = stage[top]
+            wide = basis[top]
+            after = passed[top]
             P[:n] = out[top, :n]
             top += 1
             while n > 0:
@@ -98,15 +109,19 @@ def cut(
                     now = width(P, n) if sweep else np.inf
                     if now <= FINEST_M or now >= THINNER * after:
                         break
-                    at, wide, after = 0, now, now
+                    at = 0
+                    wide = now
+                    after = now
                 ax, ay, r0, r1 = annuli[at]
                 nearest, farthest, inside = distances(P, n, ax, ay)
                 restricts = restricts or (at == last and (nearest < r0 or farthest > r1))
                 if nearest > r1 or farthest < r0:
-                    n, changed = 0, True
+                    n = 0
+                    changed = True
                     break
                 tolerance = max(FINENESS * min(wide, r1 - r0), FINEST_M)
-                inner, outer = r0 - nearest > tolerance, farthest - r1 > 2.0 * tolerance
+                inner = r0 - nearest > tolerance
+                outer = farthest - r1 > 2.0 * tolerance
                 at += 1
                 if not (inner or outer):
                     continue
@@ -123,11 +138,14 @@ def cut(
                 for i in range(first + k - 1, first, -1):
                     top -= 1
                     _move(out, kept, i, top)
-                    stage[top], basis[top], passed[top] = at, wide, after
+                    stage[top] = at
+                    basis[top] = wide
+                    passed[top] = after
             if n:
                 out[m, :n] = P[:n]
                 coarse = coarse or after == COARSE
-                kept[m], passed[m] = n, np.inf if after == COARSE else after
+                kept[m] = n
+                passed[m] = np.inf if after == COARSE else after
                 m += 1
     return m, changed, restricts
 
@@ -157,7 +175,8 @@ def restricting(pieces: Floats, counts: Ints, annuli: Floats) -> NDArray[np.bool
 def ring(ax: float, ay: float, r0: float, r1: float, out: Floats, kept: Ints, passed: Floats) -> int:
     """Write a ring of pieces around an annulus into out, kept and passed; their number."""
     if r0 <= 0.0:
-        count, step = 1, 2.0 * math.pi / MOST_VERTICES
+        count = 1
+        step = 2.0 * math.pi / MOST_VERTICES
         kept[0] = MOST_VERTICES
         for i in range(MOST_VERTICES):
             _polar(out[0, i], ax, ay, r1 / math.cos(0.5 * step), i * step)
@@ -181,7 +200,8 @@ def ring(ax: float, ay: float, r0: float, r1: float, out: Floats, kept: Ints, pa
 @callee
 def _polar(point: Floats, ax: float, ay: float, r: float, angle: float) -> None:
     """Fill a point (2,): at a distance and angle from an anchor."""
-    point[0], point[1] = ax + r * math.cos(angle), ay + r * math.sin(angle)
+    point[0] = ax + r * math.cos(angle)
+    point[1] = ay + r * math.sin(angle)
 
 
 @kernel
@@ -256,11 +276,15 @@ def moments(pieces: Floats, counts: Ints) -> Floats:
     x0, y0 = pieces[0, 0]
     for piece in range(len(counts)):
         for i in range(2, counts[piece]):
-            ax, ay = pieces[piece, 0, 0] - x0, pieces[piece, 0, 1] - y0
-            bx, by = pieces[piece, i - 1, 0] - x0, pieces[piece, i - 1, 1] - y0
-            cx, cy = pieces[piece, i, 0] - x0, pieces[piece, i, 1] - y0
+            ax = pieces[piece, 0, 0] - x0
+            ay = pieces[piece, 0, 1] - y0
+            bx = pieces[piece, i - 1, 0] - x0
+            by = pieces[piece, i - 1, 1] - y0
+            cx = pieces[piece, i, 0] - x0
+            cy = pieces[piece, i, 1] - y0
             own = 0.5 * ((bx - ax) * (cy - ay) - (by - ay) * (cx - ax))
-            sx, sy = ax + bx + cx, ay + by + cy
+            sx = ax + bx + cx
+            sy = ay + by + cy
             total[0] += own
             total[1] += own * sx / 3.0
             total[2] += own * sy / 3.0

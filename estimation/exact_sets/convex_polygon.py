@@ -51,8 +51,10 @@ def area(P: Floats, n: int) -> float:
     """Area, m²."""
     double = 0.0
     for i in range(2, n):
-        ux, uy = P[i - 1, 0] - P[0, 0], P[i - 1, 1] - P[0, 1]
-        vx, vy = P[i, 0] - P[0, 0], P[i, 1] - P[0, 1]
+        ux = P[i - 1, 0] - P[0, 0]
+        uy = P[i - 1, 1] - P[0, 1]
+        vx = P[i, 0] - P[0, 0]
+        vy = P[i, 1] - P[0, 1]
         double += ux * vy - uy * vx
     return 0.5 * double
 
@@ -75,7 +77,8 @@ def depth(P: Floats, n: int, x: float, y: float) -> float:
     deepest = np.inf
     for i in range(n):
         j = i + 1 if i + 1 < n else 0
-        ex, ey = P[j, 0] - P[i, 0], P[j, 1] - P[i, 1]
+        ex = P[j, 0] - P[i, 0]
+        ey = P[j, 1] - P[i, 1]
         length = math.sqrt(ex * ex + ey * ey)
         if length > 0.0:
             deepest = min(deepest, (ex * (y - P[i, 1]) - ey * (x - P[i, 0])) / length)
@@ -86,11 +89,15 @@ def depth(P: Floats, n: int, x: float, y: float) -> float:
 @kernel
 def distances(P: Floats, n: int, x: float, y: float) -> tuple[float, float, bool]:
     """Least and greatest distance of the polygon from a point, and whether the point is inside."""
-    nearest, farthest, inside = np.inf, 0.0, True
+    nearest = np.inf
+    farthest = 0.0
+    inside = True
     for i in range(n):
         j = i + 1 if i + 1 < n else 0
-        px, py = x - P[i, 0], y - P[i, 1]
-        ex, ey = P[j, 0] - P[i, 0], P[j, 1] - P[i, 1]
+        px = x - P[i, 0]
+        py = y - P[i, 1]
+        ex = P[j, 0] - P[i, 0]
+        ey = P[j, 1] - P[i, 1]
         square = ex * ex + ey * ey
         farthest = max(farthest, px * px + py * py)
         inside = inside and ex * py - ey * px >= 0.0
@@ -116,32 +123,54 @@ def simplify(P: Floats, n: int, most: int) -> int:
         m -= 1
     n = m if m >= 3 else 0
     while n > most:
-        best, at, x, y = np.inf, -1, 0.0, 0.0
+        best = np.inf
+        at = -1
+        x = 0.0
+        y = 0.0
         for i in range(n):
-            a, b, c, d = i, (i + 1) % n, (i + 2) % n, (i + 3) % n
+            a = i
+            b = (i + 1) % n
+            c = (i + 2) % n
+            d = (i + 3) % n
             # The edge b–c goes; a–b and d–c are made longer.
-            ux, uy = P[b, 0] - P[a, 0], P[b, 1] - P[a, 1]
-            vx, vy = P[d, 0] - P[c, 0], P[d, 1] - P[c, 1]
-            wx, wy = P[c, 0] - P[b, 0], P[c, 1] - P[b, 1]
+            ux = P[b, 0] - P[a, 0]
+            uy = P[b, 1] - P[a, 1]
+            vx = P[d, 0] - P[c, 0]
+            vy = P[d, 1] - P[c, 1]
+            wx = P[c, 0] - P[b, 0]
+            wy = P[c, 1] - P[b, 1]
             turn = ux * vy - uy * vx
             if turn <= 1e-9 * math.sqrt((ux * ux + uy * uy) * (vx * vx + vy * vy)):
                 continue
             t = (wx * vy - wy * vx) / turn
             added = 0.5 * abs(t * (ux * wy - uy * wx))
             if t >= 0.0 and added < best:
-                best, at, x, y = added, b, P[b, 0] + t * ux, P[b, 1] + t * uy
+                best = added
+                at = b
+                x = P[b, 0] + t * ux
+                y = P[b, 1] + t * uy
         if at < 0:
             break
-        P[at, 0], P[at, 1] = x, y
+        P[at, 0] = x
+        P[at, 1] = y
         gone = (at + 1) % n
         for i in range(gone, n - 1):
             P[i, 0], P[i, 1] = P[i + 1, 0], P[i + 1, 1]
         n -= 1
     if n > most:
         # All edges but a few are parallel to rounding: a sliver, for which a box will do.
-        left, bottom, right, top = P[:n, 0].min(), P[:n, 1].min(), P[:n, 0].max(), P[:n, 1].max()
-        P[0, 0], P[0, 1], P[1, 0], P[1, 1] = left, bottom, right, bottom
-        P[2, 0], P[2, 1], P[3, 0], P[3, 1] = right, top, left, top
+        left = P[:n, 0].min()
+        bottom = P[:n, 1].min()
+        right = P[:n, 0].max()
+        top = P[:n, 1].max()
+        P[0, 0] = left
+        P[0, 1] = bottom
+        P[1, 0] = right
+        P[1, 1] = bottom
+        P[2, 0] = right
+        P[2, 1] = top
+        P[3, 0] = left
+        P[3, 1] = top
         n = 4
     return n
 

@@ -28,7 +28,8 @@ def middle_of(held: TightSet) -> Middle | None:
     """Middle and covariance of a set; None before its first range."""
     if not held.started:
         return None
-    (x, y), ((xx, xy), (_, yy)) = held.centroid.tolist(), held.covariance.tolist()
+    x, y = held.centroid.tolist()
+    (xx, xy), (_, yy) = held.covariance.tolist()
     return Middle(x, y, xx, xy, yy)
 
 
@@ -61,10 +62,12 @@ def freed(held: TightSet, known: LearnedBounds) -> LearnedBounds:
 def _parts(held: TightSet) -> list[TightSet]:
     """The parts of a set whose bounding boxes lie apart. O(m²) for m pieces."""
     corners, starts = held.corners
-    low, high = np.minimum.reduceat(corners, starts[:-1]), np.maximum.reduceat(corners, starts[:-1])
+    low = np.minimum.reduceat(corners, starts[:-1])
+    high = np.maximum.reduceat(corners, starts[:-1])
     reach = np.all(low[:, None] <= high + TOUCH_M, axis=2)
     touch = reach & reach.T
-    left, parts = np.ones(len(low), dtype=np.bool_), []
+    left = np.ones(len(low), dtype=np.bool_)
+    parts = []
     while left.any():
         part = touch[np.argmax(left)]
         while (more := touch[part].any(axis=0)).sum() > part.sum():
@@ -200,7 +203,8 @@ class LearningSet:
         return changes
 
     def _forget(self) -> None:
-        self._held, self._slices = TightSet(), None
+        self._held = TightSet()
+        self._slices = None
         self._first = None if self._first is None else TightSet()
 
     def _cut(self, anchor_xy: ArrayLike, range_m: float, radio: str) -> TightReport:

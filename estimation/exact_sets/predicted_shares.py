@@ -30,14 +30,16 @@ def predict_shares(points: Floats, paths: Floats, bound_m: float, worst: bool) -
     Returns:
         (m,) float in (0, 1].
     """
-    k, n = len(points), paths.shape[1]
+    k = len(points)
+    n = paths.shape[1]
     shares = np.empty(len(paths))
     distances = np.empty((k, n))
     left = np.empty(k)
     for m in range(len(paths)):
         for i in range(k):
             for step in range(n):
-                x, y = points[i, 0] - paths[m, step, 0], points[i, 1] - paths[m, step, 1]
+                x = points[i, 0] - paths[m, step, 0]
+                y = points[i, 1] - paths[m, step, 1]
                 distances[i, step] = math.sqrt(x * x + y * y)
             left[i] = 1.0
         for i in range(k):

@@ -108,9 +108,12 @@ class _Polygons:
 
     def _take(self, m: int, annuli: Floats, share: float = MERGE_SHARE) -> _Union:
         """The first m pieces of the output, merged where that costs little."""
-        out, kept, passed = self._out, self._kept, self._passed
+        out = self._out
+        kept = self._kept
+        passed = self._passed
         m = convex_pieces.merge(out, kept, passed, m, share, 3 * MOST_PIECES // 4)
-        pieces, counts = out[:m].copy(), kept[:m].copy()
+        pieces = out[:m].copy()
+        counts = kept[:m].copy()
         return _Union(pieces, counts, passed[:m].copy(), annuli, convex_pieces.total_area(pieces, counts))
 
     def begin(self, annulus: Annulus) -> _Union:
@@ -118,7 +121,8 @@ class _Polygons:
 
     def cut(self, held: _Union, annulus: Annulus) -> _Union | None:
         annuli = np.empty((len(held.annuli) + 1, 4))
-        annuli[:-1], annuli[-1] = held.annuli, annulus
+        annuli[:-1] = held.annuli
+        annuli[-1] = annulus
         m, changed, restricting = convex_pieces.cut(
             held.pieces, held.counts, held.checked, annuli, self._out, self._kept, self._passed
         )
@@ -137,7 +141,8 @@ class _Polygons:
         parts = [] if inside is None else [inside]
         fallback = replace(fallback, checked=np.zeros(len(fallback.counts)), annuli=_NO_ANNULI)
         # Padded the other way: outside of the annulus means outside of what a right range can leave.
-        hole, rim = annulus.inner + 2.0 * PADDING_M, annulus.outer - 2.0 * PADDING_M
+        hole = annulus.inner + 2.0 * PADDING_M
+        rim = annulus.outer - 2.0 * PADDING_M
         for x, y, low, high in ((annulus.x, annulus.y, 0.0, hole), (annulus.x, annulus.y, rim, math.inf)):
             outside = self.cut(fallback, Annulus(x, y, low, high))
             if outside is not None:
@@ -153,7 +158,9 @@ class _Polygons:
         area = sum(part.area for part in parts)
         if len(counts) > MOST_RELAXED:
             m = convex_pieces.merge(pieces, counts, checked, len(counts), MERGE_SHARE, MOST_RELAXED)
-            pieces, counts, checked = pieces[:m].copy(), counts[:m].copy(), checked[:m].copy()
+            pieces = pieces[:m].copy()
+            counts = counts[:m].copy()
+            checked = checked[:m].copy()
             area = convex_pieces.total_area(pieces, counts)
         return _Union(pieces, counts, checked, annuli, area)
 
@@ -260,7 +267,8 @@ class TightSet:
         if not which.any():
             raise ValueError("the target must be in some piece: keep at least one")
         union = self._union
-        pieces, counts = union.pieces[which], union.counts[which]
+        pieces = union.pieces[which]
+        counts = union.counts[which]
         area = convex_pieces.total_area(pieces, counts)
         rule = self._rejecting()
         rule.reset(_Union(pieces, counts, union.checked[which], union.annuli, area), rule.rejections)
@@ -272,11 +280,13 @@ class TightSet:
             NothingMeasured: one of them has no set yet.
             ValueError: outliers are not handled by "reject".
         """
-        mine, others = self._union, other._union
+        mine = self._union
+        others = other._union
         shared = (mine.annuli[:, None] == others.annuli).all(axis=2).any(axis=1)
         both = _Polygons().join([mine, others], mine.annuli[shared])
         m = convex_pieces.merge_any(both.pieces, both.counts, both.checked, len(both.counts), MERGE_SHARE_JOINED)
-        pieces, counts = both.pieces[:m].copy(), both.counts[:m].copy()
+        pieces = both.pieces[:m].copy()
+        counts = both.counts[:m].copy()
         area = convex_pieces.total_area(pieces, counts)
         self._rejecting().reset(_Union(pieces, counts, both.checked[:m].copy(), both.annuli, area))
 
@@ -287,7 +297,8 @@ class TightSet:
             NothingMeasured: there is no set yet.
             ValueError: outliers are not handled by "reject".
         """
-        union, (x, y) = self._union, self._origin or (0.0, 0.0)
+        union = self._union
+        x, y = self._origin or (0.0, 0.0)
         pieces = tuple(
             TightPiece(tuple((a, b) for a, b in corners[:count].tolist()), min(width, UNCHECKED_M))
             for corners, count, width in zip(union.pieces, union.counts, union.checked.tolist(), strict=True)
@@ -307,7 +318,8 @@ class TightSet:
             raise ValueError(
                 f"a tight set has 1 to {MOST_PIECES} pieces of 3 to {MOST_VERTICES} corners; leave this one out"
             )
-        pieces, counts = np.zeros((m, MOST_VERTICES, 2)), np.empty(m, dtype=np.int64)
+        pieces = np.zeros((m, MOST_VERTICES, 2))
+        counts = np.empty(m, dtype=np.int64)
         for index, piece in enumerate(snapshot.pieces):
             counts[index] = len(piece.corners)
             pieces[index, : counts[index]] = piece.corners

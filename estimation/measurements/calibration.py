@@ -111,7 +111,8 @@ def calibrate(
 
     Complexity: O(n) per step; the narrowest line O(n log n) or so (HiGHS).
     """
-    d, z = np.asarray(distances, dtype=np.float64), np.asarray(ranges, dtype=np.float64)
+    d = np.asarray(distances, dtype=np.float64)
+    z = np.asarray(ranges, dtype=np.float64)
     if d.shape != z.shape or d.ndim != 1 or len(d) < 3:
         raise NotCalibrated(
             f"calibration takes as many distances as ranges, and at least 3, not {d.shape} and {z.shape}"
@@ -127,7 +128,8 @@ def calibrate(
             "all ranges are equal, so the scale cannot be estimated: give the scale, or move between ranges"
         )
     fit = _fit_least_squares if line == "unbiased" else _fit_narrowest
-    keep, kept_count = np.arange(len(z)), len(z)
+    keep = np.arange(len(z))
+    kept_count = len(z)
     if coverage != 1.0:
         start = _repeated_median(d, z, scale)
         kept_count = (
@@ -174,7 +176,8 @@ def _fit_narrowest(d: Floats, z: Floats, scale: float | None) -> tuple[float, fl
     from scipy.optimize import linprog
 
     # Distances less ranges, about their middle: small numbers, for which the solver's tolerances are tight enough.
-    middle, off = float(z.mean()), d - z
+    middle = float(z.mean())
+    off = d - z
     ones = np.ones((len(z), 1))
     side = np.hstack([z[:, None] - middle, ones])
     constraints = np.vstack([np.hstack([side, -ones]), np.hstack([-side, -ones])])
@@ -186,7 +189,8 @@ def _fit_narrowest(d: Floats, z: Floats, scale: float | None) -> tuple[float, fl
 def _repeated_median(d: Floats, z: Floats, scale: float | None) -> tuple[float, float]:
     if scale is None:
         some = np.linspace(0, len(z) - 1, min(len(z), _MOST_MEDIANS)).astype(int)
-        across, up = z[some] - z[some][:, None], d[some] - d[some][:, None]
+        across = z[some] - z[some][:, None]
+        up = d[some] - d[some][:, None]
         slopes = np.full(across.shape, np.nan)
         np.divide(up, across, out=slopes, where=across != 0)
         some_differ = ~np.isnan(slopes).all(axis=1)

@@ -199,7 +199,8 @@ class CommonError:
         x, y, xx, xy, yy = middle
         if xx + yy > START_M**2:
             return None
-        pace, scale = 0.5 * speed_m_s**2, CHECKED_SCALE if checked else SCALE
+        pace = 0.5 * speed_m_s**2
+        scale = CHECKED_SCALE if checked else SCALE
         covariance = np.diag([xx + START_M**2, yy + START_M**2, pace, pace, OFFSET_M**2, scale**2])
         covariance[0, 1] = covariance[1, 0] = xy
         mean = np.array([x, y, 0.0, 0.0, correction.offset_m, correction.scale])
@@ -254,7 +255,8 @@ class CommonError:
         left_m = math.copysign(max(0.0, abs(off_m) - moved_m), off_m)
         # What lasts counts as noise for the common error alone: there it does not average out.
         lasting = (CHECKED_LASTS if checked else LASTS) * LASTING_M**2
-        shown, unknown = abs(along[4:] @ known[4:]), along[4:] @ covariance[4:, 4:] @ along[4:]
+        shown = abs(along[4:] @ known[4:])
+        unknown = along[4:] @ covariance[4:, 4:] @ along[4:]
         is_blind = checked and shown < TELLS * unknown and self._is_at_rest()
         gain[4:] = known[4:] / ((variance + lasting) * far) if learns and not is_blind else 0.0
         left = _SAME - np.outer(gain, along)
@@ -274,7 +276,8 @@ class CommonError:
         last = sorted(one.distance_m for one in self.remainders[-ENOUGH:])
         if len(last) < ENOUGH:
             return False
-        near_m, far_m = last[ENOUGH // 4], last[-ENOUGH // 4]
+        near_m = last[ENOUGH // 4]
+        far_m = last[-ENOUGH // 4]
         return sum(min(abs(one - near_m), abs(one - far_m)) for one in last) < ENOUGH * SAME_M
 
     def doubts(self, time_s: float, anchor: tuple[float, float], range_m: float, speed_m_s: float) -> bool:
@@ -379,7 +382,8 @@ class CommonError:
 
     def _is_right(self) -> bool:
         """Whether the ranges speak for no offset at all: the density there has grown so much (J. M. Dickey, 1971)."""
-        offset_m, deviation_m = float(self.mean[4]), math.sqrt(float(self.covariance[4, 4]))
+        offset_m = float(self.mean[4])
+        deviation_m = math.sqrt(float(self.covariance[4, 4]))
         return OFFSET_M / deviation_m * math.exp(-0.5 * (offset_m / deviation_m) ** 2) > RIGHT
 
 
@@ -397,7 +401,8 @@ def _predicted(
     The bend is by how much the ring of equal distances departs from a straight line where the target may be, metres.
     """
     mean, covariance = _moved(before, time_s, speed_m_s)
-    x, y = float(mean[0]) - anchor[0], float(mean[1]) - anchor[1]
+    x = float(mean[0]) - anchor[0]
+    y = float(mean[1]) - anchor[1]
     distance_m = max(math.hypot(x, y), LEAST_M)
     across = np.array([-y, x]) / distance_m
     bend_m = 0.5 * float(across @ covariance[:2, :2] @ across) / distance_m

@@ -207,7 +207,8 @@ class LearnedBounds:
         bound_m = bound_m[0] + self.longer_m, bound_m[1]
         if (low, high) == (-self.bound_m, self.bound_m) and self.correction == _NONE:
             return range_m, bound_m
-        error_m, wider_m = self.correction.error_m(range_m), self.correction.wider_m
+        error_m = self.correction.error_m(range_m)
+        wider_m = self.correction.wider_m
         if self.errors and abs(error_m) > wider_m:
             # A filter on the target's mirror image is sure of an error that is not there. A team has promised to hold
             # the target if radios keep their bounds, so it goes on to allow for none.
@@ -238,7 +239,8 @@ class LearnedBounds:
             span = self._broken(hidden, slack_m, BROKEN)
             after = replace(after, hidden=hidden, wall_span=_joined(self.wall_span, span))
         if seen[False]:
-            errors, spans = dict(self.errors), dict(self.spans)
+            errors = dict(self.errors)
+            spans = dict(self.spans)
             own = errors[radio] = (*errors.get(radio, ()), *seen[False])[-KEPT:]
             span = _joined(spans.get(radio), self._broken(own, slack_m, ENOUGH))
             if span is not None:
@@ -305,7 +307,8 @@ class LearnedBounds:
         if begins and after.contradictions & 0b111 == 0b110:
             # After two contradictions, the third range has begun a new set: the first one was wrong, as the radios are
             # right. So what began in the old set is false, too. Later, a common error can be the cause.
-            common, after = None, replace(after, common=None)
+            common = None
+            after = replace(after, common=None)
         if common is not None and in_sight is not False and placed.time_s >= self.next_s:
             after = after._judged(common, placed.time_s, in_sight, width_m)
         count = after.contradictions.bit_count()
@@ -323,7 +326,8 @@ class LearnedBounds:
     def _follow(
         self, placed: AnchoredRange, range_m: float, middle: Middle | None, late_m: float, located: bool
     ) -> CommonError | None:
-        common, anchor = self.common, (placed.x, placed.y)
+        common = self.common
+        anchor = (placed.x, placed.y)
         if common is not None and self.errors and self.contradictions % (1 << ENOUGH) and not common.surprises:
             middle = None  # ranges agree with the filter and contradict the set: it is the set that is false
         if common is None or (middle is not None and common.is_lost(middle)):
@@ -355,7 +359,8 @@ class LearnedBounds:
     ) -> LearnedBounds:
         """Judge whether the common error breaks the bounds of the radios."""
         half = max([self.bound_m, *(0.5 * (span.high - span.low) for _, span in self.spans)]) + self.pose_error_m
-        checked, most_outliers = bool(self.errors), max(self.outliers, MOST_REJECTED)
+        checked = bool(self.errors)
+        most_outliers = max(self.outliers, MOST_REJECTED)
         correction = common.judge(
             self._span(Span(-half, half), in_sight),
             MARGIN if checked else TAIL,

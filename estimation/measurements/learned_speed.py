@@ -41,7 +41,8 @@ class LearnedSpeed:
         if common is None or not common.remainders:
             self._passed.clear()
             return False
-        time_s, (x, y) = common.time_s, common.mean[:2].tolist()
+        time_s = common.time_s
+        x, y = common.mean[:2].tolist()
         variance = float(common.covariance[0, 0] + common.covariance[1, 1])
         self._passed.append((time_s, x, y, variance))
         while len(self._passed) > 1 and self._passed[1][0] <= time_s - OVER_S:

@@ -80,7 +80,8 @@ class RejectingRule(Generic[SetT]):
 
     def reset(self, held: SetT | None = None, rejections: int = 0) -> None:
         """Go on from a set, or from nothing."""
-        self.held, self.rejections = held, rejections
+        self.held = held
+        self.rejections = rejections
 
     def measure(self, annulus: Annulus) -> MeasurementReport:
         """Take a range into account, or leave it out."""

@@ -59,10 +59,12 @@ class OwnErrors:
         """Greatest speed of the target; may rise."""
         self._rows: dict[str, int] = {}
         self._time_s = math.inf
-        self._means, self._covariances = np.zeros((0, 4)), np.zeros((0, 4, 4))
+        self._means = np.zeros((0, 4))
+        self._covariances = np.zeros((0, 4, 4))
         self._scatter_m2 = LEAST_M**2
         self._errors: deque[float] = deque(maxlen=KEPT)
-        self._along, self._lasting_m = np.zeros((0, 2)), np.zeros(0)
+        self._along = np.zeros((0, 2))
+        self._lasting_m = np.zeros(0)
 
     def take(self, radio: str, time_s: float, anchor: tuple[float, float], range_m: float, common: CommonError) -> None:
         """Take a range into account. O(r) for r radios.
@@ -75,13 +77,16 @@ class OwnErrors:
             common: the error in common, and where the target is as far as all radios together tell.
         """
         step, noise = motion(max(0.0, time_s - self._time_s), self.speed_m_s)
-        means, covariances = self._means @ step.T, step @ self._covariances @ step.T + noise
+        means = self._means @ step.T
+        covariances = step @ self._covariances @ step.T + noise
         self._time_s = time_s
         if radio not in self._rows:
             self._rows[radio] = len(means)
             mean, covariance = _start(common)
-            means, covariances = np.append(means, [mean], axis=0), np.append(covariances, [covariance], axis=0)
-            self._along, self._lasting_m = np.append(self._along, [(0.0, 0.0)], axis=0), np.append(self._lasting_m, 0.0)
+            means = np.append(means, [mean], axis=0)
+            covariances = np.append(covariances, [covariance], axis=0)
+            self._along = np.append(self._along, [(0.0, 0.0)], axis=0)
+            self._lasting_m = np.append(self._lasting_m, 0.0)
         own = self._rows[radio]
         away = means[:, :2] - anchor
         distances = np.maximum(np.hypot(*away.T), LEAST_M)
@@ -120,7 +125,8 @@ class OwnErrors:
 
     def _share(self, own: int) -> float:
         """Which share of what lasts is this radio's own, if all are alike."""
-        along, others = self._along[own], np.delete(self._along, own, axis=0)
+        along = self._along[own]
+        others = np.delete(self._along, own, axis=0)
         moved = np.linalg.solve(others.T @ others + LEAST_M**2 * np.eye(2), along)
         return 1.0 / (1.0 + float(along @ moved))
 

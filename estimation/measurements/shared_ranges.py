@@ -98,14 +98,20 @@ class SharedRanges(Generic[StateT]):
         take: Callable[[StateT, TimedRange, float | tuple[float, float]], None] = measure,
         source: str = "",
     ) -> None:
-        self._peer, self._roster, self._begin, self._take = peer, tuple(roster), begin, take
-        self._speed, self._horizon = speed_m_s, horizon_s
-        self._clock_bound, self._widening = clock_bound_s, speed_m_s * clock_bound_s
+        self._peer = peer
+        self._roster = tuple(roster)
+        self._begin = begin
+        self._take = take
+        self._speed = speed_m_s
+        self._horizon = horizon_s
+        self._clock_bound = clock_bound_s
+        self._widening = speed_m_s * clock_bound_s
         if peer not in self._roster or min(speed_m_s, clock_bound_s, horizon_s) < 0:
             raise BadRecord(
                 f"'{peer}' must be in the roster {self._roster}, and speed, clock bound and horizon at least 0"
             )
-        self._source, self._made = source or peer, 0
+        self._source = source or peer
+        self._made = 0
         self._log = RangeLog()
         self._digests: dict[str, Digest] = {}
         self._base: tuple[RangeKey | None, StateT] = (None, begin())
@@ -159,7 +165,8 @@ class SharedRanges(Generic[StateT]):
                 "stamp ranges with a clock that never goes back"
             )
         record = TimedRange(self._source, self._made, time_s, anchor, range_m, bound_m, checks, spare, clear_m)
-        self._last_s, self._made = time_s, self._made + 1
+        self._last_s = time_s
+        self._made = self._made + 1
         self.receive([record])
         return record
 
@@ -215,7 +222,8 @@ class SharedRanges(Generic[StateT]):
         said = [digest for digest in digests if digest is not None]
         if len(said) == len(self._roster) and all(self._has_all_of(digest) for digest in said):
             complete = self._log.before_time(min(now_s - keep_s, *(digest.clock_s for digest in said)))
-            nothing, shared = KnownRanges(), 0
+            nothing = KnownRanges()
+            shared = 0
             known = {peer: min(digest.heard.get(peer, nothing).below for digest in said) for peer in self._log.heard}
             for record in complete:
                 if record.number >= known[record.peer] and not all(
@@ -350,7 +358,8 @@ class SharedRanges(Generic[StateT]):
         end = records[-1].key
         passed = [mark for mark in self._marks if mark[0] <= end]
         if passed:
-            key, state = passed[-1][0], deepcopy(passed[-1][1])
+            key = passed[-1][0]
+            state = deepcopy(passed[-1][1])
         for record in records:
             if self._counts(record) and (key is None or record.key > key):
                 key = self._step(key, state, record)

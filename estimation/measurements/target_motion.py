@@ -20,12 +20,14 @@ def motion(passed_s: float, speed_m_s: float) -> tuple[Floats, Floats]:
     """
     kept = math.exp(-passed_s / COURSE_S)
     lasting_s = COURSE_S * (1.0 - kept)
-    step, noise = np.eye(4), np.zeros((4, 4))
+    step = np.eye(4)
+    noise = np.zeros((4, 4))
     step[0, 2] = step[1, 3] = lasting_s
     step[2, 2] = step[3, 3] = kept
     pace = 0.5 * speed_m_s**2
     place = pace * COURSE_S * max(0.0, 2.0 * passed_s - lasting_s * (3.0 - kept))
-    both, velocity = pace * lasting_s**2 / COURSE_S, pace * (1.0 - kept**2)
+    both = pace * lasting_s**2 / COURSE_S
+    velocity = pace * (1.0 - kept**2)
     for axis in (0, 1):
         noise[axis, axis] = place
         noise[axis, axis + 2] = noise[axis + 2, axis] = both

@@ -40,7 +40,8 @@ class Attitude:
     """Takes the readings within one span without a gap, beginning with a force that is not zero."""
 
     def __init__(self, force_m_s2: Vector, turning_rad_s: Vector) -> None:
-        self._gravity_m_s2, self._turning_rad_s = force_m_s2, turning_rad_s
+        self._gravity_m_s2 = force_m_s2
+        self._turning_rad_s = turning_rad_s
         self._up = self._mean = self._grip = _unit(force_m_s2)
         self._steady = self._lagging = self._up
         """The mean of the mean vertical, which keeps a seventh of a swing; and the mean of that."""
@@ -61,11 +62,13 @@ class Attitude:
 
     def advance(self, lasts_s: float, force_m_s2: Vector, turning_rad_s: Vector) -> float:
         """Take a reading ``lasts_s`` after the last. Return the turn between them: radians, counter-clockwise."""
-        rate, self._turning_rad_s = _mix(self._turning_rad_s, turning_rad_s, 0.5), turning_rad_s
+        rate = _mix(self._turning_rad_s, turning_rad_s, 0.5)
+        self._turning_rad_s = turning_rad_s
         self._read_s += lasts_s
         share = lasts_s / (min(self._read_s, UP_S) + lasts_s)
         self._gravity_m_s2 = _mix(_turn_back(self._gravity_m_s2, rate, lasts_s), force_m_s2, share)
-        before, self._up = self._up, _unit(self._gravity_m_s2)
+        before = self._up
+        self._up = _unit(self._gravity_m_s2)
         self._follow_grip(lasts_s)
         up = _unit(_mix(before, self._up, 0.5))
         along = _dot(up, self._grip)
@@ -85,7 +88,9 @@ class Attitude:
         elif self._tilted_s < TILTED_S:
             self._tilted_s += lasts_s
         else:
-            self._grip, self._gripped_s, self._tilted_s = self._up, 0.0, 0.0
+            self._grip = self._up
+            self._gripped_s = 0.0
+            self._tilted_s = 0.0
             self.regrips += 1
 
 
@@ -106,8 +111,11 @@ def _unit(vector: Vector) -> Vector:
 
 def _turn_back(vector: Vector, rate_rad_s: Vector, lasts_s: float) -> Vector:
     """A vector that is fixed in the world, in the axes of a sensor that has turned for a time: Rodrigues' formula."""
-    (x, y, z), (u, v, w), angle_rad = vector, _unit(rate_rad_s), lasts_s * math.hypot(*rate_rad_s)
-    cos, sin = math.cos(angle_rad), math.sin(angle_rad)
+    x, y, z = vector
+    u, v, w = _unit(rate_rad_s)
+    angle_rad = lasts_s * math.hypot(*rate_rad_s)
+    cos = math.cos(angle_rad)
+    sin = math.sin(angle_rad)
     along = (1.0 - cos) * (u * x + v * y + w * z)
     return (
         cos * x - sin * (v * z - w * y) + along * u,

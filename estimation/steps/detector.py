@@ -50,7 +50,8 @@ class StepDetector:
         self._span: _Span | None = None
         self._after_gap: MotionReading | None = None
         """It begins a span only if another reading follows it, so that one wrong time does no harm."""
-        self._read_s, self._heading = -math.inf, _Heading()
+        self._read_s = -math.inf
+        self._heading = _Heading()
 
     def feed(self, readings: Iterable[MotionReading]) -> list[Strides]:
         """The steps that some further readings confirm: one item for each span without a gap, the oldest first.
@@ -64,12 +65,14 @@ class StepDetector:
             if not (self._read_s < reading.time_s < math.inf and _is_plausible(reading)):
                 continue
             if self._span is None or reading.time_s > self._read_s + GAP_S:
-                first, self._after_gap = self._after_gap, reading
+                first = self._after_gap
+                self._after_gap = reading
                 if first is None or not first.time_s < reading.time_s <= first.time_s + GAP_S:
                     continue
                 found += self._span.report() if self._span else ()
                 self._span = _Span(first, self._heading)
-            self._read_s, self._after_gap = reading.time_s, None
+            self._read_s = reading.time_s
+            self._after_gap = None
             if not self._span.advance(reading):
                 found += self._span.report()
                 self._span = None
@@ -85,7 +88,8 @@ class _Heading:
 
     def __init__(self) -> None:
         self.turned_rad = 0.0
-        self._sense, self._agreement_rad2 = 1.0, 0.0
+        self._sense = 1.0
+        self._agreement_rad2 = 0.0
 
     def turn(self, angle_rad: float) -> None:
         self.turned_rad += self._sense * angle_rad
@@ -102,7 +106,8 @@ class _Heading:
         )
         if self._agreement_rad2 > -MIRRORED_RAD2:
             return False
-        self._sense, self._agreement_rad2 = -self._sense, -self._agreement_rad2
+        self._sense = -self._sense
+        self._agreement_rad2 = -self._agreement_rad2
         self.turned_rad = 2.0 * step.turned_rad - self.turned_rad
         return True
 
@@ -113,7 +118,8 @@ class _Span:
     def __init__(self, first: MotionReading, heading: _Heading) -> None:
         self._peaks = StepPeaks(math.hypot(*first.force_m_s2))
         self._rhythm = Rhythm()
-        self._attitude, self._heading = Attitude(first.force_m_s2, first.turning_rad_s), heading
+        self._attitude = Attitude(first.force_m_s2, first.turning_rad_s)
+        self._heading = heading
         self._read_s = self._since_s = self._until_s = first.time_s
         """The last reading's time, and the span that is complete but not reported."""
         self._steps: list[Step] = []
@@ -124,7 +130,8 @@ class _Span:
     def advance(self, reading: MotionReading) -> bool:
         """Take the next reading. Return False if the readings do not show gravity."""
         time_s, force_m_s2, turning_rad_s, compass_deg = reading
-        lasts_s, self._read_s = time_s - self._read_s, time_s
+        lasts_s = time_s - self._read_s
+        self._read_s = time_s
         self._heading.turn(self._attitude.advance(lasts_s, force_m_s2, turning_rad_s))
         length_m = self._peaks.advance(time_s, lasts_s, math.hypot(*force_m_s2))
         if self._peaks.level_m_s2 < LEAST_M_S2:
@@ -141,14 +148,16 @@ class _Span:
     def report(self) -> list[Strides]:
         """What is complete since the last report, if anything."""
         strides = Strides(self._since_s, self._until_s, tuple(self._steps))
-        self._since_s, self._steps = self._until_s, []
+        self._since_s = self._until_s
+        self._steps = []
         return [strides] if strides.until_s > strides.since_s else []
 
     def _confirm(self, length_m: float) -> None:
         step = self._at_peak._replace(length_m=length_m, is_regripped=self._attitude.regrips > self._regrips)
         if self._heading.compare(self._last, step):
             step = step._replace(is_regripped=True)
-        self._last, self._regrips = step, self._attitude.regrips
+        self._last = step
+        self._regrips = self._attitude.regrips
         self._steps += self._rhythm.add(step, is_tilting=self._attitude.is_tilting)
 
     def _read_compass_rad(self, compass_deg: float | None) -> float | None:

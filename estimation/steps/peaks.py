@@ -57,14 +57,19 @@ class StepPeaks:
         self._rough_m_s2 += share * (force_m_s2 - self._rough_m_s2)
         self._smooth_m_s2 += share * (self._rough_m_s2 - self._smooth_m_s2)
         self.level_m_s2 += lasts_s / (LEVEL_S + lasts_s) * (self._smooth_m_s2 - self.level_m_s2)
-        above_m_s2, length_m = self._smooth_m_s2 - self.level_m_s2, None
+        above_m_s2 = self._smooth_m_s2 - self.level_m_s2
+        length_m = None
         least_m_s2 = max(PEAK_M_S2, self._peak_m_s2, -REBOUND * self._valley_m_s2)
         if self._valley_m_s2 and above_m_s2 > least_m_s2 and time_s > self._stepped_s + APART_S:
-            self._peak_m_s2, self._peak_s = above_m_s2, time_s
+            self._peak_m_s2 = above_m_s2
+            self._peak_s = time_s
         elif self._peak_m_s2 and (above_m_s2 < 0.0 or time_s > self._peak_s + CONFIRMS_S):
             length_m = min(USUAL_M * ((self._peak_m_s2 - self._valley_m_s2) / USUAL_RISE_M_S2) ** 0.25, LONGEST_M)
-            self._stepped_s, self._peak_m_s2, self._valley_m_s2 = self._peak_s, 0.0, 0.0
-        was_below, self._is_below = self._is_below, above_m_s2 < 0.0
+            self._stepped_s = self._peak_s
+            self._peak_m_s2 = 0.0
+            self._valley_m_s2 = 0.0
+        was_below = self._is_below
+        self._is_below = above_m_s2 < 0.0
         if self._is_below:
             self._valley_m_s2 = min(self._valley_m_s2, above_m_s2) if was_below else above_m_s2
         return length_m

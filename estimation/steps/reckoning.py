@@ -49,8 +49,10 @@ class DeadReckoning:
     """Adds up the steps of one person from a time on."""
 
     def __init__(self, begun_s: float) -> None:
-        self._last, self._read_s = Mark(begun_s, 0.0, 0.0), begun_s
-        self._north_rad, self._compassed = 0.0, 0
+        self._last = Mark(begun_s, 0.0, 0.0)
+        self._read_s = begun_s
+        self._north_rad = 0.0
+        self._compassed = 0
         """What turns a heading by the gyroscope into one by the compass, and the number of steps that it rests on."""
         self._stepped_s = -math.inf
         self.count = 0
@@ -83,7 +85,9 @@ class DeadReckoning:
         """The further marks if the sensor has given no readings up to a time."""
         if until_s <= self._read_s:
             return []
-        last, self._read_s, self._compassed = self._last, until_s, 0
+        last = self._last
+        self._read_s = until_s
+        self._compassed = 0
         return [self._mark(time_s=until_s, grips=last.grips + 1, dark_s=last.dark_s + until_s - last.time_s)]
 
     def _take(self, step: Step) -> Mark:
@@ -95,9 +99,12 @@ class DeadReckoning:
             off_rad = min(max(off_rad, -COMPASS_RAD), COMPASS_RAD) if self._compassed else off_rad
             self._compassed += 1
             self._north_rad += off_rad / min(self._compassed, COMPASS_STEPS)
-        self.count, self._stepped_s = self.count + 1, step.time_s
-        last, heading_rad = self._last, step.turned_rad + self._north_rad
-        x_m, y_m = last.x_m + step.length_m * math.cos(heading_rad), last.y_m + step.length_m * math.sin(heading_rad)
+        self.count = self.count + 1
+        self._stepped_s = step.time_s
+        last = self._last
+        heading_rad = step.turned_rad + self._north_rad
+        x_m = last.x_m + step.length_m * math.cos(heading_rad)
+        y_m = last.y_m + step.length_m * math.sin(heading_rad)
         self._last = Mark(step.time_s, x_m, y_m, last.grips + (step.is_regripped or finds_north), last.dark_s)
         return self._last
 
@@ -115,7 +122,8 @@ def thin_marks(marks: Sequence[Mark], most: int, within_m: float) -> list[Mark]:
     if len(marks) <= 2:
         return [*marks]
     table = np.array(marks, dtype=np.float64)
-    times_s, values = table[:, 0], table[:, 1:] * (1.0, 1.0, 2.0 * within_m, PACE_M_S)
+    times_s = table[:, 0]
+    values = table[:, 1:] * (1.0, 1.0, 2.0 * within_m, PACE_M_S)
     kept = [0, len(marks) - 1]
     while len(kept) < most:
         between = np.column_stack([np.interp(times_s, times_s[kept], column[kept]) for column in values.T])

@@ -93,7 +93,8 @@ def tell_building(whole: MapFacts, facts: BuildingFacts, floor: BuildingFloor, p
     if not facts.stairs:
         tell("  stairs     none")
     for lift, stated in zip(floor.building.lifts, facts.lifts, strict=True):
-        place, stops = text_of(lift.middle), ", ".join(stated.storeys)
+        place = text_of(lift.middle)
+        stops = ", ".join(stated.storeys)
         if lift.kind == "lift":
             tell(f"  lift       at {place}, stops at {stops}")
         else:

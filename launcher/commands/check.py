@@ -21,7 +21,8 @@ def check(scenario: ScenarioOrMap) -> None:
     """
     with plainly():
         opened = open_and_tell(scenario)
-        file, read = opened.file, opened.read
+        file = opened.file
+        read = opened.read
         from launcher.describe.scenario_file.fleet_reach import describe_reach, warn_of_doors
         from launcher.describe.scenario_file.preparation import prepare
         from launcher.describe.scenario_file.split_rule import describe_split_rule
@@ -55,7 +56,9 @@ def _verdict(file: Path, preparation: Preparation) -> str:
     from launcher.describe.scenario_file.drivers import check_real_time, check_virtual
     from launcher.run.live.chaos import check_live
 
-    mission, not_live, not_virtual = preparation.mission, "", ""
+    mission = preparation.mission
+    not_live = ""
+    not_virtual = ""
     try:
         check_real_time(preparation.scenario)
         check_live(preparation.scenario.faults)

@@ -44,7 +44,9 @@ def console(
         from launcher.watch.console.live_team import Operator, join_from_elsewhere, join_run
         from launcher.watch.console.showing import show
 
-        speaker, note, exposed = Operator(operator, keys), None, is_exposed_address(listen)
+        speaker = Operator(operator, keys)
+        note = None
+        exposed = is_exposed_address(listen)
         if run is not None and Path(run).is_file():
             team = join_from_elsewhere(Path(run), speaker)
         else:

@@ -136,7 +136,8 @@ def show(
         check_option("--robot-speed", robot_speed_m_s, 1e-3, LARGEST_M, "m/s")
         file = Path(at_resolution(str(_find_file(name)), resolution_m))
         own_radius_m, person_m_s, robot_m_s = _read_team(file)
-        radius_m, question = own_radius_m if radius_m is None else radius_m, None
+        radius_m = own_radius_m if radius_m is None else radius_m
+        question = None
         if base is not None:
             question = TeamQuestion(read_point(base, "--base"), speed_m_s or person_m_s, robot_speed_m_s or robot_m_s)
         elif speed_m_s is not None or robot_speed_m_s is not None:
@@ -329,7 +330,8 @@ def _answer_roughly(named: str, file: Path, environment: Environment, patience_s
     base = text_of(opened.scenario.base.position, environment.building)
     person_m_s, robot_m_s = _speeds_of(opened.scenario)
     which, why = ("the scenario's", "") if _is_scenario(file) else ("small", ", where it sees far")
-    radio, links = opened.scenario.radio, "that need a line of sight"
+    radio = opened.scenario.radio
+    links = "that need a line of sight"
     if radio.links == "radio":
         links = f"by radio through walls of {(radio.learned or radio).wall_db:.3g} dB"
     wifi = "" if _is_scenario(file) else " For Wi-Fi, give sightline size the option --radio 2.4ghz."
@@ -484,9 +486,12 @@ def _count_relays(
 
 
 def _ask_team(
-    file: Path, environment: Environment, options: PlacementOptions, question: TeamQuestion,
+    file: Path,
+    environment: Environment,
+    options: PlacementOptions,
+    question: TeamQuestion,
     announce: Callable[[str], None],
-) -> TeamAnswer | LeftOut:  # fmt: skip
+) -> TeamAnswer | LeftOut:
     """Find how many robots hold an agent whatever it does."""
     from launcher.plan.team_demand import ask_team
     from planning.environment.inflation import NothingLeft

@@ -42,7 +42,8 @@ def device(
         from launcher.watch.device.phone_door import PhoneDoor, read_certificate
         from launcher.watch.device.phone_page import page_served
 
-        exposed, folder = is_exposed_address(listen), RunFolder.find(run)
+        exposed = is_exposed_address(listen)
+        folder = RunFolder.find(run)
         if folder.recording.is_file():
             raise ScenarioFault(f"{folder.path} is over: name a mission that runs")
         mission = folder.read_mission()
@@ -56,7 +57,8 @@ def device(
                 "make credentials first (docs/reference/keys.md)"
             )
         identity_of(mission, name, time.time)  # no address is printed if the key is missing
-        own, ended = read_certificate(certificate, key), threading.Event()
+        own = read_certificate(certificate, key)
+        ended = threading.Event()
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
             signal.signal(number, lambda *_: ended.set())
         person_number = mission.persons.index(mission.entry(name))

@@ -114,9 +114,14 @@ def order(
         instruction = addressed(instruction, mission)
         clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
         reply = send_order(
-            mission, instruction, area, clock.unix_s, keeps_walls=bool(room), building=building,
+            mission,
+            instruction,
+            area,
+            clock.unix_s,
+            keeps_walls=bool(room),
+            building=building,
             progress=lambda so_far: tell(f"{describe_confirmations(so_far)} Waiting …"),
-        )  # fmt: skip
+        )
         if (outcome := outcome_of(instruction, reply)) == "refused":
             raise ScenarioFault(f"the team refused the order: {reply.reason}")
         if outcome == "partly":
@@ -166,7 +171,8 @@ class FaultCommand(TyperCommand):
     def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
         """Take the latest run, unless the second argument is an action, or a misspelt one."""
         given = self.make_parser(ctx).parse_args(list(args))[0]
-        actions, second = get_args(FaultAction), str(given.get("action"))
+        actions = get_args(FaultAction)
+        second = str(given.get("action"))
         has_run = second in actions or (given.get("run") not in actions and get_close_matches(second, actions))
         return super().parse_args(ctx, args if has_run else ["latest", *args])
 

@@ -78,7 +78,8 @@ def new(
         check_option("--robots", robots, 0, MOST_ROBOTS)
         check_option("--routers", routers, 0, MOST_ROUTERS)
         check_option("--north", north_deg, -360, 360)
-        robot, kind = _choose_robot(agent, pose_driver), KINDS[profile] if profile else GENERIC
+        robot = _choose_robot(agent, pose_driver)
+        kind = KINDS[profile] if profile else GENERIC
         if hosts and (robots or robot):
             raise ScenarioFault(
                 "--hosts is for a person and routers; leave it out, and see docs/guides/robots.md for real robots"
@@ -87,7 +88,8 @@ def new(
             raise ScenarioFault("--walk is simulated, and --pose-driver reads a real robot; leave one out")
         if hosts or robots == 0:
             _check_without_robots(radio, has_kind=bool(profile or climbs))
-            robots, radio = 0, radio or "2.4ghz"
+            robots = 0
+            radio = radio or "2.4ghz"
         beyond_editor = {
             "an agent that is a robot": robot is not None,
             "--hosts": hosts,

@@ -132,7 +132,8 @@ def _place_routers(
     opened: OpenedScenario, planner: RouterPlanner, team: WantedTeam
 ) -> tuple[OpenedScenario, RouterPlan, list[str]]:
     """The scenario with the routers that ``place`` proposes, their plan, and the sentences about it."""
-    scenario, floor = opened.scenario, opened.ground.environment
+    scenario = opened.scenario
+    floor = opened.ground.environment
     plan = planner.reach_aim(scenario.robot_count, USUAL_AIM / 100.0) if team.routers is None else None
     if plan is None:  # the user's hosts have to be in the scenario, whatever they add
         uses_all = team.hosts and team.routers is not None

@@ -61,7 +61,8 @@ def place(
         check_picture(picture)
         with busy("Placing routers ..."):
             opened = open_with_options(at_resolution(scenario, resolution_m), profile, radio, position, climbs=climbs)
-            team, floor = opened.scenario, opened.ground.environment
+            team = opened.scenario
+            floor = opened.ground.environment
             if team.map is None:
                 raise ScenarioFault(f"{opened.file}: the scenario has no map to place routers on; name a map instead")
             from launcher.simulate.sizing.reach import ChainReach

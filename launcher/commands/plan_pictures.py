@@ -27,23 +27,37 @@ def draw_pictures(request: Request, plan: OfflinePlan) -> None:
 
         relays = plan.facts.relays
         draw_plan(
-            plan.environment, plan.polygons, request.base, request.agents, relays, plan.facts.links, request.picture,
-            f"{where}: {counted(len(relays), 'relay')}", request.routers, request.names,
+            plan.environment,
+            plan.polygons,
+            request.base,
+            request.agents,
+            relays,
+            plan.facts.links,
+            request.picture,
+            f"{where}: {counted(len(relays), 'relay')}",
+            request.routers,
+            request.names,
             plan.demand.links_by == "radio",
-        )  # fmt: skip
+        )
     elif request.picture is not None and plan.motion is not None:
         from launcher.plan.motion_picture import draw_motion
 
-        team, schedule = plan.motion.team, plan.motion.motion.schedule
+        team = plan.motion.team
+        schedule = plan.motion.motion.schedule
         agents = len(request.agents)
         signs = ["B", *(["A"] if agents == 1 else [f"A{number}" for number in range(1, agents + 1)])]
         signs += [str(number) for number in range(1, len(request.moves.robots) + 1)] + [""] * len(request.routers)
         ends = schedule.positions([schedule.end_s])[0]
         draw_motion(
-            plan.environment, plan.polygons, schedule, dict(zip(team.names, signs, strict=True)),
-            _places(ends, team.tree), request.picture, f"{where}: {_title(plan)}",
+            plan.environment,
+            plan.polygons,
+            schedule,
+            dict(zip(team.names, signs, strict=True)),
+            _places(ends, team.tree),
+            request.picture,
+            f"{where}: {_title(plan)}",
             links_before=_places(team.starts, plan.motion.links_before),
-        )  # fmt: skip
+        )
     if request.diagram is not None and plan.motion is not None:
         from launcher.plan.coordination_picture import draw_coordination
 

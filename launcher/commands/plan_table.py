@@ -74,7 +74,8 @@ def _tell_branches(demand: RelayDemand, facts: TreeFacts) -> None:
     relays = [(f"relay {number}", place) for number, place in enumerate(facts.relays, 1)]
     agents = name_agents(demand.agents, demand.agent_names)
     titles = {place: title for title, place in reversed([*relays, *name_routers(demand.routers), *agents])}
-    paths, reached = {demand.base: ["base"]}, [demand.base]
+    paths = {demand.base: ["base"]}
+    reached = [demand.base]
     for place in reached:
         for one, other in (*facts.links, *(link[::-1] for link in facts.links)):
             if one == place and other not in paths:
@@ -91,7 +92,8 @@ def _tell_branches(demand: RelayDemand, facts: TreeFacts) -> None:
 
 
 def _tell_redeployment(request: Request, demand: RelayDemand, facts: RedeploymentFacts) -> None:
-    cost, bound = facts.cost, facts.lower_bound
+    cost = facts.cost
+    bound = facts.lower_bound
     idle = sum(robot.end is None for robot in facts.robots)
     spare = len(facts.relays) > demand.relays_needed and not request.moves.idle
     hint = "; --idle leaves robots out" if spare and facts.search not in ("tree", "chain") else ""
@@ -152,7 +154,8 @@ def _describe_move(move: MoveFacts) -> str:
 
 def _count(demand: RelayDemand, facts: TreeFacts | RedeploymentFacts) -> str:
     """Number of relays, and how many would suffice."""
-    relays, needed = len(facts.relays), demand.relays_needed
+    relays = len(facts.relays)
+    needed = demand.relays_needed
     if not demand.relays_needed_is_least:
         return f"{counted(relays, 'relay')} (at most {min(relays, needed)} would suffice; the minimum is not known)"
     return counted(relays, "relay") + ("" if relays == needed else f" ({needed} would suffice)")

@@ -186,7 +186,8 @@ def _save_learned(run: MeasuredRun, file: Path) -> list[str]:
 
     with busy("Surveying ..."):
         survey = survey_building(run.mission, run.environment, run.trace)
-    said, learned = [*describe_survey(survey)], survey.learned or run.trace.learned
+    said = [*describe_survey(survey)]
+    learned = survey.learned or run.trace.learned
     if learned is None or not (survey.learned or learned.readings > run.mission.radio.known.readings):
         raise ScenarioFault(f"--learned {file} was not written. {' '.join(said)}")
     save_learned(file, learned, run.trace.radio.frequency_ghz, run.trace.space)

@@ -84,9 +84,19 @@ def simulate(
         opened = replace(opened, scenario=with_stand_ins(opened.file, opened.scenario, choose_teller(as_json)))
         with machines_of(cluster) as machines:
             _simulate(
-                opened, seeds, duration_s, record, report, faults, loss or 0.0, as_json, machines, console=console,
-                verbose=verbose, picture=picture,
-            )  # fmt: skip
+                opened,
+                seeds,
+                duration_s,
+                record,
+                report,
+                faults,
+                loss or 0.0,
+                as_json,
+                machines,
+                console=console,
+                verbose=verbose,
+                picture=picture,
+            )
 
 
 def _with_options(opened: OpenedScenario, seed: int | None, policy: str | None) -> OpenedScenario:
@@ -147,7 +157,8 @@ def _simulate(
     check_virtual(file, preparation.mission)
     for warning in (*preparation.warnings, *warn_of_doors(preparation)):
         tell(f"Warning: {warning}", err, "yellow")
-    mission, environment = preparation.mission, preparation.environment
+    mission = preparation.mission
+    environment = preparation.environment
     peers = [entry.name for entry in mission.processes]
     faults = None if timetable is None else read_timetable(timetable, peers, mission.person_traits)
     length_s = duration_s or mission.duration_s or UNTIL_TOLD_S

@@ -94,7 +94,8 @@ def scans(
         from launcher.simulate.studies.scans.study import load_plan, study_scans
 
         robot = make_robot(profile, settings or ())
-        log, name = read_bag(bag, topic, robot.options, in_map=map_file is not None, start=first), bag.resolve().stem
+        log = read_bag(bag, topic, robot.options, in_map=map_file is not None, start=first)
+        name = bag.resolve().stem
         parts = "planning.maps", "planning.steering", "planning.scans"
         folder = _made(output, f"scans-{name}", *parts, say=choose_teller(as_json))
         replay = Replay(log, robot, None if map_file is None else load_plan(map_file, log))
@@ -142,7 +143,9 @@ def steps(
         from launcher.simulate.studies.steps.log import read_marks, read_motion_log
         from launcher.simulate.studies.steps.study import Setting, study_steps, track_walk
 
-        walk, name, mapped = read_motion_log(log, inverts=inverts), log.resolve().stem, None
+        walk = read_motion_log(log, inverts=inverts)
+        name = log.resolve().stem
+        mapped = None
         marked = None if marks is None else read_marks(marks, walk)
         folder = _made(output, f"steps-{name}", "planning.maps")
         if map_file is not None:

@@ -45,7 +45,8 @@ def describe(problem: Any, asked: str = "sightline") -> str:
         problem: typer's exception. Where it lacks details, the sentence points to ``--help``.
         asked: the command, for exceptions that do not name it.
     """
-    context, parameter = getattr(problem, "ctx", None), getattr(problem, "param", None)
+    context = getattr(problem, "ctx", None)
+    parameter = getattr(problem, "param", None)
     command = asked if context is None else context.command_path
     asking = f"see {command} --help"
     if parameter is None:
@@ -61,7 +62,8 @@ def describe(problem: Any, asked: str = "sightline") -> str:
     causes: list[dict[str, Any]] = getattr(problem.__cause__, "errors", list)()
     if not causes:
         return f"{place}: {problem.message.removesuffix('.')}; {asking}"
-    kind, given = causes[0]["type"], causes[0]["input"]
+    kind = causes[0]["type"]
+    given = causes[0]["input"]
     if kind in _NUMBERS:
         return f"{place} {given!r} is not a {_NUMBERS[kind]}; give one, or {asking}"
     if parameter.min is not None and parameter.max is not None:

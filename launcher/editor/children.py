@@ -24,8 +24,10 @@ class ChildProcess:
 
     def __init__(self, process: asyncio.subprocess.Process, lifeline: int) -> None:
         assert process.stdin is not None and process.stdout is not None and process.stderr is not None
-        self._process, self._lifeline = process, os.fdopen(lifeline, "wb")
-        self.input, self.output = process.stdin, process.stdout
+        self._process = process
+        self._lifeline = os.fdopen(lifeline, "wb")
+        self.input = process.stdin
+        self.output = process.stdout
         self._errors = asyncio.ensure_future(process.stderr.read())
 
     @classmethod
@@ -38,9 +40,20 @@ class ChildProcess:
         pipe = asyncio.subprocess.PIPE
         try:
             process = await asyncio.create_subprocess_exec(
-                sys.executable, "-P", "-m", module, *words, stdin=pipe, stdout=pipe, stderr=pipe, env=variables,
-                pass_fds=(held,), start_new_session=True, limit=_LONGEST_LINE, cwd=within,
-            )  # fmt: skip
+                sys.executable,
+                "-P",
+                "-m",
+                module,
+                *words,
+                stdin=pipe,
+                stdout=pipe,
+                stderr=pipe,
+                env=variables,
+                pass_fds=(held,),
+                start_new_session=True,
+                limit=_LONGEST_LINE,
+                cwd=within,
+            )
             tie_group(process.pid, held)
         finally:
             os.close(held)

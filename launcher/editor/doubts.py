@@ -47,7 +47,8 @@ def open_doubts(
     """
     if not corrections:
         return list(doubts)
-    covered, parts = shapely.union_all(shapes), shapely.STRtree(shapely.get_parts(free))
+    covered = shapely.union_all(shapes)
+    parts = shapely.STRtree(shapely.get_parts(free))
     answered = [
         shapely.Polygon(outer, holes) for it in corrections if isinstance(it, Ruling) for outer, *holes in it.areas
     ]

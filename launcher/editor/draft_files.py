@@ -31,7 +31,8 @@ def make_files(draft: PlanDraft, name: str, picture: Path) -> dict[str, bytes]:
     Raises:
         EditRefused: the draft has no floor, or its team has no room.
     """
-    floor, reading = floor_of(draft), read_draft(draft)
+    floor = floor_of(draft)
+    reading = read_draft(draft)
     plan = reading.floor.plan if reading.floor else None
     if reading.bounds is not None and is_plan(Path(draft.file)):
         plan = OriginalPlan(picture, reading.bounds)  # the original may take long to open again
@@ -52,7 +53,8 @@ def needs_numbers(draft: PlanDraft) -> bool:
 
 def _scenario_text(draft: PlanDraft, floor: Environment, map_name: str) -> bytes:
     """A scenario that came with the map keeps the user's own edits, unless the draft has another team."""
-    team, file = complete_team(draft, floor), Path(draft.file)
+    team = complete_team(draft, floor)
+    file = Path(draft.file)
     if team.fault or team.base is None or team.start is None:
         raise EditRefused(team.fault)
     if file.name == map_name and (old := scenario_beside(file)) is not None:

@@ -23,7 +23,8 @@ def picture_name(picture: PlanPicture) -> str:
 
 def view_draft(draft: PlanDraft, *, with_team: bool) -> DraftView:
     """A draft with its floor and rooms, and with its team if that is wanted."""
-    reading, file = read_draft(draft), Path(draft.file)
+    reading = read_draft(draft)
+    file = Path(draft.file)
     survey = survey_draft(draft, reading)
     shapes = draw_space(reading, draft.strokes).shapes
     return DraftView(
@@ -48,7 +49,8 @@ def view_draft(draft: PlanDraft, *, with_team: bool) -> DraftView:
 
 
 def _view_floor(survey: FloorSurvey) -> FloorView:
-    floor, cut_off = survey.floor, shapely.GeometryCollection(survey.cut_off)
+    floor = survey.floor
+    cut_off = shapely.GeometryCollection(survey.cut_off)
     return FloorView(
         rings=rings_of(floor.polygon),
         area_m2=float(floor.area),

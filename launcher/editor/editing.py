@@ -52,10 +52,13 @@ def first_draft(named: PlanDraft) -> PlanDraft:
 
 def with_team_of(draft: PlanDraft, scenario: Scenario) -> PlanDraft:
     """A draft with the positions of a scenario, and with its robots, radio and north unless it has its own."""
-    robot, count = draft.robot or scenario.robots.profile, draft.count or scenario.robot_count
-    base, agent = None if scenario.base.is_suggested else scenario.base.position, scenario.agent
+    robot = draft.robot or scenario.robots.profile
+    count = draft.count or scenario.robot_count
+    base = None if scenario.base.is_suggested else scenario.base.position
+    agent = scenario.agent
     heeds = agent.heeds and not KINDS[robot or GENERIC.name].is_slow
-    radio, climbs = draft.radio or name_radio(scenario.radio), draft.climbs or bool(scenario.robots.climbs)
+    radio = draft.radio or name_radio(scenario.radio)
+    climbs = draft.climbs or bool(scenario.robots.climbs)
     north_deg = scenario.north_deg if draft.north_deg is None else draft.north_deg
     return replace(
         draft,
@@ -107,7 +110,9 @@ def edit_draft(draft: PlanDraft, edit: DraftEdit) -> PlanDraft:
     if edit.robot not in (None, *KINDS):
         raise EditRefused(f"There is no such kind of robot. Choose one of {', '.join(KINDS)}.")
     heeds = draft.heeds if edit.heeds is None else edit.heeds
-    robot, count, radio = edit.robot or draft.robot, edit.count or draft.count, edit.radio or draft.radio
+    robot = edit.robot or draft.robot
+    count = edit.count or draft.count
+    radio = edit.radio or draft.radio
     climbs = draft.climbs if edit.climbs is None else edit.climbs
     return replace(draft, robot=robot, count=count, heeds=heeds, radio=radio, climbs=climbs)
 
@@ -139,10 +144,12 @@ def _read_anew(draft: PlanDraft, edit: ChooseReading) -> PlanDraft:
 
 
 def _set_scale(draft: PlanDraft, edit: SetScale) -> PlanDraft:
-    reading, file = read_draft(draft), Path(draft.file)
+    reading = read_draft(draft)
+    file = Path(draft.file)
     if not is_plan(file) or reading.picture is None or reading.bounds is None:
         raise EditRefused("Only a picture takes a scale.")
-    width_m, apart_m = reading.bounds[2], math.dist(*edit.ruler)
+    width_m = reading.bounds[2]
+    apart_m = math.dist(*edit.ruler)
     if apart_m < 0.002 * width_m:
         raise EditRefused("These two points are too close to each other. Click the ends of something longer.")
     factor = edit.length_m / apart_m
@@ -158,7 +165,8 @@ def _add_stroke(draft: PlanDraft, stroke: Stroke) -> PlanDraft:
     if len(draft.strokes) >= MOST_STROKES:
         raise EditRefused(f"A draft holds {MOST_STROKES} strokes. Save the map, and open it again to draw more.")
     strokes = (*draft.strokes, stroke)
-    before, after = draw_space(reading, draft.strokes), draw_space(reading, strokes)
+    before = draw_space(reading, draft.strokes)
+    after = draw_space(reading, strokes)
     if max(abs(after.free.area - before.free.area), abs(after.see_through.area - before.see_through.area)) < 1e-4:
         raise EditRefused(
             {
@@ -181,7 +189,8 @@ def _settle(draft: PlanDraft, edit: SettleDoubts) -> PlanDraft:
 
 
 def _name_room(draft: PlanDraft, edit: NameRoom) -> PlanDraft:
-    floor, position = floor_of(draft), edit.room.position
+    floor = floor_of(draft)
+    position = edit.room.position
     rooms = name_rooms(floor, draft.names)
     if room_at(rooms, position) is None:
         if not floor.contains([position])[0]:

@@ -147,7 +147,8 @@ def _list_pages(file: Path) -> tuple[str, ...]:
 
 
 def _for_page(picture: Image.Image, unit: float) -> PlanPicture:
-    sides, encoded = (unit * picture.width, unit * picture.height), io.BytesIO()
+    sides = (unit * picture.width, unit * picture.height)
+    encoded = io.BytesIO()
     picture.thumbnail((LONGEST_SIDE, LONGEST_SIDE))
     picture.save(encoded, "PNG", compress_level=1)
     return PlanPicture(encoded.getvalue(), sides)

@@ -67,9 +67,13 @@ class EditorSession:
     def __init__(
         self, named: PlanDraft, folder: Path, scratch: Path, publish: Callable[[DraftFrame | WorkFrame], None]
     ) -> None:
-        self.shown, self.work = DraftFrame(), WorkFrame(folder=str(folder))
-        self._named, self._scratch, self._publish = named, scratch, publish
-        self._files, self._trials = SavedFiles(folder), ScenarioTrials(scratch)
+        self.shown = DraftFrame()
+        self.work = WorkFrame(folder=str(folder))
+        self._named = named
+        self._scratch = scratch
+        self._publish = publish
+        self._files = SavedFiles(folder)
+        self._trials = ScenarioTrials(scratch)
         self._drafts: deque[AnyDraft] = deque(maxlen=MOST_UNDONE + 1)
         self._turn = asyncio.Lock()
         self._worker: ChildProcess | None = None
@@ -126,12 +130,15 @@ class EditorSession:
             await self._worker.end()
 
     async def _open(self, *, adds: bool) -> None:
-        plan, self._upload = self._begun_upload().plan(), None
+        plan = self._begun_upload().plan()
+        self._upload = None
         if not adds and self.work.busy in (_READING, _PLACING) and self._worker is not None:
-            worker, self._worker = self._worker, None
+            worker = self._worker
+            self._worker = None
             await worker.end()  # nobody should wait for the wrong plan
         async with self._busy(_READING):
-            named, present = replace(self._named, file=str(plan)), self._drafts[-1] if self._drafts else None
+            named = replace(self._named, file=str(plan))
+            present = self._drafts[-1] if self._drafts else None
             result = await self._ask(WorkerTask(draft=present, opens=named, adds=adds))
             if _is_dead_end(result.view) and self.shown.draft is not None and not _is_dead_end(self.shown.draft):
                 raise EditRefused(f"{result.view.refusal}. Your draft stays as it was.")
@@ -189,7 +196,8 @@ class EditorSession:
                 self._search = asyncio.create_task(search)
 
     async def _size(self, scenario: Path, request: SaveDraft, *, may_replace: bool) -> None:
-        report, name = self._scratch / REPORT, f"{scenario.stem}.html"
+        report = self._scratch / REPORT
+        name = f"{scenario.stem}.html"
         try:
             async for line in self._trials.size(scenario, report, request.time_s):
                 self._tell(sizing=line, report=REPORT if line.finished else "")

@@ -31,7 +31,8 @@ def shape_of(stroke: FloorCorrection, space: BaseGeometry) -> BaseGeometry:
     """The area that a stroke covers in some free space. It is empty for a door that finds no wall."""
     if isinstance(stroke, Ruling):
         return shapely.union_all([shapely.Polygon(outer, holes).buffer(0.0) for outer, *holes in stroke.areas])
-    start, end = np.array(stroke.start), np.array(stroke.end)
+    start = np.array(stroke.start)
+    end = np.array(stroke.end)
     if stroke.tool == "door":
         return _door(space, (start + end) / 2, max(DOOR_M, float(np.linalg.norm(end - start))))
     if stroke.tool == "wall":

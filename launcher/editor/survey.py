@@ -57,7 +57,8 @@ def name_rooms(floor: Environment, names: tuple[RoomName, ...]) -> tuple[Room, .
     """The rooms of a map with the user's names applied in their order. A name that is not on the floor is skipped."""
     if not names:
         return floor.rooms
-    rooms, outlines = list(floor.rooms), RoomOutlines(floor.polygon)
+    rooms = list(floor.rooms)
+    outlines = RoomOutlines(floor.polygon)
     for given in names:
         known = room_at(rooms, given.position)
         index = len(rooms) if known is None else rooms.index(known)
@@ -81,7 +82,8 @@ def _drawn(reading: PlanReading, strokes: tuple[FloorCorrection, ...]) -> DrawnS
         free = shapely.union_all([floor.polygon, *floor.cut_off])
         unwalled = None if floor.unwalled is None else floor.unwalled.polygon.union(free)
         return DrawnSpace(free, unwalled, shapely.union_all([shapely.Polygon(), *floor.see_through]))
-    before, stroke = _drawn(reading, strokes[:-1]), strokes[-1]
+    before = _drawn(reading, strokes[:-1])
+    stroke = strokes[-1]
     shape = shape_of(stroke, before.free)
     unwalled = None if before.unwalled is None else with_stroke(before.unwalled, stroke, shape)
     see_through = before.see_through
@@ -97,7 +99,8 @@ def survey_draft(draft: PlanDraft, reading: PlanReading) -> FloorSurvey | None:
 
 @lru_cache(maxsize=KEPT)
 def _survey(reading: PlanReading, strokes: tuple[FloorCorrection, ...], base: Point | None) -> FloorSurvey | None:
-    read, space = reading.floor, draw_space(reading, strokes)
+    read = reading.floor
+    space = draw_space(reading, strokes)
     if read is not None and not strokes and (base is None or read.polygon.covers(shapely.Point(base))):
         floor = read
     else:
@@ -118,7 +121,8 @@ def _part_of(space: DrawnSpace, base: Point | None, read: Environment | None) ->
     if base is None and read is not None and any(other.area > read.area for other in read.cut_off):
         reached = read.polygon.representative_point()  # the reader has taken the part that stairs reach
         base = reached.x, reached.y
-    part, unwalled = find_part(space.free, base), None
+    part = find_part(space.free, base)
+    unwalled = None
     if space.unwalled is not None:
         inside = shapely.Polygon(part.outer, part.holes).representative_point()
         around = find_part(space.unwalled, (inside.x, inside.y), widen=True)

@@ -49,7 +49,9 @@ def _complete(
     base: Point | None,
     start: Point | None,
 ) -> DraftTeam:
-    fault, warnings, rough = "", list[str](), None
+    fault = ""
+    warnings = list[str]()
+    rough = None
     try:
         check_corners("", floor)
         if base is None:

@@ -36,7 +36,8 @@ def carry_out(task: WorkerTask, pictures: Path) -> WorkerResult:
         view = view_building(draft, with_team=task.with_team)
     else:
         view = view_draft(draft, with_team=task.with_team)
-    picture, files = read_draft(shown_plan(draft)).picture, {}
+    picture = read_draft(shown_plan(draft)).picture
+    files = {}
     if picture is not None and not (pictures / view.picture).exists():
         (pictures / view.picture).write_bytes(picture.png)
     if task.save_as and isinstance(draft, BuildingDraft):

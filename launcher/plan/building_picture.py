@@ -47,14 +47,16 @@ def draw_storeys(floor: BuildingFloor, file: Path, title: str) -> tuple[Figure, 
     building = floor.building
     left, low, right, high = np.add(find_bounds(floor), (-1.0, -1.0, 1.0, 1.0)).tolist()
     scale = _PANEL_IN / max(right - left, high - low)
-    width_in, height_in = max(scale * (right - left), 2.0) + 0.6, scale * (high - low) + 0.8
+    width_in = max(scale * (right - left), 2.0) + 0.6
+    height_in = scale * (high - low) + 0.8
     count = len(building.storeys)
     columns = min(max(round(math.sqrt(1.6 * count * height_in / width_in)), 1), count)
     rows = math.ceil(count / columns)
     figure = Figure(figsize=(columns * width_in, rows * height_in + 0.6), layout="constrained")
     panels = {}
     for place, number in enumerate(sorted(range(count), key=lambda it: building.storeys[it].elevation_m), 1):
-        axes, storey = figure.add_subplot(rows, columns, place), building.storeys[number]
+        axes = figure.add_subplot(rows, columns, place)
+        storey = building.storeys[number]
         panels[number] = axes
         axes.set(xlim=(left, right), ylim=(low, high), aspect="equal")
         axes.set_title(

@@ -86,10 +86,14 @@ def draw_coordination(
         near = len(bounds) > 0
         axes.add_collection(
             PatchCollection(
-                [Rectangle((x0, y0), x1 - x0, y1 - y0) for x0, x1, y0, y1 in bounds], facecolor="none",
-                edgecolor=_COLLISION, linewidth=0.9, linestyle="--", zorder=4,
+                [Rectangle((x0, y0), x1 - x0, y1 - y0) for x0, x1, y0, y1 in bounds],
+                facecolor="none",
+                edgecolor=_COLLISION,
+                linewidth=0.9,
+                linestyle="--",
+                zorder=4,
             )
-        )  # fmt: skip
+        )
     _draw_nominal(axes, schedule, pair)
 
     axes.set_title(title, fontsize=10, loc="left", pad=8, parse_math=False)
@@ -102,7 +106,8 @@ def draw_coordination(
 
 def hidden_strips(environment: Environment, path_i: Floats, path_j: Floats) -> Iterator[Floats]:
     """Where the two do not see each other: rectangles (4, 2) in metres of path, one row high."""
-    covered_i, covered_j = cover_path(path_i), cover_path(path_j)
+    covered_i = cover_path(path_i)
+    covered_j = cover_path(path_j)
     borders = np.linspace(0.0, covered_j[-1], _ROWS + 1)
     for low, high in pairwise(borders):
         place = [np.interp(0.5 * (low + high), covered_j, path_j[:, axis]) for axis in (0, 1)]
@@ -115,15 +120,18 @@ def hidden_strips(environment: Environment, path_i: Floats, path_j: Floats) -> I
 
 def collision_outlines(path_i: Floats, path_j: Floats, separation_m: float) -> Iterator[Floats]:
     """Where the two discs overlap: polygons (n, 2) in metres of path, one for each pair of segments."""
-    covered_i, covered_j = cover_path(path_i), cover_path(path_j)
+    covered_i = cover_path(path_i)
+    covered_j = cover_path(path_j)
     boxes, segments = collision_boxes(path_i, path_j, separation_m)
     for box, (a, b) in zip(boxes, segments, strict=True):
-        length_i, length_j = covered_i[a + 1] - covered_i[a], covered_j[b + 1] - covered_j[b]
+        length_i = covered_i[a + 1] - covered_i[a]
+        length_j = covered_j[b + 1] - covered_j[b]
         least, greatest = np.clip((box[2:] - covered_j[b]) / length_j, 0.0, 1.0)
         shares = np.linspace(least, greatest, _SECTIONS)
         found = collision_sections(path_i[a : a + 2], path_j[b : b + 2], separation_m, shares)
         known = np.isfinite(found[:, 0])
-        rows, ends = covered_j[b] + shares[known] * length_j, covered_i[a] + found[known] * length_i
+        rows = covered_j[b] + shares[known] * length_j
+        ends = covered_i[a] + found[known] * length_i
         left, right = (np.column_stack([ends[:, side], rows]) for side in (0, 1))
         yield np.concatenate([left, right[::-1]])
 
@@ -187,6 +195,10 @@ def _explain(axes: Axes, height_in: float, *, hidden: bool, stages: bool, near: 
     if hidden:
         entries.append(Patch(facecolor=_HIDDEN, label="no line of sight between the two"))
     axes.legend(
-        handles=entries, loc="upper center", bbox_to_anchor=(0.5, -0.55 / height_in), ncols=2,
-        frameon=False, fontsize=8,
-    )  # fmt: skip
+        handles=entries,
+        loc="upper center",
+        bbox_to_anchor=(0.5, -0.55 / height_in),
+        ncols=2,
+        frameon=False,
+        fontsize=8,
+    )

@@ -104,7 +104,8 @@ def check_places(request: Request, ground: Ground) -> None:
         ScenarioFault: somebody stands in a wall, cannot go where it is sent, or overlaps another.
         ValueError: the map has no room for such robots.
     """
-    radius_m, base = request.placements.radius_m, request.base
+    radius_m = request.placements.radius_m
+    base = request.base
     for agent in request.agents:
         ground.check_inside("--agent", agent)
     for router in request.routers:

@@ -119,11 +119,15 @@ def _draw_path(axes: Axes, schedule: Schedule, member: int, moves: Sequence[Move
     points_per_m = float(np.ptp(axes.transData.transform([(0, 0), (1, 0)])[:, 0])) * 72.0 / axes.figure.dpi
     if covered[-1] * points_per_m > _HEAD_PT:  # else markers hide it
         axes.annotate(
-            "", find_place(covered[-1]), find_place(covered[-1] - _HEAD_PT / points_per_m), zorder=4.5,
+            "",
+            find_place(covered[-1]),
+            find_place(covered[-1] - _HEAD_PT / points_per_m),
+            zorder=4.5,
             arrowprops={"arrowstyle": "-|>", "color": colour, "linewidth": 1.8, "shrinkA": 0, "shrinkB": 6},
-        )  # fmt: skip
+        )
     for move in moves:
-        middle, end = move.from_m + 0.5 * move.length_m, move.from_m + move.length_m
+        middle = move.from_m + 0.5 * move.length_m
+        end = move.from_m + move.length_m
         if move is not moves[-1]:
             before = max(int(np.searchsorted(covered, end)) - 1, 0)
             dx, dy = path[before + 1] - path[before]
@@ -136,10 +140,18 @@ def _draw_path(axes: Axes, schedule: Schedule, member: int, moves: Sequence[Move
             aside = 6.5 if member % 2 else -6.5  # keeps members on the same way distinguishable
             dx, dy = aside * (path[before + 1] - path[before]) / (covered[before + 1] - covered[before])
             axes.annotate(
-                _name_stages(move), find_place(middle), (-dy, dx), textcoords="offset points", color=colour,
-                fontsize=7.5, weight="bold", ha="right" if dy > 0.0 else "left", va="center_baseline", zorder=4.9,
+                _name_stages(move),
+                find_place(middle),
+                (-dy, dx),
+                textcoords="offset points",
+                color=colour,
+                fontsize=7.5,
+                weight="bold",
+                ha="right" if dy > 0.0 else "left",
+                va="center_baseline",
+                zorder=4.9,
                 bbox={"boxstyle": "round,pad=0.08", "facecolor": "white", "edgecolor": "none", "alpha": 0.75},
-            )  # fmt: skip
+            )
 
 
 def _name_stages(move: Move) -> str:
@@ -157,20 +169,35 @@ def _draw_members(axes: Axes, schedule: Schedule, markers: Mapping[str, str], co
     named = set()
     for member, (name, place) in enumerate(zip(schedule.members, shown, strict=True)):
         text = markers[name]
-        kind, marker, colour = "robot that stays", "o", IDLE
+        kind = "robot that stays"
+        marker = "o"
+        colour = IDLE
         if text == "B":
-            kind, marker, colour = "base", "s", BASE
+            kind = "base"
+            marker = "s"
+            colour = BASE
         elif text.startswith("A"):
-            kind, marker, colour = "person", "D", AGENT
+            kind = "person"
+            marker = "D"
+            colour = AGENT
         elif not text:
-            kind, marker, colour = "router", "^", ROUTER
+            kind = "router"
+            marker = "^"
+            colour = ROUTER
         elif member in colours:
-            kind, colour = "robot at its goal", colours[member]
+            kind = "robot at its goal"
+            colour = colours[member]
         if member in colours:
             axes.plot(
-                *schedule.paths[member].waypoints[0], "o", markerfacecolor="white", markeredgecolor=colours[member],
-                markersize=6, markeredgewidth=1.6, zorder=4.7, label="_" if "start" in named else "start",
-            )  # fmt: skip
+                *schedule.paths[member].waypoints[0],
+                "o",
+                markerfacecolor="white",
+                markeredgecolor=colours[member],
+                markersize=6,
+                markeredgewidth=1.6,
+                zorder=4.7,
+                label="_" if "start" in named else "start",
+            )
             named.add("start")
         draw_markers(axes, place[None], marker, colour, "_" if kind in named else kind, [text])
         named.add(kind)
@@ -182,14 +209,24 @@ def _draw_order(axes: Axes, schedule: Schedule, moves: Sequence[Move], colours: 
     span = schedule.end_s - schedule.start_s
     for move in moves:
         axes.barh(
-            row[move.member], move.end_s - move.begin_s, left=move.begin_s, height=0.72, color=colours[move.member],
-            edgecolor="white", linewidth=0.8,
-        )  # fmt: skip
+            row[move.member],
+            move.end_s - move.begin_s,
+            left=move.begin_s,
+            height=0.72,
+            color=colours[move.member],
+            edgecolor="white",
+            linewidth=0.8,
+        )
         if move.end_s - move.begin_s > 0.009 * span * len(_name_stages(move)):
             axes.annotate(
-                _name_stages(move), (0.5 * (move.begin_s + move.end_s), row[move.member]), color="white", fontsize=7,
-                weight="bold", ha="center", va="center_baseline",
-            )  # fmt: skip
+                _name_stages(move),
+                (0.5 * (move.begin_s + move.end_s), row[move.member]),
+                color="white",
+                fontsize=7,
+                weight="bold",
+                ha="center",
+                va="center_baseline",
+            )
     axes.set_xlim(schedule.start_s, schedule.end_s + 0.01 * span)
     axes.set_ylim(len(row) - 0.45, -0.55)
     axes.set_yticks(range(len(row)), [schedule.members[member] for member in row])

@@ -84,7 +84,8 @@ def order_moves(schedule: Schedule) -> list[Move]:
 def _measure_stages(schedule: Schedule, count: int) -> tuple[Floats, Floats, Floats]:
     """Start and arrival of each member in each stage, seconds, and its distance, metres: three arrays (k, n)."""
     begins = np.full((len(schedule), count), np.nan)
-    ends, lengths = begins.copy(), np.zeros(begins.shape)
+    ends = begins.copy()
+    lengths = np.zeros(begins.shape)
     for i, path in enumerate(schedule.paths):
         steps = np.hypot(*np.diff(path.waypoints, axis=0).T)
         rows = [0, len(steps)] if schedule.stages is None else schedule.stages[i].tolist()

@@ -123,7 +123,8 @@ class Terminals:
             NoPlan: too many terminals for an exact answer.
         """
         if method == "exact" or len(self.nodes) <= EXACT_COUNT:
-            seen, direct = np.isfinite(self.links), np.isfinite(self.direct)
+            seen = np.isfinite(self.links)
+            direct = np.isfinite(self.direct)
             np.fill_diagonal(direct, True)
             try:
                 return Need(len(fewest_relays(self._graph.visible, seen, direct).relays), True)
@@ -227,7 +228,8 @@ class Terminals:
         for robot, node in zip(chosen, relays, strict=True):
             placements[robot] = int(node)
         moved = float(movement[chosen, relays].sum())
-        links, cost = self._ordered(tree).links, moved + mu * tree.cost
+        links = self._ordered(tree).links
+        cost = moved + mu * tree.cost
         labelled = self._labelled(tree, chosen, relays)
         return MovePlan(tuple(placements), self._places_of(placements), labelled, links, moved, tree.cost, cost, None)
 
@@ -252,7 +254,8 @@ class Terminals:
             NoPlan: the search finds none.
             InvalidRedeployment: a chain to several agents.
         """
-        t, k = len(self.nodes), len(movement)
+        t = len(self.nodes)
+        k = len(movement)
         move = np.full((t + k, len(self.weights)), np.inf)
         move[np.arange(t), self.nodes] = 0.0
         move[t:, : len(self._graph)] = movement
@@ -296,7 +299,8 @@ class Terminals:
             chosen = identify_robots(movement[:, relays])
         except TooFewRobots:
             return None
-        t, k = len(self.nodes), len(movement)
+        t = len(self.nodes)
+        k = len(movement)
         spare = sorted({*range(t, t + k)} - {t + int(robot) for robot in chosen})
         return (*self._labelled(tree, chosen, relays), *((0, robot) for robot in spare))
 

@@ -147,7 +147,8 @@ def draw_floor(
 
     left, low, right, high = environment.bounds
     margin = MARGIN * max(right - left, high - low)
-    width, height = right - left + 2 * margin, high - low + 2 * margin
+    width = right - left + 2 * margin
+    height = high - low + 2 * margin
     wanted = max(_LONG_SIDE_IN / max(width, height), _SHORT_SIDE_IN / min(width, height))
     scale = min(wanted, _LONGEST_SIDE_IN / max(width, height))
     figure = Figure(figsize=(width * scale, height * scale))

@@ -113,9 +113,14 @@ def place(
     from planning.world.door_mouths import DoorMouths
 
     compiled = CompiledMap(
-        environment, options.decomposition, options.radius_m, options.max_bitangent_m,
-        containing=containing, announce=announce, lanes=door_lanes(environment, options.lanes),
-    )  # fmt: skip
+        environment,
+        options.decomposition,
+        options.radius_m,
+        options.max_bitangent_m,
+        containing=containing,
+        announce=announce,
+        lanes=door_lanes(environment, options.lanes),
+    )
     if options.kind == "points":
         if parks:
             points = DoorMouths(environment, options.radius_m, 0.0).clear_placements(compiled, options.spacing_m)
@@ -139,9 +144,14 @@ def place(
     if weighting == Weighting():
         return compiled.cell_placements, compiled.cells
     weights = virtual_weights(
-        compiled.cells, compiled.seen, form=weighting.form, distance_weight=weighting.distance_weight,
-        area_weight=weighting.area_weight, area_cost=weighting.area_cost, robot_penalty=weighting.robot_penalty,
-    )  # fmt: skip
+        compiled.cells,
+        compiled.seen,
+        form=weighting.form,
+        distance_weight=weighting.distance_weight,
+        area_weight=weighting.area_weight,
+        area_cost=weighting.area_cost,
+        robot_penalty=weighting.robot_penalty,
+    )
     graph = PlacementGraph.from_free_cells(
         compiled.cells, compiled.seen, environment, compiled.free, options.radius_m, weights
     )
@@ -163,7 +173,8 @@ def _link_points(points: PlacementGraph, options: PlacementOptions) -> Placement
 
 def price(forecast: Forecast) -> str:
     """Say what cells will cost."""
-    seconds, gibibytes = forecast.seconds, forecast.memory_bytes / 2**30
+    seconds = forecast.seconds
+    gibibytes = forecast.memory_bytes / 2**30
     time = "less than 1 s"
     if seconds >= 1:
         time = f"about {seconds:.0f} s" if seconds < 120 else f"about {seconds / 60:,.0f} minutes"

@@ -43,8 +43,14 @@ def draw_over_plan(environment: Environment, plan: OriginalPlan, file: Path) -> 
         area = Outline.make_compound_path(*(Outline(shapely.get_coordinates(ring), closed=True) for ring in borders))
         axes.add_patch(PathPatch(area, facecolor=(_DOUBT, 0.35), edgecolor=_DOUBT, linewidth=1.2, zorder=3.4))
         axes.annotate(
-            f"?{number}", doubt.position, (4, 4), textcoords="offset points", color="white", fontsize=8, zorder=3.6,
+            f"?{number}",
+            doubt.position,
+            (4, 4),
+            textcoords="offset points",
+            color="white",
+            fontsize=8,
+            zorder=3.6,
             bbox={"facecolor": _DOUBT, "edgecolor": "none", "pad": 1.0},
-        )  # fmt: skip
+        )
     axes.set(xlim=(left, right), ylim=(bottom, top))
     write_picture(figure, file)

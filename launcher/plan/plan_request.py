@@ -135,7 +135,8 @@ def check_robots(request: Request, need: Need) -> None:
     """
     if not need.least:
         return
-    needed, agents = need.relays, len(request.agents)
+    needed = need.relays
+    agents = len(request.agents)
     who = f"the person at ({request.agents[0][0]:.1f}, {request.agents[0][1]:.1f}) needs"
     if agents > 1:
         who = f"the {agents} persons need"

@@ -156,9 +156,16 @@ class CertifiedMotion:
         wanted = {0, *(row for link in team.tree for row in link)} & {0, *(row for link in links for row in link)}
         joined = tuple(team.names[row] for row in sorted(wanted))
         motion = plan_motion(
-            environment, team.starts, team.goals, team.radii_m, members=team.names, speed_m_s=speed_m_s,
-            joined=joined, geodesics=geodesics, yielding=[name for name in team.names if name.startswith("robot")],
-        )  # fmt: skip
+            environment,
+            team.starts,
+            team.goals,
+            team.radii_m,
+            members=team.names,
+            speed_m_s=speed_m_s,
+            joined=joined,
+            geodesics=geodesics,
+            yielding=[name for name in team.names if name.startswith("robot")],
+        )
         several = len(joined) > 1
         certificate = certify(
             motion.schedule, environment, links=None if several else (), ends=joined if several else None
@@ -171,7 +178,9 @@ class CertifiedMotion:
 
     def facts(self) -> MotionFacts:
         """The motion as ``plan`` answers it."""
-        motion, schedule, names = self.motion, self.motion.schedule, self.team.names
+        motion = self.motion
+        schedule = self.motion.schedule
+        names = self.team.names
         assert schedule.stages is not None
         return MotionFacts(
             way=motion.way,

@@ -34,7 +34,8 @@ def read_links(texts: Sequence[str], agents: int, robots: int, idle: bool) -> Tr
         for name in (first, second):
             if name not in names:
                 raise ScenarioFault(f"--link: '{text}' is not a link; write A-B with two of {', '.join(names)}")
-        u, v = names[first], names[second]
+        u = names[first]
+        v = names[second]
         if part[u] == part[v]:
             raise ScenarioFault(f"--link {text} joins what is joined already, and a tree has no cycles; leave it out")
         joined, gone = sorted((part[u], part[v]))

@@ -62,7 +62,8 @@ def move_team(request: Request, plan: MovePlan, terminals: Terminals, graph: Pla
     places = (request.base, *request.agents, *plan.targets)
     tree: list[tuple[int, int]] = []
     for one, other in plan.tree:
-        here, there = places[one], places[other]
+        here = places[one]
+        there = places[other]
         routers = () if here is None or there is None else terminals.routers_between(here, there)
         tree += pairwise((one, *(len(places) + router for router in routers), other))
     by_radio = request.placements.links_by_radio(graph.environment)
@@ -70,8 +71,13 @@ def move_team(request: Request, plan: MovePlan, terminals: Terminals, graph: Pla
         request.base,
         list(zip(moves.agents or request.agents, request.agents, strict=True)),
         list(zip(moves.robots, plan.targets, strict=True)),
-        tuple(dict.fromkeys(tree)), graph.radius_m, graph.environment, graph.free, request.routers, by_radio,
-    )  # fmt: skip
+        tuple(dict.fromkeys(tree)),
+        graph.radius_m,
+        graph.environment,
+        graph.free,
+        request.routers,
+        by_radio,
+    )
     planned = CertifiedMotion.of(
         team, graph.environment, graph.geodesics, moves.speed_m_s or SPEED_M_S, by_sight=by_radio is None
     )

@@ -35,7 +35,8 @@ def stand_apart(
 
     Complexity: O(k²) calls of ``fits`` at most.
     """
-    chosen, radii = np.array(places, dtype=np.float64), np.asarray(radii_m, dtype=np.float64)
+    chosen = np.array(places, dtype=np.float64)
+    radii = np.asarray(radii_m, dtype=np.float64)
     done = [*settled]
     for row in sorted({*range(len(chosen))} - {*done}):
         others = [other for other in done if min(radii[row], radii[other]) > 0.0]

@@ -94,11 +94,13 @@ def describe_team(demand: TeamDemand) -> list[tuple[str, str]]:
     lines = [("team", f"at least {counted(demand.needed, 'robot')}: fewer cannot connect every position")]
     if demand.enough is None or demand.standing is None:
         return [*lines, ("team", "no team size is proven to keep contact: no robot can see some corners")]
-    lines.append((
-        "team",
-        f"{counted(demand.enough, 'robot')} at {demand.robot_speed_m_s:g} m/s can keep contact on any path that the "
-        f"person walks at up to {demand.agent_speed_m_s:g} m/s, if they know the person's position",
-    ))  # fmt: skip
+    lines.append(
+        (
+            "team",
+            f"{counted(demand.enough, 'robot')} at {demand.robot_speed_m_s:g} m/s can keep contact on any path "
+            f"that the person walks at up to {demand.agent_speed_m_s:g} m/s, if they know the person's position",
+        )
+    )
     lines.append(("team", f"{counted(demand.standing, 'robot')} can keep contact without moving, at any speed"))
     for weak in demand.weak[:MOST_SIZES]:
         named = "; ".join(f"{x:.1f},{y:.1f}" for x, y in weak.places[:MOST_NAMED])
@@ -113,7 +115,8 @@ def _draw(answer: TeamAnswer, environment: Environment, file: Path, name: str) -
 
     from launcher.plan.picture import AGENT, BASE, RELAY, draw_floor, draw_markers, write_picture
 
-    demand, sizes = answer.demand, answer.sizes
+    demand = answer.demand
+    sizes = answer.sizes
     title = f"{name}: {counted(demand.needed, 'robot')} at least"
     if demand.enough is not None:
         title += f", {demand.enough} can guarantee contact"

@@ -38,10 +38,8 @@ def find_placements(request: Request, floor: Environment, announce: Callable[[st
         return TeamPlacements(*place(request.file, floor, request.placements, request.base, announce, parks=True))
     from launcher.describe.scenario_file.preparation import roadmap_of  # a bare map does without the peers' code
 
-    base, radio = (
-        structs.replace(team.base, position=request.base),
-        structs.replace(team.radio, routers=request.routers),
-    )
+    base = structs.replace(team.base, position=request.base)
+    radio = structs.replace(team.radio, routers=request.routers)
     planning = structs.replace(team.planning, placements="points")
     team = structs.replace(team, base=base, radio=radio, routers={}, planning=planning)
     roadmap = roadmap_of(team, World(floor, request.base))

@@ -59,7 +59,8 @@ class Ways:
 
     def line(self, robot: int, placement: int) -> Polyline:
         """The way of a robot to a placement that it can reach, both ends included."""
-        start, end = self._robots[robot], self._graph.positions[placement]
+        start = self._robots[robot]
+        end = self._graph.positions[placement]
         if self._adjacency is not None:
             before = int(self._adjacency.cells.locate([start])[0])
             path = self._adjacency.path(before, int(self._graph.cells[placement]))

@@ -69,5 +69,6 @@ class _CalleeLibrary(JITCodeLibrary):  # type: ignore[misc]
         code = self._get_module_for_linking()
         variables = [str(variable) for variable in code.global_variables if variable.name.startswith(_ENVIRONMENT)]
         self._final_module = llvmlite.binding.parse_assembly("\n".join(variables))
-        self._final_module.triple, self._final_module.data_layout = code.triple, code.data_layout
+        self._final_module.triple = code.triple
+        self._final_module.data_layout = code.data_layout
         super()._finalize_final_module()

@@ -70,13 +70,18 @@ def arrange(vertices: Floats, after: Ints, lines: CriticalLines, tolerance: floa
     point = name[merged[point]]
 
     order = np.lexsort((parameter, segment))
-    segment, point = segment[order], point[order]
+    segment = segment[order]
+    point = point[order]
     joined = (segment[1:] == segment[:-1]) & (point[1:] != point[:-1])
-    tail, head, segment = point[:-1][joined], point[1:][joined], segment[1:][joined]
+    tail = point[:-1][joined]
+    head = point[1:][joined]
+    segment = segment[1:][joined]
     # The walls come first. So of equal edges the wall's is kept, and its direction tells which side is free.
     key = np.minimum(tail, head) * len(points) + np.maximum(tail, head)
     first = np.unique(key, return_index=True)[1]
-    tail, head, segment = tail[first], head[first], segment[first]
+    tail = tail[first]
+    head = head[first]
+    segment = segment[first]
 
     side_tail = np.stack([tail, head], axis=1).ravel()
     side_head = np.stack([head, tail], axis=1).ravel()
@@ -136,9 +141,11 @@ def _find_incidences(
     """Which vertices lie on which lines, both ends included: (c, V) bool. O(c V)."""
     touching = np.zeros((len(origin), len(vertices)), np.bool_)
     for k in range(len(origin)):
-        ux, uy = direction[k, 0], direction[k, 1]
+        ux = direction[k, 0]
+        uy = direction[k, 1]
         for v in range(len(vertices)):
-            dx, dy = vertices[v, 0] - origin[k, 0], vertices[v, 1] - origin[k, 1]
+            dx = vertices[v, 0] - origin[k, 0]
+            dy = vertices[v, 1] - origin[k, 1]
             if abs(ux * dy - uy * dx) <= tolerance:
                 t = ux * dx + uy * dy
                 touching[k, v] = reach[k, 0] - tolerance <= t <= reach[k, 1] + tolerance
@@ -151,7 +158,8 @@ def _find_crossings(
     """Crossings of lines that share no environment vertex: both lines, both parameters, each (x,). O(c²)."""
     room = 32 * len(origin)
     while True:
-        lines, parameters = np.empty((room, 2), np.int64), np.empty((room, 2))
+        lines = np.empty((room, 2), np.int64)
+        parameters = np.empty((room, 2))
         count = _cross_lines(origin, direction, reach, touching, tolerance, lines, parameters)
         if count <= room:
             return lines[:count, 0], lines[:count, 1], parameters[:count, 0], parameters[:count, 1]
@@ -177,13 +185,16 @@ def _cross_lines(
             if touching[i, v]:
                 shared[on_line] = v
                 on_line += 1
-        ux, uy = direction[i, 0], direction[i, 1]
+        ux = direction[i, 0]
+        uy = direction[i, 1]
         for j in range(i + 1, len(origin)):
-            vx, vy = direction[j, 0], direction[j, 1]
+            vx = direction[j, 0]
+            vy = direction[j, 1]
             sine = ux * vy - uy * vx
             if abs(sine) < 1e-14:
                 continue
-            dx, dy = origin[j, 0] - origin[i, 0], origin[j, 1] - origin[i, 1]
+            dx = origin[j, 0] - origin[i, 0]
+            dy = origin[j, 1] - origin[i, 1]
             s = (dx * vy - dy * vx) / sine
             if s < reach[i, 0] - tolerance or s > reach[i, 1] + tolerance:
                 continue
@@ -196,8 +207,10 @@ def _cross_lines(
             if meet:
                 continue
             if count < len(lines):
-                lines[count, 0], lines[count, 1] = i, j
-                parameters[count, 0], parameters[count, 1] = s, t
+                lines[count, 0] = i
+                lines[count, 1] = j
+                parameters[count, 0] = s
+                parameters[count, 1] = t
             count += 1
     return count
 
@@ -217,7 +230,8 @@ def _merge(points: Floats, order: Ints, tolerance: float) -> Ints:
             if points[b, 0] * _SWEEP[0] + points[b, 1] * _SWEEP[1] - along > tolerance:
                 break
             if np.hypot(points[b, 0] - points[a, 0], points[b, 1] - points[a, 1]) <= tolerance:
-                root_a, root_b = a, b
+                root_a = a
+                root_b = b
                 while parent[root_a] != root_a:
                     root_a = parent[root_a]
                 while parent[root_b] != root_b:

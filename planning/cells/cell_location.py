@@ -81,17 +81,23 @@ def _fill_buckets(
                 entries, bucket_starts[bucket + 1] = entries + bucket_starts[bucket + 1], entries
             bucket_cells = np.empty(entries, np.int64)
         for k in range(len(starts) - 1):
-            x_min, x_max, y_min, y_max = np.inf, -np.inf, np.inf, -np.inf
+            x_min = np.inf
+            x_max = -np.inf
+            y_min = np.inf
+            y_max = -np.inf
             for c in range(starts[k], starts[k + 1]):
-                x_min, x_max = min(x_min, corners[c, 0]), max(x_max, corners[c, 0])
-                y_min, y_max = min(y_min, corners[c, 1]), max(y_max, corners[c, 1])
+                x_min = min(x_min, corners[c, 0])
+                x_max = max(x_max, corners[c, 0])
+                y_min = min(y_min, corners[c, 1])
+                y_max = max(y_max, corners[c, 1])
             for column in range(
                 int((x_min - tolerance - low[0]) / step[0]), int((x_max + tolerance - low[0]) / step[0]) + 1
             ):
                 for row in range(
                     int((y_min - tolerance - low[1]) / step[1]), int((y_max + tolerance - low[1]) / step[1]) + 1
                 ):
-                    x, y = low[0] + (column + 0.5) * step[0], low[1] + (row + 0.5) * step[1]
+                    x = low[0] + (column + 0.5) * step[0]
+                    y = low[1] + (row + 0.5) * step[1]
                     reaches = True
                     for c in range(starts[k], starts[k + 1]):
                         margin = 0.5 * (step[0] * abs(sides[c, 0]) + step[1] * abs(sides[c, 1])) + 2.0 * tolerance
@@ -120,8 +126,10 @@ def _locate(
     """`CellIndex.locate`."""
     found = np.full(len(points), -1)
     for i in range(len(points)):
-        x, y = points[i, 0], points[i, 1]
-        across, up = (x - low[0]) / step[0], (y - low[1]) / step[1]
+        x = points[i, 0]
+        y = points[i, 1]
+        across = (x - low[0]) / step[0]
+        up = (y - low[1]) / step[1]
         if not (0.0 <= across < columns and 0.0 <= up < rows):
             continue
         bucket = int(across) * rows + int(up)

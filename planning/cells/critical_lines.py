@@ -85,7 +85,8 @@ Lines = tuple[Ints, Floats, Floats, Ints, Ints]
 
 def _distinct(end_vertex: Ints) -> Ints:
     """Rows of (c, 2) whose pair of end vertices, in either order, is new; pairs with `NONE` always are."""
-    low, high = end_vertex.min(axis=1), end_vertex.max(axis=1)
+    low = end_vertex.min(axis=1)
+    high = end_vertex.max(axis=1)
     key = np.where(low == NONE, -1 - np.arange(len(low)), low * (int(end_vertex.max(initial=0)) + 1) + high)
     return np.sort(np.unique(key, return_index=True)[1])
 
@@ -100,30 +101,45 @@ def _shoot(
     Returns:
         Distance, vertex or `NONE`, wall or `NONE`, and whether a wall at that vertex lies along the ray. O(V).
     """
-    ox, oy = vertices[start, 0], vertices[start, 1]
-    nearest, vertex, wall, along_wall = np.inf, NONE, NONE, False
+    ox = vertices[start, 0]
+    oy = vertices[start, 1]
+    nearest = np.inf
+    vertex = NONE
+    wall = NONE
+    along_wall = False
     for a in range(len(vertices)):
         b = after[a]
-        ax, ay = vertices[a, 0] - ox, vertices[a, 1] - oy
-        bx, by = vertices[b, 0] - ox, vertices[b, 1] - oy
+        ax = vertices[a, 0] - ox
+        ay = vertices[a, 1] - oy
+        bx = vertices[b, 0] - ox
+        by = vertices[b, 1] - oy
         side_a = ux * ay - uy * ax
         side_b = ux * by - uy * bx
-        t_a, t_b = ux * ax + uy * ay, ux * bx + uy * by
-        a_on, b_on = abs(side_a) <= max(tolerance, tilt * t_a), abs(side_b) <= max(tolerance, tilt * t_b)
+        t_a = ux * ax + uy * ay
+        t_b = ux * bx + uy * by
+        a_on = abs(side_a) <= max(tolerance, tilt * t_a)
+        b_on = abs(side_b) <= max(tolerance, tilt * t_b)
         if a_on:
             t = t_a
             if t <= tolerance or t >= nearest:
                 continue
             c = before[a]
-            cx, cy = vertices[c, 0] - ox, vertices[c, 1] - oy
+            cx = vertices[c, 0] - ox
+            cy = vertices[c, 1] - oy
             side_c = ux * cy - uy * cx
             c_on = abs(side_c) <= max(tolerance, tilt * (ux * cx + uy * cy))
             if b_on or c_on or (side_b > 0.0) != (side_c > 0.0):
-                nearest, vertex, wall, along_wall = t, a, NONE, b_on or c_on
+                nearest = t
+                vertex = a
+                wall = NONE
+                along_wall = b_on or c_on
         elif not b_on and (side_a > 0.0) != (side_b > 0.0):
             t = t_a + (t_b - t_a) * side_a / (side_a - side_b)
             if tolerance < t < nearest:
-                nearest, vertex, wall, along_wall = t, NONE, a, False
+                nearest = t
+                vertex = NONE
+                wall = a
+                along_wall = False
     return nearest, vertex, wall, along_wall
 
 
@@ -134,7 +150,8 @@ def _find_rays(vertices: Floats, after: Ints, before: Ints, reflex: Ints, tolera
     length = np.hypot(span[:, 0], span[:, 1])
     direction = span / length[:, None]
     reach = np.zeros((len(base), 2))
-    end_vertex, end_wall = np.stack([base, base], axis=1), np.full((len(base), 2), NONE)
+    end_vertex = np.stack([base, base], axis=1)
+    end_wall = np.full((len(base), 2), NONE)
     _shoot_rays(vertices, after, before, base, direction, tolerance, resolution / length, reach, end_vertex, end_wall)
     rows = _distinct(end_vertex)
     return base[rows], direction[rows], reach[rows], end_vertex[rows], end_wall[rows]
@@ -171,8 +188,10 @@ def _find_bitangents(
     """
     room = 8 * len(reflex)
     while True:
-        pairs, reach = np.empty((room, 2), np.int64), np.empty((room, 2))
-        end_vertex, end_wall = np.empty((room, 2), np.int64), np.empty((room, 2), np.int64)
+        pairs = np.empty((room, 2), np.int64)
+        reach = np.empty((room, 2))
+        end_vertex = np.empty((room, 2), np.int64)
+        end_wall = np.empty((room, 2), np.int64)
         count = _draw_bitangents(
             vertices, after, before, reflex, longest, tolerance, pairs, reach, end_vertex, end_wall
         )
@@ -189,7 +208,8 @@ def _find_bitangents(
 @callee
 def _is_tangent(vertices: Floats, after: Ints, before: Ints, v: int, ux: float, uy: float, tolerance: float) -> bool:
     """Whether both walls of vertex v lie strictly on one side of the line through it along the unit vector u."""
-    x, y = vertices[v, 0], vertices[v, 1]
+    x = vertices[v, 0]
+    y = vertices[v, 1]
     side_b = ux * (vertices[after[v], 1] - y) - uy * (vertices[after[v], 0] - x)
     side_c = ux * (vertices[before[v], 1] - y) - uy * (vertices[before[v], 0] - x)
     return bool((side_b > tolerance and side_c > tolerance) or (side_b < -tolerance and side_c < -tolerance))
@@ -202,9 +222,12 @@ def _blocks(
 ) -> bool:
     """Whether wall a meets the open segment of ``length`` from vertex v along the unit vector u."""
     b = after[a]
-    ax, ay = vertices[a, 0] - vertices[v, 0], vertices[a, 1] - vertices[v, 1]
-    bx, by = vertices[b, 0] - vertices[v, 0], vertices[b, 1] - vertices[v, 1]
-    side_a, side_b = ux * ay - uy * ax, ux * by - uy * bx
+    ax = vertices[a, 0] - vertices[v, 0]
+    ay = vertices[a, 1] - vertices[v, 1]
+    bx = vertices[b, 0] - vertices[v, 0]
+    by = vertices[b, 1] - vertices[v, 1]
+    side_a = ux * ay - uy * ax
+    side_b = ux * by - uy * bx
     if abs(side_a) <= tolerance:
         return bool(tolerance < ux * ax + uy * ay < length - tolerance)
     if abs(side_b) <= tolerance or (side_a > 0.0) == (side_b > 0.0):
@@ -234,11 +257,13 @@ def _draw_bitangents(
         v = reflex[i]
         for j in range(i + 1, len(reflex)):
             w = reflex[j]
-            dx, dy = vertices[w, 0] - vertices[v, 0], vertices[w, 1] - vertices[v, 1]
+            dx = vertices[w, 0] - vertices[v, 0]
+            dy = vertices[w, 1] - vertices[v, 1]
             length = np.hypot(dx, dy)
             if length > longest:
                 continue
-            ux, uy = dx / length, dy / length
+            ux = dx / length
+            uy = dy / length
             if not _is_tangent(vertices, after, before, v, ux, uy, tolerance):
                 continue
             if not _is_tangent(vertices, after, before, w, ux, uy, tolerance):
@@ -256,9 +281,13 @@ def _draw_bitangents(
             if back_along or ahead_along:
                 continue
             if count < len(pairs):
-                pairs[count, 0], pairs[count, 1] = v, w
-                reach[count, 0], reach[count, 1] = -back, length + ahead
-                end_vertex[count, 0], end_vertex[count, 1] = back_vertex, ahead_vertex
-                end_wall[count, 0], end_wall[count, 1] = back_wall, ahead_wall
+                pairs[count, 0] = v
+                pairs[count, 1] = w
+                reach[count, 0] = -back
+                reach[count, 1] = length + ahead
+                end_vertex[count, 0] = back_vertex
+                end_vertex[count, 1] = ahead_vertex
+                end_wall[count, 0] = back_wall
+                end_wall[count, 1] = ahead_wall
             count += 1
     return count

@@ -229,21 +229,30 @@ def measure_cells(corners: Floats, starts: Ints) -> tuple[Floats, Floats]:
     the rounding.
     """
     n = len(starts) - 1
-    areas, centroids = np.zeros(n), np.zeros((n, 2))
+    areas = np.zeros(n)
+    centroids = np.zeros((n, 2))
     for k in range(n):
-        first, end = starts[k], starts[k + 1]
-        x, y = corners[first, 0], corners[first, 1]
-        weight, mx, my = 0.0, 0.0, 0.0
+        first = starts[k]
+        end = starts[k + 1]
+        x = corners[first, 0]
+        y = corners[first, 1]
+        weight = 0.0
+        mx = 0.0
+        my = 0.0
         for c in range(first + 1, end - 1):
-            ax, ay = corners[c, 0] - x, corners[c, 1] - y
-            bx, by = corners[c + 1, 0] - x, corners[c + 1, 1] - y
+            ax = corners[c, 0] - x
+            ay = corners[c, 1] - y
+            bx = corners[c + 1, 0] - x
+            by = corners[c + 1, 1] - y
             area = 0.5 * (ax * by - ay * bx)
             areas[k] += area
             weight += max(area, 0.0)
             mx += max(area, 0.0) * (ax + bx) / 3.0
             my += max(area, 0.0) * (ay + by) / 3.0
         if weight > 0.0:
-            centroids[k, 0], centroids[k, 1] = x + mx / weight, y + my / weight
+            centroids[k, 0] = x + mx / weight
+            centroids[k, 1] = y + my / weight
         else:
-            centroids[k, 0], centroids[k, 1] = x, y
+            centroids[k, 0] = x
+            centroids[k, 1] = y
     return areas, centroids

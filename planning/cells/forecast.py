@@ -97,14 +97,17 @@ def _estimate_crossings(lines: CriticalLines, vertices: Floats, tolerance: float
     else:
         first, second = np.random.default_rng(0).integers(0, number, (2, PAIRS))
         different = first != second
-        first, second = first[different], second[different]
+        first = first[different]
+        second = second[different]
     offset = vertices[lines.base[second]] - vertices[lines.base[first]]
-    u, v = lines.direction[first], lines.direction[second]
+    u = lines.direction[first]
+    v = lines.direction[second]
     sine = u[:, 0] * v[:, 1] - u[:, 1] * v[:, 0]
     with np.errstate(divide="ignore", invalid="ignore"):
         s = (offset[:, 0] * v[:, 1] - offset[:, 1] * v[:, 0]) / sine
         t = (offset[:, 0] * u[:, 1] - offset[:, 1] * u[:, 0]) / sine
-        (back, ahead), (back_too, ahead_too) = lines.reach[first].T, lines.reach[second].T
+        back, ahead = lines.reach[first].T
+        back_too, ahead_too = lines.reach[second].T
         crosses = (back <= s) & (s <= ahead) & (back_too <= t) & (t <= ahead_too) & (np.abs(sine) > 1e-14)
     places = vertices[lines.base[first[crosses]]] + s[crosses, None] * u[crosses]
     distances, _ = KDTree(vertices).query(places)

@@ -31,10 +31,13 @@ NONE: Final = -1
 def sort_walls(corners: Floats, starts: Ints, walls: Floats) -> tuple[Bools, Bools]:
     """Which polygons have a corner strictly in front of which walls, and strictly behind: (N, V) bool each. O(C V)."""
     n = len(starts) - 1
-    front, behind = np.zeros((n, len(walls)), np.bool_), np.zeros((n, len(walls)), np.bool_)
+    front = np.zeros((n, len(walls)), np.bool_)
+    behind = np.zeros((n, len(walls)), np.bool_)
     for w in range(len(walls)):
-        ax, ay = walls[w, 0], walls[w, 1]
-        dx, dy = walls[w, 2] - ax, walls[w, 3] - ay
+        ax = walls[w, 0]
+        ay = walls[w, 1]
+        dx = walls[w, 2] - ax
+        dy = walls[w, 3] - ay
         for i in range(n):
             for k in range(starts[i], starts[i + 1]):
                 side = dx * (corners[k, 1] - ay) - dy * (corners[k, 0] - ax)
@@ -53,7 +56,10 @@ def _side(px: float, py: float, qx: float, qy: float, x: float, y: float) -> flo
 @callee
 def crosses(walls: Floats, w: int, px: float, py: float, qx: float, qy: float) -> bool:
     """Whether the segment from p to q crosses wall w from its front."""
-    ax, ay, bx, by = walls[w, 0], walls[w, 1], walls[w, 2], walls[w, 3]
+    ax = walls[w, 0]
+    ay = walls[w, 1]
+    bx = walls[w, 2]
+    by = walls[w, 3]
     if _side(ax, ay, bx, by, qx, qy) >= 0.0 or _side(ax, ay, bx, by, px, py) <= 0.0:
         return False
     return bool((_side(px, py, qx, qy, ax, ay) > 0.0) != (_side(px, py, qx, qy, bx, by) > 0.0))
@@ -67,7 +73,8 @@ def find_bridges(corners: Floats, p: int, p_end: int, q: int, q_end: int) -> tup
     The search for each bridge starts from the corners farthest to its side, which usually are its ends already.
     O(corners).
     """
-    ux, uy = corners[q, 0] - corners[p, 0], corners[q, 1] - corners[p, 1]
+    ux = corners[q, 0] - corners[p, 0]
+    uy = corners[q, 1] - corners[p, 1]
     p_right, p_left = _find_extremes(corners, p, p_end, ux, uy)
     q_right, q_left = _find_extremes(corners, q, q_end, ux, uy)
     a, b = _find_bridge(corners, p, p_end, q, q_end, p_left, q_left, 1.0)
@@ -84,9 +91,11 @@ def _find_extremes(corners: Floats, first: int, end: int, ux: float, uy: float) 
     for k in range(first + 1, end):
         offset = ux * corners[k, 1] - uy * corners[k, 0]
         if offset < least:
-            least, right = offset, k
+            least = offset
+            right = k
         if offset > most:
-            most, left = offset, k
+            most = offset
+            left = k
     return right, left
 
 
@@ -101,12 +110,14 @@ def _find_bridge(
     """
     for _ in range(p_end - p_first + q_end - q_first):
         moved = False
-        x, y = corners[q, 0], corners[q, 1]
+        x = corners[q, 0]
+        y = corners[q, 1]
         for k in range(p_first, p_end):
             if side * _side(corners[p, 0], corners[p, 1], x, y, corners[k, 0], corners[k, 1]) > 0.0:
                 p = k
                 moved = True
-        x, y = corners[p, 0], corners[p, 1]
+        x = corners[p, 0]
+        y = corners[p, 1]
         for k in range(q_first, q_end):
             if side * _side(x, y, corners[q, 0], corners[q, 1], corners[k, 0], corners[k, 1]) > 0.0:
                 q = k
@@ -130,12 +141,19 @@ def find_entering(
         The number of walls that enter, and the wall that separates the polygons, or `NONE`.
     """
     a, b, c, d = find_bridges(corners, p, p_end, q, q_end)
-    ax, ay, bx, by = corners[a, 0], corners[a, 1], corners[b, 0], corners[b, 1]
-    cx, cy, dx, dy = corners[c, 0], corners[c, 1], corners[d, 0], corners[d, 1]
+    ax = corners[a, 0]
+    ay = corners[a, 1]
+    bx = corners[b, 0]
+    by = corners[b, 1]
+    cx = corners[c, 0]
+    cy = corners[c, 1]
+    dx = corners[d, 0]
+    dy = corners[d, 1]
     found = 0
     for k in range(count):
         w = candidates[k]
-        x, y = walls[w, 0], walls[w, 1]
+        x = walls[w, 0]
+        y = walls[w, 1]
         start_left = _side(ax, ay, bx, by, x, y) > 0.0
         end_left = _side(ax, ay, bx, by, walls[w, 2], walls[w, 3]) > 0.0
         if start_left and end_left:
@@ -168,9 +186,11 @@ def find_entering(
 def find_tangents(corners: Floats, starts: Ints, walls: Floats) -> tuple[CornerIndices, CornerIndices]:
     """Rightmost and leftmost corner of each polygon as seen from each vertex outside of it: (N, V) each. O(C V)."""
     n = len(starts) - 1
-    right, left = np.empty((n, len(walls)), np.int32), np.empty((n, len(walls)), np.int32)
+    right = np.empty((n, len(walls)), np.int32)
+    left = np.empty((n, len(walls)), np.int32)
     for v in range(len(walls)):
-        x, y = walls[v, 0], walls[v, 1]
+        x = walls[v, 0]
+        y = walls[v, 1]
         for i in range(n):
             rightmost = leftmost = starts[i]
             for k in range(starts[i] + 1, starts[i + 1]):
@@ -178,7 +198,8 @@ def find_tangents(corners: Floats, starts: Ints, walls: Floats) -> tuple[CornerI
                     rightmost = k
                 if _side(x, y, corners[leftmost, 0], corners[leftmost, 1], corners[k, 0], corners[k, 1]) > 0.0:
                     leftmost = k
-            right[i, v], left[i, v] = rightmost, leftmost
+            right[i, v] = rightmost
+            left[i, v] = leftmost
     return right, left
 
 

@@ -131,7 +131,8 @@ def _find_visible(
     parent_right, parent_left = find_tangents(parent_corners, parent_starts, vertices)
     right, left = find_tangents(corners, starts, vertices)
     hides = np.zeros(len(order), np.int64)  # by parent: the wall that last hid it
-    entering, ends = np.empty(len(walls), np.int64), np.empty(2 * len(walls), np.int64)
+    entering = np.empty(len(walls), np.int64)
+    ends = np.empty(2 * len(walls), np.int64)
     for row in range(len(order)):
         i = order[row]
         first = members[member_starts[i] : member_starts[i + 1]]
@@ -143,8 +144,10 @@ def _find_visible(
         for column in range(row + 1, len(order)):
             j = order[column]
             if not divided:
-                px, py = parent_centroids[i, 0], parent_centroids[i, 1]
-                qx, qy = parent_centroids[j, 0], parent_centroids[j, 1]
+                px = parent_centroids[i, 0]
+                py = parent_centroids[i, 1]
+                qx = parent_centroids[j, 0]
+                qy = parent_centroids[j, 1]
                 if crosses(walls, last, px, py, qx, qy):
                     continue
                 if crosses(walls, hides[j], px, py, qx, qy):

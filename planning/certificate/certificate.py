@@ -228,7 +228,8 @@ def _check_speeds(schedule: Schedule, depth: float) -> list[Violation]:
         lengths = np.hypot(*np.diff(path.waypoints, axis=0).T)
         seconds = np.diff(path.times_s)
         for i in np.flatnonzero(lengths > limit * seconds * (1.0 + _FASTER) + depth):
-            start, end = float(path.times_s[i]), float(path.times_s[i + 1])
+            start = float(path.times_s[i])
+            end = float(path.times_s[i + 1])
             text = f"{member} would go {lengths[i] / seconds[i]:.6g} m/s from {start:.6g} s on; it can go {limit:g} m/s"
             found.append(Violation(start, end, "speed", (member,), text))
     return found

@@ -20,8 +20,10 @@ def inside_rings(points: Floats, walls: Floats) -> Bools:
 
     Counts crossings, O(n w).
     """
-    x, y = points[:, None, 0], points[:, None, 1]
-    (ax, ay), (bx, by) = walls[:, 0].T, walls[:, 1].T
+    x = points[:, None, 0]
+    y = points[:, None, 1]
+    ax, ay = walls[:, 0].T
+    bx, by = walls[:, 1].T
     spans = (ay > y) != (by > y)
     left_of = (bx - ax) * (y - ay) - (by - ay) * (x - ax) > 0.0
     crossed: Bools = np.bitwise_xor.reduce(spans & (left_of == (by > ay)), axis=1)
@@ -30,7 +32,8 @@ def inside_rings(points: Floats, walls: Floats) -> Bools:
 
 def distance_from(place: Floats, walls: Floats) -> float:
     """Distance of a place (2,) from the nearest of ``walls`` (w, 2, 2), metres. O(w)."""
-    along, offsets = walls[:, 1] - walls[:, 0], place - walls[:, 0]
+    along = walls[:, 1] - walls[:, 0]
+    offsets = place - walls[:, 0]
     squared = np.maximum((along**2).sum(axis=1), np.finfo(np.float64).tiny)
     shares = np.clip((offsets * along).sum(axis=1) / squared, 0.0, 1.0)
     return float(np.hypot(*(offsets - shares[:, None] * along).T).min())
@@ -38,7 +41,8 @@ def distance_from(place: Floats, walls: Floats) -> float:
 
 @callee
 def _distance_to_segment(x: float, y: float, ax: float, ay: float, bx: float, by: float) -> float:
-    wx, wy = bx - ax, by - ay
+    wx = bx - ax
+    wy = by - ay
     squared = wx * wx + wy * wy
     share = 0.0 if squared == 0.0 else min(1.0, max(0.0, (wx * (x - ax) + wy * (y - ay)) / squared))
     return math.hypot(ax + share * wx - x, ay + share * wy - y)
@@ -49,10 +53,12 @@ def _too_near(
     px: float, py: float, ux: float, uy: float, ax: float, ay: float, bx: float, by: float, reach: float
 ) -> tuple[float, float]:
     """First and last share of a motion from p by u that is nearer than ``reach`` to a segment, given that some is."""
-    low, high = 0.0, 1.0
+    low = 0.0
+    high = 1.0
     for _ in range(80):
         third = (high - low) / 3.0
-        s, t = low + third, high - third
+        s = low + third
+        t = high - third
         at_s = _distance_to_segment(px + s * ux, py + s * uy, ax, ay, bx, by)
         at_t = _distance_to_segment(px + t * ux, py + t * uy, ax, ay, bx, by)
         if at_s <= at_t:
@@ -61,7 +67,8 @@ def _too_near(
             low = s
     first = last = nearest = 0.5 * (low + high)
     for end in (0.0, 1.0):
-        inner, outer = nearest, end
+        inner = nearest
+        outer = end
         if _distance_to_segment(px + end * ux, py + end * uy, ax, ay, bx, by) < reach:
             inner = end
         else:
@@ -71,14 +78,13 @@ def _too_near(
                     inner = t
                 else:
                     outer = t
-        first, last = min(first, inner), max(last, inner)
+        first = min(first, inner)
+        last = max(last, inner)
     return first, last
 
 
 @callee
-def _crosses(
-    px: float, py: float, rx: float, ry: float, ax: float, ay: float, bx: float, by: float
-) -> bool:  # fmt: skip
+def _crosses(px: float, py: float, rx: float, ry: float, ax: float, ay: float, bx: float, by: float) -> bool:
     da = (rx - px) * (ay - py) - (ry - py) * (ax - px)
     db = (rx - px) * (by - py) - (ry - py) * (bx - px)
     ep = (bx - ax) * (py - ay) - (by - ay) * (px - ax)
@@ -111,27 +117,39 @@ def find_contacts(times: Floats, points: Floats, walls: Floats, reach: float) ->
     n = 0
     for i in range(max(1, times.shape[0] - 1)):
         j = min(i + 1, times.shape[0] - 1)
-        px, py, rx, ry = points[i, 0], points[i, 1], points[j, 0], points[j, 1]
-        left, right = min(px, rx) - reach, max(px, rx) + reach
-        low, high = min(py, ry) - reach, max(py, ry) + reach
+        px = points[i, 0]
+        py = points[i, 1]
+        rx = points[j, 0]
+        ry = points[j, 1]
+        left = min(px, rx) - reach
+        right = max(px, rx) + reach
+        low = min(py, ry) - reach
+        high = max(py, ry) + reach
         for k in range(walls.shape[0]):
-            ax, ay, bx, by = walls[k, 0, 0], walls[k, 0, 1], walls[k, 1, 0], walls[k, 1, 1]
+            ax = walls[k, 0, 0]
+            ay = walls[k, 0, 1]
+            bx = walls[k, 1, 0]
+            by = walls[k, 1, 1]
             if max(ax, bx) < left or min(ax, bx) > right or max(ay, by) < low or min(ay, by) > high:
                 continue
             # Unless two segments cross, they are nearest to each other at an end of one.
             if not _crosses(px, py, rx, ry, ax, ay, bx, by) and reach <= min(
-                _distance_to_segment(px, py, ax, ay, bx, by), _distance_to_segment(rx, ry, ax, ay, bx, by),
-                _distance_to_segment(ax, ay, px, py, rx, ry), _distance_to_segment(bx, by, px, py, rx, ry),
-            ):  # fmt: skip
+                _distance_to_segment(px, py, ax, ay, bx, by),
+                _distance_to_segment(rx, ry, ax, ay, bx, by),
+                _distance_to_segment(ax, ay, px, py, rx, ry),
+                _distance_to_segment(bx, by, px, py, rx, ry),
+            ):
                 continue
-            ux, uy = rx - px, ry - py
+            ux = rx - px
+            uy = ry - py
             first, last = _too_near(px, py, ux, uy, ax, ay, bx, by, reach)
             if n == contacts.shape[0]:
                 longer = np.empty((2 * n, 4))
                 longer[:n] = contacts
                 contacts = longer
             contacts[n, 0], contacts[n, 1] = _date(first, times[i], times[j]), _date(last, times[i], times[j])
-            contacts[n, 2], contacts[n, 3] = px + first * ux, py + first * uy
+            contacts[n, 2] = px + first * ux
+            contacts[n, 3] = py + first * uy
             n += 1
     return contacts[:n].copy()
 
@@ -141,21 +159,31 @@ def approach(
     px: float, py: float, rx: float, ry: float, qx: float, qy: float, sx: float, sy: float
 ) -> tuple[float, float, float]:
     """Least distance between the segments p–r and q–s, and the place on the first where it occurs."""
-    ux, uy, vx, vy = rx - px, ry - py, sx - qx, sy - qy
+    ux = rx - px
+    uy = ry - py
+    vx = sx - qx
+    vy = sy - qy
     if _crosses(px, py, rx, ry, qx, qy, sx, sy):
-        side_p, side_r = vx * (py - qy) - vy * (px - qx), vx * (ry - qy) - vy * (rx - qx)
+        side_p = vx * (py - qy) - vy * (px - qx)
+        side_r = vx * (ry - qy) - vy * (rx - qx)
         share = side_p / (side_p - side_r)
         return 0.0, px + share * ux, py + share * uy
-    nearest, x, y = _distance_to_segment(px, py, qx, qy, sx, sy), px, py
+    nearest = _distance_to_segment(px, py, qx, qy, sx, sy)
+    x = px
+    y = py
     distance = _distance_to_segment(rx, ry, qx, qy, sx, sy)
     if distance < nearest:
-        nearest, x, y = distance, rx, ry
+        nearest = distance
+        x = rx
+        y = ry
     squared = ux * ux + uy * uy
     for ax, ay in ((qx, qy), (sx, sy)):
         distance = _distance_to_segment(ax, ay, px, py, rx, ry)
         if distance < nearest and squared > 0.0:
             share = min(1.0, max(0.0, (ux * (ax - px) + uy * (ay - py)) / squared))
-            nearest, x, y = distance, px + share * ux, py + share * uy
+            nearest = distance
+            x = px + share * ux
+            y = py + share * uy
     return nearest, x, y
 
 
@@ -177,8 +205,10 @@ def find_collisions(times: Floats, p: Floats, q: Floats, reach: float) -> Floats
     found = np.empty((times.shape[0], 2))
     n = 0
     for i in range(times.shape[0] - 1):
-        dx, dy = p[i, 0] - q[i, 0], p[i, 1] - q[i, 1]
-        ex, ey = p[i + 1, 0] - q[i + 1, 0], p[i + 1, 1] - q[i + 1, 1]
+        dx = p[i, 0] - q[i, 0]
+        dy = p[i, 1] - q[i, 1]
+        ex = p[i + 1, 0] - q[i + 1, 0]
+        ey = p[i + 1, 1] - q[i + 1, 1]
         if _distance_to_segment(0.0, 0.0, dx, dy, ex, ey) >= reach:
             continue
         first, last = _too_near(dx, dy, ex - dx, ey - dy, 0.0, 0.0, 0.0, 0.0, reach)

@@ -42,7 +42,8 @@ def check_clock(
         touching: whether discs may begin too near to each other if they move apart.
         reach: greatest length of a link, metres.
     """
-    start, end = schedule.start_s, schedule.end_s
+    start = schedule.start_s
+    end = schedule.end_s
     motions = {
         (i, j): join_motions(p.times_s, p.waypoints, q.times_s, q.waypoints, start, end)
         for (i, p), (j, q) in combinations(enumerate(schedule.paths), 2)
@@ -83,7 +84,8 @@ def _check_collisions(schedule: Schedule, motions: Motions, depth: float, *, tou
         for start, end in merge_intervals(find_collisions(*motion, separation - depth)):
             if touching and start == motion[0][0] and _comes_clear(motion, end, depth):
                 continue
-            one, other = schedule.members[i], schedule.members[j]
+            one = schedule.members[i]
+            other = schedule.members[j]
             text = f"{one} and {other} are closer than {separation:g} m to each other from {start:.6g} s on"
             yield Violation(start, _until(schedule, end), "collision", (one, other), text)
 

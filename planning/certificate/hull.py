@@ -18,25 +18,35 @@ from planning.kernel import borrowing, callee, kernel
 @callee
 def _meets_hull(corners: Floats, ax: float, ay: float, bx: float, by: float) -> bool:
     """Whether a wall meets the hull of four corners (4, 2)."""
-    wx, wy = bx - ax, by - ay
+    wx = bx - ax
+    wy = by - ay
     least = first = np.inf
     greatest = last = -np.inf
     for c in range(4):
-        dx, dy = corners[c, 0] - ax, corners[c, 1] - ay
-        side, past = wx * dy - wy * dx, wx * dx + wy * dy
-        least, greatest = min(least, side), max(greatest, side)
-        first, last = min(first, past), max(last, past)
+        dx = corners[c, 0] - ax
+        dy = corners[c, 1] - ay
+        side = wx * dy - wy * dx
+        past = wx * dx + wy * dy
+        least = min(least, side)
+        greatest = max(greatest, side)
+        first = min(first, past)
+        last = max(last, past)
     if least > 0.0 or greatest < 0.0 or last < 0.0 or first > wx * wx + wy * wy:
         return False
     for c in range(4):
-        x, y = corners[c, 0], corners[c, 1]
+        x = corners[c, 0]
+        y = corners[c, 1]
         for d in range(c):
-            ux, uy = corners[d, 0] - x, corners[d, 1] - y
-            least, greatest = 0.0, 0.0
+            ux = corners[d, 0] - x
+            uy = corners[d, 1] - y
+            least = 0.0
+            greatest = 0.0
             for e in range(4):
                 side = ux * (corners[e, 1] - y) - uy * (corners[e, 0] - x)
-                least, greatest = min(least, side), max(greatest, side)
-            side_a, side_b = ux * (ay - y) - uy * (ax - x), ux * (by - y) - uy * (bx - x)
+                least = min(least, side)
+                greatest = max(greatest, side)
+            side_a = ux * (ay - y) - uy * (ax - x)
+            side_b = ux * (by - y) - uy * (bx - x)
             if min(side_a, side_b) > greatest or max(side_a, side_b) < least:
                 return False
     return True
@@ -48,8 +58,12 @@ def find_bounds(points: Floats, start: int, stop: int) -> tuple[float, float, fl
     """Least and greatest x, least and greatest y of the points (n, 2) from ``start`` to before ``stop``."""
     left, low = right, high = points[start, 0], points[start, 1]
     for k in range(start + 1, stop):
-        x, y = points[k, 0], points[k, 1]
-        left, right, low, high = min(left, x), max(right, x), min(low, y), max(high, y)
+        x = points[k, 0]
+        y = points[k, 1]
+        left = min(left, x)
+        right = max(right, x)
+        low = min(low, y)
+        high = max(high, y)
     return left, right, low, high
 
 
@@ -60,7 +74,10 @@ def _hull_is_free(corners: Floats, walls: Floats, near: Ints, count: int) -> boo
     left, right, low, high = find_bounds(corners, 0, 4)
     for n in range(count):
         k = near[n]
-        ax, ay, bx, by = walls[k, 0, 0], walls[k, 0, 1], walls[k, 1, 0], walls[k, 1, 1]
+        ax = walls[k, 0, 0]
+        ay = walls[k, 0, 1]
+        bx = walls[k, 1, 0]
+        by = walls[k, 1, 1]
         if max(ax, bx) < left or min(ax, bx) > right or max(ay, by) < low or min(ay, by) > high:
             continue
         if _meets_hull(corners, ax, ay, bx, by):
@@ -81,11 +98,17 @@ def see_throughout(p: Floats, q: Floats, walls: Floats) -> bool:
     """
     left, right, low, high = find_bounds(p, 0, p.shape[0])
     start, stop, bottom, top = find_bounds(q, 0, q.shape[0])
-    left, right, low, high = min(left, start), max(right, stop), min(low, bottom), max(high, top)
+    left = min(left, start)
+    right = max(right, stop)
+    low = min(low, bottom)
+    high = max(high, top)
     near = np.empty(walls.shape[0], np.int64)
     count = 0
     for k in range(walls.shape[0]):
-        ax, ay, bx, by = walls[k, 0, 0], walls[k, 0, 1], walls[k, 1, 0], walls[k, 1, 1]
+        ax = walls[k, 0, 0]
+        ay = walls[k, 0, 1]
+        bx = walls[k, 1, 0]
+        by = walls[k, 1, 1]
         if max(ax, bx) >= left and min(ax, bx) <= right and max(ay, by) >= low and min(ay, by) <= high:
             near[count] = k
             count += 1

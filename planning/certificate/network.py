@@ -91,8 +91,10 @@ def _label_parts(held: Bools, pairs: Ints, members: int) -> Ints:
         root = np.arange(members)
         for k in range(pairs.shape[0]):
             if held[k, t]:
-                one, other = root[pairs[k, 0]], root[pairs[k, 1]]
-                low, high = min(one, other), max(one, other)
+                one = root[pairs[k, 0]]
+                other = root[pairs[k, 1]]
+                low = min(one, other)
+                high = max(one, other)
                 if low < high:
                     for i in range(members):
                         if root[i] == high:

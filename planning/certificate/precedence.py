@@ -63,7 +63,8 @@ class Precedence:
         """
         key = member, stage, other, first, last
         if key not in self._clear:
-            i, j = self._rows[member], self._rows[other]
+            i = self._rows[member]
+            j = self._rows[other]
             begin = np.array([[self._marks[i, stage]], [self._marks[j, first]]])
             end = np.array([[self._marks[i, stage + 1]], [self._marks[j, last + 1]]])
             radii_m = self._radii_m[[i, j]]
@@ -80,7 +81,8 @@ class Precedence:
             return True
         key = *(firsts[name] for name in self._rows), last
         if key not in self._joined:
-            begin, end = np.take_along_axis(self._marks, np.array(key[:-1])[:, None], 1), self._marks[:, [last + 1]]
+            begin = np.take_along_axis(self._marks, np.array(key[:-1])[:, None], 1)
+            end = self._marks[:, [last + 1]]
             begin = np.where(self._roams[:, None], self._marks[:, :1], begin)
             end = np.where(self._roams[:, None], self._marks[:, -1:], end)
             parts, _ = find_networks(self._points, begin, end, self._pairs, self._asked, self._walls, self._reach_m)

@@ -93,8 +93,10 @@ def _check_times(
     slack = _SOONER * span + 4.0 * np.spacing(max(abs(schedule.start_s), abs(schedule.end_s)))
     for row, stage in np.argwhere(begun[:, 2:] < barriers[:-2] - slack):
         late = int(np.argmax(finished[:, stage]))
-        one, other = schedule.members[rows[row]], schedule.members[rows[late]]
-        begins, ends = float(begun[row, stage + 2]), float(barriers[stage])
+        one = schedule.members[rows[row]]
+        other = schedule.members[rows[late]]
+        begins = float(begun[row, stage + 2])
+        ends = float(barriers[stage])
         text = (
             f"{one} would begin stage {stage + 2} at {begins:.6g} s, before {other} has finished stage {stage} "
             f"at {ends:.6g} s"
@@ -111,7 +113,9 @@ def _runs(broken: Bools) -> Iterator[tuple[int, int]]:
 
 def _limits(windows: _Windows, i: int, j: int, separation: float, depth: float) -> Floats:
     """Least distances that two members must keep in each window if they may begin too near: (w,), metres."""
-    points, first, last = windows.points, windows.first, windows.last
+    points = windows.points
+    first = windows.first
+    last = windows.last
     begin = np.hypot(*(points[first[i]] - points[first[j]]).T)
     end = float(np.hypot(*(points[last[i, -1]] - points[last[j, -1]])))
     limits: Floats = np.minimum(begin if end >= separation - depth else np.inf, separation) - depth
@@ -131,7 +135,8 @@ def _check_collisions(schedule: Schedule, windows: _Windows, depth: float, *, to
         if not roams[i] and not roams[j]:
             near[i, j] = found[i, j, :, 0] < _limits(windows, i, j, separations[i, j], depth)
     for i, j in np.argwhere(near.any(axis=2)):
-        one, other = schedule.members[i], schedule.members[j]
+        one = schedule.members[i]
+        other = schedule.members[j]
         for window, until in _runs(near[i, j]):
             begins, ends, where = windows.place(window, until)
             _, x, y = found[i, j, window]

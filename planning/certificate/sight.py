@@ -77,7 +77,8 @@ def _find_side(
     px: float, py: float, rx: float, ry: float, qx: float, qy: float, sx: float, sy: float, x: float, y: float
 ) -> int:
     """Side of a point from the line through p and q while these move to r and s: 1 or −1; 0 if undecided."""
-    first, last = _side(px, py, qx, qy, x, y), _side(rx, ry, sx, sy, x, y)
+    first = _side(px, py, qx, qy, x, y)
+    last = _side(rx, ry, sx, sy, x, y)
     middle = _side(px, py, sx, sy, x, y) + _side(rx, ry, qx, qy, x, y)
     if first > 0.0 and last > 0.0 and middle > 0.0:
         return 1
@@ -86,13 +87,26 @@ def _find_side(
 
 @callee
 def _judge_wall(
-    px: float, py: float, rx: float, ry: float, qx: float, qy: float, sx: float, sy: float,
-    ax: float, ay: float, bx: float, by: float,
-) -> int:  # fmt: skip
+    px: float,
+    py: float,
+    rx: float,
+    ry: float,
+    qx: float,
+    qy: float,
+    sx: float,
+    sy: float,
+    ax: float,
+    ay: float,
+    bx: float,
+    by: float,
+) -> int:
     """1 if a wall is clear of all sight lines while p moves to r and q to s, −1 if it blocks all, else 0."""
-    wx, wy = bx - ax, by - ay
-    p, r = wx * (py - ay) - wy * (px - ax), wx * (ry - ay) - wy * (rx - ax)
-    q, s = wx * (qy - ay) - wy * (qx - ax), wx * (sy - ay) - wy * (sx - ax)
+    wx = bx - ax
+    wy = by - ay
+    p = wx * (py - ay) - wy * (px - ax)
+    r = wx * (ry - ay) - wy * (rx - ax)
+    q = wx * (qy - ay) - wy * (qx - ax)
+    s = wx * (sy - ay) - wy * (sx - ax)
     if min(p, r, q, s) > 0.0 or max(p, r, q, s) < 0.0:
         return 1
     side_a = _find_side(px, py, rx, ry, qx, qy, sx, sy, ax, ay)
@@ -101,8 +115,10 @@ def _judge_wall(
         return 1
     if side_a * side_b < 0 and ((max(p, r) < 0.0 and min(q, s) > 0.0) or (min(p, r) > 0.0 and max(q, s) < 0.0)):
         return -1
-    past_p, past_r = wx * (px - ax) + wy * (py - ay), wx * (rx - ax) + wy * (ry - ay)
-    past_q, past_s = wx * (qx - ax) + wy * (qy - ay), wx * (sx - ax) + wy * (sy - ay)
+    past_p = wx * (px - ax) + wy * (py - ay)
+    past_r = wx * (rx - ax) + wy * (ry - ay)
+    past_q = wx * (qx - ax) + wy * (qy - ay)
+    past_s = wx * (sx - ax) + wy * (sy - ay)
     beyond = max(past_p, past_r, past_q, past_s) < 0.0 or min(past_p, past_r, past_q, past_s) > wx * wx + wy * wy
     return 1 if beyond else 0
 
@@ -110,19 +126,33 @@ def _judge_wall(
 @borrowing
 @callee
 def _judge_walls(
-    px: float, py: float, rx: float, ry: float, qx: float, qy: float, sx: float, sy: float,
-    walls: Floats, order: Ints, count: int,
-) -> int:  # fmt: skip
+    px: float,
+    py: float,
+    rx: float,
+    ry: float,
+    qx: float,
+    qy: float,
+    sx: float,
+    sy: float,
+    walls: Floats,
+    order: Ints,
+    count: int,
+) -> int:
     """Number of undecided walls among the first ``count`` in ``order``, moved to its front; −1 if one blocks.
 
     It only permutes ``order``, so that the undecided walls of an interval can be checked for both of its halves.
     """
-    left, right = min(px, rx, qx, sx), max(px, rx, qx, sx)
-    low, high = min(py, ry, qy, sy), max(py, ry, qy, sy)
+    left = min(px, rx, qx, sx)
+    right = max(px, rx, qx, sx)
+    low = min(py, ry, qy, sy)
+    high = max(py, ry, qy, sy)
     undecided = 0
     for k in range(count):
         i = order[k]
-        ax, ay, bx, by = walls[i, 0, 0], walls[i, 0, 1], walls[i, 1, 0], walls[i, 1, 1]
+        ax = walls[i, 0, 0]
+        ay = walls[i, 0, 1]
+        bx = walls[i, 1, 0]
+        by = walls[i, 1, 1]
         if max(ax, bx) < left or min(ax, bx) > right or max(ay, by) < low or min(ay, by) > high:
             continue
         judged = _judge_wall(px, py, rx, ry, qx, qy, sx, sy, ax, ay, bx, by)
@@ -158,19 +188,35 @@ def watch(times: Floats, p: Floats, q: Floats, walls: Floats, depth: float) -> F
     found = np.empty((16, 2))
     n = 0
     for i in range(times.shape[0] - 1):
-        px, py, ux, uy = p[i, 0], p[i, 1], p[i + 1, 0] - p[i, 0], p[i + 1, 1] - p[i, 1]
-        qx, qy, vx, vy = q[i, 0], q[i, 1], q[i + 1, 0] - q[i, 0], q[i + 1, 1] - q[i, 1]
+        px = p[i, 0]
+        py = p[i, 1]
+        ux = p[i + 1, 0] - p[i, 0]
+        uy = p[i + 1, 1] - p[i, 1]
+        qx = q[i, 0]
+        qy = q[i, 1]
+        vx = q[i + 1, 0] - q[i, 0]
+        vy = q[i + 1, 1] - q[i, 1]
         motion = max(math.hypot(ux, uy), math.hypot(vx, vy))
         waiting[0, 0], waiting[0, 1], counts[0] = 0.0, 1.0, walls.shape[0]
-        top, halvings = 1, 0
+        top = 1
+        halvings = 0
         while top > 0:
             top -= 1
-            start, end = waiting[top, 0], waiting[top, 1]
+            start = waiting[top, 0]
+            end = waiting[top, 1]
             undecided = _judge_walls(
-                px + start * ux, py + start * uy, px + end * ux, py + end * uy,
-                qx + start * vx, qy + start * vy, qx + end * vx, qy + end * vy,
-                walls, order, counts[top],
-            )  # fmt: skip
+                px + start * ux,
+                py + start * uy,
+                px + end * ux,
+                py + end * uy,
+                qx + start * vx,
+                qy + start * vy,
+                qx + end * vx,
+                qy + end * vy,
+                walls,
+                order,
+                counts[top],
+            )
             if undecided == 0:
                 # The ends of a piece are copied exactly, so that pieces join without a gap.
                 begin = times[i] if start == 0.0 else times[i] + start * (times[i + 1] - times[i])
@@ -182,12 +228,17 @@ def watch(times: Floats, p: Floats, q: Floats, walls: Floats, depth: float) -> F
                         longer = np.empty((2 * n, 2))
                         longer[:n] = found
                         found = longer
-                    found[n, 0], found[n, 1] = begin, finish
+                    found[n, 0] = begin
+                    found[n, 1] = finish
                     n += 1
             elif undecided > 0 and (end - start) * motion > 0.125 * depth and halvings < _MOST_HALVINGS:
                 halvings += 1
                 middle = 0.5 * (start + end)
-                waiting[top, 0], waiting[top, 1], counts[top] = middle, end, undecided
-                waiting[top + 1, 0], waiting[top + 1, 1], counts[top + 1] = start, middle, undecided
+                waiting[top, 0] = middle
+                waiting[top, 1] = end
+                counts[top] = undecided
+                waiting[top + 1, 0] = start
+                waiting[top + 1, 1] = middle
+                counts[top + 1] = undecided
                 top += 2
     return found[:n].copy()

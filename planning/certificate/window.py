@@ -42,12 +42,15 @@ def time_stages(times: Floats, points: Floats, stages: Ints, start: float) -> tu
 
     Complexity: O(k n + p).
     """
-    members, count = stages.shape[0], stages.shape[1] - 1
-    begun, finished = np.full((members, count), np.nan), np.empty((members, count))
+    members = stages.shape[0]
+    count = stages.shape[1] - 1
+    begun = np.full((members, count), np.nan)
+    finished = np.empty((members, count))
     barriers = np.full(count, start)
     for n in range(count):
         for i in range(members):
-            leaves, comes = stages[i, n], stages[i, n + 1]
+            leaves = stages[i, n]
+            comes = stages[i, n + 1]
             while leaves < comes and _stands(points, leaves):
                 leaves += 1
             while comes > leaves and _stands(points, comes - 1):
@@ -67,7 +70,10 @@ def bound_pieces(points: Floats, first: Ints, last: Ints) -> Floats:
     for i in range(first.shape[0]):
         for w in range(first.shape[1]):
             left, right, low, high = find_bounds(points, first[i, w], last[i, w] + 1)
-            bounds[i, w, 0], bounds[i, w, 1], bounds[i, w, 2], bounds[i, w, 3] = left, right, low, high
+            bounds[i, w, 0] = left
+            bounds[i, w, 1] = right
+            bounds[i, w, 2] = low
+            bounds[i, w, 3] = high
     return bounds
 
 
@@ -75,14 +81,23 @@ def bound_pieces(points: Floats, first: Ints, last: Ints) -> Floats:
 @callee
 def _approach(points: Floats, i: int, i_last: int, j: int, j_last: int) -> tuple[float, float, float]:
     """The least distance between two pieces, and the place on the first where it occurs."""
-    nearest, x, y = np.inf, np.nan, np.nan
+    nearest = np.inf
+    x = np.nan
+    y = np.nan
     for s in range(i, max(i + 1, i_last)):
         for t in range(j, max(j + 1, j_last)):
-            r, u = min(s + 1, i_last), min(t + 1, j_last)
+            r = min(s + 1, i_last)
+            u = min(t + 1, j_last)
             found = approach(
-                points[s, 0], points[s, 1], points[r, 0], points[r, 1],
-                points[t, 0], points[t, 1], points[u, 0], points[u, 1],
-            )  # fmt: skip
+                points[s, 0],
+                points[s, 1],
+                points[r, 0],
+                points[r, 1],
+                points[t, 0],
+                points[t, 1],
+                points[u, 0],
+                points[u, 1],
+            )
             if found[0] < nearest:
                 nearest, x, y = found
     return nearest, x, y
@@ -113,11 +128,14 @@ def find_distances(points: Floats, first: Ints, last: Ints, bounds: Floats, radi
             if radii[i] == 0.0 or radii[j] == 0.0:
                 continue
             for w in range(windows):
-                a, b = bounds[i, w], bounds[j, w]
+                a = bounds[i, w]
+                b = bounds[j, w]
                 if a[0] - b[1] > reach or b[0] - a[1] > reach or a[2] - b[3] > reach or b[2] - a[3] > reach:
                     continue
                 nearest, x, y = _approach(points, first[i, w], last[i, w], first[j, w], last[j, w])
-                found[i, j, w, 0], found[i, j, w, 1], found[i, j, w, 2] = nearest, x, y
+                found[i, j, w, 0] = nearest
+                found[i, j, w, 1] = x
+                found[i, j, w, 2] = y
     return found
 
 
@@ -181,7 +199,8 @@ def find_networks(
             if i < 0 or root[i] == root[j] or not _sees(points, first, last, w, i, j, walls, reach):
                 continue
             _join(root, i, j)
-            links[w, found, 0], links[w, found, 1] = i, j
+            links[w, found, 0] = i
+            links[w, found, 1] = j
             found += 1
             if _are_joined(root, asked):
                 break
@@ -192,7 +211,8 @@ def find_networks(
 @callee
 def _join(root: Ints, i: int, j: int) -> None:
     """Merge two components, under the lower of their lowest members."""
-    low, high = min(root[i], root[j]), max(root[i], root[j])
+    low = min(root[i], root[j])
+    high = max(root[i], root[j])
     for member in range(root.shape[0]):
         if root[member] == high:
             root[member] = low

@@ -115,7 +115,8 @@ class BuildingFloor(Environment):
                 counts. It returns the new map, or None if nothing is left.
             containing: (2,) metres: that position for its own layer. The other layers get one at their first gate.
         """
-        building, made = self.building, []
+        building = self.building
+        made = []
         anchor = None if containing is None else cast("Position", tuple(np.asarray(containing, dtype=float).tolist()))
         for layer in self.layers:
             number = self.number_of(layer)
@@ -198,7 +199,8 @@ class BuildingFloor(Environment):
     @cached_property
     def bounds(self) -> tuple[float, float, float, float]:
         """(x_min, y_min, x_max, y_max) of all layers in the plane, metres."""
-        (x_min, y_min), (x_max, y_max) = self.vertices.min(axis=0).tolist(), self.vertices.max(axis=0).tolist()
+        x_min, y_min = self.vertices.min(axis=0).tolist()
+        x_max, y_max = self.vertices.max(axis=0).tolist()
         return x_min, y_min, x_max, y_max
 
     @cached_property

@@ -53,25 +53,33 @@ def pulled_inside(environment: Environment, points: ArrayLike) -> Floats:
 def _pull_inside(places: Floats, triangles: Triangulation) -> None:
     """Do that in place. The square of cells that is searched grows until nothing beyond it can be nearer."""
     corners, links, cells, grid, _ = triangles
-    columns, rows = int(grid[3]), int(grid[4])
+    columns = int(grid[3])
+    rows = int(grid[4])
     for i in range(len(places)):
-        x, y = places[i, 0], places[i, 1]
+        x = places[i, 0]
+        y = places[i, 1]
         if not math.isfinite(x + y) or point_is_free(x, y, triangles):
             continue
         column = int(min(max((x - grid[0]) * grid[2], 0.0), columns - 1.0))
         row = int(min(max((y - grid[1]) * grid[2], 0.0), rows - 1.0))
-        least, reach = np.inf, 0
+        least = np.inf
+        reach = 0
         while least > (reach / grid[2]) ** 2 and reach < max(columns, rows):
             reach = 2 * reach + 1
-            first, last = max(column - reach, 0), min(column + reach + 1, columns)
+            first = max(column - reach, 0)
+            last = min(column + reach + 1, columns)
             for line in range(max(row - reach, 0), min(row + reach + 1, rows)):
                 for k in range(cells[line * columns + first], cells[line * columns + last]):
                     for wall in range(3 * cells[k], 3 * cells[k] + 3):
                         if links[wall, 0] >= 0:
                             continue
-                        a, b = corners[wall], corners[wall + 1 if wall % 3 < 2 else wall - 2]
+                        a = corners[wall]
+                        b = corners[wall + 1 if wall % 3 < 2 else wall - 2]
                         share = find_share(x, y, a, b)
-                        u, v = a[0] + share * (b[0] - a[0]), a[1] + share * (b[1] - a[1])
+                        u = a[0] + share * (b[0] - a[0])
+                        v = a[1] + share * (b[1] - a[1])
                         square = (u - x) ** 2 + (v - y) ** 2
                         if square < least:
-                            least, places[i, 0], places[i, 1] = square, u, v
+                            least = square
+                            places[i, 0] = u
+                            places[i, 1] = v

@@ -61,7 +61,8 @@ def _label_components(links: Bools) -> Ints:
         if labels[root] >= 0:
             continue
         labels[root] = found
-        waiting[0], count = root, 1
+        waiting[0] = root
+        count = 1
         while count > 0:
             count -= 1
             node = waiting[count]

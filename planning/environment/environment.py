@@ -266,7 +266,8 @@ class Environment:
     @cached_property
     def bounds(self) -> tuple[float, float, float, float]:
         """(x_min, y_min, x_max, y_max), metres."""
-        (x_min, y_min), (x_max, y_max) = self.outer.min(axis=0), self.outer.max(axis=0)
+        x_min, y_min = self.outer.min(axis=0)
+        x_max, y_max = self.outer.max(axis=0)
         return float(x_min), float(y_min), float(x_max), float(y_max)
 
     @cached_property
@@ -364,7 +365,8 @@ class Environment:
         """
         if (pair := _read_pair(p, q)) is not None:
             return line_of_sight.points_see(*pair, self.triangles)
-        starts, ends = _read_points(p), _read_points(q)
+        starts = _read_points(p)
+        ends = _read_points(q)
         if len(starts) != len(ends) and 1 not in (len(starts), len(ends)):
             raise ValueError(
                 f"line of sight between {len(starts)} points and {len(ends)}: give equal numbers, or a single one"
@@ -487,7 +489,8 @@ def _read_pair(p: ArrayLike, q: ArrayLike) -> tuple[float, float, float, float] 
     if isinstance(q, np.ndarray) and q.ndim == 1:
         q = q.tolist()
     if isinstance(p, (tuple, list)) and isinstance(q, (tuple, list)) and len(p) == len(q) == 2:
-        (px, py), (qx, qy) = p, q
+        px, py = p
+        qx, qy = q
         if type(px) is type(py) is type(qx) is type(qy) is float:
             return px, py, qx, qy
     return None

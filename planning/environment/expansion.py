@@ -38,7 +38,8 @@ def enter(px: float, py: float, triangles: Triangulation) -> tuple[int, float, f
         if wall >= 0:
             end = wall + 1 if wall % 3 < 2 else wall - 2
             share = find_share(px, py, corners[wall], corners[end])
-            x, y = corners[wall, 0], corners[wall, 1]
+            x = corners[wall, 0]
+            y = corners[wall, 1]
             return wall // 3, x + share * (corners[end, 0] - x), y + share * (corners[end, 1] - y)
     return t, px, py
 
@@ -47,10 +48,12 @@ def enter(px: float, py: float, triangles: Triangulation) -> tuple[int, float, f
 @kernel
 def is_on_side(t: int, px: float, py: float, triangles: Triangulation) -> bool:
     """Whether a place in triangle t, metres, is on a side of it."""
-    corners, near = triangles[0], _ON * triangles[4]
+    corners = triangles[0]
+    near = _ON * triangles[4]
     for side in range(3 * t, 3 * t + 3):
         end = side + 1 if side < 3 * t + 2 else 3 * t
-        wx, wy = corners[end, 0] - corners[side, 0], corners[end, 1] - corners[side, 1]
+        wx = corners[end, 0] - corners[side, 0]
+        wy = corners[end, 1] - corners[side, 1]
         area = wx * (py - corners[side, 1]) - wy * (px - corners[side, 0])
         if area * area <= near * near * (wx * wx + wy * wy):
             return True
@@ -63,16 +66,24 @@ def find_doors(t: int, px: float, py: float, triangles: Triangulation) -> Ints:
 
     (d,) int, counter-clockwise. -1 - h stands for a wall h that the place is on.
     """
-    corners, links = triangles[0], triangles[1]
+    corners = triangles[0]
+    links = triangles[1]
     near = (_ON * triangles[4]) ** 2
     doors = np.empty(16, np.int64)
-    doors[0], doors[1], doors[2] = 3 * t, 3 * t + 1, 3 * t + 2
+    doors[0] = 3 * t
+    doors[1] = 3 * t + 1
+    doors[2] = 3 * t + 2
     if not is_on_side(t, px, py, triangles):
         return doors[:3]
-    waiting, passed = np.empty(16, np.int64), np.empty(16, np.int64)
+    waiting = np.empty(16, np.int64)
+    passed = np.empty(16, np.int64)
     passed[0] = t
-    waiting[0], waiting[1], waiting[2] = 3 * t + 2, 3 * t + 1, 3 * t
-    size, n, number = 3, 0, 1
+    waiting[0] = 3 * t + 2
+    waiting[1] = 3 * t + 1
+    waiting[2] = 3 * t
+    size = 3
+    n = 0
+    number = 1
     while size > 0:
         size -= 1
         edge = waiting[size]
@@ -90,7 +101,8 @@ def find_doors(t: int, px: float, py: float, triangles: Triangulation) -> Ints:
                 if size + 2 > len(waiting):
                     waiting = grow(waiting)
                 first = twin - twin % 3
-                waiting[size], waiting[size + 1] = first + (twin + 2) % 3, first + (twin + 1) % 3
+                waiting[size] = first + (twin + 2) % 3
+                waiting[size + 1] = first + (twin + 1) % 3
                 size += 2
                 continue
         if n == len(doors):
@@ -146,12 +158,20 @@ def look_through(px: float, py: float, doors: Ints, triangles: Triangulation) ->
 
     Complexity: O(s) for the s triangles that are seen, each counted for every gap through which it is.
     """
-    corners, links = triangles[0], triangles[1]
+    corners = triangles[0]
+    links = triangles[1]
     # One for each vertex in sight, and so for each wall. To get less than 1 kB takes half the time.
-    seen, walls, cones = np.empty(28, np.int64), np.empty(28, np.int64), np.empty((28, 4))
-    edges, views = np.empty(28, np.int64), np.empty((28, 4))
+    seen = np.empty(28, np.int64)
+    walls = np.empty(28, np.int64)
+    cones = np.empty((28, 4))
+    edges = np.empty(28, np.int64)
+    views = np.empty((28, 4))
     n = m = waiting = passed = 0
-    edge, rx, ry, lx, ly = -1, 0.0, 0.0, 0.0, 0.0
+    edge = -1
+    rx = 0.0
+    ry = 0.0
+    lx = 0.0
+    ly = 0.0
     while True:
         while n < len(seen):  # no array is replaced in here, or it would take half as long again
             if edge < 0:
@@ -163,8 +183,10 @@ def look_through(px: float, py: float, doors: Ints, triangles: Triangulation) ->
                 n += 1
                 if edge >= 0:
                     end = edge + 1 if edge % 3 < 2 else edge - 2
-                    rx, ry = corners[edge, 0] - px, corners[edge, 1] - py
-                    lx, ly = corners[end, 0] - px, corners[end, 1] - py
+                    rx = corners[edge, 0] - px
+                    ry = corners[edge, 1] - py
+                    lx = corners[end, 0] - px
+                    ly = corners[end, 1] - py
                 else:
                     walls[m] = -1
                     m += 1
@@ -172,17 +194,25 @@ def look_through(px: float, py: float, doors: Ints, triangles: Triangulation) ->
             twin = links[edge, 0]
             if twin < 0:
                 walls[m] = edge
-                cones[m, 0], cones[m, 1], cones[m, 2], cones[m, 3] = rx, ry, lx, ly
+                cones[m, 0] = rx
+                cones[m, 1] = ry
+                cones[m, 2] = lx
+                cones[m, 3] = ly
                 m += 1
                 edge = -1
                 if waiting > 0:
                     waiting -= 1
-                    edge, rx, ry = edges[waiting], views[waiting, 0], views[waiting, 1]
-                    lx, ly = views[waiting, 2], views[waiting, 3]
+                    edge = edges[waiting]
+                    rx = views[waiting, 0]
+                    ry = views[waiting, 1]
+                    lx = views[waiting, 2]
+                    ly = views[waiting, 3]
                 continue
             first = twin - twin % 3
-            right, left = first + (twin + 1) % 3, first + (twin + 2) % 3
-            cx, cy = corners[left, 0] - px, corners[left, 1] - py
+            right = first + (twin + 1) % 3
+            left = first + (twin + 2) % 3
+            cx = corners[left, 0] - px
+            cy = corners[left, 1] - py
             if cx * ly - cy * lx < 0.0:  # the far corner is left of the cone
                 edge = right
             elif rx * cy - ry * cx < 0.0:
@@ -191,7 +221,16 @@ def look_through(px: float, py: float, doors: Ints, triangles: Triangulation) ->
                 seen[n] = left
                 n += 1
                 edges[waiting] = left
-                views[waiting, 0], views[waiting, 1], views[waiting, 2], views[waiting, 3] = cx, cy, lx, ly
+                views[waiting, 0] = cx
+                views[waiting, 1] = cy
+                views[waiting, 2] = lx
+                views[waiting, 3] = ly
                 waiting += 1
-                edge, lx, ly = right, cx, cy
-        seen, walls, cones, edges, views = grow(seen), grow(walls), grow_views(cones), grow(edges), grow_views(views)
+                edge = right
+                lx = cx
+                ly = cy
+        seen = grow(seen)
+        walls = grow(walls)
+        cones = grow_views(cones)
+        edges = grow(edges)
+        views = grow_views(views)

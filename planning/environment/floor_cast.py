@@ -19,7 +19,8 @@ def cast_on_floor(building: Building, origin: Position, angles_rad: Floats) -> F
 
     The scanner is :data:`SCANNER_M` above a position of the plane, and tilts with the flight under it.
     """
-    layer, rays = building.layer_of(origin), np.column_stack([np.cos(angles_rad), np.sin(angles_rad)])
+    layer = building.layer_of(origin)
+    rays = np.column_stack([np.cos(angles_rad), np.sin(angles_rad)])
     ranges_m = np.full(len(rays), math.inf)
     if (flight := building.flight_of(layer)) is not None:
         along_m = float(building.along_m(layer, np.array([origin]))[0])
@@ -30,10 +31,12 @@ def cast_on_floor(building: Building, origin: Position, angles_rad: Floats) -> F
             return np.asarray(np.divide(behind_m, downhill, out=ranges_m, where=downhill > 1e-9))
     height_m = float(building.elevations_m([origin])[0]) + SCANNER_M
     for number in {gate.flight for gate in building.gates_of[layer]}:
-        flight, (low_m, high_m) = building.flight_of(number), building.heights_m(number)
+        flight = building.flight_of(number)
+        low_m, high_m = building.heights_m(number)
         if flight is not None and low_m < height_m < high_m:
             middle, (u, v) = flight.course_at(flight.reaches_m((height_m - low_m) / (high_m - low_m)))
-            arm, uphill = np.subtract(middle, building.in_frame(origin)), rays @ (u, v)
+            arm = np.subtract(middle, building.in_frame(origin))
+            uphill = rays @ (u, v)
             after_m = (arm @ (u, v)) / np.maximum(uphill, 1e-9)
             is_met = np.abs(after_m * (rays @ (-v, u)) - arm @ (-v, u)) <= 0.5 * flight.width_m
             ranges_m = np.where(is_met & (uphill > 1e-9) & (after_m > 0.0), np.minimum(ranges_m, after_m), ranges_m)

@@ -106,11 +106,14 @@ def _grow_walls(environment: _Walled, radius: float, per_quarter: int) -> NDArra
 
 def _arc(vertex: list[float], start: Floats, end: Floats, radius: float, per_quarter: int) -> list[tuple[float, float]]:
     """Corners of the circumscribed arc about a reflex vertex, clockwise between two walls' normals."""
-    (x, y), (u0, v0), (u1, v1) = vertex, start.tolist(), end.tolist()
+    x, y = vertex
+    u0, v0 = start.tolist()
+    u1, v1 = end.tolist()
     turn = math.atan2(v0 * u1 - u0 * v1, u0 * u1 + v0 * v1)
     count = max(1, math.ceil(turn / (0.5 * math.pi) * per_quarter - 1e-9))
     step = turn / count
-    reach, angles = radius / math.cos(0.5 * step), (math.atan2(v0, u0) - step * (n + 0.5) for n in range(count))
+    reach = radius / math.cos(0.5 * step)
+    angles = (math.atan2(v0, u0) - step * (n + 0.5) for n in range(count))
     return [(x + reach * math.cos(angle), y + reach * math.sin(angle)) for angle in angles]
 
 

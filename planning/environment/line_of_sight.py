@@ -42,7 +42,8 @@ def _leave(t: int, px: float, py: float, qx: float, qy: float, triangles: Triang
     which it leads.
     """
     corners, _, cells, grid, tolerance = triangles
-    vx, vy = qx - px, qy - py
+    vx = qx - px
+    vy = qy - py
     band = tolerance * (abs(vx) + abs(vy))
     i = 3 * t
     side_0 = vx * (corners[i, 1] - py) - vy * (corners[i, 0] - px)
@@ -63,7 +64,8 @@ def _leave(t: int, px: float, py: float, qx: float, qy: float, triangles: Triang
         for corner in range(3):
             x, y = corners[first + corner]
             if abs(x - px) + abs(y - py) <= tolerance:
-                right, left = first + (corner + 1) % 3, first + (corner + 2) % 3
+                right = first + (corner + 1) % 3
+                left = first + (corner + 2) % 3
                 for other in (right, left):
                     if abs(corners[other, 0] - qx) + abs(corners[other, 1] - qy) <= tolerance:
                         return _AT_CORNERS
@@ -83,13 +85,15 @@ def _walk(t: int, px: float, py: float, qx: float, qy: float, triangles: Triangu
     if edge < 0:
         return _SEEN if edge == _AT_CORNERS else _NEAR
     corners, links, _, _, tolerance = triangles
-    vx, vy = qx - px, qy - py
+    vx = qx - px
+    vy = qy - py
     band = tolerance * (abs(vx) + abs(vy))
     # The segment leaves a triangle through the half-edge from a, on its right, to b, on its left.
     ax, ay = corners[edge]
     bx, by = corners[edge + 1 if edge % 3 < 2 else edge - 2]
     while True:
-        wx, wy = bx - ax, by - ay
+        wx = bx - ax
+        wy = by - ay
         inside = wx * (qy - ay) - wy * (qx - ax)
         twin = links[edge, 0]
         if twin < 0:
@@ -100,15 +104,21 @@ def _walk(t: int, px: float, py: float, qx: float, qy: float, triangles: Triangu
         if inside >= 0.0:
             return _SEEN
         first = twin - twin % 3
-        right, left = first + (twin + 1) % 3, first + (twin + 2) % 3  # from a to the far corner, and from there to b
+        # From a to the far corner, and from there to b.
+        right = first + (twin + 1) % 3
+        left = first + (twin + 2) % 3
         cx, cy = corners[left]
         side = vx * (cy - py) - vy * (cx - px)
         if abs(side) <= band:
             return _SEEN if abs(cx - qx) + abs(cy - qy) <= tolerance else _NEAR
         if side > 0.0:
-            edge, bx, by = right, cx, cy
+            edge = right
+            bx = cx
+            by = cy
         else:
-            edge, ax, ay = left, cx, cy
+            edge = left
+            ax = cx
+            ay = cy
 
 
 @borrowing
@@ -122,15 +132,22 @@ def _touch(
     NaN if they do not.
     """
     end = wall + 1 if wall % 3 < 2 else wall - 2
-    ax, ay, bx, by = corners[wall, 0], corners[wall, 1], corners[end, 0], corners[end, 1]
-    vx, vy = qx - px, qy - py
+    ax = corners[wall, 0]
+    ay = corners[wall, 1]
+    bx = corners[end, 0]
+    by = corners[end, 1]
+    vx = qx - px
+    vy = qy - py
     length = math.sqrt(vx * vx + vy * vy)
-    da, db = (vx * (ay - py) - vy * (ax - px)) / length, (vx * (by - py) - vy * (bx - px)) / length
+    da = (vx * (ay - py) - vy * (ax - px)) / length
+    db = (vx * (by - py) - vy * (bx - px)) / length
     if (da > tolerance and db > tolerance) or (da < -tolerance and db < -tolerance):
         return _SEEN, np.nan, np.nan, np.nan
-    wx, wy = bx - ax, by - ay
+    wx = bx - ax
+    wy = by - ay
     reach = tolerance * math.sqrt(wx * wx + wy * wy)
-    ep, eq = wx * (py - ay) - wy * (px - ax), wx * (qy - ay) - wy * (qx - ax)
+    ep = wx * (py - ay) - wy * (px - ax)
+    eq = wx * (qy - ay) - wy * (qx - ax)
     if (ep > reach and eq > reach) or (ep < -reach and eq < -reach):
         return _SEEN, np.nan, np.nan, np.nan
     if min(abs(da), abs(db)) > tolerance and min(abs(ep), abs(eq)) > reach:
@@ -149,20 +166,24 @@ def _find_cuts(px: float, py: float, qx: float, qy: float, triangles: Triangulat
     """
     corners, links, cells, grid, tolerance = triangles
     cuts = np.empty(16)
-    cuts[0], cuts[1] = 0.0, 1.0
+    cuts[0] = 0.0
+    cuts[1] = 1.0
     n = 2
     side = 1.0 / grid[2]
-    columns, rows = int(grid[3]), int(grid[4])
+    columns = int(grid[3])
+    rows = int(grid[4])
     left, right = (px, qx) if px < qx else (qx, px)
     slope = (qy - py) / (qx - px) if qx != px else 0.0
     first = min(max(int((left - grid[0]) * grid[2]), 0), columns - 1)
     last = min(max(int((right - grid[0]) * grid[2]), 0), columns - 1)
     for column in range(first, last + 1):
-        y0, y1 = py, qy
+        y0 = py
+        y1 = qy
         if first < last:
             y0 = py + slope * (max(left, grid[0] + column * side) - px)
             y1 = py + slope * (min(right, grid[0] + (column + 1) * side) - px)
-        low, high = min(y0, y1) - tolerance, max(y0, y1) + tolerance
+        low = min(y0, y1) - tolerance
+        high = max(y0, y1) + tolerance
         bottom = min(max(int((low - grid[1]) * grid[2]), 0), rows - 1)
         top = min(max(int((high - grid[1]) * grid[2]), 0), rows - 1)
         for cell in range(bottom * columns + column, top * columns + column + 1, columns):
@@ -199,12 +220,14 @@ def _insert(value: float, cuts: Floats, n: int) -> Floats:
 @callee
 def _grazes(px: float, py: float, qx: float, qy: float, triangles: Triangulation) -> bool:
     """Whether a segment passes the walls that it comes near to: both ends are free, and the middle of every piece."""
-    length, tolerance = math.hypot(qx - px, qy - py), triangles[4]
+    length = math.hypot(qx - px, qy - py)
+    tolerance = triangles[4]
     cuts = np.array([0.0, 1.0]) if length <= tolerance else _find_cuts(px, py, qx, qy, triangles)
     if len(cuts) == 0:
         return False
     for k in range(len(cuts) + 1):
-        start, end = cuts[max(k - 1, 0)], cuts[min(k, len(cuts) - 1)]
+        start = cuts[max(k - 1, 0)]
+        end = cuts[min(k, len(cuts) - 1)]
         t = 0.5 * (start + end)
         if (start == end and 0.0 < t < 1.0) or 0.0 < (end - start) * length <= tolerance:
             continue
@@ -242,6 +265,7 @@ def segments_are_visible(p: Floats, q: Floats, triangles: Triangulation) -> Bool
     """
     visible = np.empty(len(q) if len(p) == 1 else len(p), np.bool_)
     for i in range(len(visible)):
-        j, k = i if len(p) > 1 else 0, i if len(q) > 1 else 0
+        j = i if len(p) > 1 else 0
+        k = i if len(q) > 1 else 0
         visible[i] = points_see(p[j, 0], p[j, 1], q[k, 0], q[k, 1], triangles)
     return visible

@@ -57,7 +57,8 @@ def find_reach(
     Complexity: two overlays of the map.
     """
     swept = space.polygon.buffer(1.005 * radius_m + OVERLAP_M, quad_segs=16)
-    doors, missed_m2 = [], 0.0
+    doors = []
+    missed_m2 = 0.0
     for part in shapely.get_parts(floor.polygon.difference(swept)):
         if part.area < LEAST_M2 or part.buffer(-least_radius_m).is_empty:
             continue

@@ -25,12 +25,16 @@ def find_walls_near(points: Floats, triangles: Triangulation) -> Ints:
     each triangle of the map.
     """
     corners, links, cells, grid, _ = triangles
-    side, columns, rows = 1.0 / grid[2], int(grid[3]), int(grid[4])
-    left, right = points[:, 0].min(), points[:, 0].max()
+    side = 1.0 / grid[2]
+    columns = int(grid[3])
+    rows = int(grid[4])
+    left = points[:, 0].min()
+    right = points[:, 0].max()
     first = min(max(int((left - grid[0]) * grid[2]), 0), columns - 1)
     last = min(max(int((right - grid[0]) * grid[2]), 0), columns - 1)
     met = np.zeros(len(corners) // 3, np.bool_)
-    found, n = np.empty(64, np.int64), 0
+    found = np.empty(64, np.int64)
+    n = 0
     for column in range(first, last + 1):
         start = left if column == first else min(grid[0] + column * side, right)
         stop = right if column == last else max(grid[0] + (column + 1) * side, left)
@@ -56,14 +60,17 @@ def find_walls_near(points: Floats, triangles: Triangulation) -> Ints:
 @callee
 def _find_heights(points: Floats, start: float, stop: float) -> tuple[float, float]:
     """The least and the greatest y of the convex hull of points (k, 2) between two x; it reaches there."""
-    low, high = np.inf, -np.inf
+    low = np.inf
+    high = -np.inf
     for i in range(len(points)):
         for j in range(i + 1):
             a, b = (i, j) if points[i, 0] <= points[j, 0] else (j, i)
-            (ax, ay), (bx, by) = points[a], points[b]
+            ax, ay = points[a]
+            bx, by = points[b]
             if bx < start or ax > stop:
                 continue
             from_y = ay if ax >= start else ay + (start - ax) / (bx - ax) * (by - ay)
             to_y = by if bx <= stop else ay + (stop - ax) / (bx - ax) * (by - ay)
-            low, high = min(low, from_y, to_y), max(high, from_y, to_y)
+            low = min(low, from_y, to_y)
+            high = max(high, from_y, to_y)
     return low, high

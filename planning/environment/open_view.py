@@ -35,23 +35,34 @@ def is_view_open(x: float, y: float, corners: Floats, reach: float, triangles: T
     sides = np.empty((_SIDES + 2, 3))  # unit vectors outwards, and how far the polygon reaches from the place
     for i in range(_SIDES):
         turn = 2.0 * math.pi * i / _SIDES
-        sides[i, 0], sides[i, 1], sides[i, 2] = math.cos(turn), math.sin(turn), 0.0
+        sides[i, 0] = math.cos(turn)
+        sides[i, 1] = math.sin(turn)
+        sides[i, 2] = 0.0
     n = _SIDES
-    ahead_x, ahead_y = corners[:, 0].mean() - x, corners[:, 1].mean() - y
-    left, right, spreads = -np.inf, np.inf, True
+    ahead_x = corners[:, 0].mean() - x
+    ahead_y = corners[:, 1].mean() - y
+    left = -np.inf
+    right = np.inf
+    spreads = True
     for k in range(len(corners)):
-        dx, dy = corners[k, 0] - x, corners[k, 1] - y
+        dx = corners[k, 0] - x
+        dy = corners[k, 1] - y
         for i in range(_SIDES):
             sides[i, 2] = max(sides[i, 2], sides[i, 0] * dx + sides[i, 1] * dy)
-        along, aside = ahead_x * dx + ahead_y * dy, ahead_x * dy - ahead_y * dx
+        along = ahead_x * dx + ahead_y * dy
+        aside = ahead_x * dy - ahead_y * dx
         spreads = spreads and along > 0.0
         if spreads:
-            left, right = max(left, aside / along), min(right, aside / along)
+            left = max(left, aside / along)
+            right = min(right, aside / along)
     if spreads:  # the region is ahead of the place, which sees it between two rays
         for slope, sign in ((left, 1.0), (right, -1.0)):
-            u, v = ahead_x - slope * ahead_y, ahead_y + slope * ahead_x
+            u = ahead_x - slope * ahead_y
+            v = ahead_y + slope * ahead_x
             length = math.hypot(u, v)
-            sides[n, 0], sides[n, 1], sides[n, 2] = -sign * v / length, sign * u / length, 0.0
+            sides[n, 0] = -sign * v / length
+            sides[n, 1] = sign * u / length
+            sides[n, 2] = 0.0
             n += 1
     sides[:n, 2] += reach
     box = np.array(
@@ -65,9 +76,13 @@ def is_view_open(x: float, y: float, corners: Floats, reach: float, triangles: T
     starts = triangles[0]
     for wall in find_walls_near(box, triangles):
         after = wall - 2 if wall % 3 == 2 else wall + 1
-        ax, ay = starts[wall, 0] - x, starts[wall, 1] - y
-        bx, by = starts[after, 0] - x, starts[after, 1] - y
-        first, last = 0.0, 1.0  # the part of the wall inside of all sides
+        ax = starts[wall, 0] - x
+        ay = starts[wall, 1] - y
+        bx = starts[after, 0] - x
+        by = starts[after, 1] - y
+        # The part of the wall inside of all sides.
+        first = 0.0
+        last = 1.0
         for i in range(n):
             a = sides[i, 0] * ax + sides[i, 1] * ay - sides[i, 2]
             b = sides[i, 0] * bx + sides[i, 1] * by - sides[i, 2]

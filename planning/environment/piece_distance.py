@@ -59,19 +59,23 @@ def shortest_line(corners: Floats, starts: Ints, ring: Floats) -> tuple[float, f
 
 @kernel
 def _to_view(eyes: Floats, corners: Floats, starts: Ints, enough: float, triangles: Triangulation) -> Floats:
-    distances, limit = np.empty(len(starts) - 1), 0.0
+    distances = np.empty(len(starts) - 1)
+    limit = 0.0
     for i in range(len(distances)):
         distances[i] = np.inf
         for k in range(starts[i], starts[i + 1]):
             if points_see(eyes[0, 0], eyes[0, 1], corners[k, 0], corners[k, 1], triangles):
-                distances[i], limit = 0.0, enough
+                distances[i] = 0.0
+                limit = enough
                 break
     for e in range(len(eyes)):
-        ring, looked = corners[:0], False
+        ring = corners[:0]
+        looked = False
         for i in range(len(distances)):
             if distances[i] > limit:
                 if not looked:
-                    ring, looked = find_ring(eyes[e, 0], eyes[e, 1], triangles)[0], True
+                    ring = find_ring(eyes[e, 0], eyes[e, 1], triangles)[0]
+                    looked = True
                 if len(ring):
                     distances[i] = min(distances[i], math.sqrt(_closest(corners[starts[i] : starts[i + 1]], ring)[0]))
     return distances
@@ -87,14 +91,21 @@ def _closest(one: Floats, other: Floats) -> tuple[float, float, float, float, fl
         return 0.0, other[0, 0], other[0, 1], other[0, 0], other[0, 1]
     best = (np.inf, 0.0, 0.0, 0.0, 0.0)
     for i in range(len(one)):
-        ax, ay = one[i, 0], one[i, 1]
-        ux, uy = one[i - 1, 0] - ax, one[i - 1, 1] - ay
+        ax = one[i, 0]
+        ay = one[i, 1]
+        ux = one[i - 1, 0] - ax
+        uy = one[i - 1, 1] - ay
         for j in range(len(other)):
-            bx, by = other[j, 0], other[j, 1]
-            vx, vy, wx, wy = other[j - 1, 0] - bx, other[j - 1, 1] - by, bx - ax, by - ay
+            bx = other[j, 0]
+            by = other[j, 1]
+            vx = other[j - 1, 0] - bx
+            vy = other[j - 1, 1] - by
+            wx = bx - ax
+            wy = by - ay
             turn = ux * vy - uy * vx
             if turn != 0.0:
-                s, t = (wx * vy - wy * vx) / turn, (wx * uy - wy * ux) / turn
+                s = (wx * vy - wy * vx) / turn
+                t = (wx * uy - wy * ux) / turn
                 if (
                     0.0 <= s <= 1.0
                     and 0.0 <= t <= 1.0
@@ -118,7 +129,10 @@ def _holds(ring: Floats, x: float, y: float) -> bool:
     """Whether a point is inside a polygon, by the number of sides that a ray from it crosses."""
     inside = False
     for i in range(len(ring)):
-        ax, ay, bx, by = ring[i - 1, 0], ring[i - 1, 1], ring[i, 0], ring[i, 1]
+        ax = ring[i - 1, 0]
+        ay = ring[i - 1, 1]
+        bx = ring[i, 0]
+        by = ring[i, 1]
         if (ay > y) != (by > y) and x < ax + (y - ay) * (bx - ax) / (by - ay):
             inside = not inside
     return inside

@@ -40,15 +40,20 @@ _FEW: Final = 24
 def _find_triangles(x: float, y: float, triangles: Triangulation) -> Ints:
     """All triangles that hold a point, metres, or are near to it. O(1) on average."""
     corners, _, cells, grid, tolerance = triangles
-    cell, near = find_cell(x, y, grid), (_NEAR * tolerance) ** 2
+    cell = find_cell(x, y, grid)
+    near = (_NEAR * tolerance) ** 2
     if cell < 0:
         return np.empty(0, np.int64)
-    found, n = np.empty(cells[cell + 1] - cells[cell], np.int64), 0
+    found = np.empty(cells[cell + 1] - cells[cell], np.int64)
+    n = 0
     for k in range(cells[cell], cells[cell + 1]):
         i = 3 * int(cells[k])
-        ax, ay = corners[i, 0] - x, corners[i, 1] - y
-        bx, by = corners[i + 1, 0] - x, corners[i + 1, 1] - y
-        cx, cy = corners[i + 2, 0] - x, corners[i + 2, 1] - y
+        ax = corners[i, 0] - x
+        ay = corners[i, 1] - y
+        bx = corners[i + 1, 0] - x
+        by = corners[i + 1, 1] - y
+        cx = corners[i + 2, 0] - x
+        cy = corners[i + 2, 1] - y
         if (
             (ax * by - ay * bx >= 0.0 and bx * cy - by * cx >= 0.0 and cx * ay - cy * ax >= 0.0)
             or squared_distance(x, y, corners[i], corners[i + 1]) <= near
@@ -65,17 +70,22 @@ def sort_places(places: Floats, triangles: Triangulation) -> SortedPlaces:
     """Sort places (n, 2), metres, by triangles. O(n)."""
     number = len(triangles[0]) // 3
     starts = np.zeros(number + 1, np.int64)
-    holders, held, n = np.empty(2 * len(places) + 1, np.int64), np.empty(2 * len(places) + 1, np.int64), 0
+    holders = np.empty(2 * len(places) + 1, np.int64)
+    held = np.empty(2 * len(places) + 1, np.int64)
+    n = 0
     for i in range(len(places)):
         for t in _find_triangles(places[i, 0], places[i, 1], triangles):
             if n == len(held):
-                holders, held = grow(holders), grow(held)
-            holders[n], held[n] = t, i
+                holders = grow(holders)
+                held = grow(held)
+            holders[n] = t
+            held[n] = i
             starts[t + 1] += 1
             n += 1
     for t in range(number):
         starts[t + 1] += starts[t]
-    lists, ends = np.empty(n, np.int64), starts.copy()
+    lists = np.empty(n, np.int64)
+    ends = starts.copy()
     for k in range(n):
         lists[ends[holders[k]]] = held[k]
         ends[holders[k]] += 1
@@ -90,27 +100,38 @@ def may_see(px: float, py: float, places: SortedPlaces, triangles: Triangulation
     """
     number, starts, lists = places
     seen = np.zeros(number, np.bool_)
-    corners, links = triangles[0], triangles[1]
-    aside, near = _BESIDE * triangles[4], (_NEAR * triangles[4]) ** 2
-    edges, views = np.empty(32, np.int64), np.empty((32, 4))
+    corners = triangles[0]
+    links = triangles[1]
+    aside = _BESIDE * triangles[4]
+    near = (_NEAR * triangles[4]) ** 2
+    edges = np.empty(32, np.int64)
+    views = np.empty((32, 4))
     waiting = 0
     for t in _find_triangles(px, py, triangles):
         for k in range(starts[t], starts[t + 1]):
             seen[lists[k]] = True
         for edge in range(3 * t, 3 * t + 3):
-            a, b = corners[edge], corners[edge + 1 if edge < 3 * t + 2 else 3 * t]
+            a = corners[edge]
+            b = corners[edge + 1 if edge < 3 * t + 2 else 3 * t]
             if squared_distance(px, py, a, b) <= near:
                 continue  # the triangle beyond is near, too
-            rx, ry, lx, ly = a[0] - px, a[1] - py, b[0] - px, b[1] - py
+            rx = a[0] - px
+            ry = a[1] - py
+            lx = b[0] - px
+            ly = b[1] - py
             if rx * ly - ry * lx <= aside * math.hypot(lx - rx, ly - ry):  # the point is in line with a thin triangle
                 seen[:] = True
                 return seen
             if waiting == len(edges):
-                edges, views = grow(edges), grow_views(views)
+                edges = grow(edges)
+                views = grow_views(views)
             edges[waiting] = edge
-            right, left = aside / math.hypot(rx, ry), aside / math.hypot(lx, ly)
-            views[waiting, 0], views[waiting, 1] = rx + right * ry, ry - right * rx
-            views[waiting, 2], views[waiting, 3] = lx - left * ly, ly + left * lx
+            right = aside / math.hypot(rx, ry)
+            left = aside / math.hypot(lx, ly)
+            views[waiting, 0] = rx + right * ry
+            views[waiting, 1] = ry - right * rx
+            views[waiting, 2] = lx - left * ly
+            views[waiting, 3] = ly + left * lx
             waiting += 1
     for _ in range(_MOST_STEPS * len(starts)):
         if waiting == 0:
@@ -123,28 +144,35 @@ def may_see(px: float, py: float, places: SortedPlaces, triangles: Triangulation
         t = twin // 3
         for k in range(starts[t], starts[t + 1]):
             seen[lists[k]] = True
-        right, left = 3 * t + (twin + 1) % 3, 3 * t + (twin + 2) % 3
-        cx, cy = corners[left, 0] - px, corners[left, 1] - py
+        right = 3 * t + (twin + 1) % 3
+        left = 3 * t + (twin + 2) % 3
+        cx = corners[left, 0] - px
+        cy = corners[left, 1] - py
         beyond_left = (lx * cy - ly * cx) / math.hypot(lx, ly)
         beyond_right = (cx * ry - cy * rx) / math.hypot(rx, ry)
         if waiting + 2 > len(edges):
-            edges, views = grow(edges), grow_views(views)
+            edges = grow(edges)
+            views = grow_views(views)
         # Both only if the far corner is behind the point, which looks along a thin triangle.
         doubtful = beyond_left > aside and beyond_right > aside
         share = aside / math.hypot(cx, cy)
         if doubtful or beyond_right <= aside:
-            x, y = cx - share * cy, cy + share * cx
+            x = cx - share * cy
+            y = cy + share * cx
             narrows = beyond_left < -aside and rx * y - ry * x > 0.0
             edges[waiting] = right
-            views[waiting, 0], views[waiting, 1] = rx, ry
+            views[waiting, 0] = rx
+            views[waiting, 1] = ry
             views[waiting, 2], views[waiting, 3] = (x, y) if narrows else (lx, ly)
             waiting += 1
         if doubtful or beyond_left <= aside:
-            x, y = cx + share * cy, cy - share * cx
+            x = cx + share * cy
+            y = cy - share * cx
             narrows = beyond_right < -aside and x * ly - y * lx > 0.0
             edges[waiting] = left
             views[waiting, 0], views[waiting, 1] = (x, y) if narrows else (rx, ry)
-            views[waiting, 2], views[waiting, 3] = lx, ly
+            views[waiting, 2] = lx
+            views[waiting, 3] = ly
             waiting += 1
     seen[:] = True
     return seen
@@ -157,10 +185,8 @@ def visible_places(points: Floats, places: Floats, triangles: Triangulation) -> 
     seen = np.empty((len(points), len(places)), np.bool_)
     for i in range(len(points)):
         x, y = points[i]
-        near, at = (
-            may_see(x, y, sorted_places, triangles),
-            find_triangle(x, y, triangles[0], triangles[2], triangles[3]),
-        )
+        near = may_see(x, y, sorted_places, triangles)
+        at = find_triangle(x, y, triangles[0], triangles[2], triangles[3])
         for j in range(len(places)):
             seen[i, j] = near[j] and sees_from(at, x, y, places[j, 0], places[j, 1], triangles)
     return seen
@@ -175,7 +201,8 @@ def visible_pairs(points: Floats, triangles: Triangulation) -> Bools:
     """
     n = len(points)
     seen = np.zeros((n, n), np.bool_)
-    places, near = sort_places(points if n > _FEW else points[:0], triangles), np.ones(n, np.bool_)
+    places = sort_places(points if n > _FEW else points[:0], triangles)
+    near = np.ones(n, np.bool_)
     for i in range(n):
         seen[i, i] = True
         x, y = points[i]

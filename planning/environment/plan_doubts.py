@@ -9,9 +9,24 @@ from typing import Final, Literal, TypeAlias
 import shapely
 
 DoubtKind: TypeAlias = Literal[
-    "line", "stairs", "shade", "swing", "thin", "door", "area", "obstacle", "thing",
-    "unsupported", "element", "storey", "flight", "entrance", "lift", "drop", "apart",
-]  # fmt: skip
+    "line",
+    "stairs",
+    "shade",
+    "swing",
+    "thin",
+    "door",
+    "area",
+    "obstacle",
+    "thing",
+    "unsupported",
+    "element",
+    "storey",
+    "flight",
+    "entrance",
+    "lift",
+    "drop",
+    "apart",
+]
 
 OPEN_STAIRS: Final = "these stairs have no door, and were taken to be open towards the corridor"
 """The detail of a doubt about an ``entrance`` that has no other."""

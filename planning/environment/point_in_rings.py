@@ -17,13 +17,17 @@ def rings_hold(x: float, y: float, walls: Floats, tolerance: float) -> bool:
     inside = False
     squared = tolerance * tolerance
     for i in range(walls.shape[0]):
-        ax, ay = walls[i, 0, 0] - x, walls[i, 0, 1] - y
-        bx, by = walls[i, 1, 0] - x, walls[i, 1, 1] - y
+        ax = walls[i, 0, 0] - x
+        ay = walls[i, 0, 1] - y
+        bx = walls[i, 1, 0] - x
+        by = walls[i, 1, 1] - y
         if min(ay, by) > tolerance or max(ay, by) < -tolerance or max(ax, bx) < -tolerance:
             continue
-        wx, wy = bx - ax, by - ay
+        wx = bx - ax
+        wy = by - ay
         t = min(1.0, max(0.0, -(ax * wx + ay * wy) / (wx * wx + wy * wy)))
-        nx, ny = ax + t * wx, ay + t * wy
+        nx = ax + t * wx
+        ny = ay + t * wy
         if nx * nx + ny * ny <= squared:
             return True
         if (ay > 0.0) != (by > 0.0) and (ax * by - ay * bx > 0.0) == (by > ay):

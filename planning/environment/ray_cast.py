@@ -12,9 +12,14 @@ from planning.kernel import kernel
 
 
 def cast_rays(
-    origin: tuple[float, float], first_rad: float, count: int, reach_m: float, walls: ArrayLike, discs: ArrayLike,
+    origin: tuple[float, float],
+    first_rad: float,
+    count: int,
+    reach_m: float,
+    walls: ArrayLike,
+    discs: ArrayLike,
     after_m: Floats | None = None,
-) -> Floats:  # fmt: skip
+) -> Floats:
     """The distance along each ray to the first wall or disc: (count,) float, metres; infinite beyond the reach.
 
     A wall is seen only from its left, where free space is. So rays leave an obstacle that holds the origin.
@@ -48,11 +53,18 @@ def _cast(
     x: float, y: float, first: float, count: int, reach: float, walls: Floats, discs: Floats, after: Floats
 ) -> Floats:
     step = 2.0 * math.pi / count
-    ranges, us, vs = np.empty(count), np.empty(count), np.empty(count)
+    ranges = np.empty(count)
+    us = np.empty(count)
+    vs = np.empty(count)
     for ray in range(count):
-        ranges[ray], us[ray], vs[ray] = math.inf, math.cos(first + ray * step), math.sin(first + ray * step)
+        ranges[ray] = math.inf
+        us[ray] = math.cos(first + ray * step)
+        vs[ray] = math.sin(first + ray * step)
     for wall in range(len(walls)):
-        ax, ay, bx, by = walls[wall, 0] - x, walls[wall, 1] - y, walls[wall, 2] - x, walls[wall, 3] - y
+        ax = walls[wall, 0] - x
+        ay = walls[wall, 1] - y
+        bx = walls[wall, 2] - x
+        by = walls[wall, 3] - y
         area = ax * by - ay * bx
         if area <= 0.0 or min(ax, bx) > reach or max(ax, bx) < -reach or min(ay, by) > reach or max(ay, by) < -reach:
             continue
@@ -65,10 +77,13 @@ def _cast(
             if across > 0.0 and after[ray] * across <= area <= reach * across:
                 ranges[ray] = min(ranges[ray], area / across)
     for disc in range(len(discs)):
-        cx, cy, radius = discs[disc, 0] - x, discs[disc, 1] - y, discs[disc, 2]
+        cx = discs[disc, 0] - x
+        cy = discs[disc, 1] - y
+        radius = discs[disc, 2]
         away = math.sqrt(cx * cx + cy * cy)
         if radius < away <= reach + radius:
-            middle, half = (math.atan2(cy, cx) - first) / step, math.asin(radius / away) / step
+            middle = (math.atan2(cy, cx) - first) / step
+            half = math.asin(radius / away) / step
             for turn in range(math.ceil(middle - half), math.floor(middle + half) + 1):
                 ray = turn % count
                 beside = us[ray] * cy - vs[ray] * cx

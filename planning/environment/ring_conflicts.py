@@ -26,14 +26,20 @@ def find_corners(ring: Floats, tolerance: float) -> Bools:
     """
     n = ring.shape[0]
     kept = np.ones(n, np.bool_)
-    before, after = np.arange(-1, n - 1), np.arange(1, n + 1)
-    before[0], after[n - 1] = n - 1, 0
-    i, left, settled = 0, n, 0
+    before = np.arange(-1, n - 1)
+    after = np.arange(1, n + 1)
+    before[0] = n - 1
+    after[n - 1] = 0
+    i = 0
+    left = n
+    settled = 0
     while settled < left and left >= 3:
-        b, a = before[i], after[i]
+        b = before[i]
+        a = after[i]
         if _is_superfluous(ring[b, 0], ring[b, 1], ring[i, 0], ring[i, 1], ring[a, 0], ring[a, 1], tolerance):
             kept[i] = False
-            after[b], before[a] = a, b
+            after[b] = a
+            before[a] = b
             left -= 1
             settled = max(0, settled - 2)
             i = b
@@ -46,10 +52,12 @@ def find_corners(ring: Floats, tolerance: float) -> Bools:
 @callee
 def _is_superfluous(bx: float, by: float, x: float, y: float, ax: float, ay: float, tolerance: float) -> bool:
     """Whether a point repeats its predecessor b, or lies on the segment from b to its successor a."""
-    hx, hy = x - bx, y - by
+    hx = x - bx
+    hy = y - by
     if math.hypot(hx, hy) <= tolerance:
         return True
-    sx, sy = ax - bx, ay - by
+    sx = ax - bx
+    sy = ay - by
     length = math.hypot(sx, sy)
     if length <= tolerance:
         return False
@@ -59,9 +67,11 @@ def _is_superfluous(bx: float, by: float, x: float, y: float, ax: float, ay: flo
 
 @callee
 def _distance_squared(px: float, py: float, ax: float, ay: float, bx: float, by: float) -> float:
-    wx, wy = bx - ax, by - ay
+    wx = bx - ax
+    wy = by - ay
     t = min(1.0, max(0.0, ((px - ax) * wx + (py - ay) * wy) / (wx * wx + wy * wy)))
-    dx, dy = ax + t * wx - px, ay + t * wy - py
+    dx = ax + t * wx - px
+    dy = ay + t * wy - py
     return dx * dx + dy * dy
 
 
@@ -73,8 +83,14 @@ def _meet(a: Floats, b: Floats, shared: int, tolerance: float) -> tuple[int, flo
     shared 1: b starts where a ends; they meet nowhere else unless one lies on the other (a spike).
     """
     squared = tolerance * tolerance
-    ax, ay, bx, by = a[0, 0], a[0, 1], a[1, 0], a[1, 1]
-    cx, cy, dx, dy = b[0, 0], b[0, 1], b[1, 0], b[1, 1]
+    ax = a[0, 0]
+    ay = a[0, 1]
+    bx = a[1, 0]
+    by = a[1, 1]
+    cx = b[0, 0]
+    cy = b[0, 1]
+    dx = b[1, 0]
+    dy = b[1, 1]
     if _distance_squared(dx, dy, ax, ay, bx, by) <= squared:
         return TOUCHES, dx, dy
     if _distance_squared(ax, ay, cx, cy, dx, dy) <= squared:
@@ -104,9 +120,12 @@ def find_conflict(
     w = walls.shape[0]
     boxes = _find_boxes(walls)
     for i in range(w):
-        low_x, high_x = min(walls[i, 0, 0], walls[i, 1, 0]) - tolerance, max(walls[i, 0, 0], walls[i, 1, 0]) + tolerance
-        low_y, high_y = min(walls[i, 0, 1], walls[i, 1, 1]) - tolerance, max(walls[i, 0, 1], walls[i, 1, 1]) + tolerance
-        start, end = ring_starts[ring_of_wall[i]], ring_starts[ring_of_wall[i] + 1]
+        low_x = min(walls[i, 0, 0], walls[i, 1, 0]) - tolerance
+        high_x = max(walls[i, 0, 0], walls[i, 1, 0]) + tolerance
+        low_y = min(walls[i, 0, 1], walls[i, 1, 1]) - tolerance
+        high_y = max(walls[i, 0, 1], walls[i, 1, 1]) + tolerance
+        start = ring_starts[ring_of_wall[i]]
+        end = ring_starts[ring_of_wall[i] + 1]
         for run in range((i + 1) // _RUN, len(boxes)):
             box = boxes[run]
             if box[0] > high_x or box[2] < low_x or box[1] > high_y or box[3] < low_y:

@@ -48,7 +48,8 @@ def find_spaces(rooms: Sequence[Room], floor: BaseGeometry) -> list[RoomSpace]:
     for room in rooms:
         if (middle := room.middle(floor)) is not None:
             x, y, _ = middle
-            walls, far_m = shapely.boundary(room.floor_in(floor)), room.polygon.length
+            walls = shapely.boundary(room.floor_in(floor))
+            far_m = room.polygon.length
             across = shapely.linestrings([[(x - far_m, y), (x + far_m, y)], [(x, y - far_m), (x, y + far_m)]])
             width_m, height_m = 2.0 * shapely.distance(shapely.intersection(across, walls), shapely.Point(x, y))
             spaces.append(RoomSpace(room.name, (x, y), float(width_m), float(height_m)))
@@ -59,7 +60,8 @@ def fit_labels(spaces: Sequence[RoomSpace], letter_m: float) -> Iterator[RoomLab
     """The names that fit into their rooms with letters of some height, and cover no other name."""
     taken: list[shapely.Polygon] = []
     for space in sorted(spaces, key=lambda space: space.width_m * space.height_m):
-        (x, y), whole = space.position, (space.name,)
+        x, y = space.position
+        whole = (space.name,)
         for lines, is_upright in ((whole, False), (_halves(space.name), False), (whole, True)):
             sides_m = (letter_m * max(map(text_length, lines)), letter_m * _LINE * len(lines))
             width_m, height_m = sides_m[::-1] if is_upright else sides_m

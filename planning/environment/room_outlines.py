@@ -107,7 +107,9 @@ def _largest(shape: BaseGeometry) -> shapely.Polygon:
 
 def _merge(first: Ints, second: Ints, widths_m: Floats, areas_m2: Floats, marked: set[int]) -> Ints:
     """The room (t,) of each triangle, given the edges (e,) in descending width. No room gets two marked triangles."""
-    parents, sizes_m2, widest_m = list(range(len(areas_m2))), areas_m2.tolist(), [0.0] * len(areas_m2)
+    parents = list(range(len(areas_m2)))
+    sizes_m2 = areas_m2.tolist()
+    widest_m = [0.0] * len(areas_m2)
 
     def root(triangle: int) -> int:
         while parents[triangle] != triangle:
@@ -116,7 +118,8 @@ def _merge(first: Ints, second: Ints, widths_m: Floats, areas_m2: Floats, marked
         return triangle
 
     for one, other, width_m in zip(first.tolist(), second.tolist(), widths_m.tolist(), strict=True):
-        a, b = root(one), root(other)
+        a = root(one)
+        b = root(other)
         narrower_m, wider_m = sorted((widest_m[a], widest_m[b]))
         is_neck = narrower_m > _WIDER[0] * width_m and wider_m > _WIDER[1] * width_m
         is_door = is_neck and width_m <= WIDEST_DOOR_M and min(sizes_m2[a], sizes_m2[b]) >= _LEAST_ROOM_M2

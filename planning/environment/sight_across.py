@@ -74,14 +74,20 @@ def _find_share(x: float, y: float, row: int, table: Floats) -> float:
     """How far up a flight a point of the building's frame is, from 0 to 1; 0 on a storey."""
     if table[row + _POINTS] == 0.0:
         return 0.0
-    least, reached, passed = math.inf, 0.0, 0.0
+    least = math.inf
+    reached = 0.0
+    passed = 0.0
     for k in range(row + _PATH, row + _PATH + 2 * int(table[row + _POINTS]) - 2, 2):
-        u, v, dx, dy = table[k + 2] - table[k], table[k + 3] - table[k + 1], x - table[k], y - table[k + 1]
+        u = table[k + 2] - table[k]
+        v = table[k + 3] - table[k + 1]
+        dx = x - table[k]
+        dy = y - table[k + 1]
         length = math.sqrt(u * u + v * v)
         along = min(max((dx * u + dy * v) / length, 0.0), length)
         off = (dx - along * u / length) ** 2 + (dy - along * v / length) ** 2
         if off < least:
-            least, reached = off, passed + along
+            least = off
+            reached = passed + along
         passed += length
     level = 0.0
     for k in range(row + _LANDINGS, row + _ROW, 2):
@@ -98,9 +104,13 @@ def _pass_gate(ax: float, ay: float, bx: float, by: float, row: int, storey: int
     is_foot = storey == int(table[row + _FOOT])
     end = row + _PATH + (0 if is_foot else 2 * int(table[row + _POINTS]) - 2)
     onward = end + (2 if is_foot else -2)
-    x, y, u, v = table[end], table[end + 1], table[onward] - table[end], table[onward + 1] - table[end + 1]
+    x = table[end]
+    y = table[end + 1]
+    u = table[onward] - table[end]
+    v = table[onward + 1] - table[end + 1]
     length = math.sqrt(u * u + v * v)
-    a_inside, b_inside = ((ax - x) * u + (ay - y) * v) / length, ((bx - x) * u + (by - y) * v) / length
+    a_inside = ((ax - x) * u + (ay - y) * v) / length
+    b_inside = ((bx - x) * u + (by - y) * v) / length
     margin = table[row + _MARGIN]
     is_far = (ax - x) ** 2 + (ay - y) ** 2 > (LANDING_M - margin) ** 2 and b_inside > OVERLAP_M - margin
     if a_inside > OVERLAP_M or b_inside < -OVERLAP_M or is_far:
@@ -116,36 +126,46 @@ def trace_line(px: float, py: float, qx: float, qy: float, table: Floats) -> Lin
     """The line between two positions of a building; the same in both directions. O(f) for f flights."""
     if qx < px:
         px, py, qx, qy = qx, qy, px, py
-    a, b = _find_layer(px, table), _find_layer(qx, table)  # so a is a storey if either is
-    a_row, b_row, ax, bx = 1 + a * _ROW, 1 + b * _ROW, px - a * PITCH_M, qx - b * PITCH_M
-    a_share, b_share = _find_share(ax, py, a_row, table), _find_share(bx, qy, b_row, table)
+    a = _find_layer(px, table)
+    b = _find_layer(qx, table)  # so a is a storey if either is
+    a_row = 1 + a * _ROW
+    b_row = 1 + b * _ROW
+    ax = px - a * PITCH_M
+    bx = qx - b * PITCH_M
+    a_share = _find_share(ax, py, a_row, table)
+    b_share = _find_share(bx, qy, b_row, table)
     rise = table[b_row + _LOW] + b_share * (table[b_row + _HIGH] - table[b_row + _LOW])
     rise -= table[a_row + _LOW] + a_share * (table[a_row + _HIGH] - table[a_row + _LOW])
     floors = table[b_row + _LOW_LEVEL] + b_share * (table[b_row + _HIGH_LEVEL] - table[b_row + _LOW_LEVEL])
     floors -= table[a_row + _LOW_LEVEL] + a_share * (table[a_row + _HIGH_LEVEL] - table[a_row + _LOW_LEVEL])
-    u, v = bx - ax, qy - py
+    u = bx - ax
+    v = qy - py
     first = last = 0.5
     is_along = a == b
     if not is_along and table[a_row + _POINTS] == 0.0:
         if table[b_row + _POINTS] > 0.0:
             share = _pass_gate(ax, py, bx, qy, b_row, a, table)
             if share >= 0.0:
-                first, last, is_along = share, share, True
+                first = share
+                last = share
+                is_along = True
         else:
             for row in range(1, len(table), _ROW):
                 if table[row + _POINTS] == 2.0:
-                    there, back = _pass_gate(ax, py, bx, qy, row, a, table), _pass_gate(bx, qy, ax, py, row, b, table)
+                    there = _pass_gate(ax, py, bx, qy, row, a, table)
+                    back = _pass_gate(bx, qy, ax, py, row, b, table)
                     if there >= 0.0 and back >= 0.0:
-                        first, last, is_along = there, 1.0 - back, True
+                        first = there
+                        last = 1.0 - back
+                        is_along = True
     if not is_along:  # the walls round a flight are those of the storey at its nearer end
-        a, b = (
-            int(table[a_row + (_HEAD if a_share > 0.5 else _FOOT)]),
-            int(table[b_row + (_HEAD if b_share > 0.5 else _FOOT)]),
-        )
+        a = int(table[a_row + (_HEAD if a_share > 0.5 else _FOOT)])
+        b = int(table[b_row + (_HEAD if b_share > 0.5 else _FOOT)])
     near = ax + a * PITCH_M, py, ax + first * u + a * PITCH_M, py + first * v
     far = ax + last * u + b * PITCH_M, py + last * v, bx + b * PITCH_M, qy
     if a == b:
-        near, far = (near[0], near[1], far[2], far[3]), (far[2], far[3], far[2], far[3])
+        near = (near[0], near[1], far[2], far[3])
+        far = (far[2], far[3], far[2], far[3])
     return math.sqrt(u * u + v * v + rise * rise), 0.0 if is_along else abs(floors), is_along, near, far
 
 
@@ -153,7 +173,8 @@ def trace_line(px: float, py: float, qx: float, qy: float, table: Floats) -> Lin
 @callee
 def count_walls_on(line: Line, walls: Floats, enough: int) -> int:
     """The walls on both pieces of a line, given a :attr:`~planning.environment.Environment.wall_grid`."""
-    near, far = line[3], line[4]
+    near = line[3]
+    far = line[4]
     count = count_walls(near[0], near[1], near[2], near[3], walls, enough)
     if far[0] != far[2] or far[1] != far[3]:
         count += count_walls(far[0], far[1], far[2], far[3], walls, enough)
@@ -185,7 +206,8 @@ def pairs_see_across(p: Floats, q: Floats, triangles: Triangulation, table: Floa
 def places_see_across(points: Floats, others: Floats, triangles: Triangulation, table: Floats) -> Bools:
     """Which ``points`` (m, 2) see which ``others`` (n, 2) of another layer: (m, n) bool."""
     seen = np.zeros((len(points), len(others)), np.bool_)
-    rows, columns = _rank_by_flights(points, table), _rank_by_flights(others, table)
+    rows = _rank_by_flights(points, table)
+    columns = _rank_by_flights(others, table)
     for i in range(len(points)):
         for j in range(len(others)):
             if rows[i] + columns[j] >= 2 and abs(others[j, 0] - points[i, 0]) > APART_M:
@@ -199,7 +221,9 @@ def _rank_by_flights(points: Floats, table: Floats) -> Ints:
     ranks = np.empty(len(points), np.int64)
     for i in range(len(points)):
         layer = _find_layer(points[i, 0], table)
-        is_near, x, y = False, points[i, 0] - layer * PITCH_M, points[i, 1]
+        is_near = False
+        x = points[i, 0] - layer * PITCH_M
+        y = points[i, 1]
         for row in range(1, len(table), _ROW):
             last = 2 * int(table[row + _POINTS]) - 2
             if last > 0 and (layer == int(table[row + _FOOT]) or layer == int(table[row + _HEAD])):

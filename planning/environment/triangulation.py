@@ -85,7 +85,8 @@ def _as_numbers(points: Floats) -> np.ndarray[tuple[int], np.dtype[np.complex128
 def _find_twins(names: Ints, number: int) -> Ints:
     """The twin of each half-edge (n,), or -1, by the vertices from and to which they run."""
     ends = names.reshape(-1, 3)[:, [1, 2, 0]].ravel()
-    there, back = names * number + ends, ends * number + names
+    there = names * number + ends
+    back = ends * number + names
     order = np.argsort(there)
     nearest = order[np.minimum(np.searchsorted(there, back, sorter=order), len(order) - 1)]
     return np.where(there[nearest] == back, nearest, -1)
@@ -106,8 +107,10 @@ def _may_meet(corners: Floats, t: int, x0: float, y0: float, x1: float, y1: floa
     for k in range(3):
         ax, ay = corners[3 * t + k]
         bx, by = corners[3 * t + (k + 1) % 3]
-        ux, uy = bx - ax, by - ay
-        x, y = x1 if uy < 0.0 else x0, y1 if ux > 0.0 else y0
+        ux = bx - ax
+        uy = by - ay
+        x = x1 if uy < 0.0 else x0
+        y = y1 if ux > 0.0 else y0
         if ux * (y - ay) - uy * (x - ax) < 0.0:
             return False
     return True
@@ -116,18 +119,25 @@ def _may_meet(corners: Floats, t: int, x0: float, y0: float, x1: float, y1: floa
 @kernel
 def _fill_cells(corners: Floats, grid: Floats, tolerance: float) -> Int32s:
     """The lists of triangles, as `Triangulation` describes them: counted first, and then written."""
-    columns, rows = int(grid[3]), int(grid[4])
-    side, margin = 1.0 / grid[2], _MARGIN * tolerance
+    columns = int(grid[3])
+    rows = int(grid[4])
+    side = 1.0 / grid[2]
+    margin = _MARGIN * tolerance
     starts = np.zeros(columns * rows + 1, np.int64)
     lists = np.empty(0, np.int32)
     for writes in (False, True):
         for t in range(len(corners) // 3):
-            (ax, ay), (bx, by), (cx, cy) = corners[3 * t], corners[3 * t + 1], corners[3 * t + 2]
-            left, right = min(ax, bx, cx) - margin - grid[0], max(ax, bx, cx) + margin - grid[0]
-            low, high = min(ay, by, cy) - margin - grid[1], max(ay, by, cy) + margin - grid[1]
+            ax, ay = corners[3 * t]
+            bx, by = corners[3 * t + 1]
+            cx, cy = corners[3 * t + 2]
+            left = min(ax, bx, cx) - margin - grid[0]
+            right = max(ax, bx, cx) + margin - grid[0]
+            low = min(ay, by, cy) - margin - grid[1]
+            high = max(ay, by, cy) + margin - grid[1]
             for j in range(max(0, int(low / side)), min(rows, int(high / side) + 1)):
                 for i in range(max(0, int(left / side)), min(columns, int(right / side) + 1)):
-                    x0, y0 = grid[0] + i * side - margin, grid[1] + j * side - margin
+                    x0 = grid[0] + i * side - margin
+                    y0 = grid[1] + j * side - margin
                     if _may_meet(corners, t, x0, y0, x0 + side + 2.0 * margin, y0 + side + 2.0 * margin):
                         cell = j * columns + i
                         if writes:
@@ -147,7 +157,8 @@ def _fill_cells(corners: Floats, grid: Floats, tolerance: float) -> Int32s:
 @callee
 def find_cell(x: float, y: float, grid: Floats) -> int:
     """The cell that holds a point, or -1."""
-    column, row = (x - grid[0]) * grid[2], (y - grid[1]) * grid[2]
+    column = (x - grid[0]) * grid[2]
+    row = (y - grid[1]) * grid[2]
     if column >= 0.0 and row >= 0.0 and column < grid[3] and row < grid[4]:
         return int(row) * int(grid[3]) + int(column)
     return -1
@@ -161,9 +172,12 @@ def find_triangle(x: float, y: float, corners: Floats, cells: Int32s, grid: Floa
     if cell >= 0:
         for k in range(cells[cell], cells[cell + 1]):
             i = 3 * cells[k]
-            ax, ay = corners[i, 0] - x, corners[i, 1] - y
-            bx, by = corners[i + 1, 0] - x, corners[i + 1, 1] - y
-            cx, cy = corners[i + 2, 0] - x, corners[i + 2, 1] - y
+            ax = corners[i, 0] - x
+            ay = corners[i, 1] - y
+            bx = corners[i + 1, 0] - x
+            by = corners[i + 1, 1] - y
+            cx = corners[i + 2, 0] - x
+            cy = corners[i + 2, 1] - y
             if ax * by - ay * bx >= 0.0 and bx * cy - by * cx >= 0.0 and cx * ay - cy * ax >= 0.0:
                 return int(cells[k])
     return -1
@@ -173,7 +187,8 @@ def find_triangle(x: float, y: float, corners: Floats, cells: Int32s, grid: Floa
 @callee
 def find_share(x: float, y: float, a: Floats, b: Floats) -> float:
     """Where a point is nearest to the segment from a (2,) to b (2,), as a share of its length."""
-    wx, wy = b[0] - a[0], b[1] - a[1]
+    wx = b[0] - a[0]
+    wy = b[1] - a[1]
     share = ((x - a[0]) * wx + (y - a[1]) * wy) / (wx * wx + wy * wy)
     return min(1.0, max(0.0, float(share)))
 
@@ -183,7 +198,8 @@ def find_share(x: float, y: float, a: Floats, b: Floats) -> float:
 def squared_distance(x: float, y: float, a: Floats, b: Floats) -> float:
     """Square of the distance of a point from the segment between a (2,) and b (2,)."""
     share = find_share(x, y, a, b)
-    dx, dy = a[0] + share * (b[0] - a[0]) - x, a[1] + share * (b[1] - a[1]) - y
+    dx = a[0] + share * (b[0] - a[0]) - x
+    dy = a[1] + share * (b[1] - a[1]) - y
     return float(dx * dx + dy * dy)
 
 

@@ -105,7 +105,8 @@ def _add_roots(c0: float, c1: float, c2: float, cuts: Floats, n: int) -> int:
         if discriminant > 0.0:
             # A sum of two terms of the same sign, so that nothing cancels.
             half = -0.5 * (c1 + math.copysign(math.sqrt(discriminant), c1))
-            first, second = half / c2, c0 / half
+            first = half / c2
+            second = c0 / half
     for root in (first, middle, second):
         if 0.0 < root < 1.0:
             cuts[n] = root
@@ -115,23 +116,38 @@ def _add_roots(c0: float, c1: float, c2: float, cuts: Floats, n: int) -> int:
 
 @callee
 def _cut_at_wall(
-    px: float, py: float, qx: float, qy: float, ux: float, uy: float, vx: float, vy: float,
-    ax: float, ay: float, bx: float, by: float, cuts: Floats,
-) -> int:  # fmt: skip
+    px: float,
+    py: float,
+    qx: float,
+    qy: float,
+    ux: float,
+    uy: float,
+    vx: float,
+    vy: float,
+    ax: float,
+    ay: float,
+    bx: float,
+    by: float,
+    cuts: Floats,
+) -> int:
     """Write 0, 1 and a wall's roots and extrema between them, in order; return their number, at most 10.
 
     p moves from (px, py) by u, q from (qx, qy) by v.
     """
-    cuts[0], cuts[1] = 0.0, 1.0
+    cuts[0] = 0.0
+    cuts[1] = 1.0
     n = 2
     turning = ux * vy - uy * vx
     for x, y in ((ax, ay), (bx, by)):
         n = _add_roots(
             (px - x) * (qy - y) - (py - y) * (qx - x),
             ux * (qy - y) - uy * (qx - x) + (px - x) * vy - (py - y) * vx,
-            turning, cuts, n,
-        )  # fmt: skip
-    wx, wy = bx - ax, by - ay
+            turning,
+            cuts,
+            n,
+        )
+    wx = bx - ax
+    wy = by - ay
     for x, y, dx, dy in ((px, py, ux, uy), (qx, qy, vx, vy)):
         slope = wx * dy - wy * dx
         if slope != 0.0:
@@ -148,14 +164,18 @@ def _judge_wall(
     px: float, py: float, qx: float, qy: float, ax: float, ay: float, bx: float, by: float, tolerance: float
 ) -> int:
     """1 if the wall clearly blocks the sight line, 0 if it clearly misses it, −1 if it touches."""
-    vx, vy = qx - px, qy - py
-    wx, wy = bx - ax, by - ay
+    vx = qx - px
+    vy = qy - py
+    wx = bx - ax
+    wy = by - ay
     near = _CLEAR * tolerance * math.sqrt(vx * vx + vy * vy)
     reach = _CLEAR * tolerance * math.sqrt(wx * wx + wy * wy)
-    da, db = vx * (ay - py) - vy * (ax - px), vx * (by - py) - vy * (bx - px)
+    da = vx * (ay - py) - vy * (ax - px)
+    db = vx * (by - py) - vy * (bx - px)
     if (da > near and db > near) or (da < -near and db < -near):
         return 0
-    ep, eq = wx * (py - ay) - wy * (px - ax), wx * (qy - ay) - wy * (qx - ax)
+    ep = wx * (py - ay) - wy * (px - ax)
+    eq = wx * (qy - ay) - wy * (qx - ax)
     if (ep > reach and eq > reach) or (ep < -reach and eq < -reach):
         return 0
     return 1 if min(abs(da), abs(db)) > near and min(abs(ep), abs(eq)) > reach else -1
@@ -164,32 +184,42 @@ def _judge_wall(
 @callee
 def _find_blocks(p: Floats, q: Floats, triangles: Triangulation) -> tuple[Floats, Floats]:
     """Intervals (n, 2), unordered, in which single walls clearly block the sight line; cuts (m,) of grazing walls."""
-    corners, tolerance = triangles[0], triangles[4]
+    corners = triangles[0]
+    tolerance = triangles[4]
     walls = find_walls_near(np.concatenate((p, q)), triangles)
-    px, py, qx, qy = p[0, 0], p[0, 1], q[0, 0], q[0, 1]
-    ux, uy, vx, vy = p[1, 0] - px, p[1, 1] - py, q[1, 0] - qx, q[1, 1] - qy
-    left, right = min(px, px + ux, qx, qx + vx) - tolerance, max(px, px + ux, qx, qx + vx) + tolerance
-    low, high = min(py, py + uy, qy, qy + vy) - tolerance, max(py, py + uy, qy, qy + vy) + tolerance
+    px = p[0, 0]
+    py = p[0, 1]
+    qx = q[0, 0]
+    qy = q[0, 1]
+    ux = p[1, 0] - px
+    uy = p[1, 1] - py
+    vx = q[1, 0] - qx
+    vy = q[1, 1] - qy
+    left = min(px, px + ux, qx, qx + vx) - tolerance
+    right = max(px, px + ux, qx, qx + vx) + tolerance
+    low = min(py, py + uy, qy, qy + vy) - tolerance
+    high = max(py, py + uy, qy, qy + vy) + tolerance
     cuts = np.empty(10)
     blocks = np.empty((9 * len(walls), 2))
     grazes = np.empty(10 * len(walls))
     n = m = 0
     for wall in walls:
-        (ax, ay), (bx, by) = corners[wall], corners[wall + 1 if wall % 3 < 2 else wall - 2]
+        ax, ay = corners[wall]
+        bx, by = corners[wall + 1 if wall % 3 < 2 else wall - 2]
         if max(ax, bx) < left or min(ax, bx) > right or max(ay, by) < low or min(ay, by) > high:
             continue
         count = _cut_at_wall(px, py, qx, qy, ux, uy, vx, vy, ax, ay, bx, by, cuts)
         grazing = False
         for k in range(count - 1):
-            start, end = cuts[k], cuts[k + 1]
+            start = cuts[k]
+            end = cuts[k + 1]
             if start == end:
                 continue
             t = 0.5 * (start + end)
-            judged = _judge_wall(
-                px + t * ux, py + t * uy, qx + t * vx, qy + t * vy, ax, ay, bx, by, tolerance
-            )  # fmt: skip
+            judged = _judge_wall(px + t * ux, py + t * uy, qx + t * vx, qy + t * vy, ax, ay, bx, by, tolerance)
             if judged == 1:
-                blocks[n, 0], blocks[n, 1] = start, end
+                blocks[n, 0] = start
+                blocks[n, 1] = end
                 n += 1
             elif judged == -1 and end - start > _SHORTEST:
                 grazing = True
@@ -219,13 +249,16 @@ def _find_intervals(p: Floats, q: Floats, triangles: Triangulation) -> Floats:
             if g < grazes.shape[0] and grazes[g] < gap_end - _SHORTEST:
                 end = grazes[g]
             t = 0.5 * (start + end)
-            x, y = p[0, 0] + t * (p[1, 0] - p[0, 0]), p[0, 1] + t * (p[1, 1] - p[0, 1])
-            X, Y = q[0, 0] + t * (q[1, 0] - q[0, 0]), q[0, 1] + t * (q[1, 1] - q[0, 1])
+            x = p[0, 0] + t * (p[1, 0] - p[0, 0])
+            y = p[0, 1] + t * (p[1, 1] - p[0, 1])
+            X = q[0, 0] + t * (q[1, 0] - q[0, 0])
+            Y = q[0, 1] + t * (q[1, 1] - q[0, 1])
             if points_see(x, y, X, Y, triangles):
                 if n > 0 and found[n - 1, 1] == start:
                     found[n - 1, 1] = end
                 else:
-                    found[n, 0], found[n, 1] = start, end
+                    found[n, 0] = start
+                    found[n, 1] = end
                     n += 1
             start = end
         if i < blocks.shape[0]:
@@ -249,7 +282,8 @@ def _find_times(times: Floats, p: Floats, q: Floats, triangles: Triangulation) -
             if n > 0 and found[n - 1, 1] >= start:
                 found[n - 1, 1] = end
             else:
-                found[n, 0], found[n, 1] = start, end
+                found[n, 0] = start
+                found[n, 1] = end
                 n += 1
     return found[:n].copy()
 
@@ -276,15 +310,15 @@ def _hull_is_free(corners: Floats, triangles: Triangulation) -> bool:
             return False
     for i in range(4):
         for j in range(i):
-            if not points_see(
-                corners[i, 0], corners[i, 1], corners[j, 0], corners[j, 1], triangles
-            ):  # fmt: skip
+            if not points_see(corners[i, 0], corners[i, 1], corners[j, 0], corners[j, 1], triangles):
                 return False
     # The triangles of any three corners cover the hull. Each vertex of the map is where one of its walls starts.
     for wall in find_walls_near(corners, triangles):
         x, y = triangles[0][wall]
         for omitted in range(4):
-            a, b, c = corners[(omitted + 1) % 4], corners[(omitted + 2) % 4], corners[(omitted + 3) % 4]
+            a = corners[(omitted + 1) % 4]
+            b = corners[(omitted + 2) % 4]
+            c = corners[(omitted + 3) % 4]
             if _depth_in_triangle(x, y, a, b, c) > triangles[4]:
                 return False
     return True

@@ -150,24 +150,29 @@ def find_ring(px: float, py: float, triangles: Triangulation) -> tuple[Floats, b
     t, px, py = enter(px, py, triangles)
     if t < 0:
         return np.empty((0, 2)), False
-    corners, tolerance = triangles[0], triangles[4]
+    corners = triangles[0]
+    tolerance = triangles[4]
     _, walls, cones = look_through(px, py, find_doors(t, px, py, triangles), triangles)
     ring = np.empty((2 * len(walls) + 1, 2))
     n = 0
     for k in range(len(walls)):
         if walls[k] < 0:  # the place is on a wall
-            ring[n, 0], ring[n, 1] = px, py
+            ring[n, 0] = px
+            ring[n, 1] = py
             n += 1
             continue
         end = walls[k] + 1 if walls[k] % 3 < 2 else walls[k] - 2
-        ax, ay = corners[walls[k], 0] - px, corners[walls[k], 1] - py
-        wx, wy = corners[end, 0] - px - ax, corners[end, 1] - py - ay
+        ax = corners[walls[k], 0] - px
+        ay = corners[walls[k], 1] - py
+        wx = corners[end, 0] - px - ax
+        wy = corners[end, 1] - py - ay
         rx, ry, lx, ly = cones[k]
         if rx * ly - ry * lx <= _NARROW * (rx * lx + ry * ly):
             continue
         for x, y in ((rx, ry), (lx, ly)):
             share = (ax * wy - ay * wx) / (x * wy - y * wx)
-            ring[n, 0], ring[n, 1] = px + share * x, py + share * y
+            ring[n, 0] = px + share * x
+            ring[n, 1] = py + share * y
             n += 1
     n = _drop_repeated(ring, n, tolerance)
     ring[n, 0], ring[n, 1] = ring[0, 0], ring[0, 1]
@@ -185,10 +190,12 @@ def _drop_repeated(ring: Floats, n: int, tolerance: float) -> int:
     for k in range(n):
         x, y = ring[k]
         if kept > 0:
-            dx, dy = x - ring[kept - 1, 0], y - ring[kept - 1, 1]
+            dx = x - ring[kept - 1, 0]
+            dy = y - ring[kept - 1, 1]
             if dx * dx + dy * dy <= tolerance * tolerance:
                 continue
-        ring[kept, 0], ring[kept, 1] = x, y
+        ring[kept, 0] = x
+        ring[kept, 1] = y
         kept += 1
     if kept > 1 and math.hypot(ring[kept - 1, 0] - ring[0, 0], ring[kept - 1, 1] - ring[0, 1]) <= tolerance:
         kept -= 1
@@ -205,16 +212,23 @@ def _is_simple(px: float, py: float, ring: Floats, n: int, tolerance: float) -> 
     has to be clearly beyond the other.
     """
     for k in range(n):
-        ax, ay, bx, by = ring[k, 0] - px, ring[k, 1] - py, ring[k + 1, 0] - px, ring[k + 1, 1] - py
+        ax = ring[k, 0] - px
+        ay = ring[k, 1] - py
+        bx = ring[k + 1, 0] - px
+        by = ring[k + 1, 1] - py
         turn = ax * by - ay * bx
         if turn > _TURNS * (ax * ax + ay * ay + bx * bx + by * by):
             continue
         if not abs(turn) < _NARROW * (ax * bx + ay * by):
             return False
-        before, after = ring[k - 1 if k > 0 else n - 1], ring[k + 2 if k + 2 <= n else 1]
-        ux, uy = ax + px - before[0], ay + py - before[1]
-        wx, wy = after[0] - px - bx, after[1] - py - by
-        beyond, within = ux * (by - ay) - uy * (bx - ax), wx * (ay - by) - wy * (ax - bx)
+        before = ring[k - 1 if k > 0 else n - 1]
+        after = ring[k + 2 if k + 2 <= n else 1]
+        ux = ax + px - before[0]
+        uy = ay + py - before[1]
+        wx = after[0] - px - bx
+        wy = after[1] - py - by
+        beyond = ux * (by - ay) - uy * (bx - ax)
+        within = wx * (ay - by) - wy * (ax - bx)
         if abs(beyond) <= tolerance * (abs(ux) + abs(uy)) or abs(within) <= tolerance * (abs(wx) + abs(wy)):
             return False
         if (beyond > 0.0) == (within > 0.0):

@@ -17,7 +17,8 @@ ROOM_M: Final = 3.0
 THINNEST_M: Final = 1e-4
 """A shorter stretch inside a wall only grazes it."""
 
-ASIDE_X_M, ASIDE_Y_M = 7.31e-7, 4.57e-7
+ASIDE_X_M = 7.31e-7
+ASIDE_Y_M = 4.57e-7
 """Each line is moved by this much. So it meets no vertex, and no two walls at the same point."""
 
 _HEAD: Final = 5
@@ -34,14 +35,16 @@ def sort_walls(walls: Floats, covered_m2: float | None = None) -> Floats:
 
     Complexity: O(V log V) for most maps.
     """
-    low, high = walls.min(axis=(0, 1)) - THINNEST_M, walls.max(axis=(0, 1)) + THINNEST_M
+    low = walls.min(axis=(0, 1)) - THINNEST_M
+    high = walls.max(axis=(0, 1)) + THINNEST_M
     side = math.sqrt((covered_m2 or float(np.prod(high - low))) / len(walls))
     columns, rows = (np.floor((high - low) / side).astype(np.int64) + 1).tolist()
     spans = np.floor((np.sort(walls[:, :, 0]) + np.array([-THINNEST_M, THINNEST_M]) - low[0]) / side).astype(np.int64)
     begun, ended = (np.bincount(ends, minlength=columns + 2) for ends in (spans[:, 0].clip(0), spans[:, 1] + 1))
     is_used = np.cumsum(begun - ended)  # the columns that a wall reaches into
     used = (columns * np.arange(rows)[:, None] + np.flatnonzero(is_used[:columns])).ravel()
-    x, y = low[0] + side * (used % columns), low[1] + side * (used // columns)
+    x = low[0] + side * (used % columns)
+    y = low[1] + side * (used // columns)
     boxes = shapely.box(x - THINNEST_M, y - THINNEST_M, x + side + THINNEST_M, y + side + THINNEST_M)
     cells, found = shapely.STRtree(np.asarray(shapely.linestrings(walls))).query(boxes, predicate="intersects")
     starts = _HEAD + rows * columns + 1 + 4 * np.searchsorted(used[cells], np.arange(rows * columns + 1))
@@ -53,7 +56,8 @@ def _clip(start: float, step: float, size: float, first: float, last: float) -> 
     """The part of [first, last] in which ``start + t * step`` lies between 0 and ``size``."""
     if step == 0.0:
         return (first, last) if 0.0 <= start <= size else (1.0, 0.0)
-    one, other = -start / step, (size - start) / step
+    one = -start / step
+    other = (size - start) / step
     return max(first, min(one, other)), min(last, max(one, other))
 
 
@@ -72,29 +76,49 @@ def count_walls(px: float, py: float, qx: float, qy: float, grid: Floats, enough
     """
     if (qx, qy) < (px, py):
         px, py, qx, qy = qx, qy, px, py
-    vx, vy, px, py = qx - px, qy - py, px + ASIDE_X_M, py + ASIDE_Y_M
-    side, columns, rows = grid[2], int(grid[3]), int(grid[4])
-    x, y, dx, dy = (px - grid[0]) / side, (py - grid[1]) / side, vx / side, vy / side
+    vx = qx - px
+    vy = qy - py
+    px = px + ASIDE_X_M
+    py = py + ASIDE_Y_M
+    side = grid[2]
+    columns = int(grid[3])
+    rows = int(grid[4])
+    x = (px - grid[0]) / side
+    y = (py - grid[1]) / side
+    dx = vx / side
+    dy = vy / side
     first, last = _clip(x, dx, columns, 0.0, 1.0)
     first, last = _clip(y, dy, rows, first, last)
-    column, row = min(max(int(x + first * dx), 0), columns - 1), min(max(int(y + first * dy), 0), rows - 1)
-    length_m, count = math.sqrt(vx * vx + vy * vy), 0
-    passed, is_solid = 0.0, False  # the share of the line at the last crossing, and what has followed it
+    column = min(max(int(x + first * dx), 0), columns - 1)
+    row = min(max(int(y + first * dy), 0), rows - 1)
+    length_m = math.sqrt(vx * vx + vy * vy)
+    count = 0
+    # The share of the line at the last crossing, and what has followed it.
+    passed = 0.0
+    is_solid = False
     while first <= last and column < columns and 0 <= row < rows and count < enough:
         right = (column + 1 - x) / dx if dx > 0.0 else 2.0
         onward = (row + (dy > 0.0) - y) / dy if dy != 0.0 else 2.0
-        cell, leaves = _HEAD + row * columns + column, min(right, onward, 1.0)
-        nearest, enters = 2.0, False
+        cell = _HEAD + row * columns + column
+        leaves = min(right, onward, 1.0)
+        nearest = 2.0
+        enters = False
         for k in range(int(grid[cell]), int(grid[cell + 1]), 4):
-            ax, ay, bx, by = grid[k] - px, grid[k + 1] - py, grid[k + 2] - px, grid[k + 3] - py
-            a_side, b_side = vx * ay - vy * ax, vx * by - vy * bx
+            ax = grid[k] - px
+            ay = grid[k + 1] - py
+            bx = grid[k + 2] - px
+            by = grid[k + 3] - py
+            a_side = vx * ay - vy * ax
+            b_side = vx * by - vy * bx
             if (a_side >= 0.0) != (b_side >= 0.0):
                 share = (ax * by - ay * bx) / (b_side - a_side)
                 if passed < share < nearest and share <= leaves:
-                    nearest, enters = share, b_side >= 0.0
+                    nearest = share
+                    enters = b_side >= 0.0
         if nearest <= 1.0:
             count += 0 if enters else _count_stretch((nearest - passed) * length_m)
-            passed, is_solid = nearest, enters
+            passed = nearest
+            is_solid = enters
         elif leaves >= 1.0:
             break
         elif right < onward:

@@ -44,9 +44,11 @@ class TracedLinks(NamedTuple):
 
 def trace_links(environment: Environment, p: ArrayLike, q: ArrayLike) -> TracedLinks:
     """The lines from ``p[i]`` to ``q[i]``, each (n, 2), metres; in a building also those between layers."""
-    starts, ends = np.array(p, dtype=np.float64).reshape(-1, 2), np.array(q, dtype=np.float64).reshape(-1, 2)
+    starts = np.array(p, dtype=np.float64).reshape(-1, 2)
+    ends = np.array(q, dtype=np.float64).reshape(-1, 2)
     if environment.building is None:
-        walls, pieces = _count_walls(environment, starts, ends), np.stack([starts, ends], axis=1)[None]
+        walls = _count_walls(environment, starts, ends)
+        pieces = np.stack([starts, ends], axis=1)[None]
         return TracedLinks(np.hypot(*(ends - starts).T), walls, np.zeros(len(starts)), pieces)
     lines = trace_lines(np.ascontiguousarray(starts), np.ascontiguousarray(ends), environment.layer_table)
     near, far = pieces = lines[:, 2:].reshape(-1, 2, 2, 2).transpose(1, 0, 2, 3)

@@ -115,7 +115,8 @@ def next_speed(speed_m_s: float, told_m_s: float, gain_m_s2: float, brake_m_s2: 
         needs_s = abs(speed_m_s - aim_m_s) / brake_m_s2
         if needs_s >= for_s:
             return speed_m_s - math.copysign(brake_m_s2 * for_s, speed_m_s)
-        speed_m_s, for_s = aim_m_s, for_s - needs_s
+        speed_m_s = aim_m_s
+        for_s = for_s - needs_s
     return speed_m_s + max(-gain_m_s2 * for_s, min(gain_m_s2 * for_s, told_m_s - speed_m_s))
 
 
@@ -127,7 +128,9 @@ def advance(state: BodyState, speed_m_s: float, turning_rad_s: float, for_s: flo
     change_rad_s = dynamics.turn_gain_rad_s2 * for_s
     turning_rad_s = state.turning_rad_s + max(-change_rad_s, min(change_rad_s, turning_rad_s - state.turning_rad_s))
     half_rad = 0.25 * (state.turning_rad_s + turning_rad_s) * for_s
-    x_m, y_m, forth_m = state.x_m, state.y_m, 0.5 * (state.speed_m_s + speed_m_s) * for_s
+    x_m = state.x_m
+    y_m = state.y_m
+    forth_m = 0.5 * (state.speed_m_s + speed_m_s) * for_s
     if forth_m != 0.0:  # many steps need no sine
         x_m += forth_m * math.cos(state.heading_rad + half_rad)
         y_m += forth_m * math.sin(state.heading_rad + half_rad)

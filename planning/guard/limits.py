@@ -29,7 +29,8 @@ CRAWL_M_S: Final = 0.4
 UNSEEN_M_S: Final = 0.3
 """Greatest speed over unseen floor, unless half of the robot's top speed is less."""
 
-BACKS_M, ON_TRACK_M = 1.0, 0.1
+BACKS_M = 1.0
+ON_TRACK_M = 0.1
 """A robot that is blind behind backs out by the first distance at most, and within the second of its own track."""
 
 ASTRAY_M: Final = 0.02
@@ -120,7 +121,8 @@ def backing(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
     """A robot that is blind behind reverses only along its own fresh track, and only to make room for somebody."""
     if not scene.body.backs_m_s or (permitted := tracks.told_m_s >= 0.0).all():
         return
-    track, here = scene.fresh_track, scene.motion.state[:2]
+    track = scene.fresh_track
+    here = scene.motion.state[:2]
     others = (*scene.persons, *(one for one in (scene.scan.passers_by if scene.scan else ()) if not one.creep_m_s))
     if len(track) > 1 and any((np.hypot(*(one.places - here).T) < MEETS_M).any() for one in others):
         capsules = np.column_stack([track[:-1], track[1:], np.full(len(track) - 1, ON_TRACK_M)])
@@ -141,7 +143,8 @@ def stairs(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
     body = scene.body
     front_m = body.radius_m + body.pose_error_m
     for flight in scene.flights:
-        arms, (u, v) = tracks.places - flight.middle, flight.inward
+        arms = tracks.places - flight.middle
+        u, v = flight.inward
         inside_m = arms @ (u, v)
         is_in_line = (np.abs(arms @ (-v, u)) <= 0.5 * flight.width_m) & (inside_m <= ON_STEPS_M)
         if flight.barred_by is None:
@@ -201,6 +204,14 @@ def _spare(hazard: Hazard, scene: Scene, tracks: StoppingTracks) -> Permit:
 def yield_to(hazard: Hazard, tracks: StoppingTracks) -> Bools:
     """On which tracks (n, SPEEDS) the robot stands before somebody from a hazard can touch its front."""
     return give_way(
-        tracks.places, tracks.times_s, tracks.told_m_s, hazard.places, hazard.touch_m, hazard.away_m_s,
-        hazard.age_s, hazard.top_m_s, hazard.creep_m_s, hazard.overtakes,
-    )  # fmt: skip
+        tracks.places,
+        tracks.times_s,
+        tracks.told_m_s,
+        hazard.places,
+        hazard.touch_m,
+        hazard.away_m_s,
+        hazard.age_s,
+        hazard.top_m_s,
+        hazard.creep_m_s,
+        hazard.overtakes,
+    )

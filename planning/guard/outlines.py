@@ -50,7 +50,9 @@ def speed_within(margin: Margin, room_m: float) -> float:
 def room_of_box(box: Box, u: float, v: float, ax: float, ay: float, bx: float, by: float) -> float:
     """The room of a box at the origin that heads along the unit vector (u, v), beside the segment from a to b."""
     centre_m = distance_to_segment(0.0, 0.0, ax, ay, bx, by)
-    half_m, side_m, ahead_m = 0.5 * (box.front_m + box.back_m), box.side_m, 0.5 * (box.front_m - box.back_m)
+    half_m = 0.5 * (box.front_m + box.back_m)
+    side_m = box.side_m
+    ahead_m = 0.5 * (box.front_m - box.back_m)
     ax, ay, bx, by = ax * u + ay * v - ahead_m, ay * u - ax * v, bx * u + by * v - ahead_m, by * u - bx * v
     # The two overlap unless one of three axes separates them.
     gap_m = max(max(min(ax, bx), -max(ax, bx)) - half_m, max(min(ay, by), -max(ay, by)) - side_m)
@@ -62,6 +64,7 @@ def room_of_box(box: Box, u: float, v: float, ax: float, ay: float, bx: float, b
         for x, y in ((ax, ay), (bx, by)):
             gap_m = min(gap_m, math.sqrt(max(abs(x) - half_m, 0.0) ** 2 + max(abs(y) - side_m, 0.0) ** 2))
         for corner in range(4 if length_m > 1e-9 else 0):
-            x, y = half_m if corner < 2 else -half_m, side_m if corner % 2 else -side_m
+            x = half_m if corner < 2 else -half_m
+            y = side_m if corner % 2 else -side_m
             gap_m = min(gap_m, distance_to_segment(x, y, ax, ay, bx, by))
     return max(gap_m + (1.0 - HEADING_ERROR_RAD) * box.radius_m, centre_m)

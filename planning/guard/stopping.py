@@ -50,12 +50,19 @@ class StoppingTracks(NamedTuple):
 
 def track_velocities(body: Body, motion: Motion, wished_m_s: Floats, turnings_rad_s: Floats) -> StoppingTracks:
     """The tracks of a body that is told speeds (n,) and turning rates (n,), and brakes straight on afterwards."""
-    state, dynamics = motion.state, body.dynamics
+    state = motion.state
+    dynamics = body.dynamics
     told_m_s = list_speeds(state.speed_m_s, wished_m_s, dynamics.gain_m_s2 * body.lasts_s)
     found = stop_on_wheels(
-        state, motion.sideways_m_s, dynamics, told_m_s, turnings_rad_s, body.usual_s, _list_endings(body),
+        state,
+        motion.sideways_m_s,
+        dynamics,
+        told_m_s,
+        turnings_rad_s,
+        body.usual_s,
+        _list_endings(body),
         body.outline is not None,
-    )  # fmt: skip
+    )
     return StoppingTracks(*found)
 
 
@@ -73,7 +80,8 @@ def _list_endings(body: Body) -> Floats:
 
 def track_paths(body: Body, motion: Motion, wished_m_s: Floats, paths: Floats) -> StoppingTracks:
     """The tracks of a body that is told speeds (n,) along paths (n, m, 2), and stands at their ends at the latest."""
-    speed_m_s, dynamics = motion.state.speed_m_s, body.dynamics
+    speed_m_s = motion.state.speed_m_s
+    dynamics = body.dynamics
     told_m_s = list_speeds(speed_m_s, wished_m_s, dynamics.gain_m_s2 * (body.late_s + 2.0 * body.lasts_s))
     found = stop_along(paths, motion.fastest_m_s, speed_m_s, dynamics.brake_m_s2, told_m_s, body.late_s, body.obeys_s)
     return StoppingTracks(told_m_s, *found)
@@ -101,22 +109,33 @@ def turning_at(wished_rad_s: float, fastest_m_s: float, level: int) -> float:
 
 @kernel
 def stop_on_wheels(
-    state: BodyState, sideways_m_s: float, dynamics: Dynamics, tried_m_s: Floats, turnings_rad_s: Floats,
-    late_s: float, endings_s: Floats, has_corners: bool,
-) -> tuple[Floats, Floats, Floats, Floats, Floats]:  # fmt: skip
+    state: BodyState,
+    sideways_m_s: float,
+    dynamics: Dynamics,
+    tried_m_s: Floats,
+    turnings_rad_s: Floats,
+    late_s: float,
+    endings_s: Floats,
+    has_corners: bool,
+) -> tuple[Floats, Floats, Floats, Floats, Floats]:
     """The tracks of a body that is in a state after ``late_s``, and then obeys for each of some times (e,)."""
     commands = len(tried_m_s)
     told_m_s = np.empty((len(endings_s) * commands, SPEEDS))
     shape = len(told_m_s), SPEEDS, POINTS
-    places, times_s, speeds_m_s = np.empty((len(told_m_s), SPEEDS, POINTS, 2)), np.empty(shape), np.empty(shape)
+    places = np.empty((len(told_m_s), SPEEDS, POINTS, 2))
+    times_s = np.empty(shape)
+    speeds_m_s = np.empty(shape)
     headings_rad = np.empty((len(told_m_s) if has_corners else 0, SPEEDS, POINTS))
     slides_s = abs(sideways_m_s) / dynamics.brake_m_s2
-    left_x, left_y = -math.sin(state.heading_rad), math.cos(state.heading_rad)
+    left_x = -math.sin(state.heading_rad)
+    left_y = math.cos(state.heading_rad)
     for i in range(len(told_m_s)):
         for k in range(SPEEDS):
             told_m_s[i, k] = tried_m_s[i % commands, k]
             turning_rad_s = turning_at(turnings_rad_s[i % commands], told_m_s[i, 0], k if has_corners else 0)
-            now, time_s, step_s = state, late_s, endings_s[i // commands] / OBEYED
+            now = state
+            time_s = late_s
+            step_s = endings_s[i // commands] / OBEYED
             for point in range(POINTS):
                 slid_s = slides_s if point == POINTS - 1 else min(time_s - late_s, slides_s)
                 slid_m = sideways_m_s * slid_s * (1.0 - 0.5 * slid_s / max(slides_s, 1e-9))
@@ -135,9 +154,14 @@ def stop_on_wheels(
 
 @kernel
 def stop_along(
-    paths: Floats, before_m_s: float, then_m_s: float, brake_m_s2: float, told_m_s: Floats, late_s: float,
+    paths: Floats,
+    before_m_s: float,
+    then_m_s: float,
+    brake_m_s2: float,
+    told_m_s: Floats,
+    late_s: float,
     obeys_s: float,
-) -> tuple[Floats, Floats, Floats]:  # fmt: skip
+) -> tuple[Floats, Floats, Floats]:
     """The places, times and speeds of a body that keeps to a path.
 
     Its driver may gain speed at once, or dawdle. So the body may be at any of the places until it has to stand.
@@ -151,32 +175,42 @@ def stop_along(
         late_s: time until the command takes effect, at most.
         obeys_s: for how long it is obeyed then.
     """
-    shape, is_inert = (len(told_m_s), SPEEDS, POINTS), brake_m_s2 < math.inf
-    places, times_s, speeds_m_s = np.empty((len(told_m_s), SPEEDS, POINTS, 2)), np.empty(shape), np.empty(shape)
+    shape = (len(told_m_s), SPEEDS, POINTS)
+    is_inert = brake_m_s2 < math.inf
+    places = np.empty((len(told_m_s), SPEEDS, POINTS, 2))
+    times_s = np.empty(shape)
+    speeds_m_s = np.empty(shape)
     for i in range(len(told_m_s)):
         for k in range(SPEEDS):
             # The body slows down to the told speed, keeps that, and brakes. Either of the first two may take no time.
-            told, piece, passed_m = told_m_s[i, k], 0, 0.0
+            told = told_m_s[i, k]
+            piece = 0
+            passed_m = 0.0
             first = max(told, then_m_s) if is_inert else told
             slows_s = min((first - told) / brake_m_s2, obeys_s)
             kept = first - slows_s * brake_m_s2 if is_inert else told
             stands_s = late_s + obeys_s + kept / brake_m_s2
             for point in range(POINTS):
                 time_s = stands_s * point / (POINTS - 1)
-                obeyed_s, speed = max(time_s - late_s, 0.0), told
+                obeyed_s = max(time_s - late_s, 0.0)
+                speed = told
                 gone_m = min(time_s, late_s) * max(before_m_s, told) + obeyed_s * first
                 if is_inert:
-                    slowed_s, braked_s = min(obeyed_s, slows_s), max(obeyed_s - obeys_s, 0.0)
+                    slowed_s = min(obeyed_s, slows_s)
+                    braked_s = max(obeyed_s - obeys_s, 0.0)
                     gone_m -= brake_m_s2 * (slowed_s * (obeyed_s - 0.5 * slowed_s) + 0.5 * braked_s**2)
                     speed = max(before_m_s, told) if time_s < late_s else first - brake_m_s2 * (slowed_s + braked_s)
                 while True:
-                    u, v = paths[i, piece + 1, 0] - paths[i, piece, 0], paths[i, piece + 1, 1] - paths[i, piece, 1]
+                    u = paths[i, piece + 1, 0] - paths[i, piece, 0]
+                    v = paths[i, piece + 1, 1] - paths[i, piece, 1]
                     length_m = math.sqrt(u * u + v * v)
                     if passed_m + length_m >= gone_m or piece == paths.shape[1] - 2:
                         break
-                    piece, passed_m = piece + 1, passed_m + length_m
+                    piece = piece + 1
+                    passed_m = passed_m + length_m
                 share = min((gone_m - passed_m) / max(length_m, 1e-12), 1.0)
                 places[i, k, point, 0] = paths[i, piece, 0] + share * u
                 places[i, k, point, 1] = paths[i, piece, 1] + share * v
-                times_s[i, k, point], speeds_m_s[i, k, point] = stands_s if is_inert else time_s, max(speed, 0.0)
+                times_s[i, k, point] = stands_s if is_inert else time_s
+                speeds_m_s[i, k, point] = max(speed, 0.0)
     return places, times_s, speeds_m_s

@@ -56,20 +56,32 @@ def keep_clear(tracks: StoppingTracks, box: Box, obstacles: Floats, margin: Marg
     The body is its box on tracks that have headings, and else its disc. A box that is too near in a door turns on the
     spot only slowly, because an error of a few centimetres decides whether a corner swings away from the jamb.
     """
-    places, speeds_m_s, headings_rad = tracks.places, tracks.speeds_m_s, tracks.headings_rad
-    permitted, x, y, reach_m = np.ones(places.shape[:2], np.bool_), places[0, 0, 0, 0], places[0, 0, 0, 1], 0.0
+    places = tracks.places
+    speeds_m_s = tracks.speeds_m_s
+    headings_rad = tracks.headings_rad
+    permitted = np.ones(places.shape[:2], np.bool_)
+    x = places[0, 0, 0, 0]
+    y = places[0, 0, 0, 1]
+    reach_m = 0.0
     for i in range(len(places)):
         for k in range(SPEEDS):
             for point in range(POINTS):
                 reach_m = max(reach_m, abs(places[i, k, point, 0] - x) + abs(places[i, k, point, 1] - y))
     for o in range(len(obstacles)):
-        ax, ay, bx, by = obstacles[o, 0], obstacles[o, 1], obstacles[o, 2], obstacles[o, 3]
-        needed_m, at_start_m = obstacles[o, 4] + margin.full_m, distance_to_segment(x, y, ax, ay, bx, by)
+        ax = obstacles[o, 0]
+        ay = obstacles[o, 1]
+        bx = obstacles[o, 2]
+        by = obstacles[o, 3]
+        needed_m = obstacles[o, 4] + margin.full_m
+        at_start_m = distance_to_segment(x, y, ax, ay, bx, by)
         for i in range(len(places) if at_start_m < needed_m + reach_m else 0):
             for k in range(SPEEDS):
                 track = places[i, k]
                 for point in range(1, POINTS if permitted[i, k] else 0):
-                    px, py, qx, qy = track[point - 1, 0], track[point - 1, 1], track[point, 0], track[point, 1]
+                    px = track[point - 1, 0]
+                    py = track[point - 1, 1]
+                    qx = track[point, 0]
+                    qy = track[point, 1]
                     if distance_to_segment(qx, qy, ax, ay, bx, by) > needed_m + abs(qx - px) + abs(qy - py):
                         continue
                     least_m = obstacles[o, 4] + margin_at(margin, speeds_m_s[i, k, point])
@@ -98,15 +110,15 @@ def _sweep(
 ) -> tuple[float, float]:
     """The room of a box beside a segment before a step from the origin, and the least during that step."""
     parts = 1 + int(max(abs(turn_rad[1] - turn_rad[0]) / SWEPT_RAD, (abs(dx) + abs(dy)) / box.side_m))
-    before_m, least_m = 0.0, math.inf
+    before_m = 0.0
+    least_m = math.inf
     for part in range(parts + 1):
-        x, y, heading_rad = (
-            dx * part / parts,
-            dy * part / parts,
-            turn_rad[0] + (turn_rad[1] - turn_rad[0]) * part / parts,
-        )
+        x = dx * part / parts
+        y = dy * part / parts
+        heading_rad = turn_rad[0] + (turn_rad[1] - turn_rad[0]) * part / parts
         room_m = room_of_box(box, math.cos(heading_rad), math.sin(heading_rad), ax - x, ay - y, bx - x, by - y)
-        before_m, least_m = before_m if part else room_m, min(least_m, room_m)
+        before_m = before_m if part else room_m
+        least_m = min(least_m, room_m)
     return before_m, least_m
 
 
@@ -120,9 +132,17 @@ def approach_m(away_m_s: float, top_m_s: float, within_s: float) -> float:
 
 @kernel
 def give_way(
-    places: Floats, times_s: Floats, told_m_s: Floats, sources: Floats, touch_m: Floats, away_m_s: Floats,
-    age_s: float, top_m_s: float, creep_m_s: float, overtakes: bool,
-) -> Bools:  # fmt: skip
+    places: Floats,
+    times_s: Floats,
+    told_m_s: Floats,
+    sources: Floats,
+    touch_m: Floats,
+    away_m_s: Floats,
+    age_s: float,
+    top_m_s: float,
+    creep_m_s: float,
+    overtakes: bool,
+) -> Bools:
     """On which tracks a robot stands before somebody can touch its front.
 
     The arguments from ``sources`` on are those of a :class:`planning.guard.scene.Hazard`.
@@ -130,15 +150,20 @@ def give_way(
     permitted = np.ones(places.shape[:2], np.bool_)
     for i in range(len(places)):
         for k in range(SPEEDS):
-            track, is_exempt = places[i, k], creep_m_s > 0.0 and abs(told_m_s[i, k]) <= creep_m_s
+            track = places[i, k]
+            is_exempt = creep_m_s > 0.0 and abs(told_m_s[i, k]) <= creep_m_s
             for point in range(1, 0 if is_exempt else POINTS):
-                u, v = track[point, 0] - track[point - 1, 0], track[point, 1] - track[point - 1, 1]
-                step_m, time_s = math.sqrt(u * u + v * v), times_s[i, k, point]
+                u = track[point, 0] - track[point - 1, 0]
+                v = track[point, 1] - track[point - 1, 1]
+                step_m = math.sqrt(u * u + v * v)
+                time_s = times_s[i, k, point]
                 if step_m <= STANDS_M_S * (time_s - times_s[i, k, point - 1]) + 1e-9 or not permitted[i, k]:
                     continue
                 for h in range(len(sources)):
-                    dx, dy = sources[h, 0] - track[point - 1, 0], sources[h, 1] - track[point - 1, 1]
-                    ahead_m, aside_m = (dx * u + dy * v) / step_m, abs(dx * v - dy * u) / step_m
+                    dx = sources[h, 0] - track[point - 1, 0]
+                    dy = sources[h, 1] - track[point - 1, 1]
+                    ahead_m = (dx * u + dy * v) / step_m
+                    aside_m = abs(dx * v - dy * u) / step_m
                     ahead_m -= min(max(ahead_m, 0.0), step_m)  # from the nearest point of the step
                     gap_m = math.sqrt(ahead_m * ahead_m + aside_m * aside_m)
                     if overtakes and ahead_m < 0.0:  # the nearest part of the front is beside the robot
@@ -153,28 +178,34 @@ def give_way(
 
 @kernel
 def swing_clear(
-    tracks: StoppingTracks, radius_m: float, sources: Floats, touch_m: Floats, away_m_s: Floats, age_s: float,
+    tracks: StoppingTracks,
+    radius_m: float,
+    sources: Floats,
+    touch_m: Floats,
+    away_m_s: Floats,
+    age_s: float,
     top_m_s: float,
-) -> Bools:  # fmt: skip
+) -> Bools:
     """On which tracks with headings a robot ends each turn before somebody can step into its disc.
 
     A turn counts if it can swing a corner towards somebody whom the robot drives away from. The arguments from
     ``sources`` on are as for :func:`give_way`.
     """
-    places, times_s, headings_rad = tracks.places, tracks.times_s, tracks.headings_rad
+    places = tracks.places
+    times_s = tracks.times_s
+    headings_rad = tracks.headings_rad
     permitted = np.ones(places.shape[:2], np.bool_)
     for i in range(len(headings_rad)):
         for k in range(SPEEDS):
             for point in range(POINTS - 1, 0, -1):
-                swing_m, time_s = (
-                    radius_m * abs(headings_rad[i, k, point] - headings_rad[i, k, point - 1]),
-                    times_s[i, k, point],
-                )
+                swing_m = radius_m * abs(headings_rad[i, k, point] - headings_rad[i, k, point - 1])
+                time_s = times_s[i, k, point]
                 speed_m_s = max(-AWAY * tracks.speeds_m_s[i, k, point], STANDS_M_S)
                 if swing_m <= speed_m_s * (time_s - times_s[i, k, point - 1]) + 1e-9 or not permitted[i, k]:
                     continue
                 for h in range(len(sources)):
-                    dx, dy = sources[h, 0] - places[i, k, point, 0], sources[h, 1] - places[i, k, point, 1]
+                    dx = sources[h, 0] - places[i, k, point, 0]
+                    dy = sources[h, 1] - places[i, k, point, 1]
                     if math.sqrt(dx * dx + dy * dy) - touch_m[h] < approach_m(away_m_s[h], top_m_s, age_s + time_s):
                         permitted[i, k] = False
                         break

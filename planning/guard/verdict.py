@@ -72,11 +72,17 @@ def judge(scene: Scene, commands: Commands) -> Verdict:
 
     Complexity: O(n) for each obstacle, hazard and capsule of ground within reach, and O(1) for every other one.
     """
-    body, dynamics = scene.body, scene.body.dynamics
+    body = scene.body
+    dynamics = scene.body.dynamics
     wished_m_s, turnings_rad_s = bound_commands(
-        commands.speeds_m_s, commands.turnings_rad_s, dynamics.top_m_s, body.most_reverse_m_s, dynamics.turning_rad_s,
-        dynamics.wheel_m_s, dynamics.axle_m,
-    )  # fmt: skip
+        commands.speeds_m_s,
+        commands.turnings_rad_s,
+        dynamics.top_m_s,
+        body.most_reverse_m_s,
+        dynamics.turning_rad_s,
+        dynamics.wheel_m_s,
+        dynamics.axle_m,
+    )
     if commands.paths is None:
         tracks = track_velocities(body, scene.motion, wished_m_s, turnings_rad_s)
     else:
@@ -85,7 +91,8 @@ def judge(scene: Scene, commands: Commands) -> Verdict:
         paths[:, 0] = scene.motion.state[:2]
         tracks = track_paths(body, scene.motion, wished_m_s * is_sound, paths)
     permits = [(limit.__name__, permit) for limit in limits.LIMITS for permit in limit(scene, tracks)]
-    permitted, may_move = np.ones(tracks.told_m_s.shape, np.bool_), True
+    permitted = np.ones(tracks.told_m_s.shape, np.bool_)
+    may_move = True
     for _, permit in permits:
         may_move &= permit.speeds is not None
         permitted &= False if permit.speeds is None else permit.speeds
@@ -104,7 +111,8 @@ def turning_s(scene: Scene) -> float:
 
     A robot with corners needs room for its disc wherever it may have stopped, since its scanner may not see behind it.
     """
-    (x, y, *_), body = scene.motion.state, scene.body
+    x, y, *_ = scene.motion.state
+    body = scene.body
     if body.outline is not None and distance_to_capsules(x, y, scene.walls) < body.wall_m + scene.motion.astray_m:
         return 0.0
     tracks = track_velocities(scene.body, scene.motion, np.zeros(1), np.zeros(1))
@@ -115,7 +123,8 @@ def turning_s(scene: Scene) -> float:
 def length_on_ground(scene: Scene, path: Floats) -> float:
     """How many metres of a path (m, 2) a driver may be given. It might follow them to the end, so all are on ground."""
     along_m = np.append(0.0, np.cumsum(np.hypot(*np.diff(path, axis=0).T)))
-    samples_m, passed_m = np.append(np.arange(SAMPLE_M, along_m[-1], SAMPLE_M), along_m[-1]), 0.0
+    samples_m = np.append(np.arange(SAMPLE_M, along_m[-1], SAMPLE_M), along_m[-1])
+    passed_m = 0.0
     xs, ys = (np.interp(samples_m, along_m, axis).tolist() for axis in path.T)
     for sample_m, x, y in zip(samples_m.tolist(), xs, ys, strict=True):
         if not distance_to_capsules(x, y, scene.ground) <= 1e-9 - scene.body.ground_m:
@@ -126,11 +135,17 @@ def length_on_ground(scene: Scene, path: Floats) -> float:
 
 @kernel
 def bound_commands(
-    speeds_m_s: Floats, turnings_rad_s: Floats, top_m_s: float, reverse_m_s: float, most_rad_s: float,
-    wheel_m_s: float, axle_m: float,
-) -> tuple[Floats, Floats]:  # fmt: skip
+    speeds_m_s: Floats,
+    turnings_rad_s: Floats,
+    top_m_s: float,
+    reverse_m_s: float,
+    most_rad_s: float,
+    wheel_m_s: float,
+    axle_m: float,
+) -> tuple[Floats, Floats]:
     """Speeds (n,) and turning rates (n,) that the body can have. No wheel is too fast, and turning goes first."""
-    speeds, turnings = np.zeros(len(speeds_m_s)), np.zeros(len(speeds_m_s))
+    speeds = np.zeros(len(speeds_m_s))
+    turnings = np.zeros(len(speeds_m_s))
     for i in range(min(len(speeds_m_s), len(turnings_rad_s))):
         if not (math.isnan(speeds_m_s[i]) or math.isnan(turnings_rad_s[i])):
             turnings[i] = max(-most_rad_s, min(turnings_rad_s[i], most_rad_s))
@@ -145,7 +160,8 @@ def find_fastest(permitted: Bools, told_m_s: Floats, speeds_m_s: Floats, may_tur
 
     With ``may_turn``, every track is permitted on which the body stands all the time.
     """
-    levels, allowed_m_s = np.full(len(permitted), SPEEDS), np.zeros(len(permitted))
+    levels = np.full(len(permitted), SPEEDS)
+    allowed_m_s = np.zeros(len(permitted))
     for i in range(len(permitted)):
         for k in range(SPEEDS):
             stands = may_turn and told_m_s[i, k] == 0.0

@@ -37,7 +37,8 @@ class CoverProblem(NamedTuple):
 
 def improve_cover(problem: CoverProblem, posts: Sequence[int]) -> list[int] | None:
     """Posts that are joined, after one round over pairs of robots; None if it finds none. O(k p² n)."""
-    chosen, is_joined = [*posts], False
+    chosen = [*posts]
+    is_joined = False
     count = len(chosen)
     for robots in combinations(range(count), min(count, 2)) if count <= ALL_PAIRS else _pair_up(problem, posts):
         costs, rows = _price(problem, chosen, robots)
@@ -61,7 +62,9 @@ def _pair_up(problem: CoverProblem, posts: Sequence[int]) -> list[tuple[int, ...
 
 def _price(problem: CoverProblem, posts: Sequence[int], robots: Sequence[int]) -> tuple[Floats, list[Ints]]:
     """The cost of each choice of one or two robots while the others stay, and the posts along its axes."""
-    linked, weights, taken = problem.linked, problem.weights, [0]
+    linked = problem.linked
+    weights = problem.weights
+    taken = [0]
     for robot, post in enumerate(posts):
         if robot not in robots:
             weights = weights * problem.misses[robot][post]
@@ -74,7 +77,9 @@ def _price(problem: CoverProblem, posts: Sequence[int], robots: Sequence[int]) -
     costs = [problem.costs[robot, own] for robot, own in zip(robots, rows, strict=True)]
     if len(robots) == 1:
         return np.where(touches[:, rows[0]].all(axis=0), misses[0] @ weights + costs[0], np.inf), rows
-    first, second, pairs = touches[:, rows[0], None], touches[:, None, rows[1]], np.ix_(*rows)
+    first = touches[:, rows[0], None]
+    second = touches[:, None, rows[1]]
+    pairs = np.ix_(*rows)
     is_joined = (first | second).all(axis=0) & (linked[pairs] | (first & second).any(axis=0))
     total = (misses[0] * weights) @ misses[1].T + costs[0][:, None] + costs[1]
     return np.where(is_joined & problem.is_apart[pairs], total, np.inf), rows

@@ -10,7 +10,9 @@ from planning.kernel import callee, kernel
 from planning.links.link_kernels import LinkTables, linked_from, locate
 from planning.links.link_model import LinkModel
 
-UNKNOWN, SEEN, HIDDEN = 0, 1, -1
+UNKNOWN = 0
+SEEN = 1
+HIDDEN = -1
 """What is known of a link."""
 
 
@@ -70,7 +72,8 @@ def _join(team: Floats, sight: Int8s, joined: Bools, links: LinkTables) -> None:
     waiting = np.empty(len(team), dtype=np.int64)
     joined[:] = False
     joined[0] = True
-    waiting[0], size = 0, 1
+    waiting[0] = 0
+    size = 1
     while size > 0:
         size -= 1
         i = waiting[size]

@@ -50,7 +50,10 @@ BESIDE_SHARE: Final = 1.0 / 6.0
 @callee
 def _passes(px: float, py: float, qx: float, qy: float, x: float, y: float, gap: float) -> bool:
     """Whether the segment from p to q comes within ``gap`` of the point (x, y)."""
-    vx, vy, x, y = qx - px, qy - py, x - px, y - py
+    vx = qx - px
+    vy = qy - py
+    x = x - px
+    y = y - py
     share = min(max((vx * x + vy * y) / max(vx * vx + vy * vy, 1e-300), 0.0), 1.0)
     return math.hypot(x - share * vx, y - share * vy) <= gap
 
@@ -63,8 +66,12 @@ def carries(px: float, py: float, qx: float, qy: float, max_length: float, dead:
         return False
     rest = 0.5 * (1.0 - ALONG)
     for row in range(len(dead)):
-        ax, ay, bx, by = dead[row, 0], dead[row, 1], dead[row, 2], dead[row, 3]
-        dx, dy = rest * (bx - ax), rest * (by - ay)
+        ax = dead[row, 0]
+        ay = dead[row, 1]
+        bx = dead[row, 2]
+        by = dead[row, 3]
+        dx = rest * (bx - ax)
+        dy = rest * (by - ay)
         gap = min(BESIDE_M, BESIDE_SHARE * math.hypot(bx - ax, by - ay))
         # A straight link that passes both ends of the middle part is near to all of that part.
         if _passes(px, py, qx, qy, ax + dx, ay + dy, gap) and _passes(px, py, qx, qy, bx - dx, by - dy, gap):
@@ -80,7 +87,10 @@ def _carries_across(px: float, py: float, qx: float, qy: float, max_length: floa
         return False
     for row in range(len(dead)):
         for first in range(0, 3, 2):
-            ax, ay, bx, by = dead[row, first], dead[row, first + 1], dead[row, 2 - first], dead[row, 3 - first]
+            ax = dead[row, first]
+            ay = dead[row, first + 1]
+            bx = dead[row, 2 - first]
+            by = dead[row, 3 - first]
             if math.hypot(ax - px, ay - py) <= BESIDE_M and math.hypot(bx - qx, by - qy) <= BESIDE_M:
                 return False
     return True
@@ -105,9 +115,11 @@ def locate(x: float, y: float, links: LinkTables) -> tuple[int, int]:
     O(R) lines of sight for R routers.
     """
     triangles, max_length, dead, routers, walls, radio, layers = links
-    triangle, groups = find_triangle(x, y, triangles[0], triangles[2], triangles[3]), 0
+    triangle = find_triangle(x, y, triangles[0], triangles[2], triangles[3])
+    groups = 0
     for row in range(len(routers)):
-        u, v = routers[row, 0], routers[row, 1]
+        u = routers[row, 0]
+        v = routers[row, 1]
         if abs(u - x) > APART_M and len(layers):
             is_linked = _links_across(x, y, u, v, links)
         else:

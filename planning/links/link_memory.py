@@ -23,7 +23,8 @@ class LinkMemory:
     """
 
     def __init__(self, placements: Floats, links: LinkModel) -> None:
-        self._links, self._among = links, links.matrix(placements)
+        self._links = links
+        self._among = links.matrix(placements)
         self._row = lru_cache(KEPT_POINTS)(lambda x, y: links.between([(x, y)], placements)[0])
 
     def matrix(self, points: Floats) -> Bools:

@@ -197,7 +197,8 @@ class LinkModel:
 
     def between(self, points: ArrayLike, others: ArrayLike) -> Bools:
         """Which of ``points`` (m, 2) are linked without a router with which ``others`` (n, 2): (m, n) bool."""
-        rows, columns = _read(points), _read(others)
+        rows = _read(points)
+        columns = _read(others)
         if self.radio is None:
             return self.restrict(visible_places(rows, columns, self.sight.triangles), rows, columns)
         return self._carrying(heard_places(rows, columns, *self._radio_tables, False), rows, columns)
@@ -227,7 +228,8 @@ class LinkModel:
         """Direct links (m, n) between ``points`` (m, 2) and ``others`` (n, 2), together with all links over routers."""
         if not self.working_routers:
             return direct
-        routers, linked = self.tables[3], direct.copy()
+        routers = self.tables[3]
+        linked = direct.copy()
         near_points, near_others = (self.between(routers[:, :2], ends) for ends in (points, others))
         for group in np.unique(routers[:, 2]):
             members = routers[:, 2] == group
@@ -236,7 +238,8 @@ class LinkModel:
 
     def linked(self, points: ArrayLike, others: ArrayLike) -> Bools:
         """Which of ``points`` (m, 2) are linked with which ``others`` (n, 2), directly or over routers: (m, n) bool."""
-        rows, columns = _read(points), _read(others)
+        rows = _read(points)
+        columns = _read(others)
         return self.add_routers(self.between(rows, columns), rows, columns)
 
 

@@ -30,5 +30,6 @@ def find_nearest_links(starts_m: Floats, ends_m: Floats, within_m: float) -> tup
                 for j in range(rows.shape[1]):
                     square = starts_m[row, i] ** 2 + ends_m[row, j] ** 2
                     if square < squares[i, j]:
-                        rows[i, j], squares[i, j] = row, square
+                        rows[i, j] = row
+                        squares[i, j] = square
     return rows, np.sqrt(squares)

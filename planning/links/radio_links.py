@@ -72,7 +72,8 @@ class RadioLinks:
 
     def table(self, bounds: tuple[float, float, float, float]) -> Floats:
         """The same as one flat array for the kernels, without the places beyond the bounds of a map, metres."""
-        known, places = self.known, np.array(self.known.places).reshape(-1, 3)
+        known = self.known
+        places = np.array(self.known.places).reshape(-1, 3)
         is_inside = (places[:, :2] > np.subtract(bounds[:2], PLACE_M)) & (places[:, :2] < np.add(bounds[2:], PLACE_M))
         places = places[is_inside.all(axis=1)]
         places = _within_most_cells(places)
@@ -102,14 +103,19 @@ def _within_most_cells(places: Floats) -> Floats:
 @borrowing
 @callee
 def _add_up_places_db(px: float, py: float, qx: float, qy: float, length_m: float, table: Floats) -> float:
-    columns, rows = int(table[_COLUMNS]), int(table[_ROWS])
+    columns = int(table[_COLUMNS])
+    rows = int(table[_ROWS])
     if columns == 0:
         return 0.0
-    steps, total_db = 1 + int(STEPS_PER_PLACE * length_m / PLACE_M), 0.0
-    dx, dy = (qx - px) / (steps * PLACE_M), (qy - py) / (steps * PLACE_M)
-    x, y = px / PLACE_M - table[_X] + 0.5 * dx, py / PLACE_M - table[_Y] + 0.5 * dy
+    steps = 1 + int(STEPS_PER_PLACE * length_m / PLACE_M)
+    total_db = 0.0
+    dx = (qx - px) / (steps * PLACE_M)
+    dy = (qy - py) / (steps * PLACE_M)
+    x = px / PLACE_M - table[_X] + 0.5 * dx
+    y = py / PLACE_M - table[_Y] + 0.5 * dy
     for step in range(steps):
-        column, row = x + step * dx, y + step * dy
+        column = x + step * dx
+        row = y + step * dy
         if 0.0 <= column < columns and 0.0 <= row < rows:
             total_db += table[_HEAD + int(row) * columns + int(column)]
     return total_db * length_m / (steps * PLACE_M)
@@ -185,6 +191,9 @@ def heard_places(points: Floats, others: Floats, walls: Floats, table: Floats, l
             if are_same and j < i:
                 heard[i, j] = heard[j, i]
             else:
-                px, py, qx, qy = points[i, 0], points[i, 1], others[j, 0], others[j, 1]
+                px = points[i, 0]
+                py = points[i, 1]
+                qx = others[j, 0]
+                qy = others[j, 1]
                 heard[i, j] = _spare_anywhere_db(px, py, qx, qy, walls, table, layers) >= 0.0
     return heard

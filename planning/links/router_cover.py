@@ -54,7 +54,8 @@ def _extend(linked: Bools, values: Floats, choice: _Choice, most: int) -> dict[_
     labels = np.asarray(component_labels(np.ascontiguousarray(linked[np.ix_(taken, taken)])))
     joins = np.all([linked[taken][labels == label].any(axis=0) for label in np.unique(labels)], axis=0)
     joins[taken] = False
-    sites, served = np.flatnonzero(joins), values[joins]
+    sites = np.flatnonzero(joins)
+    served = values[joins]
     means = np.maximum(served, values[taken].max(axis=0), out=served).mean(axis=1)
     best = np.argsort(-means, kind="stable")[:most]
     return {tuple(sorted([*choice, int(sites[row])])): float(means[row]) for row in best}
@@ -68,7 +69,8 @@ def _improve(linked: Bools, values: Floats, choice: _Choice, value: float) -> tu
             moves |= _extend(linked, values, choice[:row] + choice[row + 1 :], 1)
         if moves[best := max(moves, key=moves.__getitem__)] <= value:
             return choice, value
-        choice, value = best, moves[best]
+        choice = best
+        value = moves[best]
 
 
 def count_relays_between(first: Bools, among: Bools, last: Bools, most: int) -> Ints:
@@ -83,7 +85,8 @@ def count_relays_between(first: Bools, among: Bools, last: Bools, most: int) -> 
     Complexity: O(s p (p + n)) for each relay.
     """
     counts = np.zeros((len(first), last.shape[1]), dtype=np.int64)
-    reached, newest = first.copy(), first
+    reached = first.copy()
+    newest = first
     for relays in range(1, most + 1):
         if not newest.any():
             break

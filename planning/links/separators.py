@@ -25,7 +25,8 @@ def separating_nodes(linked: Bools, source: int, target: int) -> list[int] | Non
         while waiting:
             node = waiting.bit_length() - 1
             new = neighbours[node] & ~(reached | without)
-            reached, waiting = reached | new, waiting ^ (1 << node) | new
+            reached = reached | new
+            waiting = waiting ^ (1 << node) | new
         return reached
 
     if not reach(0) >> target & 1:

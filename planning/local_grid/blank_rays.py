@@ -11,7 +11,8 @@ from planning.arrays import Bools, Floats
 from planning.environment.ray_cast import cast_rays
 from planning.kernel import kernel
 
-DUE, GRAZING_RAD = 0.8, math.radians(20.0)
+DUE = 0.8
+GRAZING_RAD = math.radians(20.0)
 """An echo is due from a wall within this share of the scanner's reach, unless the ray meets it at a flatter angle."""
 
 MOST_DUE: Final = 0.25
@@ -44,7 +45,12 @@ def explain_blanks(
 
 @kernel
 def _explain(angles_rad: Floats, ranges_m: Floats, plan_m: Floats, reach_m: float) -> Floats:
-    free_m, rays, begin, blank, near, due = ranges_m.copy(), len(ranges_m), 0, 0, 0, 0
+    free_m = ranges_m.copy()
+    rays = len(ranges_m)
+    begin = 0
+    blank = 0
+    near = 0
+    due = 0
     step_rad = abs(angles_rad[min(1, rays - 1)] - angles_rad[0])
     while begin < rays and ranges_m[begin] == math.inf:  # a run may go on over the end of the scan
         begin += 1
@@ -54,7 +60,9 @@ def _explain(angles_rad: Floats, ranges_m: Floats, plan_m: Floats, reach_m: floa
             free_m[step % rays] = wall_m = plan_m[degree]
             is_steep = abs(plan_m[(degree + 1) % 360] - wall_m) * math.tan(GRAZING_RAD) < wall_m * _STEP_RAD
             is_near = wall_m < DUE * reach_m
-            blank, near, due = blank + 1, near + int(is_near), due + int(is_near and is_steep)
+            blank = blank + 1
+            near = near + int(is_near)
+            due = due + int(is_near and is_steep)
         else:
             due = near if blank * step_rad > WIDE_RAD else due
             for back in range(blank if due > MOST_DUE * blank else 0):
@@ -70,7 +78,8 @@ def find_cover(origin: tuple[float, float], angles_rad: Floats, fails: Bools, wa
     order = np.roll(np.arange(len(fails)), -int(fails.argmin()))  # a run may go on over the end of the scan
     runs = np.cumsum(~fails[order])[fails[order]]
     widths_rad = np.bincount(runs)[runs] * np.median(np.abs(angles_rad - np.roll(angles_rad, 1)))
-    failed_rad, away_m = angles_rad[order[fails[order]]], np.arange(BODY_M, reach_m, LEG_M)[:, None]
+    failed_rad = angles_rad[order[fails[order]]]
+    away_m = np.arange(BODY_M, reach_m, LEG_M)[:, None]
     plan_m = cast_rays(origin, 0.0, 360, reach_m, walls[:, :4].reshape(-1, 2, 2), ())
     fits = (away_m * widths_rad >= BODY_M) & (
         away_m + BODY_M < plan_m[np.rint(failed_rad / _STEP_RAD).astype(int) % 360]
@@ -90,7 +99,8 @@ def sample_gaps(
 @kernel
 def _sample_gaps(angles_rad: Floats, from_m: float, until_m: float, least_rad: float) -> Floats:
     rings = max(int((until_m - from_m) / LEG_M) + 1, 0)
-    points, count = np.empty((rings * (int(2.0 * math.pi * until_m / LEG_M) + 1), 2)), 0
+    points = np.empty((rings * (int(2.0 * math.pi * until_m / LEG_M) + 1), 2))
+    count = 0
     for ray in range(len(angles_rad)):
         gap_rad = (angles_rad[ray + 1] if ray + 1 < len(angles_rad) else angles_rad[0] + 2.0 * math.pi) - angles_rad[
             ray
@@ -100,6 +110,7 @@ def _sample_gaps(angles_rad: Floats, from_m: float, until_m: float, least_rad: f
             across = int(gap_rad * away_m / LEG_M)
             for step in range(across):
                 angle_rad = angles_rad[ray] + gap_rad * (step + 0.5) / across
-                points[count, 0], points[count, 1] = away_m * math.cos(angle_rad), away_m * math.sin(angle_rad)
+                points[count, 0] = away_m * math.cos(angle_rad)
+                points[count, 1] = away_m * math.sin(angle_rad)
                 count += 1
     return points[:count].copy()

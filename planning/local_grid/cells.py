@@ -16,7 +16,9 @@ and in how many scans echoes have come from well behind it, while nothing was kn
 
 BLANK: Final = (-math.inf, -math.inf, math.inf, 0.0)
 
-GONE_S, FADES_S, KEPT_S = 3.0, 6.0, 30.0
+GONE_S = 3.0
+FADES_S = 6.0
+KEPT_S = 30.0
 """Thin and dark things miss many scans in a row. So a thing is forgotten only if it has not been hit for the first time
 while echoes come from behind it, for the second while any rays pass it, or for the third while it is hidden."""
 
@@ -32,13 +34,16 @@ def mark_rays(
     """Note r rays. Each shows the cells free between two lengths (r,), and proves them empty up to a third."""
     size = len(cells)
     for ray in range(len(starts)):
-        dx, dy = math.cos(angles_rad[ray]), math.sin(angles_rad[ray])
+        dx = math.cos(angles_rad[ray])
+        dy = math.sin(angles_rad[ray])
         along = first[ray]
         while along < free[ray]:
-            x, y = starts[ray, 0] + along * dx, starts[ray, 1] + along * dy
+            x = starts[ray, 0] + along * dx
+            y = starts[ray, 1] + along * dy
             if not (0.0 <= x < size and 0.0 <= y < size):
                 break
-            i, j = int(x), int(y)
+            i = int(x)
+            j = int(y)
             along += 0.5
             if cells[i, j, FREE] == time_s:
                 continue
@@ -80,7 +85,9 @@ def mark_hits(cells: Floats, hits: Floats, margins: Floats, time_s: float) -> No
     """Note hits (h, 2) in all cells within their margins (h,)."""
     size = len(cells)
     for hit in range(len(hits)):
-        x, y, margin = hits[hit, 0], hits[hit, 1], margins[hit]
+        x = hits[hit, 0]
+        y = hits[hit, 1]
+        margin = margins[hit]
         if not (0.0 <= x < size and 0.0 <= y < size):
             continue
         for i in range(max(int(x - margin), 0), min(int(x + margin) + 1, size)):
@@ -101,9 +108,11 @@ def read_since(cells: Floats, i: int, j: int, time_s: float) -> float:
 @kernel
 def read_cells(cells: Floats, points: Floats, time_s: float) -> Floats:
     """The values (4, p) at some points (p, 2) and a time. Nothing is known beyond the grid."""
-    values, size = np.empty((4, len(points))), len(cells)
+    values = np.empty((4, len(points)))
+    size = len(cells)
     for row in range(len(points)):
-        x, y = points[row, 0], points[row, 1]
+        x = points[row, 0]
+        y = points[row, 1]
         is_inside = 0.0 <= x < size and 0.0 <= y < size
         for value in range(4):
             values[value, row] = cells[int(x), int(y), value] if is_inside else BLANK[value]
@@ -115,7 +124,9 @@ def read_cells(cells: Floats, points: Floats, time_s: float) -> Floats:
 @kernel
 def find_edge(cells: Floats, x: float, y: float, reach: float, since_s: float) -> Floats:
     """The middles (e, 2) of the patches of 2 × 2 cells that no ray has passed since a time, and that border on one."""
-    found, count, size = np.empty((int(2.0 * reach + 2.0) ** 2, 2)), 0, len(cells)
+    found = np.empty((int(2.0 * reach + 2.0) ** 2, 2))
+    count = 0
+    size = len(cells)
     for i in range(max(int(x - reach), 2), min(int(x + reach) + 1, size - 2)):
         for j in range(max(int(y - reach), 2), min(int(y + reach) + 1, size - 2)):
             within_s = max(cells[i, j, FREE], cells[i - 1, j, FREE], cells[i, j - 1, FREE], cells[i - 1, j - 1, FREE])
@@ -124,6 +135,7 @@ def find_edge(cells: Floats, x: float, y: float, reach: float, since_s: float) -
                 across_s = max(cells[i - 2, j + k, FREE], cells[i + 1, j + k, FREE])
                 beside_s = max(beside_s, across_s, cells[i + k, j - 2, FREE], cells[i + k, j + 1, FREE])
             if beside_s >= since_s and (i - x) ** 2 + (j - y) ** 2 <= reach**2:
-                found[count, 0], found[count, 1] = i, j
+                found[count, 0] = i
+                found[count, 1] = j
                 count += 1
     return found[:count].copy()

@@ -32,7 +32,8 @@ from planning.local_grid.cells import (
 CELL_M: Final = 0.1
 """A ray shows a whole cell free, so a gap between rays that is narrower than a leg does not count."""
 
-SIZE, ROAMS = 220, 20
+SIZE = 220
+ROAMS = 20
 """The cells along the grid, and how many of them the robot may be off its middle."""
 
 REACH_M: Final = CELL_M * (SIZE // 2 - ROAMS)
@@ -40,7 +41,8 @@ REACH_M: Final = CELL_M * (SIZE // 2 - ROAMS)
 SKEW_RAD: Final = 0.025
 """The error of a ray's direction. It widens the margin of a far hit."""
 
-EMPTY_SCANS, SETTLES_S = 2, 1.5
+EMPTY_SCANS = 2
+SETTLES_S = 1.5
 """Floor was empty if so many scans have proved it. What comes onto it is fixed only after this time, which tells it
 from somebody who moves at 0.1 m/s."""
 
@@ -80,7 +82,8 @@ class LocalGrid:
         A ray without an echo shows nothing within the scanner's least range.
         """
         self._centre(starts[len(starts) // 2])
-        first, free = np.where(echoes, 0.0, least_m / CELL_M), free_m / CELL_M
+        first = np.where(echoes, 0.0, least_m / CELL_M)
+        free = free_m / CELL_M
         proven = find_proven(angles_rad, free * echoes, self.margin_m / CELL_M)
         mark_rays(self._cells, self._in_cells(starts), angles_rad, first, free, proven, time_s)
 
@@ -113,7 +116,8 @@ class LocalGrid:
 
     def find_passed(self, first: Ints, size: int, since_s: float) -> Bools:
         """Which cells (size, size) a ray has passed since a time, from the located cell (2,) on."""
-        passed, (i, j) = np.zeros((size, size), np.bool_), (first - self._scrolled).tolist()
+        passed = np.zeros((size, size), np.bool_)
+        i, j = (first - self._scrolled).tolist()
         if min(i, j) >= 0 and max(i, j) + size <= len(self._cells):
             np.greater_equal(self._cells[i : i + size, j : j + size, FREE], since_s, out=passed)
         return passed
@@ -129,7 +133,8 @@ class LocalGrid:
         off = [math.floor(value) - SIZE // 2 for value in self._in_cells(origin).tolist()]
         if len(self._cells) and max(map(abs, off)) <= ROAMS:
             return
-        before, self._cells = self._cells, np.tile(BLANK, (SIZE, SIZE, 1))
+        before = self._cells
+        self._cells = np.tile(BLANK, (SIZE, SIZE, 1))
         if max(map(abs, off)) < len(before):
             to, of = (tuple(slice(max(sign * by, 0), SIZE + min(sign * by, 0)) for by in off) for sign in (-1, 1))
             self._cells[to] = before[of]

@@ -18,16 +18,20 @@ from planning.kernel import borrowing, callee, kernel
 from planning.local_grid.grid import CELL_M, LocalGrid
 from planning.segments import distance_to_segment
 
-NODES, BLOCK = 128, 4
+NODES = 128
+BLOCK = 4
 """The nodes along the window, and along one of the blocks that other evidence rules out as a whole."""
 
 FORGETS_S: Final = 0.6
 """After a longer time without a scan, somebody may be anywhere."""
 
-BESIDE_WALL, BESIDE_HIT, BESIDE_NODE = 1.5, 4, 3
+BESIDE_WALL = 1.5
+BESIDE_HIT = 4
+BESIDE_NODE = 3
 """In cells: the least distance from a walker's centre to a wall, and the greatest to a hit on them or their node."""
 
-STRAIGHT, DIAGONAL = 0.92, 1.3
+STRAIGHT = 0.92
+DIAGONAL = 1.3
 """The lengths of the steps between nodes, in cells. With these, no walk is longer on the grid than on the floor."""
 
 _RULED_OUT: Final = -1.0
@@ -44,20 +48,28 @@ class HiddenWalker:
     def __init__(self, grid: LocalGrid, speed_m_s: float) -> None:
         self.time_s = -math.inf
         """Of the last scan that it has followed."""
-        self._grid, self._speed_m_s, self._first = grid, speed_m_s, np.zeros(2, np.int64)
+        self._grid = grid
+        self._speed_m_s = speed_m_s
+        self._first = np.zeros(2, np.int64)
         self._spare: Floats = np.full((NODES, NODES), DIAGONAL)
         """How many cells beyond each node the walker can have got; below 0 if they are not there."""
 
     def follow(self, origin: tuple[float, float], bodies: Floats, walls: Floats, time_s: float) -> None:
         """Follow the scan that the grid has last taken, given its hits (b, 2) that lie on none of the walls (w, 5)."""
-        first, passed_s = self._grid.locate(np.array(origin)).astype(np.int64) - NODES // 2, time_s - self.time_s
+        first = self._grid.locate(np.array(origin)).astype(np.int64) - NODES // 2
+        passed_s = time_s - self.time_s
         di, dj = (first - self._first).tolist() if passed_s <= FORGETS_S else (NODES, NODES)
-        self._first, self.time_s = first, time_s
+        self._first = first
+        self.time_s = time_s
         self._spare = _walk(
-            self._spare, di, dj, self._speed_m_s * min(passed_s, FORGETS_S) / CELL_M,
-            self._grid.find_passed(first - 1, NODES + 1, time_s), self._in_nodes(bodies),
+            self._spare,
+            di,
+            dj,
+            self._speed_m_s * min(passed_s, FORGETS_S) / CELL_M,
+            self._grid.find_passed(first - 1, NODES + 1, time_s),
+            self._in_nodes(bodies),
             self._in_nodes(walls[:, :4].reshape(-1, 2)).reshape(-1, 4),
-        )  # fmt: skip
+        )
 
     def confine(self, is_within: Callable[[Floats, float], Bools]) -> None:
         """Take other evidence, which says of positions (n, 2) whether the walker may be within a distance of each."""
@@ -77,13 +89,18 @@ class HiddenWalker:
 @kernel
 def _walk(before: Floats, di: int, dj: int, walked: float, passed: Bools, bodies: Floats, walls: Floats) -> Floats:
     """The window after it has moved by (di, dj). ``passed`` has the cells around its nodes; lengths are in cells."""
-    spare, is_open = np.full((NODES, NODES), DIAGONAL + walked), np.ones((NODES, NODES), np.bool_)
+    spare = np.full((NODES, NODES), DIAGONAL + walked)
+    is_open = np.ones((NODES, NODES), np.bool_)
     for wall in range(len(walls)):
-        ax, ay, bx, by = walls[wall, 0], walls[wall, 1], walls[wall, 2], walls[wall, 3]
+        ax = walls[wall, 0]
+        ay = walls[wall, 1]
+        bx = walls[wall, 2]
+        by = walls[wall, 3]
         for i in range(max(int(min(ax, bx)) - 1, 0), min(int(max(ax, bx)) + 3, NODES)):
             for j in range(max(int(min(ay, by)) - 1, 0), min(int(max(ay, by)) + 3, NODES)):
                 if distance_to_segment(float(i), float(j), ax, ay, bx, by) < BESIDE_WALL:
-                    is_open[i, j], spare[i, j] = False, _RULED_OUT
+                    is_open[i, j] = False
+                    spare[i, j] = _RULED_OUT
     for i in range(max(1, -di), min(NODES - 1, NODES - di)):
         for j in range(max(1, -dj), min(NODES - 1, NODES - dj)):
             was = before[i + di, j + dj]
@@ -95,7 +112,8 @@ def _walk(before: Floats, di: int, dj: int, walked: float, passed: Bools, bodies
             if passed[i, j] or passed[i + 1, j] or passed[i, j + 1] or passed[i + 1, j + 1]:
                 spare[i, j] = _RULED_OUT
     for body in range(len(bodies)):
-        x, y = round(bodies[body, 0]), round(bodies[body, 1])
+        x = round(bodies[body, 0])
+        y = round(bodies[body, 1])
         for i in range(max(x - BESIDE_HIT, 0), min(x + BESIDE_HIT + 1, NODES)):
             for j in range(max(y - BESIDE_HIT, 0), min(y + BESIDE_HIT + 1, NODES)):
                 spare[i, j] = max(spare[i, j], 0.0)
@@ -119,7 +137,8 @@ def _spread(spare: Floats, is_open: Bools, step: int) -> None:
 def _find_held(spare: Floats, places: Floats) -> Bools:
     is_held = np.zeros(len(places), np.bool_)
     for row in range(len(places)):
-        x, y = round(places[row, 0]), round(places[row, 1])
+        x = round(places[row, 0])
+        y = round(places[row, 1])
         for i in range(x - BESIDE_NODE, x + BESIDE_NODE + 1):
             for j in range(y - BESIDE_NODE, y + BESIDE_NODE + 1):
                 is_near = (i - x) ** 2 + (j - y) ** 2 <= BESIDE_NODE**2

@@ -83,7 +83,8 @@ def _cover(overview: Overview, taste: Floats, kept: Ints) -> Ints | None:
 def _reach(overview: Overview, chosen: list[int]) -> tuple[Ints, Ints]:
     """For each place, the one before it on the shortest chain from the chosen ones, or -1; how many robots it takes."""
     reached = overview.spread & (overview.from_base | overview.visible[chosen].any(axis=0))
-    hops, before = reached.astype(np.int64), np.full(len(reached), -1)
+    hops = reached.astype(np.int64)
+    before = np.full(len(reached), -1)
     hops[chosen] = 0
     depth = 1
     while np.any(last := hops == depth):

@@ -50,7 +50,8 @@ def count_surely_needed(
     while not is_strip(shapely.difference(ground.polygon, lit)):
         windows = shapely.difference(shapely.intersection(shapely.boundary(lit), inside), old)
         distance_m = max(least_m, shapely.length(windows) / (2.0 * views))
-        old, lit = lit, shapely.union(lit, seen_from_lines(environment, windows, distance_m))
+        old = lit
+        lit = shapely.union(lit, seen_from_lines(environment, windows, distance_m))
         if shapely.area(lit) <= shapely.area(old):  # no chain reaches the rest
             break
         relays += 1

@@ -49,7 +49,8 @@ def draw_nearer(overview: Overview, zones: Zones, ratio: float) -> Ints:
     shapely.prepare(regions)
     able = [shapely.covers(regions, polygon) | shapely.is_empty(polygon) for polygon in zones.polygons]
     for lookout in list(range(len(lookouts))) * _ROUNDS:
-        parent, children = zones.parents[lookout], lookouts[zones.parents == lookout]
+        parent = zones.parents[lookout]
+        children = lookouts[zones.parents == lookout]
         joined = overview.from_base if parent < 0 else overview.visible[lookouts[parent]]
         others = np.delete(lookouts, lookout)
         free = able[lookout] & joined & overview.visible[:, children].all(axis=1) & ~overview.near[others].any(axis=0)
@@ -71,7 +72,8 @@ class Shifts:
     """
 
     def __init__(self, distances: Floats, limits: Floats) -> None:
-        self._distances, self._limits = distances, limits
+        self._distances = distances
+        self._limits = limits
         self.conflicts: Bools = distances > limits
         """(m, m): pairs that no robot can man both."""
         np.fill_diagonal(self.conflicts, False)

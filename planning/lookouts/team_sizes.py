@@ -79,12 +79,14 @@ def find_team_sizes(graph: PlacementGraph, base: tuple[float, float], ratio: flo
         return TeamSizes(0, 0, 0, np.empty((0, 2)), [], chosen, {})
     tries = int((TRIES - 1) * min(1.0, (FEW / len(chosen)) ** 2))
     fewest = _find_fewest(overview, chosen, needed, 3 * tries)  # they are cheap, as nobody mans them
-    best, rng = _man(overview, chosen, ratio), np.random.default_rng(0)
+    best = _man(overview, chosen, ratio)
+    rng = np.random.default_rng(0)
     for _ in range(tries):
         if len(fewest) > needed and (other := _vary(overview, best.zones.lookouts, rng)) is not None:
             best = min(best, _man(overview, other, ratio), key=lambda watch: watch.worth)
     best = min(best, _man(overview, fewest, ratio), key=lambda watch: watch.worth)
-    robots, left_out = best.robots, {}
+    robots = best.robots
+    left_out = {}
     for number in range(needed, int(robots.max()) + 1):
         fewer = man_most(best.shifts, best.zones, number)
         if np.all(fewer >= 0):

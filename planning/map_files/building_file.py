@@ -41,7 +41,8 @@ MOST_ITEMS: Final = 15_000
 _ITEM: Final = re.compile(r"(?<!: )\[\s*[-.\d]")
 """Vertices and what joins them are lists of numbers; those of properties follow a name."""
 
-_PIXELS, _METRES = "reference_image", "cartesian_meters"
+_PIXELS = "reference_image"
+_METRES = "cartesian_meters"
 """Coordinate systems of buildings."""
 
 
@@ -205,7 +206,8 @@ def _place_lift(
     if system == _PIXELS:
         name = str(lift.get("reference_floor_name"))
         frame = _find_frame(path, name, levels.get(name, reference), reference)
-        centre, turn = frame.turn * centre.conjugate() + frame.shift, turn * frame.turn / abs(frame.turn)
+        centre = frame.turn * centre.conjugate() + frame.shift
+        turn = turn * frame.turn / abs(frame.turn)
     return _Frame(turn, centre)
 
 

@@ -38,7 +38,8 @@ def merge_corners(rings: list[Ints], core: Bools) -> list[Ints]:
     sizes = [len(ring) for ring in rings]
     starts = np.concatenate([[0], np.cumsum(sizes)])
     points = np.concatenate(rings).astype(np.int64)
-    before, after = np.arange(-1, len(points) - 1), np.arange(1, len(points) + 1)
+    before = np.arange(-1, len(points) - 1)
+    after = np.arange(1, len(points) + 1)
     before[starts[:-1]], after[starts[1:] - 1] = starts[1:] - 1, starts[:-1]
     alive = np.ones(len(points), dtype=np.bool_)
     counts = np.zeros((core.shape[0], core.shape[1] + 1), dtype=np.int32)
@@ -62,14 +63,16 @@ def _sweep(points: Ints, before: Ints, after: Ints, alive: Bools, counts: _Count
     for b in np.argsort(loss):
         if loss[b] < 0 or not alive[b]:
             continue
-        a, c = before[b], after[b]
+        a = before[b]
+        c = after[b]
         d = after[c]
         if touched[a] or touched[b] or touched[c] or touched[d]:
             continue
         if _is_clear(points, after, alive, a, b, c, d, meeting[b], counts):
             points[b] = meeting[b]
             alive[c] = False
-            after[b], before[d] = d, b
+            after[b] = d
+            before[d] = b
             touched[a] = touched[b] = touched[d] = True
             merged += 1
     return merged
@@ -78,21 +81,29 @@ def _sweep(points: Ints, before: Ints, after: Ints, alive: Bools, counts: _Count
 @callee
 def _find_meeting(points: Ints, a: int, b: int, c: int, d: int, meeting: Ints) -> float:
     """Write the lattice point for b and c into `meeting`; return twice the lost area, or -1 if there is none."""
-    pa, pb, pc, pd = points[a], points[b], points[c], points[d]
+    pa = points[a]
+    pb = points[b]
+    pc = points[c]
+    pd = points[d]
     if d == a or _turn(pa, pb, pc) >= 0 or _turn(pb, pc, pd) >= 0:
         return -1.0
-    along, onward = pb - pa, pd - pc
+    along = pb - pa
+    onward = pd - pc
     sine = along[0] * onward[1] - along[1] * onward[0]
     if sine >= 0:
         return -1.0
     share = ((pc[0] - pa[0]) * onward[1] - (pc[1] - pa[1]) * onward[0]) / sine
-    x, y = int(np.floor(pa[0] + share * along[0])), int(np.floor(pa[1] + share * along[1]))
+    x = int(np.floor(pa[0] + share * along[0]))
+    y = int(np.floor(pa[1] + share * along[1]))
     best = -1.0
     p = np.empty(2, dtype=np.int64)
     for right in range(-2, 4):
         for up in range(-2, 4):
-            p[0], p[1] = x + right, y + up
-            first, middle, last = _turn(pa, pb, p), _turn(pb, pc, p), _turn(pc, pd, p)
+            p[0] = x + right
+            p[1] = y + up
+            first = _turn(pa, pb, p)
+            middle = _turn(pb, pc, p)
+            last = _turn(pc, pd, p)
             if first < 0 or middle <= 0 or last < 0 or _turn(pa, p, pd) >= 0:
                 continue
             lost = float(first + middle + last)
@@ -119,7 +130,10 @@ def _is_clear(
 
     Nothing crosses the old walls. So another wall in the triangles would cross a new wall, or have a corner inside.
     """
-    pa, pb, pc, pd = points[a], points[b], points[c], points[d]
+    pa = points[a]
+    pb = points[b]
+    pc = points[c]
+    pd = points[d]
     for v in range(len(points)):
         if not alive[v]:
             continue
@@ -173,17 +187,21 @@ def _has_core(p: Ints, q: Ints, r: Ints, counts: _Counts) -> bool:
     if _turn(p, q, r) == 0:
         return False
     for row in range(min(p[1], q[1], r[1]), max(p[1], q[1], r[1])):
-        left, right = np.inf, -np.inf
+        left = np.inf
+        right = -np.inf
         for start, end in ((p, q), (q, r), (r, p)):
-            low, high = max(row, min(start[1], end[1])), min(row + 1, max(start[1], end[1]))
+            low = max(row, min(start[1], end[1]))
+            high = min(row + 1, max(start[1], end[1]))
             if low > high:
                 continue
             for y in (low, high):
                 if start[1] == end[1]:
-                    left, right = min(left, start[0], end[0]), max(right, start[0], end[0])
+                    left = min(left, start[0], end[0])
+                    right = max(right, start[0], end[0])
                 else:
                     x = start[0] + (end[0] - start[0]) * ((y - start[1]) / (end[1] - start[1]))
-                    left, right = min(left, x), max(right, x)
+                    left = min(left, x)
+                    right = max(right, x)
         if counts[row, int(np.ceil(right))] > counts[row, int(np.floor(left))]:
             return True
     return False

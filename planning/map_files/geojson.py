@@ -119,7 +119,9 @@ def _walk(node: Any, name: str, place: str) -> Iterator[FloorFeature]:
     level = next((properties[key] for key in _LEVEL_KEYS if properties.get(key) is not None), "")
     feature_type = str(has.get("feature_type") or properties.get("feature_type") or "").lower()
     role = find_role(feature_type, properties)
-    polygons, lines, doors = [], [], []
+    polygons = []
+    lines = []
+    doors = []
     geometries = list(_geometries(geometry, place, role is FeatureRole.OPENING))
     for form, coordinates in geometries:
         if not coordinates or not coordinates[0]:

@@ -35,14 +35,17 @@ def describe_grey_walls(grid: GridFile, free: Bools, unexplored: Bools) -> list[
 def _find_strips(free: Bools, unexplored: Bools, cell_m: float) -> list[tuple[float, int, int]]:
     """The length in metres, and the column and row of the middle, of each such strip that rows cross."""
     rows, columns = np.nonzero(np.diff(unexplored, axis=1, prepend=False, append=False))
-    rows, firsts, ends = rows[::2], columns[::2], columns[1::2]
+    rows = rows[::2]
+    firsts = columns[::2]
+    ends = columns[1::2]
     is_thin = (firsts > 0) & (ends < free.shape[1]) & ((ends - firsts) * cell_m <= THICKEST_M)
     crosses = is_thin & free[rows, firsts - 1] & free[rows, ends % free.shape[1]]
     if np.count_nonzero(crosses) * cell_m < SHORTEST_M:
         return []
     rows, firsts, widths, edges = rows[crosses], firsts[crosses], (ends - firsts)[crosses], np.zeros_like(free)
     edges[rows, firsts] = True
-    labels, strips = scipy.ndimage.label(edges, structure=np.ones((3, 3)))[0][rows, firsts], []
+    labels = scipy.ndimage.label(edges, structure=np.ones((3, 3)))[0][rows, firsts]
+    strips = []
     for label in np.flatnonzero(np.bincount(labels) * cell_m >= SHORTEST_M):
         runs = np.flatnonzero(labels == label)
         if np.mean(np.abs(widths[runs] - np.median(widths[runs])) <= 1) >= EVEN:

@@ -52,9 +52,11 @@ def count_sure_corners(free: Bools, tolerance: float, speck: float, cell: tuple[
     reach = math.floor(tolerance)
     side = 2 * reach + 5  # one cell more on either side than at a straight corner finds many more in scans
     if len(free) < 2 * _BANDS * _HALO < free.shape[1]:  # low bands would be little more than what is beyond them
-        free, cell = free.T, cell and (cell[1], cell[0])
+        free = free.T
+        cell = cell and (cell[1], cell[0])
     packed = _pack(free)
-    core, solid = _core(packed, reach), _solid(packed, speck)
+    core = _core(packed, reach)
+    solid = _solid(packed, speck)
     bends = np.concatenate((_bends(core, solid, side, True), _bends(solid, core, side, False)))
     if len(bends) <= enough:
         return 0
@@ -79,7 +81,8 @@ class _Parts:
         padded = np.zeros((len(cells), self._width), dtype=np.bool_)
         padded[:, :-1] = cells
         turns = np.flatnonzero(np.diff(padded.ravel(), prepend=False))
-        self._first, self._beyond = turns[::2], turns[1::2]
+        self._first = turns[::2]
+        self._beyond = turns[1::2]
         touched = np.searchsorted(self._beyond, self._first - self._width, side="right")
         count = np.searchsorted(self._first, self._beyond - self._width) - touched
         one = np.repeat(np.arange(len(count)), count)
@@ -88,7 +91,8 @@ class _Parts:
         while len(one):
             ends = np.sort(self._part[[one, other]], axis=0)
             apart = ends[0] < ends[1]
-            one, other = one[apart], other[apart]
+            one = one[apart]
+            other = other[apart]
             np.minimum.at(self._part, ends[1, apart], ends[0, apart])
             while (self._part != (joined := self._part[self._part])).any():
                 self._part = joined
@@ -109,10 +113,8 @@ def _pack(free: Bools) -> Bytes:
 
     Each band has some rows of its neighbours above and below it. Nothing is free beyond the grid.
     """
-    height, width = (
-        2 * math.ceil(len(free) / (2 * _BANDS)),
-        2 * math.ceil(free.shape[1] / 2),
-    )  # blocks are two cells wide
+    height = 2 * math.ceil(len(free) / (2 * _BANDS))
+    width = 2 * math.ceil(free.shape[1] / 2)  # blocks are two cells wide
     packed = np.zeros((height + 2 * _HALO, width), dtype=np.uint8)
     for band in range(_BANDS):
         first = band * height - _HALO
@@ -132,7 +134,8 @@ def _core(free: Bytes, reach: int) -> Bytes:
 def _solid(free: Bytes, speck: float) -> Bytes:
     """Cells in rectangles without a free cell that are larger than a speck."""
     solid = np.zeros_like(free)
-    across, along = math.isqrt(int(speck)) + 1, int(speck) + 1
+    across = math.isqrt(int(speck)) + 1
+    along = int(speck) + 1
     for height, width in {(across, across), (1, along), (along, 1)}:
         full = _runs(_runs(~free, height, 0), width, 1)
         padded = np.pad(~full, ((height - 1,) * 2, (width - 1,) * 2), constant_values=255)
@@ -143,7 +146,8 @@ def _solid(free: Bytes, speck: float) -> Bytes:
 
 def _runs(cells: Bytes, length: int, axis: int) -> Bytes:
     """Where runs of so many cells along an axis begin; shorter by ``length - 1``, and empty if there are none."""
-    have, cells = 1, np.moveaxis(cells, axis, 0)
+    have = 1
+    cells = np.moveaxis(cells, axis, 0)
     while have < length:
         step = min(have, length - have)
         cells = cells[:-step] & cells[step:]
@@ -164,9 +168,12 @@ def _bends(path: Bytes, middle: Bytes, side: int, path_is_core: bool) -> Ints:
     Returns:
         (n, 4) int: row and column of the square's first cell, and of one of its core cells, in the grid.
     """
-    across, down = _runs(path, side, 1), _runs(path, side, 0)
-    height, width = len(down), across.shape[1]
-    half, last = side // 2, side - 1
+    across = _runs(path, side, 1)
+    down = _runs(path, side, 0)
+    height = len(down)
+    width = across.shape[1]
+    half = side // 2
+    last = side - 1
     bends = middle[half : half + height, half : half + width] & (across[:height] | across[last:])
     bends &= down[:, :width] | down[:, last:]
     rows, columns = np.divmod(np.flatnonzero(bends), max(width, 1))
@@ -174,7 +181,8 @@ def _bends(path: Bytes, middle: Bytes, side: int, path_is_core: bool) -> Ints:
     for band in range(_BANDS):
         bit = np.uint8(1 << band)
         in_band = (bends[rows, columns] & bit != 0) & (rows >= _HALO) & (rows < len(path) - _HALO)
-        row, column = rows[in_band], columns[in_band]
+        row = rows[in_band]
+        column = columns[in_band]
         below = right = half
         if path_is_core:
             below = last * (across[row, column] & bit == 0)
@@ -193,7 +201,8 @@ def _count_apart(rows: Ints, columns: Ints, side: int, enough: int) -> int:
         side: of all of them, in cells.
         enough: see above.
     """
-    count, width = 0, int(columns.max(initial=0)) + 2 * side
+    count = 0
+    width = int(columns.max(initial=0)) + 2 * side
     latest = [-side] * width  # row of the last square that is too near to others in a column
     for place in np.sort(rows * width + columns + side).tolist():
         row, column = divmod(place, width)

@@ -246,7 +246,9 @@ def _check_depth(text: str) -> None:
 def _shorten(value: object) -> str:
     """A value for use in a sentence; integers of thousands of digits and deep lists are not written out."""
     brief = reprlib.Repr()
-    brief.maxlevel, brief.maxstring, brief.maxother = 2, 60, 60
+    brief.maxlevel = 2
+    brief.maxstring = 60
+    brief.maxother = 60
     try:
         text = brief.repr(value)
     except (ValueError, RecursionError):

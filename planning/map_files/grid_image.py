@@ -89,7 +89,8 @@ def read_cells(grid: GridFile) -> GridCells:
     # and zeros are not touched, as they need none.
     is_unexplored &= counts > 0
     is_any = bool(is_unexplored.any())
-    free, unexplored = _look_up(is_free, shades.levels), _look_up(is_unexplored, shades.levels)
+    free = _look_up(is_free, shades.levels)
+    unexplored = _look_up(is_unexplored, shades.levels)
     clear = None if rule.mode == "raw" else shades.clear
     if clear is not None:
         np.greater(free, clear, out=free)

@@ -50,8 +50,10 @@ def without_pinches(free: Bools, depth: Floats) -> Bools:
     """
     free = free.copy()
     while True:
-        lower_left, lower_right = free[:-1, :-1], free[:-1, 1:]
-        upper_left, upper_right = free[1:, :-1], free[1:, 1:]
+        lower_left = free[:-1, :-1]
+        lower_right = free[:-1, 1:]
+        upper_left = free[1:, :-1]
+        upper_right = free[1:, 1:]
         rising = np.argwhere(lower_left & upper_right & ~lower_right & ~upper_left)
         falling = np.argwhere(lower_right & upper_left & ~lower_left & ~upper_right)
         if len(rising) + len(falling) == 0:
@@ -127,7 +129,8 @@ def cut_corners(rings: list[Ints], core: Bools, tolerance: float) -> list[Ints]:
     sizes = [len(ring) for ring in rings]
     starts = np.concatenate([[0], np.cumsum(sizes)])
     corners = np.arange(starts[-1])
-    before, after = corners - 1, corners + 1
+    before = corners - 1
+    after = corners + 1
     before[starts[:-1]] = starts[1:] - 1
     after[starts[1:] - 1] = starts[:-1]
     points = np.concatenate([*rings, _corners(core)]).astype(np.int64)
@@ -172,7 +175,8 @@ def _cut_corners(
         if area > tolerance * base or _occupied(points, a, v, b, alive, order, bucket_starts, columns):
             continue
         alive[v] = False
-        after[a], before[b] = b, a
+        after[a] = b
+        before[b] = a
         removed += 1
         heapq.heappush(heap, (_doubled_area(points, before[a], a, b), a, before[a], b))
         heapq.heappush(heap, (_doubled_area(points, a, b, after[b]), b, a, after[b]))
@@ -183,7 +187,9 @@ def _cut_corners(
 @callee
 def _doubled_area(points: Ints, a: int, v: int, b: int) -> int:
     """Twice the signed area of the triangle of three points, given by index."""
-    (x, y), (over, up), (across, rise) = points[a], points[v], points[b]
+    x, y = points[a]
+    over, up = points[v]
+    across, rise = points[b]
     area: int = (over - x) * (rise - y) - (up - y) * (across - x)
     return area
 

@@ -17,7 +17,9 @@ from planning.arrays import Bools, Floats
 from planning.map_files.grid_file import FREE_BELOW, OCCUPIED_ABOVE, GridFile
 from planning.map_files.grid_image import read_cells
 
-FREE, UNKNOWN, OCCUPIED = 254, 205, 0
+FREE = 254
+UNKNOWN = 205
+OCCUPIED = 0
 """The greys that Nav2's map saver writes."""
 
 CELL_M: Final = 0.05
@@ -62,11 +64,14 @@ def copy_grid(path: Path, grid: GridFile) -> Path:
         BadGrid: the grid's image cannot be read.
         OSError: a file cannot be written.
     """
-    cells, cell_m = read_cells(grid), grid.resolution_m
+    cells = read_cells(grid)
+    cell_m = grid.resolution_m
     shades = np.full(cells.free.shape, OCCUPIED, dtype=np.uint8)
-    shades[cells.free], shades[cells.unexplored] = FREE, UNKNOWN
+    shades[cells.free] = FREE
+    shades[cells.unexplored] = UNKNOWN
     corners = grid.to_map(np.array([[0, 0], [1, 0], [0, 1], [1, 1]]) * shades.shape[::-1])
-    origin, (columns, rows) = corners.min(axis=0), np.rint(np.ptp(corners, axis=0) / cell_m).astype(int)
+    origin = corners.min(axis=0)
+    columns, rows = np.rint(np.ptp(corners, axis=0) / cell_m).astype(int)
     # Row and column in the given grid of the first new cell's centre, and of its two neighbours.
     first, *beside = (grid.to_lattice(origin + cell_m * np.array([[0.5, 0.5], [0.5, 1.5], [1.5, 0.5]])) - 0.5)[:, ::-1]
     steps = (np.array(beside) - first).T

@@ -112,7 +112,8 @@ def outline_grid(
     grid: GridFile, cells: GridCells, containing: ArrayLike | None, tolerance_m: float, choices: Choices | None
 ) -> Environment:
     """As :func:`load_occupancy_grid`, for cells that have been read, and a tolerance of at least one cell."""
-    path, tolerance = grid.path, _in_cells(grid, tolerance_m)
+    path = grid.path
+    tolerance = _in_cells(grid, tolerance_m)
     _check_corners(grid, cells.free, tolerance, containing)
     from planning.environment import Environment  # compiled code takes a second, and grids that are too large need none
     from planning.environment.original_plan import OriginalPlan
@@ -150,7 +151,8 @@ def outline_grid(
     rings = [grid.to_map(ring) for ring in outline(floor.cells, floor.depth, tolerance)]
     height, width = free.shape
     corners = grid.to_map(np.array([(0, 0), (width, 0), (width, height), (0, height)]))
-    (west, south), (east, north) = corners.min(axis=0).tolist(), corners.max(axis=0).tolist()
+    west, south = corners.min(axis=0).tolist()
+    east, north = corners.max(axis=0).tolist()
     return Environment(
         rings[0],
         rings[1:],

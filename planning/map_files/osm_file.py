@@ -85,7 +85,8 @@ def _find_shapes(elements: list[Any]) -> Iterator[tuple[Any, dict[str, str]]]:
     lines = {str(it["id"]): line_of(it) for it in ways}
     levels: defaultdict[str, list[str]] = defaultdict(list)
     for way in (it for it in ways if it.get("tags")):
-        line, tags = lines[str(way["id"])], way["tags"]
+        line = lines[str(way["id"])]
+        tags = way["tags"]
         is_area = line is not None and len(line) > 3 and line[0] == line[-1] and _is_area(tags)
         yield (None if line is None else shapely.Polygon(line) if is_area else shapely.LineString(line)), tags
         for node in way.get("nodes", ()) if "level" in tags and "indoor" in tags else ():
@@ -100,7 +101,8 @@ def _find_shapes(elements: list[Any]) -> Iterator[tuple[Any, dict[str, str]]]:
 
 
 def _point_of(node: Mapping[str, Any]) -> Point:
-    lon, lat = float(node["lon"]), float(node["lat"])
+    lon = float(node["lon"])
+    lat = float(node["lat"])
     if not (abs(lon) <= 180.0 and abs(lat) <= 90.0):
         raise ValueError
     return lon, lat

@@ -56,7 +56,8 @@ def read_own_map(path: Path, content: dict[str, Any]) -> FloorPolygon:
     holes = content.get("holes", [])
     if not isinstance(holes, list):
         raise UnreadableMap(f'{path}: the field "holes" is not a list of rings: write [] for none')
-    name, source = content.get("name", path.stem), content.get("source", "")
+    name = content.get("name", path.stem)
+    source = content.get("source", "")
     if not isinstance(name, str) or not isinstance(source, str):
         raise UnreadableMap(f'{path}: the fields "name" and "source" must be strings: put them in quotes')
     unwalled = content.get("unwalled")

@@ -84,7 +84,8 @@ class FeatureFile:
         """The names of the levels of IMDF, by their ids. Levels of one name also get that of their building."""
         levels = [it for it in self.features if it.kind == "level"]
         buildings = {it.id: it.name.replace(",", "") for it in self.features if it.kind == "building"}
-        counts, seen = Counter(it.name for it in levels), Counter[str]()
+        counts = Counter(it.name for it in levels)
+        seen = Counter[str]()
         names = {}
         for it in levels:
             name = it.name if counts[it.name] == 1 else f"{buildings.get(it.building_id, '')[:18]} {it.name}".strip()

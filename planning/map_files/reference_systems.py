@@ -102,7 +102,8 @@ def find_conversion(system: str, points: Floats) -> Conversion | None:
     Raises:
         UnsuitableSystem: its scale changes from place to place, or its unit is an odd one.
     """
-    low, high = points.min(axis=0), points.max(axis=0)
+    low = points.min(axis=0)
+    high = points.max(axis=0)
     middle = (low + high) / 2
     projection = _read_projection(system)
     # The numbers within a definition are its parameters, and the codes of its parts.
@@ -136,7 +137,8 @@ def find_conversion(system: str, points: Floats) -> Conversion | None:
     feet = {unit_m for unit_m in units_m if math.isclose(unit_m, FOOT_M, rel_tol=1e-4)}
     if not _CITES_REGISTRY.search(system):
         # The number in a name such as "site 4200" may be no code. It neither refuses a map nor vouches for metres.
-        known, units_m = [], feet
+        known = []
+        units_m = feet
     if (not units_m and any(crs.is_geographic for crs in known)) or _GEOGRAPHIC.search(system):
         raise UnsuitableSystem(
             f"its reference system{called} is geographic, and {size:.4g} degrees are too large for a building: if its "
@@ -226,7 +228,8 @@ def _find_scale(projection: CRS, point: Floats) -> Floats | None:
 
 
 def _name_origin(longitude: float, latitude: float) -> str:
-    east, north = ("W" if longitude < 0 else "E"), ("S" if latitude < 0 else "N")
+    east = "W" if longitude < 0 else "E"
+    north = "S" if latitude < 0 else "N"
     return f"(0, 0) is {abs(latitude):.6f}° {north}, {abs(longitude):.6f}° {east}, the middle of the file"
 
 

@@ -177,7 +177,8 @@ def make_floor(
     is_solid &= not is_solid.all()  # a file of nothing else calls its floor so
     is_door = _are_doors(roles, shapes)
     is_door &= not (is_door | is_solid).all()
-    is_floor, said = ~is_solid & ~is_door, []
+    is_floor = ~is_solid & ~is_door
+    said = []
     if no_floor := int(is_solid.sum()) + len(drawing.walls):
         said.append(
             f"not counted as floor: {no_floor} feature{'s' * (no_floor > 1)} such as walls, columns, stairs and lifts"
@@ -273,9 +274,11 @@ def _sort_inner(
     inner, outer = shapely.STRtree(shapes).query(shapes, predicate="intersects")
     areas_m2 = shapely.area(shapes)
     may_hold = is_floor[inner] & is_floor[outer] & (areas_m2[inner] < 0.999 * areas_m2[outer])  # not a copy
-    inner, outer = inner[may_hold], outer[may_hold]
+    inner = inner[may_hold]
+    outer = outer[may_hold]
     holds = shapely.area(shapely.intersection(shapes[inner], shapes[outer])) >= _WITHIN * areas_m2[inner]
-    is_cut, counts = False, Counter[str]()
+    is_cut = False
+    counts = Counter[str]()
     for outline in sorted(set(outer[holds].tolist()), key=lambda index: -areas_m2[index]):
         within = inner[holds & (outer == outline)]
         within = within[is_floor[within]]
@@ -294,7 +297,8 @@ def _sort_inner(
         elif kind == "rooms" and (is_full or not has_doors):
             is_floor[outline] = False
         else:
-            shapes[outline], is_cut = left, True
+            shapes[outline] = left
+            is_cut = True
             is_floor[within] = kind == "rooms"
             is_solid[within] = kind == "obstacles"
     for kind, count in counts.items():
@@ -385,7 +389,8 @@ def _without_walls(shapes: Shapes, walls: Shapes) -> shapely.Geometry:
 
     Neighbours draw one wall twice, with other rounding. GEOS then now and then loses a whole room, which is put back.
     """
-    space, near = shapely.difference(_merge(shapes), shapely.union_all(walls)), shapely.STRtree(walls)
+    space = shapely.difference(_merge(shapes), shapely.union_all(walls))
+    near = shapely.STRtree(walls)
     points = shapely.point_on_surface(shapes)
     for index in np.flatnonzero(~shapely.intersects(space, points)):
         if not len(near.query(points[index], "intersects")):

@@ -89,7 +89,8 @@ def decode(content: bytes) -> DecodedText:
     except UnicodeDecodeError:
         if encoding is not None:
             raise NotText from None
-        text, is_guess = content.decode(OLD_CODE_PAGE, errors="replace"), True
+        text = content.decode(OLD_CODE_PAGE, errors="replace")
+        is_guess = True
     if any(sign < " " and ord(sign) not in _SPACES for sign in set(text)):
         raise NotText
     return DecodedText(text.replace("\r\n", "\n").replace("\r", "\n").replace("\xa0", " "), is_guess)

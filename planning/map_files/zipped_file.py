@@ -12,8 +12,14 @@ UNITS: Final = "unit.geojson"
 """The rooms of a venue in the Indoor Mapping Data Format (IMDF), which comes as an archive."""
 
 _DAMAGE: Final = (
-    zipfile.BadZipFile, zlib.error, lzma.LZMAError, EOFError, NotImplementedError, RuntimeError, ValueError
-)  # fmt: skip
+    zipfile.BadZipFile,
+    zlib.error,
+    lzma.LZMAError,
+    EOFError,
+    NotImplementedError,
+    RuntimeError,
+    ValueError,
+)
 """What the library raises on archives that it cannot unpack."""
 
 

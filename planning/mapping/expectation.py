@@ -10,7 +10,11 @@ import numpy as np
 from planning.arrays import Floats, Int8s
 from planning.mapping.raster import Index, inside, near
 
-FLOOR, EXPLAINED, PLAN_WALL, FRONTIER, THIN = 1, 2, 4, 8, 16
+FLOOR = 1
+EXPLAINED = 2
+PLAN_WALL = 4
+FRONTIER = 8
+THIN = 16
 """Flags of a cell: it is floor; a hit in it is a known wall or thing; it is in a wall of the plan; it is at the border
 of unexplored space; it is at a thing that far rays miss."""
 

@@ -64,9 +64,12 @@ def find_floor(block: Index, tiles: Tiles, plan: Floats) -> list[FloorPiece]:
         tiles: all that is known.
         plan: (e, 2, 2) float, metres: the rings around the floor that needs no finding.
     """
-    corner, size = (BLOCK * block[0] - RIM, BLOCK * block[1] - RIM), (BLOCK + 2 * RIM, BLOCK + 2 * RIM)
-    cells, planned = assemble(tiles, corner, size), inside(plan, corner, size)
-    free, occupied = cells == FREE, cells == OCCUPIED
+    corner = (BLOCK * block[0] - RIM, BLOCK * block[1] - RIM)
+    size = (BLOCK + 2 * RIM, BLOCK + 2 * RIM)
+    cells = assemble(tiles, corner, size)
+    planned = inside(plan, corner, size)
+    free = cells == FREE
+    occupied = cells == OCCUPIED
     proof = ndimage.minimum_filter(free, NARROWEST) & ~planned
     if not proof.any():
         return []
@@ -92,7 +95,8 @@ def differs(before: Sequence[FloorPiece], after: Sequence[FloorPiece]) -> bool:
 
 def _pockets(floor: Bools, occupied: Bools) -> Bools:
     labels, count = ndimage.label(~floor, np.ones((3, 3)))
-    sizes, hits = np.bincount(labels.ravel(), minlength=count + 1), np.bincount(labels[occupied], minlength=count + 1)
+    sizes = np.bincount(labels.ravel(), minlength=count + 1)
+    hits = np.bincount(labels[occupied], minlength=count + 1)
     return np.asarray(((sizes <= LEG) | ((sizes <= POCKET) & (hits == 0)))[labels])
 
 

@@ -23,7 +23,9 @@ CELL_M: Final = 0.05
 TILE: Final = 32
 """Cells along a tile, which is what robots report."""
 
-UNKNOWN, FREE, OCCUPIED = 0, 1, 2
+UNKNOWN = 0
+FREE = 1
+OCCUPIED = 2
 """What is known of a cell."""
 
 Index: TypeAlias = tuple[int, int]
@@ -41,14 +43,16 @@ def edges_of(shape: BaseGeometry) -> Floats:
 
 def square_of(index: Index, cells: int) -> shapely.Polygon:
     """The square of a tile or a block that has so many cells along a side, metres."""
-    (i, j), side_m = index, cells * CELL_M
+    i, j = index
+    side_m = cells * CELL_M
     return shapely.box(i * side_m, j * side_m, (i + 1) * side_m, (j + 1) * side_m)
 
 
 def window_around(shape: BaseGeometry, beyond_m: float) -> tuple[Index, Index]:
     """Corner and size of the cells that cover a shape's bounds, and so much more."""
     x0, y0, x1, y1 = shape.bounds
-    i, j = math.floor((x0 - beyond_m) / CELL_M), math.floor((y0 - beyond_m) / CELL_M)
+    i = math.floor((x0 - beyond_m) / CELL_M)
+    j = math.floor((y0 - beyond_m) / CELL_M)
     return (i, j), (math.ceil((x1 + beyond_m) / CELL_M) - i, math.ceil((y1 + beyond_m) / CELL_M) - j)
 
 
@@ -65,7 +69,8 @@ def assemble(tiles: Tiles, corner: Index, size: Index) -> Int8s:
     for column, row in np.ndindex(columns, rows):
         if (tile := tiles.get((first[0] + column, first[1] + row))) is not None:
             cells[column, :, row] = tile
-    i, j = corner[0] % TILE, corner[1] % TILE
+    i = corner[0] % TILE
+    j = corner[1] % TILE
     return cells.reshape(columns * TILE, rows * TILE)[i : i + size[0], j : j + size[1]]
 
 
@@ -89,7 +94,10 @@ def _fill(marks: Bools, edges: Floats) -> None:
     """By the number of edges below each centre, which has whole coordinates here."""
     columns, rows = marks.shape
     for edge in range(len(edges)):
-        ax, ay, bx, by = edges[edge, 0, 0], edges[edge, 0, 1], edges[edge, 1, 0], edges[edge, 1, 1]
+        ax = edges[edge, 0, 0]
+        ay = edges[edge, 0, 1]
+        bx = edges[edge, 1, 0]
+        by = edges[edge, 1, 1]
         for i in range(max(math.ceil(min(ax, bx)), 0), min(math.ceil(max(ax, bx)), columns)):
             j = max(math.ceil(ay + (i - ax) * (by - ay) / (bx - ax)), 0)
             if j < rows:
@@ -104,8 +112,12 @@ def _fill(marks: Bools, edges: Floats) -> None:
 def _stroke(marks: Bools, edges: Floats, reach: float) -> None:
     columns, rows = marks.shape
     for edge in range(len(edges)):
-        ax, ay, bx, by = edges[edge, 0, 0], edges[edge, 0, 1], edges[edge, 1, 0], edges[edge, 1, 1]
-        dx, dy = bx - ax, by - ay
+        ax = edges[edge, 0, 0]
+        ay = edges[edge, 0, 1]
+        bx = edges[edge, 1, 0]
+        by = edges[edge, 1, 1]
+        dx = bx - ax
+        dy = by - ay
         squared = max(dx * dx + dy * dy, 1e-12)
         for i in range(max(math.ceil(min(ax, bx) - reach), 0), min(math.floor(max(ax, bx) + reach) + 1, columns)):
             for j in range(max(math.ceil(min(ay, by) - reach), 0), min(math.floor(max(ay, by) + reach) + 1, rows)):

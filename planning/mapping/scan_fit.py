@@ -121,11 +121,14 @@ class ScanOnMap:
     def __init__(
         self, origin: tuple[float, float], hits: Floats, blanks_rad: Floats, walls: Floats, wall_error: WallError
     ) -> None:
-        arms, self._wall_error = hits - origin, wall_error
+        arms = hits - origin
+        self._wall_error = wall_error
         arms = arms[np.hypot(*arms.T) <= REACH_M]
         arms = arms[np.argsort(np.arctan2(arms[:, 1], arms[:, 0]))]
-        self._origin, self._arms = np.array(origin), arms[:: max(math.ceil(len(arms) / RAYS), 1)]
-        self._ranges_m, self._angles_rad = np.hypot(*self._arms.T), np.arctan2(self._arms[:, 1], self._arms[:, 0])
+        self._origin = np.array(origin)
+        self._arms = arms[:: max(math.ceil(len(arms) / RAYS), 1)]
+        self._ranges_m = np.hypot(*self._arms.T)
+        self._angles_rad = np.arctan2(self._arms[:, 1], self._arms[:, 0])
         self._reach_m = float(self._ranges_m.max(initial=0.0)) + 1.0
         self._blanks_rad = blanks_rad[:: max(math.ceil(len(blanks_rad) / RAYS), 1)]
         self._echo_m = ECHOES * float(self._ranges_m.max(initial=0.0))
@@ -138,15 +141,19 @@ class ScanOnMap:
 
     def fit(self, position: Floats, turn_rad: float) -> ScanFit:
         """Lay the scan onto the walls, from a position (2,) and a turn. It moves only where walls hold it."""
-        found, found_rad, walls = position, turn_rad, walls_near(self._walls, tuple(position), self._reach_m)
+        found = position
+        found_rad = turn_rad
+        walls = walls_near(self._walls, tuple(position), self._reach_m)
         thickness_m = self._wall_error.thickness_m
         for _ in range(2):
             *shift, more_rad, thickness_m = match_scan(
                 (0.0, 0.0), self._turned(found_rad), walls - found, FOLLOWS_M, FOLLOWS_RAD, thickness_m
             )
-            found, found_rad = found + shift, found_rad + more_rad
+            found = found + shift
+            found_rad = found_rad + more_rad
         firmness, offsets_m = weigh_hits(self._turned(found_rad), walls - found, thickness_m or 0.0)
-        (strengths, axes), error = np.linalg.eigh(firmness), self._wall_error.updated(thickness_m, offsets_m)
+        strengths, axes = np.linalg.eigh(firmness)
+        error = self._wall_error.updated(thickness_m, offsets_m)
         holds = strengths >= max(HOLDS, HOLDS_SHARE * strengths.sum())
         found = position + axes[:, holds] @ ((found - position) @ axes[:, holds])
         found_rad = found_rad if holds.any() else turn_rad
@@ -181,7 +188,8 @@ class ScanOnMap:
         shifts = np.stack(np.meshgrid(steps, steps), axis=2).reshape(-1, 2)
         shifts = shifts[np.hypot(*shifts.T) <= SEARCH_M + 1e-9]
         least_m, most_m = self._expect(self._origin + shifts, 2, SEARCH_STEP_M, self._wall_error)
-        rays, ranges_m = (_rays(self._angles_rad[::2]) + SEARCH_TURNS[:, None]) % RAYS, self._ranges_m[::2]
+        rays = (_rays(self._angles_rad[::2]) + SEARCH_TURNS[:, None]) % RAYS
+        ranges_m = self._ranges_m[::2]
         costs = 2 * (ranges_m > most_m[:, rays]).sum(axis=2) + (ranges_m < least_m[:, rays]).sum(axis=2)
         costs += (self._echo_m > most_m[:, (_rays(self._blanks_rad[::2]) + SEARCH_TURNS[:, None]) % RAYS]).sum(axis=2)
         costs = costs + np.hypot(*shifts.T)[:, None] + 0.01 * np.abs(SEARCH_TURNS)
@@ -198,19 +206,23 @@ class ScanOnMap:
         return self.fit(fit.position + 0.5 * sum(self.slide(fit, SEARCH_STEP_M)) * fit.along, fit.turn_rad)
 
     def _turned(self, turn_rad: float) -> Floats:
-        cos, sin = math.cos(turn_rad), math.sin(turn_rad)
+        cos = math.cos(turn_rad)
+        sin = math.sin(turn_rad)
         return np.asarray(self._arms @ np.array([[cos, sin], [-sin, cos]]))
 
     def _count(self, positions: Floats, turn_rad: float, error: WallError) -> tuple[Ints, Ints, Ints]:
         """``on_walls``, ``through_walls`` and ``against`` for each of some positions (p, 2) of the scanner."""
-        (least_m, most_m), rays = self._expect(positions, 1, GATE_M, error), _rays(self._angles_rad + turn_rad)
+        least_m, most_m = self._expect(positions, 1, GATE_M, error)
+        rays = _rays(self._angles_rad + turn_rad)
         is_through = self._ranges_m > most_m[:, rays]
-        on_walls, through = (~is_through & (self._ranges_m >= least_m[:, rays])).sum(axis=1), is_through.sum(axis=1)
+        on_walls = (~is_through & (self._ranges_m >= least_m[:, rays])).sum(axis=1)
+        through = is_through.sum(axis=1)
         return on_walls, through, through + (self._echo_m > most_m[:, _rays(self._blanks_rad + turn_rad)]).sum(axis=1)
 
     def _expect(self, positions: Floats, aside: int, gate_m: float, error: WallError) -> tuple[Floats, Floats]:
         """The shortest and the longest range (p, RAYS) that the walls explain, if a ray may be some degrees off."""
-        near_m, size = self._cast(positions, self._walls), 2 * aside + 1
+        near_m = self._cast(positions, self._walls)
+        size = 2 * aside + 1
         # A grazing ray runs for metres within a wall that is drawn too thick, so no gate on its range would do.
         far_m = self._cast(positions, set_back(self._walls, error.depth_m)) if error.depth_m else near_m
         least_m = ndimage.minimum_filter1d(near_m, size, axis=1, mode="wrap")

@@ -26,15 +26,22 @@ REACH_M: Final = 8.0
 TILES: Final = 13
 """Along the grid. The robot is at most one tile from the middle one, so all within reach is on the grid."""
 
-HIT, MISS, BEFORE_HIT, LEAST, MOST = 3, -2, -2, -6, 12
+HIT = 3
+MISS = -2
+BEFORE_HIT = -2
+LEAST = -6
+MOST = 12
 """Odds: what a scan adds, the least that a hit is added to, and their bounds."""
 
-FREE_UP_TO, OCCUPIED_FROM = -4, 7
+FREE_UP_TO = -4
+OCCUPIED_FROM = 7
 
-HELD, THIN_HELD = 7, 30
+HELD = 7
+THIN_HELD = 30
 """So many scans pass a cell after a hit without making it free, and so many at a thin thing."""
 
-VIEWS, BLANK_REACH_M = 10, 4.0
+VIEWS = 10
+BLANK_REACH_M = 4.0
 """An unexplored cell is free when rays that may have failed have passed it in so many scans, from within this distance.
 Far surfaces fail too steadily for any number of scans."""
 
@@ -75,9 +82,11 @@ class ScanGrid:
         """The tile at index (0, 0); None before the first scan."""
         self._odds = np.zeros((TILES * TILE, TILES * TILE), dtype=np.int8)
         self._flags = np.zeros_like(self._odds)
-        self._holds, self._views = np.zeros_like(self._odds), np.zeros_like(self._odds)
+        self._holds = np.zeros_like(self._odds)
+        self._views = np.zeros_like(self._odds)
         """For each cell, how many more passing scans its last hit outlasts, and how many blank scans have passed it."""
-        self._stamps, self._stamp = np.zeros(self._odds.shape, dtype=np.int32), 0
+        self._stamps = np.zeros(self._odds.shape, dtype=np.int32)
+        self._stamp = 0
         """The number of the scan that has changed each cell last, and that of the last scan."""
         self._longest_m = 0.0
 
@@ -85,7 +94,8 @@ class ScanGrid:
         """Compare with another map. Where that has changed, a teammate knows better than this robot's memory."""
         self._expectation = expectation
         if self._first is not None:
-            before, self._flags = self._flags, expectation.flags(self._corner, self._odds.shape)
+            before = self._flags
+            self._flags = expectation.flags(self._corner, self._odds.shape)
             _forget_overruled(self._odds, before, self._flags, self._stamps, self._stamp)
 
     def add(
@@ -105,7 +115,8 @@ class ScanGrid:
         self.centre(tuple(starts[len(starts) // 2].tolist()))
         self._longest_m = max(self._longest_m, float(ranges_m.max(initial=0.0, where=np.isfinite(ranges_m))))
         self._stamp += 1
-        starts, reach = np.ascontiguousarray(starts / CELL_M - self._corner), min(self._longest_m, REACH_M) / CELL_M
+        starts = np.ascontiguousarray(starts / CELL_M - self._corner)
+        reach = min(self._longest_m, REACH_M) / CELL_M
         is_unsure = np.isinf(ranges_m) & hides_failures
         ranges = np.where(is_unsure, np.nan, ranges_m / CELL_M)
         cells = self._odds, self._holds, self._stamps, self._stamp, self._flags
@@ -143,7 +154,8 @@ class ScanGrid:
 
     def tile(self, index: Index) -> Int8s:
         """What is known of the cells of a tile on the grid."""
-        i, j = TILE * index[0] - self._corner[0], TILE * index[1] - self._corner[1]
+        i = TILE * index[0] - self._corner[0]
+        j = TILE * index[1] - self._corner[1]
         odds = self._odds[i : i + TILE, j : j + TILE]
         return np.asarray(FREE * (odds <= FREE_UP_TO) + OCCUPIED * (odds >= OCCUPIED_FROM), dtype=np.int8)
 
@@ -180,7 +192,10 @@ def _add_hits(
     reach: float,
 ) -> None:
     """Lengths are in cells. Far rays are several cells apart, so the surface between their ends counts as hit."""
-    size, has_before, u0, v0 = len(odds), False, 0.0, 0.0
+    size = len(odds)
+    has_before = False
+    u0 = 0.0
+    v0 = 0.0
     for turn in range(len(ranges) + SEAM):
         ray = turn % len(ranges)
         if math.isnan(ranges[ray]):
@@ -193,11 +208,14 @@ def _add_hits(
         apart = math.hypot(u - u0, v - v0)
         steps = math.ceil(apart) if has_before and 1.0 < apart <= JOINED else 1
         for step in range(steps):
-            i, j = int(u + (u0 - u) * step / steps), int(v + (v0 - v) * step / steps)
+            i = int(u + (u0 - u) * step / steps)
+            j = int(v + (v0 - v) * step / steps)
             if 0 <= i < size and 0 <= j < size and stamps[i, j] != stamp:
                 stamps[i, j], odds[i, j] = stamp, min(max(odds[i, j], BEFORE_HIT) + HIT, MOST)
                 holds[i, j] = THIN_HELD if flags[i, j] & THIN else HELD
-        has_before, u0, v0 = True, u, v
+        has_before = True
+        u0 = u
+        v0 = v
 
 
 @borrowing
@@ -214,24 +232,31 @@ def _add_misses(
     reach: float,
 ) -> None:
     """Lower the wedge between each ray and the next, up to a cell before the nearer of their ends."""
-    size, rays = len(odds), len(ranges)
+    size = len(odds)
+    rays = len(ranges)
     for ray in range(rays):
-        after, x, y = (ray + 1) % rays, starts[ray, 0], starts[ray, 1]
+        after = (ray + 1) % rays
+        x = starts[ray, 0]
+        y = starts[ray, 1]
         if math.isnan(ranges[ray]) or math.isnan(ranges[after]):
             continue
         wedge = (angles[after] - angles[ray] + math.pi) % (2.0 * math.pi) - math.pi
         if abs(wedge) > WIDEST_RAD or math.hypot(starts[after, 0] - x, starts[after, 1] - y) > 1.0:
-            wedge, after = 0.0, ray
+            wedge = 0.0
+            after = ray
         nearest = min(ranges[ray], ranges[after])
-        depth, is_blank = min(nearest - 1.0, reach), nearest == np.inf
+        depth = min(nearest - 1.0, reach)
+        is_blank = nearest == np.inf
         lines = max(math.ceil(1.42 * depth * abs(wedge)), 1)
         for line in range(lines):
             angle = angles[ray] + wedge * line / lines
-            dx, dy = math.cos(angle), math.sin(angle)
+            dx = math.cos(angle)
+            dy = math.sin(angle)
             stride = 1.0 / max(abs(dx), abs(dy))
             along = 0.0 if line == 0 or is_blank else 0.7 / abs(wedge)  # nearer cells are on the first line
             while along < depth:
-                i, j = int(x + along * dx), int(y + along * dy)
+                i = int(x + along * dx)
+                j = int(y + along * dy)
                 if not (0 <= i < size and 0 <= j < size) or (is_blank and flags[i, j] & PLAN_WALL):
                     break
                 if stamps[i, j] != stamp and (along < THIN_REACH or not flags[i, j] & THIN):
@@ -255,7 +280,8 @@ def _explore(
     reach: float,
 ) -> None:
     """Count a view of the unexplored cells between blank rays, up to anything that is mapped or has echoed."""
-    size, rays = len(odds), len(angles)
+    size = len(odds)
+    rays = len(angles)
     for ray in range(rays):
         after = (ray + 1) % rays
         wedge = (angles[after] - angles[ray] + math.pi) % (2.0 * math.pi) - math.pi
@@ -264,9 +290,11 @@ def _explore(
         lines = math.ceil(1.42 * reach * abs(wedge))
         for line in range(lines):
             angle = angles[ray] + wedge * line / lines
-            dx, dy = math.cos(angle), math.sin(angle)
+            dx = math.cos(angle)
+            dy = math.sin(angle)
             for along in range(int(reach)):
-                i, j = int(starts[ray, 0] + along * dx), int(starts[ray, 1] + along * dy)
+                i = int(starts[ray, 0] + along * dx)
+                j = int(starts[ray, 1] + along * dy)
                 if not (0 < i < size - 1 and 0 < j < size - 1) or flags[i, j] & (PLAN_WALL | EXPLAINED):
                     break
                 if flags[i, j] & (FLOOR | FRONTIER) == FLOOR and odds[i, j] < OCCUPIED_FROM:

@@ -54,7 +54,8 @@ class Alignment(NamedTuple):
 
 def walls_near(walls: Floats, position: tuple[float, ...], reach_m: float) -> Floats:
     """Those of some walls (w, 2, 2) whose boxes meet the square that reaches so far around a position; metres."""
-    low, high = np.subtract(position, reach_m), np.add(position, reach_m)
+    low = np.subtract(position, reach_m)
+    high = np.add(position, reach_m)
     return np.asarray(walls[((walls.min(axis=1) < high) & (walls.max(axis=1) > low)).all(axis=1)])
 
 
@@ -72,8 +73,11 @@ def weigh_hits(arms: Floats, walls: Floats, thickness_m: float) -> tuple[Floats,
     Returns:
         A matrix (2, 2) in hits, and for each hit that is near a wall, how many metres it lies before that wall.
     """
-    arms, walls, change = np.ascontiguousarray(arms), np.ascontiguousarray(walls), np.array([0, 0, 0, thickness_m])
-    matches, sides = _weigh(arms, walls, change, ON_WALL_M, 2.0 * WALL_ERROR_M)[1], _find_normals(arms)
+    arms = np.ascontiguousarray(arms)
+    walls = np.ascontiguousarray(walls)
+    change = np.array([0, 0, 0, thickness_m])
+    matches = _weigh(arms, walls, change, ON_WALL_M, 2.0 * WALL_ERROR_M)[1]
+    sides = _find_normals(arms)
     cosines = np.abs((sides * matches[:, :2]).sum(axis=2))
     normals = sides[cosines.argmax(axis=0), np.arange(len(arms))]
     rows = np.column_stack([normals, normals[:, 1] * arms[:, 0] - normals[:, 0] * arms[:, 1]])
@@ -113,8 +117,10 @@ def match_scan(
     Complexity: O(w) for each of at most :data:`MOST_HITS`.
     """
     arms = np.ascontiguousarray(hits[:: max(len(hits) // MOST_HITS, 1)] - origin)
-    around, change = np.ascontiguousarray(walls - origin), np.array([0.0, 0.0, 0.0, thickness_m or 0.0])
-    inertia, found_m = INERTIA * np.array([1.0, 1.0, 10.0]), thickness_m
+    around = np.ascontiguousarray(walls - origin)
+    change = np.array([0.0, 0.0, 0.0, thickness_m or 0.0])
+    inertia = INERTIA * np.array([1.0, 1.0, 10.0])
+    found_m = thickness_m
     for scale_m in SCALES_M:
         system, _ = _weigh(arms, around, change, scale_m, bound_m + 0.1)
         system[:3, 4] += inertia * change[:3]
@@ -137,26 +143,39 @@ def _weigh(arms: Floats, walls: Floats, change: Floats, scale: float, reach: flo
 
     Also the matches (m, 4): the normal of each hit's wall, the hit's weight and its offset; zeros if it has no wall.
     """
-    system, row, matches, lines = np.zeros((4, 5)), np.ones(5), np.zeros((len(arms), 4)), np.zeros((len(walls), 5))
+    system = np.zeros((4, 5))
+    row = np.ones(5)
+    matches = np.zeros((len(arms), 4))
+    lines = np.zeros((len(walls), 5))
     for wall in range(len(walls)):
-        dx, dy = walls[wall, 1, 0] - walls[wall, 0, 0], walls[wall, 1, 1] - walls[wall, 0, 1]
+        dx = walls[wall, 1, 0] - walls[wall, 0, 0]
+        dy = walls[wall, 1, 1] - walls[wall, 0, 1]
         length = max(math.hypot(dx, dy), 1e-12)
-        dx, dy = dx / length, dy / length
+        dx = dx / length
+        dy = dy / length
         lines[wall, 0], lines[wall, 1] = walls[wall, 0, 0] + change[3] * dy, walls[wall, 0, 1] - change[3] * dx
-        lines[wall, 2], lines[wall, 3], lines[wall, 4] = dx, dy, length
+        lines[wall, 2] = dx
+        lines[wall, 3] = dy
+        lines[wall, 4] = length
     for hit in range(len(arms)):
         x = arms[hit, 0] - change[2] * arms[hit, 1] + change[0]
         y = arms[hit, 1] + change[2] * arms[hit, 0] + change[1]
         least = reach * reach
         for wall in range(len(walls)):
-            ax, ay, dx, dy = lines[wall, 0], lines[wall, 1], lines[wall, 2], lines[wall, 3]
+            ax = lines[wall, 0]
+            ay = lines[wall, 1]
+            dx = lines[wall, 2]
+            dy = lines[wall, 3]
             if dx * arms[hit, 1] - dy * arms[hit, 0] >= 0.0:  # a ray meets a wall only from the side of the floor
                 continue
             along = min(max((x - ax) * dx + (y - ay) * dy, 0.0), lines[wall, 4])
             away = (ax + along * dx - x) ** 2 + (ay + along * dy - y) ** 2
             if away < least:
-                least, row[0], row[1] = away, -dy, dx
-                row[2], row[4] = dx * arms[hit, 0] + dy * arms[hit, 1], dx * (y - ay) - dy * (x - ax)
+                least = away
+                row[0] = -dy
+                row[1] = dx
+                row[2] = dx * arms[hit, 0] + dy * arms[hit, 1]
+                row[4] = dx * (y - ay) - dy * (x - ax)
         if least < reach * reach:
             weight = 1.0 / (1.0 + (least / scale**2) ** 2)
             matches[hit, 0], matches[hit, 1], matches[hit, 2], matches[hit, 3] = row[0], row[1], weight, row[4]

@@ -26,10 +26,14 @@ RISER_M: Final = 0.2
 TILTS_M: Final = 0.4
 """A robot whose centre is so near to a flight may have feet on it."""
 
-GAP_M, WIDEST_M, STANDS_OUT_M, LEAST_HITS = 0.2, 0.75, 0.3, 3
+GAP_M = 0.2
+WIDEST_M = 0.75
+STANDS_OUT_M = 0.3
+LEAST_HITS = 3
 """A body is a run of hits without a larger gap, and no wider. The scan passes one of its sides by so much."""
 
-DEEPER, NOISE_M = 2.0, 0.06
+DEEPER = 2.0
+NOISE_M = 0.06
 """A run that is so many times as deep as it is wide, beyond this noise, is a step seen from its end, as on winders."""
 
 MOVES_M: Final = 0.45
@@ -50,7 +54,8 @@ def find_tilt(building: Building, position: Position) -> Floats | None:
     """The gradient (2,) of the flight with which a robot at a position may be tilted; None if it stands level."""
     layer = building.layer_of(position)
     for gate in building.gates_of[layer]:
-        (inside_m, left_m), flight = gate.measure(position, layer), building.flight_of(gate.flight)
+        inside_m, left_m = gate.measure(position, layer)
+        flight = building.flight_of(gate.flight)
         assert flight is not None
         if layer == gate.flight or (abs(inside_m) <= TILTS_M and abs(left_m) <= 0.5 * gate.width_m):
             along_m = float(flight.along_m(np.array([building.in_frame(position)]))[0])
@@ -73,10 +78,15 @@ def find_floor_hits(
         walls: (w, 5): those of all layers, as capsules.
         earlier: the ``bodies`` of the scan before; None if that is too old to tell, so that every body counts.
     """
-    building, is_floor, rows = around.building, np.zeros(len(ranges_m), np.bool_), np.flatnonzero(np.isfinite(ranges_m))
-    starts, angles_rad, ranges_m = starts[rows], angles_rad[rows], ranges_m[rows]
+    building = around.building
+    is_floor = np.zeros(len(ranges_m), np.bool_)
+    rows = np.flatnonzero(np.isfinite(ranges_m))
+    starts = starts[rows]
+    angles_rad = angles_rad[rows]
+    ranges_m = ranges_m[rows]
     layers = around.follow_rays(starts, angles_rad, ranges_m + RISER_M)
-    tilt, is_on_flight = find_tilt(building, around.position), layers >= len(building.storeys)
+    tilt = find_tilt(building, around.position)
+    is_on_flight = layers >= len(building.storeys)
     if not len(rows) or (tilt is None and not is_on_flight.any()):
         return FloorHits(is_floor, starts[:0])
     hits = starts + ranges_m[:, None] * np.column_stack([np.cos(angles_rad), np.sin(angles_rad)])
@@ -95,7 +105,8 @@ def find_floor_hits(
 def _find_bodies(hits: Floats, ranges_m: Floats, angles_rad: Floats, is_open: Bools) -> Bools:
     """Which hits (m, 2) stand out from what is behind them. A step reaches from one side of its flight to the other."""
     begins = (np.hypot(*(hits - np.roll(hits, 1, axis=0)).T) > GAP_M) | (is_open != np.roll(is_open, 1))
-    is_body, firsts = np.zeros(len(hits), np.bool_), np.flatnonzero(begins)
+    is_body = np.zeros(len(hits), np.bool_)
+    firsts = np.flatnonzero(begins)
     for first, end in zip(firsts, np.append(firsts[1:], firsts[:1] + len(hits)), strict=True):
         if is_open[first] and end - first >= LEAST_HITS:
             run = np.arange(first, end) % len(hits)

@@ -75,7 +75,8 @@ def revise_things(
     Returns:
         The indices of the things that are gone, and the new things.
     """
-    walls, squares = edges_of(ground), [square_of(index, TILE) for index in changed]
+    walls = edges_of(ground)
+    squares = [square_of(index, TILE) for index in changed]
     tree = shapely.STRtree(things)
     touched = np.unique(tree.query(squares, "dwithin", LINKED_M)[1]).tolist()
     cells = np.unique(
@@ -155,8 +156,10 @@ def _rectangle(points: Floats, hull: BaseGeometry) -> shapely.Polygon:
     angles = np.append(np.arctan2(sides[:, 1], sides[:, 0]), 0.0)
     axes = np.array([[np.cos(angles), np.sin(angles)], [-np.sin(angles), np.cos(angles)]]).transpose(2, 0, 1)
     turned = np.einsum("aij,nj->ani", axes, points)
-    low, high = turned.min(axis=1), turned.max(axis=1)
+    low = turned.min(axis=1)
+    high = turned.max(axis=1)
     off_m = np.minimum(turned - low[:, None], high[:, None] - turned).min(axis=2).mean(axis=1)
     best = int((off_m + 0.1 * (high - low).min(axis=1)).argmin())
-    (x0, y0), (x1, y1) = low[best] - GROWN_M, high[best] + GROWN_M
+    x0, y0 = low[best] - GROWN_M
+    x1, y1 = high[best] + GROWN_M
     return shapely.Polygon(np.array([(x0, y0), (x1, y0), (x1, y1), (x0, y1)]) @ axes[best])

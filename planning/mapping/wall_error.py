@@ -75,7 +75,8 @@ def set_back(walls: Floats, by_m: float) -> Floats:
     if by_m == 0.0 or not len(walls):
         return walls
     starts, ends = (walls @ (1.0, 1.0j)).T
-    along, order = (ends - starts) / np.abs(ends - starts), np.argsort(starts)
+    along = (ends - starts) / np.abs(ends - starts)
+    order = np.argsort(starts)
     following = order[np.searchsorted(starts[order], ends) % len(walls)]
     joins = starts[following] == ends
     mitres = np.zeros((len(walls), 2))

@@ -61,7 +61,9 @@ class Attempts:
     def __init__(
         self, task: TeamTask, placements: PlacementGraph | None, yielding: Collection[str], effort: int
     ) -> None:
-        self._task, self._placements, self._effort = task, placements, effort
+        self._task = task
+        self._placements = placements
+        self._effort = effort
         self._yielding = [row for row in task.standing if task.members[row] in yielding]
         self._found: dict[tuple[Steps, tuple[int, ...]], FoundMoves] = {}
         self._in_turns: dict[tuple[int, ...], Schedule] = {}
@@ -111,7 +113,8 @@ class Attempts:
         if not (task.movers and task.shares_space):
             return None
         steps = self._crew
-        there, back = steps.starts[None], steps.goals[None]
+        there = steps.starts[None]
+        back = steps.goals[None]
         if task.keeps(task.starts, level):
             there = self._search(steps, level).places
         if task.keeps(task.goals, level):
@@ -132,7 +135,8 @@ class Attempts:
 
         It ends as near to the goals as the better of two orders of the sizes gets.
         """
-        task, sizes = self._task, list(self._task.sizes.values())
+        task = self._task
+        sizes = list(self._task.sizes.values())
         for order in () if level.rows in self._in_turns else (sizes, sizes[::-1]):
             whole = self._stand()
             for rows in order:
@@ -178,7 +182,8 @@ class Attempts:
 
     def _blame(self, reason: str, between: tuple[str, str] | None) -> None:
         if not self.reason:
-            self.reason, self.between = reason, between
+            self.reason = reason
+            self.between = between
 
     def _crews(self) -> Iterator[Steps]:
         """The members that must move; then also those that may step aside."""

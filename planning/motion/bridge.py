@@ -33,7 +33,8 @@ def cross_bridge(steps: Steps, level: Level, effort: int) -> Ints | None:
     there = steps.search(steps.starts, hub, level, each).places
     back = steps.search(steps.goals, hub, level, each).places
     for share in SHARES:
-        i, j = round(share * (len(there) - 1)), round(share * (len(back) - 1))
+        i = round(share * (len(there) - 1))
+        j = round(share * (len(back) - 1))
         between = steps.search(there[i], back[j], level, each)
         if between.complete:
             return np.concatenate([there[:i], between.places, back[:j][::-1]])

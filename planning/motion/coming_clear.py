@@ -116,7 +116,8 @@ def _near(room: _Room, places: Floats) -> list[tuple[tuple[int, ...], int]]:
 
     Each comes with the column of that obstacle, or of the second disc, in ``room.apart_m``.
     """
-    at, k = places.tolist(), len(places)
+    at = places.tolist()
+    k = len(places)
     near: list[tuple[tuple[int, ...], int]] = []
     for row in range(k if room.obstacles else 0):
         gaps_m = [distance(way, [places[row]]) - room.apart_m[row][k + n] for n, way in enumerate(room.obstacles)]
@@ -148,7 +149,8 @@ def _push(room: _Room, places: Floats, fixed: Collection[int]) -> Floats:
         if not near:
             break
         for rows, column in near:
-            one, apart_m = rows[0], room.apart_m[rows[0]][column]
+            one = rows[0]
+            apart_m = room.apart_m[rows[0]][column]
             if len(rows) == 2:
                 other = found[column]
             else:

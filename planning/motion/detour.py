@@ -82,7 +82,9 @@ def other_paths(
 
 def path_over_outermost(task: TeamTask, row: int, waypoints: Floats) -> Floats:
     """The shortest path of one member through the most remote of some waypoints (n, 2), metres."""
-    start, goal, geodesics = task.starts[row], task.goals[row], task.geodesics_of(row)
+    start = task.starts[row]
+    goal = task.goals[row]
+    geodesics = task.geodesics_of(row)
     places = waypoints[geodesics.environment.contains(waypoints)]
     outermost = places[np.argmax(geodesics.lengths(start, places) + geodesics.lengths(goal, places))]
     return np.concatenate([geodesics.path(start, outermost), geodesics.path(outermost, goal)[1:]])

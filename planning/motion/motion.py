@@ -143,7 +143,8 @@ def _part(task: TeamTask, attempts: Attempts, proof: str, between: tuple[str, st
     """The motion with the shortest break."""
     tried = [(schedule, find_parting(task, schedule)) for schedule in _partings(attempts, task)]
     schedule, parting = min(tried, key=lambda found: (found[1].break_s, -found[1].since_s))
-    reach_m, rows = task.links.max_length_m, task.level.rows
+    reach_m = task.links.max_length_m
+    rows = task.level.rows
     if (
         not (proof or task.links.dead)
         and certify(schedule, task.environment, links=[], ends=rows, max_link_m=reach_m).valid

@@ -90,11 +90,24 @@ def search_moves(roadmap: TeamRoadmap, crew: Crew, goals: Ints, effort: int, gre
     needed = sum(1 << i for i in crew.joined) if len(crew.joined) > 1 else 0
     environment = roadmap.links.sight
     states, best = _search(
-        np.asarray(crew.at, dtype=np.int64), to_go, crew.radii_m, needed,
-        _link_paths(roadmap.links, crew.paths), path_sees, path_watches, roadmap.places,
-        roadmap.visible, roadmap.edges, roadmap.starts, roadmap.at, roadmap.watched, environment.vertices,
-        environment.tolerance_m, greed, effort,
-    )  # fmt: skip
+        np.asarray(crew.at, dtype=np.int64),
+        to_go,
+        crew.radii_m,
+        needed,
+        _link_paths(roadmap.links, crew.paths),
+        path_sees,
+        path_watches,
+        roadmap.places,
+        roadmap.visible,
+        roadmap.edges,
+        roadmap.starts,
+        roadmap.at,
+        roadmap.watched,
+        environment.vertices,
+        environment.tolerance_m,
+        greed,
+        effort,
+    )
     trail = []
     while best >= 0:
         trail.append(states[best, :m])
@@ -138,14 +151,17 @@ def _keeps_clear(mover: int, u: Floats, v: Floats, at: Ints, radii: Floats, plac
     """Whether a mover's disc touches no other on the way from u to v."""
     if radii[mover] == 0.0:
         return True
-    wx, wy = v[0] - u[0], v[1] - u[1]
+    wx = v[0] - u[0]
+    wy = v[1] - u[1]
     squared = wx * wx + wy * wy
     for j in range(at.shape[0]):
         if j == mover or radii[j] == 0.0:
             continue
-        dx, dy = places[at[j], 0] - u[0], places[at[j], 1] - u[1]
+        dx = places[at[j], 0] - u[0]
+        dy = places[at[j], 1] - u[1]
         share = min(1.0, max(0.0, (dx * wx + dy * wy) / squared)) if squared > 0.0 else 0.0
-        dx, dy = dx - share * wx, dy - share * wy
+        dx = dx - share * wx
+        dy = dy - share * wy
         apart = radii[mover] + radii[j] - tolerance
         if dx * dx + dy * dy < apart * apart:
             return False
@@ -155,7 +171,8 @@ def _keeps_clear(mover: int, u: Floats, v: Floats, at: Ints, radii: Floats, plac
 @callee
 def _look_around(at: Ints, visible: Bools, path_sees: Bools, path_links: Bools, adjacent: Ints) -> None:
     """Write the members that each member sees, as bits, while all robots stand at their places."""
-    k, p = at.shape[0], path_sees.shape[0]
+    k = at.shape[0]
+    p = path_sees.shape[0]
     adjacent[:] = 0
     for i in range(k + p):
         for j in range(i):
@@ -184,21 +201,41 @@ def _stays_joined(mover: int, seen: int, needed: int, adjacent: Ints, trial: Int
 
 @kernel
 def _search(
-    start: Ints, to_go: Floats, radii: Floats, needed: int, path_links: Bools, path_sees: Bools,
-    path_watches: Bools, places: Floats, visible: Bools, edges: Ints, starts: Ints, edges_at: Ints, watched: Int8s,
-    vertices: Floats, tolerance: float, greed: float, effort: int,
-) -> tuple[Ints, int]:  # fmt: skip
+    start: Ints,
+    to_go: Floats,
+    radii: Floats,
+    needed: int,
+    path_links: Bools,
+    path_sees: Bools,
+    path_watches: Bools,
+    places: Floats,
+    visible: Bools,
+    edges: Ints,
+    starts: Ints,
+    edges_at: Ints,
+    watched: Int8s,
+    vertices: Floats,
+    tolerance: float,
+    greed: float,
+    effort: int,
+) -> tuple[Ints, int]:
     """Visited deployments (n, m + 1), last the row of the predecessor; and the row nearest to the goals."""
-    k, m = start.shape[0], to_go.shape[0]
+    k = start.shape[0]
+    m = to_go.shape[0]
     size = 1 << 12
     known = np.empty((size, m + 1), np.int64)
     slots = np.full(4 * size, -1, np.int64)
-    at, state = start.copy(), start[:m].copy()
-    adjacent, trial = np.zeros(k + path_sees.shape[0], np.int64), np.zeros(k + path_sees.shape[0], np.int64)
-    known[0, :m], known[0, m] = state, -1
+    at = start.copy()
+    state = start[:m].copy()
+    adjacent = np.zeros(k + path_sees.shape[0], np.int64)
+    trial = np.zeros(k + path_sees.shape[0], np.int64)
+    known[0, :m] = state
+    known[0, m] = -1
     slots[_find_slot(state, known, slots)] = 0
-    count, expanded = 1, 0
-    best, least = 0, _sum_ways(state, to_go)
+    count = 1
+    expanded = 0
+    best = 0
+    least = _sum_ways(state, to_go)
     # Of two equally promising ones, take the one found last.
     queue = [(greed * least, 0, 0.0)]
     while len(queue) > 0 and expanded < effort and least > 0.0:
@@ -235,12 +272,14 @@ def _search(
                     for other in range(count):
                         slots[_find_slot(known[other, :m], known, slots)] = other
                     slot = _find_slot(state, known, slots)
-                known[count, :m], known[count, m] = state, row
+                known[count, :m] = state
+                known[count, m] = row
                 slots[slot] = count
                 further = gone + np.hypot(places[v, 0] - places[u, 0], places[v, 1] - places[u, 1])
                 left = _sum_ways(state, to_go)
                 if left < least:
-                    best, least = count, left
+                    best = count
+                    least = left
                 heapq.heappush(queue, (further + greed * left, -count, further))
                 count += 1
             state[i] = u

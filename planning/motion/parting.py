@@ -80,7 +80,8 @@ def prove_parting(task: TeamTask) -> tuple[str, tuple[str, str] | None]:
             stray = [(i, j) for i in rows for j in rows if i < j and labels[i] != labels[j]]
             if stray:
                 i, j = min(stray, key=lambda pair: float(np.hypot(*(everybody[pair[0]] - everybody[pair[1]]))))
-                one, other = task.names[i], task.names[j]
+                one = task.names[i]
+                other = task.names[j]
                 text = f"{one} at {_name(everybody[i])} and {other} at {_name(everybody[j])} {when}"
                 return text, (one, other)
     return "", None

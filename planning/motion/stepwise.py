@@ -41,7 +41,8 @@ class Steps:
     """
 
     def __init__(self, task: TeamTask, movers: Sequence[int], placements: PlacementGraph | None) -> None:
-        self._task, self.movers = task, list(movers)
+        self._task = task
+        self.movers = list(movers)
         self._rows = [*movers, *(row for row in range(len(task.members)) if row not in movers)]
         common = _join_placements(task.links, task.geodesics, placements, float(task.radii_m[self.movers].max()))
         ends = np.concatenate([task.starts[self._rows], task.goals[self.movers]])
@@ -97,7 +98,8 @@ def _join_placements(
     links: LinkModel, geodesics: GeodesicMap, placements: PlacementGraph | None, radius_m: float
 ) -> TeamRoadmap:
     """The part of the roadmap that all tasks on one map share."""
-    environment, free = links.sight, geodesics.environment
+    environment = links.sight
+    free = geodesics.environment
     if placements is None:
         # Places nearer to each other than two discs are numerous, but of little use.
         places, _ = choose_points(environment, free, max(choose_spacing(environment, free), 2.0 * radius_m))

@@ -109,7 +109,8 @@ def extend_roadmap(roadmap: TeamRoadmap, free: Environment, places: Floats) -> T
 
     O(n (N + v s)) for v places in view and the s triangles that a line of sight passes.
     """
-    links, known = roadmap.links, len(roadmap.places)
+    links = roadmap.links
+    known = len(roadmap.places)
     every = np.concatenate([roadmap.places, places])
     visible = np.empty((len(every), len(every)), dtype=np.bool_)
     visible[:known, :known] = roadmap.visible
@@ -133,12 +134,14 @@ def find_mitres(environment: Environment, free: Environment, radius_m: float) ->
 
     One for a turn of up to 100°, else two that share the turn; none without room. O(r w) for r reflex vertices.
     """
-    vertices, after = environment.vertices, environment.walls[:, 1]
+    vertices = environment.vertices
+    after = environment.walls[:, 1]
     before = np.empty_like(vertices)
     before[environment.successors] = vertices
     found = []
     for corner in np.flatnonzero(environment.is_reflex):
-        into, out = vertices[corner] - before[corner], after[corner] - vertices[corner]
+        into = vertices[corner] - before[corner]
+        out = after[corner] - vertices[corner]
         turn = math.atan2(out[0] * into[1] - out[1] * into[0], into @ out)
         step = turn / math.ceil(turn / _WIDEST_TURN)
         # The normal of the previous wall, on its free side, turns clockwise to that of the next wall.
@@ -175,15 +178,18 @@ def _join_places(places: Floats, visible: Bools, inside: Bools, known: int, tria
     """The edges (e, 2) with at least one end beyond the first ``known`` places."""
     n = places.shape[0]
     reach = np.zeros((n, n), np.bool_)
-    squares, others = np.empty(n), np.empty(n, np.int64)
+    squares = np.empty(n)
+    others = np.empty(n, np.int64)
     for u in range(known, n):
         if not inside[u]:
             continue
         m = 0
         for v in range(n):
             if visible[u, v] and inside[v] and u != v:
-                dx, dy = places[v, 0] - places[u, 0], places[v, 1] - places[u, 1]
-                squares[m], others[m] = dx * dx + dy * dy, v
+                dx = places[v, 0] - places[u, 0]
+                dy = places[v, 1] - places[u, 1]
+                squares[m] = dx * dx + dy * dy
+                others[m] = v
                 m += 1
         count = 0
         for k in np.argsort(squares[:m], kind="mergesort"):  # places as far away keep their order
@@ -206,18 +212,22 @@ def _join_places(places: Floats, visible: Bools, inside: Bools, known: int, tria
         for u in others[:m]:
             if u >= v:
                 break
-            dx, dy = places[v, 0] - places[u, 0], places[v, 1] - places[u, 1]
+            dx = places[v, 0] - places[u, 0]
+            dy = places[v, 1] - places[u, 1]
             limit = _ASIDE * (dx * dx + dy * dy)
             between = False
             for w in others[:m]:
                 if reach[u, w]:
-                    ax, ay = places[w, 0] - places[u, 0], places[w, 1] - places[u, 1]
-                    bx, by = places[w, 0] - places[v, 0], places[w, 1] - places[v, 1]
+                    ax = places[w, 0] - places[u, 0]
+                    ay = places[w, 1] - places[u, 1]
+                    bx = places[w, 0] - places[v, 0]
+                    by = places[w, 1] - places[v, 1]
                     if ax * ax + ay * ay + bx * bx + by * by < limit:
                         between = True
                         break
             if not between:
-                edges[count, 0], edges[count, 1] = u, v
+                edges[count, 0] = u
+                edges[count, 1] = v
                 count += 1
     return edges[:count].copy()
 
@@ -225,16 +235,23 @@ def _join_places(places: Floats, visible: Bools, inside: Bools, known: int, tria
 @borrowing
 @kernel
 def watches(
-    edge: int, place: int, places: Floats, visible: Bools, edges: Ints, vertices: Floats, tolerance: float,
+    edge: int,
+    place: int,
+    places: Floats,
+    visible: Bools,
+    edges: Ints,
+    vertices: Floats,
+    tolerance: float,
     watched: Int8s,
-) -> bool:  # fmt: skip
+) -> bool:
     """Whether a place sees an edge throughout; cached in ``watched``. O(1), but O(w) the first time.
 
     The ends of the edge see each other. So the triangle is free if both see the place, and no wall ends in the triangle
     deeper than the tolerance.
     """
     if watched[edge, place] < 0:
-        u, v = edges[edge, 0], edges[edge, 1]
+        u = edges[edge, 0]
+        v = edges[edge, 1]
         free = bool(visible[u, place] and visible[v, place])
         if free and place not in (u, v):
             free = not _holds_vertex(places[place], places[u], places[v], vertices, tolerance)
@@ -248,10 +265,12 @@ def _holds_vertex(a: Floats, b: Floats, c: Floats, vertices: Floats, tolerance: 
     turn = (b[0] - a[0]) * (c[1] - a[1]) - (b[1] - a[1]) * (c[0] - a[0])
     if turn < 0.0:
         b, c = c, b
-    ab, bc = np.hypot(b[0] - a[0], b[1] - a[1]), np.hypot(c[0] - b[0], c[1] - b[1])
+    ab = np.hypot(b[0] - a[0], b[1] - a[1])
+    bc = np.hypot(c[0] - b[0], c[1] - b[1])
     ca = np.hypot(a[0] - c[0], a[1] - c[1])
     for k in range(vertices.shape[0]):
-        x, y = vertices[k, 0], vertices[k, 1]
+        x = vertices[k, 0]
+        y = vertices[k, 1]
         if (
             (b[0] - a[0]) * (y - a[1]) - (b[1] - a[1]) * (x - a[0]) > tolerance * ab
             and (c[0] - b[0]) * (y - b[1]) - (c[1] - b[1]) * (x - b[0]) > tolerance * bc
@@ -265,7 +284,8 @@ def _holds_vertex(a: Floats, b: Floats, c: Floats, vertices: Floats, tolerance: 
 def _watch_path(places: Floats, edges: Ints, path: Floats, triangles: Triangulation) -> tuple[Bools, Bools]:
     corners = np.arange(path.shape[0])
     size = 2 * path.shape[0] - 1
-    by_place, by_edge = np.ones(places.shape[0], np.bool_), np.ones(edges.shape[0], np.bool_)
+    by_place = np.ones(places.shape[0], np.bool_)
+    by_edge = np.ones(edges.shape[0], np.bool_)
     for i in range(places.shape[0]):
         table = np.zeros((1, size), np.uint8)
         mark_sight(places[i : i + 1], corners[:1], path, corners, triangles, table, 1)

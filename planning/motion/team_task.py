@@ -102,7 +102,8 @@ class TeamTask:
 
     def only(self, rows: list[int], places: Floats) -> TeamTask:
         """The task in which some movers of one size go to their goals, and all others stay at places (k, 2), metres."""
-        goals, lengths_m = places.copy(), np.zeros(len(places))
+        goals = places.copy()
+        lengths_m = np.zeros(len(places))
         goals[rows], lengths_m[rows] = self.goals[rows], self.geodesic_lengths_m[rows]
         own = self.geodesics_of(rows[0])
         return replace(self, geodesics=own, narrower={}, starts=places, goals=goals, geodesic_lengths_m=lengths_m)
@@ -166,7 +167,8 @@ class TeamTask:
 
     def network(self, places: Floats) -> Bools:
         """Who sees whom with members at these places (k, 2): (n, n) bool, n members with unscheduled ones."""
-        k, n = len(places), len(self.names)
+        k = len(places)
+        n = len(self.names)
         links = np.zeros((n, n), dtype=np.bool_)
         links[:k, :k] = self.links.matrix(places)
         ways = [*(place[None] for place in places), *self.unscheduled.values()]
@@ -196,9 +198,11 @@ def read_task(
     """
     links = LinkModel.of(env).without_routers
     environment = links.sight
-    names, k = tuple(members), len(members)
+    names = tuple(members)
+    k = len(members)
     others = {name: read_points(path) for name, path in unscheduled.items()}
-    begin, end = read_points(starts), read_points(goals)
+    begin = read_points(starts)
+    end = read_points(goals)
     if not (len(begin) == len(end) == k > 0) or not (np.isfinite(begin).all() and np.isfinite(end).all()):
         raise InvalidSchedule(
             f"{k} members have {len(begin)} starts and {len(end)} goals: give each a finite start and goal in metres"
@@ -215,7 +219,8 @@ def read_task(
             )
     everybody = [*names, *others]
     level = Level(tuple(i for i, name in enumerate(everybody) if joined is None or name in joined))
-    radii, speeds = _spread(radius_m, k, "radius"), _spread(speed_m_s, k, "speed")
+    radii = _spread(radius_m, k, "radius")
+    speeds = _spread(speed_m_s, k, "speed")
     movers = np.flatnonzero(np.any(begin != end, axis=1))
     if geodesics is None:
         widest = float(radii[movers].max(initial=0.0))
@@ -233,9 +238,19 @@ def read_task(
     lengths = np.array([going[i].length(begin[i], end[i]) if i in going else 0.0 for i in range(k)])
     common = going[max(going, key=lambda i: radii[i])] if going else next(iter((spaces or given).values()))
     return TeamTask(
-        links, common, names, begin, end, radii, speeds, others, level, tuple(names[i] for i in lost), lengths,
+        links,
+        common,
+        names,
+        begin,
+        end,
+        radii,
+        speeds,
+        others,
+        level,
+        tuple(names[i] for i in lost),
+        lengths,
         narrower={i: space for i, space in going.items() if space is not common},
-    )  # fmt: skip
+    )
 
 
 def _carve_each(

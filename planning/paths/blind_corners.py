@@ -20,15 +20,19 @@ def find_blind_corners(x: float, y: float, reach_m: float, corners: Floats, tria
     Every shortest path from the position to a hidden one bends first at such a vertex. ``corners`` (r, 3, 2) has each
     reflex vertex between its neighbours. All positions are metres in the map frame.
     """
-    found, count = np.empty((len(corners), 2)), 0
+    found = np.empty((len(corners), 2))
+    count = 0
     for i in range(len(corners)):
-        u, v = corners[i, 1, 0], corners[i, 1, 1]
+        u = corners[i, 1, 0]
+        v = corners[i, 1, 1]
         if (
             (u - x) ** 2 + (v - y) ** 2 <= reach_m**2
             and is_tangent(x, y, corners, i, triangles[4])
             and points_see(x, y, u, v, triangles)
         ):
-            found[count, 0], found[count, 1], count = u, v, count + 1
+            found[count, 0] = u
+            found[count, 1] = v
+            count = count + 1
     return found[:count]
 
 
@@ -40,10 +44,12 @@ def measure_walks(ends: Floats, places: Floats, reach_m: float, corners: Floats,
     """
     walks_m = np.full(len(ends), reach_m)
     for end in range(len(ends)):
-        x, y = ends[end, 0], ends[end, 1]
+        x = ends[end, 0]
+        y = ends[end, 1]
         bends = find_blind_corners(x, y, reach_m, corners, triangles)
         for place in range(len(places)):
-            u, v = places[place, 0], places[place, 1]
+            u = places[place, 0]
+            v = places[place, 1]
             if math.hypot(u - x, v - y) >= walks_m[end]:
                 continue
             if points_see(x, y, u, v, triangles):

@@ -79,7 +79,8 @@ def list_bends(environment: Environment) -> Floats:
 
 def list_corners(environment: Environment) -> Floats:
     """Each reflex vertex between its neighbours: (r, 3, 2) float, metres."""
-    vertices, after = environment.vertices, environment.walls[:, 1]
+    vertices = environment.vertices
+    after = environment.walls[:, 1]
     before = np.empty_like(vertices)
     before[environment.successors] = vertices
     corners: Floats = np.stack([before, vertices, after], axis=1)[environment.is_reflex]
@@ -89,9 +90,15 @@ def list_corners(environment: Environment) -> Floats:
 
 @kernel
 def search_from(
-    bends: Ints, legs: Floats, length: Floats, before: Int32s, starts: Ints, ends: Ints, spans: Floats,
+    bends: Ints,
+    legs: Floats,
+    length: Floats,
+    before: Int32s,
+    starts: Ints,
+    ends: Ints,
+    spans: Floats,
     within: float,
-) -> None:  # fmt: skip
+) -> None:
     """Find the shortest paths that begin with one of some legs, by Dijkstra's algorithm with a binary heap.
 
     Writes their lengths, metres, to all reflex vertices into ``length`` (r,), and the last vertex but one on each into
@@ -100,8 +107,10 @@ def search_from(
     Lengths above ``within``, metres, may come out too great, which saves time.
     """
     for i in range(len(length)):
-        length[i], before[i] = np.inf, -1
-    keys, nodes = np.empty(len(ends) + len(bends)), np.empty(len(ends) + len(bends), np.int64)
+        length[i] = np.inf
+        before[i] = -1
+    keys = np.empty(len(ends) + len(bends))
+    nodes = np.empty(len(ends) + len(bends), np.int64)
     size = 0
     for k in range(len(bends)):
         if legs[k] < length[bends[k]]:
@@ -109,25 +118,31 @@ def search_from(
             _rise(legs[k], bends[k], keys, nodes, size)
             size += 1
     # The nearest of the vertices found last waits outside the heap: on an arc of corners it is the next one.
-    key, node = np.inf, -1
+    key = np.inf
+    node = -1
     while size > 0 or node >= 0:
         if size > 0 and keys[0] < key:
             if node >= 0:
                 _rise(key, node, keys, nodes, size)
                 size += 1
-            key, node = keys[0], nodes[0]
+            key = keys[0]
+            node = nodes[0]
             size -= 1
             _sink(keys, nodes, size)
-        here, reached = node, key
-        key, node = np.inf, -1
+        here = node
+        reached = key
+        key = np.inf
+        node = -1
         if reached > within:
             break
         if reached > length[here]:
             continue
         for e in range(starts[here], starts[here + 1]):
-            other, further = ends[e], reached + spans[e]
+            other = ends[e]
+            further = reached + spans[e]
             if further < length[other]:
-                length[other], before[other] = further, here
+                length[other] = further
+                before[other] = here
                 if further < key:
                     other, further, node, key = node, key, other, further
                 if other >= 0:
@@ -143,7 +158,8 @@ def _rise(key: float, node: int, keys: Floats, nodes: Ints, size: int) -> None:
     while k > 0 and keys[(k - 1) // 2] > key:
         keys[k], nodes[k] = keys[(k - 1) // 2], nodes[(k - 1) // 2]
         k = (k - 1) // 2
-    keys[k], nodes[k] = key, node
+    keys[k] = key
+    nodes[k] = node
 
 
 @borrowing
@@ -166,10 +182,12 @@ def _sink(keys: Floats, nodes: Ints, size: int) -> None:
 def find_paths_from(source: int, paths: CornerPaths) -> None:
     """Compute a row of ``lengths`` and ``before``. O(e log e) for e tangent segments."""
     _, _, lengths, before, known, starts, ends, spans, _ = paths
-    bends, legs = np.empty(1, np.int64), np.zeros(1)
+    bends = np.empty(1, np.int64)
+    legs = np.zeros(1)
     bends[0] = source
     # Two threads may want the same row. Each searches in arrays of its own, and so only final values are shared.
-    own_lengths, own_before = np.empty_like(lengths[source]), np.empty_like(before[source])
+    own_lengths = np.empty_like(lengths[source])
+    own_before = np.empty_like(before[source])
     search_from(bends, legs, own_lengths, own_before, starts, ends, spans, np.inf)
     for corner in range(len(own_lengths)):
         lengths[source, corner], before[source, corner] = own_lengths[corner], own_before[corner]

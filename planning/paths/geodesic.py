@@ -82,7 +82,8 @@ class GeodesicMap:
 
         Raises the same errors as `path`, at the same cost. Between layers that nothing joins it is inf.
         """
-        start, end = self._read_point(p), self._read_point(q)
+        start = self._read_point(p)
+        end = self._read_point(q)
         found = find_bends(*start, *end, self.environment.triangles, self.paths)[0]
         if found < 0.0 or (found == math.inf and self.environment.building is None):
             raise self._explain(p, q)
@@ -167,7 +168,8 @@ class GeodesicMap:
 
     def _refuse(self, point: Floats) -> NotInFreeSpace:
         name = f" of the map {self.environment.name!r}" if self.environment.name else ""
-        space, position = self.environment.space, (point[0], point[1])
+        space = self.environment.space
+        position = (point[0], point[1])
         if not math.isfinite(position[0]):
             space = ONE_FLOOR
         place = name_place(*space.in_frame(position)) + space.describe_level(position)
@@ -188,7 +190,9 @@ def find_bends(
     corners, numbers, lengths, _, known, _, _, _, possible = paths
     firsts, before, least = list_legs(t, px, py, qx, qy, corners, numbers, possible, triangles)
     lasts, after, least_after = list_legs(u, qx, qy, px, py, corners, numbers, possible, triangles)
-    best, first, last = np.inf, -1, -1
+    best = np.inf
+    first = -1
+    last = -1
     for _ in range(len(firsts)):
         k = 0
         for other in range(1, len(least)):
@@ -196,7 +200,8 @@ def find_bends(
         if least[k] >= best:
             break
         least[k] = np.inf
-        i, is_leg = max(firsts[k], -1 - firsts[k]), firsts[k] >= 0
+        i = max(firsts[k], -1 - firsts[k])
+        is_leg = firsts[k] >= 0
         if not known[i]:
             if not (is_leg or sees_from(t, px, py, corners[i, 1, 0], corners[i, 1, 1], triangles)):
                 continue
@@ -213,7 +218,9 @@ def find_bends(
                 least_after[m] = np.inf
                 continue
             lasts[m] = j
-            best, first, last = before[k] + lengths[i, j] + after[m], i, j
+            best = before[k] + lengths[i, j] + after[m]
+            first = i
+            last = j
     return best, first, last
 
 
@@ -223,12 +230,18 @@ def find_path(px: float, py: float, qx: float, qy: float, triangles: Triangulati
     length, first, last = find_bends(px, py, qx, qy, triangles, paths)
     if not 0.0 <= length < np.inf:
         return np.empty((0, 2))
-    corners, tolerance = paths[0], triangles[4]
-    n, bend = 2, last
+    corners = paths[0]
+    tolerance = triangles[4]
+    n = 2
+    bend = last
     while bend >= 0:
-        n, bend = n + 1, paths[3][first, bend]
+        n = n + 1
+        bend = paths[3][first, bend]
     path = np.empty((n, 2))
-    path[0, 0], path[0, 1], path[n - 1, 0], path[n - 1, 1] = px, py, qx, qy
+    path[0, 0] = px
+    path[0, 1] = py
+    path[n - 1, 0] = qx
+    path[n - 1, 1] = qy
     for k in range(n - 2, 0, -1):
         path[k, 0], path[k, 1] = corners[last, 1]
         last = paths[3][first, last]
@@ -239,7 +252,8 @@ def find_path(px: float, py: float, qx: float, qy: float, triangles: Triangulati
             m += 1
     if m == 1 or path[m - 1, 0] != qx or path[m - 1, 1] != qy:  # the end is next to the last bend, or to the start
         m = max(m, 2)
-        path[m - 1, 0], path[m - 1, 1] = qx, qy
+        path[m - 1, 0] = qx
+        path[m - 1, 1] = qy
     return path[:m]
 
 
@@ -251,16 +265,24 @@ def reach_corners(px: float, py: float, triangles: Triangulation, paths: CornerP
     """
     corners, numbers, _, _, _, starts, ends, spans, _ = paths
     bends, legs = find_legs(px, py, corners, numbers, triangles)
-    length, before = np.empty(len(corners)), np.empty(len(corners), np.int32)
+    length = np.empty(len(corners))
+    before = np.empty(len(corners), np.int32)
     search_from(bends, legs, length, before, starts, ends, spans, within)
     return length
 
 
 @kernel
 def finish(
-    px: float, py: float, places: Floats, in_view: Bools, starts: Ints, bends: Ints, legs: Floats, reached: Floats,
+    px: float,
+    py: float,
+    places: Floats,
+    in_view: Bools,
+    starts: Ints,
+    bends: Ints,
+    legs: Floats,
+    reached: Floats,
     triangles: Triangulation,
-) -> Floats:  # fmt: skip
+) -> Floats:
     """Lengths (n,) of the shortest paths from a free point to places, metres, of which the legs are known.
 
     ``reached`` has the lengths to all reflex vertices, and ``in_view`` (n,) says which places the point may see.
@@ -281,13 +303,17 @@ def finish(
 @kernel
 def _put_on_wall(point: Floats, walls: Floats) -> None:
     """Move a point (2,) to the nearest one on a wall."""
-    x, y = point[0], point[1]
+    x = point[0]
+    y = point[1]
     best = np.inf
     for i in range(walls.shape[0]):
-        ax, ay = walls[i, 0, 0], walls[i, 0, 1]
-        wx, wy = walls[i, 1, 0] - ax, walls[i, 1, 1] - ay
+        ax = walls[i, 0, 0]
+        ay = walls[i, 0, 1]
+        wx = walls[i, 1, 0] - ax
+        wy = walls[i, 1, 1] - ay
         t = min(1.0, max(0.0, ((x - ax) * wx + (y - ay) * wy) / (wx * wx + wy * wy)))
         distance = math.hypot(ax + t * wx - x, ay + t * wy - y)
         if distance < best:
             best = distance
-            point[0], point[1] = ax + t * wx, ay + t * wy
+            point[0] = ax + t * wx
+            point[1] = ay + t * wy

@@ -57,7 +57,8 @@ class GeodesicTable:
             NotInFreeSpace: p is no point of the space.
         """
         start = np.array(p, dtype=np.float64, order="C").reshape(1, 2)
-        (x, y), triangles = start[0].tolist(), self.geodesics.environment.triangles
+        x, y = start[0].tolist()
+        triangles = self.geodesics.environment.triangles
         if not point_is_free(x, y, triangles):
             self.geodesics.check_free(start)
         reached = reach_corners(x, y, triangles, self.geodesics.paths, within_m)
@@ -76,7 +77,8 @@ class GeodesicTable:
 
         O(l N) for the l legs of the point, and one search from each corner that is new.
         """
-        (x, y), triangles = p.tolist(), self.geodesics.environment.triangles
+        x, y = p.tolist()
+        triangles = self.geodesics.environment.triangles
         lengths: Floats = measure_bent(x, y, self.onward, triangles, self.geodesics.paths)
         near = np.flatnonzero(may_see(x, y, self._sorted, triangles))
         seen = near[segments_are_visible(np.array([(x, y)]), self.places[near], triangles)]
@@ -89,8 +91,10 @@ class GeodesicTable:
 
         O(N e log e + N² (s + t)).
         """
-        n, (starts, bends, legs) = len(self.places), self.legs
-        triangles, segments = self.geodesics.environment.triangles, self.geodesics.paths[5:8]
+        n = len(self.places)
+        starts, bends, legs = self.legs
+        triangles = self.geodesics.environment.triangles
+        segments = self.geodesics.paths[5:8]
         reached = np.empty(len(self.geodesics.corners))
         before = np.empty(len(reached), dtype=np.int32)
         table = np.zeros((n, n))

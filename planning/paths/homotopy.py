@@ -164,7 +164,8 @@ def _write_words(froms: Floats, tos: Floats, rays: Floats) -> list[HomotopyWord]
     """
     if len(rays) == 0:
         return [()] * len(froms)
-    right_before, right_after = froms[:, :1] >= rays[:, 0], tos[:, :1] >= rays[:, 0]
+    right_before = froms[:, :1] >= rays[:, 0]
+    right_after = tos[:, :1] >= rays[:, 0]
     passes = right_before != right_after
     width = tos[:, :1] - froms[:, :1]
     share = np.divide(rays[:, 0] - froms[:, :1], width, out=np.zeros_like(passes, dtype=np.float64), where=passes)

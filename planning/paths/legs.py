@@ -34,11 +34,14 @@ def is_tangent(px: float, py: float, corners: Floats, i: int, tolerance: float) 
     p is known to ± tolerance, so the nearer p is, the less certain the line beyond the vertex. In doubt the answer is
     yes, which costs time but never a path.
     """
-    vx, vy = corners[i, 1, 0], corners[i, 1, 1]
-    ux, uy = vx - px, vy - py
+    vx = corners[i, 1, 0]
+    vy = corners[i, 1, 1]
+    ux = vx - px
+    uy = vy - py
     left = right = True
     for k in range(0, 3, 2):
-        wx, wy = corners[i, k, 0] - vx, corners[i, k, 1] - vy
+        wx = corners[i, k, 0] - vx
+        wy = corners[i, k, 1] - vy
         side = ux * wy - uy * wx
         doubt = tolerance * (abs(ux) + abs(uy) + abs(wx) + abs(wy))
         left = left and side >= -doubt
@@ -77,18 +80,22 @@ def find_legs(px: float, py: float, corners: Floats, numbers: Int32s, triangles:
             length = math.hypot(corners[i, 1, 0] - px, corners[i, 1, 1] - py)
             # `find_doors` takes a place next to a vertex to be on it, from where no line past the vertex is tangent.
             if length <= _NEXT_TO * tolerance or is_tangent(px, py, corners, i, tolerance):
-                seen[n], lengths[n] = i, length
+                seen[n] = i
+                lengths[n] = length
                 n += 1
     first = find_first_portal(corners)
     if first == len(corners):
         return seen[:n], lengths[:n]
-    bends, legs = np.empty(n + len(corners) - first, np.int64), np.empty(n + len(corners) - first)
+    bends = np.empty(n + len(corners) - first, np.int64)
+    legs = np.empty(n + len(corners) - first)
     for k in range(n):
         bends[k], legs[k] = seen[k], lengths[k]
     for i in range(first, len(corners)):
-        x, y = corners[i, 1, 0], corners[i, 1, 1]
+        x = corners[i, 1, 0]
+        y = corners[i, 1, 1]
         if abs(x - px) < APART_M and points_see(px, py, x, y, triangles):
-            bends[n], legs[n] = i, math.hypot(x - px, y - py)
+            bends[n] = i
+            legs[n] = math.hypot(x - px, y - py)
             n += 1
     return bends[:n], legs[:n]
 
@@ -97,13 +104,15 @@ def find_legs(px: float, py: float, corners: Floats, numbers: Int32s, triangles:
 def find_all_legs(places: Floats, corners: Floats, numbers: Int32s, triangles: Triangulation) -> Legs:
     """The legs of free places (n, 2), metres, one after the other. O(n s)."""
     starts = np.zeros(len(places) + 1, np.int64)
-    bends, lengths = np.empty(256, np.int64), np.empty(256)
+    bends = np.empty(256, np.int64)
+    lengths = np.empty(256)
     n = 0
     for i in range(len(places)):
         found, legs = find_legs(places[i, 0], places[i, 1], corners, numbers, triangles)
         for k in range(len(found)):
             if n == len(bends):
-                bends, lengths = grow(bends), grow(lengths)
+                bends = grow(bends)
+                lengths = grow(lengths)
             bends[n], lengths[n] = found[k], legs[k]
             n += 1
         starts[i + 1] = n
@@ -112,9 +121,16 @@ def find_all_legs(places: Floats, corners: Floats, numbers: Int32s, triangles: T
 
 @kernel
 def list_legs(
-    t: int, px: float, py: float, qx: float, qy: float, corners: Floats, numbers: Int32s, possible: Int32s,
+    t: int,
+    px: float,
+    py: float,
+    qx: float,
+    qy: float,
+    corners: Floats,
+    numbers: Int32s,
+    possible: Int32s,
     triangles: Triangulation,
-) -> tuple[Ints, Floats, Floats]:  # fmt: skip
+) -> tuple[Ints, Floats, Floats]:
     """What may be legs of a free place on the way to another one, first the one with the shortest way if that is free.
 
     Args:
@@ -136,20 +152,24 @@ def list_legs(
     """
     size = possible[t + 1] - possible[t] if t >= 0 else 0
     sure = size == 0 or is_on_side(t, px, py, triangles)
-    listed, first = size, find_first_portal(corners)
+    listed = size
+    first = find_first_portal(corners)
     if sure:
         bends, lengths = find_legs(px, py, corners, numbers, triangles)
         size = len(bends)
     else:
         size += len(corners) - first
-        bends, lengths = np.empty(size, np.int64), np.empty(size)
+        bends = np.empty(size, np.int64)
+        lengths = np.empty(size)
     least = np.empty(size)
     n = best = 0
     for k in range(size):
         i = bends[k] if sure else possible[possible[t] + k] if k < listed else first + k - listed
-        x, y = corners[i, 1, 0], corners[i, 1, 1]
+        x = corners[i, 1, 0]
+        y = corners[i, 1, 1]
         if sure or (is_tangent(px, py, corners, i, triangles[4]) if k < listed else abs(x - px) < APART_M):
-            bends[n], lengths[n] = i if sure else -1 - i, math.sqrt((x - px) * (x - px) + (y - py) * (y - py))
+            bends[n] = i if sure else -1 - i
+            lengths[n] = math.sqrt((x - px) * (x - px) + (y - py) * (y - py))
             dx = x - qx if first == len(corners) else x - qx - PITCH_M * round((x - qx) / PITCH_M)
             least[n] = lengths[n] + math.sqrt(dx * dx + (y - qy) * (y - qy))
             best = n if least[n] < least[best] else best

@@ -65,7 +65,8 @@ def _pieces(points: Floats) -> Floats:
     """Length of each piece of a polyline (m, 2): (m - 1,) float, metres."""
     pieces = np.empty(len(points) - 1)
     for i in range(len(pieces)):
-        dx, dy = points[i + 1, 0] - points[i, 0], points[i + 1, 1] - points[i, 1]
+        dx = points[i + 1, 0] - points[i, 0]
+        dy = points[i + 1, 1] - points[i, 1]
         pieces[i] = 0.0 if is_jump(dx, dy) else math.hypot(dx, dy)
     return pieces
 
@@ -81,10 +82,12 @@ def _passed(points: Floats) -> Floats:
 @kernel
 def walk_points(points: Floats, lengths: Floats) -> Floats:
     """As :func:`walk`, for kernels."""
-    passed, last = _passed(points), len(points) - 1
+    passed = _passed(points)
+    last = len(points) - 1
     places = np.empty((len(lengths), 2))
     for i in range(len(lengths)):
-        walked, j = max(lengths[i], 0.0), 0
+        walked = max(lengths[i], 0.0)
+        j = 0
         while j < last and passed[j + 1] <= walked:
             j += 1
         places[i] = points[j]
@@ -98,7 +101,8 @@ def walk_points(points: Floats, lengths: Floats) -> Floats:
 @kernel
 def _cut(points: Floats, length: float) -> tuple[Floats, Floats]:
     """What comes before and after a length; both contain the place where it ends."""
-    passed, place = _passed(points), walk_points(points, np.array([length]))
+    passed = _passed(points)
+    place = walk_points(points, np.array([length]))
     return np.concatenate((points[passed < length], place)), np.concatenate((place, points[passed > length]))
 
 
@@ -120,7 +124,8 @@ def _distances(points: Floats, places: Floats) -> Floats:
             ux = uy = 0.0
         square = max(ux * ux + uy * uy, TINY)
         for k in range(len(places)):
-            ox, oy = places[k, 0] - x, places[k, 1] - y
+            ox = places[k, 0] - x
+            oy = places[k, 1] - y
             share = min(max((ox * ux + oy * uy) / square, 0.0), 1.0)
             least[k] = min(least[k], math.hypot(ox - share * ux, oy - share * uy))
     return least

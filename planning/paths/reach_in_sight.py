@@ -82,7 +82,8 @@ def time_in_sight(
     before = np.empty_like(after)
     before[after] = np.arange(len(after))
     reflex = np.flatnonzero(environment.is_reflex)
-    vertices, triangles = environment.vertices, environment.triangles
+    vertices = environment.vertices
+    triangles = environment.triangles
     windows = [_find_windows(piece, vertices, before, after, reflex, triangles) for piece in pieces]
     distance = _measure(borders, np.concatenate(windows), environment.reflex_vertices, triangles)
     return distance / speed_m_s
@@ -114,27 +115,32 @@ def _find_windows(
     """Windows (n, 2, 2) of a watcher at the ends of a segment (2, 2), and where lines through two vertices cross it."""
     tolerance = triangles[4]
     x, y = piece[0]
-    ux, uy = piece[1, 0] - x, piece[1, 1] - y
+    ux = piece[1, 0] - x
+    uy = piece[1, 1] - y
     found = np.empty((64, 2, 2))
     n = 0
     shares = np.empty(vertices.shape[0] + 2)
     for i in reflex:
         ax, ay = vertices[i]
         count = 1 if ux == 0.0 and uy == 0.0 else 2
-        shares[0], shares[1] = 0.0, 1.0
+        shares[0] = 0.0
+        shares[1] = 1.0
         for d in range(vertices.shape[0] if count == 2 else 0):
-            dx, dy = vertices[d, 0] - ax, vertices[d, 1] - ay
+            dx = vertices[d, 0] - ax
+            dy = vertices[d, 1] - ay
             slope = dx * uy - dy * ux
             side = dx * (y - ay) - dy * (x - ax)
             if side * slope < 0.0 and abs(side) < abs(slope):
                 shares[count] = -side / slope
                 count += 1
         for share in shares[:count]:
-            px, py = x + share * ux, y + share * uy
+            px = x + share * ux
+            py = y + share * uy
             length = math.hypot(ax - px, ay - py)
             if length <= tolerance:
                 continue
-            vx, vy = (ax - px) / length, (ay - py) / length
+            vx = (ax - px) / length
+            vy = (ay - py) / length
             side_before = vx * (vertices[before[i], 1] - ay) - vy * (vertices[before[i], 0] - ax)
             side_after = vx * (vertices[after[i], 1] - ay) - vy * (vertices[after[i], 0] - ax)
             # A line between the corner's walls enters the corner, which then hides nothing on either side.
@@ -155,7 +161,9 @@ def _find_windows(
 @callee
 def _follow_ray(x: float, y: float, ux: float, uy: float, triangles: Triangulation) -> Floats:
     """Pieces (n, 2, 2) of a ray from a point in a unit direction that are no walls, until it leaves free space."""
-    corners, grid, tolerance = triangles[0], triangles[3], triangles[4]
+    corners = triangles[0]
+    grid = triangles[3]
+    tolerance = triangles[4]
     far = (grid[3] + grid[4]) / grid[2]  # longer than the map's diagonal
     walls = find_walls_near(np.array([[x, y], [x + far * ux, y + far * uy]]), triangles)
     end = np.inf
@@ -163,11 +171,17 @@ def _follow_ray(x: float, y: float, ux: float, uy: float, triangles: Triangulati
     cuts[0] = 0.0
     n = 1
     for wall in walls:
-        (ax, ay), (bx, by) = corners[wall], corners[wall + 1 if wall % 3 < 2 else wall - 2]
-        ax, ay, bx, by = ax - x, ay - y, bx - x, by - y
-        side_a, side_b = ux * ay - uy * ax, ux * by - uy * bx
+        ax, ay = corners[wall]
+        bx, by = corners[wall + 1 if wall % 3 < 2 else wall - 2]
+        ax = ax - x
+        ay = ay - y
+        bx = bx - x
+        by = by - y
+        side_a = ux * ay - uy * ax
+        side_b = ux * by - uy * bx
         if min(side_a, side_b) < -tolerance and max(side_a, side_b) > tolerance:
-            at_a, at_b = ux * ax + uy * ay, ux * bx + uy * by
+            at_a = ux * ax + uy * ay
+            at_b = ux * bx + uy * by
             at = at_a + side_a / (side_a - side_b) * (at_b - at_a)
             if at > tolerance:
                 end = min(end, at)
@@ -184,19 +198,23 @@ def _follow_ray(x: float, y: float, ux: float, uy: float, triangles: Triangulati
     pieces = np.empty((n, 2, 2))
     count = 0
     for k in range(n):
-        start, stop = cuts[k], min(end, cuts[k + 1])
+        start = cuts[k]
+        stop = min(end, cuts[k + 1])
         if stop - start <= tolerance:
             continue
         if stop == np.inf:
             break
         middle = 0.5 * (start + stop)
-        px, py = x + middle * ux, y + middle * uy
+        px = x + middle * ux
+        py = y + middle * uy
         if not point_is_free(px, py, triangles):
             break
         if find_wall(px, py, triangles) >= 0:
             continue
-        pieces[count, 0, 0], pieces[count, 0, 1] = x + start * ux, y + start * uy
-        pieces[count, 1, 0], pieces[count, 1, 1] = x + stop * ux, y + stop * uy
+        pieces[count, 0, 0] = x + start * ux
+        pieces[count, 0, 1] = y + start * uy
+        pieces[count, 1, 0] = x + stop * ux
+        pieces[count, 1, 1] = y + stop * uy
         count += 1
     return pieces[:count]
 
@@ -206,7 +224,8 @@ def _follow_ray(x: float, y: float, ux: float, uy: float, triangles: Triangulati
 def _find_foot(x: float, y: float, segment: Floats) -> tuple[float, float]:
     """The point of a segment (2, 2) nearest to a given point."""
     ax, ay = segment[0]
-    ux, uy = segment[1, 0] - ax, segment[1, 1] - ay
+    ux = segment[1, 0] - ax
+    uy = segment[1, 1] - ay
     squared = ux * ux + uy * uy
     share = 0.0 if squared == 0.0 else min(1.0, max(0.0, (ux * (x - ax) + uy * (y - ay)) / squared))
     return ax + share * ux, ay + share * uy
@@ -217,7 +236,8 @@ def _cross(one: Floats, other: Floats) -> bool:
     """Whether two segments (2, 2) cross. Touching ones need not count, as their distance is 0 anyway."""
     sides = np.empty(4)
     for k, (segment, line) in enumerate(((one, other), (other, one))):
-        ux, uy = line[1, 0] - line[0, 0], line[1, 1] - line[0, 1]
+        ux = line[1, 0] - line[0, 0]
+        uy = line[1, 1] - line[0, 1]
         for end in range(2):
             sides[2 * k + end] = ux * (segment[end, 1] - line[0, 1]) - uy * (segment[end, 0] - line[0, 0])
     return bool(sides[0] * sides[1] < 0.0 and sides[2] * sides[3] < 0.0)
@@ -249,10 +269,12 @@ def _drop_far(bends: Floats, borders: Floats, way: float) -> Floats:
     for border in borders:
         for x, y in border:
             size = max(size, math.hypot(x - X, y - Y))
-    near, n = np.empty_like(bends), 0
+    near = np.empty_like(bends)
+    n = 0
     for x, y in bends:
         if math.hypot(x - X, y - Y) <= way + size:
-            near[n, 0], near[n, 1] = x, y
+            near[n, 0] = x
+            near[n, 1] = y
             n += 1
     return near[:n]
 
@@ -263,7 +285,8 @@ def _measure(borders: Floats, windows: Floats, bends: Floats, triangles: Triangu
     best = _measure_straight(borders, windows, triangles)
     bends = _drop_far(bends, borders, best + triangles[4])
     # Metres from the borders, and the straight distance to the windows: their sum bounds every way through a bend.
-    way, rest = np.full(bends.shape[0], np.inf), np.full(bends.shape[0], np.inf)
+    way = np.full(bends.shape[0], np.inf)
+    rest = np.full(bends.shape[0], np.inf)
     for k, (x, y) in enumerate(bends):
         for window in windows:
             X, Y = _find_foot(x, y, window)

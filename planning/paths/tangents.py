@@ -36,8 +36,11 @@ def find_tangents(corners: Floats, numbers: Int32s, triangles: Triangulation) ->
 
     Complexity: O(r s) for the s triangles that a vertex sees.
     """
-    starts, ends, spans = np.zeros(len(corners) + 1, np.int64), np.empty(256, np.int64), np.empty(256)
-    entries, entries_of = np.empty(1024, np.int32), np.zeros(len(corners) + 1, np.int64)
+    starts = np.zeros(len(corners) + 1, np.int64)
+    ends = np.empty(256, np.int64)
+    spans = np.empty(256)
+    entries = np.empty(1024, np.int32)
+    entries_of = np.zeros(len(corners) + 1, np.int64)
     latest = np.full(len(triangles[0]) // 3, -1, np.int32)
     n = m = 0
     for i in range(len(corners)):
@@ -51,7 +54,8 @@ def find_tangents(corners: Floats, numbers: Int32s, triangles: Triangulation) ->
                 and is_tangent(corners[j, 1, 0], corners[j, 1, 1], corners, i, triangles[4])
             ):
                 if n == len(ends):
-                    ends, spans = grow(ends), grow(spans)
+                    ends = grow(ends)
+                    spans = grow(spans)
                 ends[n], spans[n] = j, math.hypot(corners[j, 1, 0] - x, corners[j, 1, 1] - y)
                 n += 1
         while m + len(passed) > len(entries):
@@ -59,7 +63,8 @@ def find_tangents(corners: Floats, numbers: Int32s, triangles: Triangulation) ->
         for k in range(len(passed)):
             entries[m + k] = passed[k]
         m += len(passed)
-        starts[i + 1], entries_of[i + 1] = n, m
+        starts[i + 1] = n
+        entries_of[i + 1] = m
     return (starts, ends[:n].copy(), spans[:n].copy()), _sort_by_triangle(entries, entries_of, len(latest))
 
 
@@ -70,9 +75,13 @@ def _look_past(i: int, corners: Floats, triangles: Triangulation, latest: Int32s
     ``latest`` (t,) has the last vertex that has seen each triangle. Returns half-edges that start at visible vertices,
     which may repeat, and triangles.
     """
-    ends, links, tolerance = triangles[0], triangles[1], triangles[4]
-    seen, passed = np.empty(128, np.int64), np.empty(128, np.int32)
-    edges, views = np.empty(64, np.int64), np.empty((64, 4))
+    ends = triangles[0]
+    links = triangles[1]
+    tolerance = triangles[4]
+    seen = np.empty(128, np.int64)
+    passed = np.empty(128, np.int32)
+    edges = np.empty(64, np.int64)
+    views = np.empty((64, 4))
     n = m = 0
     t, px, py = enter(corners[i, 1, 0], corners[i, 1, 1], triangles)
     for door in find_doors(t, px, py, triangles):
@@ -82,9 +91,12 @@ def _look_past(i: int, corners: Floats, triangles: Triangulation, latest: Int32s
         n += 1
         if door < 0:
             continue
-        edge, end = door, door + 1 if door % 3 < 2 else door - 2
-        (rx, ry), (lx, ly) = ends[door], ends[end]
-        t, waiting = door // 3, 0
+        edge = door
+        end = door + 1 if door % 3 < 2 else door - 2
+        rx, ry = ends[door]
+        lx, ly = ends[end]
+        t = door // 3
+        waiting = 0
         while True:
             # Between two directions from which no path bends there is none from which one does.
             twin = -1
@@ -92,19 +104,24 @@ def _look_past(i: int, corners: Floats, triangles: Triangulation, latest: Int32s
                 if latest[t] != i:
                     if m == len(passed):
                         passed = grow(passed)
-                    passed[m], latest[t] = t, i
+                    passed[m] = t
+                    latest[t] = i
                     m += 1
                 twin = links[edge, 0]
             if twin < 0:
                 if waiting == 0:
                     break
                 waiting -= 1
-                edge, rx, ry = edges[waiting], views[waiting, 0], views[waiting, 1]
-                lx, ly = views[waiting, 2], views[waiting, 3]
+                edge = edges[waiting]
+                rx = views[waiting, 0]
+                ry = views[waiting, 1]
+                lx = views[waiting, 2]
+                ly = views[waiting, 3]
                 t = edge // 3
                 continue
             t = twin // 3
-            right, left = 3 * t + (twin + 1) % 3, 3 * t + (twin + 2) % 3
+            right = 3 * t + (twin + 1) % 3
+            left = 3 * t + (twin + 2) % 3
             x, y = ends[left]
             if (x - px) * (ly - py) - (y - py) * (lx - px) < 0.0:  # the far corner is left of the cone
                 edge = right
@@ -116,11 +133,17 @@ def _look_past(i: int, corners: Floats, triangles: Triangulation, latest: Int32s
                 seen[n] = left
                 n += 1
                 if waiting == len(edges):
-                    edges, views = grow(edges), grow_views(views)
+                    edges = grow(edges)
+                    views = grow_views(views)
                 edges[waiting] = left
-                views[waiting, 0], views[waiting, 1], views[waiting, 2], views[waiting, 3] = x, y, lx, ly
+                views[waiting, 0] = x
+                views[waiting, 1] = y
+                views[waiting, 2] = lx
+                views[waiting, 3] = ly
                 waiting += 1
-                edge, lx, ly = right, x, y
+                edge = right
+                lx = x
+                ly = y
     return seen[:n], passed[:m]
 
 

@@ -54,25 +54,35 @@ def walk_on(
     """
     found = np.zeros(len(tracks), np.bool_)
     for i in range(len(tracks)):
-        x, y, u, v = tracks[i, 0, 0], tracks[i, 0, 1], velocities[i, 0], velocities[i, 1]
+        x = tracks[i, 0, 0]
+        y = tracks[i, 0, 1]
+        u = velocities[i, 0]
+        v = velocities[i, 1]
         speed = math.sqrt(u * u + v * v)
         if tries[i] == 0 or speed == 0.0 or not point_is_free(x, y, triangles):
             continue
         corners, legs = find_onward_legs(x, y, table, triangles, paths)
         for g in range(tries[i]):
             goal = goals[i, g]
-            gx, gy = table[0][goal, 0], table[0][goal, 1]
-            bx, by, shortest = gx, gy, math.inf
+            gx = table[0][goal, 0]
+            gy = table[0][goal, 1]
+            bx = gx
+            by = gy
+            shortest = math.inf
             for k in range(0 if points_see(x, y, gx, gy, triangles) else len(corners)):
                 if legs[k] > _AT_CORNER_M and legs[k] + table[4][corners[k], goal] < shortest:
                     shortest = legs[k] + table[4][corners[k], goal]
-                    bx, by = paths[0][corners[k], 1, 0], paths[0][corners[k], 1, 1]
+                    bx = paths[0][corners[k], 1, 0]
+                    by = paths[0][corners[k], 1, 1]
             first = math.sqrt((bx - x) ** 2 + (by - y) ** 2)
             if (bx - x) * u + (by - y) * v <= least[i, g] * speed * first:
                 continue
             if first >= speed * times[-1]:  # as a rule
                 path = np.empty((2, 2))
-                path[0, 0], path[0, 1], path[1, 0], path[1, 1] = x, y, bx, by
+                path[0, 0] = x
+                path[0, 1] = y
+                path[1, 0] = bx
+                path[1, 1] = by
             else:
                 path = find_path(x, y, gx, gy, triangles, paths)
                 if len(path) == 0:

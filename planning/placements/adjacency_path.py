@@ -163,7 +163,8 @@ def _pass_borders(borders: Floats, free: Environment) -> Floats:
         shapely.intersection(shapely.linestrings(borders), free.polygon), return_index=True
     )
     longest_last = np.argsort(shapely.length(pieces))
-    pieces, border = pieces[longest_last], border[longest_last]
+    pieces = pieces[longest_last]
+    border = border[longest_last]
     wide = shapely.length(pieces) > free.tolerance_m
     passages = np.full((len(borders), 2), np.nan)
     passages[border[wide]] = shapely.get_coordinates(shapely.line_interpolate_point(pieces[wide], 0.5, normalized=True))

@@ -155,20 +155,30 @@ class CompiledMap:
             )
             kept = self.cells.areas[graph.cells] >= self.least_area_m2
             if not kept.any():
-                name, least = self.environment.name, f"{self.least_area_m2:g} m²"
+                name = self.environment.name
+                least = f"{self.least_area_m2:g} m²"
                 raise NoPlacement(
                     f"the map {name!r} has no cell of {least} for a robot to stand in: allow smaller ones"
                 )
             return {"positions": graph.positions[kept], "cells": graph.cells[kept]}
 
         arrays = self._fetch("standing", digest(self._cells_key, self._free_key, self.least_area_m2), compute)
-        positions, kept = arrays["positions"], arrays["cells"]
+        positions = arrays["positions"]
+        kept = arrays["cells"]
         weights = np.ascontiguousarray(self.weights[np.ix_(kept, kept)])
         sight = CellSight(self.cells, self.weights, kept)
         return PlacementGraph(
-            "cells", self.environment, self.radius_m, self.free, positions, np.isfinite(weights), weights, kept, sight,
+            "cells",
+            self.environment,
+            self.radius_m,
+            self.free,
+            positions,
+            np.isfinite(weights),
+            weights,
+            kept,
+            sight,
             lambda: _KeptTable(self.geodesics, positions, self._fetch),
-        )  # fmt: skip
+        )
 
     def point_placements(self, spacing_m: float | None = None) -> PlacementGraph:
         """Candidate positions for relays, and their links. The default spacing suits the map."""
@@ -189,9 +199,17 @@ class CompiledMap:
         sight = PointSight(self.environment, self.free, positions, float(arrays["greatest_m"]))
         no_cells = np.full(len(positions), -1)
         return PlacementGraph(
-            "points", self.environment, self.radius_m, self.free, positions, arrays["visible"], arrays["weights"],
-            no_cells, sight, lambda: _KeptTable(self.geodesics, positions, self._fetch),
-        )  # fmt: skip
+            "points",
+            self.environment,
+            self.radius_m,
+            self.free,
+            positions,
+            arrays["visible"],
+            arrays["weights"],
+            no_cells,
+            sight,
+            lambda: _KeptTable(self.geodesics, positions, self._fetch),
+        )
 
     def placements_at(self, positions: Floats) -> PlacementGraph:
         """The placements at some positions (N, 2) of :attr:`free`, metres, and their links."""
@@ -213,7 +231,8 @@ class CompiledMap:
 
     @cached_property
     def _free_key(self) -> str:
-        drivable, lanes = self.drivable.rings if self.drivable else (), () if self.lanes is None else (self.lanes.wkb,)
+        drivable = self.drivable.rings if self.drivable else ()
+        lanes = () if self.lanes is None else (self.lanes.wkb,)
         return digest(*self.environment.rings, *drivable, self.radius_m, self.containing, *lanes)
 
     def _fetch(self, part: str, key: str, compute: Callable[[], Mapping[str, NDArray[Any]]]) -> Arrays:
@@ -232,7 +251,8 @@ class _KeptTable(GeodesicTable):
         def compute() -> Arrays:
             return dict(zip(("starts", "bends", "lengths"), GeodesicTable(geodesics, places).legs, strict=True))
 
-        self._fetch, self._key = fetch, digest(*geodesics.environment.rings, np.asarray(places))
+        self._fetch = fetch
+        self._key = digest(*geodesics.environment.rings, np.asarray(places))
         legs = fetch("legs", self._key, compute)
         super().__init__(geodesics, places, (legs["starts"], legs["bends"], legs["lengths"]))
 
@@ -255,7 +275,8 @@ def _pack_graph(name: str, graph: csr_array) -> Arrays:
 
 
 def _unpack_graph(name: str, arrays: Arrays) -> csr_array:
-    columns, starts = arrays[f"{name}_columns"], arrays[f"{name}_starts"]
+    columns = arrays[f"{name}_columns"]
+    starts = arrays[f"{name}_starts"]
     n = len(starts) - 1
     return csr_array((np.ones(len(columns), np.bool_), columns, starts), shape=(n, n))
 

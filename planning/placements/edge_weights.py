@@ -82,7 +82,8 @@ def virtual_weights(
     number = len(cells.areas)
     first, second = seen.nonzero()
     different = first != second
-    first, second = first[different], second[different]
+    first = first[different]
+    second = second[different]
 
     distance = np.linalg.norm(cells.centroids[first] - cells.centroids[second], axis=1)
     of_cell = _area_costs(cells.areas, area_cost)

@@ -26,7 +26,8 @@ def euclidean_weights(positions: ArrayLike, places: ArrayLike) -> Floats:
     Returns:
         (k, N) float, metres; inf for no place. O(k N).
     """
-    robots, stops = _read_points(positions), _read_points(places)
+    robots = _read_points(positions)
+    stops = _read_points(places)
     distances = np.hypot(*(robots[:, None] - stops).transpose(2, 0, 1))
     return np.where(np.isnan(distances), np.inf, distances)
 
@@ -43,7 +44,8 @@ def geodesic_weights(geodesics: GeodesicMap, positions: ArrayLike, places: Array
         (k, N) float, metres; inf for robots and places outside that space. O(k (t r + N (t w + r))) as
         `GeodesicMap.lengths`.
     """
-    robots, stops = _read_points(positions), _read_points(places)
+    robots = _read_points(positions)
+    stops = _read_points(places)
     weights = np.full((len(robots), len(stops)), np.inf)
     inside = geodesics.environment.contains(stops)
     for robot in np.flatnonzero(geodesics.environment.contains(robots)):

@@ -37,7 +37,8 @@ def reachable_positions(cells: Cells, free: Environment) -> NDArray[np.float64]:
     with free.prepared_polygon() as polygon:
         met = shapely.intersects(polygon, shapes)
     positions[hidden[~met]] = np.nan
-    hidden, shapes = hidden[met], shapes[met]
+    hidden = hidden[met]
+    shapes = shapes[met]
     standing = shapely.intersection(shapes, free.polygon)
     nearest = shapely.shortest_line(standing, shapely.points(positions[hidden]))
     positions[hidden] = shapely.get_coordinates(shapely.get_point(nearest, 0))

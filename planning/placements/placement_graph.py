@@ -134,9 +134,16 @@ class PlacementGraph:
         between = virtual_weights(cells, seen) if weights is None else _checked_between(weights, len(cells))
         among = np.ascontiguousarray(between[np.ix_(kept, kept)])
         return cls(
-            "cells", environment, radius_m, free, positions[kept], np.isfinite(among), among, kept,
+            "cells",
+            environment,
+            radius_m,
+            free,
+            positions[kept],
+            np.isfinite(among),
+            among,
+            kept,
             CellSight(cells, between, kept),
-        )  # fmt: skip
+        )
 
     @classmethod
     def from_points(

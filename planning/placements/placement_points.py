@@ -107,7 +107,8 @@ def choose_points(environment: Environment, free: Environment, spacing_m: float)
 
 def _choose_in_layers(environment: Environment, free: BuildingFloor, spacing_m: float) -> Floats:
     """The points (n, 2) of each storey, those in front of each gate, and a row along each flight."""
-    building, found = free.building, []
+    building = free.building
+    found = []
     for layer in free.layers:
         number = free.number_of(layer)
         gates = building.gates_of[number]
@@ -174,7 +175,8 @@ def with_grid(corners: Floats, free: Environment, spacing_m: float) -> Floats:
 
 def _hexagons(free: Environment, spacing_m: float) -> Floats:
     """Points in ``free`` of a hexagonal grid that is centred in its bounds: (g, 2)."""
-    low, high = np.array(free.bounds[:2]), np.array(free.bounds[2:])
+    low = np.array(free.bounds[:2])
+    high = np.array(free.bounds[2:])
     pitch = np.array([spacing_m, HEXAGON * spacing_m])
     columns, rows = np.floor((high - low) / pitch + 1e-9).astype(int) + 1
     first = low + 0.5 * (high - low - (np.array([columns, rows]) - 1) * pitch)

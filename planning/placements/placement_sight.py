@@ -76,7 +76,8 @@ class CellSight:
 
     def direct(self, p: Floats, points: Floats) -> Floats:
         """Weights between the points' cells. O(m)."""
-        here, there = int(self.cells.locate(p)[0]), self.cells.locate(points)
+        here = int(self.cells.locate(p)[0])
+        there = self.cells.locate(points)
         return np.where((there >= 0) & (here >= 0), self.all_weights[here, there], np.inf)
 
     @property
@@ -152,11 +153,9 @@ def view_points(weights: Floats, shares: Floats) -> tuple[Floats, Floats, Bools]
         For each placement, (N,): the mean weight of its links to the points that it sees, inf if it sees none; the
         share of these; and whether it sees all points.
     """
-    mean, share, sees_all = (
-        np.zeros(weights.shape[1]),
-        np.zeros(weights.shape[1]),
-        np.ones(weights.shape[1], np.bool_),
-    )
+    mean = np.zeros(weights.shape[1])
+    share = np.zeros(weights.shape[1])
+    sees_all = np.ones(weights.shape[1], np.bool_)
     for i in range(len(weights)):
         for v in range(weights.shape[1]):
             if weights[i, v] < np.inf:
@@ -175,7 +174,8 @@ def _first_to_see(positions: Floats, points: Floats, order: Ints, triangles: Tri
     """For each point, the first of the positions in this order, all known to be free, that sees it; -1 if none does."""
     found = np.full(len(points), -1, np.int64)
     for p in range(len(points)):
-        x, y = points[p, 0], points[p, 1]
+        x = points[p, 0]
+        y = points[p, 1]
         if not point_is_free(x, y, triangles):
             continue
         for v in order:
@@ -190,7 +190,8 @@ def _see_all(positions: Floats, places: SortedPlaces, points: Floats, triangles:
     """Which of the positions, known to be free and sorted as ``places``, see all of the points."""
     seen = np.ones(len(positions), np.bool_)
     for p in range(len(points)):
-        x, y = points[p, 0], points[p, 1]
+        x = points[p, 0]
+        y = points[p, 1]
         if p == 0:
             seen = may_see(x, y, places, triangles)
         free = point_is_free(x, y, triangles)

@@ -89,7 +89,8 @@ class RoutedSight:
 
     def between(self, p: ArrayLike, q: ArrayLike) -> tuple[int, ...]:
         """The routers on the cheapest way from p to q (2,), metres; none if they had better see each other."""
-        start, end = np.array(p, dtype=np.float64), np.array(q, dtype=np.float64)
+        start = np.array(p, dtype=np.float64)
+        end = np.array(q, dtype=np.float64)
         both = (start, end)
         first, last = (
             _without(0.5 * self.robot, [self.sight.direct(r, x[None])[0] for r in self.routers]) for x in both

@@ -84,11 +84,21 @@ def widen(
     for row in np.flatnonzero(~is_reached).tolist():
         moved = geodesics.nearest(positions[row])
         if np.hypot(*(moved - positions[row])) <= FARTHEST * more_m and graph.free.line_of_sight(positions[row], moved):
-            positions[row], is_reached[row] = moved, True
+            positions[row] = moved
+            is_reached[row] = True
             alike[row] = graph.sees(moved)[graph.visible[row]].mean() >= ALIKE
     reached = np.flatnonzero(is_reached)
     return WiderPlacements(
-        graph.kind, graph.environment, graph.radius_m + more_m, geodesics.environment, positions, graph.visible,
-        graph.weights, graph.cells, graph.sight, lambda: GeodesicTable(geodesics, positions[reached]),
-        reached=reached, alike=alike,
-    )  # fmt: skip
+        graph.kind,
+        graph.environment,
+        graph.radius_m + more_m,
+        geodesics.environment,
+        positions,
+        graph.visible,
+        graph.weights,
+        graph.cells,
+        graph.sight,
+        lambda: GeodesicTable(geodesics, positions[reached]),
+        reached=reached,
+        alike=alike,
+    )

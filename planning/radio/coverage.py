@@ -50,7 +50,8 @@ class Coverage:
         sees: Callable[[tuple[float, float], tuple[float, float]], bool] | None = None,
     ) -> None:
         self._sees = sees
-        self._radio, self._free = radio, environment.unwalled or environment
+        self._radio = radio
+        self._free = environment.unwalled or environment
         self._nodes: Sequence[tuple[float, float]] = ()
         self._lossy: LossyThings = ()
         self._shadowing = None if seed is None else Shadowing(seed, radio.shadowing_db)
@@ -80,7 +81,8 @@ class Coverage:
         if free is self._free and lossy == self._lossy:
             return self
         other = copy(self)
-        other._free, other._lossy = free, lossy
+        other._free = free
+        other._lossy = lossy
         other._count_with(self._routers)
         return other
 
@@ -98,13 +100,15 @@ class Coverage:
         Complexity: as :func:`walls_crossed` with ``path-loss``, as :meth:`Environment.line_of_sight` with ``sight``; as
         much again for each router.
         """
-        starts, ends = _points(p), _points(q)
+        starts = _points(p)
+        ends = _points(q)
         direct = self.direct_shares(starts, ends)
         if not len(self._routers) or np.all(direct == 1.0):
             return direct
         places, rows = np.unique(np.concatenate((starts, ends)), axis=0, return_inverse=True)
         heard = self._heard_from_routers(places)
-        first, last = heard[:, rows.ravel()[: len(starts)]], heard[:, rows.ravel()[len(starts) :]]
+        first = heard[:, rows.ravel()[: len(starts)]]
+        last = heard[:, rows.ravel()[len(starts) :]]
         over: Floats = np.max(self._among[:, :, None] * first[:, None] * last, axis=(0, 1))
         return np.maximum(direct, over)
 
@@ -115,7 +119,8 @@ class Coverage:
 
     def direct_shares(self, p: ArrayLike, q: ArrayLike) -> Floats:
         """As :meth:`shares`, without routers."""
-        starts, ends = _points(p), _points(q)
+        starts = _points(p)
+        ends = _points(q)
         shares = self._by_model(starts, ends)
         if self._radio.max_link_m is not None:
             beside = ends if self._free.building is None else all_beside(ends, starts)
@@ -147,7 +152,8 @@ class Coverage:
 
     def losses_db(self, p: ArrayLike, q: ArrayLike) -> Floats:
         """Loss between ``p[i]`` and ``q[i]`` by distance, walls, things and shadowing, whatever the model: (n,) dB."""
-        starts, ends = _points(p), _points(q)
+        starts = _points(p)
+        ends = _points(q)
         straight = trace_links(self._free, starts, ends)
         loss_db = self._median_db(starts, ends, straight)
         if self._lossy:

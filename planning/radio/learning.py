@@ -29,7 +29,8 @@ from planning.radio.radio_model import RadioModel
 NOISE_DB: Final = 3.5
 """The standard deviation of a reading about the loss of its link. It is mostly fading."""
 
-SHADOW_DB, SHADOW_M = 4.0, 4.0
+SHADOW_DB = 4.0
+SHADOW_M = 4.0
 """Furniture shadows a link by this standard deviation. Two links share 1/e of it if their ends are so far apart in sum.
 Without that, many readings of nearly one link would pass for much knowledge of walls and places."""
 
@@ -88,7 +89,8 @@ def learn(radio: RadioModel, floor: Environment, before: RadioMap, readings: Seq
 
     Complexity: O(n³ + n² k) for n readings whose links pass k places.
     """
-    p, q = np.array([one.p for one in readings]), np.array([one.q for one in readings])
+    p = np.array([one.p for one in readings])
+    q = np.array([one.q for one in readings])
     walls, walls_variance = _count_walls_nearby(floor, p, q)
     lengths_m, _, floors, pieces = trace_links(floor, p, q)
     crossed = np.column_stack([np.ones(len(p)), walls, floors])
@@ -98,10 +100,16 @@ def learn(radio: RadioModel, floor: Environment, before: RadioMap, readings: Seq
     known = {(math.floor(x / PLACE_M), math.floor(y / PLACE_M)): loss_db for x, y, loss_db in before.places}
     keys = [(column, row) for column, row in cells.tolist()]
     building, covariance, places_db = _regress(
-        before, crossed, passes, np.array([known.get(key, 0.0) for key in keys]),
-        least_db, most_db, _share_shadows(p, q) + np.diag(before.wall_db**2 * walls_variance),
-    )  # fmt: skip
-    errors_db, doubts_db = least_db - crossed @ building, np.sqrt(np.diag(covariance))
+        before,
+        crossed,
+        passes,
+        np.array([known.get(key, 0.0) for key in keys]),
+        least_db,
+        most_db,
+        _share_shadows(p, q) + np.diag(before.wall_db**2 * walls_variance),
+    )
+    errors_db = least_db - crossed @ building
+    doubts_db = np.sqrt(np.diag(covariance))
     learned = RadioMap(
         offset_db=round(float(np.clip(building[0], -MOST_DB, MOST_DB)), 2),
         offset_doubt_db=round(min(float(doubts_db[0]), MOST_DB), 2),
@@ -194,19 +202,24 @@ def _regress(
         most_db: (n,): that from above.
         shadows: (n, n): the covariance of what neither building, places nor noise explain, dB².
     """
-    doubts_db, correlations = np.array([before.offset_doubt_db, before.wall_doubt_db, before.floor_doubt_db]), np.eye(3)
+    doubts_db = np.array([before.offset_doubt_db, before.wall_doubt_db, before.floor_doubt_db])
+    correlations = np.eye(3)
     correlations[0, 1] = correlations[1, 0] = before.correlation
     drifts_db = np.array(DRIFT_DB) * (1.0, 1.0, crossed[:, 2].any())  # on one storey, the floors stay as they are
     prior = np.outer(doubts_db, doubts_db) * correlations + np.diag(np.square(drifts_db))
     building = np.array([before.offset_db, before.wall_db, before.floor_db])
-    expected_db, of_building = crossed @ building + passes @ known_db, crossed @ prior @ crossed.T + shadows
-    fitted_db, places_db, doubts = expected_db, known_db, np.full(len(known_db), PLACE_DB**2)
+    expected_db = crossed @ building + passes @ known_db
+    of_building = crossed @ prior @ crossed.T + shadows
+    fitted_db = expected_db
+    places_db = known_db
+    doubts = np.full(len(known_db), PLACE_DB**2)
     for _ in range(ROUNDS):
         variances = (FREEDOM * PLACE_DB**2 + places_db**2 + doubts) / (FREEDOM + 1.0)
         read_db, noises = _as_readings(fitted_db, least_db, most_db)
         inverse = np.linalg.inv(of_building + (passes * variances) @ passes.T + np.diag(noises))
         weights = inverse @ (read_db - expected_db)
-        fitted_db, places_db = read_db - noises * weights, known_db + variances * (weights @ passes)
+        fitted_db = read_db - noises * weights
+        places_db = known_db + variances * (weights @ passes)
         doubts = variances - variances**2 * np.sum(passes * (inverse @ passes), axis=0)
     gain = prior @ crossed.T
     return building + gain @ weights, prior - gain @ inverse @ gain.T, places_db

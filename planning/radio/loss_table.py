@@ -22,16 +22,21 @@ from planning.radio.ray_launching import STEP_M, RayScene, launch_rays
 SPACING_M: Final = 1.0
 """Between two positions of the table."""
 
-LARGEST_M2, LONGEST_M = 6000.0, 300.0
+LARGEST_M2 = 6000.0
+LONGEST_M = 300.0
 """The area and the longer side of the largest floor. The table grows with the square of the area."""
 
-CEILING_M, ANTENNAS_M, SLAB_M = 3.0, (0.5, 1.3), 0.25
+CEILING_M = 3.0
+ANTENNAS_M = (0.5, 1.3)
+SLAB_M = 0.25
 """The heights of the ceiling and of the two antennas, and the thickness of floor and ceiling."""
 
-WALLS_APART_M, DRAWN_WALL_M = 3.0, 0.15
+WALLS_APART_M = 3.0
+DRAWN_WALL_M = 0.15
 """A solid block of the map hides a wall every 3 m. A wall that is drawn 15 cm thick loses ``wall_db`` in all."""
 
-FURNITURE_M, FURNITURE_DB_M = (0.3, 2.5), 2.0
+FURNITURE_M = (0.3, 2.5)
+FURNITURE_DB_M = 2.0
 """A free-standing obstacle with sides in this range is furniture, and loses so much in a metre. Both are chosen."""
 
 NEIGHBOURS: Final = 6
@@ -60,21 +65,29 @@ class LossTable:
             columns, rows = np.ceil((floor.bounds[2:] - corner + SPACING_M) / STEP_M).astype(int).tolist()
             pixels = corner + STEP_M * (np.indices((columns, rows)).reshape(2, -1).T + 0.5)
             clear = np.flatnonzero(shapely.contains_xy(floor.polygon.buffer(-0.48 * STEP_M), *pixels.T))
-            positions, receivers = _thin_out(pixels[clear]), np.full(len(pixels), -1)
+            positions = _thin_out(pixels[clear])
+            receivers = np.full(len(pixels), -1)
             nearest = np.asarray(KDTree(positions).query(pixels[clear])[1])
             # A position receives over the pixels that it sees, so that no power leaks through a wall.
             receivers[clear] = np.where(floor.line_of_sight(pixels[clear], positions[nearest]), nearest, -1)
             is_furnished = shapely.contains_xy(shapely.MultiPolygon([*filter(_is_furniture, holes)]), *pixels.T)
             scene = RayScene(
-                columns, rows, *_index_walls(floor.walls - corner, pixels - corner), receivers,
-                np.where(is_furnished, _share(FURNITURE_DB_M * STEP_M), 1.0), _share(wall_db * STEP_M / WALLS_APART_M),
-                *_wall_shares(wall_db, frequency_ghz), _open_gains(frequency_ghz), _share(most_db),
-            )  # fmt: skip
+                columns,
+                rows,
+                *_index_walls(floor.walls - corner, pixels - corner),
+                receivers,
+                np.where(is_furnished, _share(FURNITURE_DB_M * STEP_M), 1.0),
+                _share(wall_db * STEP_M / WALLS_APART_M),
+                *_wall_shares(wall_db, frequency_ghz),
+                _open_gains(frequency_ghz),
+                _share(most_db),
+            )
             return {"positions": positions, "losses_db": _trace_losses_db(scene, positions - corner)}
 
         key = map_cache.digest(shape.wkb, wall_db, frequency_ghz, most_db)
         found = map_cache.fetch("rays", key, trace, lambda _: None)
-        self._positions, self._losses_db = found["positions"], found["losses_db"]
+        self._positions = found["positions"]
+        self._losses_db = found["losses_db"]
         self._tree = KDTree(self._positions)
 
     def between(self, p: Floats, q: Floats) -> Floats:
@@ -82,11 +95,13 @@ class LossTable:
 
         It is interpolated between the table's positions that each end sees.
         """
-        ends, count = np.concatenate((p, q)), min(NEIGHBOURS, len(self._positions))
+        ends = np.concatenate((p, q))
+        count = min(NEIGHBOURS, len(self._positions))
         far_m, near = (np.reshape(found, (-1, count)) for found in self._tree.query(ends, count))
         seen = self._floor.line_of_sight(np.repeat(ends, count, axis=0), self._positions[near.ravel()])
         weights = (np.maximum(1.2 - far_m / SPACING_M, 0.0) ** 2 + 1e-3) * (np.reshape(seen, (-1, count)) + 1e-9)
-        (u, v), (i, j) = np.split(weights / weights.sum(axis=1, keepdims=True), 2), np.split(near, 2)
+        u, v = np.split(weights / weights.sum(axis=1, keepdims=True), 2)
+        i, j = np.split(near, 2)
         losses_db: Floats = np.einsum("na,nb,nab->n", u, v, self._losses_db[i[:, :, None], j[:, None]])
         return losses_db
 
@@ -119,7 +134,8 @@ def _thin_out(pixels: Floats) -> Floats:
 
 def _index_walls(walls: Floats, pixels: Floats) -> tuple[Floats, Ints, Ints]:
     """The fields ``walls``, ``first`` and ``listed`` of a scene. A step may begin in a pixel's corner."""
-    tree, arms = shapely.STRtree(np.asarray(shapely.linestrings(walls))), walls[:, 1] - walls[:, 0]
+    tree = shapely.STRtree(np.asarray(shapely.linestrings(walls)))
+    arms = walls[:, 1] - walls[:, 0]
     pixel, listed = tree.query(shapely.points(pixels), "dwithin", 1.71 * STEP_M)
     lengths_m = np.hypot(*arms.T)[:, None]
     first = np.searchsorted(pixel, np.arange(len(pixels) + 1))
@@ -131,7 +147,8 @@ def _slab_shares(
 ) -> tuple[Floats, Floats]:
     """The shares of power that a concrete slab reflects and transmits, at a cosine of the angle of incidence."""
     permittivity = 5.24 - 17.98j * 0.0462 * frequency_ghz**0.7822 / frequency_ghz
-    inner, outer = np.sqrt(permittivity - 1.0 + cosine**2), cosine * (permittivity if is_level else 1.0)
+    inner = np.sqrt(permittivity - 1.0 + cosine**2)
+    outer = cosine * (permittivity if is_level else 1.0)
     face = (outer - inner) / (outer + inner)
     passage = np.exp(-2j * np.pi * thickness_m * frequency_ghz / LIGHT_M_NS * inner)
     echoes = 1.0 - (face * passage) ** 2
@@ -140,14 +157,16 @@ def _slab_shares(
 
 def _wall_shares(wall_db: float, frequency_ghz: float) -> tuple[Floats, Floats]:
     """The fields ``reflected`` and ``transmitted`` of a scene: those of the thinnest slab that loses enough."""
-    thicknesses_m, most = np.arange(0.0, 3.0, 0.001), _share(wall_db * (1.0 - DRAWN_WALL_M / WALLS_APART_M))
+    thicknesses_m = np.arange(0.0, 3.0, 0.001)
+    most = _share(wall_db * (1.0 - DRAWN_WALL_M / WALLS_APART_M))
     suffices = _slab_shares(1.0, thicknesses_m, frequency_ghz)[1] <= most
     return _slab_shares(np.arange(0.5, 200.0) / 200.0, float(thicknesses_m[suffices.argmax()]), frequency_ghz)
 
 
 def _open_gains(frequency_ghz: float) -> Floats:
     """The field ``gains`` of a scene: Friis' formula, summed over the mirror images in floor and ceiling."""
-    bounces, (low_m, high_m) = np.arange(-12, 13)[:, None], ANTENNAS_M
+    bounces = np.arange(-12, 13)[:, None]
+    low_m, high_m = ANTENNAS_M
     rise_m = bounces * CEILING_M + np.where(bounces % 2, CEILING_M - high_m, high_m) - low_m
     far_m = np.hypot(np.arange(0.5 * STEP_M, 2.0 * LONGEST_M, STEP_M), rise_m)
     kept = _slab_shares(np.abs(rise_m) / far_m, SLAB_M, frequency_ghz, is_level=True)[0] ** np.abs(bounces)

@@ -19,7 +19,8 @@ NEAREST_M: Final = 1.0
 """Nearer antennas lose no less."""
 BREAK_M: Final = 10.0
 """Up to here radio spreads as in free space."""
-NEAR_DB, FAR_DB = 20.0, 35.0
+NEAR_DB = 20.0
+FAR_DB = 35.0
 """What ten times the distance costs, before and beyond that."""
 
 
@@ -44,7 +45,8 @@ def path_loss_db(radio: RadioModel, distance_m: Floats, walls: Ints) -> Floats:
 
 def distance_in_sight_m(radio: RadioModel, loss_db: float) -> float:
     """The distance in sight that has this median loss: the inverse of :func:`path_loss_db`."""
-    beyond_db, at_break_db = loss_db - first_metre_db(radio), NEAR_DB * math.log10(BREAK_M / NEAREST_M)
+    beyond_db = loss_db - first_metre_db(radio)
+    at_break_db = NEAR_DB * math.log10(BREAK_M / NEAREST_M)
     if beyond_db <= at_break_db:
         return NEAREST_M * math.pow(10.0, beyond_db / NEAR_DB)
     return BREAK_M * math.pow(10.0, (beyond_db - at_break_db) / FAR_DB)

@@ -61,9 +61,14 @@ class RadioMap:
     def believed(cls, wall_db: float, shadowing_db: float, floor_db: float = FLOOR_DB) -> RadioMap:
         """What is known before anything is measured."""
         return cls(
-            offset_db=0.0, offset_doubt_db=OFFSET_DOUBT_DB, wall_db=wall_db, wall_doubt_db=WALL_DOUBT * wall_db,
-            spread_db=shadowing_db, floor_db=floor_db, floor_doubt_db=WALL_DOUBT * floor_db,
-        )  # fmt: skip
+            offset_db=0.0,
+            offset_doubt_db=OFFSET_DOUBT_DB,
+            wall_db=wall_db,
+            wall_doubt_db=WALL_DOUBT * wall_db,
+            spread_db=shadowing_db,
+            floor_db=floor_db,
+            floor_doubt_db=WALL_DOUBT * floor_db,
+        )
 
     @property
     def variances(self) -> tuple[float, float, float]:
@@ -74,7 +79,8 @@ class RadioMap:
     @property
     def lossy_places(self) -> list[tuple[float, float]]:
         """The middle of each group of neighbouring places that lose much, metres, the worst first."""
-        found, left = [], [place for place in self.places if place[2] > 0.0]
+        found = []
+        left = [place for place in self.places if place[2] > 0.0]
         while left:
             groups = ([one for one in left if math.dist(one[:2], place[:2]) < 1.5 * PLACE_M] for place in left)
             worst = max(groups, key=lambda group: sum(loss_db for _, _, loss_db in group))

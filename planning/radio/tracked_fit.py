@@ -89,7 +89,8 @@ def fit_legs(radio: RadioModel, floor: Environment, before: RadioMap, legs: Sequ
     covariance = (grid - mean_db).T * posterior @ (grid - mean_db)
     steps_db = np.array([OFFSETS_DB[1] - OFFSETS_DB[0], WALLS_DB[1] - WALLS_DB[0]])
     doubts_db = np.sqrt(np.diag(covariance) + steps_db**2 / 12.0 + np.square([FIXED_END_DB, WALL_SHARE * mean_db[1]]))
-    (offset_db, wall_db), (offset_doubt_db, wall_doubt_db) = mean_db.round(2).tolist(), doubts_db.round(2).tolist()
+    offset_db, wall_db = mean_db.round(2).tolist()
+    offset_doubt_db, wall_doubt_db = doubts_db.round(2).tolist()
     likeliest = [
         int((one[tracked.argmax()] + np.log(_chances(leg))).argmax()) for leg, one in zip(legs, weighed, strict=True)
     ]
@@ -98,18 +99,23 @@ def fit_legs(radio: RadioModel, floor: Environment, before: RadioMap, legs: Sequ
         for leg, (left_db, walls), path in zip(legs, traced, likeliest, strict=True)
     ]
     known = replace(
-        before, offset_db=offset_db, offset_doubt_db=offset_doubt_db, wall_db=wall_db, wall_doubt_db=wall_doubt_db,
+        before,
+        offset_db=offset_db,
+        offset_doubt_db=offset_doubt_db,
+        wall_db=wall_db,
+        wall_doubt_db=wall_doubt_db,
         correlation=round(float(covariance[0, 1] / doubts_db.prod()), 2),
         spread_db=round(max(before.spread_db, _find_spread_db(np.concatenate(errors_db))), 2),
         readings=before.readings + sum(len(leg.losses_db) for leg in legs),
-    )  # fmt: skip
+    )
     return TrackedFit(known, float(logsumexp(tracked) - logsumexp(anywhere)))
 
 
 def _trace_leg(radio: RadioModel, floor: Environment, before: RadioMap, leg: Leg) -> tuple[Floats, Floats]:
     """On all paths, strays last: the losses beyond distance, floors and places, and the walls. Each is (s + r, n)."""
     ends = np.concatenate([leg.ends, leg.strays])
-    p, q = ends[:, :, 0].reshape(-1, 2), ends[:, :, 1].reshape(-1, 2)
+    p = ends[:, :, 0].reshape(-1, 2)
+    q = ends[:, :, 1].reshape(-1, 2)
     certain_db = expected_loss_db(radio, floor, replace(before, offset_db=0.0, wall_db=0.0), p, q)
     walls = walls_crossed(floor, p, q).astype(np.float64)
     return leg.losses_db - certain_db.reshape(ends.shape[:2]), walls.reshape(ends.shape[:2])

@@ -47,7 +47,8 @@ def list_legs(drives: Floats) -> LegLists:
     ends = []
     for row in moments:
         order = np.argsort(row, kind="stable")
-        first, second = row[order[:NEAREST], None], moments[order[:NEAREST]]
+        first = row[order[:NEAREST], None]
+        second = moments[order[:NEAREST]]
         # Only shorter legs stand in for one. Else two could each be left out for the sake of the other.
         over = np.where(np.maximum(first, second) < row, first + second, np.inf).min(axis=0)
         ends.append(order[(over > np.floor(row + row / STRETCH))[order]])
@@ -77,11 +78,13 @@ def find_values(
     Complexity: O(T e).
     """
     count, n = worths.shape
-    sums, values = np.zeros((count, n), np.float32), np.zeros((count, n), np.float32)
+    sums = np.zeros((count, n), np.float32)
+    values = np.zeros((count, n), np.float32)
     takes = np.empty((count, n), np.int64)
     for t in range(count):
         for p in range(n):
-            sums[t, p], takes[t, p] = sums[t - 1, p] + worths[t, p] if t else 0.0, -1
+            sums[t, p] = sums[t - 1, p] + worths[t, p] if t else 0.0
+            takes[t, p] = -1
     for t in range(count - 2, -1, -1):
         price = np.float32(driving * (1.0 + t / count))
         for p in range(n):
@@ -92,13 +95,16 @@ def find_values(
             for leg in range(np.uint64(starts[p]), np.uint64(starts[p + 1])):
                 if t + moments[leg] >= count:
                     break
-                q, then, last = np.uint64(ends[leg]), np.uint64(t + moments[leg]), np.uint64(t + moments[leg] - 1)
+                q = np.uint64(ends[leg])
+                then = np.uint64(t + moments[leg])
+                last = np.uint64(t + moments[leg] - 1)
                 first = min(np.uint64(t + 1), last)
                 between = min(sums[last, p] - sums[first, p], sums[last, q] - sums[first, q])
                 value = sums[first, p] - sums[t, p] + between + worths[then, q] + values[then, q]
                 value -= price * np.float32(moments[leg])
                 if value > best:
-                    best, takes[t, p] = value, leg
+                    best = value
+                    takes[t, p] = leg
             values[t, p] = best
     return values, sums, takes
 
@@ -123,10 +129,14 @@ def value_moves(
 
     Complexity: O(c (T + N)), as few placements are nearby.
     """
-    count, known = len(values), worths.shape[1]
-    found, onward, own = np.empty(len(away)), np.zeros((len(away), 3), np.int64), np.zeros(count)
+    count = len(values)
+    known = worths.shape[1]
+    found = np.empty(len(away))
+    onward = np.zeros((len(away), 3), np.int64)
+    own = np.zeros(count)
     for c in range(len(away)):
-        found[c], nearest = -np.inf, np.inf
+        found[c] = -np.inf
+        nearest = np.inf
         for t in range(1, count):
             own[t] = own[t - 1] + worths[c, min(t, known - 1)]
         for q in range(away.shape[1]):
@@ -135,12 +145,16 @@ def value_moves(
             if away[c, q] > max(known - 1.0 - waits, nearest + 2.0):
                 continue
             for moment in range(int(free[c]), max(int(free[c]), waits) + 1):
-                since, arrives = min(moment, count - 2), min(max(free[c], moment) + away[c, q], count - 1.001)
+                since = min(moment, count - 2)
+                arrives = min(max(free[c], moment) + away[c, q], count - 1.001)
                 value = own[since] - driving * away[c, q]
                 # Between two moments, so that the price of a move grows evenly with its delay.
                 for t in range(int(arrives), int(arrives) + 2):
                     on_way = min(own[t] - own[since], sums[t, q] - sums[since, q])
                     value += (1.0 - abs(t - arrives)) * (on_way + values[t, q])
                 if value > found[c]:
-                    found[c], onward[c, 0], onward[c, 1], onward[c, 2] = value, since, q, int(arrives + 0.5)
+                    found[c] = value
+                    onward[c, 0] = since
+                    onward[c, 1] = q
+                    onward[c, 2] = int(arrives + 0.5)
     return found, onward

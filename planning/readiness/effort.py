@@ -43,7 +43,8 @@ class ChainEfforts:
     def __init__(self, visible: Bools, sees: Bools, costs: Float32s) -> None:
         self._lines = _list_lines(visible)
         self._behind, self._seen = _lead_outward(*self._lines, _counted(costs))
-        self._targets, self._ahead = sees.shape[1], _in_sight(sees)
+        self._targets = sees.shape[1]
+        self._ahead = _in_sight(sees)
         self._left = len(costs)
         """Number of robots that have yet to choose."""
 
@@ -84,7 +85,8 @@ def least_sums(costs: Float32s, rests: Float32s) -> Float32s:
 
 def _list_lines(visible: Bools) -> tuple[Ints, Ints]:
     """Where the list of each place starts, and the last one ends; the lists of the places that each sees."""
-    n, lines = len(visible), np.flatnonzero(visible)
+    n = len(visible)
+    lines = np.flatnonzero(visible)
     starts = np.searchsorted(lines, n * np.arange(n + 1))
     return starts, lines - np.repeat(n * np.arange(n), np.diff(starts))
 
@@ -119,7 +121,8 @@ def _in_sight(sees: Bools) -> Int32s:
 def _lead_outward(starts: Ints, ends: Ints, costs: Int32s) -> tuple[Int32s, Int32s]:
     """Least effort of the first i robots that has somebody joined at each place, and in sight of it: (k + 1, n)."""
     k, n = costs.shape
-    behind, seen = np.empty((k + 1, n), np.int32), np.empty((k + 1, n), np.int32)
+    behind = np.empty((k + 1, n), np.int32)
+    seen = np.empty((k + 1, n), np.int32)
     for p in range(n):
         behind[0, p] = 0 if p == 0 else NONE
         seen[0, p] = NONE
@@ -140,7 +143,8 @@ def _lead_outward(starts: Ints, ends: Ints, costs: Int32s) -> tuple[Int32s, Int3
 
 @kernel
 def _lead_inward(starts: Ints, ends: Ints, costs: Int32s, ahead: Int32s) -> Int32s:
-    found, over = ahead.copy(), np.empty(ahead.shape[1], np.int32)
+    found = ahead.copy()
+    over = np.empty(ahead.shape[1], np.int32)
     for p in range(len(costs)):
         if costs[p] < NONE:
             for m in range(len(over)):
@@ -156,7 +160,9 @@ def _lead_inward(starts: Ints, ends: Ints, costs: Int32s, ahead: Int32s) -> Int3
 def _product(costs: Int32s, ahead: Int32s) -> Int32s:
     """Over (min, +). The rows of costs are much alike, so most places are too dear in all of them for every target."""
     n, targets = ahead.shape
-    least, most, bound = costs[0].copy(), costs[0].copy(), np.empty(targets, np.int32)
+    least = costs[0].copy()
+    most = costs[0].copy()
+    bound = np.empty(targets, np.int32)
     for c in range(1, len(costs)):
         for p in range(n):
             least[p], most[p] = min(least[p], costs[c, p]), max(most[p], costs[c, p])
@@ -172,7 +178,8 @@ def _product(costs: Int32s, ahead: Int32s) -> Int32s:
         for m in range(targets):
             found[c, m] = bound[m]
     for p in range(n):
-        cost, counts = least[p], False
+        cost = least[p]
+        counts = False
         if cost < most[p]:
             for m in range(targets):
                 counts |= np.int32(cost + ahead[p, m]) < bound[m]

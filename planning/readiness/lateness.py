@@ -9,9 +9,7 @@ from planning.kernel import kernel
 
 
 @kernel
-def square_times(
-    ways: Float32s, rows: Ints, columns: Ints, before: Floats, set_off: float, speed: float
-) -> Float32s:  # fmt: skip
+def square_times(ways: Float32s, rows: Ints, columns: Ints, before: Floats, set_off: float, speed: float) -> Float32s:
     """The squares of the times, s², that some ways take: (c, n). O(c n).
 
     Args:
@@ -44,12 +42,14 @@ def weigh_lateness(efforts: Float32s, which: Ints, have: Float32s, worst: Float3
         each: (p, t): price of being late at all.
     """
     price = np.zeros(efforts.shape[1])
-    dearest, summed = np.empty(len(price), np.float32), np.empty(len(price), np.float32)
+    dearest = np.empty(len(price), np.float32)
+    summed = np.empty(len(price), np.float32)
     for p in range(which.shape[0]):
         for c in range(len(price)):
             dearest[c] = summed[c] = 0.0
         for t in range(which.shape[1]):
-            time, target = have[p, t], which[p, t]
+            time = have[p, t]
+            target = which[p, t]
             for c in range(len(price)):
                 need = efforts[target, c] * efforts[target, c]
                 both = need + time * time * time * time

@@ -50,7 +50,9 @@ class Lattice:
     """
 
     def __init__(self, graph: PlacementGraph, spacing_m: float, reach_m: float) -> None:
-        self._graph, self._spacing_m, self._reach_m = graph, spacing_m, reach_m
+        self._graph = graph
+        self._spacing_m = spacing_m
+        self._reach_m = reach_m
         self._origin = 0.5 * (np.array(graph.free.bounds[:2]) + graph.free.bounds[2:])
         self._placements = KDTree(graph.positions)
         self._onward_m = lru_cache(KEPT_POINTS)(lambda point: graph.distances_from(point).astype(np.float32))
@@ -72,7 +74,8 @@ class Lattice:
 
     def sight(self, points: Sequence[tuple[float, float]]) -> Bools:
         """Which of m points, metres, and then the N placements see each other: (m + N, m + N) bool."""
-        m, graph = len(points), self._graph
+        m = len(points)
+        graph = self._graph
         visible = np.empty((m + len(graph), m + len(graph)), dtype=np.bool_)
         visible[:m, :m], visible[m:, m:] = self._among(points), graph.visible
         visible[:m, m:] = [self._sees(point) for point in points]
@@ -82,7 +85,8 @@ class Lattice:
     def _among(self, points: Sequence[tuple[float, float]]) -> Bools:
         """Which of m points see each other: (m, m) bool. O(m) lines of sight for each that the last plan lacked."""
         rows, known = self._last
-        before, positions = np.array([rows.get(point, -1) for point in points]), np.array(points)
+        before = np.array([rows.get(point, -1) for point in points])
+        positions = np.array(points)
         new = np.flatnonzero(before < 0)
         visible = known[before][:, before] if rows else np.empty((len(points), len(points)), dtype=np.bool_)
         visible[new] = fresh = visible_places(positions[new], positions, self._graph.environment.triangles)
@@ -92,11 +96,13 @@ class Lattice:
         return np.asarray(visible)
 
     def _find_around(self, position: tuple[float, float]) -> Neighbourhood:
-        graph, onward_m = self._graph, self._graph.distances_from(position)
+        graph = self._graph
+        onward_m = self._graph.distances_from(position)
         near = np.flatnonzero(onward_m <= self._reach_m)
         grid = self._grid_near(np.array(position))
         to_grid_m = graph.geodesics.lengths(position, grid)
-        grid, to_grid_m = grid[to_grid_m <= self._reach_m], to_grid_m[to_grid_m <= self._reach_m]
+        grid = grid[to_grid_m <= self._reach_m]
+        to_grid_m = to_grid_m[to_grid_m <= self._reach_m]
         positions = np.vstack([position, graph.positions[near], grid])
         rows = [onward_m, *graph.distances[near], *(self._onward_m((x, y)) for x, y in grid.tolist())]
         table = np.array(rows, dtype=np.float32)
@@ -116,7 +122,8 @@ class Lattice:
 
     def _lay_patch(self, middle: tuple[float, float]) -> Floats:
         """Those points (g, 2) for all positions that round to the same whole metres, and some more."""
-        centre, half_m = np.array(middle), self._reach_m + 0.5
+        centre = np.array(middle)
+        half_m = self._reach_m + 0.5
         pitch = np.array([self._spacing_m, HEXAGON * self._spacing_m])
         low, high = (np.round((centre + side * half_m - self._origin) / pitch) + side for side in (-1, 1))
         row, column = np.mgrid[low[1] : high[1] + 1, low[0] : high[0] + 1].reshape(2, -1)

@@ -70,8 +70,10 @@ def price_breaks(
 
     Complexity: O(t (k + c) (k + p)) lines of sight at worst; as a rule most moves are too dear beforehand.
     """
-    k, moments = len(others), tracks.shape[1]
-    groups, watches = np.empty((moments, k), np.int64), np.zeros((moments, len(agents), k), np.bool_)
+    k = len(others)
+    moments = tracks.shape[1]
+    groups = np.empty((moments, k), np.int64)
+    watches = np.zeros((moments, len(agents), k), np.bool_)
     for t in range(moments):
         group = _find_groups(others, t, links)
         for i in range(k - 1, -1, -1):
@@ -80,7 +82,10 @@ def price_breaks(
             for p in range(len(agents)):
                 if not watches[t, p, 0] and linked_from(at, x, y, agents[p, t, 0], agents[p, t, 1], agent_links):
                     watches[t, p, group[i]] = True
-    found, meets, first, least = prices.copy(), np.empty(k, np.bool_), 0, np.inf
+    found = prices.copy()
+    meets = np.empty(k, np.bool_)
+    first = 0
+    least = np.inf
     for c in range(len(prices)):
         first = c if prices[c] < prices[first] else first
     for turn in range(len(prices)):
@@ -88,7 +93,8 @@ def price_breaks(
         for t in range(moments - 1, -1, -1):
             if found[c] > least:
                 break
-            x, y = tracks[c, t, 0], tracks[c, t, 1]
+            x = tracks[c, t, 0]
+            y = tracks[c, t, 1]
             at = locate(x, y, links)
             for i in range(k):
                 meets[i] = False
@@ -126,10 +132,12 @@ def _find_groups(members: Floats, t: int, links: LinkTables) -> Ints:
     """For each member (k,), the first one that links join it to at a moment."""
     group = np.arange(len(members))
     for i in range(len(members)):
-        x, y = members[i, t, 0], members[i, t, 1]
+        x = members[i, t, 0]
+        y = members[i, t, 1]
         at = locate(x, y, links)
         for j in range(i):
-            low, high = min(group[i], group[j]), max(group[i], group[j])
+            low = min(group[i], group[j])
+            high = max(group[i], group[j])
             if low < high and linked_from(at, x, y, members[j, t, 0], members[j, t, 1], links):
                 for other in range(i + 1):
                     if group[other] == high:
@@ -148,11 +156,14 @@ def measure_crowding(tracks: Floats, others: Floats, weights: Floats, near: floa
     """
     crowding = np.zeros(len(tracks))
     for t in range(tracks.shape[1]):
-        x, y, spread = tracks[0, t, 0], tracks[0, t, 1], 0.0
+        x = tracks[0, t, 0]
+        y = tracks[0, t, 1]
+        spread = 0.0
         for c in range(len(tracks)):
             spread = max(spread, (tracks[c, t, 0] - x) ** 2 + (tracks[c, t, 1] - y) ** 2)
         for i in range(len(others)):
-            u, v = others[i, t, 0], others[i, t, 1]
+            u = others[i, t, 0]
+            v = others[i, t, 1]
             if (u - x) ** 2 + (v - y) ** 2 > (math.sqrt(spread) + near) ** 2:
                 continue
             at = find_triangle(u, v, triangles[0], triangles[2], triangles[3])
@@ -189,11 +200,15 @@ def measure_hold_ups(
         for c in range(len(tracks)):
             driven = 0
             for now in range(STEPS * tracks.shape[1]):
-                t, share = driven // STEPS, (driven % STEPS) / STEPS
+                t = driven // STEPS
+                share = (driven % STEPS) / STEPS
                 x, y = (tracks[c, t - 1, 0], tracks[c, t - 1, 1]) if t else (start[0], start[1])
-                dx, dy = _fold(tracks[c, t, 0] - x), tracks[c, t, 1] - y
-                x, y = x + share * dx, y + share * dy
-                t, share = now // STEPS, (now % STEPS) / STEPS
+                dx = _fold(tracks[c, t, 0] - x)
+                dy = tracks[c, t, 1] - y
+                x = x + share * dx
+                y = y + share * dy
+                t = now // STEPS
+                share = (now % STEPS) / STEPS
                 u = agents[p, t, 0] + share * _fold(agents[p, t + 1, 0] - agents[p, t, 0]) - x
                 v = agents[p, t, 1] + share * (agents[p, t + 1, 1] - agents[p, t, 1]) - y
                 if (

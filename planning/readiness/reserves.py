@@ -25,7 +25,8 @@ def count_missing(visible: Bools, sees: Bools, chain: Ints, most: int) -> Ints:
 
     Complexity: O(most · n (n + M)).
     """
-    missing, reached = np.zeros(sees.shape[1], dtype=np.int64), chain
+    missing = np.zeros(sees.shape[1], dtype=np.int64)
+    reached = chain
     for _ in range(most):
         lacks = ~sees[reached].any(axis=0)
         if not lacks.any():
@@ -68,15 +69,19 @@ def follow_chain(places: Floats, visible: Bools, covered: Bools, rest: Floats, a
     Complexity: O(n²), by Dijkstra's method.
     """
     n = len(places)
-    eyes, lengths, waiting = np.zeros(n, np.int64), rest.copy(), rest.copy()
+    eyes = np.zeros(n, np.int64)
+    lengths = rest.copy()
+    waiting = rest.copy()
     for member in range(len(covered)):
         for p in range(n):
             eyes[p] |= np.int64(covered[member, p]) << member
     for _ in range(n):
-        p, least = 0, np.inf
+        p = 0
+        least = np.inf
         for q in range(n):
             if waiting[q] < least:
-                p, least = q, waiting[q]
+                p = q
+                least = waiting[q]
         if least == np.inf:
             break
         waiting[p] = np.inf

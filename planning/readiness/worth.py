@@ -31,18 +31,23 @@ def count_lacking(way: Floats, places: Floats, between: Bytes, model: LinkTables
 
     ``between`` (N, N) has the same for two placements, below :data:`FAR`. Complexity: O(T N v) for v in view.
     """
-    lacking, seen = np.empty((len(way), len(places)), np.uint8), np.empty(len(places), np.int64)
+    lacking = np.empty((len(way), len(places)), np.uint8)
+    seen = np.empty(len(places), np.int64)
     for t in range(len(way)):
-        x, y, row = way[t, 0], way[t, 1], lacking[t]
+        x = way[t, 0]
+        y = way[t, 1]
+        row = lacking[t]
         if t and x == way[t - 1, 0] and y == way[t - 1, 1]:
             for p in range(len(row)):
                 row[p] = lacking[t - 1, p]
             continue
-        at, count = locate(x, y, model), 0
+        at = locate(x, y, model)
+        count = 0
         for p in range(len(row)):
             row[p] = FAR
             if linked_from(at, x, y, places[p, 0], places[p, 1], model):
-                seen[count], count = p, count + 1
+                seen[count] = p
+                count = count + 1
         for i in range(count):
             over = between[seen[i]]
             for p in range(len(row)):
@@ -57,8 +62,10 @@ def count_lacking(way: Floats, places: Floats, between: Bytes, model: LinkTables
 def link_member(ways: Floats, member: int, links: Bools, model: LinkTables, agent_model: LinkTables) -> None:
     """Enter into ``links`` (T, k, k) with whom a member is linked on these paths (k, T, 2)."""
     for t in range(ways.shape[1]):
-        x, y = ways[member, t, 0], ways[member, t, 1]
-        at, at_for_agent = locate(x, y, model), locate(x, y, agent_model)
+        x = ways[member, t, 0]
+        y = ways[member, t, 1]
+        at = locate(x, y, model)
+        at_for_agent = locate(x, y, agent_model)
         for j in range(len(ways)):
             if j == AGENT or member == AGENT:
                 sees = linked_from(at_for_agent, x, y, ways[j, t, 0], ways[j, t, 1], agent_model)
@@ -79,7 +86,8 @@ def find_groups(links: Bools, without: int) -> Ints:
         for i in range(len(group)):
             group[i] = -1 if i in (AGENT, without) else i
             for j in range(i):
-                low, high = min(group[i], group[j]), max(group[i], group[j])
+                low = min(group[i], group[j])
+                high = max(group[i], group[j])
                 if 0 <= low < high and links[t, i, j]:
                     for other in range(i + 1):
                         if group[other] == high:
@@ -106,25 +114,35 @@ def weigh_places(
     Complexity: O(T k (k + N)).
     """
     k, moments, n = lacking.shape
-    found, partly = np.empty((moments, n), np.float32), np.empty((moments, n), np.float32)
-    inward, outward, meets = np.empty(n, np.uint8), np.empty(n, np.uint8), np.empty(n, np.uint8)
+    found = np.empty((moments, n), np.float32)
+    partly = np.empty((moments, n), np.float32)
+    inward = np.empty(n, np.uint8)
+    outward = np.empty(n, np.uint8)
+    meets = np.empty(n, np.uint8)
     for t in range(moments):
-        group, row, without = groups[t], found[t], len(worths) - 1
+        group = groups[t]
+        row = found[t]
+        without = len(worths) - 1
         for p in range(n):
-            outward[p], row[p] = lacking[AGENT, t, p], 0.0
+            outward[p] = lacking[AGENT, t, p]
+            row[p] = 0.0
         for first in range(k):
             if group[first] != first:
                 continue
-            robots, watches = 0, False
+            robots = 0
+            watches = False
             for p in range(n):
                 meets[p] = FAR
             for j in range(first, k):
                 if group[j] == first:
-                    robots, watches, own = robots + 1, watches or links[t, AGENT, j], lacking[j, t]
+                    robots = robots + 1
+                    watches = watches or links[t, AGENT, j]
+                    own = lacking[j, t]
                     for p in range(n):
                         meets[p] = min(meets[p], own[p])
             if first == BASE:
-                robots, without = 1, 0 if watches else without  # this robot itself is parted where they do not see it
+                robots = 1
+                without = 0 if watches else without  # this robot itself is parted where they do not see it
                 for p in range(n):
                     inward[p] = meets[p]
             elif watches:
@@ -168,17 +186,20 @@ def weigh_tracks(
     Complexity: O(c t k) lines of sight.
     """
     k = len(ways)
-    found, meets = np.empty(tracks.shape[:2], np.float32), np.empty(k, np.bool_)
+    found = np.empty(tracks.shape[:2], np.float32)
+    meets = np.empty(k, np.bool_)
     for t in range(tracks.shape[1]):
         group = groups[t]
         for c in range(len(tracks)):
-            x, y = tracks[c, t, 0], tracks[c, t, 1]
+            x = tracks[c, t, 0]
+            y = tracks[c, t, 1]
             at = locate(x, y, model)
             for j in range(k):
                 meets[j] = False
                 if group[j] >= 0 and not meets[group[j]]:
                     meets[group[j]] = linked_from(at, x, y, ways[j, t, 0], ways[j, t, 1], model)
-            apart, holds = 0 if meets[BASE] else 1, False
+            apart = 0 if meets[BASE] else 1
+            holds = False
             for j in range(k):
                 if group[j] == BASE or (group[j] > 0 and meets[BASE] and meets[group[j]]):
                     holds |= links[t, AGENT, j]

@@ -70,7 +70,8 @@ def assemble(
     moves = lengths > 0.0
     takes = np.divide(lengths, speeds[: len(ways), None], out=np.zeros_like(lengths), where=moves)
     begins, ends = _earliest(takes, start_s)
-    paths, rows = [], []
+    paths = []
+    rows = []
     for own, began, ended, speed in zip(ways, begins, ends, speeds, strict=False):
         path, row = _lay(own, began, ended, float(speed), start_s)
         paths.append(path)
@@ -113,7 +114,8 @@ def follow(first: Schedule, second: Schedule) -> Schedule:
     scheduled = [i for i, name in enumerate(first.members) if name not in first.unscheduled]
     others = [i for i, name in enumerate(first.members) if name in first.unscheduled]
     for i in scheduled:
-        end, start = first.paths[i].waypoints[-1], second.paths[order[i]].waypoints[0]
+        end = first.paths[i].waypoints[-1]
+        start = second.paths[order[i]].waypoints[0]
         if np.hypot(*(end - start)) > _SAME_PLACE_M:
             raise InvalidSchedule(
                 f"{first.members[i]} ends at ({end[0]:.6g}, {end[1]:.6g}) but the next schedule starts at "
@@ -166,7 +168,8 @@ def _check_way(name: str, own: list[Places], speed: float) -> None:
 
 def _earliest(takes: Floats, start_s: float) -> tuple[Floats, Floats]:
     """When each member begins and finishes each stage, both (k, n), seconds, from their durations (k, n)."""
-    begins, ends = np.empty_like(takes), np.empty_like(takes)
+    begins = np.empty_like(takes)
+    ends = np.empty_like(takes)
     for n in range(takes.shape[1]):
         own = ends[:, n - 1] if n > 0 else np.full(len(takes), start_s)
         all_ = ends[:, n - 2].max() if n > 1 else start_s
@@ -177,7 +180,9 @@ def _earliest(takes: Floats, start_s: float) -> tuple[Floats, Floats]:
 
 def _lay(own: list[Places], begins: Floats, ends: Floats, speed: float, start_s: float) -> tuple[TimedPath, list[int]]:
     """A member's path, timed by its stages, and the waypoints at which these begin and the last one ends."""
-    points, times, row = [own[0][0]], [start_s], [0]
+    points = [own[0][0]]
+    times = [start_s]
+    row = [0]
     for piece, begin, end in zip(own, begins.tolist(), ends.tolist(), strict=True):
         if len(piece) > 1:
             if begin > times[-1]:

@@ -65,7 +65,8 @@ def collision_sections(segment_i: ArrayLike, segment_j: ArrayLike, separation_m:
     Returns:
         (n, 2) float: least and greatest κ_i; NaN without a collision. O(n).
     """
-    i, j = _read_points(segment_i), _read_points(segment_j)
+    i = _read_points(segment_i)
+    j = _read_points(segment_j)
     places = j[0] + np.asarray(shares_j, dtype=np.float64)[:, None] * (j[1] - j[0])
     still = np.repeat(places[:, None], 2, axis=1)
     return bound_collisions(np.broadcast_to(i, still.shape), still, separation_m)[:, :2]
@@ -119,7 +120,8 @@ def _clip_to_disc(dx: float, dy: float, vx: float, vy: float, reach: float) -> t
     length = math.hypot(vx, vy)
     if length == 0.0:
         return (0.0, 1.0) if math.hypot(dx, dy) <= reach else (1.0, 0.0)
-    ux, uy = vx / length, vy / length
+    ux = vx / length
+    uy = vy / length
     aside = dx * uy - dy * ux
     if abs(aside) > reach:
         return 1.0, 0.0
@@ -133,7 +135,8 @@ def _clip_to_strip(c: float, s: float, least: float, greatest: float) -> tuple[f
     """First and last κ at which c + κ s is between ``least`` and ``greatest``; none if first > last."""
     if s == 0.0:
         return (0.0, 1.0) if least <= c <= greatest else (1.0, 0.0)
-    first, last = (least - c) / s, (greatest - c) / s
+    first = (least - c) / s
+    last = (greatest - c) / s
     return (first, last) if s > 0.0 else (last, first)
 
 
@@ -143,17 +146,21 @@ def _clip_to_stadium(
 ) -> tuple[float, float]:
     """First and last κ in [0, 1] at which d + κ v is within ``reach`` of the segment from 0 to w."""
     first, last = _clip_to_disc(dx, dy, vx, vy, reach)
-    first, last = max(0.0, first), min(1.0, last)
+    first = max(0.0, first)
+    last = min(1.0, last)
     start, end = _clip_to_disc(dx - wx, dy - wy, vx, vy, reach)
-    start, end = max(0.0, start), min(1.0, end)
+    start = max(0.0, start)
+    end = min(1.0, end)
     if start <= end:
         first, last = (min(first, start), max(last, end)) if first <= last else (start, end)
     length = math.hypot(wx, wy)
     if length > 0.0:
-        ux, uy = wx / length, wy / length
+        ux = wx / length
+        uy = wy / length
         start, end = _clip_to_strip(dx * uy - dy * ux, vx * uy - vy * ux, -reach, reach)
         from_, to = _clip_to_strip(dx * ux + dy * uy, vx * ux + vy * uy, -margin, length + margin)
-        start, end = max(0.0, start, from_), min(1.0, end, to)
+        start = max(0.0, start, from_)
+        end = min(1.0, end, to)
         if start <= end:
             first, last = (min(first, start), max(last, end)) if first <= last else (start, end)
     return first, last
@@ -164,7 +171,8 @@ def _bound(
     pix: float, piy: float, vix: float, viy: float, pjx: float, pjy: float, vjx: float, vjy: float, separation: float
 ) -> tuple[float, float, float, float]:
     """The box of two segments; without a collision, its first number exceeds the second."""
-    dx, dy = pix - pjx, piy - pjy
+    dx = pix - pjx
+    dy = piy - pjy
     margin = _MARGIN * (abs(dx) + abs(dy) + abs(vix) + abs(viy) + abs(vjx) + abs(vjy) + separation)
     reach = separation + margin
     first_i, last_i = _clip_to_stadium(dx, dy, vix, viy, vjx, vjy, reach, margin)
@@ -180,11 +188,21 @@ def _bound(
 def _bound_pairs(segments_i: Floats, segments_j: Floats, separation: float) -> Floats:
     boxes = np.full((segments_i.shape[0], 4), np.nan)
     for k in range(boxes.shape[0]):
-        px, py, qx, qy = segments_i[k, 0, 0], segments_i[k, 0, 1], segments_j[k, 0, 0], segments_j[k, 0, 1]
+        px = segments_i[k, 0, 0]
+        py = segments_i[k, 0, 1]
+        qx = segments_j[k, 0, 0]
+        qy = segments_j[k, 0, 1]
         box = _bound(
-            px, py, segments_i[k, 1, 0] - px, segments_i[k, 1, 1] - py,
-            qx, qy, segments_j[k, 1, 0] - qx, segments_j[k, 1, 1] - qy, separation,
-        )  # fmt: skip
+            px,
+            py,
+            segments_i[k, 1, 0] - px,
+            segments_i[k, 1, 1] - py,
+            qx,
+            qy,
+            segments_j[k, 1, 0] - qx,
+            segments_j[k, 1, 1] - qy,
+            separation,
+        )
         if box[0] <= box[1]:
             boxes[k, 0], boxes[k, 1], boxes[k, 2], boxes[k, 3] = box
     return boxes
@@ -201,30 +219,41 @@ def _measure(path: Floats) -> Floats:
 
 @kernel
 def _bound_paths(path_i: Floats, path_j: Floats, separation: float) -> tuple[Floats, Ints]:
-    m, n = path_i.shape[0] - 1, path_j.shape[0] - 1
-    covered_i, covered_j = _measure(path_i), _measure(path_j)
+    m = path_i.shape[0] - 1
+    n = path_j.shape[0] - 1
+    covered_i = _measure(path_i)
+    covered_j = _measure(path_j)
     boxes = np.empty((m * n, 4))
     segments = np.empty((m * n, 2), np.int64)
     found = 0
     # A margin, so that this rough test skips only pairs that are certainly apart.
     near = separation * (1.0 + 1e-9) + 1e-9
     for a in range(m):
-        px, py = path_i[a, 0], path_i[a, 1]
-        vx, vy = path_i[a + 1, 0] - px, path_i[a + 1, 1] - py
-        left, right = min(px, px + vx) - near, max(px, px + vx) + near
-        low, high = min(py, py + vy) - near, max(py, py + vy) + near
+        px = path_i[a, 0]
+        py = path_i[a, 1]
+        vx = path_i[a + 1, 0] - px
+        vy = path_i[a + 1, 1] - py
+        left = min(px, px + vx) - near
+        right = max(px, px + vx) + near
+        low = min(py, py + vy) - near
+        high = max(py, py + vy) + near
         for b in range(n):
-            qx, qy, rx, ry = path_j[b, 0], path_j[b, 1], path_j[b + 1, 0], path_j[b + 1, 1]
+            qx = path_j[b, 0]
+            qy = path_j[b, 1]
+            rx = path_j[b + 1, 0]
+            ry = path_j[b + 1, 1]
             if max(qx, rx) < left or min(qx, rx) > right or max(qy, ry) < low or min(qy, ry) > high:
                 continue
             box = _bound(px, py, vx, vy, qx, qy, rx - qx, ry - qy, separation)
             if box[0] > box[1]:
                 continue
-            length_i, length_j = covered_i[a + 1] - covered_i[a], covered_j[b + 1] - covered_j[b]
+            length_i = covered_i[a + 1] - covered_i[a]
+            length_j = covered_j[b + 1] - covered_j[b]
             boxes[found, 0] = covered_i[a] + box[0] * length_i
             boxes[found, 1] = covered_i[a] + box[1] * length_i
             boxes[found, 2] = covered_j[b] + box[2] * length_j
             boxes[found, 3] = covered_j[b] + box[3] * length_j
-            segments[found, 0], segments[found, 1] = a, b
+            segments[found, 0] = a
+            segments[found, 1] = b
             found += 1
     return boxes[:found].copy(), segments[:found].copy()

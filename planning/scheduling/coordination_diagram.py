@@ -212,7 +212,8 @@ def spread_pieces(blocked: Bools, limits_i: int, limits_j: int) -> Bools:
     Returns:
         (2 n_i − 1, 2 n_j − 1) bool.
     """
-    (before_i, after_i), (before_j, after_j) = _border(limits_i), _border(limits_j)
+    before_i, after_i = _border(limits_i)
+    before_j, after_j = _border(limits_j)
     rows = blocked[before_i] & blocked[after_i]
     spread: Bools = rows[:, before_j] & rows[:, after_j]
     return spread

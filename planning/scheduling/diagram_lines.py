@@ -34,7 +34,8 @@ def admits(elements: Ints, sizes: Ints, starts: Ints, blocked: Bools, seen: Bool
     for i in range(k):
         for j in range(i + 1, k):
             if part[i] != part[j] and seen[starts[i, j] + elements[i] * sizes[j] + elements[j]]:
-                mine, other = part[i], part[j]
+                mine = part[i]
+                other = part[j]
                 for m in range(k):
                     if part[m] == other:
                         part[m] = mine
@@ -49,9 +50,18 @@ def admits(elements: Ints, sizes: Ints, starts: Ints, blocked: Bools, seen: Bool
 
 @callee
 def line_is_free(
-    a: Ints, b: Ints, limits: Floats, firsts: Ints, sizes: Ints, starts: Ints, blocked: Bools, seen: Bools,
-    joined: Bools, elements: Ints, part: Ints,
-) -> bool:  # fmt: skip
+    a: Ints,
+    b: Ints,
+    limits: Floats,
+    firsts: Ints,
+    sizes: Ints,
+    starts: Ints,
+    blocked: Bools,
+    seen: Bools,
+    joined: Bools,
+    elements: Ints,
+    part: Ints,
+) -> bool:
     """Whether all robots may drive at constant speeds from their limits ``a`` (k,) to ``b``; the last two are scratch.
 
     The elements stay the same until the next robot crosses a limit. At a limit itself, the elements border those before

@@ -167,17 +167,20 @@ def _execute(diagram: CoordinationDiagram, team: DiagramTeam, turns: Ints) -> Sc
 def _drive(diagram: CoordinationDiagram, robot: int, times: Floats, covered: Floats) -> TimedPath:
     """Drive at constant speed from each of ``covered`` (n,), metres of path, to the next, through all bends."""
     bends = measure_path(diagram.paths[robot])
-    all_times, all_covered = [times[:1]], [covered[:1]]
+    all_times = [times[:1]]
+    all_covered = [covered[:1]]
     for start, end, from_m, to_m in zip(times, times[1:], covered, covered[1:], strict=False):
         passed = bends[(bends > min(from_m, to_m)) & (bends < max(from_m, to_m))]
         passed = np.append(passed if to_m > from_m else passed[::-1], to_m)
         share = (passed - from_m) / (to_m - from_m) if to_m != from_m else np.ones(1)
         all_times.append(start + share * (end - start))
         all_covered.append(passed)
-    at, metres = np.concatenate(all_times), np.concatenate(all_covered)
+    at = np.concatenate(all_times)
+    metres = np.concatenate(all_covered)
     # Drop bends that rounding puts at the same instant, and instants within a stop or after the last.
     kept = np.append(True, np.diff(at) > 0.0)
-    at, metres = at[kept], metres[kept]
+    at = at[kept]
+    metres = metres[kept]
     still = np.append(np.diff(metres) == 0.0, True)
     stays = still & np.append(True, still[:-1])
     stays[0] = False

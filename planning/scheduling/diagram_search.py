@@ -71,7 +71,8 @@ def search_diagram(diagram: CoordinationDiagram, speeds_m_s: ArrayLike, most_nod
     limits = np.concatenate(diagram.limits_m)
     firsts = np.cumsum([0, *map(len, diagram.limits_m)], dtype=np.int64)
     starts = np.zeros((k, k), dtype=np.int64)
-    blocked, seen = [np.zeros(0, dtype=np.bool_)], [np.zeros(0, dtype=np.bool_)]
+    blocked = [np.zeros(0, dtype=np.bool_)]
+    seen = [np.zeros(0, dtype=np.bool_)]
     total = 0
     for pair, table in diagram.blocked.items():
         starts[pair] = total
@@ -118,9 +119,12 @@ def _double(
     points: Ints, costs: Floats, turned_at: Ints, done: Bools, known: int
 ) -> tuple[Ints, Floats, Ints, Bools, Ints]:
     """Double the capacity for points, and rebuild their hash table."""
-    size, k = 2 * points.shape[0], points.shape[1]
-    more_points, more_costs = np.zeros((size, k), np.int64), np.zeros(size)
-    more_turned_at, more_done = np.zeros(size, np.int64), np.zeros(size, np.bool_)
+    size = 2 * points.shape[0]
+    k = points.shape[1]
+    more_points = np.zeros((size, k), np.int64)
+    more_costs = np.zeros(size)
+    more_turned_at = np.zeros(size, np.int64)
+    more_done = np.zeros(size, np.bool_)
     slots = np.empty(4 * size, np.int64)
     for slot in range(4 * size):
         slots[slot] = -1
@@ -158,9 +162,16 @@ def _move(move: int, at: Ints, last: Ints, following: Ints, elements: Ints) -> b
 
 @kernel
 def _search(
-    limits: Floats, firsts: Ints, pace: Floats, starts: Ints, blocked: Bools, seen: Bools, joined: Bools, most: int,
+    limits: Floats,
+    firsts: Ints,
+    pace: Floats,
+    starts: Ints,
+    blocked: Bools,
+    seen: Bools,
+    joined: Bools,
+    most: int,
     haste: float,
-) -> tuple[int, Ints]:  # fmt: skip
+) -> tuple[int, Ints]:
     """`search_diagram`: its outcome, and the turns (n, k).
 
     Args:
@@ -177,16 +188,21 @@ def _search(
     k = pace.shape[0]
     last = firsts[1:] - firsts[:-1] - 1
     sizes = 2 * last + 1
-    following, elements, on_line, part = (
-        np.empty(k, np.int64), np.empty(k, np.int64), np.empty(k, np.int64), np.empty(k, np.int64)
-    )  # fmt: skip
-    points, costs = np.zeros((256, k), np.int64), np.zeros(256)
-    turned_at, done = np.zeros(256, np.int64), np.zeros(256, np.bool_)
+    following = np.empty(k, np.int64)
+    elements = np.empty(k, np.int64)
+    on_line = np.empty(k, np.int64)
+    part = np.empty(k, np.int64)
+    points = np.zeros((256, k), np.int64)
+    costs = np.zeros(256)
+    turned_at = np.zeros(256, np.int64)
+    done = np.zeros(256, np.bool_)
     slots = np.full(1024, -1)
     slots[_find_slot(points[0], points, slots)] = 0
-    known, successors = 1, 0
+    known = 1
+    successors = 0
     unit = _SAME * span(points[0], last, limits, firsts, pace) + 1e-300
-    nearest, least_left = 0, measure_left(points[0], limits, firsts, pace)
+    nearest = 0
+    least_left = measure_left(points[0], limits, firsts, pace)
     waiting = [(0, least_left, 0)]
     status = _EXHAUSTED
     while len(waiting) > 0:
@@ -195,12 +211,14 @@ def _search(
             continue
         done[point] = True
         if left < least_left:
-            nearest, least_left = point, left
+            nearest = point
+            least_left = left
         going = 0
         for i in range(k):
             going += 1 if points[point, i] < last[i] else 0
         if going == 0:
-            nearest, status = point, _FOUND
+            nearest = point
+            status = _FOUND
             break
         if successors > most:
             break
@@ -234,7 +252,8 @@ def _search(
                 turn = point
                 cost = costs[point] + span(points[point], following, limits, firsts, pace)
             if cost < costs[target]:
-                costs[target], turned_at[target] = cost, turn
+                costs[target] = cost
+                turned_at[target] = turn
                 left = measure_left(following, limits, firsts, pace)
                 expected = cost + span(following, last, limits, firsts, pace) + haste * left
                 heappush(waiting, (int(expected / unit), left, target))

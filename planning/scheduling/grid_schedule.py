@@ -158,6 +158,7 @@ def _list_nodes(diagram: CoordinationDiagram, robot: int) -> tuple[Floats, Ints]
 
     A robot that may be anywhere has one limit; its nodes are all bends of its path.
     """
-    limits, bends = diagram.limits_m[robot], measure_path(diagram.paths[robot])
+    limits = diagram.limits_m[robot]
+    bends = measure_path(diagram.paths[robot])
     nodes = limits if len(limits) > 1 or bends[-1] == 0.0 else bends
     return diagram.places(robot, nodes), np.unique(np.searchsorted(0.5 * (nodes[1:] + nodes[:-1]), bends))

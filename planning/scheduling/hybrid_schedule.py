@@ -136,9 +136,17 @@ def adjacency_schedule(
     """
     lines = [path.points for path in paths]
     return hybrid_schedule(
-        lines, radius_m, cells, seen, links,
-        joined=joined, members=members, speed_m_s=speed_m_s, unscheduled=unscheduled, most_nodes=most_nodes,
-    )  # fmt: skip
+        lines,
+        radius_m,
+        cells,
+        seen,
+        links,
+        joined=joined,
+        members=members,
+        speed_m_s=speed_m_s,
+        unscheduled=unscheduled,
+        most_nodes=most_nodes,
+    )
 
 
 def cut_at_cells(path: ArrayLike, cells: Cells) -> Floats:
@@ -161,7 +169,8 @@ def cut_at_cells(path: ArrayLike, cells: Cells) -> Floats:
         if length > near:
             along = (end - start) / length
             offset = cells.corners - start
-            ahead, aside = offset @ along, along[0] * offset[:, 1] - along[1] * offset[:, 0]
+            ahead = offset @ along
+            aside = along[0] * offset[:, 1] - along[1] * offset[:, 0]
             crossed = np.flatnonzero((aside > near) & (aside[after] < -near))
             share = aside[crossed] / (aside[crossed] - aside[after[crossed]])
             reached = ahead[crossed] + share * (ahead[after[crossed]] - ahead[crossed])
@@ -189,6 +198,7 @@ def _find_visible(occupied_i: Ints, occupied_j: Ints, seen: csr_array) -> Bools:
     dense = seen[rows][:, columns].toarray()
     dense[rows < 0] = False
     dense[:, columns < 0] = False
-    row, column = row.reshape(occupied_i.shape), column.reshape(occupied_j.shape)
+    row = row.reshape(occupied_i.shape)
+    column = column.reshape(occupied_j.shape)
     visible: Bools = np.logical_or.reduce(dense[row[:, None, :, None], column[None, :, None, :]], axis=(2, 3))
     return visible

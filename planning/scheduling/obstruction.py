@@ -77,7 +77,8 @@ def _find_at_start(scene: _Scene) -> Obstruction | None:
     k = len(scene.names)
     for i in range(k):
         for j in range(i):
-            one, other = scene.names[j], scene.names[i]
+            one = scene.names[j]
+            other = scene.names[i]
             if scene.lacks(i, j, 0, 0, APART):
                 text = f"{one} at {scene.place(j, 0)} and {other} at {scene.place(i, 0)} overlap at the start"
                 return Obstruction((j, i), text)

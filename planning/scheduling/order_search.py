@@ -66,7 +66,9 @@ def search_order(tables: PairTables, demand: Demand, durations: Floats, last: In
 
     Complexity: O(k² n²) for n elements each; each step or state O(k²).
     """
-    bits, starts, sizes = tables.bits, tables.starts, tables.sizes
+    bits = tables.bits
+    starts = tables.starts
+    sizes = tables.sizes
     remaining = _sum_up(durations)
     closed = mark_prospects(bits, starts, sizes, last, demand.joined, demand.links)
     for i, j in (*closed, *closed[:, ::-1]):
@@ -142,10 +144,11 @@ def _go_together(
     """
     k = last.shape[0]
     states = np.zeros((last.sum() + 1, k), np.int64)
-    state, elements, adjacent, trial, ranked = (
-        np.zeros(k, np.int64), np.zeros(k, np.int64), np.zeros(k, np.int64), np.zeros(k, np.int64),
-        np.zeros(k, np.int64),
-    )  # fmt: skip
+    state = np.zeros(k, np.int64)
+    elements = np.zeros(k, np.int64)
+    adjacent = np.zeros(k, np.int64)
+    trial = np.zeros(k, np.int64)
+    ranked = np.zeros(k, np.int64)
     there = np.zeros(k)  # when each member reaches its node
     n = 0
     moved = stand(bits, starts, sizes, state, joined, links, elements, adjacent)
@@ -192,20 +195,25 @@ def _search(
     """Steps with single movers, or all without conflicts: states (n + 1, k), and whether the search was exhaustive."""
     k = last.shape[0]
     known = np.zeros((most_states + 1, k), np.int64)
-    before, tried = np.full(most_states + 1, -1, np.int64), np.zeros(most_states + 1, np.int64)
+    before = np.full(most_states + 1, -1, np.int64)
+    tried = np.zeros(most_states + 1, np.int64)
     size = 64
     while size < 2 * most_states:
         size *= 2
     slots = np.full(size, -1, np.int64)
-    state, elements, adjacent, trial, ranked = (
-        np.zeros(k, np.int64), np.zeros(k, np.int64), np.zeros(k, np.int64), np.zeros(k, np.int64),
-        np.zeros(k, np.int64),
-    )  # fmt: skip
+    state = np.zeros(k, np.int64)
+    elements = np.zeros(k, np.int64)
+    adjacent = np.zeros(k, np.int64)
+    trial = np.zeros(k, np.int64)
+    ranked = np.zeros(k, np.int64)
     conflicts = find_last_conflicts(bits, starts, sizes, last)
     ahead = find_last_ahead(conflicts)
     grouped = joined == 0 and not links.any()
     slots[_find_slot(state, known, slots)] = 0
-    found, top, best, least = 1, 0, 0, np.inf
+    found = 1
+    top = 0
+    best = 0
+    least = np.inf
     if not stand(bits, starts, sizes, state, joined, links, elements, adjacent):
         top = -1
     while top >= 0 and found <= most_states:
@@ -216,7 +224,8 @@ def _search(
             for i in range(k):
                 left += remaining[i, here[i]]
             if left < least:
-                best, least = top, left
+                best = top
+                least = left
             if count == 0:
                 break
         if tried[top] > count:
@@ -261,9 +270,10 @@ def _hasten(states: Ints, bits: Bytes, starts: Ints, sizes: Ints, joined: int, l
     """Shift each move to the earliest step that its mover may join: states (n + 1, k)."""
     k = states.shape[1]
     states = states.copy()
-    state, elements, adjacent, trial = (
-        np.zeros(k, np.int64), np.zeros(k, np.int64), np.zeros(k, np.int64), np.zeros(k, np.int64)
-    )  # fmt: skip
+    state = np.zeros(k, np.int64)
+    elements = np.zeros(k, np.int64)
+    adjacent = np.zeros(k, np.int64)
+    trial = np.zeros(k, np.int64)
     for t in range(1, states.shape[0] - 1):
         for i in range(k):
             # A step with several movers stays allowed without one of them, so that one may move earlier.

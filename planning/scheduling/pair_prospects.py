@@ -132,7 +132,8 @@ def mark_prospects(bits: Bytes, starts: Ints, sizes: Ints, last: Ints, joined: i
                         bits[starts[i, j] + 2 * a * sizes[j] + 2 * b] |= OPEN
                         bits[starts[j, i] + 2 * b * sizes[i] + 2 * a] |= OPEN
             if bits[starts[i, j]] & OPEN == 0:
-                closed[found, 0], closed[found, 1] = i, j
+                closed[found, 0] = i
+                closed[found, 1] = j
                 found += 1
     return closed[:found].copy()
 
@@ -150,9 +151,17 @@ def _is_open(bits: Bytes, start: int, sizes: Ints, i: int, j: int, reach: Ints, 
 @borrowing
 @callee
 def _leads_on(
-    bits: Bytes, start: int, width: int, a: int, b: int, last_a: int, last_b: int, reach: Ints, joined: int,
+    bits: Bytes,
+    start: int,
+    width: int,
+    a: int,
+    b: int,
+    last_a: int,
+    last_b: int,
+    reach: Ints,
+    joined: int,
     required: bool,
-) -> bool:  # fmt: skip
+) -> bool:
     """Whether two members may be at nodes a and b, and either both are done or one can go on to an open state."""
     if not _is_free(bits, start, width, 2 * a, 2 * b, reach, joined, required):
         return False

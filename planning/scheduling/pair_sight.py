@@ -34,19 +34,23 @@ _PARTS: Final = 3
 @callee
 def _overlap(hull: Floats, ux: float, uy: float, ax: float, ay: float, bx: float, by: float) -> float:
     """Overlap of a wall and four points along an axis, in units of the axis vector's length."""
-    a, b = ax * ux + ay * uy, bx * ux + by * uy
-    low, high = min(a, b), max(a, b)
+    a = ax * ux + ay * uy
+    b = bx * ux + by * uy
+    low = min(a, b)
+    high = max(a, b)
     least = greatest = float(hull[0, 0] * ux + hull[0, 1] * uy)
     for k in range(1, 4):
         at = float(hull[k, 0] * ux + hull[k, 1] * uy)
-        least, greatest = min(least, at), max(greatest, at)
+        least = min(least, at)
+        greatest = max(greatest, at)
     return min(high - least, greatest - low)
 
 
 @callee
 def _judge_wall(hull: Floats, ax: float, ay: float, bx: float, by: float, tolerance: float) -> int:
     """What a wall does to all sight lines between the segments 0–1 and 2–3 of a hull (4, 2)."""
-    wx, wy = bx - ax, by - ay
+    wx = bx - ax
+    wy = by - ay
     length = np.sqrt(wx * wx + wy * wy)
     grazes = False
     overlap = _overlap(hull, -wy, wx, ax, ay, bx, by)
@@ -61,7 +65,8 @@ def _judge_wall(hull: Floats, ax: float, ay: float, bx: float, by: float, tolera
     side = 0.0
     for k in range(4):
         for m in range(k):
-            vx, vy = hull[k, 0] - hull[m, 0], hull[k, 1] - hull[m, 1]
+            vx = hull[k, 0] - hull[m, 0]
+            vy = hull[k, 1] - hull[m, 1]
             length = np.sqrt(vx * vx + vy * vy)
             if length <= tolerance:
                 continue
@@ -93,16 +98,25 @@ def _judge_wall(hull: Floats, ax: float, ay: float, bx: float, by: float, tolera
 @callee
 def _judge_walls(hull: Floats, corners: Floats, tolerance: float, order: Ints, count: int) -> tuple[int, int]:
     """The worst verdict on the first ``count`` walls in ``order``; number of those that enter, moved to its front."""
-    left, right = hull[0, 0], hull[0, 0]
-    low, high = hull[0, 1], hull[0, 1]
+    left = hull[0, 0]
+    right = hull[0, 0]
+    low = hull[0, 1]
+    high = hull[0, 1]
     for k in range(1, 4):
-        left, right = min(left, hull[k, 0]), max(right, hull[k, 0])
-        low, high = min(low, hull[k, 1]), max(high, hull[k, 1])
-    left, right, low, high = left - tolerance, right + tolerance, low - tolerance, high + tolerance
-    worst, kept = _KEEPS_OUT, 0
+        left = min(left, hull[k, 0])
+        right = max(right, hull[k, 0])
+        low = min(low, hull[k, 1])
+        high = max(high, hull[k, 1])
+    left = left - tolerance
+    right = right + tolerance
+    low = low - tolerance
+    high = high + tolerance
+    worst = _KEEPS_OUT
+    kept = 0
     for k in range(count):
         wall = order[k]
-        (ax, ay), (bx, by) = corners[wall], corners[wall + 1 if wall % 3 < 2 else wall - 2]
+        ax, ay = corners[wall]
+        bx, by = corners[wall + 1 if wall % 3 < 2 else wall - 2]
         if max(ax, bx) < left or min(ax, bx) > right or max(ay, by) < low or min(ay, by) > high:
             continue
         judged = _judge_wall(hull, ax, ay, bx, by, tolerance)
@@ -129,9 +143,14 @@ def _lines_are_free(hull: Floats, triangles: Triangulation) -> bool:
 
 @kernel
 def mark_sight(
-    nodes_i: Floats, corners_i: Ints, nodes_j: Floats, corners_j: Ints, triangles: Triangulation, table: Bytes,
+    nodes_i: Floats,
+    corners_i: Ints,
+    nodes_j: Floats,
+    corners_j: Ints,
+    triangles: Triangulation,
+    table: Bytes,
     mark: int,
-) -> None:  # fmt: skip
+) -> None:
     """Set ``mark`` in ``table`` (2 n_i + 1, 2 n_j + 1) where elements of path i see elements of path j throughout.
 
     All nodes lie in free space. O(w (n_i + n_j)) for w walls near the sight lines, if the border between sight and no
@@ -139,7 +158,8 @@ def mark_sight(
     """
     hull = np.empty((4, 2))
     waiting = np.empty((256, 5), np.int64)
-    legs_i, legs_j = max(1, corners_i.shape[0] - 1), max(1, corners_j.shape[0] - 1)
+    legs_i = max(1, corners_i.shape[0] - 1)
+    legs_j = max(1, corners_j.shape[0] - 1)
     for leg_i in range(legs_i):
         for leg_j in range(legs_j):
             waiting[0, 0], waiting[0, 1] = corners_i[leg_i], corners_i[min(leg_i + 1, corners_i.shape[0] - 1)]
@@ -151,9 +171,11 @@ def mark_sight(
             top = 1
             while top > 0:
                 top -= 1
-                a, b, c, d, count = (
-                    waiting[top, 0], waiting[top, 1], waiting[top, 2], waiting[top, 3], waiting[top, 4]
-                )  # fmt: skip
+                a = waiting[top, 0]
+                b = waiting[top, 1]
+                c = waiting[top, 2]
+                d = waiting[top, 3]
+                count = waiting[top, 4]
                 if b - a <= 1 and d - c <= 1 and table[a + b, c + d] & mark:
                     continue
                 hull[0], hull[1], hull[2], hull[3] = nodes_i[a], nodes_i[b], nodes_j[c], nodes_j[d]

@@ -43,7 +43,8 @@ class PairTables:
 
     def table(self, i: int, j: int) -> Bytes:
         """The table (sizes[i], sizes[j]) of two members."""
-        rows, columns = int(self.sizes[i]), int(self.sizes[j])
+        rows = int(self.sizes[i])
+        columns = int(self.sizes[j])
         return self.bits[self.starts[i, j] : self.starts[i, j] + rows * columns].reshape(rows, columns)
 
 
@@ -73,7 +74,8 @@ def make_tables(
     tables = {}
     for i in range(k):
         for j in range(i):
-            p, q = elements[i], elements[j]
+            p = elements[i]
+            q = elements[j]
             table = np.zeros((sizes[i], sizes[j]), dtype=np.uint8)
             if separations_m[i, j] > 0.0:
                 mark_clearance(

@@ -61,17 +61,22 @@ def divide_block(a: int, b: int, c: int, d: int, count: int, waiting: Ints, top:
     The block covers nodes a to b of one path and c to d of another. ``waiting`` (n, 5) holds these four numbers, and
     ``count``, which is passed on.
     """
-    first, second = (a, b, c, d), (a, b, c, d)
+    first = (a, b, c, d)
+    second = (a, b, c, d)
     if b - a > 1 and b - a >= d - c:
         middle = (a + b) // 2
-        first, second = (a, middle, c, d), (middle, b, c, d)
+        first = (a, middle, c, d)
+        second = (middle, b, c, d)
     elif d - c > 1:
         middle = (c + d) // 2
-        first, second = (a, b, c, middle), (a, b, middle, d)
+        first = (a, b, c, middle)
+        second = (a, b, middle, d)
     elif b > a:
-        first, second = (a, a, c, d), (b, b, c, d)
+        first = (a, a, c, d)
+        second = (b, b, c, d)
     elif d > c:
-        first, second = (a, b, c, c), (a, b, d, d)
+        first = (a, b, c, c)
+        second = (a, b, d, d)
     else:
         return top
     for block in (first, second):
@@ -80,7 +85,10 @@ def divide_block(a: int, b: int, c: int, d: int, count: int, waiting: Ints, top:
         top += 1
     if b - a == 1 and d - c == 1:
         for node in (c, d):
-            waiting[top, 0], waiting[top, 1], waiting[top, 2], waiting[top, 3] = a, b, node, node
+            waiting[top, 0] = a
+            waiting[top, 1] = b
+            waiting[top, 2] = node
+            waiting[top, 3] = node
             waiting[top, 4] = count
             top += 1
     return top

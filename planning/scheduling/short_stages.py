@@ -40,7 +40,8 @@ def shorten(schedule: Schedule, longest_s: float, growth: float = 0.0) -> Schedu
     cuts: list[Floats] = []
     for until_s in np.unique(ends_s[ends_s > start_s]).tolist():
         between = start_s + _cut(since_s - start_s, until_s - start_s, longest_s, growth)
-        between[0], between[-1] = since_s, until_s
+        between[0] = since_s
+        between[-1] = until_s
         cuts.append(between)
         since_s = until_s
     if not cuts:

@@ -55,7 +55,8 @@ def _count_faults(bits: Bytes, starts: Ints, sizes: Ints) -> Ints:
             at = starts[i, j]
             width = sizes[j]
             for a in range(sizes[i]):
-                near, hidden = 0, 0
+                near = 0
+                hidden = 0
                 for _ in range(width):
                     pair = bits[at]
                     near += pair & APART == 0
@@ -89,7 +90,10 @@ def _box_is_free(
     adjacent[:] = 0
     for i in range(k):
         for j in range(i):
-            a, b, c, d = 2 * low[i], 2 * high[i], 2 * low[j], 2 * high[j]
+            a = 2 * low[i]
+            b = 2 * high[i]
+            c = 2 * low[j]
+            d = 2 * high[j]
             if _sum_faults(faults, starts[i, j], sizes[j], a, b, c, d, 0) > 0:
                 return False
             if _sum_faults(faults, starts[i, j], sizes[j], a, b, c, d, 1) == 0:
@@ -113,9 +117,7 @@ def _choose(states: Ints, faults: Ints, starts: Ints, sizes: Ints, joined: int, 
     while cuts[count - 1] < n:
         cut = cuts[count - 1]
         here = max(here, cut)
-        while here < n and _box_is_free(
-            states[cut], states[here + 1], faults, starts, sizes, joined, links, adjacent
-        ):  # fmt: skip
+        while here < n and _box_is_free(states[cut], states[here + 1], faults, starts, sizes, joined, links, adjacent):
             here += 1
         if here == cut:
             raise ValueError("a step of the order is not allowed")
@@ -161,10 +163,13 @@ class _Way:
     """A member's path, stage by stage, at full speed."""
 
     def __init__(self, path: PathElements, speed_m_s: float) -> None:
-        self.nodes, self.corners = path.nodes.tolist(), path.corners.tolist()
+        self.nodes = path.nodes.tolist()
+        self.corners = path.corners.tolist()
         self.speed_m_s = speed_m_s
         self.node = 0
-        self.waypoints, self.times, self.rows = [self.nodes[0]], [0.0], [0]
+        self.waypoints = [self.nodes[0]]
+        self.times = [0.0]
+        self.rows = [0]
 
     def drive(self, node: int, earliest_s: float) -> None:
         """Drive to a node in one stage."""

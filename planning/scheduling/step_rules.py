@@ -88,9 +88,17 @@ def stand(
 
 @callee
 def add_mover(
-    bits: Bytes, starts: Ints, sizes: Ints, i: int, joined: int, links: Ints, elements: Ints, state: Ints,
-    adjacent: Ints, trial: Ints,
-) -> bool:  # fmt: skip
+    bits: Bytes,
+    starts: Ints,
+    sizes: Ints,
+    i: int,
+    joined: int,
+    links: Ints,
+    elements: Ints,
+    state: Ints,
+    adjacent: Ints,
+    trial: Ints,
+) -> bool:
     """Let member i advance by one piece with the present movers, if allowed; ``state`` holds their new nodes."""
     elements[i] += 1
     state[i] += 1

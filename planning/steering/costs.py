@@ -43,9 +43,12 @@ def measure_way_left(tracks: Floats, ways: Grid, moments: Ints, enough_m: Floats
 def measure_facing(tracks: Floats, ways: Grid, moment: int) -> Floats:
     """How much each rollout (c,) faces away from its goal at a moment: from 0 if it faces it, to about 2."""
     values, x0, y0, cell_m = ways
-    away, step = np.empty(len(tracks)), STEPS_PER_MOMENT * (moment + 1)
+    away = np.empty(len(tracks))
+    step = STEPS_PER_MOMENT * (moment + 1)
     for c in range(len(tracks)):
-        x, y, heading = tracks[c, step, 0], tracks[c, step, 1], tracks[c, step, 2]
+        x = tracks[c, step, 0]
+        y = tracks[c, step, 1]
+        heading = tracks[c, step, 2]
         ahead_m = look_up_way(values, x0, y0, cell_m, x + 0.3 * math.cos(heading), y + 0.3 * math.sin(heading))
         away[c] = min(max((ahead_m - look_up_way(values, x0, y0, cell_m, x, y)) / 0.3 + 1.0, 0.0), 2.0)
     return away
@@ -56,9 +59,11 @@ def measure_driving(tracks: Floats, metre: float, radian: float) -> Floats:
     """The cost (c,) of the distance that each of c rollouts drives and the angle that it turns, at these prices."""
     costs = np.empty(len(tracks))
     for c in range(len(tracks)):
-        speeds, rates = 0.0, 0.0
+        speeds = 0.0
+        rates = 0.0
         for step in range(1, STEPS + 1):
-            speeds, rates = speeds + abs(tracks[c, step, 3]), rates + abs(tracks[c, step, 4])
+            speeds = speeds + abs(tracks[c, step, 3])
+            rates = rates + abs(tracks[c, step, 4])
         costs[c] = speeds * (STEP_S * metre) + rates * (STEP_S * radian)
     return costs
 
@@ -70,11 +75,14 @@ def measure_swerving(tracks: Floats, steps: int, before_rad_s: float) -> tuple[F
     The first is the lesser of its greatest rates to the left and to the right, among which one from before counts.
     Ending a turn adds to neither, or a robot would rather spin for ever.
     """
-    both_ways, gained = np.empty(len(tracks)), np.zeros(len(tracks))
+    both_ways = np.empty(len(tracks))
+    gained = np.zeros(len(tracks))
     for c in range(len(tracks)):
-        left, right = max(before_rad_s, 0.0), max(-before_rad_s, 0.0)
+        left = max(before_rad_s, 0.0)
+        right = max(-before_rad_s, 0.0)
         for step in range(1, steps + 1):
-            left, right = max(left, tracks[c, step, 4]), max(right, -tracks[c, step, 4])
+            left = max(left, tracks[c, step, 4])
+            right = max(right, -tracks[c, step, 4])
             gained[c] += max(abs(tracks[c, step, 4]) - abs(tracks[c, step - 1, 4]), 0.0)
         both_ways[c] = min(left, right)
     return both_ways, gained
@@ -128,7 +136,8 @@ def measure_nearness(tracks: Floats, others: Floats, wanted_m: Floats, weights: 
     for c in range(len(tracks)):
         fades = 1.0
         for k in range(MOMENTS):
-            x, y = tracks[c, STEPS_PER_MOMENT * (k + 1), 0], tracks[c, STEPS_PER_MOMENT * (k + 1), 1]
+            x = tracks[c, STEPS_PER_MOMENT * (k + 1), 0]
+            y = tracks[c, STEPS_PER_MOMENT * (k + 1), 1]
             for o in range(len(others)):
                 square = (others[o, k, 0] - x) ** 2 + (others[o, k, 1] - y) ** 2
                 if square < wanted_m[o] ** 2:
@@ -147,7 +156,8 @@ def _find_groups(members: Floats, k: int, links: LinkTables) -> Ints:
             if groups[j] != groups[i] and linked_from(
                 located, members[i, k, 0], members[i, k, 1], members[j, k, 0], members[j, k, 1], links
             ):
-                low, high = min(groups[i], groups[j]), max(groups[i], groups[j])
+                low = min(groups[i], groups[j])
+                high = max(groups[i], groups[j])
                 for other in range(i + 1):
                     groups[other] = low if groups[other] == high else groups[other]
     return groups
@@ -155,9 +165,18 @@ def _find_groups(members: Floats, k: int, links: LinkTables) -> Ints:
 
 @kernel
 def measure_breaks(
-    tracks: Floats, so_far: Floats, members: Floats, paths: Floats, chances: Floats, weights: Floats,
-    mate_links: LinkTables, team_links: LinkTables, person_links: LinkTables, wanted: int, trusted: int,
-) -> Floats:  # fmt: skip
+    tracks: Floats,
+    so_far: Floats,
+    members: Floats,
+    paths: Floats,
+    chances: Floats,
+    weights: Floats,
+    mate_links: LinkTables,
+    team_links: LinkTables,
+    person_links: LinkTables,
+    wanted: int,
+    trusted: int,
+) -> Floats:
     """The costs (c, 3) of broken links: persons out of contact, persons out of sight, and robots that are cut off.
 
     Only the cheapest rollouts get exact costs. The others are added up until they are dearer, and then get infinity.
@@ -179,7 +198,8 @@ def measure_breaks(
     Complexity: O(n² + n p + c (n + p)) lines of sight for each moment.
     """
     n = len(members)
-    groups, watching = np.empty((MOMENTS, n), np.int64), np.zeros((MOMENTS, len(paths)), np.int64)
+    groups = np.empty((MOMENTS, n), np.int64)
+    watching = np.zeros((MOMENTS, len(paths)), np.int64)
     seen_from = np.empty((MOMENTS, len(paths), 2), np.int64)
     for k in range(MOMENTS):
         found = _find_groups(members, k, mate_links)
@@ -193,17 +213,25 @@ def measure_breaks(
                     located, paths[p, k, 0], paths[p, k, 1], members[o, k, 0], members[o, k, 1], person_links
                 ):
                     watching[k, p] |= 1 << found[o]
-    costs, cheapest, waiting = np.zeros((len(tracks), 3)), np.full(wanted, math.inf), so_far.copy()
+    costs = np.zeros((len(tracks), 3))
+    cheapest = np.full(wanted, math.inf)
+    waiting = so_far.copy()
     first = np.zeros(MOMENTS, np.int64)  # the member that was linked last is tried first
     for _ in range(len(tracks)):
         c = int(np.argmin(waiting))
-        total, waiting[c], fades, joined = so_far[c], math.inf, 1.0, 0
+        total = so_far[c]
+        waiting[c] = math.inf
+        fades = 1.0
+        joined = 0
         for k in range(MOMENTS):
             if total >= cheapest[wanted - 1]:
                 costs[c, 0] = math.inf
                 break
-            x, y = tracks[c, STEPS_PER_MOMENT * (k + 1), 0], tracks[c, STEPS_PER_MOMENT * (k + 1), 1]
-            located, joined, start = locate(x, y, team_links), joined & 1 if k >= trusted else 0, first[k]
+            x = tracks[c, STEPS_PER_MOMENT * (k + 1), 0]
+            y = tracks[c, STEPS_PER_MOMENT * (k + 1), 1]
+            located = locate(x, y, team_links)
+            joined = joined & 1 if k >= trusted else 0
+            start = first[k]
             for turn in range(n):
                 o = (start + turn) % n
                 if not joined >> groups[k, o] & 1 and linked_from(
@@ -211,7 +239,9 @@ def measure_breaks(
                 ):
                     joined |= 1 << groups[k, o]
                     first[k] = o if groups[k, o] == 0 else first[k]
-            reached, out, unseen = joined if joined & 1 else 1, 0.0, 0.0
+            reached = joined if joined & 1 else 1
+            out = 0.0
+            unseen = 0.0
             cut_off = 0.0 if joined & 1 else weights[n]
             for o in range(n):
                 cut_off += 0.0 if reached >> groups[k, o] & 1 else weights[o]
@@ -226,7 +256,8 @@ def measure_breaks(
             costs[c, 0] += fades * out
             costs[c, 1] += fades * unseen
             costs[c, 2] += fades * cut_off
-            total, fades = total + fades * (out + unseen + cut_off), fades * FADING
+            total = total + fades * (out + unseen + cut_off)
+            fades = fades * FADING
         if costs[c, 0] < math.inf and so_far[c] > -math.inf:
             for rank in range(wanted):
                 if total < cheapest[rank]:

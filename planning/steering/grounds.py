@@ -41,10 +41,16 @@ def grant_claim(claim: Floats, radius_m: float, taken: Floats, bounds: Floats) -
     granted = np.empty((len(claim) - 1, 5))
     at_start = gaps_to_capsules(claim[0, 0], claim[0, 1], claim[0, 0], claim[0, 1], taken) - radius_m
     for k in range(len(granted)):
-        ax, ay, bx, by = claim[k, 0], claim[k, 1], claim[k + 1, 0], claim[k + 1, 1]
-        capsule, cuts = _widen(ax, ay, bx, by, radius_m, taken, at_start, bounds), 0
+        ax = claim[k, 0]
+        ay = claim[k, 1]
+        bx = claim[k + 1, 0]
+        by = claim[k + 1, 1]
+        capsule = _widen(ax, ay, bx, by, radius_m, taken, at_start, bounds)
+        cuts = 0
         while capsule[4] < 0.0 and cuts < 2:
-            bx, by, cuts = 0.5 * (ax + bx), 0.5 * (ay + by), cuts + 1
+            bx = 0.5 * (ax + bx)
+            by = 0.5 * (ay + by)
+            cuts = cuts + 1
             capsule = _widen(ax, ay, bx, by, radius_m, taken, at_start, bounds)
         for column in range(5):
             granted[k, column] = capsule[column]
@@ -58,7 +64,9 @@ def _widen(
     ax: float, ay: float, bx: float, by: float, radius_m: float, taken: Floats, at_start: Floats, bounds: Floats
 ) -> tuple[float, float, float, float, float]:
     """The capsule that can be granted for a segment; its radius is below 0 if the segment is not free."""
-    gaps, u, v = gaps_to_capsules(ax, ay, bx, by, taken) - radius_m, 0.0, 0.0
+    gaps = gaps_to_capsules(ax, ay, bx, by, taken) - radius_m
+    u = 0.0
+    v = 0.0
     for t in range(len(taken)):
         if gaps[t] < min(LEAST_LEEWAY_M, at_start[t] - 0.001):
             return ax, ay, bx, by, -1.0
@@ -67,11 +75,14 @@ def _widen(
             if gaps[t] < LEAST_LEEWAY_M:
                 away_x, away_y = _away_from(taken[t], ax, ay)
                 lacks_m = max(LEAST_LEEWAY_M - max(gaps[t], 0.0) - u * away_x - v * away_y, 0.0)
-                u, v = u + lacks_m * away_x, v + lacks_m * away_y
+                u = u + lacks_m * away_x
+                v = v + lacks_m * away_y
     if u != 0.0 or v != 0.0:
         share = min(LEAST_LEEWAY_M / math.sqrt(u * u + v * v), 1.0)
-        ax, ay = round(ax + share * u, 3), round(ay + share * v, 3)
-        bx, by = round(bx + share * u, 3), round(by + share * v, 3)
+        ax = round(ax + share * u, 3)
+        ay = round(ay + share * v, 3)
+        bx = round(bx + share * u, 3)
+        by = round(by + share * v, 3)
         gaps = gaps_to_capsules(ax, ay, bx, by, taken) - radius_m
     leeway_m = LEEWAY_M
     for t in range(len(taken)):
@@ -89,9 +100,13 @@ def _widen(
 @callee
 def _away_from(capsule: Floats, x: float, y: float) -> tuple[float, float]:
     """The unit vector from the nearest point of a capsule's axis to a position; zero on the axis."""
-    u, v, x, y = capsule[2] - capsule[0], capsule[3] - capsule[1], x - capsule[0], y - capsule[1]
+    u = capsule[2] - capsule[0]
+    v = capsule[3] - capsule[1]
+    x = x - capsule[0]
+    y = y - capsule[1]
     share = min(max((u * x + v * y) / max(u * u + v * v, 1e-18), 0.0), 1.0)
-    x, y = x - share * u, y - share * v
+    x = x - share * u
+    y = y - share * v
     off_m = max(math.sqrt(x * x + y * y), 1e-12)
     return x / off_m, y / off_m
 
@@ -99,18 +114,25 @@ def _away_from(capsule: Floats, x: float, y: float) -> tuple[float, float]:
 @kernel
 def enclose(capsules: Floats) -> Floats:
     """One capsule (5,) that contains some others (n, 5), n ≥ 1. Its ends are rounded to centimetres."""
-    around, longest = np.zeros(5), -1.0
+    around = np.zeros(5)
+    longest = -1.0
     for i in range(2 * len(capsules)):
         for j in range(i + 1):
-            ax, ay = capsules[i // 2, 2 * (i % 2)], capsules[i // 2, 2 * (i % 2) + 1]
-            bx, by = capsules[j // 2, 2 * (j % 2)], capsules[j // 2, 2 * (j % 2) + 1]
+            ax = capsules[i // 2, 2 * (i % 2)]
+            ay = capsules[i // 2, 2 * (i % 2) + 1]
+            bx = capsules[j // 2, 2 * (j % 2)]
+            by = capsules[j // 2, 2 * (j % 2) + 1]
             if (ax - bx) ** 2 + (ay - by) ** 2 > longest:
                 longest = (ax - bx) ** 2 + (ay - by) ** 2
-                around[0], around[1], around[2], around[3] = ax, ay, bx, by
+                around[0] = ax
+                around[1] = ay
+                around[2] = bx
+                around[3] = by
     for k in range(4):
         around[k] = math.floor(100.0 * around[k] + 0.5) / 100.0
     for i in range(2 * len(capsules)):
-        x, y = capsules[i // 2, 2 * (i % 2)], capsules[i // 2, 2 * (i % 2) + 1]
+        x = capsules[i // 2, 2 * (i % 2)]
+        y = capsules[i // 2, 2 * (i % 2) + 1]
         off_m = distance_to_segment(x, y, around[0], around[1], around[2], around[3])
         around[4] = max(around[4], math.ceil(100.0 * (off_m + capsules[i // 2, 4])) / 100.0)
     return around
@@ -119,14 +141,17 @@ def enclose(capsules: Floats) -> Floats:
 @kernel
 def from_here_on(chain: Floats, x: float, y: float) -> Floats:
     """The rest of a chain of capsules (n, 5) from the point of its axis that is nearest to a position."""
-    first, least = 0, math.inf
+    first = 0
+    least = math.inf
     for i in range(len(chain)):
         off_m = distance_to_segment(x, y, chain[i, 0], chain[i, 1], chain[i, 2], chain[i, 3])
         if off_m < least - 1e-9:
-            first, least = i, off_m
+            first = i
+            least = off_m
     rest = chain[first:].copy()
     if len(rest):
-        u, v = rest[0, 2] - rest[0, 0], rest[0, 3] - rest[0, 1]
+        u = rest[0, 2] - rest[0, 0]
+        v = rest[0, 3] - rest[0, 1]
         share = min(max((u * (x - rest[0, 0]) + v * (y - rest[0, 1])) / max(u * u + v * v, 1e-18), 0.0), 1.0)
         rest[0, 0], rest[0, 1] = rest[0, 0] + share * u, rest[0, 1] + share * v
     return rest
@@ -135,11 +160,14 @@ def from_here_on(chain: Floats, x: float, y: float) -> Floats:
 @kernel
 def needed_capsules(track: Floats, x: float, y: float, capsules: Floats, radius_m: float) -> Bools:
     """Which capsules (n,) a disc needs on the rest of a track (m, 2) from a position on. Earlier ones are preferred."""
-    needed, first, least = np.zeros(len(capsules), np.bool_), 0, math.inf
+    needed = np.zeros(len(capsules), np.bool_)
+    first = 0
+    least = math.inf
     for k in range(len(track)):
         square = (track[k, 0] - x) ** 2 + (track[k, 1] - y) ** 2
         if square < least:
-            first, least = k, square
+            first = k
+            least = square
     for k in range(first, len(track)):
         for i in range(len(capsules)):
             if distance_to_capsules(track[k, 0], track[k, 1], capsules[i : i + 1]) <= 1e-9 - radius_m:

@@ -56,16 +56,23 @@ def sample_aims(state: BodyState, dynamics: Dynamics, kept: Floats, ways: Grid, 
         ways: the way left to the goal.
         draws: (c, 8), uniform from 0 to 1; c ≥ k + 4.
     """
-    x, y, heading, top, reverse = state.x_m, state.y_m, state.heading_rad, dynamics.top_m_s, dynamics.reverse_m_s
-    downhill, least = heading, math.inf
+    x = state.x_m
+    y = state.y_m
+    heading = state.heading_rad
+    top = dynamics.top_m_s
+    reverse = dynamics.reverse_m_s
+    downhill = heading
+    least = math.inf
     for turn in range(16):
         angle = turn * math.pi / 8.0
         way = look_up_way(ways[0], ways[1], ways[2], ways[3], x + 0.3 * math.cos(angle), y + 0.3 * math.sin(angle))
         if way < least:
-            downhill, least = angle, way
+            downhill = angle
+            least = way
     aims = np.empty((len(draws), 5))
     for c in range(len(draws)):
-        draw, kind = draws[c], c - len(kept)
+        draw = draws[c]
+        kind = c - len(kept)
         if kind < 0 or (kind > 3 and c % 3 == 0):
             for k, size in enumerate((0.35, 0.3 * top, 0.6, 0.3 * top, 0.35)):
                 before = kept[c if kind < 0 else 0, k]
@@ -116,15 +123,22 @@ def _pace_behind(
     x: float, y: float, heading: float, persons: Floats, step: int, dynamics: Dynamics, clearances: Grid
 ) -> float:
     """About the speed to which the limit of the persons would hold a robot that drives in a direction."""
-    top, allowed = dynamics.top_m_s, dynamics.top_m_s
+    top = dynamics.top_m_s
+    allowed = dynamics.top_m_s
     for p in range(len(persons)):
-        u, v = persons[p, step, 0] - x, persons[p, step, 1] - y
-        apart_m, unaware_s, walks_m_s = persons[p, step, 4], persons[p, step, 5], persons[p, step, 6]
-        gap_m, brakes_s = math.sqrt(u * u + v * v) + 1e-9, top / dynamics.brake_m_s2
+        u = persons[p, step, 0] - x
+        v = persons[p, step, 1] - y
+        apart_m = persons[p, step, 4]
+        unaware_s = persons[p, step, 5]
+        walks_m_s = persons[p, step, 6]
+        gap_m = math.sqrt(u * u + v * v) + 1e-9
+        brakes_s = top / dynamics.brake_m_s2
         if gap_m > apart_m + (top + walks_m_s) * (unaware_s + brakes_s):
             continue
-        u, v = u / gap_m, v / gap_m
-        towards, away = u * math.cos(heading) + v * math.sin(heading), persons[p, step, 2] * u + persons[p, step, 3] * v
+        u = u / gap_m
+        v = v / gap_m
+        towards = u * math.cos(heading) + v * math.sin(heading)
+        away = persons[p, step, 2] * u + persons[p, step, 3] * v
         away = min(away, persons[p, step, 7])
         stands_m = apart_m + approach_m(away, walks_m_s, unaware_s)
         drives_m = max(towards, 0.0) * top * (unaware_s + 0.5 * brakes_s)
@@ -136,9 +150,15 @@ def _pace_behind(
 
 @kernel
 def roll_out(
-    state: BodyState, dynamics: Dynamics, aims: Floats, route: Floats, paces_m_s: Floats, clearances: Grid,
-    room: Room, persons: Floats,
-) -> tuple[Floats, Floats, Floats]:  # fmt: skip
+    state: BodyState,
+    dynamics: Dynamics,
+    aims: Floats,
+    route: Floats,
+    paces_m_s: Floats,
+    clearances: Grid,
+    room: Room,
+    persons: Floats,
+) -> tuple[Floats, Floats, Floats]:
     """Drive c rollouts. A rollout ends where it would come too near to a wall.
 
     Args:
@@ -158,23 +178,31 @@ def roll_out(
         step: speed, turning rate, and the heading aimed at. For each rollout the speed at which it has met a wall and
         the step of that, (c, 2); zeros if it has met none.
     """
-    tracks, commands = np.empty((len(aims), STEPS + 1, 5)), np.zeros((len(aims), 3))
-    crashes, margin = np.zeros((len(aims), 2)), room.margin
+    tracks = np.empty((len(aims), STEPS + 1, 5))
+    commands = np.zeros((len(aims), 3))
+    crashes = np.zeros((len(aims), 2))
+    margin = room.margin
     at_start = measure_room(clearances, state.x_m, state.y_m, state.heading_rad, room)
     ripple_m = RIPPLE_M[1] if room.box.side_m < room.box.radius_m else RIPPLE_M[0]
-    least_m, is_nimble = min(margin.full_m - margin.slack_m, at_start - ripple_m), dynamics.brake_m_s2 == math.inf
+    least_m = min(margin.full_m - margin.slack_m, at_start - ripple_m)
+    is_nimble = dynamics.brake_m_s2 == math.inf
     period_s = max(dynamics.period_s, STEP_S)  # with fewer commands, each has to be gentler
     turn_hz = min(TURN_SHARE / period_s, dynamics.turn_gain_rad_s2 / dynamics.turning_rad_s)
     change_rad_s = dynamics.turn_gain_rad_s2 * period_s
     for c in range(len(aims)):
-        now, nearest, clearance = state, 0, at_start
+        now = state
+        nearest = 0
+        clearance = at_start
         for step in range(STEPS + 1):
             for k in range(5):
                 tracks[c, step, k] = now[k]
             if step == STEPS or crashes[c, 0] > 0.0:
                 continue
             column = 2 if step * STEP_S >= max(aims[c, 4], STEP_S) else 0
-            x, y, aim, speed = now.x_m, now.y_m, aims[c, column], aims[c, column + 1]
+            x = now.x_m
+            y = now.y_m
+            aim = aims[c, column]
+            speed = aims[c, column + 1]
             if aim == ALONG_ROUTE:
                 ahead_m = 1.2 * period_s * abs(speed) if is_nimble else 0.25 + 0.3 * abs(now.speed_m_s)
                 nearest, aim, left_m = _pursue(route, nearest, x, y, ahead_m)
@@ -208,11 +236,13 @@ def roll_out(
             elif step == 0:
                 commands[c, 0] = speed
             if step == 0:
-                commands[c, 1], commands[c, 2] = turning, aim
+                commands[c, 1] = turning
+                commands[c, 2] = aim
             after = advance(BodyState(x, y, aim, speed, 0.0) if is_nimble else now, speed, turning, STEP_S, dynamics)
             clearance = measure_room(clearances, after.x_m, after.y_m, after.heading_rad, room)
             if clearance < least_m:
-                crashes[c, 0], crashes[c, 1] = max(abs(after.speed_m_s), 0.05), step
+                crashes[c, 0] = max(abs(after.speed_m_s), 0.05)
+                crashes[c, 1] = step
                 now = BodyState(x, y, now.heading_rad, 0.0, 0.0)
             else:
                 now = after
@@ -227,7 +257,8 @@ def _pursue(route: Floats, nearest: int, x: float, y: float, ahead_m: float) -> 
     for k in range(nearest + 1, len(route)):
         square = (route[k, 0] - x) ** 2 + (route[k, 1] - y) ** 2
         if square < least:
-            nearest, least = k, square
+            nearest = k
+            least = square
         elif k > nearest + 3:
             break
     aim = nearest
@@ -267,8 +298,10 @@ def measure_rollout(track: Floats, x: float, y: float, first_steps: int, far_ste
     These are its length, that of its first ``far_steps`` points, its greatest speed within ``first_steps`` and at all,
     and the farthest that it gets from its start along either axis. Metres and seconds.
     """
-    path, figures = np.empty((STEPS + 2, 2)), np.zeros(5)
-    path[0, 0], path[0, 1] = x, y
+    path = np.empty((STEPS + 2, 2))
+    figures = np.zeros(5)
+    path[0, 0] = x
+    path[0, 1] = y
     for step in range(STEPS + 1):
         path[step + 1, 0], path[step + 1, 1] = track[step, 0], track[step, 1]
         piece_m = math.hypot(track[step, 0] - path[step, 0], track[step, 1] - path[step, 1])

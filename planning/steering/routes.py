@@ -19,13 +19,16 @@ from planning.guard.outlines import HEADING_ERROR_RAD, Margin, speed_within
 from planning.kernel import borrowing, kernel
 from planning.steering.window import Grid, interpolate
 
-KNOT_M, RELAXATIONS = 0.2, 60
+KNOT_M = 0.2
+RELAXATIONS = 60
 """The band has a knot at this spacing, and each is moved so often."""
 
-PUSH, FEELS_M = 0.01, 0.06
+PUSH = 0.01
+FEELS_M = 0.06
 """Walls move a knot by this share of the clearance that it lacks. It feels their slope over so far to either side."""
 
-TURNS, BRAKES = 0.6, 0.4
+TURNS = 0.6
+BRAKES = 0.4
 """A route's speeds use these shares of a robot's turning rate and deceleration. The rest corrects its errors."""
 
 STRAYS_M: Final = 0.06
@@ -48,15 +51,19 @@ class Room(NamedTuple):
 def measure_room(clearances: Grid, x: float, y: float, heading_rad: float, room: Room) -> float:
     """The clearance of a disc that has as much room as a robot's box at a pose. It is exact only within the margin."""
     values, x0, y0, cell_m = clearances
-    (front_m, back_m, side_m, radius_m), centre_m = room.box, interpolate(values, x0, y0, cell_m, x, y)
+    front_m, back_m, side_m, radius_m = room.box
+    centre_m = interpolate(values, x0, y0, cell_m, x, y)
     if centre_m >= room.margin.full_m or side_m >= radius_m:
         return centre_m
-    u, v, gap_m = math.cos(heading_rad), math.sin(heading_rad), centre_m - side_m
+    u = math.cos(heading_rad)
+    v = math.sin(heading_rad)
+    gap_m = centre_m - side_m
     pieces = math.ceil((front_m + back_m) / FLANK_M)
     for piece in range(pieces + 1):
         ahead_m = (front_m + back_m) * piece / pieces - back_m
         for left_m in (side_m, -side_m):
-            at_x, at_y = x + ahead_m * u - left_m * v, y + ahead_m * v + left_m * u
+            at_x = x + ahead_m * u - left_m * v
+            at_y = y + ahead_m * v + left_m * u
             gap_m = min(gap_m, interpolate(values, x0, y0, cell_m, at_x, at_y))
     for end_m in (front_m, -back_m):
         gap_m = min(gap_m, interpolate(values, x0, y0, cell_m, x + end_m * u, y + end_m * v))
@@ -74,13 +81,19 @@ def relax_band(knots: Floats, clearances: Grid, wanted_m: float, side_m: float) 
         side_m: half the robot's width. They push harder as the clearance comes near that.
     """
     values, x0, y0, cell_m = clearances
-    band, last = knots.copy(), len(knots) - 1
+    band = knots.copy()
+    last = len(knots) - 1
     at_end_m = interpolate(values, x0, y0, cell_m, band[last, 0], band[last, 1])
     for _ in range(RELAXATIONS):
         for k in range(1, last):
-            u, v = band[k - 1, 1] - band[k + 1, 1], band[k + 1, 0] - band[k - 1, 0]
+            u = band[k - 1, 1] - band[k + 1, 1]
+            v = band[k + 1, 0] - band[k - 1, 0]
             length_m = max(math.sqrt(u * u + v * v), 1e-9)
-            u, v, x, y, move_m = u / length_m, v / length_m, band[k, 0], band[k, 1], 0.0
+            u = u / length_m
+            v = v / length_m
+            x = band[k, 0]
+            y = band[k, 1]
+            move_m = 0.0
             for j in range(max(k - 1, 1), min(k + 2, last)):
                 bend_x = band[j - 1, 0] - 2.0 * band[j, 0] + band[j + 1, 0]
                 bend_y = band[j - 1, 1] - 2.0 * band[j, 1] + band[j + 1, 1]
@@ -93,18 +106,26 @@ def relax_band(knots: Floats, clearances: Grid, wanted_m: float, side_m: float) 
             firmness = (wanted_m - side_m) / max(here_m - side_m, 0.25 * (wanted_m - side_m))
             move_m += PUSH * lacks_m * firmness * (left_m - right_m) / (2.0 * FEELS_M)
             move_m = max(-0.5 * FEELS_M, min(move_m, 0.5 * FEELS_M))
-            band[k, 0], band[k, 1] = x + move_m * u, y + move_m * v
+            band[k, 0] = x + move_m * u
+            band[k, 1] = y + move_m * v
     return band
 
 
 @kernel
 def pace_route(route: Floats, clearances: Grid, dynamics: Dynamics, room: Room) -> Floats:
     """The greatest speed (m,) at each of the evenly spaced points (m, 2) of a route."""
-    speeds_m_s, last = np.full(len(route), dynamics.top_m_s), len(route) - 1
+    speeds_m_s = np.full(len(route), dynamics.top_m_s)
+    last = len(route) - 1
     wider = Room(room.box, Margin(room.margin.full_m + STRAYS_M, 0.0, 0.0, 0.0))
     for k in range(last - 1, -1, -1):
-        before, after, x, y = max(k - 4, 0), min(k + 4, last), route[k, 0], route[k, 1]
-        a, b, c, d = x - route[before, 0], y - route[before, 1], route[after, 0] - x, route[after, 1] - y
+        before = max(k - 4, 0)
+        after = min(k + 4, last)
+        x = route[k, 0]
+        y = route[k, 1]
+        a = x - route[before, 0]
+        b = y - route[before, 1]
+        c = route[after, 0] - x
+        d = route[after, 1] - y
         bend_rad = abs(math.atan2(a * d - b * c, a * c + b * d)) if after - before == 8 else 0.0
         speed_m_s = TURNS * dynamics.turning_rad_s * math.sqrt(c * c + d * d) / max(bend_rad, 1e-9)
         if room.margin.slack_m > 0.0:

@@ -30,9 +30,15 @@ def measure_clearances(walls: Floats, x0: float, y0: float, cell_m: float, nodes
     """The distance (nodes, nodes) of each node from the nearest of some capsules (w, 5), up to ``most_m``."""
     clearances = np.full((nodes, nodes), most_m)
     for w in range(len(walls)):
-        ax, ay, bx, by, reach_m = walls[w, 0], walls[w, 1], walls[w, 2], walls[w, 3], most_m + walls[w, 4]
-        left, right = int((min(ax, bx) - reach_m - x0) / cell_m), int((max(ax, bx) + reach_m - x0) / cell_m)
-        low, high = int((min(ay, by) - reach_m - y0) / cell_m), int((max(ay, by) + reach_m - y0) / cell_m)
+        ax = walls[w, 0]
+        ay = walls[w, 1]
+        bx = walls[w, 2]
+        by = walls[w, 3]
+        reach_m = most_m + walls[w, 4]
+        left = int((min(ax, bx) - reach_m - x0) / cell_m)
+        right = int((max(ax, bx) + reach_m - x0) / cell_m)
+        low = int((min(ay, by) - reach_m - y0) / cell_m)
+        high = int((max(ay, by) + reach_m - y0) / cell_m)
         for i in range(max(left, 0), min(right + 1, nodes)):
             for j in range(max(low, 0), min(high + 1, nodes)):
                 off_m = distance_to_segment(x0 + i * cell_m, y0 + j * cell_m, ax, ay, bx, by) - walls[w, 4]
@@ -45,9 +51,12 @@ def measure_clearances(walls: Floats, x0: float, y0: float, cell_m: float, nodes
 def interpolate(values: Floats, x0: float, y0: float, cell_m: float, x: float, y: float) -> float:
     """The value of a grid at a position; outside the window, that at its border."""
     last = len(values) - 1.000001
-    a, b = min(max((x - x0) / cell_m, 0.0), last), min(max((y - y0) / cell_m, 0.0), last)
-    i, j = int(a), int(b)
-    a, b = a - i, b - j
+    a = min(max((x - x0) / cell_m, 0.0), last)
+    b = min(max((y - y0) / cell_m, 0.0), last)
+    i = int(a)
+    j = int(b)
+    a = a - i
+    b = b - j
     near = values[i, j] + b * (values[i, j + 1] - values[i, j])
     return float(near + a * (values[i + 1, j] + b * (values[i + 1, j + 1] - values[i + 1, j]) - near))
 
@@ -61,16 +70,20 @@ def centre_route(route: Floats, clearances: Grid, wanted_m: float) -> Floats:
     values, x0, y0, cell_m = clearances
     centred = route.copy()
     for k in range(1, len(route) - 1):
-        u, v = route[k - 1, 1] - route[k + 1, 1], route[k + 1, 0] - route[k - 1, 0]
+        u = route[k - 1, 1] - route[k + 1, 1]
+        v = route[k + 1, 0] - route[k - 1, 0]
         scale = 0.02 / max(math.sqrt(u * u + v * v), 1e-9)
         best = interpolate(values, x0, y0, cell_m, route[k, 0], route[k, 1])
         for side in (scale, -scale):
             for _ in range(min(12, 3 * (len(route) - 1 - k))):
-                x, y = centred[k, 0] + side * u, centred[k, 1] + side * v
+                x = centred[k, 0] + side * u
+                y = centred[k, 1] + side * v
                 clearance = interpolate(values, x0, y0, cell_m, x, y)
                 if best >= wanted_m or clearance < best + 0.004:
                     break
-                best, centred[k, 0], centred[k, 1] = clearance, x, y
+                best = clearance
+                centred[k, 0] = x
+                centred[k, 1] = y
     return centred
 
 
@@ -92,13 +105,15 @@ def measure_ways(
     """
     values, x0, y0, fine_m = clearances
     nodes = int((len(values) - 1) * fine_m / cell_m) + 1
-    steps, ways = np.empty((nodes, nodes)), np.full((nodes, nodes), FAR_M + rest_m)
+    steps = np.empty((nodes, nodes))
+    ways = np.full((nodes, nodes), FAR_M + rest_m)
     for i in range(nodes):
         for j in range(nodes):
             clearance = interpolate(values, x0, y0, fine_m, x0 + i * cell_m, y0 + j * cell_m)
             steps[i, j] = cell_m if clearance >= clear_m else TIGHT * cell_m if clearance > 0.55 * cell_m else FAR_M
     for k in range(len(route)):
-        column, row = int((route[k, 0] - x0) / cell_m), int((route[k, 1] - y0) / cell_m)
+        column = int((route[k, 0] - x0) / cell_m)
+        row = int((route[k, 1] - y0) / cell_m)
         for i in range(max(column, 1), min(column + 2, nodes - 1)):
             for j in range(max(row, 1), min(row + 2, nodes - 1)):
                 if steps[i, j] < FAR_M:
@@ -115,11 +130,14 @@ def measure_ways(
             i = column if sweep % 4 < 2 else nodes - 1 - column
             for row in range(1, nodes - 1):
                 j = row if sweep % 4 in (0, 3) else nodes - 1 - row
-                a, b, step = min(ways[i - 1, j], ways[i + 1, j]), min(ways[i, j - 1], ways[i, j + 1]), steps[i, j]
+                a = min(ways[i - 1, j], ways[i + 1, j])
+                b = min(ways[i, j - 1], ways[i, j + 1])
+                step = steps[i, j]
                 if min(a, b) + 0.7 * step >= ways[i, j]:
                     continue
                 way = min(a, b) + step if abs(a - b) >= step else 0.5 * (a + b + math.sqrt(2 * step**2 - (a - b) ** 2))
-                gained, ways[i, j] = max(gained, ways[i, j] - way), min(way, ways[i, j])
+                gained = max(gained, ways[i, j] - way)
+                ways[i, j] = min(way, ways[i, j])
         if gained < 0.02 and sweep > 3:
             break
     return ways
@@ -129,8 +147,10 @@ def measure_ways(
 @kernel
 def look_up_way(ways: Floats, x0: float, y0: float, cell_m: float, x: float, y: float) -> float:
     """The way left from a position, by the four nodes around it, of which some may lie in a wall."""
-    a, b = (x - x0) / cell_m, (y - y0) / cell_m
-    i, j = min(max(int(a), 1), len(ways) - 3), min(max(int(b), 1), len(ways) - 3)
+    a = (x - x0) / cell_m
+    b = (y - y0) / cell_m
+    i = min(max(int(a), 1), len(ways) - 3)
+    j = min(max(int(b), 1), len(ways) - 3)
     least = math.inf
     for p in range(i, i + 2):
         for q in range(j, j + 2):

@@ -34,11 +34,13 @@ def takahashi_matsuyama(W: Floats, network: DistanceNetwork) -> Tree:
 
     Complexity: O(t² N), besides the distance network.
     """
-    best_cost, best_edges = np.inf, np.empty((0, 2), dtype=np.int64)
+    best_cost = np.inf
+    best_edges = np.empty((0, 2), dtype=np.int64)
     for start in range(len(network.terminals)):
         cost, edges = _grow(network.distances, network.predecessors, network.terminals, start)
         if cost < best_cost:
-            best_cost, best_edges = cost, edges
+            best_cost = cost
+            best_edges = edges
     return joining_tree(W, [(u, v) for u, v in best_edges.tolist()], network.terminals)
 
 
@@ -52,18 +54,21 @@ def _grow(distances: Floats, predecessors: Nodes, terminals: Ints, start: int) -
     away = distances[:, terminals[start]].copy()  # from each terminal to the tree
     nearest = np.full(len(terminals), terminals[start])  # where it would be joined
     away[start] = np.inf  # it is joined
-    cost, size = 0.0, 0
+    cost = 0.0
+    size = 0
     for _ in range(len(terminals) - 1):
         joining = np.argmin(away)
         cost += away[joining]
         v = nearest[joining]
         away[joining] = np.inf
         while v != terminals[joining]:
-            u, v = v, predecessors[joining, v]
+            u = v
+            v = predecessors[joining, v]
             if in_tree[v]:
                 continue
             in_tree[v] = True
-            edges[size, 0], edges[size, 1] = u, v
+            edges[size, 0] = u
+            edges[size, 1] = v
             size += 1
             for i in range(len(terminals)):
                 if distances[i, v] < away[i] < np.inf:

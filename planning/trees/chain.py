@@ -71,7 +71,8 @@ def cheapest_chain(W: Floats, move: Floats, from_base: Floats, to_agent: Floats,
     """
     if len(move) == 0:
         return None
-    W, costs = np.ascontiguousarray(W), np.ascontiguousarray(move) + relay_cost
+    W = np.ascontiguousarray(W)
+    costs = np.ascontiguousarray(move) + relay_cost
     least = costs.min(axis=0)
     onward = _look_onward(W, to_agent, least, len(costs))
     bounds = from_base + least + onward[-1]
@@ -198,7 +199,8 @@ def _search(
     reached = np.zeros(sets, dtype=np.bool_)
     size = np.zeros(sets, dtype=np.int64)
     seen = from_base.copy()
-    best_set, best_cell = 0, -1
+    best_set = 0
+    best_cell = -1
     for S in range(sets):
         if S > 0:
             size[S] = size[S >> 1] + (S & 1)
@@ -206,7 +208,9 @@ def _search(
                 continue
             for v in range(number):
                 if F[S, v] + to_agent[v] < best:
-                    best, best_set, best_cell = F[S, v] + to_agent[v], S, v
+                    best = F[S, v] + to_agent[v]
+                    best_set = S
+                    best_cell = v
             rest = onward[min(robots - size[S], len(onward) - 1)]
             promising = False
             seen[:] = np.inf
@@ -226,10 +230,14 @@ def _search(
             for w in range(number):
                 cost = seen[w] + costs[j, w]
                 F[larger, w] = cost if cost < F[larger, w] else F[larger, w]
-    chosen, cells = np.empty(size[best_set], dtype=np.int64), np.empty(size[best_set], dtype=np.int64)
-    S, v = best_set, best_cell
+    chosen = np.empty(size[best_set], dtype=np.int64)
+    cells = np.empty(size[best_set], dtype=np.int64)
+    S = best_set
+    v = best_cell
     for place in range(size[best_set] - 1, -1, -1):
-        least, robot, before = np.inf, -1, -1
+        least = np.inf
+        robot = -1
+        before = -1
         for j in range(robots):
             smaller = S & ~(1 << j)
             if smaller == 0:
@@ -238,7 +246,11 @@ def _search(
                 for u in range(number):
                     cost = F[smaller, u] + W[u, v] + costs[j, v]
                     if cost < least:
-                        least, robot, before = cost, j, u
-        chosen[place], cells[place] = robot, v
-        S, v = S & ~(1 << robot), before
+                        least = cost
+                        robot = j
+                        before = u
+        chosen[place] = robot
+        cells[place] = v
+        S = S & ~(1 << robot)
+        v = before
     return chosen, cells, best

@@ -132,7 +132,8 @@ def identify_sequence(deployments: Sequence[Deployment], W: Floats, W_p: Floats,
     for before, after in pairwise(deployments):
         _check_members(before, after)
     standing = _stand(deployments[0])
-    identified, moved = [deployments[0]], []
+    identified = [deployments[0]]
+    moved = []
     for deployment in deployments[1:]:
         named, cost = identify_deployment(deployment, standing, W_p)
         standing |= {robot: named.cell_of(robot) for robot in named.robots if named.cell_of(robot) != IDLE}

@@ -56,7 +56,8 @@ def distance_network(W: Floats, terminals: Ints) -> DistanceNetwork:
     Complexity: O(t N²) if the step is near the weights of the links, at worst O(t N³).
     """
     shape = (len(terminals), len(W))
-    distances, predecessors = np.full(shape, np.inf), np.full(shape, NO_PREDECESSOR, dtype=np.int32)
+    distances = np.full(shape, np.inf)
+    predecessors = np.full(shape, NO_PREDECESSOR, dtype=np.int32)
     distances[np.arange(len(terminals)), terminals] = 0.0
     links = np.delete(W[terminals[0]], terminals[0])
     links = links[links < np.inf]

@@ -49,13 +49,16 @@ def bound_by_distant(links: SparseLinks, move: Floats, ends: list[int], number: 
         return np.inf
     beyond = move - always[:, None]
     chosen = _choose(_join_by_ways(links, beyond.min(axis=0)), beyond, ends, number)
-    costs, numbers, needed = beyond[chosen[1:]], [1] * (len(chosen) - 1), [True] * (len(chosen) - 1)
+    costs = beyond[chosen[1:]]
+    numbers = [1] * (len(chosen) - 1)
+    needed = [True] * (len(chosen) - 1)
     others = np.delete(beyond, chosen, axis=0)
     if len(others):
         links = _join_by_ways(links, others.min(axis=0))
         if len(chosen) > 2:
             costs = np.concatenate((costs, others.min(axis=0, keepdims=True)))
-            numbers, needed = [*numbers, len(chosen) - 2], [*needed, False]
+            numbers = [*numbers, len(chosen) - 2]
+            needed = [*needed, False]
     cost = solve_subsets(links, beyond[chosen[0]], costs, numbers, needed).cost
     if np.isinf(cost):
         return np.inf
@@ -66,7 +69,8 @@ def _choose(links: SparseLinks, move: Floats, ends: list[int], number: int) -> l
     """The root, and then the needed nodes farthest from those chosen before."""
     candidates = np.array(ends)
     hung = min_plus(links, np.ascontiguousarray(move[candidates]))
-    chosen, far = [0], np.full(len(candidates), np.inf)
+    chosen = [0]
+    far = np.full(len(candidates), np.inf)
     while len(chosen) <= min(number, len(candidates) - 1):
         far = np.minimum(far, (hung[chosen[-1]] + move[candidates]).min(axis=1))
         far[chosen] = -1.0

@@ -46,8 +46,10 @@ def find_distances(W: Floats) -> tuple[Floats, Int32s]:
         end = min(n, start + BLOCK)
         rows, rows_via = _read_rows(distances, via, start, end)
         _close_rows(rows, rows_via, start)
-        columns, columns_via = np.ascontiguousarray(rows.T), np.ascontiguousarray(rows_via.T)
-        distances[start:end], via[start:end] = rows, rows_via
+        columns = np.ascontiguousarray(rows.T)
+        columns_via = np.ascontiguousarray(rows_via.T)
+        distances[start:end] = rows
+        via[start:end] = rows_via
         for i in range(n):
             if i >= end:
                 distances[i, start:end], via[i, start:end] = columns[i], columns_via[i]
@@ -81,7 +83,8 @@ def find_predecessors(distances: Floats, via: Int32s) -> Int32s:
 def _read_rows(distances: Floats, via: Int32s, start: int, end: int) -> tuple[Floats, Int32s]:
     """Complete rows ``start`` to ``end`` of both tables, whose entries are up to date only for j ≤ i."""
     n = len(distances)
-    rows, rows_via = distances[start:end].copy(), via[start:end].copy()
+    rows = distances[start:end].copy()
+    rows_via = via[start:end].copy()
     for i in range(start + 1, n):
         for k in range(start, min(i, end)):
             rows[k - start, i], rows_via[k - start, i] = distances[i, k], via[i, k]
@@ -111,16 +114,21 @@ def _relax(distances: Floats, via: Int32s, low: int, high: int, offsets: Floats,
     """
     k = 0
     while k + 4 <= len(rows):
-        via_0, via_1, via_2, via_3 = (
-            np.int32(first + k),
-            np.int32(first + k + 1),
-            np.int32(first + k + 2),
-            np.int32(first + k + 3),
-        )
-        offset_0, offset_1, offset_2, offset_3 = offsets[k], offsets[k + 1], offsets[k + 2], offsets[k + 3]
-        row_0, row_1, row_2, row_3 = rows[k], rows[k + 1], rows[k + 2], rows[k + 3]
+        via_0 = np.int32(first + k)
+        via_1 = np.int32(first + k + 1)
+        via_2 = np.int32(first + k + 2)
+        via_3 = np.int32(first + k + 3)
+        offset_0 = offsets[k]
+        offset_1 = offsets[k + 1]
+        offset_2 = offsets[k + 2]
+        offset_3 = offsets[k + 3]
+        row_0 = rows[k]
+        row_1 = rows[k + 1]
+        row_2 = rows[k + 2]
+        row_3 = rows[k + 3]
         for j in range(low, high):
-            least, through = distances[j], via[j]
+            least = distances[j]
+            through = via[j]
             candidate = offset_0 + row_0[j]
             through = via_0 if candidate < least else through
             least = candidate if candidate < least else least
@@ -133,10 +141,12 @@ def _relax(distances: Floats, via: Int32s, low: int, high: int, offsets: Floats,
             candidate = offset_3 + row_3[j]
             through = via_3 if candidate < least else through
             least = candidate if candidate < least else least
-            distances[j], via[j] = least, through
+            distances[j] = least
+            via[j] = through
         k += 4
     while k < len(rows):
         for j in range(low, high):
             if offsets[k] + rows[k, j] < distances[j]:
-                distances[j], via[j] = offsets[k] + rows[k, j], first + k
+                distances[j] = offsets[k] + rows[k, j]
+                via[j] = first + k
         k += 1

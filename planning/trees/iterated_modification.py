@@ -120,11 +120,13 @@ def _exchange_edges(links: SparseLinks, move: Floats, ends: list[int], tree: Int
     for place, exchange in enumerate(exchanges):
         modified = exchange.applied(tree)
         if place == 0:
-            cost, tree = exchange.cost, modified
+            cost = exchange.cost
+            tree = modified
         elif _joins(modified, exchange.added, len(move)):
             least = topology_cost(links, move, modified, ends)
             if least < cost * (1.0 - ROUNDING):
-                cost, tree = least, modified
+                cost = least
+                tree = modified
     return cost, tree
 
 

@@ -50,7 +50,8 @@ def place_nodes(links: SparseLinks, move: Floats, tree: Ints, ends: list[int]) -
     Complexity: O(k m) for m links, at most O(k N²).
     """
     hanging = _Hanging(links, move, tree, ends)
-    costs, cells = hanging.costs, np.full(len(move), -1, dtype=np.int64)
+    costs = hanging.costs
+    cells = np.full(len(move), -1, dtype=np.int64)
     cells[ends[0]] = np.argmin(costs[ends[0]])
     if np.isinf(costs[ends[0], cells[ends[0]]]):
         return None

@@ -120,8 +120,12 @@ def _one_by_one(starts: Ints, neighbours: PlaceIndices, weights: Floats, costs: 
     for n in range(len(costs)):
         cost = costs[n]
         for v in range(len(starts) - 1):
-            to, weight = neighbours[starts[v] : starts[v + 1]], weights[starts[v] : starts[v + 1]]
-            a, b, c, d = np.inf, np.inf, np.inf, np.inf
+            to = neighbours[starts[v] : starts[v + 1]]
+            weight = weights[starts[v] : starts[v + 1]]
+            a = np.inf
+            b = np.inf
+            c = np.inf
+            d = np.inf
             for stride in range(len(to) // STRIDE):
                 e = stride * STRIDE
                 x = cost[to[e]] + weight[e]
@@ -139,13 +143,20 @@ def _one_by_one(starts: Ints, neighbours: PlaceIndices, weights: Floats, costs: 
 def _side_by_side(starts: Ints, neighbours: PlaceIndices, weights: Floats, costs: Floats, products: Floats) -> None:
     """The same with transposed costs and products (N, n), so that each weight is read once for n products."""
     for v in range(len(starts) - 1):
-        to, weight = neighbours[starts[v] : starts[v + 1]], weights[starts[v] : starts[v + 1]]
+        to = neighbours[starts[v] : starts[v + 1]]
+        weight = weights[starts[v] : starts[v + 1]]
         least = products[v]
         least[:] = np.inf
         for stride in range(len(to) // STRIDE):
             e = stride * STRIDE
-            w, x, y, z = weight[e], weight[e + 1], weight[e + 2], weight[e + 3]
-            c, d, f, g = costs[to[e]], costs[to[e + 1]], costs[to[e + 2]], costs[to[e + 3]]
+            w = weight[e]
+            x = weight[e + 1]
+            y = weight[e + 2]
+            z = weight[e + 3]
+            c = costs[to[e]]
+            d = costs[to[e + 1]]
+            f = costs[to[e + 2]]
+            g = costs[to[e + 3]]
             for lane in range(len(least)):
                 first = c[lane] + w
                 other = d[lane] + x

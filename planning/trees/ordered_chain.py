@@ -40,7 +40,8 @@ def search_in_order(
     last, place, cost, robots_before, places_before = _search(W, costs, from_base, to_agent)
     if last < 0:
         return None
-    robots, places = [], []
+    robots = []
+    places = []
     while last >= 0:
         robots.append(int(last))
         places.append(int(place))
@@ -58,7 +59,9 @@ def _search(W: Floats, costs: Floats, from_base: Floats, to_agent: Floats) -> tu
     seen = from_base.copy()
     seen_robot = np.full(number, _BASE, dtype=np.int32)
     seen_place = np.full(number, _BASE, dtype=np.int32)
-    best, best_robot, best_place = np.inf, _NOBODY, _NOBODY
+    best = np.inf
+    best_robot = _NOBODY
+    best_place = _NOBODY
     reached = np.empty(number)
     for i in range(robots):
         for v in range(number):
@@ -66,7 +69,9 @@ def _search(W: Floats, costs: Floats, from_base: Floats, to_agent: Floats) -> tu
             robots_before[i, v] = seen_robot[v]
             places_before[i, v] = seen_place[v]
             if reached[v] + to_agent[v] < best:
-                best, best_robot, best_place = reached[v] + to_agent[v], i, v
+                best = reached[v] + to_agent[v]
+                best_robot = i
+                best_place = v
         if i == robots - 1:
             break
         for u in range(number):

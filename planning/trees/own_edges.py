@@ -56,7 +56,8 @@ def exchange_own(move: Floats, W: Floats, tree: Ints, ends: list[int], own: Coll
         return OwnExchange(np.inf, tree[:0], np.full(len(move), -1, dtype=np.int64), None, None)
     if best is None:
         return OwnExchange(cost, *placed, None, None)
-    (i, j), (m, n) = best.cut, best.added
+    i, j = best.cut
+    m, n = best.added
     return OwnExchange(best.cost, *placed, (int(i), int(j)), (int(m), int(n)))
 
 

@@ -128,7 +128,8 @@ def redeploy(
     0.9 s, ratio 1.2; 20 nodes 1.1 s, 1.4; 30 nodes 2.1 s, 1.9; 42 nodes 1.0 s, 2.6. If nodes may idle, bounds are close
     for any k, as unneeded nodes do not count.
     """
-    costs, weights = _checked_costs(move), checked_weights(W)
+    costs = _checked_costs(move)
+    weights = checked_weights(W)
     number = len(costs)
     if costs.shape[1] != len(weights):
         raise InvalidRedeployment(

@@ -211,11 +211,13 @@ class PriceAscent:
             counted once.
         """
         if relaxation.bound > self.bound:
-            self.bound, self._waited = relaxation.bound, 0
+            self.bound = relaxation.bound
+            self._waited = 0
         else:
             self._waited += 1
         if self._waited >= PATIENCE:
-            self._length, self._waited = 0.5 * self._length, 0
+            self._length = 0.5 * self._length
+            self._waited = 0
         goal = known if np.isfinite(known) else 1.0 + 1.1 * relaxation.bound
         wanting = 1.0 - np.bincount(relaxation.used, minlength=len(self.prices))
         wanting[self._idling] = np.minimum(wanting[self._idling], -self.prices[self._idling])

@@ -71,8 +71,11 @@ def most_relays(visible: Bools) -> MostRelays:
         raise InvalidRequest("visibility is an (N, N) array of bool: for edge weights W give numpy.isfinite(W)")
     n = len(visible)
     rows = _pack(visible)
-    lower, upper = np.zeros(n, np.int64), np.full(n, n)
-    greatest, ends, parts = 0, (0, 0), 0
+    lower = np.zeros(n, np.int64)
+    upper = np.full(n, n)
+    greatest = 0
+    ends = (0, 0)
+    parts = 0
     met = np.zeros(n, np.bool_)
     from_far = True
     while True:
@@ -87,7 +90,8 @@ def most_relays(visible: Bools) -> MostRelays:
         met |= reached
         eccentricity = int(hops.max())
         if eccentricity > greatest:
-            greatest, ends = eccentricity, (source, int(np.argmax(hops)))
+            greatest = eccentricity
+            ends = (source, int(np.argmax(hops)))
         lower = np.where(reached, np.maximum(lower, np.maximum(hops, eccentricity - hops)), lower)
         upper = np.where(reached, np.minimum(upper, hops + eccentricity), upper)
         upper[source] = eccentricity

@@ -135,9 +135,11 @@ def solve_subsets(
     wanted = np.array(needed, dtype=np.bool_)
     sizes = np.where(counts[:, wanted].any(axis=1), counts.sum(axis=1), 0)
 
-    hanging, branches = np.full((len(counts), links.number), np.inf), np.full((len(counts), links.number), np.inf)
+    hanging = np.full((len(counts), links.number), np.inf)
+    branches = np.full((len(counts), links.number), np.inf)
     hanging[0] = 0.0
-    finite_hanging, finite_branches = np.zeros(len(counts), dtype=np.bool_), np.zeros(len(counts), dtype=np.bool_)
+    finite_hanging = np.zeros(len(counts), dtype=np.bool_)
+    finite_branches = np.zeros(len(counts), dtype=np.bool_)
     finite_hanging[0] = True
     for size in range(1, int(sizes.max(initial=0)) + 1):
         states = np.flatnonzero(sizes == size)
@@ -166,7 +168,8 @@ def _root(
         for kind in range(len(costs)):
             rest = states[place] - strides[kind]
             if counts[states[place], kind] > 0 and finite_hanging[rest]:
-                cost, below = costs[kind], hanging[rest]
+                cost = costs[kind]
+                below = hanging[rest]
                 for v in range(len(least)):
                     total = cost[v] + below[v]
                     least[v] = total if total < least[v] else least[v]
@@ -186,7 +189,8 @@ def _hang(
     kinds = len(strides)
     taken = np.empty(kinds, dtype=np.int64)
     for state in states:
-        held, least = counts[state], hanging[state]
+        held = counts[state]
+        least = hanging[state]
         lowest = 0
         while held[lowest] == 0:
             lowest += 1
@@ -197,7 +201,8 @@ def _hang(
         while True:
             rest = state - part
             if finite_branches[part] and finite_hanging[rest]:
-                branch, others = branches[part], hanging[rest]
+                branch = branches[part]
+                others = hanging[rest]
                 for v in range(len(least)):
                     total = branch[v] + others[v]
                     least[v] = total if total < least[v] else least[v]

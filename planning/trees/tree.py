@@ -81,7 +81,8 @@ def checked_weights(W: ArrayLike) -> Floats:
     if not faults.any():
         return np.ascontiguousarray(np.minimum(weights, weights.T))
     row, column = np.argwhere(faults)[0]
-    weight, mirrored = weights[row, column], weights[column, row]
+    weight = weights[row, column]
+    mirrored = weights[column, row]
     if weight < 0:
         raise InvalidWeights(f"edge weights are not negative, but W[{row}, {column}] is {weight}")
     if np.isnan(weight):
@@ -136,7 +137,8 @@ def joining_tree(W: Floats, edges: Iterable[tuple[int, int]], terminals: Ints) -
     component = {int(terminal): {int(terminal)} for terminal in terminals}
     kept = []
     for u, v in sorted({(min(edge), max(edge)) for edge in edges}, key=lambda edge: float(W[edge])):
-        one, other = component.setdefault(u, {u}), component.setdefault(v, {v})
+        one = component.setdefault(u, {u})
+        other = component.setdefault(v, {v})
         if one is not other:
             kept.append((u, v))
             one |= other

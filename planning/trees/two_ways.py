@@ -63,10 +63,13 @@ def _search_again(W: Floats, distances: Floats, first: list[int]) -> list[tuple[
     entrance one gets to the exit. A node of the first way is taken: from its entrance one gets back to the exit of the
     node before, and from its exit back to the entrance.
     """
-    number, start, end = len(W), first[0], first[-1]
+    number = len(W)
+    start = first[0]
+    end = first[-1]
     back = {node: before for before, node in pairwise(first[:-1])}
     taken = dict(pairwise(first))
-    costs, origin = np.full(2 * number, np.inf), np.zeros(2 * number, dtype=np.int64)
+    costs = np.full(2 * number, np.inf)
+    origin = np.zeros(2 * number, dtype=np.int64)
     done = np.isinf(np.tile(distances, 2))
     costs[number + start] = 0.0
     done[start] = True
@@ -86,11 +89,13 @@ def _search_again(W: Floats, distances: Floats, first: list[int]) -> list[tuple[
             if node in back:
                 onward[node] = costs[at]
             better = np.flatnonzero((onward < costs[:number]) & ~done[:number])
-            costs[better], origin[better] = onward[better], at
+            costs[better] = onward[better]
+            origin[better] = at
         else:
             other = number + back.get(at, at)
             if not done[other] and costs[at] < costs[other]:
-                costs[other], origin[other] = costs[at], at
+                costs[other] = costs[at]
+                origin[other] = at
     links = []
     while at != number + start:
         before = int(origin[at])

@@ -112,7 +112,8 @@ class CorrectedFloor:
 
 def frontier_distances_m(frontier: Floats, positions: Floats) -> Floats:
     """How far positions (..., 2) are from the nearest of some pieces (f, 2, 2), straight through walls; f ≥ 1."""
-    starts, spans = frontier[:, 0], frontier[:, 1] - frontier[:, 0]
+    starts = frontier[:, 0]
+    spans = frontier[:, 1] - frontier[:, 0]
     offsets = positions[..., None, :] - starts
     shares = np.clip((offsets * spans).sum(axis=-1) / (spans * spans).sum(axis=-1), 0.0, 1.0)
     return np.asarray(np.linalg.norm(offsets - shares[..., None] * spans, axis=-1).min(axis=-1))
@@ -128,7 +129,8 @@ def floor_like(
     """
     if not isinstance(plan, BuildingFloor):
         return part_at(shape, position, plan.name, unwalled)
-    building, parts = plan.building, shapely.get_parts(shape)
+    building = plan.building
+    parts = shapely.get_parts(shape)
     parts = parts[shapely.area(parts) > 0.0]
     layers = building.layers_of(shapely.bounds(parts)[:, :2])
 

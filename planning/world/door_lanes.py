@@ -76,11 +76,13 @@ def _lanes(floor: Environment, clear_m: float, door_m: float, box: Box) -> BaseG
 
 def _fits(edges: Floats, walls: Floats, box: Box, margin_m: float) -> Bools:
     """On which edges (e, 2, 2) a box that heads about along them, either way, keeps a margin from points (n, 2)."""
-    middles, along = edges.mean(axis=1), (edges[:, 1] - edges[:, 0]) @ (1.0, 1.0j)
+    middles = edges.mean(axis=1)
+    along = (edges[:, 1] - edges[:, 0]) @ (1.0, 1.0j)
     rows = KDTree(walls).query(middles, min(NEAREST, len(walls)))[1]
     arms = (walls[rows] - middles[:, None]) @ (1.0, 1.0j)
     own = arms[:, None] * np.exp(-1.0j * (np.angle(along)[:, None] + SLANTS_RAD))[..., None]
-    ahead_m, aside_m = np.abs(own.real) - max(box.front_m, box.back_m), np.abs(own.imag) - box.side_m
+    ahead_m = np.abs(own.real) - max(box.front_m, box.back_m)
+    aside_m = np.abs(own.imag) - box.side_m
     return np.asarray((np.hypot(ahead_m.clip(min=0.0), aside_m.clip(min=0.0)) >= margin_m).all(axis=2).any(axis=1))
 
 
@@ -93,14 +95,16 @@ def _voronoi(points: Floats) -> tuple[Floats, Floats, Ints, Floats]:
     """
     mesh = Delaunay(points - points.mean(axis=0))
     corners = points[mesh.simplices]
-    a, b = corners[:, 1] - corners[:, 0], corners[:, 2] - corners[:, 0]
+    a = corners[:, 1] - corners[:, 0]
+    b = corners[:, 2] - corners[:, 0]
     twice = 2.0 * (a[:, 0] * b[:, 1] - a[:, 1] * b[:, 0])
     turned = (a * a).sum(axis=1)[:, None] * b - (b * b).sum(axis=1)[:, None] * a
     arms = turned[:, ::-1] * (1.0, -1.0) / np.where(np.abs(twice) > 1e-12, twice, np.nan)[:, None]
     centres = corners[:, 0] + arms
     one, opposite = np.nonzero(mesh.neighbors > np.arange(len(centres))[:, None])
     other = mesh.neighbors[one, opposite]
-    along, offset = centres[other] - centres[one], corners[one, (opposite + 1) % 3] - centres[one]
+    along = centres[other] - centres[one]
+    offset = corners[one, (opposite + 1) % 3] - centres[one]
     share = np.clip((offset * along).sum(axis=1) / np.maximum((along * along).sum(axis=1), 1e-24), 0.0, 1.0)
     return centres, np.hypot(*arms.T), np.column_stack([one, other]), np.hypot(*(offset - share[:, None] * along).T)
 

@@ -35,7 +35,8 @@ class DoorMouths:
     def __init__(self, floor: Environment, radius_m: float, margin_m: float) -> None:
         doors = find_doors(floor)
         is_narrow = doors.widths_m < margin_m + 2.0 * radius_m + PASSES_M
-        self._discs, self._axes = doors.mouths(radius_m)[is_narrow], doors.across[is_narrow, ::-1] * (-1.0, 1.0)
+        self._discs = doors.mouths(radius_m)[is_narrow]
+        self._axes = doors.across[is_narrow, ::-1] * (-1.0, 1.0)
 
     def contain(self, positions: Floats) -> Bools:
         """Which of some positions (n, 2) are in a mouth: (n,)."""
@@ -71,7 +72,8 @@ class DoorMouths:
         """
         moved = self.move_out(placements, free, sight)
         moved = moved[~self.contain(moved)]
-        groups, added = np.array(component_labels(sight.visibility_matrix(moved))), []
+        groups = np.array(component_labels(sight.visibility_matrix(moved)))
+        added = []
         for middle, axis in zip(self._discs[:, :2], self._axes, strict=True) if np.unique(groups).size > 1 else ():
             ends = self.move_out(middle + OUTSIDE_M * np.array([axis, -axis]), free, sight)
             seen = np.unique(groups[sight.line_of_sight(ends[0], moved) | sight.line_of_sight(ends[1], moved)])

@@ -31,10 +31,12 @@ FLANK_M: Final = 0.15
 FACING_M: Final = 0.05
 """Two jambs face each other if the middles of their gaps are so near."""
 
-BOX_M, BOX_GAP_M = 1.2, 1.0
+BOX_M = 1.2
+BOX_GAP_M = 1.0
 """A side of a box up to the first length is a jamb too, if the only way past is a gap up to the second width."""
 
-NARROWEST_M, WIDEST_M = 0.5, 1.8
+NARROWEST_M = 0.5
+WIDEST_M = 1.8
 
 BESIDE_M: Final = 0.4
 """A body whose centre is so near to the gap is in it."""
@@ -78,7 +80,8 @@ class Doors(NamedTuple):
 @lru_cache(maxsize=8)
 def find_doors(floor: Environment) -> Doors:
     """The doors of a floor. O(walls), and some lines of sight for each jamb."""
-    walls, after = floor.walls, floor.successors
+    walls = floor.walls
+    after = floor.successors
     along = walls[:, 1] - walls[:, 0]
     lengths_m = np.hypot(*along.T)
     sides_m = lengths_m[after]
@@ -86,9 +89,11 @@ def find_doors(floor: Environment) -> Doors:
     is_thin = lengths_m <= np.minimum(THICKEST_M, sides_m / LEAST_WALL)
     ends = floor.is_reflex & floor.is_reflex[after] & (is_thin | ((lengths_m > THICKEST_M) & (lengths_m <= BOX_M)))
     ends &= ~floor.space.are_on_steps(walls[:, 0])  # the wall between the two halves of a dog-leg ends likewise
-    rows, juts = [], []
+    rows = []
+    juts = []
     for wall in np.flatnonzero(ends).tolist():
-        jamb, outward = walls[wall].mean(axis=0), along[wall, ::-1] * (-1.0, 1.0) / lengths_m[wall]
+        jamb = walls[wall].mean(axis=0)
+        outward = along[wall, ::-1] * (-1.0, 1.0) / lengths_m[wall]
         is_open = np.asarray(floor.line_of_sight(jamb + 0.01 * outward, jamb + np.outer(_WIDTHS_M, outward)))
         if is_open[0] and not is_open[-1]:
             width_m = _WIDTHS_M[is_open.argmin()] - 0.025
@@ -116,7 +121,8 @@ def _is_only_gap(floor: Environment, wall: int) -> bool:
     after = floor.successors
     back = after[after[wall]]
     start, end = floor.walls[back]
-    middle, outward = 0.5 * (start + end), (end - start)[::-1] * (-1.0, 1.0) / np.hypot(*(end - start))
+    middle = 0.5 * (start + end)
+    outward = (end - start)[::-1] * (-1.0, 1.0) / np.hypot(*(end - start))
     return bool(after[after[back]] == wall) and not floor.line_of_sight(
         middle + 0.01 * outward, middle + PASSES_M * outward
     )
@@ -125,6 +131,7 @@ def _is_only_gap(floor: Environment, wall: int) -> bool:
 def is_in_door(floor: Environment, position: tuple[float, float]) -> bool:
     """Whether a position (metres, map frame) is in a door of a floor. O(doors)."""
     doors = find_doors(floor)
-    (dx, dy), (u, v) = (position - doors.middles).T, doors.across.T
+    dx, dy = (position - doors.middles).T
+    u, v = doors.across.T
     is_between = np.abs(dx * u + dy * v) < 0.5 * doors.widths_m
     return bool((is_between & (np.abs(dy * u - dx * v) <= 0.5 * doors.depths_m + BESIDE_M)).any())

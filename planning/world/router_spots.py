@@ -26,7 +26,9 @@ ROUTER_RADIUS_M: Final = 0.08
 WALKS_M: Final = 6.0
 """A person walks at most so far to a wall. In a wider hall they put the router at their feet."""
 
-METRE, HIDDEN, BEHIND_M = 0.04, 0.3, 6.0
+METRE = 0.04
+HIDDEN = 0.3
+BEHIND_M = 6.0
 """Each metre to a spot costs the first share of its view. It keeps only the second share if it does not see where the
 person was at the third distance."""
 
@@ -34,7 +36,8 @@ _VIEW: Final = np.mgrid[-18.0:18.1:1.2, -18.0:18.1:1.2].reshape(2, -1).T
 """(v, 2): a view is the number of these points around the person that are in sight."""
 
 SPACING_M: Final = 0.2
-PASSAGE_M, JAMB_M = 1.3, 0.5
+PASSAGE_M = 1.3
+JAMB_M = 0.5
 """Nobody puts a router into a narrower passage than the first, or nearer to a door than the second."""
 
 DETOUR_M: Final = 1.0
@@ -60,7 +63,8 @@ def list_wall_spots(floor: Environment, around: ArrayLike, within_m: float) -> W
     shares = (np.arange(len(rows)) - (counts.cumsum() - counts)[rows] + 0.5) / counts[rows]
     feet = walls[rows, :2] + shares[:, None] * along[rows]
     normals = along[rows, ::-1] * (-1.0, 1.0) / lengths_m[rows, None]  # free space lies to the left of each wall
-    doors, is_fit = find_doors(floor), np.hypot(*(feet - (x, y)).T) <= within_m
+    doors = find_doors(floor)
+    is_fit = np.hypot(*(feet - (x, y)).T) <= within_m
     is_fit &= (cdist(feet, doors.middles) > 0.5 * doors.widths_m + JAMB_M).all(axis=1)
     is_fit &= find_clear(feet + 0.5 * PASSAGE_M * normals, walls, 0.45 * PASSAGE_M)
     return WallSpots((feet + ROUTER_RADIUS_M * normals)[is_fit], normals[is_fit])
@@ -95,7 +99,8 @@ def choose_spots(
     apart_m = cdist(persons, spots.positions)
     values = views * (1.0 - METRE * apart_m) * (apart_m <= walks_m)
     values *= visible_places(chosen.positions, spots.positions, floor.triangles)
-    has_one, best = values.any(axis=1), values.argmax(axis=1)
+    has_one = values.any(axis=1)
+    best = values.argmax(axis=1)
     chosen.positions[has_one], chosen.normals[has_one] = spots.positions[best[has_one]], spots.normals[best[has_one]]
     return chosen
 
@@ -103,6 +108,7 @@ def choose_spots(
 def bars_path(free: Environment, position: tuple[float, float], radius_m: float) -> bool:
     """Whether a disc cuts a passage of the space in which a robot's centre can be."""
     middle = shapely.Point(position)
-    near, disc = shapely.get_parts(free.free_part(middle.buffer(radius_m + DETOUR_M))), middle.buffer(radius_m)
+    near = shapely.get_parts(free.free_part(middle.buffer(radius_m + DETOUR_M)))
+    disc = middle.buffer(radius_m)
     inner = middle.buffer(radius_m + 0.9 * DETOUR_M)  # a corner behind the disc leads nowhere
     return any((~shapely.covers(inner, shapely.get_parts(part - disc))).sum() > 1 for part in near)

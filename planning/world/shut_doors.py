@@ -49,7 +49,8 @@ class ShutDoor:
     @cached_property
     def opened(self) -> World:
         """The world in which this door alone has opened. Raises InvalidEnvironment if that is no valid floor."""
-        world, floor = self.world, self.world.corrected
+        world = self.world
+        floor = self.world.corrected
         assert floor is not None
         gone = [one for one in floor.scanned if one.intersects(self.shape)]
         solid = tuple(one for one in floor.solid if one not in gone)

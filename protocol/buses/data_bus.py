@@ -76,9 +76,17 @@ class DataBus:
         relay: Callable[[str, Lane, bytes], None] | None = None,
         has_restarted: bool = False,
     ) -> None:
-        self._session, self._team, self._name, self._carrier = session, team, name, carrier
-        self._others, self._now, self._identity = frozenset(others), now, identity
-        self._keep, self._note, self._passes, self._relay = keep, note, passes, relay
+        self._session = session
+        self._team = team
+        self._name = name
+        self._carrier = carrier
+        self._others = frozenset(others)
+        self._now = now
+        self._identity = identity
+        self._keep = keep
+        self._note = note
+        self._passes = passes
+        self._relay = relay
         self._relayed: SimpleQueue[tuple[bytes, Sequence[str]]] = SimpleQueue()
         self._turn = threading.Condition()
         """Held while the carrier is called and its effects are carried out, so that they stay in order."""
@@ -86,7 +94,8 @@ class DataBus:
         for lane, priority in _PRIORITIES.items():
             self._lanes[lane] = SimpleQueue()
             _spawn(self._publish_reliably, self._lanes[lane], priority, REDIAL_S * has_restarted)
-        senders, remote = "*" if is_end else name, zenoh.Locality.REMOTE
+        senders = "*" if is_end else name
+        remote = zenoh.Locality.REMOTE
         readers: dict[str, Callable[[Any], None]] = {
             keys.data_key(team, senders, MAYDAY, "**"): partial(self._take, maydays=True),
             keys.data_key(team, senders, "**"): partial(self._take, maydays=False),
@@ -117,13 +126,15 @@ class DataBus:
 
     def _take(self, sample: Any, *, maydays: bool) -> None:
         """Take what a program has put, if it is this reader's. Maydays have their own, so no flood delays them."""
-        key, attachment = str(sample.key_expr), _attachment(sample)
+        key = str(sample.key_expr)
+        attachment = _attachment(sample)
         _, _, sender, channel = (*key.split("/", 3), "")[:4]
         if (channel.partition("/")[0] == MAYDAY) is not maydays:
             return
         if sample.kind != zenoh.SampleKind.PUT or attachment == CARRIED or sender in self._others:
             return
-        payload, encoding = sample.payload.to_bytes(), str(sample.encoding)
+        payload = sample.payload.to_bytes()
+        encoding = str(sample.encoding)
         if self._identity is not None and (doubt := self._identity.judge(key, payload, attachment)):
             reason = f"{doubt}; sign it with a key of the team, and put that key's name in the place of the sender"
             channel, _, agent = channel.partition("/")
@@ -136,7 +147,8 @@ class DataBus:
 
     def _hear(self, sample: Any) -> None:
         """Take a neighbour's packet."""
-        key, payload = str(sample.key_expr), sample.payload.to_bytes()
+        key = str(sample.key_expr)
+        payload = sample.payload.to_bytes()
         address = keys.parse(key)
         if address is None or address.speaker not in self._others or not self._passes(address.speaker):
             return
@@ -196,10 +208,14 @@ class DataBus:
         self, key: str, payload: bytes, encoding: str, attachment: bytes | None, *, is_bulk: bool = False
     ) -> None:
         self._session.put(
-            key, payload, encoding=encoding or None, attachment=attachment, express=True,
+            key,
+            payload,
+            encoding=encoding or None,
+            attachment=attachment,
+            express=True,
             congestion_control=zenoh.CongestionControl.DROP,
             priority=zenoh.Priority.BACKGROUND if is_bulk else zenoh.Priority.DATA_LOW,
-        )  # fmt: skip
+        )
 
     def _publish_reliably(
         self, lane: SimpleQueue[tuple[str, bytes, str, bytes | None]], priority: Any, after_s: float
@@ -210,9 +226,13 @@ class DataBus:
             key, payload, encoding, attachment = lane.get()
             with suppress(zenoh.ZError):
                 self._session.put(
-                    key, payload, encoding=encoding or None, attachment=attachment,
-                    congestion_control=zenoh.CongestionControl.BLOCK, priority=priority,
-                )  # fmt: skip
+                    key,
+                    payload,
+                    encoding=encoding or None,
+                    attachment=attachment,
+                    congestion_control=zenoh.CongestionControl.BLOCK,
+                    priority=priority,
+                )
 
 
 def _attachment(sample: Any) -> bytes | None:

@@ -56,7 +56,9 @@ class DataClient:
         channels: Collection[str] = ("*",),
     ) -> None:
         self.sender = peer if identity is None else identity.name
-        self._team, self._peer, self._identity = team, peer, identity
+        self._team = team
+        self._peer = peer
+        self._identity = identity
         self._session = open_session(None, [endpoint], identity)
         self._readers: list[threading.Thread] = []
         for expression, read in (
@@ -74,13 +76,17 @@ class DataClient:
 
     def put(self, channel: str, payload: bytes, agent: str = "") -> None:
         """Send a message to the other end, or to one person of a crew. Only a receipt tells that the peer has it."""
-        key, is_voice = keys.data_key(self._team, self.sender, channel, agent), channel == VOICE
+        key = keys.data_key(self._team, self.sender, channel, agent)
+        is_voice = channel == VOICE
         with suppress(zenoh.ZError):  # the session is closed
             self._session.put(
-                key, payload, attachment=None if self._identity is None else self._identity.seal(key, payload),
+                key,
+                payload,
+                attachment=None if self._identity is None else self._identity.seal(key, payload),
                 congestion_control=zenoh.CongestionControl.DROP if is_voice else zenoh.CongestionControl.BLOCK,
-                priority=zenoh.Priority.DATA if is_voice else zenoh.Priority.DATA_LOW, express=True,
-            )  # fmt: skip
+                priority=zenoh.Priority.DATA if is_voice else zenoh.Priority.DATA_LOW,
+                express=True,
+            )
 
     def past_texts(self) -> tuple[PastText, ...] | None:
         """The latest texts that the peer has sent and received; None if it does not answer within a second."""

@@ -45,7 +45,8 @@ if TYPE_CHECKING:
 ANSWERS_MS: Final = (120, 120, 120, 120, 1000)
 """How long dials wait for an answer, in turn. The short ones get past loss, and the long one past a full channel."""
 
-TCP_AFTER, TCP_WITHIN_MS = 8, 700
+TCP_AFTER = 8
+TCP_WITHIN_MS = 700
 """TCP is tried each time that so many dials over UDP have failed, and for so long."""
 
 BLOCKED_S: Final = 5.0
@@ -108,9 +109,13 @@ class Datagrams:
         blocked: Callable[[str], None] | None = None,
         stopped: Callable[[], None] = lambda: None,
     ) -> None:
-        self._team, self._name, self._identity, self._blocked = team, name, identity, blocked
+        self._team = team
+        self._name = name
+        self._identity = identity
+        self._blocked = blocked
         self._lines = {other: _Line(other, endpoint) for other, endpoint in endpoints.items() if other != name}
-        self._is_open, self._dialling = True, threading.Lock()
+        self._is_open = True
+        self._dialling = threading.Lock()
         self._diallers: list[threading.Thread] = []
         self._listener = Listener(endpoints[name], deliver, stopped)
         remote = (line for line in self._lines.values() if is_exposed(line.endpoint))
@@ -138,7 +143,8 @@ class Datagrams:
         Args:
             unanswering: the peers that do not answer, each with whether anything comes from it.
         """
-        now_s, heard = time.monotonic(), dict(unanswering)
+        now_s = time.monotonic()
+        heard = dict(unanswering)
         for line in self._lines.values():
             line.is_heard, age_s = heard.get(line.name, False), now_s - line.dialled_s
             if line.name not in heard:
@@ -197,7 +203,8 @@ class Datagrams:
             elif line.failures >= TCP_AFTER and (line.session is None or line.key != KEY or line.is_heard):
                 self._dial_tcp(line)
         finally:
-            line.dialled_s, line.is_dialling = time.monotonic(), False
+            line.dialled_s = time.monotonic()
+            line.is_dialling = False
 
     def _dial_udp(self, line: _Line) -> bool:
         earlier = set(open_sockets().values())
@@ -216,7 +223,9 @@ class Datagrams:
 
     def _replace(self, line: _Line, session: Any, key: str, udp_socket: socket.socket | None = None) -> None:
         with line.sending:
-            before, line.key, line.session = line.session, key, session
+            before = line.session
+            line.key = key
+            line.session = session
         if line.udp_socket is not None:
             hang_up(line.udp_socket)
         line.udp_socket = udp_socket

@@ -65,7 +65,8 @@ class LinkTable:
 
     def lost_percent(self, speaker: str, hearer: str) -> int:
         """Percentage of the speaker's publications that the hearer loses; 0 if one of them is no peer."""
-        i, j = self._index.get(speaker), self._index.get(hearer)
+        i = self._index.get(speaker)
+        j = self._index.get(hearer)
         return 0 if i is None or j is None else self._cells[i * len(self.names) + j]
 
     def has_radio(self, name: str) -> bool:
@@ -118,7 +119,8 @@ class LinkFilter:
         is_remote: bool = False,
         radio: LinkTable | None = None,
     ) -> None:
-        self._table, self._radio = table, radio
+        self._table = table
+        self._radio = radio
         self._is_remote = is_remote
         self._name = name
         self._forward = deliver

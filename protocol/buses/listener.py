@@ -56,8 +56,11 @@ class Listener:
     """
 
     def __init__(self, endpoint: str, deliver: Callable[[bytes], None], stopped: Callable[[], None]) -> None:
-        self._endpoint, self._deliver, self._stopped = endpoint, deliver, stopped
-        self._delivered, self._ends = 0, threading.Event()
+        self._endpoint = endpoint
+        self._deliver = deliver
+        self._stopped = stopped
+        self._delivered = 0
+        self._ends = threading.Event()
         self._open()
         self._watcher = threading.Thread(target=self._watch, name="listener watch", daemon=True)
         self._watcher.start()
@@ -91,7 +94,8 @@ class Listener:
 
     def _wait_until_stopped(self) -> bool:
         """Return true once the listener has stopped, and false once it is to be closed."""
-        before, looks = None, 0
+        before = None
+        looks = 0
         while looks < STOPPED_LOOKS:
             if self._ends.wait(LOOK_S):
                 return False

@@ -161,7 +161,8 @@ class QuestionBus:
 
     def _reply(self, question: Any, key: str, answer: Responder) -> None:
         with question, suppress(zenoh.ZError):  # loses this answer only
-            asked, identity = _words(question), self._identity
+            asked = _words(question)
+            identity = self._identity
             speaker = Speaker() if identity is None else identity.speaker(asked.key, asked.content, asked.seal)
             if (said := answer(asked.content, speaker)) is not None:
                 question.reply(key, said, attachment=self.sign(key, _exchange(asked, said)).seal)

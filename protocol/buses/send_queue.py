@@ -23,7 +23,8 @@ class SendQueue:
     """
 
     def __init__(self, send: Callable[[bytes], None]) -> None:
-        self._send, self._is_open = send, True
+        self._send = send
+        self._is_open = True
         self._waiting: deque[tuple[float, bytes]] = deque(maxlen=MOST_WAITING)
         self._has_work = threading.Event()
         self._thread = threading.Thread(target=self._work, name="datagrams send", daemon=True)

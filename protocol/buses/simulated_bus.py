@@ -219,7 +219,8 @@ class SimulatedNetwork:
 
     def hide_token(self, speaker: str, hearer: str) -> None:
         """If the link is cut, let the hearer see the speaker's token vanish now."""
-        link, bus = self._link(speaker, hearer), self._attached.get(hearer)
+        link = self._link(speaker, hearer)
+        bus = self._attached.get(hearer)
         if link.faults.cut and link.token and bus is not None:
             link.token = 0
             self._send(link, bus, PeerVanished(speaker))
@@ -240,7 +241,8 @@ class SimulatedNetwork:
 
     def _show_token(self, speaker: str, hearer: SimulatedBus) -> None:
         """Report a change of a peer's token to a hearer, unless the link is cut."""
-        link, bus = self._link(speaker, hearer.peer), self._attached.get(speaker)
+        link = self._link(speaker, hearer.peer)
+        bus = self._attached.get(speaker)
         number = 0 if bus is None or bus.operator else bus.number
         if number == link.token or link.faults.cut:
             return
@@ -262,7 +264,8 @@ class SimulatedNetwork:
                 and (other.kinds is None or kind in other.kinds)
                 and (not to or (other.operator and kind != HOP) or other.peer == to)
             ]
-        now_s, call_at = self._time.now_s, self._time.call_at
+        now_s = self._time.now_s
+        call_at = self._time.call_at
         if self.channel is not None and (address := parse(publication.key)) is not None and address.kind == HOP:
             if (sent_s := self.channel(sender.peer, address.to, len(publication.payload), now_s)) is None:
                 self.lost += 1

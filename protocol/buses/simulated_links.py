@@ -93,7 +93,8 @@ class Link:
     def __init__(self, name: str, delays: Delays) -> None:
         self.faults = SOUND
         """All that is wrong with it, by fault or by radio."""
-        self._wrong, self._passing = SOUND, 1.0
+        self._wrong = SOUND
+        self._passing = 1.0
         self.token = 0
         """Number of the speaker's attachment whose token the hearer sees, or soon will; 0: none."""
         self._name = name
@@ -142,18 +143,22 @@ class Link:
 
     def heal(self) -> None:
         """Start afresh like a new connection: new messages do not wait for those still under way."""
-        self._last_arrival_s, self._losing = 0.0, False
+        self._last_arrival_s = 0.0
+        self._losing = False
 
     def carry_badly(self, publication: Received, now_s: float) -> Iterator[tuple[float, Received]]:
         """Arrival times and contents of a publication sent now: none, one or two."""
-        faults, luck = self.faults, self._luck or Random(f"{self._name}/faults")
+        faults = self.faults
+        luck = self._luck or Random(f"{self._name}/faults")
         self._luck = luck
         sound_delay_s = self._delays.draw(self._chance)
         if faults.cut or self._is_lost(faults, luck) or (faults.faded and luck.random() < faults.faded):
             return
-        delays, delay_s = self._delays, sound_delay_s
+        delays = self._delays
+        delay_s = sound_delay_s
         if faults.delays is not None:
-            delays, delay_s = faults.delays, faults.delays.draw(luck)
+            delays = faults.delays
+            delay_s = faults.delays.draw(luck)
         arrival_s = now_s + delay_s
         if not delays.overtaking:
             self._last_arrival_s = arrival_s = max(arrival_s, self._last_arrival_s)

@@ -126,7 +126,8 @@ class ZenohBus:
         self._deliver = deliver
         self._kinds = kinds
         self._identity = identity
-        self._operator, self._takes_echoes = operator, echoes
+        self._operator = operator
+        self._takes_echoes = echoes
         self._open = True
         self._waiting: list[threading.Thread] = []
         """The threads that wait inside zenoh until their source is undeclared."""
@@ -145,7 +146,9 @@ class ZenohBus:
         """Lasting kinds that this bus is to receive, and has not yet. They are sent only once, so it keeps asking."""
         self._said: dict[str, tuple[float, bytes, bytes | None]] = {}
         """Standing key → time, payload and seal of its last publication; None: it is this peer's own."""
-        self._asked_s, self._polled_s, self._looked_s = time.monotonic(), 0.0, 0.0
+        self._asked_s = time.monotonic()
+        self._polled_s = 0.0
+        self._looked_s = 0.0
         spaces = (keys.VERSION, keys.OWN) if self._passes_on else () if operator else (keys.OWN,)
         self._demands = {space: Demand(session, team, space) for space in spaces}
         self._leaving = threading.Event()
@@ -309,7 +312,8 @@ class ZenohBus:
         self._left.wait(CLOSE_WITHIN_S)
 
     def _declare(self, *, peer: bool) -> None:
-        session, remote = self._session, zenoh.Locality.REMOTE
+        session = self._session
+        remote = zenoh.Locality.REMOTE
         expressions = _expressions(self.team, self.name, self._kinds, peer=peer)
         for expression in expressions if self._takes_echoes else map(keys.without_echoes, expressions):
             subscriber = session.declare_subscriber(expression, _ring(), allowed_origin=remote)
@@ -398,7 +402,9 @@ class ZenohBus:
             self.dropped += 1
             return
         arrived_as = str(sample.key_expr)
-        key, payload, attachment = keys.for_programs(arrived_as), sample.payload.to_bytes(), None
+        key = keys.for_programs(arrived_as)
+        payload = sample.payload.to_bytes()
+        attachment = None
         if self._identity is not None and keys.route(key)[0] != keys.HOP:  # a frame protects itself
             attachment = None if sample.attachment is None else sample.attachment.to_bytes()
             if refusal := self._identity.judge(key, payload, attachment, asked=asked):

@@ -155,7 +155,9 @@ class Carrier:
         probes: bool = False,
         kept: bytes = b"",
     ) -> None:
-        self._name, self._incarnation, self._links = name, incarnation, links
+        self._name = name
+        self._incarnation = incarnation
+        self._links = links
         self._kinds = {**declared, **BUILT_IN}
         try:
             self._texts = msgspec.msgpack.decode(kept, type=_Texts)
@@ -170,7 +172,8 @@ class Carrier:
             for stored, outflow in self._texts.outflows.items():
                 agent, _, channel = stored.rpartition("/")
                 if agent == end.agent:
-                    end.outflows[channel], end.sends_s = outflow, -math.inf
+                    end.outflows[channel] = outflow
+                    end.sends_s = -math.inf
         self._inflows = {source: Inflow(*reached) for source, reached in self._texts.arrived.items()}
         """By ``origin/channel``."""
         self._latest: dict[tuple[str, str], LatestInflow] = {}
@@ -197,7 +200,8 @@ class Carrier:
         channel, _, agent = channel.partition("/") if self._has_crew else (channel, "", "")
         if reason := self._object_to(sender, channel, agent, len(payload)):
             return [_receipt(Datum(sender[:32], channel[:32], payload), agent[:32], "refused", reason)]
-        datum, kind = Datum(sender, channel, payload, encoding[:200], now_s), self._kinds[channel]
+        datum = Datum(sender, channel, payload, encoding[:200], now_s)
+        kind = self._kinds[channel]
         ends = [self._ends[agent]] if agent else list(self._ends.values())
         if kind == "voice":
             return [effect for end in ends for effect in self._sound(end, datum, now_s)]
@@ -234,7 +238,8 @@ class Carrier:
             packet = structs.replace(packet, passed=(*packet.passed, *over)[: MOST_PASSED - 1])
         if packet.to != self._name:
             return list(self._hand_on(structs.replace(packet, passed=(*packet.passed, self._name))))
-        origin, cargo = packet.passed[0], packet.cargo
+        origin = packet.passed[0]
+        cargo = packet.cargo
         end = self._ends.get(origin)
         agent = "" if end is None else end.agent
         match cargo:
@@ -268,7 +273,8 @@ class Carrier:
                 effects += self._send(end, now_s)
             if now_s >= end.probes_s:
                 effects += [_capacity(end, now_s), *self._start(end.name, Probe(bytes(PROBE_BYTES)), now_s)]
-                end.probes_s, end.confirmed_bytes = now_s + PROBE_S, 0
+                end.probes_s = now_s + PROBE_S
+                end.confirmed_bytes = 0
         return effects
 
     def _object_to(self, sender: str, channel: str, agent: str, length: int) -> str:
@@ -290,7 +296,8 @@ class Carrier:
 
     def _sound(self, end: _FarEnd, datum: Datum, now_s: float) -> Iterator[CarrierEffect]:
         lasts_s = 8.0 * (len(datum.payload) + channels.VOICE_HEAD_BYTES) / channels.VOICE_BIT_S
-        until_s, reason = max(end.voice_until_s, now_s) + lasts_s, ""
+        until_s = max(end.voice_until_s, now_s) + lasts_s
+        reason = ""
         if until_s > now_s + channels.VOICE_LATE_S:
             reason = f"voice is limited to {channels.VOICE_BIT_S // 1000} kbit/s; lower the rate of the encoder"
         elif sent := list(self._start(end.name, Sound(datum), now_s)):
@@ -317,7 +324,8 @@ class Carrier:
                 end.pacer.lost(now_s)
         if not has_route:
             return
-        pacer, bulk = end.pacer, [channel for channel in busy if self._kinds.get(channel) == "bulk"]
+        pacer = end.pacer
+        bulk = [channel for channel in busy if self._kinds.get(channel) == "bulk"]
         for channel, outflow in busy.items():
             is_lost = outflow.give_up(max(now_s - pacer.patience_s, outflow.answered_s - OVERTAKEN_S))
             if channel in bulk:
@@ -344,7 +352,8 @@ class Carrier:
 
     def _send_latest(self, end: _FarEnd, now_s: float) -> Iterator[Handover]:
         """Send by turns of the channels. Each may have one piece under way, so a command waits for no picture."""
-        pacer, turns = end.pacer, [channel for channel, outflow in end.latest.items() if outflow.is_busy]
+        pacer = end.pacer
+        turns = [channel for channel, outflow in end.latest.items() if outflow.is_busy]
         while turns:
             if now_s < pacer.next_s:
                 end.sends_s = min(end.sends_s, pacer.next_s)
@@ -369,8 +378,10 @@ class Carrier:
             yield from self._start(origin, inflow.answer(piece, packet.sent_s), now_s)
 
     def _take_piece(self, packet: Packet, piece: StreamPiece, agent: str, now_s: float) -> Iterator[CarrierEffect]:
-        origin, channel = packet.passed[0], piece.datum.channel
-        kind, source = self._kinds.get(channel), f"{origin}/{channel}"
+        origin = packet.passed[0]
+        channel = piece.datum.channel
+        kind = self._kinds.get(channel)
+        source = f"{origin}/{channel}"
         inflow = self._inflows.get(source)
         if kind is None or kind in ("voice", "latest") or (inflow is not None and piece.stream < inflow.stream):
             return
@@ -415,10 +426,15 @@ class Carrier:
         past = self._texts.past
         past.append(
             PastText(
-                sender=datum.sender, channel=datum.channel, text=datum.payload.decode(errors="replace"),
-                at_s=datum.taken_s, state=state, agent=agent, waits_for=waits_for,
+                sender=datum.sender,
+                channel=datum.channel,
+                text=datum.payload.decode(errors="replace"),
+                at_s=datum.taken_s,
+                state=state,
+                agent=agent,
+                waits_for=waits_for,
             )
-        )  # fmt: skip
+        )
         rows = [row for row, other in enumerate(past) if (other.channel, other.agent) == (datum.channel, agent)]
         if len(rows) > PAST_TEXTS:
             del past[rows[0]]
@@ -458,7 +474,8 @@ def _capacity(end: _FarEnd, now_s: float) -> Capacity:
     waiting |= {channel: length for channel, outflow in end.latest.items() if (length := outflow.waiting_bytes)}
     if end.echo is None or now_s > end.echo[1] + 2.0 * PROBE_S:
         return Capacity(route=(), round_trip_s=None, at_least_bit_s=0, waiting_bytes=waiting, agent=end.agent)
-    echo, round_trip_s = end.echo[0], end.echo[1] - end.echo[0].answers_s
+    echo = end.echo[0]
+    round_trip_s = end.echo[1] - end.echo[0].answers_s
     lasted_s = PROBE_S + now_s - end.probes_s
     bit_s = min(8.0 * max(PROBE_BYTES / round_trip_s, end.confirmed_bytes / lasted_s), channels.BULK_BIT_S)
     return Capacity(

@@ -41,7 +41,8 @@ class LatestOutflow:
         self.answered_s = -math.inf
         """When the latest packet was sent that has had an answer."""
         self._round_trips_s = deque([LEAST_PATIENCE_S], maxlen=8)
-        self._stream, self._number = stream, 0
+        self._stream = stream
+        self._number = 0
         self._waiting: Datum | None = None
         self._begun: dict[int, _Begun] = {}
         """By number, the oldest first."""
@@ -72,16 +73,19 @@ class LatestOutflow:
 
     def put(self, datum: Datum) -> None:
         """Let a message wait, in the place of the one that waits."""
-        self._waiting, self._unconfirmed = datum, self._unconfirmed or datum
+        self._waiting = datum
+        self._unconfirmed = self._unconfirmed or datum
 
     def drop_stale(self, now_s: float) -> Datum | None:
         """Give up stale messages. Return one if neither it nor a newer one has been confirmed in time."""
-        oldest_s, failed = now_s - STALE_S, None
+        oldest_s = now_s - STALE_S
+        failed = None
         self._begun = {number: begun for number, begun in self._begun.items() if begun.datum.taken_s >= oldest_s}
         if self._waiting is not None and self._waiting.taken_s < oldest_s:
             self._waiting = None
         if self._unconfirmed is not None and self._unconfirmed.taken_s < oldest_s:
-            failed, self._unconfirmed = self._unconfirmed, None
+            failed = self._unconfirmed
+            self._unconfirmed = None
         return failed
 
     def give_up(self, before_s: float) -> bool:
@@ -143,7 +147,8 @@ class LatestInflow:
     """The receiver's end of one stream."""
 
     def __init__(self, stream: int) -> None:
-        self.stream, self._delivered = stream, 0
+        self.stream = stream
+        self._delivered = 0
         self._parts: dict[int, dict[int, bytes]] = {}
         """Number of an unfinished message → index → payload."""
 

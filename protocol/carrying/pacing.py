@@ -74,4 +74,5 @@ class Pacer:
     def lost(self, now_s: float) -> None:
         """A piece was lost."""
         if now_s > self._shrunk_s + self.patience_s:
-            self._shrunk_s, self.window_bytes = now_s, max(0.5 * self.window_bytes, PIECE_BYTES)
+            self._shrunk_s = now_s
+            self.window_bytes = max(0.5 * self.window_bytes, PIECE_BYTES)

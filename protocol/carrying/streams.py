@@ -73,7 +73,9 @@ class Outflow(msgspec.Struct):
         if answer.stream != self.stream or answer.answers_s < self.answered_s:
             return [], 0
         # The answer replaces what was known: a receiver that has restarted lacks pieces that it once had.
-        self.below, self.beyond, self.answered_s = max(answer.below, self.first), set(answer.beyond), answer.answers_s
+        self.below = max(answer.below, self.first)
+        self.beyond = set(answer.beyond)
+        self.answered_s = answer.answers_s
         arrived = [number for number in self.flying if number < self.below or number in self.beyond]
         confirmed_bytes = sum(self.flying.pop(number)[1] for number in arrived)
         whole = []
@@ -109,7 +111,8 @@ class Inflow(msgspec.Struct):
             if len(self.parts) * PIECE_BYTES <= longest_bytes:
                 self.parts.append(following.datum.payload)
             if following.is_last:
-                payload, self.parts = b"".join(self.parts), []
+                payload = b"".join(self.parts)
+                self.parts = []
                 if len(payload) <= longest_bytes:
                     yield structs.replace(following.datum, payload=payload)
 

@@ -116,7 +116,8 @@ def recognise(certificate: x509.Certificate, authority: x509.Certificate) -> Cer
     public_key = certificate.public_key()
     if office not in get_args(Office) or not isinstance(public_key, Ed25519PublicKey):
         return None
-    begins, ends = certificate.not_valid_before_utc, certificate.not_valid_after_utc
+    begins = certificate.not_valid_before_utc
+    ends = certificate.not_valid_after_utc
     return Certified(
         Holder(name, cast(Office, office)), public_key, certificate.serial_number, begins.timestamp(), ends.timestamp()
     )

@@ -29,7 +29,8 @@ class FrameCipher:
     """A :class:`protocol.relaying.frames.Cipher`. The head of a frame is its nonce, and so is authenticated."""
 
     def __init__(self, ours: bytes, theirs: bytes) -> None:
-        self._ours, self._theirs = ChaCha20Poly1305(ours), ChaCha20Poly1305(theirs)
+        self._ours = ChaCha20Poly1305(ours)
+        self._theirs = ChaCha20Poly1305(theirs)
 
     def lock(self, head: bytes, content: bytes) -> bytes:
         """What follows the head of a frame. No head may be used twice."""
@@ -63,8 +64,10 @@ class FrameKeys:
         doubt: Callable[[Certified | None], Doubt],
     ) -> None:
         self.introduction = msgspec.msgpack.encode((certificate, shared_keys.introduction))
-        self._purpose, self._shared_keys = _PURPOSE + team.encode() + b"\0", shared_keys
-        self._recognise, self._doubt = recognise, doubt
+        self._purpose = _PURPOSE + team.encode() + b"\0"
+        self._shared_keys = shared_keys
+        self._recognise = recognise
+        self._doubt = doubt
         self._met: dict[str, tuple[Certified, int]] = {}
         """Name → the certificate of its latest process, and when that began."""
 

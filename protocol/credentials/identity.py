@@ -42,10 +42,12 @@ class Identity:
         self.name = name
         self._folder = KeyFolder(folder.absolute())
         self._clock = clock
-        credential, shared_keys = self._folder.credential(name, clock()), None
+        credential = self._folder.credential(name, clock())
+        shared_keys = None
         if self._folder.office(name) in ON_THE_ROSTER:  # others speak and listen little
             shared_keys = SharedKeys(name, credential, clock())
-        self._signer, self._shared_keys = Signer(credential, shared_keys), shared_keys
+        self._signer = Signer(credential, shared_keys)
+        self._shared_keys = shared_keys
         self._verifier = MessageVerifier(self._folder.authority(), voters, shared_keys)
         self._verifier.revoked = self._folder.revoked()
         self._version = self._revoked_at()
@@ -55,7 +57,8 @@ class Identity:
     def settings(self) -> dict[str, object]:
         """What zenoh needs for links by mutual TLS. Addresses are not in certificates, as those of robots change."""
         folder = self._folder.path
-        certificate, private_key = str(folder / f"{self.name}.crt"), str(folder / f"{self.name}.key")
+        certificate = str(folder / f"{self.name}.crt")
+        private_key = str(folder / f"{self.name}.key")
         return {
             "transport/link/protocols": ["tls"],  # so that zenoh itself neither dials nor accepts a plain link
             "transport/link/tls": {
@@ -112,7 +115,8 @@ class Identity:
         version = self._revoked_at()
         if version != self._version:
             with suppress(KeyFault):  # somebody is just copying it
-                self._verifier.revoked, self._version = self._folder.revoked(), version
+                self._verifier.revoked = self._folder.revoked()
+                self._version = version
 
     def _revoked_at(self) -> int:
         """When the list of revoked names was written; 0: there is none."""

@@ -135,7 +135,8 @@ class KeyFolder:
 
     def _read(self, name: str) -> Credential:
         file = self.path / f"{name}.key"
-        certificate, key = self._bytes(f"{name}.crt"), self._bytes(file.name)
+        certificate = self._bytes(f"{name}.crt")
+        key = self._bytes(file.name)
         try:
             return read_credential(certificate, key)
         except KeyFault as fault:

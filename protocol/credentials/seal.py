@@ -98,7 +98,8 @@ def split_seal(attachment: bytes) -> tuple[bytes, tuple[bytes, ...]]:
 
     The introduction and the tags are left out, since they convince nobody to whom the message is passed on.
     """
-    seal, papers = _decoder.decode(attachment), []
+    seal = _decoder.decode(attachment)
+    papers = []
     for vote in seal.votes:
         papers += [_encoder.encode(msgspec.structs.replace(vote, certificate=b"")), vote.certificate]
     return _encoder.encode(_Proof(seal.signed_us, seal.signature)), (seal.certificate, *papers)
@@ -107,7 +108,8 @@ def split_seal(attachment: bytes) -> tuple[bytes, tuple[bytes, ...]]:
 def join_seal(proof: bytes, papers: tuple[bytes, ...]) -> bytes:
     """The reverse of :func:`split_seal`, for untrusted parts; empty if they make no seal."""
     try:
-        signed, votes = _decode_proof(proof), []
+        signed = _decode_proof(proof)
+        votes = []
         for vote, certificate in zip(papers[1::2], papers[2::2], strict=True):
             votes.append(msgspec.structs.replace(_decode_vote(vote), certificate=certificate))
         return _encoder.encode(Seal(signed.signed_us, papers[0], signed.signature, tuple(votes)))

@@ -77,13 +77,15 @@ class SharedKeys:
             known: the certificate by which it is signed; the caller has found that it counts.
             introduction: what it says.
         """
-        name, introduced = known.holder.name, (known.made_ns, introduction.made_us)
+        name = known.holder.name
+        introduced = (known.made_ns, introduction.made_us)
         partner = self._partners.get(name)
         if name == self._name or (partner is not None and introduced <= partner.introduced):
             return
         if (secret := self._secret(known, introduction)) is None:
             return
-        us, them = (self._name, self._public_key), (name, introduction.exchange_key)
+        us = (self._name, self._public_key)
+        them = (name, introduction.exchange_key)
         ours, theirs = (blake2b(key=key, digest_size=TAG_BYTES) for key in _both_ways(_DOMAIN, secret, us, them))
         self._partners = {**self._partners, name: _Partner(introduced, introduction.exchange_key, ours, theirs)}
 
@@ -132,7 +134,8 @@ def _both_ways(purpose: bytes, secret: bytes, us: tuple[str, bytes], them: tuple
     """A key for each direction. Names and exchange keys are bound in, so that no key serves twice."""
 
     def one_way(speaker: tuple[str, bytes], listener: tuple[str, bytes]) -> bytes:
-        (said_by, speaks), (heard_by, listens) = speaker, listener
+        said_by, speaks = speaker
+        heard_by, listens = listener
         context = b"".join((purpose, speaks, listens, said_by.encode(), b"\0", heard_by.encode()))
         return HKDF(SHA256(), 32, None, context).derive(secret)
 

@@ -45,7 +45,8 @@ class Signer:
 
     def hear_vote(self, key: str, payload: bytes, attachment: bytes) -> None:
         """Keep an authentic vote for this holder."""
-        address, seal = keys.parse(key), decode_seal(attachment)
+        address = keys.parse(key)
+        seal = decode_seal(attachment)
         promise = promise_in(payload)
         if address is None or seal is None or promise is None or promise.leader != address.to:
             return
@@ -70,7 +71,8 @@ class Signer:
             heard = tuple(self._votes.values())  # at once: votes arrive in another thread
             votes = tuple(vote for _, vote in heard if vote.signed_us >= recent_us)
         content = signed_content(key, payload, signed_us)
-        introduction, tags = None, b""
+        introduction = None
+        tags = b""
         if self._shared_keys is not None:
             if signed_us - self._introduced_us.get(key, 0) >= 1e6 * INTRODUCE_S:
                 self._introduced_us[key] = signed_us

@@ -153,7 +153,8 @@ class MessageVerifier:
         known = None if seal is None else self.recognise(seal.certificate)
         if seal is None or known is None or not known.holder.may_say(key) or not _is_signed(known, key, payload, seal):
             return None
-        signed_s, revoked_ns = 1e-6 * seal.signed_us, self.revoked.get(known.holder.name, -1)
+        signed_s = 1e-6 * seal.signed_us
+        revoked_ns = self.revoked.get(known.holder.name, -1)
         is_void = known.made_ns <= revoked_ns <= 1000 * seal.signed_us
         return signed_s if known.begins_s <= signed_s <= known.ends_s and not is_void else None
 
@@ -193,7 +194,8 @@ class MessageVerifier:
 
     def _is_elected(self, key: str, payload: bytes, seal: Seal, now_s: float) -> bool:
         """Whether enough voters have promised to follow the sender of an order in its epoch, its own vote included."""
-        address, roster = keys.parse(key), self._roster
+        address = keys.parse(key)
+        roster = self._roster
         try:
             order = _read_order(payload)
         except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):

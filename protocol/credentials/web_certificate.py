@@ -59,7 +59,8 @@ def load_page_certificate(file: Path) -> tuple[ssl.SSLContext, str]:
 
 def check_dates(bundle: CertificateBundle, called: str) -> None:
     """Raise KeyFault, with what the certificate is called, if browsers would refuse it for its dates now."""
-    begins, ends = bundle.certificates[0].not_valid_before_utc, bundle.certificates[0].not_valid_after_utc
+    begins = bundle.certificates[0].not_valid_before_utc
+    ends = bundle.certificates[0].not_valid_after_utc
     if not begins <= datetime.now(UTC) <= ends:
         fault = f"{called} is valid only from {begins:%Y-%m-%d %H:%M} to {ends:%Y-%m-%d %H:%M} UTC"
         raise KeyFault(fault, "give a newer certificate, or set this machine's clock")
@@ -85,7 +86,8 @@ def names_for(bundle: CertificateBundle, address: str) -> tuple[str, ...]:
 def _make(address: str) -> CertificateBundle:
     """A new key and its certificate."""
     key = ec.generate_private_key(ec.SECP256R1())
-    name, now = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "sightline")]), datetime.now(UTC)
+    name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, "sightline")])
+    now = datetime.now(UTC)
     certificate = (
         x509.CertificateBuilder()
         .subject_name(name)

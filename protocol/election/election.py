@@ -135,7 +135,8 @@ class Election:
                 if token == self._token and self._voter.writing is not None:
                     self._write_failed(failure, now_s) if failure else self._promised(self._voter.writing, now_s)
         self._keep_time(now_s)
-        effects, self._effects = self._effects, []
+        effects = self._effects
+        self._effects = []
         effects.append(TickAt(self._next_wake_s(now_s)))
         return effects
 
@@ -146,7 +147,8 @@ class Election:
         """
         if self._slower > 1:
             self._patience_s /= self._slower
-            self._next_round_s, self._slower = min(self._next_round_s, now_s + ROUND_S), 1
+            self._next_round_s = min(self._next_round_s, now_s + ROUND_S)
+            self._slower = 1
 
     def leads(self, now_s: float) -> bool:
         """Whether this peer holds an unexpired lease."""
@@ -173,7 +175,9 @@ class Election:
             self._say_vote(term.leader, request.correlation, free and voter.may_promise(term, now_s), now_s)
             return
         if request.warrant is not None:
-            self._leader_heard_s, self._slower, self._candidacy_s = now_s, 1, CANDIDACY_S
+            self._leader_heard_s = now_s
+            self._slower = 1
+            self._candidacy_s = CANDIDACY_S
         self._make_way(term.leader, request.warrant is not None, now_s)
         free = self.standing in (Standing.WAITING, Standing.CANVASSING, Standing.FOLLOWING)
         granted = free and voter.renew(term, now_s)
@@ -207,7 +211,8 @@ class Election:
         if self._canvass is not None and granted:
             self._canvass.count(peer, vote.correlation)
             self._use_canvass(now_s)
-        promise, ballot = vote.promise, self._ballot
+        promise = vote.promise
+        ballot = self._ballot
         if promise is None or promise.epoch > self._highest_epoch + LARGEST_LEAP:
             return
         self._highest_epoch = max(self._highest_epoch, promise.epoch)
@@ -238,7 +243,9 @@ class Election:
         elif ballot.is_cast_by(self._name) and now_s < ballot.held_until_s:
             self.term = ballot.term
             self.lease_until_s = max(self.lease_until_s, ballot.held_until_s)
-            self._next_round_s, self._slower, self._candidacy_s = now_s, 1, CANDIDACY_S
+            self._next_round_s = now_s
+            self._slower = 1
+            self._candidacy_s = CANDIDACY_S
             self._effects.append(Leads(ballot.term))
             self._go(ElectionOccurrence.ELECTED, now_s)
 
@@ -380,7 +387,8 @@ class Election:
             self._waiting_since_s, self._patience_s = now_s, self._draw_patience_s()
 
     def _draw_patience_s(self) -> float:
-        voters, chance = self._roster.voters, self._chance.random()
+        voters = self._roster.voters
+        chance = self._chance.random()
         return self._slower * patience_s(chance, self.load, len(voters), is_first=self._name == voters[0])
 
     @property

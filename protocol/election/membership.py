@@ -165,7 +165,8 @@ class Membership:
                         peer, known, Presence.SILENT, "it has connected, but no message has arrived yet"
                     )
             case PeerVanished(peer):
-                held, known.token = known.token, False
+                held = known.token
+                known.token = False
                 if known.presence is Presence.SILENT:
                     return self._change(peer, known, Presence.GONE, "it was silent, and has disconnected")
                 if known.presence is Presence.PRESENT and held:
@@ -189,7 +190,8 @@ class Membership:
         return self._change(peer, known, Presence.GONE, "it has disconnected, and no messages arrive")
 
     def _change(self, peer: str, known: _Known, presence: Presence, reason: str) -> list[MembershipEffect]:
-        before, known.presence = known.presence, presence
+        before = known.presence
+        known.presence = presence
         return [Changed(peer, before, presence, reason)] if presence is not before else []
 
     def _meet_stranger(self, peer: str) -> list[MembershipEffect]:

@@ -96,7 +96,8 @@ class Obedience:
         if now_s >= until_s:
             return "stale: its fencing token has expired, or was not issued for this process"
         if self.last is None or term.epoch > self.last.epoch:
-            self.last, self.until_s = term, until_s
+            self.last = term
+            self.until_s = until_s
         elif term != self.last:
             return "its epoch is older than that of the last leader"
         self.until_s = max(self.until_s, until_s)
@@ -133,7 +134,8 @@ class Obedience:
 
     def changes(self, now_s: float) -> list[Obeys | ObeysNobody]:
         """Changes since the last call."""
-        before, self._told = self._told, self.obeyed(now_s)
+        before = self._told
+        self._told = self.obeyed(now_s)
         if self._told == before:
             return []
         if self._told is not None:

@@ -13,7 +13,8 @@ from protocol.election.times import WAITING_S
 IDLE: Final = 0.03
 """Smaller loads count as this one. Above it, each doubling of the load adds the same time to the wait."""
 
-OVERLOADED, OVERLOADED_S = 0.8, 0.5
+OVERLOADED = 0.8
+OVERLOADED_S = 0.5
 """Above this load, a robot waits longer by up to so much. Its turns are then longer than the usual waits differ."""
 
 CHANCE_PER_VOTER: Final = 0.03

@@ -72,7 +72,8 @@ class Voter:
 
     def finish(self, now_s: float) -> None:
         """The promise is on disk and may be sent now."""
-        self.promise, self.writing = self.writing, None
+        self.promise = self.writing
+        self.writing = None
         self.runs_until_s = now_s + self._lease_s
 
     def fail(self, rests_until_s: float) -> None:

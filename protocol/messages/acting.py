@@ -29,9 +29,12 @@ class ActingTasks(MessageBody, frozen=True, kw_only=True, tag="acting_tasks"):
     """
 
     traffic = Traffic(
-        Urgency.LEADING, Audience.VOTERS, "a partition's acting leader", "with every plan, and at least every 0.4 s",
+        Urgency.LEADING,
+        Audience.VOTERS,
+        "a partition's acting leader",
+        "with every plan, and at least every 0.4 s",
         is_periodic=True,
-    )  # fmt: skip
+    )
 
     sequence: Count
     """Increases with every message of the sender's process."""
@@ -52,9 +55,12 @@ class ActingGrants(MessageBody, frozen=True, kw_only=True, tag="acting_grants"):
     """
 
     traffic = Traffic(
-        Urgency.DRIVING, Audience.VOTERS, "a partition's acting leader",
-        "at `control_hz` while a robot requests an area, else twice a second", is_periodic=True,
-    )  # fmt: skip
+        Urgency.DRIVING,
+        Audience.VOTERS,
+        "a partition's acting leader",
+        "at `control_hz` while a robot requests an area, else twice a second",
+        is_periodic=True,
+    )
 
     authority: Authority
     """The sender's name as ``leader``, an ``epoch`` of 0, and a ``sequence`` that increases with each of the sender's

@@ -20,9 +20,14 @@ class BatteryReport(MessageBody, frozen=True, kw_only=True, tag="battery"):
     """The sender's battery. A robot whose driver does not report its charge sends no such message."""
 
     traffic = Traffic(
-        Urgency.REPORTS, Audience.VOTERS, "robots that know their charge", "once a second", others_s=1.0,
-        is_periodic=True, stands=True,
-    )  # fmt: skip
+        Urgency.REPORTS,
+        Audience.VOTERS,
+        "robots that know their charge",
+        "once a second",
+        others_s=1.0,
+        is_periodic=True,
+        stands=True,
+    )
 
     charge: Share
     """The state of charge, from 0 (empty) to 1 (full)."""
@@ -57,9 +62,14 @@ class ReliefReport(MessageBody, frozen=True, kw_only=True, tag="relief"):
     """Which robots are charging, and how long the team's batteries can sustain the present chain."""
 
     traffic = Traffic(
-        Urgency.REPORTS, Audience.VOTERS, "the leader or an acting leader, if a robot knows its charge",
-        "once a second", others_s=1.0, is_periodic=True, stands=True,
-    )  # fmt: skip
+        Urgency.REPORTS,
+        Audience.VOTERS,
+        "the leader or an acting leader, if a robot knows its charge",
+        "once a second",
+        others_s=1.0,
+        is_periodic=True,
+        stands=True,
+    )
 
     epoch: Count
     """The number of the leader's term."""

@@ -33,9 +33,14 @@ class LinkReport(MessageBody, frozen=True, kw_only=True, tag="links"):
     """The quality of the sender's links to other peers, as far as the sender can measure it."""
 
     traffic = Traffic(
-        Urgency.DRIVING, Audience.VOTERS, "base station, robots, routers",
-        "with every change and every 1.5 s, if it measures any link", others_s=1.0, is_periodic=True, stands=True,
-    )  # fmt: skip
+        Urgency.DRIVING,
+        Audience.VOTERS,
+        "base station, robots, routers",
+        "with every change and every 1.5 s, if it measures any link",
+        others_s=1.0,
+        is_periodic=True,
+        stands=True,
+    )
 
     links: Annotated[tuple[MeasuredLink, ...], msgspec.Meta(max_length=64)]
     """One entry for each measured link."""
@@ -54,9 +59,12 @@ class SensorAddresses(MessageBody, frozen=True, kw_only=True, tag="addresses"):
     """The addresses by which the other peers' sensors know the sender, such as the MAC address of its Wi-Fi card."""
 
     traffic = Traffic(
-        Urgency.REPORTS, Audience.EVERYBODY, "peers with a sensor that has an address",
-        "at the start, when another peer lacks them, and once a minute", is_periodic=True,
-    )  # fmt: skip
+        Urgency.REPORTS,
+        Audience.EVERYBODY,
+        "peers with a sensor that has an address",
+        "at the start, when another peer lacks them, and once a minute",
+        is_periodic=True,
+    )
 
     addresses: Annotated[tuple[SensorAddress, ...], msgspec.Meta(max_length=128)]
     """The addresses of the sender's sensors."""
@@ -77,9 +85,12 @@ class SensorFaults(MessageBody, frozen=True, kw_only=True, tag="sensor_faults"):
     """The sender's sensors that have failed. The team raises the alarm ``sensor_failed`` for them."""
 
     traffic = Traffic(
-        Urgency.REPORTS, Audience.VOTERS, "peers with a sensor or a driver",
-        "with every change, and every 2 s while a sensor fails", is_periodic=True,
-    )  # fmt: skip
+        Urgency.REPORTS,
+        Audience.VOTERS,
+        "peers with a sensor or a driver",
+        "with every change, and every 2 s while a sensor fails",
+        is_periodic=True,
+    )
 
     faults: Annotated[tuple[SensorFault, ...], msgspec.Meta(max_length=MOST_SENSOR_FAULTS)]
     """Empty when all sensors work again. The faults also count as over if no message repeats them for 10 s."""
@@ -89,10 +100,12 @@ class Advice(MessageBody, frozen=True, kw_only=True, tag="advice"):
     """What the person should do to stay in contact."""
 
     traffic = Traffic(
-        Urgency.LEADING, Audience.PERSON,
+        Urgency.LEADING,
+        Audience.PERSON,
         "the leader or an acting leader; the person's peer repeats it, or gives its own",
-        "with every change; four times a second while anybody moves, else once", is_periodic=True,
-    )  # fmt: skip
+        "with every change; four times a second while anybody moves, else once",
+        is_periodic=True,
+    )
 
     epoch: Count
     """The number of the term of the leader that gives the advice; 0 if the person's own device gives the advice because
@@ -130,9 +143,11 @@ class RouterDown(MessageBody, frozen=True, kw_only=True, tag="router_down"):
     """The sender has put down a router that it carried. From now on, that router is a relay."""
 
     traffic = Traffic(
-        Urgency.LEADING, Audience.EVERYBODY, "a person or robot that has carried a router",
+        Urgency.LEADING,
+        Audience.EVERYBODY,
+        "a person or robot that has carried a router",
         "for each router that is down: twice a second at first, then every 3 s",
-    )  # fmt: skip
+    )
 
     router: Name
     """The router's name."""
@@ -181,9 +196,12 @@ class CallReport(MessageBody, frozen=True, kw_only=True, tag="calls"):
     """The calls for help that no operator has ended yet. The message ``alarm`` lists them, too."""
 
     traffic = Traffic(
-        Urgency.EMERGENCY, Audience.VOTERS, "base station", "with each call for help, and then once a second",
+        Urgency.EMERGENCY,
+        Audience.VOTERS,
+        "base station",
+        "with each call for help, and then once a second",
         is_periodic=True,
-    )  # fmt: skip
+    )
 
     calls: Annotated[tuple[OpenCall, ...], msgspec.Meta(max_length=64)]
     """The latest open call of each caller, the newest first."""
@@ -193,9 +211,12 @@ class LyingReport(MessageBody, frozen=True, kw_only=True, tag="lying"):
     """A person may be lying on the floor. Robots stay a body's length away until they see the person walk."""
 
     traffic = Traffic(
-        Urgency.EMERGENCY, Audience.VOTERS, "base station, robots, a person who announces a route",
-        "once a second, while a person may be lying", is_periodic=True,
-    )  # fmt: skip
+        Urgency.EMERGENCY,
+        Audience.VOTERS,
+        "base station, robots, a person who announces a route",
+        "once a second, while a person may be lying",
+        is_periodic=True,
+    )
 
     agent: Name
     """The person's name."""
@@ -219,9 +240,12 @@ class ContactProbe(MessageBody, frozen=True, kw_only=True, tag="probe"):
     """The base station's ping, which tests whether messages reach the far end of the chain and come back."""
 
     traffic = Traffic(
-        Urgency.VOICE, Audience.EVERYBODY, "base station", "five times a second, if peers relay messages",
+        Urgency.VOICE,
+        Audience.EVERYBODY,
+        "base station",
+        "five times a second, if peers relay messages",
         is_periodic=True,
-    )  # fmt: skip
+    )
 
     number: Count
     """The number of this ping, which the reply repeats."""
@@ -233,9 +257,12 @@ class ProbeReply(MessageBody, frozen=True, kw_only=True, tag="probe_reply"):
     """The reply to the base station's ping, ``probe``."""
 
     traffic = Traffic(
-        Urgency.VOICE, Audience.BASE, "a person's peer; robots, if a person has no peer", "for each probe",
+        Urgency.VOICE,
+        Audience.BASE,
+        "a person's peer; robots, if a person has no peer",
+        "for each probe",
         is_periodic=True,
-    )  # fmt: skip
+    )
 
     number: Count
     """The number of the probe that is answered."""

@@ -51,9 +51,12 @@ class CoverageReport(MessageBody, frozen=True, kw_only=True, tag="coverage"):
     """The path-loss model that the team has learned, and the area in which a person would have radio contact."""
 
     traffic = Traffic(
-        Urgency.REPORTS, Audience.VOTERS, "the leader; any peer that has a later model",
-        "every 2 s, if links are by radio", is_periodic=True,
-    )  # fmt: skip
+        Urgency.REPORTS,
+        Audience.VOTERS,
+        "the leader; any peer that has a later model",
+        "every 2 s, if links are by radio",
+        is_periodic=True,
+    )
 
     epoch: Count
     """The number of the publishing leader's term; 0 if another peer sends a model that the leader lacks."""

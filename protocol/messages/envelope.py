@@ -60,9 +60,20 @@ MAXIMUM_PAYLOAD_BYTES = 1 << 20
 
 
 SUBJECTS: Final = (
-    moving, ground, acting, leading, tree, ranging, walking, situation, operating, contact, coverage, batteries,
+    moving,
+    ground,
+    acting,
+    leading,
+    tree,
+    ranging,
+    walking,
+    situation,
+    operating,
+    contact,
+    coverage,
+    batteries,
     mapping,
-)  # fmt: skip
+)
 """The files that define bodies, in the order of the manual."""
 
 BODIES: Final[dict[str, type[MessageBody]]] = {
@@ -237,9 +248,12 @@ def decode_order(payload: bytes, layers: Sequence[str] | None = None) -> Envelop
         fault = find_unknown_fields(payload, Envelope.__struct_fields__).fault or fault
         order = UnreadableOrder(correlation=asked.body.correlation, what="hold", fault=fault)
         return Envelope(
-            sender=asked.sender, incarnation=asked.incarnation, sequence=asked.sequence, sent_at_s=asked.sent_at_s,
+            sender=asked.sender,
+            incarnation=asked.incarnation,
+            sequence=asked.sequence,
+            sent_at_s=asked.sent_at_s,
             body=order,
-        )  # fmt: skip
+        )
     if not isinstance(body := envelope.body, OperatorOrder):
         return envelope
     if fault := find_unknown_fields(payload, Envelope.__struct_fields__).fault:

@@ -47,9 +47,12 @@ class Grants(MessageBody, frozen=True, kw_only=True, tag="grants"):
     """
 
     traffic = Traffic(
-        Urgency.DRIVING, Audience.VOTERS, "the leader",
-        "at `control_hz` while a robot requests an area, else twice a second", is_periodic=True,
-    )  # fmt: skip
+        Urgency.DRIVING,
+        Audience.VOTERS,
+        "the leader",
+        "at `control_hz` while a robot requests an area, else twice a second",
+        is_periodic=True,
+    )
 
     authority: Authority
     """The leader that reserves the areas, its term, and the number of this ``grants`` message in that term."""

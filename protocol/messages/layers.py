@@ -134,7 +134,8 @@ def marks_of(hint: Any) -> InLayers | None:
 @cache
 def _visit_of(hint: Any) -> _Visit | None:
     """The function for the values of a type; None if they hold no position."""
-    origin, parts = get_origin(hint), get_args(hint)
+    origin = get_origin(hint)
+    parts = get_args(hint)
     if (marks := marks_of(hint)) is not None:
         return lambda value, convert: None if value is None else convert(value, marks)
     if isinstance(hint, type) and issubclass(hint, msgspec.Struct):

@@ -60,9 +60,12 @@ class VoteRequest(MessageBody, frozen=True, kw_only=True, tag="vote_request"):
     """Asks the base station and the robots to elect the sender as leader, or to renew its time-limited lease."""
 
     traffic = Traffic(
-        Urgency.LEADING, Audience.VOTERS, "candidates, and the leader",
-        "4 to 16 times within the duration of a leader's lease", is_periodic=True,
-    )  # fmt: skip
+        Urgency.LEADING,
+        Audience.VOTERS,
+        "candidates, and the leader",
+        "4 to 16 times within the duration of a leader's lease",
+        is_periodic=True,
+    )
 
     epoch: Count
     """The number of the term for which the sender wants to lead."""

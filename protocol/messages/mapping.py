@@ -58,9 +58,12 @@ class MapCorrections(MessageBody, frozen=True, kw_only=True, tag="map_correction
     """
 
     traffic = Traffic(
-        Urgency.MAPS, Audience.PROGRAMS, "base station, the leader",
-        "with each revision; later they answer queries for this key", lasts=True,
-    )  # fmt: skip
+        Urgency.MAPS,
+        Audience.PROGRAMS,
+        "base station, the leader",
+        "with each revision; later they answer queries for this key",
+        lasts=True,
+    )
 
     revision: MapRevision = (0, 0)
     """The revision of the map that results from this message."""
@@ -75,9 +78,11 @@ class MapPatch(MessageBody, frozen=True, kw_only=True, tag="map_patch"):
     """
 
     traffic = Traffic(
-        Urgency.REPORTS, Audience.VOTERS, "the leader; any peer that has a later revision",
+        Urgency.REPORTS,
+        Audience.VOTERS,
+        "the leader; any peer that has a later revision",
         "at most once a second, and when a peer lacks it",
-    )  # fmt: skip
+    )
 
     base: MapRevision
     """The only revision to which the patch may be applied; [0, 0] is the uncorrected floor plan."""

@@ -39,10 +39,13 @@ class Heartbeat(MessageBody, frozen=True, kw_only=True, tag="heartbeat"):
     """
 
     traffic = Traffic(
-        Urgency.DRIVING, Audience.EVERYBODY, "every peer",
-        "at `heartbeat_hz`, unless it has sent `state` or `intent` since the last one was due", is_periodic=True,
+        Urgency.DRIVING,
+        Audience.EVERYBODY,
+        "every peer",
+        "at `heartbeat_hz`, unless it has sent `state` or `intent` since the last one was due",
+        is_periodic=True,
         stands=True,
-    )  # fmt: skip
+    )
 
     role: RoleName
     """Whether the sender is the base station, a robot, a person or a router."""
@@ -128,9 +131,14 @@ class State(MessageBody, frozen=True, kw_only=True, tag="state"):
     """The position and the activity of a robot or the base station."""
 
     traffic = Traffic(
-        Urgency.DRIVING, Audience.CLOSE, "base station, robots", "at `control_hz`, and with every change of progress",
-        others_s=0.4, is_periodic=True, stands=True,
-    )  # fmt: skip
+        Urgency.DRIVING,
+        Audience.CLOSE,
+        "base station, robots",
+        "at `control_hz`, and with every change of progress",
+        others_s=0.4,
+        is_periodic=True,
+        stands=True,
+    )
 
     position: Point
     """The sender's position."""
@@ -190,9 +198,14 @@ class Intent(MessageBody, frozen=True, kw_only=True, tag="intent"):
     """The position and the intended route of a person who publishes them to the team."""
 
     traffic = Traffic(
-        Urgency.DRIVING, Audience.VOTERS, "a person who announces a route", "at `control_hz`", others_s=1.0,
-        is_periodic=True, stands=True,
-    )  # fmt: skip
+        Urgency.DRIVING,
+        Audience.VOTERS,
+        "a person who announces a route",
+        "at `control_hz`",
+        others_s=1.0,
+        is_periodic=True,
+        stands=True,
+    )
 
     position: Point
     """The person's position."""
@@ -210,9 +223,12 @@ class Goal(MessageBody, frozen=True, kw_only=True, tag="goal"):
     """Sends a simulated person to a position. The operator repeats it until the person's peer replies."""
 
     traffic = Traffic(
-        Urgency.LEADING, Audience.EVERYBODY, "an operator", "once, then repeated until the person replies",
+        Urgency.LEADING,
+        Audience.EVERYBODY,
+        "an operator",
+        "once, then repeated until the person replies",
         is_operators=True,
-    )  # fmt: skip
+    )
 
     goal: Point
     """The position to which the person is to walk."""
@@ -486,7 +502,8 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True):
         while end in parents:  # each link is taken once, whatever a peer has sent
             edges.insert(0, (parents[end], end))
             end = parents.pop(end)
-        chain, places = [child for _, child in edges], {one.robot: one for one in self.placements}
+        chain = [child for _, child in edges]
+        places = {one.robot: one for one in self.placements}
         relays = [structs.replace(places[name], spare=False) for name in chain if name in places]
         spares = (structs.replace(places[name], spare=True) for name in branch.robots if name in places.keys() - chain)
         return structs.replace(
@@ -507,9 +524,13 @@ class DeploymentOrder(MessageBody, Plan, frozen=True, kw_only=True, tag="deploym
     """
 
     traffic = Traffic(
-        Urgency.LEADING, Audience.VOTERS, "the leader", "with every decision; repeated while it is in force",
-        others_s=1.0, stands=True,
-    )  # fmt: skip
+        Urgency.LEADING,
+        Audience.VOTERS,
+        "the leader",
+        "with every decision; repeated while it is in force",
+        others_s=1.0,
+        stands=True,
+    )
 
     authority: Authority
     """The leader that has sent this message, its term, and the message's number in that term."""

@@ -45,9 +45,12 @@ class OperatorOrder(MessageBody, Instruction, frozen=True, kw_only=True, tag="or
     """
 
     traffic = Traffic(
-        Urgency.EMERGENCY, Audience.EVERYBODY, "an operator", "once, then repeated until the team replies",
+        Urgency.EMERGENCY,
+        Audience.EVERYBODY,
+        "an operator",
+        "once, then repeated until the team replies",
         is_operators=True,
-    )  # fmt: skip
+    )
 
     correlation: Correlation
     """The order's id, which the operator chooses. It is the same in all repetitions."""
@@ -92,9 +95,11 @@ class OrderReply(MessageBody, frozen=True, kw_only=True, tag="order_reply"):
     """
 
     traffic = Traffic(
-        Urgency.LEADING, Audience.EVERYBODY, "the leader; without one, the base station or any robot",
+        Urgency.LEADING,
+        Audience.EVERYBODY,
+        "the leader; without one, the base station or any robot",
         "for each order, and with each further confirmation",
-    )  # fmt: skip
+    )
 
     correlation: Correlation
     """The id of the order that this message answers."""
@@ -163,9 +168,11 @@ class LedgerReport(MessageBody, frozen=True, kw_only=True, omit_defaults=True, t
     """
 
     traffic = Traffic(
-        Urgency.EMERGENCY, Audience.VOTERS, "base station, robots",
+        Urgency.EMERGENCY,
+        Audience.VOTERS,
+        "base station, robots",
         "once there is an order: with every change, and every 2 s",
-    )  # fmt: skip
+    )
 
     digest: Checksum
     """The checksum of all entries of the sender."""

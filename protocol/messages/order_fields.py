@@ -80,7 +80,8 @@ def _fields_of(content: bytes | msgspec.Raw) -> dict[str, msgspec.Raw]:
 
 def _find_similar(name: str, known: Iterable[str]) -> str:
     """The known name that a name resembles, whatever its case and punctuation; empty if there is none."""
-    letters, by_letters = _letters(name), {_letters(one): one for one in known}
+    letters = _letters(name)
+    by_letters = {_letters(one): one for one in known}
     similar = [
         *difflib.get_close_matches(letters, by_letters, n=1, cutoff=SIMILARITY),
         *(one for one in by_letters if sorted(one) == sorted(letters)),

@@ -31,9 +31,12 @@ class RangeRequest(MessageBody, frozen=True, kw_only=True, tag="range_request"):
     """
 
     traffic = Traffic(
-        Urgency.LEADING, Audience.PERSON, "base station, robots",
-        "in a live run at `ranging.rate_hz`, if the person announces no route", is_periodic=True,
-    )  # fmt: skip
+        Urgency.LEADING,
+        Audience.PERSON,
+        "base station, robots",
+        "in a live run at `ranging.rate_hz`, if the person announces no route",
+        is_periodic=True,
+    )
 
     position: Point
     """The sender's position. The radio replies only if it has line of sight to this position, and is within reach."""
@@ -47,9 +50,11 @@ class RangeReply(MessageBody, frozen=True, kw_only=True, tag="range_reply"):
     """The reply to a ``range_request``: the simulated distance between the requesting peer and the person."""
 
     traffic = Traffic(
-        Urgency.LEADING, Audience.ADDRESSEE, "a person, to the requester",
+        Urgency.LEADING,
+        Audience.ADDRESSEE,
+        "a person, to the requester",
         "for each request from a position with line of sight",
-    )  # fmt: skip
+    )
 
     asker: Name
     """The peer that sent the request."""
@@ -104,9 +109,12 @@ class TagRadios(MessageBody, frozen=True, kw_only=True, tag="tag_radios"):
     """Tells a person's tag to which radios it should measure ranges, if it cannot measure to all at once."""
 
     traffic = Traffic(
-        Urgency.RANGING, Audience.PERSON, "the leader or an acting leader",
-        "twice a second, if the tag cannot range all radios at a time", is_periodic=True,
-    )  # fmt: skip
+        Urgency.RANGING,
+        Audience.PERSON,
+        "the leader or an acting leader",
+        "twice a second, if the tag cannot range all radios at a time",
+        is_periodic=True,
+    )
 
     epoch: Count
     """The number of the term of the leader that has chosen the radios."""
@@ -125,9 +133,12 @@ class AirPressure(MessageBody, frozen=True, kw_only=True, tag="pressure"):
     """
 
     traffic = Traffic(
-        Urgency.RANGING, Audience.VOTERS, "a person with a barometer, and the base station",
-        "twice a second, in a building", is_periodic=True,
-    )  # fmt: skip
+        Urgency.RANGING,
+        Audience.VOTERS,
+        "a person with a barometer, and the base station",
+        "twice a second, in a building",
+        is_periodic=True,
+    )
 
     pressure_pa: Annotated[float, msgspec.Meta(ge=3e4, le=1.2e5)]
     """The air pressure in pascals. The team calibrates the offset between the person's barometer and the base station's
@@ -181,9 +192,11 @@ class Ranges(MessageBody, frozen=True, kw_only=True, tag="ranges"):
     """Measured distances to a person: the sender's new measurements, and older ones that another peer lacks."""
 
     traffic = Traffic(
-        Urgency.RANGING, Audience.VOTERS, "base station, robots",
+        Urgency.RANGING,
+        Audience.VOTERS,
+        "base station, robots",
         "with each range measured, and when another peer lacks some",
-    )  # fmt: skip
+    )
 
     ranges: Annotated[tuple[SharedRange, ...], msgspec.Meta(min_length=1, max_length=64)]
     """The range measurements."""
@@ -206,9 +219,14 @@ class RangeDigest(MessageBody, frozen=True, kw_only=True, tag="range_digest"):
     """Lists the range measurements that the sender has, so that other peers can send it the missing ones."""
 
     traffic = Traffic(
-        Urgency.REPORTS, Audience.VOTERS, "base station, robots", "once a second", others_s=1.0, is_periodic=True,
+        Urgency.REPORTS,
+        Audience.VOTERS,
+        "base station, robots",
+        "once a second",
+        others_s=1.0,
+        is_periodic=True,
         stands=True,
-    )  # fmt: skip
+    )
 
     clock_s: float
     """Mission time by the sender's clock. None of its future ranges will have an earlier time stamp."""
@@ -329,9 +347,12 @@ class RangeBase(MessageBody, frozen=True, kw_only=True, tag="range_base"):
     """
 
     traffic = Traffic(
-        Urgency.REPORTS, Audience.VOTERS, "base station, robots",
-        "when another peer lacks ranges that no peer stores any more", is_periodic=True,
-    )  # fmt: skip
+        Urgency.REPORTS,
+        Audience.VOTERS,
+        "base station, robots",
+        "when another peer lacks ranges that no peer stores any more",
+        is_periodic=True,
+    )
 
     time_s: float
     """Time of the last range in the feasible set. ``owner``, ``start`` and ``number`` identify that range."""

@@ -113,9 +113,14 @@ class EstimateReport(MessageBody, frozen=True, kw_only=True, tag="estimate"):
     """Where the person is: the region in which they may be, and the rooms in which they probably are."""
 
     traffic = Traffic(
-        Urgency.REPORTS, Audience.BASE, "the leader; without one, the base station or its partition's acting leader",
-        "twice a second", others_s=1.0, is_periodic=True, stands=True,
-    )  # fmt: skip
+        Urgency.REPORTS,
+        Audience.BASE,
+        "the leader; without one, the base station or its partition's acting leader",
+        "twice a second",
+        others_s=1.0,
+        is_periodic=True,
+        stands=True,
+    )
 
     epoch: Count
     """The number of the latest leader's term that the sender knows. If two peers publish an estimate, use the one with
@@ -249,9 +254,14 @@ class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
     """
 
     traffic = Traffic(
-        Urgency.DRIVING, Audience.BASE, "the peer that publishes `estimate`",
-        "twice a second, and with every change", others_s=1.0, is_periodic=True, stands=True,
-    )  # fmt: skip
+        Urgency.DRIVING,
+        Audience.BASE,
+        "the peer that publishes `estimate`",
+        "twice a second, and with every change",
+        others_s=1.0,
+        is_periodic=True,
+        stands=True,
+    )
 
     epoch: Count
     """The number of the latest leader's term that the sender knows."""
@@ -354,10 +364,14 @@ class AlarmReport(MessageBody, frozen=True, kw_only=True, tag="alarm"):
     """
 
     traffic = Traffic(
-        Urgency.REPORTS, Audience.BASE, "the peer that publishes `estimate`", "twice a second", others_s=1.0,
+        Urgency.REPORTS,
+        Audience.BASE,
+        "the peer that publishes `estimate`",
+        "twice a second",
+        others_s=1.0,
         is_periodic=True,
         stands=True,
-    )  # fmt: skip
+    )
 
     epoch: Count
     """The number of the latest leader's term that the sender knows."""

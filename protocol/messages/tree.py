@@ -81,9 +81,14 @@ class Topology(MessageBody, frozen=True, kw_only=True, tag="topology"):
     """
 
     traffic = Traffic(
-        Urgency.DRIVING, Audience.VOTERS, "the leader", "four times a second, and with every change", others_s=1.0,
-        is_periodic=True, stands=True,
-    )  # fmt: skip
+        Urgency.DRIVING,
+        Audience.VOTERS,
+        "the leader",
+        "four times a second, and with every change",
+        others_s=1.0,
+        is_periodic=True,
+        stands=True,
+    )
 
     authority: Authority
     """The leader that has sent this message, its term, and the message's number in that term."""
@@ -113,10 +118,14 @@ class Confirmation(MessageBody, frozen=True, kw_only=True, tag="confirmation"):
     """
 
     traffic = Traffic(
-        Urgency.DRIVING, Audience.VOTERS, "base station, robots",
-        "once a second, with each repetition of an open proposal, and with every change", others_s=1.0,
-        is_periodic=True, stands=True,
-    )  # fmt: skip
+        Urgency.DRIVING,
+        Audience.VOTERS,
+        "base station, robots",
+        "once a second, with each repetition of an open proposal, and with every change",
+        others_s=1.0,
+        is_periodic=True,
+        stands=True,
+    )
 
     proposal: TreeNumber | None = None
     """The number of the proposed tree that ``views`` refer to: the leader's term, and a count within that term."""
@@ -144,9 +153,12 @@ class Auction(MessageBody, frozen=True, kw_only=True, tag="auction"):
     """
 
     traffic = Traffic(
-        Urgency.DRIVING, Audience.VOTERS, "the leader", "before a plan by auction; repeated until it closes",
+        Urgency.DRIVING,
+        Audience.VOTERS,
+        "the leader",
+        "before a plan by auction; repeated until it closes",
         is_periodic=True,
-    )  # fmt: skip
+    )
 
     authority: Authority
     """The leader that has sent this message, its term, and the message's number in that term."""

@@ -33,9 +33,12 @@ class Steps(MessageBody, frozen=True, kw_only=True, tag="steps"):
     """The path that the sender has walked by its own steps. It guides the track, and never narrows the region."""
 
     traffic = Traffic(
-        Urgency.RANGING, Audience.VOTERS, "a person with steps", "twice a second while they walk, else once",
+        Urgency.RANGING,
+        Audience.VOTERS,
+        "a person with steps",
+        "twice a second while they walk, else once",
         is_periodic=True,
-    )  # fmt: skip
+    )
 
     marks: Annotated[tuple[StepMark, ...], msgspec.Meta(min_length=1, max_length=MOST_MARKS)]
     """The corners and rests of the path since ``track.stepped_s`` of the last ``estimate``, the oldest first. So the

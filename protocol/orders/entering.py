@@ -62,7 +62,8 @@ def admit(ledger: Ledger, entries: Sequence[LedgerEntry], arrival: Arrival) -> l
         entries: from :func:`enter`.
         arrival: of the order at that voter.
     """
-    order, given_ms = entries[0].order, entries[0].given_ms
+    order = entries[0].order
+    given_ms = entries[0].given_ms
     ended = [one for entry in entries for one in ledger.about(entry.subject) if one.order.correlation in entry.ends]
     later = [one.order for one in ended if not order.ends and arrival.may_precede(one)]
     if is_urgent(order):

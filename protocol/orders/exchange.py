@@ -40,10 +40,13 @@ class Exchange:
     """
 
     def __init__(self, name: str, turn: int) -> None:
-        self._name, self._waits_s, self._is_awaited = name, turn * TURN_S, False
+        self._name = name
+        self._waits_s = turn * TURN_S
+        self._is_awaited = False
         self._said: tuple[str, bool, bool] = Ledger().digest, True, True
         """Digest and flags of the last report."""
-        self._said_s, self._answers_s = -math.inf, math.inf
+        self._said_s = -math.inf
+        self._answers_s = math.inf
         self._digests: dict[str, str] = {}
         """Voter → its latest digest, if it had that ledger on disk and in force."""
         self._answered: dict[str, tuple[object, float]] = {}
@@ -98,9 +101,12 @@ class Exchange:
         wanted = [entry for mark, entry in ledger.marks.items() if mark[:NAME_DIGITS] in self._wanted][::-1]
         wanted.sort(key=lambda entry: (entry.subject != "hold", entry.subject == AREAS))
         marks = tuple(ledger.marks) if self._unknown else None
-        self._unknown, self._wanted, self._is_awaited = set(), set(), False
+        self._unknown = set()
+        self._wanted = set()
+        self._is_awaited = False
         self.offer(wanted[MOST_SENT:])
-        self._said, self._said_s = (ledger.digest, stored, mapped), now_s
+        self._said = (ledger.digest, stored, mapped)
+        self._said_s = now_s
         self._answers_s = now_s + GAP_S if self._wanted else math.inf
         return LedgerReport(
             digest=ledger.digest,

@@ -112,7 +112,8 @@ class Ledger:
 
     def forgotten_ms(self, subject: str) -> int:
         """An entry of this subject has to be later than this time to be kept for certain."""
-        kept, room = self.about(subject), _room(subject)
+        kept = self.about(subject)
+        room = _room(subject)
         return kept[-room].given_ms if len(kept) >= room else -1
 
     @cached_property

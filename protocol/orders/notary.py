@@ -36,11 +36,20 @@ class Notary:
     """
 
     def __init__(
-        self, team: str, run: str, began_s: float, witness: Witness | None = None, layers: Sequence[str] | None = None,
+        self,
+        team: str,
+        run: str,
+        began_s: float,
+        witness: Witness | None = None,
+        layers: Sequence[str] | None = None,
         ahead_s: float = FRESH_S,
-    ) -> None:  # fmt: skip
-        self._layers, self._ahead_s = layers, ahead_s
-        self._team, self._run, self.began_s, self._witness = team, run, began_s, witness
+    ) -> None:
+        self._layers = layers
+        self._ahead_s = ahead_s
+        self._team = team
+        self._run = run
+        self.began_s = began_s
+        self._witness = witness
 
     @property
     def has_keys(self) -> bool:

@@ -29,7 +29,10 @@ class Said:
     __slots__ = ("handling", "others_s", "parcel", "payload", "programs_s", "repeats", "said_s", "told")
 
     def __init__(self, handling: Handling) -> None:
-        self.handling, self.payload, self.said_s, self.repeats = handling, b"", -math.inf, False
+        self.handling = handling
+        self.payload = b""
+        self.said_s = -math.inf
+        self.repeats = False
         self.parcel: Parcel | None = None
         """The message as it travels; None until a peer is to get it."""
         self.told: Peers = 0
@@ -47,7 +50,9 @@ class Audiences:
     """
 
     def __init__(self, members: Members, routes: Routes, close: Callable[[], Iterable[str]]) -> None:
-        self._members, self._routes, self._close = members, routes, close
+        self._members = members
+        self._routes = routes
+        self._close = close
         self._said: dict[str, Said] = {}
         self._owed: dict[str, Said] = {}
         """Those that some peers will get at their next turn."""
@@ -55,7 +60,11 @@ class Audiences:
     def say(self, handling: Handling, payload: bytes, now_s: float, *, repeats: bool) -> tuple[Said, Peers]:
         """Take a message, and return who gets it now. With ``repeats``, it is only for programs."""
         said = self._said.get(handling.key) or self._said.setdefault(handling.key, Said(handling))
-        said.payload, said.parcel, said.said_s, said.repeats, said.told = payload, None, now_s, repeats, 0
+        said.payload = payload
+        said.parcel = None
+        said.said_s = now_s
+        said.repeats = repeats
+        said.told = 0
         return said, self._tell(said, 0 if repeats else self.needing(handling), now_s + EARLY_S, now_s)
 
     def owed(self, now_s: float) -> Iterator[tuple[Said, Peers]]:
@@ -72,7 +81,8 @@ class Audiences:
 
     def needing(self, handling: Handling) -> Peers:
         """The peers that need every message under a key."""
-        members, address = self._members, handling.address
+        members = self._members
+        address = handling.address
         assert address is not None  # users' data has no audience
         match handling.audience:
             case Audience.VOTERS:
@@ -99,9 +109,11 @@ class Audiences:
         watchers = self._routes.watchers.get(handling.address.kind, 0)
         others = self._everybody(handling.address.kind) if handling.others_s < math.inf and not said.repeats else 0
         if others and due_s >= said.others_s:
-            to, said.others_s = others, now_s + handling.others_s
+            to = others
+            said.others_s = now_s + handling.others_s
         if watchers and (due_s >= said.programs_s or not watchers & ~to or handling.address.kind not in PERIODIC_KINDS):
-            to, said.programs_s = to | watchers, now_s + PROGRAMS_S
+            to = to | watchers
+            said.programs_s = now_s + PROGRAMS_S
         to &= ~said.told
         said.told |= to
         if (others | watchers) & ~said.told:

@@ -20,7 +20,8 @@ from protocol.relaying.routes import Routes
 RECENT_S: Final = 1.5
 """A neighbour may have missed the reports of so long a time before a link has changed."""
 
-CROWD, PAUSE_S = 3, 0.06
+CROWD = 3
+PAUSE_S = 0.06
 """A peer that gains so many links within this time pauses for as long. A peer in a chain gains only two."""
 
 
@@ -75,7 +76,8 @@ class Flooding:
 
         After a pause, the origin's own neighbours are left out. At other times its links may just be failing.
         """
-        owed, self._owed = self._owed, {}
+        owed = self._owed
+        self._owed = {}
         for origin, neighbours in owed.items():
             kept = self._kept[origin]
             to = neighbours & linked & ~kept.having & ~(self._routes.covered(origin) if has_paused else 1 << origin)

@@ -16,7 +16,8 @@ from zlib import crc32
 
 import msgspec
 
-GREETING, FRAME = 1, 2
+GREETING = 1
+FRAME = 2
 
 HEAD_BYTES: Final = 7
 
@@ -95,7 +96,8 @@ class Checksums:
     """The :class:`LinkKeys` of a team without keys. They tell damage, other teams and earlier processes, but no lie."""
 
     def __init__(self, team: str, name: str, incarnation: int) -> None:
-        self._team, self._name = team, name
+        self._team = team
+        self._name = name
         self._met: dict[str, int] = {}
         self.introduction = self._introduce(name, incarnation)
 
@@ -117,7 +119,8 @@ class Checksums:
 
 class _Checksum:
     def __init__(self, ours: int, theirs: int) -> None:
-        self._ours, self._theirs = ours, theirs
+        self._ours = ours
+        self._theirs = theirs
 
     def lock(self, head: bytes, content: bytes) -> bytes:
         return content + crc32(head + content, self._ours).to_bytes(4, "big")

@@ -63,7 +63,8 @@ class Glossary:
 
     def write(self, one: Consignment, now_s: float) -> tuple[bytes, list[int]]:
         """The bytes of a consignment, and the terms that the neighbour will have once these arrive."""
-        parcel, taught = one.parcel, list[int]()
+        parcel = one.parcel
+        taught = list[int]()
         if parcel.papers or (terms := self._short.get(parcel.handling.key)) is None:
             terms = [self._name(term, taught) for term in (parcel.handling.key.encode(), *parcel.papers)]
             if not (taught or parcel.papers):
@@ -76,7 +77,9 @@ class Glossary:
         """How to write a term. Its number is added to ``taught`` if the neighbour may lack it."""
         if (number := self._ours.get(term)) is None:
             if len(self._ours) >= MOST_TERMS:
-                self._ours, self._confirmed, self._short = {}, set(), {}
+                self._ours = {}
+                self._confirmed = set()
+                self._short = {}
             number = self._ours[term] = self._count
             self._count += 1
         if number in self._confirmed:
@@ -91,7 +94,8 @@ class Glossary:
     def read(self, content: bytes) -> Arrived | None:
         """The parcel in a neighbour's bytes; None if there is none."""
         try:
-            written, terms = _decode(content), []
+            written = _decode(content)
+            terms = []
             for term in written.terms:
                 if not isinstance(term, int):
                     self._theirs[term[0]] = term[1]
@@ -103,5 +107,6 @@ class Glossary:
             return None
         if handling is None:
             return None
-        to, age_s = int.from_bytes(written.to, "big"), 1e-3 * written.age_ms
+        to = int.from_bytes(written.to, "big")
+        age_s = 1e-3 * written.age_ms
         return Arrived(handling, to, age_s, written.trail, written.packed, written.proof, tuple(terms[1:]))

@@ -44,7 +44,8 @@ ALIVE_S: Final = 0.22
 QUIET_S: Final = 0.33
 """A neighbour that has been silent for so long is asked for an answer."""
 
-SOON_S, LATER_S = 0.008, 0.11
+SOON_S = 0.008
+LATER_S = 0.11
 """Longest wait of an acknowledgement, by what the frame asks for."""
 
 DOUBTED_S: Final = 0.2
@@ -56,10 +57,12 @@ DOUBTED_GAP_S: Final = 0.07
 CAREFUL_S: Final = 3.0
 """A link is careful for so long after a loss."""
 
-PRESSING, PRESSING_GAP_S = Urgency.LEADING, 0.012
+PRESSING = Urgency.LEADING
+PRESSING_GAP_S = 0.012
 """Parcels up to this urgency need no room in the window. Those of this one wait until the last frame is so old."""
 
-UNHURRIED, UNHURRIED_S = Urgency.REPORTS, 0.1
+UNHURRIED = Urgency.REPORTS
+UNHURRIED_S = 0.1
 """Parcels of this urgency wait so long for a frame that goes anyway."""
 
 _REMEMBERED: Final = 256
@@ -83,12 +86,15 @@ class Link:
     """
 
     def __init__(self, own: int, cipher: Cipher) -> None:
-        self.reception, self.trips = Reception(), RoundTrips()
+        self.reception = Reception()
+        self.trips = RoundTrips()
         self.due_s = -math.inf
         """When to :meth:`send`."""
         self.sent_s = -math.inf
         """When it has last sent a frame."""
-        self._own, self._cipher, self._glossary = own, cipher, Glossary()
+        self._own = own
+        self._cipher = cipher
+        self._glossary = Glossary()
         self._outbox = Outbox(self._glossary)
         self._number = self._answered = 0
         """The number of the last frame, and the highest that the neighbour has acknowledged."""
@@ -138,7 +144,8 @@ class Link:
 
     def hear(self, datagram: bytes, now_s: float) -> list[Arrived] | None:
         """The parcels that a datagram completes; None if it is no new frame of this neighbour."""
-        reception, number = self.reception, number_of(datagram)
+        reception = self.reception
+        number = number_of(datagram)
         if not reception.is_new(number) or (frame := decode_frame(datagram, self._cipher)) is None:
             return None
         reception.note(number, now_s)
@@ -161,7 +168,9 @@ class Link:
         is_late = now_s >= self._late_s
         if is_late and (self.trips.is_free or now_s < self._careful_s):  # in a queue, a repetition only makes it longer
             self._repeat_pressing()
-        reception, is_up, is_careful = self.reception, now_s < self._down_s, now_s < self._careful_s
+        reception = self.reception
+        is_up = now_s < self._down_s
+        is_careful = now_s < self._careful_s
         pieces, length_bytes = self._fill(now_s, is_careful=is_careful) if is_up else ([], 0)
         if not is_up or is_late or now_s >= reception.highest_s + QUIET_S:
             asks = ANSWER_SOON
@@ -189,7 +198,8 @@ class Link:
 
     def _fill(self, now_s: float, *, is_careful: bool) -> tuple[list[tuple[Load, Piece]], int]:
         """The pieces of the next frame, and their length."""
-        pieces, length_bytes = list[tuple[Load, Piece]](), 0
+        pieces = list[tuple[Load, Piece]]()
+        length_bytes = 0
         if self._voice:
             self._voice = [
                 (load, piece)
@@ -219,7 +229,8 @@ class Link:
 
     def _last_with_room(self, now_s: float) -> int:
         """The least urgent parcels that may be sent now; -1: none may."""
-        trips, flying_bytes = self.trips, self._flying_bytes
+        trips = self.trips
+        flying_bytes = self._flying_bytes
         if now_s >= self._doubted_s or flying_bytes >= max(trips.window_bytes, CONTENT_BYTES):
             return PRESSING if flying_bytes < 2 * MOST_BYTES else -1
         if trips.window_bytes < CONTENT_BYTES and (flying_bytes >= trips.window_bytes or now_s < self._paused_s):
@@ -245,10 +256,13 @@ class Link:
         self.due_s = due_s
 
     def _take_answer(self, frame: Frame, now_s: float) -> None:
-        heard, confirmed_bytes, lost = frame.heard, 0, []
+        heard = frame.heard
+        confirmed_bytes = 0
+        lost = []
         if now_s >= self._doubted_s:
             self._loaded_s = now_s if self._outbox.waiting else math.inf
-        self._answered, self._down_s = heard, now_s + SILENT_S
+        self._answered = heard
+        self._down_s = now_s + SILENT_S
         self._doubted_s = self._late_s = math.inf
         for number, flight in tuple(self._flights.items()):
             if number > heard:

@@ -31,10 +31,13 @@ class Members:
         persons: Collection[str] = (),
         routers: Collection[str] = (),
     ) -> None:
-        self.team, self.names, self.name = team, tuple(names), name
+        self.team = team
+        self.names = tuple(names)
+        self.name = name
         self.numbers = {one: number for number, one in enumerate(names)}
         self.own = self.numbers[name]
-        self.everybody, self.base = self.among(names), self.among((base,))
+        self.everybody = self.among(names)
+        self.base = self.among((base,))
         self.forwarders = self.everybody & ~self.among(persons)
         self.routers = self.among(routers)
         self.voters = self.forwarders & ~self.routers

@@ -16,7 +16,8 @@ from protocol.relaying.link import Link
 from protocol.relaying.members import Members, Peers
 from protocol.relaying.reception import HOLDS_S, SILENT_S
 
-WANTED_S, UNWANTED_S = 0.19, 0.95
+WANTED_S = 0.19
+UNWANTED_S = 0.95
 """Time between two calls of a peer that is urgently wanted, and of any other."""
 
 CALLS_S: Final = 0.05
@@ -25,7 +26,9 @@ CALLS_S: Final = 0.05
 GREETS_S: Final = 0.03
 """Least time between two answers to the greetings of one process."""
 
-GOOD, FAIR, DOUBTED = 10, 17, 250
+GOOD = 10
+FAIR = 17
+DOUBTED = 250
 """Some costs of a link. The cost is about ten times the transmissions that a frame and its answer need."""
 
 _COSTS: Final = ((0.88, GOOD), (0.68, FAIR), (0.45, 35), (0.0, 80))
@@ -46,7 +49,9 @@ class Neighbourhood:
         """Datagrams that were forged, replayed, damaged, or meant for an earlier process."""
         self.greetings: list[tuple[int, bytes]] = []
         """The greetings that are to be sent, each with its addressee. The owner empties it."""
-        self._members, self._keys, self._greeting = members, keys, encode_greeting(members.own, keys.introduction)
+        self._members = members
+        self._keys = keys
+        self._greeting = encode_greeting(members.own, keys.introduction)
         self._others = tuple(number for number in range(len(members.names)) if number != members.own)
         self._introductions: dict[int, bytes] = {}
         self._expelled: dict[int, Link] = {}
@@ -102,7 +107,8 @@ class Neighbourhood:
 
     def delivery(self, now_s: float) -> dict[str, float]:
         """Neighbour whose link holds → the share of its frames that arrive. O(n) for n peers."""
-        names, ends = self._members.names, ((one, link.reception) for one, link in self.links.items())
+        names = self._members.names
+        ends = ((one, link.reception) for one, link in self.links.items())
         return {names[one]: end.delivery for one, end in ends if end.is_heard(now_s, HOLDS_S)}
 
     def unanswering(self, now_s: float) -> Iterator[tuple[str, bool]]:

@@ -26,7 +26,8 @@ class Load:
     __slots__ = ("consignment", "ends_s", "is_waiting", "taught", "unconfirmed", "unsent")
 
     def __init__(self, consignment: Consignment) -> None:
-        self.consignment, self.is_waiting = consignment, True
+        self.consignment = consignment
+        self.is_waiting = True
         self.ends_s = consignment.said_s + consignment.parcel.handling.life_s
         self.unsent: list[Piece] | None = None
         """The pieces that are to be sent, the next one last; None until the first is."""
@@ -41,7 +42,8 @@ class Outbox:
     def __init__(self, glossary: Glossary) -> None:
         self.waiting = 0
         """Bit n: parcels of the urgency n wait."""
-        self._glossary, self._pieces = glossary, 0
+        self._glossary = glossary
+        self._pieces = 0
         self._queues = tuple(deque[Load]() for _ in Urgency)
         self._latest: dict[str, Load] = {}
 
@@ -50,7 +52,8 @@ class Outbox:
 
     def put(self, new: Consignment) -> None:
         """Let a consignment wait. O(1)."""
-        handling, load = new.parcel.handling, Load(new)
+        handling = new.parcel.handling
+        load = Load(new)
         if handling.latest_only:
             before = self._latest.get(handling.key)
             if before is not None and before.is_waiting and not (old := before.consignment).is_void:
@@ -59,7 +62,8 @@ class Outbox:
                     return
                 if before.unsent is None:  # it keeps its turn, or a key that is said often would never have one
                     new.to |= old.to
-                    before.consignment, before.ends_s = new, load.ends_s
+                    before.consignment = new
+                    before.ends_s = load.ends_s
                     return
             if len(self._latest) >= MOST_KEYS:
                 self._latest.clear()
@@ -96,7 +100,8 @@ class Outbox:
 
     def repeat(self, load: Load, piece: Piece) -> None:
         """Let a lost piece wait again, before all others of its urgency, unless a later message has made it useless."""
-        own, unsent = load.consignment, load.unsent
+        own = load.consignment
+        unsent = load.unsent
         if unsent is None or piece.number not in load.unconfirmed or piece in unsent:
             return
         latest = self._latest.get(own.parcel.handling.key, load).consignment
@@ -110,9 +115,11 @@ class Outbox:
 
     def _cut(self, load: Load, now_s: float) -> list[Piece]:
         content, load.taught = self._glossary.write(load.consignment, now_s)
-        first, count = self._pieces, -(-len(content) // _PIECE_BYTES)
+        first = self._pieces
+        count = -(-len(content) // _PIECE_BYTES)
         if count == 1:
-            load.unsent, load.unconfirmed = [Piece(first, 0, 1, content)], {first}
+            load.unsent = [Piece(first, 0, 1, content)]
+            load.unconfirmed = {first}
         else:
             indices = range(count - 1, -1, -1) if count <= MOST_PIECES else ()
             load.unsent = [

@@ -27,9 +27,12 @@ _LIVES_S: Final = {Urgency.VOICE: VOICE_LATE_S, Urgency.MAPS: 30.0, Urgency.LATE
 """The same for voice and its probes, for maps, which are long and are not repeated, and for the lane ``latest``."""
 
 _LANES: Final[dict[Lane, Urgency]] = {
-    "mayday": Urgency.EMERGENCY, "voice": Urgency.VOICE, "text": Urgency.TEXTS, "latest": Urgency.LATEST,
+    "mayday": Urgency.EMERGENCY,
+    "voice": Urgency.VOICE,
+    "text": Urgency.TEXTS,
+    "latest": Urgency.LATEST,
     "bulk": Urgency.BULK,
-}  # fmt: skip
+}
 
 
 class Identification(msgspec.Struct, frozen=True, gc=False):
@@ -118,15 +121,21 @@ def handling_of(key: str) -> Handling | None:
     address = keys.parse(key)
     if address is None:
         return None
-    kind, series = address.kind, f"{keys.OPERATOR}/{address.speaker}" if address.operator else address.speaker
+    kind = address.kind
+    series = f"{keys.OPERATOR}/{address.speaker}" if address.operator else address.speaker
     if kind == NEIGHBOURS and not address.operator:
         return Handling(key, Urgency.EMERGENCY, LIFE_S, address, latest_only=True)
     if (traffic := TRAFFIC.get(kind)) is None:
         return None
     return Handling(
-        key, traffic.urgency, _LIVES_S.get(traffic.urgency, LIFE_S), address, series, traffic.audience,
+        key,
+        traffic.urgency,
+        _LIVES_S.get(traffic.urgency, LIFE_S),
+        address,
+        series,
+        traffic.audience,
         traffic.others_s,
         latest_only=kind in PERIODIC_KINDS or kind in LASTING_KINDS or kind == "deployment",
         stands=kind in STANDING_KINDS or kind in LASTING_KINDS,
         lasts=kind in LASTING_KINDS or kind == "deployment",  # a new leader has to know where the last one sent robots
-    )  # fmt: skip
+    )

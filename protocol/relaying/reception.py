@@ -20,7 +20,8 @@ HOLDS_S: Final = 0.65
 COUNTED: Final = 20
 """The delivery of a link is the share among so many of the neighbour's latest frames."""
 
-MOST_BEGUN, MOST_UNFINISHED = 64, 2 * MOST_PIECES
+MOST_BEGUN = 64
+MOST_UNFINISHED = 2 * MOST_PIECES
 """Most parcels that lack some of their pieces, and most pieces of these. Beyond that, the oldest is dropped."""
 
 _FRAMES: Final = (1 << ACKNOWLEDGED) - 1
@@ -32,13 +33,15 @@ class Reception:
     """The receiving end of a link. Times are seconds on the peer's own clock."""
 
     def __init__(self) -> None:
-        self.highest, self.highest_s = 0, -math.inf
+        self.highest = 0
+        self.highest_s = -math.inf
         """The highest number of a frame, and when that arrived."""
         self.missed = 0
         """Bit n: the frame ``highest - n`` has not arrived."""
         self._first = 0
         """The first frame since the link was last gone."""
-        self._piece, self._pieces = -1, 0
+        self._piece = -1
+        self._pieces = 0
         """The highest number of a piece. Bit n: the piece so far before it has arrived."""
         self._unfinished: dict[int, dict[int, bytes]] = {}
         """Number of a parcel's first piece → index → content."""
@@ -73,7 +76,8 @@ class Reception:
             self._first = number
         ahead = min(ahead, ACKNOWLEDGED)
         self.missed = (self.missed << ahead | (1 << ahead) - 2) & _FRAMES
-        self.highest, self.highest_s = number, now_s
+        self.highest = number
+        self.highest_s = now_s
 
     def take(self, piece: Piece) -> bytes | None:
         """The parcel that a piece completes; None if it completes none, or has come before."""

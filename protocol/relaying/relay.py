@@ -50,7 +50,8 @@ from protocol.relaying.routes import Routes
 BEAT_S: Final = 0.1
 """Time between two looks at the links, and at whose turn it is."""
 
-GATHER_S, LONGEST_S = 0.017, 0.085
+GATHER_S = 0.017
+LONGEST_S = 0.085
 """What each neighbour adds to the time between two frames on a link, and the most of that. The neighbours of a peer
 share its channel, and each frame costs airtime however short it is."""
 
@@ -114,23 +115,29 @@ class Relay:
         relays: bool = True,
         unpack: Callable[[bytes], Opened | None] | None = None,
     ) -> None:
-        self.members, self.neighbourhood = members, Neighbourhood(members, link_keys)
+        self.members = members
+        self.neighbourhood = Neighbourhood(members, link_keys)
         self.routes = routes = Routes(members, relays=relays)
         self.reporting = Reporting(members, incarnation, routes)
         self.news: list[News] = []
         """What has arrived or changed. The owner empties it."""
         self.next_s = self._beat_s = now_s
         """When to :meth:`send`. Any other call can make that earlier."""
-        self._close, self._seals, self._packer = close or (lambda: members.names), seals, Packer()
+        self._close = close or (lambda: members.names)
+        self._seals = seals
+        self._packer = Packer()
         self._audiences = Audiences(members, routes, self._close)
         self._unpack = unpack or partial(open_packed, self._packer)
-        self._seen, self._own = SeenParcels(), bytes((members.own,))
-        self._flooding, self._floods_s = Flooding(routes), math.inf
+        self._seen = SeenParcels()
+        self._own = bytes((members.own,))
+        self._flooding = Flooding(routes)
+        self._floods_s = math.inf
         """The others' reports, and when to send those that a pause holds back."""
         self._owes_report = False
         self._deployment: Parcel | None = None
         """The latest that another peer has sent."""
-        self._gap_s, self._map_s = GATHER_S, -math.inf
+        self._gap_s = GATHER_S
+        self._map_s = -math.inf
 
     def say(self, key: str, payload: bytes, now_s: float, *, repeats: bool = False) -> None:
         """Send a message of this peer. With ``repeats``, it is only for programs."""
@@ -143,7 +150,8 @@ class Relay:
 
     def enter(self, message: Received, now_s: float) -> None:
         """Take a message that an operator has given to this peer, and pass it on to all."""
-        handling, order = handling_of(message.key), identify(message.payload)
+        handling = handling_of(message.key)
+        order = identify(message.payload)
         if handling is None or order is None:
             self.news.append(message)  # whoever reads it will say what is wrong with it
         elif not self._seen.is_new(handling.series, *order):
@@ -190,7 +198,9 @@ class Relay:
             self._flood(now_s)
         for name, why in around.refusals:
             self.news.append(Refused(keys.Address(self.members.team, name, keys.HOP, to=self.members.name).key, why))
-        datagrams, around.greetings, around.refusals = around.greetings, [], []
+        datagrams = around.greetings
+        around.greetings = []
+        around.refusals = []
         self.next_s = min(self._beat_s, self._floods_s)
         for neighbour, link in around.links.items():
             if now_s >= link.due_s:
@@ -202,7 +212,9 @@ class Relay:
         return datagrams
 
     def _beat(self, now_s: float) -> None:
-        self._beat_s, around, reporting = now_s + BEAT_S, self.neighbourhood, self.reporting
+        self._beat_s = now_s + BEAT_S
+        around = self.neighbourhood
+        reporting = self.reporting
         if reporting.looks(now_s):
             around.expel()
             self._set_costs([around.cost(one, now_s) for one in range(len(reporting.costs))], now_s)
@@ -221,7 +233,9 @@ class Relay:
             self._set_costs(costs, now_s)
 
     def _set_costs(self, costs: list[int], now_s: float) -> None:
-        before, reached, shares = self.reporting.costs, self.routes.reached, self.routes.shares
+        before = self.reporting.costs
+        reached = self.routes.reached
+        shares = self.routes.shares
         if (now := tuple(costs)) == before:
             return
         self.reporting.costs, self._gap_s = now, min(GATHER_S * sum(map(bool, now)), LONGEST_S)
@@ -238,7 +252,8 @@ class Relay:
 
     def _follow_routes(self, before: Peers, now_s: float) -> None:
         """Tell who has come and gone, and send by other ways what failing links hold."""
-        reached, names = self.routes.reached, self.members.names
+        reached = self.routes.reached
+        names = self.members.names
         self.news += [PeerVanished(names[peer]) for peer in numbers_in(before & ~reached)]
         for neighbour, link in self.neighbourhood.links.items():
             if self.reporting.costs[neighbour] in (0, DOUBTED):
@@ -274,9 +289,11 @@ class Relay:
     def _flood(self, now_s: float, *, may_wait: bool = False) -> None:
         """Send the reports that are owed, at once or when a pause ends."""
         if now_s < (resumes_s := self._flooding.resumes_s):
-            self._floods_s, self.next_s = resumes_s, min(self.next_s, resumes_s)
+            self._floods_s = resumes_s
+            self.next_s = min(self.next_s, resumes_s)
             return
-        has_paused, self._floods_s = self._floods_s < math.inf, math.inf
+        has_paused = self._floods_s < math.inf
+        self._floods_s = math.inf
         if self._owes_report:
             self._report(now_s)
         for report, neighbours in self._flooding.take(self.reporting.linked, has_paused=has_paused):
@@ -287,7 +304,8 @@ class Relay:
             self._put(neighbour, Consignment(report, 0, now_s), now_s, may_wait=may_wait)
 
     def _take_report(self, parcel: Parcel, payload: bytes, origin: int, sender: int, now_s: float) -> None:
-        routes, before = self.routes, self.routes.reports.get(origin)
+        routes = self.routes
+        before = self.routes.reports.get(origin)
         if (report := self.reporting.read(origin, payload)) is None:
             return
         covered = routes.covered(origin)
@@ -319,8 +337,11 @@ class Relay:
 
     def _take(self, one: Arrived, sender: int, now_s: float) -> None:
         """Deliver a parcel if it is for this peer, and pass it on."""
-        handling, members, names = one.handling, self.members, self.members.names
-        address, is_own = handling.address, one.to >> members.own & 1
+        handling = one.handling
+        members = self.members
+        names = self.members.names
+        address = handling.address
+        is_own = one.to >> members.own & 1
         if address is None:
             parcel = Parcel(handling, one.packed)
             if is_own:
@@ -331,7 +352,8 @@ class Relay:
                 return
             payload, order = opened
             seal = one.proof if address.operator or not one.proof else join_seal(one.proof, one.papers)
-            key, seals = handling.key, self._seals
+            key = handling.key
+            seals = self._seals
             if seals is not None and (doubt := seals.judge(key, payload, seal, asked=True, brought_by=names[sender])):
                 if doubt != TOO_OLD or not (handling.lasts or address.kind == NEIGHBOURS):  # these are kept for long
                     self.news.append(Refused(handling.key, doubt))
@@ -356,7 +378,8 @@ class Relay:
                 self._deployment = parcel
             elif address.kind == "map" and self.members.among((address.speaker,)) == self.members.base:
                 # It may be older than the memory of parcels reaches.
-                lacked, self.reporting.lacks_map = self.reporting.lacks_map, False
+                lacked = self.reporting.lacks_map
+                self.reporting.lacks_map = False
                 return lacked
         return self._seen.is_new(parcel.handling.series, *parcel.order)
 

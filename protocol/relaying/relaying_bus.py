@@ -66,14 +66,21 @@ class RelayingBus:
         network: NetworkKind = "ad-hoc",
         note: Callable[[dict[str, str]], None] = lambda _: None,
     ) -> None:
-        self.relay, self.is_ad_hoc = relay, network == "ad-hoc"
+        self.relay = relay
+        self.is_ad_hoc = network == "ad-hoc"
         self.take_data: Callable[[DataArrived], None] = lambda _: None
         """Is called with each packet of users' data for this peer."""
         members = relay.members
-        self._below, self._name, self._finds_out = below, members.name, network == "auto"
+        self._below = below
+        self._name = members.name
+        self._finds_out = network == "auto"
         self._hops = [Address(members.team, members.name, HOP, to=other).key for other in members.names]
-        self._kinds, self._deliver, self._now = frozenset(kinds), deliver, now
-        self._note, self._noted, self._notes_s = note, dict[int, int](), now()
+        self._kinds = frozenset(kinds)
+        self._deliver = deliver
+        self._now = now
+        self._note = note
+        self._noted = dict[int, int]()
+        self._notes_s = now()
 
     @property
     def next_s(self) -> float:
@@ -139,7 +146,8 @@ class RelayingBus:
 
     def wake(self) -> None:
         """Send what is due, and notice who has come and gone."""
-        now_s, relay = self._now(), self.relay
+        now_s = self._now()
+        relay = self.relay
         for neighbour, datagram in relay.send(now_s):
             self._below.publish(self._hops[neighbour], datagram)
         if relay.news:
@@ -149,12 +157,14 @@ class RelayingBus:
             if self._finds_out:
                 self.is_ad_hoc = relay.routes.is_ad_hoc(relay.reporting.costs, now_s)
             if (shares := relay.routes.shares) != self._noted:
-                self._noted, names = shares, relay.members.names
+                self._noted = shares
+                names = relay.members.names
                 hops = {names[peer]: names[first] for first, peers in shares.items() for peer in numbers_in(peers)}
                 self._note(dict(sorted(hops.items())))
 
     def _tell(self) -> None:
-        news, self.relay.news = self.relay.news, []
+        news = self.relay.news
+        self.relay.news = []
         for item in news:
             if isinstance(item, DataArrived):
                 self.take_data(item)

@@ -30,7 +30,8 @@ class Reporting:
         """The peers to which it has a link."""
         self.doubted: Peers = 0
         """All peers while one of these links is doubted, since any of them may offer another way; else none."""
-        self._members, self._routes = members, routes
+        self._members = members
+        self._routes = routes
         self._costs = (0,) * len(members.names)
         self._last = NeighbourReport(incarnation, 0, self._costs)
         self._looks_s = self._repeats_s = -math.inf
@@ -42,7 +43,8 @@ class Reporting:
 
     @costs.setter
     def costs(self, costs: tuple[int, ...]) -> None:
-        self._costs, self.linked = costs, sum(1 << peer for peer, cost in enumerate(costs) if cost)
+        self._costs = costs
+        self.linked = sum(1 << peer for peer, cost in enumerate(costs) if cost)
         self.doubted = self._members.everybody if DOUBTED in costs else 0
 
     def looks(self, now_s: float) -> bool:
@@ -57,14 +59,16 @@ class Reporting:
 
     def report(self, now_s: float) -> bytes:
         """The payload of a new report."""
-        last, self._repeats_s = self._last, now_s + REPEAT_S
+        last = self._last
+        self._repeats_s = now_s + REPEAT_S
         self._last = NeighbourReport(last.incarnation, last.sequence + 1, self._costs, self.wants, self.lacks_map)
         return msgspec.json.encode(self._last)
 
     def read(self, peer: int, payload: bytes) -> NeighbourReport | None:
         """The report in a peer's payload; None if it is none, or is not its latest."""
         try:
-            report, before = _decode(payload), self._routes.reports.get(peer)
+            report = _decode(payload)
+            before = self._routes.reports.get(peer)
         except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
             return None
         is_old = before is not None and (report.incarnation, report.sequence) <= (before.incarnation, before.sequence)

@@ -54,14 +54,16 @@ class Routes:
         """Neighbour → the peers whose routes begin with it."""
         self.watchers: dict[str, Peers] = {}
         """Kind → the peers whose programs want it."""
-        self._members, self._passes_on = members, members.forwarders if relays else 0
+        self._members = members
+        self._passes_on = members.forwarders if relays else 0
         self._apart_s: dict[tuple[int, int], float] = {}
         """Two peers without a link, to both of which a third one has a fair link → since when."""
         self._ad_hoc_s = -math.inf
 
     def take(self, peer: int, report: NeighbourReport) -> None:
         """Take the latest report of a peer. Call :meth:`find` afterwards, if its costs have changed."""
-        before, self.reports[peer] = self.reports.get(peer), report
+        before = self.reports.get(peer)
+        self.reports[peer] = report
         if report.wants != (() if before is None else before.wants):
             self.watchers = {}
             for number, one in self.reports.items():
@@ -76,8 +78,11 @@ class Routes:
 
     def find(self, costs: Sequence[int]) -> None:
         """Find the routes, given the cost of this peer's link to each other. O(n² log n) for n peers."""
-        own, reports, shares = self._members.own, self.reports, dict[int, Peers]()
-        settled, waiting = 1 << own, []
+        own = self._members.own
+        reports = self.reports
+        shares = dict[int, Peers]()
+        settled = 1 << own
+        waiting = []
         for neighbour, cost in enumerate(costs):
             if cost:
                 theirs = reports[neighbour].costs[own] if neighbour in reports else 0
@@ -94,7 +99,8 @@ class Routes:
             ):
                 if cost and not settled >> other & 1 and other in reports and (back := reports[other].costs[peer]):
                     heapq.heappush(waiting, (total + max(cost, back), other, first))
-        self.reached, self.shares = settled & ~(1 << own), shares
+        self.reached = settled & ~(1 << own)
+        self.shares = shares
 
     def is_ad_hoc(self, costs: Sequence[int], now_s: float) -> bool:
         """Whether the network has lately shown that it does not route by itself. Ask about once a second. O(n²)."""

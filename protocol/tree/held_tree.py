@@ -36,8 +36,10 @@ class HeldTree:
 
         Returns what is wrong with the message; empty: nothing.
         """
-        self.latest, self._confirmation = word, None
-        tree, proposal = word.committed, word.proposal
+        self.latest = word
+        self._confirmation = None
+        tree = word.committed
+        proposal = word.proposal
         for stated in (tree, proposal.tree if proposal is not None else None):
             if stated is not None and stated != self.committed and (fault := find_fault(stated)):
                 return f"tree {stated.number[1]} of epoch {stated.number[0]} is invalid: {fault}"

@@ -231,7 +231,8 @@ class Negotiation:
                 self._open.proposal = structs.replace(self._open.proposal, round=self._open.proposal.round + 1)
             self._say(now_s)
         self._effects.append(TickAt(self._next_s()))
-        effects, self._effects = self._effects, []
+        effects = self._effects
+        self._effects = []
         return effects
 
     def _next_s(self) -> float:
@@ -249,7 +250,8 @@ class Negotiation:
         if self._open is not None:
             self._drop(GivenUp(NegotiationOccurrence.ELECTED), now_s)
         self._occur(NegotiationOccurrence.ELECTED)
-        self._epoch, self._sequence = event.epoch, 0
+        self._epoch = event.epoch
+        self._sequence = 0
         self._asked = event.present & self._voices
         self._heard.clear()
         self._until_s = now_s + COLLECTING_S
@@ -317,7 +319,9 @@ class Negotiation:
         """Put the open proposal's tree in force if both ends of every new link have confirmed it."""
         if self._open is None or self.unconfirmed():
             return
-        done, before, self._open = self._open, self.committed, None
+        done = self._open
+        before = self.committed
+        self._open = None
         self.committed = done.proposal.tree
         self._rests_until_s = now_s + REST_S
         self._occur(NegotiationOccurrence.CONFIRMED)
@@ -333,7 +337,8 @@ class Negotiation:
 
     def _drop(self, why: GivenUp, now_s: float) -> None:
         assert self._open is not None
-        done, self._open = self._open, None
+        done = self._open
+        self._open = None
         self._effects.append(Settled(done.proposal, self.committed, now_s - done.opened_s, done.absent, why))
 
     def _say(self, now_s: float) -> None:

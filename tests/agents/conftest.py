@@ -39,6 +39,12 @@ def mission() -> Mission:
 
 def make_mission() -> Mission:
     return missions.make_mission(
-        (1.0, 1.0), (2.0, 1.0), [(1.0, 2.0), (1.0, 3.0)],
-        map_path="corner.json", agent_speed_m_s=0.5, duration_s=30.0, seed=1, epoch_unix_s=1.7e9,
-    )  # fmt: skip
+        (1.0, 1.0),
+        (2.0, 1.0),
+        [(1.0, 2.0), (1.0, 3.0)],
+        map_path="corner.json",
+        agent_speed_m_s=0.5,
+        duration_s=30.0,
+        seed=1,
+        epoch_unix_s=1.7e9,
+    )

@@ -17,7 +17,8 @@ class Life:
     """A role with its body, in a time of its own."""
 
     def __init__(self, role: Role, start: Point = (0.0, 0.0), speed_m_s: float = 1.0) -> None:
-        self.role, self.driver = role, DiscDriver(start, speed_m_s)
+        self.role = role
+        self.driver = DiscDriver(start, speed_m_s)
         self.now_s = 0.0
         self.wake_at_s = 0.0
         self.lost = False

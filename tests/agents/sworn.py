@@ -19,7 +19,8 @@ class Sworn(Allegiance):
     """That the test has it lead in."""
 
     def __init__(self, name: str, incarnation: int = 0) -> None:
-        self.name, self.incarnation = name, incarnation
+        self.name = name
+        self.incarnation = incarnation
         self.instructed: StoredOrders | None = None
         self._last: Term | None = None
         self._until_s = float("-inf")

@@ -71,9 +71,11 @@ def test_rays_end_where_shapely_says():
 def test_no_room_is_lost_behind_a_door_or_among_things():
     pen = [box(7, 1, 9, 1.1), box(7, 1.9, 9, 2), box(7, 1, 7.1, 2), box(8.9, 1, 9, 2), box(9, 2, 10, 2.5)]
     things = [box(4, -1, 4.1, 4, from_s=2.0, until_s=5.0), box(2, 1, 2.1, 2, stops_sight=False), *pen]
-    floor, chance = ChangingFloor(CORRIDOR, things), np.random.default_rng(1)
+    floor = ChangingFloor(CORRIDOR, things)
+    chance = np.random.default_rng(1)
     p, q = chance.uniform((0, 0), (12, 3), (2, 3000, 2))
-    p[0], q[0] = (7.5, 1.5), (8.5, 1.5)
+    p[0] = (7.5, 1.5)
+    q[0] = (8.5, 1.5)
     for time_s, solid in ((1.9, pen), (2.0, [things[0], *pen]), (5.0, pen)):
         shapes = shapely.union_all([shapely.Polygon(thing.outline) for thing in solid])
         wanted = ~shapely.intersects(shapes, shapely.linestrings(np.stack([p, q], axis=1)))
@@ -83,7 +85,8 @@ def test_no_room_is_lost_behind_a_door_or_among_things():
 def test_a_body_leaves_a_thing_that_appears_on_it_and_is_stopped_when_it_comes_back():
     thing = box(2, 1, 3, 2, from_s=1.0)
     body = DiscDriver((2.5, 1.5), 1.0, CORRIDOR, passes=ThingBumper(ChangingFloor(CORRIDOR, [thing]), 0.199))
-    times_s, places = np.arange(60) / 10, []
+    times_s = np.arange(60) / 10
+    places = []
     for time_s in times_s:
         body.advance(time_s)
         body.drive((0.0 if time_s < 1.5 else 1.0 if time_s < 3.0 else -1.0, 0.0), 1.0)
@@ -133,7 +136,8 @@ def test_the_person_turns_back_at_a_door_that_shuts():
 
 
 def test_the_person_waits_for_the_only_door_and_walks_out_of_a_thing():
-    door, cart = box(6, 0, 6.1, 3, from_s=0.5, until_s=3.0), box(3, 1, 5, 2, from_s=1.0)
+    door = box(6, 0, 6.1, 3, from_s=0.5, until_s=3.0)
+    cart = box(3, 1, 5, 2, from_s=1.0)
     trail = walk(CORRIDOR, (3.0, 1.5), (9.0, 1.5), 8.0, door, cart)
     assert trail.positions[trail.times_s < 3.0, 0].max() < 5.8 and trail.positions[-1] == pytest.approx((9.0, 1.5))
 
@@ -165,7 +169,8 @@ def test_scanners_of_a_simulated_team_see_each_other():
 
 def test_bystanders_walk_and_stand_on_the_floor_whoever_asks_in_whatever_order():
     thing = box(4, 0, 5, 1, from_s=30.0)
-    scenery, times_s = Scenery(things=(thing,), bystanders=3, starts=((1.0, 1.0),)), np.arange(0.0, 120.0, 0.1)
+    scenery = Scenery(things=(thing,), bystanders=3, starts=((1.0, 1.0),))
+    times_s = np.arange(0.0, 120.0, 0.1)
 
     def tracks(seed, times_s):
         people = bystanders_of(ChangingFloor(RING, [thing]), scenery, seed)
@@ -187,7 +192,8 @@ def test_bystanders_walk_at_the_speed_of_their_scenery():
 
 
 def test_contacts_with_bystanders_are_told_apart_by_who_moved():
-    scenery, times_s = Scenery(bystanders=1, starts=((0.5, 0.5),)), np.arange(0.0, 30.0, 0.1)
+    scenery = Scenery(bystanders=1, starts=((0.5, 0.5),))
+    times_s = np.arange(0.0, 30.0, 0.1)
     (bystander,) = bystanders_of(ChangingFloor(CORRIDOR), scenery, with_trail(scenery, [0, 1], [(0, 0)] * 2).seed)
     track = np.array([bystander.place(time_s) for time_s in times_s])
     driven = with_trail(scenery, times_s[:19], track[0] + np.outer(1.8 - times_s[:19], (1.0, 0.0)))

@@ -23,7 +23,8 @@ def test_drives_straight_for_as_long_as_it_was_told() -> None:
 
 
 def test_a_late_look_does_not_overshoot() -> None:
-    early, late = DiscDriver((0.0, 0.0), 1.0), DiscDriver((0.0, 0.0), 1.0)
+    early = DiscDriver((0.0, 0.0), 1.0)
+    late = DiscDriver((0.0, 0.0), 1.0)
     for driver, looks in ((early, (0.1, 0.2, 0.25)), (late, (7.0,))):
         driver.advance(0.0)
         driver.drive((1.0, 0.0), 0.25)
@@ -66,7 +67,8 @@ def test_never_leaves_free_space_nor_passes_its_speed_limit(seed: int) -> None:
     free = Environment([(0, 0), (10, 0), (10, 5), (5, 5), (5, 10), (0, 10)], [[(2, 2), (2, 3), (3, 3), (3, 2)]])
     polygon = shapely.Polygon(free.outer, free.holes).buffer(1e-6)
     driver = DiscDriver((1.0, 1.0), 3.0, free)
-    now_s, before = 0.0, driver.pose()
+    now_s = 0.0
+    before = driver.pose()
     driver.advance(now_s)
     for _ in range(40):
         driver.drive(tuple(chance.uniform(-6.0, 6.0, 2)), chance.uniform(0.0, 2.0))

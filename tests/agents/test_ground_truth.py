@@ -31,7 +31,8 @@ MISSION = make_mission((0.5, 1.5), (6.0, 1.5), [(2.0, 1.5), (1.2, 0.8)])
 
 def reaches(start, wanted):
     """Whether references lead from one object to another, except through modules, classes and their globals."""
-    seen, open_ = {id(start)}, [start]
+    seen = {id(start)}
+    open_ = [start]
     while open_:
         one = open_.pop()
         is_function = isinstance(one, types.FunctionType)
@@ -62,7 +63,8 @@ def test_no_part_of_a_voters_mind_can_reach_the_true_floor(announces):
 
 @pytest.mark.parametrize("motion", ["steering", "stages"])
 def test_no_part_of_a_voters_mind_can_reach_what_only_a_simulation_knows(motion):
-    faults, script = SimulatedFaults(wall_m=0.5), Scripted(goals=((8.0, 8.0),))
+    faults = SimulatedFaults(wall_m=0.5)
+    script = Scripted(goals=((8.0, 8.0),))
     ranging = structs.replace(MISSION.ranging, simulated=faults)
     mission = structs.replace(MISSION, announces=False, behaviour=script, ranging=ranging, motion=motion)
     casting = Casting(mission, MAP)

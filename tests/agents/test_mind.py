@@ -37,7 +37,8 @@ def heard(kind_role: str = "robot") -> Heard:
 
 
 def test_messages_go_to_those_that_hear_them_and_all_else_to_everybody() -> None:
-    one, other = Puppet("heartbeat state"), Puppet("vote")
+    one = Puppet("heartbeat state")
+    other = Puppet("vote")
     mind = Mind([one, other])
     assert mind.hears == {"heartbeat", "state", "vote"}
     for event in (heard(), PeerAppeared("base"), Woken((0.0, 0.0))):
@@ -47,7 +48,8 @@ def test_messages_go_to_those_that_hear_them_and_all_else_to_everybody() -> None
 
 
 def test_is_woken_when_the_first_part_wants_it_and_at_once_for_a_time_that_has_passed() -> None:
-    one, other = Puppet(next_s=4.0), Puppet("heartbeat", next_s=5.0)
+    one = Puppet(next_s=4.0)
+    other = Puppet("heartbeat", next_s=5.0)
     mind = Mind([one, other])
     assert list(mind.handle(heard(), 2.0))[-1] == WakeAt(4.0)
     one.next_s = -math.inf
@@ -55,7 +57,9 @@ def test_is_woken_when_the_first_part_wants_it_and_at_once_for_a_time_that_has_p
 
 
 def test_a_part_that_fails_keeps_none_of_the_others_from_its_work() -> None:
-    before, failing, after = Puppet(next_s=9.0), Puppet(next_s=-math.inf), Puppet(next_s=9.0)
+    before = Puppet(next_s=9.0)
+    failing = Puppet(next_s=-math.inf)
+    after = Puppet(next_s=9.0)
     failing.fails = True
     effects: list[Effect] = []
 

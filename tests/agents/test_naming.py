@@ -14,8 +14,10 @@ from agents.situation.open_calls import alarm_of
 from agents.wording import describe_hold_up
 from protocol.messages import DrivingReport, OpenCall
 
-UNNAMED, ROVER = Naming(("agent",), False), Naming(("rover",), False)
-TWO, MIXED = Naming(("rover", "scout"), False), Naming(("rover",), True)
+UNNAMED = Naming(("agent",), False)
+ROVER = Naming(("rover",), False)
+TWO = Naming(("rover", "scout"), False)
+MIXED = Naming(("rover",), True)
 
 
 @pytest.mark.parametrize(

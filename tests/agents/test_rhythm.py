@@ -9,8 +9,14 @@ from agents.rhythm import Rhythm
 def test_is_due_on_its_grid_only() -> None:
     rhythm = Rhythm(0.1, 5.0)
     assert [rhythm.due(now_s) for now_s in (4.9, 5.0, 5.0, 5.05, 5.1, 5.15, 5.2)] == [
-        False, True, False, False, True, False, True,
-    ]  # fmt: skip
+        False,
+        True,
+        False,
+        False,
+        True,
+        False,
+        True,
+    ]
 
 
 def test_skips_what_it_missed() -> None:

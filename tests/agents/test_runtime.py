@@ -28,7 +28,8 @@ def test_a_peer_whose_recording_cannot_be_written_goes_on_without(
         raise RuntimeError("Failed to encode LogMsg: Failed to write: No space left on device (os error 28)")
 
     monkeypatch.setattr(recorder, "RerunRecorder", full)
-    file, agent = tmp_path / "run" / "recordings" / "agent.0.rrd", mission.tracked_agent.name
+    file = tmp_path / "run" / "recordings" / "agent.0.rrd"
+    agent = mission.tracked_agent.name
     opened = open_recorder(file, mission, agent, 0, Casting(mission, corner))
     assert isinstance(opened, NullRecorder)
     said = capsys.readouterr().err

@@ -70,9 +70,11 @@ def simulated(tmp_path_factory: pytest.TempPathFactory) -> Path:
     (folder / "hall.toml").write_text(SCENARIO)
     ready = prepare(folder / "hall.toml", lambda _: None)
     record_simulation(
-        folder / "hall.rrd", ready, 0,
+        folder / "hall.rrd",
+        ready,
+        0,
         lambda to: simulate(ready.mission, ready.environment, recorder=to, casting=ready.casting, duration_s=3.0),
-    )  # fmt: skip
+    )
     return folder / "hall.rrd"
 
 

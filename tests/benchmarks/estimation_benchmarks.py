@@ -30,11 +30,15 @@ Case = tuple[Any, ...]
 def ranges_of_a_walk(moved_m: float) -> Iterator[tuple[np.ndarray, float]]:
     """Without end, from a robot that keeps 5 to 15 m away from a target that stands, or walks so far between ranges."""
     rng = np.random.default_rng(1)
-    target, heading, bearing, away = np.array([3.0, 4.0]), 0.0, -0.5, 9.0
+    target = np.array([3.0, 4.0])
+    heading = 0.0
+    bearing = -0.5
+    away = 9.0
     while True:
         anchor = target + away * np.array([np.cos(bearing), np.sin(bearing)])
         yield anchor, away + rng.uniform(-BOUND_M, BOUND_M)
-        heading, bearing = heading + rng.normal(0.0, 0.2), bearing + rng.normal(0.0, 0.1)
+        heading = heading + rng.normal(0.0, 0.2)
+        bearing = bearing + rng.normal(0.0, 0.1)
         away = min(15.0, max(5.0, away + rng.normal(0.0, 0.5)))
         target = target + moved_m * np.array([np.cos(heading), np.sin(heading)])
 
@@ -69,14 +73,17 @@ def cases() -> Iterator[Case]:
     early = RangeFilter()
     for anchor, z in run[:6]:
         early.measure(anchor, z, BOUND_M)
-    ellipsoid, tight, wide = told(RangeFilter), told(TightSet), TightSet()
+    ellipsoid = told(RangeFilter)
+    tight = told(TightSet)
+    wide = TightSet()
     assert isinstance(ellipsoid, RangeFilter)
     assert isinstance(tight, TightSet)
     wide.measure(*run[0], BOUND_M)
     yield "boundary of a feasible set after 6 ranges", 1e-3, lambda: early.feasible_set().regions
     yield "boundary of a feasible set after 40 ranges", 1e-3, lambda: ellipsoid.feasible_set().regions
 
-    place, limits = np.array([9.0, 1.0]), Limits(step_m=1.0, bound_m=BOUND_M)
+    place = np.array([9.0, 1.0])
+    limits = Limits(step_m=1.0, bound_m=BOUND_M)
     yield "direction: thesis' gradient", 200e-6, lambda: information_gradient(ellipsoid, place, limits)
     yield "direction: covariance", 200e-6, lambda: covariance_direction(tight, place, limits)
     yield "direction: 1 step ahead", 5e-3, lambda: look_ahead(tight, place, limits, 1)
@@ -91,7 +98,8 @@ def _present(*references: tuple[str, Callable[[], object] | None]) -> tuple[Any,
 
 def _follower(kind: type[RangeFilter] | type[TightSet]) -> Callable[[], float]:
     """Goes on following a walking target; says what one prediction takes, in the mean of twenty ranges."""
-    moving, heard = kind(), ranges_of_a_walk(MOVED_M)
+    moving = kind()
+    heard = ranges_of_a_walk(MOVED_M)
 
     def follow() -> float:
         spent = 0.0

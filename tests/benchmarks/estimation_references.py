@@ -41,7 +41,8 @@ def particle_filter(
     def follow() -> np.ndarray:
         rng = np.random.default_rng(0)
         (anchor, z), *rest = heard
-        turns, radii = rng.uniform(0.0, 2.0 * np.pi, particles), z + rng.uniform(-bound_m, bound_m, particles)
+        turns = rng.uniform(0.0, 2.0 * np.pi, particles)
+        radii = z + rng.uniform(-bound_m, bound_m, particles)
         cloud = anchor + radii[:, None] * np.column_stack([np.cos(turns), np.sin(turns)])
         weights = np.full(particles, 1.0 / particles)
         for anchor, z in rest:
@@ -65,13 +66,15 @@ def paving(heard: Heard, bound_m: float, finest_m: float) -> Callable[[], object
         return None
 
     def pave() -> object:
-        place, contractor = codac.VectorVar(2), None
+        place = codac.VectorVar(2)
+        contractor = None
         for anchor, z in heard:
             x, y = map(float, anchor)
             squared = codac.AnalyticFunction([place], codac.sqr(place[0] - x) + codac.sqr(place[1] - y))
             ring = codac.CtcInverse(squared, codac.Interval(max(0.0, z - bound_m) ** 2, (z + bound_m) ** 2))
             contractor = ring if contractor is None else contractor & ring
-        (x, y), reach = map(float, heard[0][0]), heard[0][1] + bound_m
+        x, y = map(float, heard[0][0])
+        reach = heard[0][1] + bound_m
         box = codac.IntervalVector([[x - reach, x + reach], [y - reach, y + reach]])
         return codac.pave(box, contractor, finest_m)
 

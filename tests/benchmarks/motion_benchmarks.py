@@ -32,7 +32,8 @@ T = TypeVar("T")
 
 NODES = 8
 NUMBER = 100
-SMALL, FEW = 4, 12
+SMALL = 4
+FEW = 12
 """Members of the teams that the grid is asked for, and the redeployments that it is asked for."""
 
 

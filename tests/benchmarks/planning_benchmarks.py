@@ -49,33 +49,53 @@ def cases() -> Iterator[Case]:
 
     segments = _critical_segments(room3)
     yield (
-        f"decomposition, {size}", 0.015, lambda: decompose(room3, "aspect"),
-        "shapely, given the lines", lambda: shapely.polygonize([shapely.node(segments)]),
-    )  # fmt: skip
+        f"decomposition, {size}",
+        0.015,
+        lambda: decompose(room3, "aspect"),
+        "shapely, given the lines",
+        lambda: shapely.polygonize([shapely.node(segments)]),
+    )
     yield (
-        f"mutual visibility, {size}", 0.030, lambda: mutual_visibility(cells),
-        "thesis", THESIS_VISIBILITY_S, "shapely", _covered_hulls(cells),
-    )  # fmt: skip
+        f"mutual visibility, {size}",
+        0.030,
+        lambda: mutual_visibility(cells),
+        "thesis",
+        THESIS_VISIBILITY_S,
+        "shapely",
+        _covered_hulls(cells),
+    )
     yield (
-        f"all pairs, {size}", 0.120, lambda: all_pairs(weights),
-        "thesis", THESIS_PATHS_S,
-        "scipy, Dijkstra", lambda: dijkstra(edges, directed=False, return_predecessors=True),
-        "scipy, Floyd–Warshall", lambda: floyd_warshall(edges, directed=False, return_predecessors=True),
-        "networkx", _networkx_paths(weights),
-    )  # fmt: skip
+        f"all pairs, {size}",
+        0.120,
+        lambda: all_pairs(weights),
+        "thesis",
+        THESIS_PATHS_S,
+        "scipy, Dijkstra",
+        lambda: dijkstra(edges, directed=False, return_predecessors=True),
+        "scipy, Floyd–Warshall",
+        lambda: floyd_warshall(edges, directed=False, return_predecessors=True),
+        "networkx",
+        _networkx_paths(weights),
+    )
     yield (
-        f"locate 1000 points, {size}", 0.001, lambda: cells.locate(points),
-        "shapely", lambda: tree.query(shapely.points(points), predicate="intersects"),
-    )  # fmt: skip
+        f"locate 1000 points, {size}",
+        0.001,
+        lambda: cells.locate(points),
+        "shapely",
+        lambda: tree.query(shapely.points(points), predicate="intersects"),
+    )
 
     yield from _compiled_case(room3, size)
 
     for name, longest_m, limit_s in (("maze", None, 0.5), ("cityblocks", 4.8, 2.0)):
         large = decompose(Environment.load(maps.path(name)), "aspect", longest_m)
         yield (
-            f"mutual visibility, {name}, {len(large)} cells", limit_s, partial(mutual_visibility, large),
-            "shapely", _covered_hulls(large),
-        )  # fmt: skip
+            f"mutual visibility, {name}, {len(large)} cells",
+            limit_s,
+            partial(mutual_visibility, large),
+            "shapely",
+            _covered_hulls(large),
+        )
 
 
 def _compiled_case(environment: Environment, size: str) -> Iterator[Case]:

@@ -43,7 +43,8 @@ class _Plans:
     """How long the leader of a live run waits for its plans, seconds."""
 
     def __init__(self, folder: Path, scenario: str) -> None:
-        self._folder, self._scenario = folder, scenario
+        self._folder = folder
+        self._scenario = scenario
         self._times: dict[str, float] = {}
 
     def median_s(self) -> float:
@@ -68,7 +69,8 @@ def _comb(vertices: int) -> dict[str, object]:
     niches = (vertices - 4) // 4
     ring = [[0.0, 0.0], [2.0 * niches + 2.0, 0.0], [2.0 * niches + 2.0, 3.0]]
     for niche in reversed(range(niches)):
-        left, depth = 2.0 * niche + 1.0, 2.0 + math.fmod(0.37 * niche, 1.0)
+        left = 2.0 * niche + 1.0
+        depth = 2.0 + math.fmod(0.37 * niche, 1.0)
         ring += [[left + 1.0, 3.0], [left + 1.0, 3.0 + depth], [left, 3.0 + depth], [left, 3.0]]
     ring.append([0.0, 3.0])
     return {"name": "comb", "units": "metres", "outer": ring, "holes": []}

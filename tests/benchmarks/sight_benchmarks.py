@@ -83,8 +83,10 @@ def hall_of_pillars(rows: int) -> Environment:
 
 def _cases_of(name: str, environment: Environment, targets_us: tuple[float, float, float]) -> Iterator[Case]:
     points = free_points(environment, 2 * QUERIES, np.random.default_rng(1))
-    p, q = points[:QUERIES].copy(), points[QUERIES:].copy()
-    triangles, walls = environment.triangles, (environment.walls, environment.tolerance_m)
+    p = points[:QUERIES].copy()
+    q = points[QUERIES:].copy()
+    triangles = environment.triangles
+    walls = (environment.walls, environment.tolerance_m)
     geodesics = GeodesicMap(environment)
     sight_s, region_s, length_s = (1e-6 * target for target in targets_us)
     pairs = list(zip(map(tuple, p.tolist()), map(tuple, q.tolist()), strict=True))
@@ -94,14 +96,21 @@ def _cases_of(name: str, environment: Environment, targets_us: tuple[float, floa
     shapely.prepare(floor)
 
     yield (
-        f"sight, {name}", sight_s, _each(len(p), partial(segments_are_visible, p, q, triangles)),
-        "by walls", _each(len(p), partial(sight_by_walls.segments_are_visible, p, q, *walls)),
-        "shapely, prepared", _each(len(p), partial(shapely.covers, floor, segments)),
-    )  # fmt: skip
+        f"sight, {name}",
+        sight_s,
+        _each(len(p), partial(segments_are_visible, p, q, triangles)),
+        "by walls",
+        _each(len(p), partial(sight_by_walls.segments_are_visible, p, q, *walls)),
+        "shapely, prepared",
+        _each(len(p), partial(shapely.covers, floor, segments)),
+    )
     yield (
-        f"region in sight, {name}", region_s, _each(len(p), partial(_find_regions, p, triangles)),
-        "by walls", _each(len(few), lambda: [region_by_walls(environment, here) for here, _ in few]),
-    )  # fmt: skip
+        f"region in sight, {name}",
+        region_s,
+        _each(len(p), partial(_find_regions, p, triangles)),
+        "by walls",
+        _each(len(few), lambda: [region_by_walls(environment, here) for here, _ in few]),
+    )
     references: list[object] = []
     if len(environment.vertices) <= MOST_FOR_REFERENCE:
         by_walls = GeodesicsByWalls(environment)
@@ -123,7 +132,8 @@ def _each(number: int, work: Work) -> Callable[[], float]:
     """The same work, timed for one of so many queries: the least of what fits into 20 ms, as others use the machine."""
 
     def run() -> float:
-        least, start = math.inf, time.perf_counter()
+        least = math.inf
+        start = time.perf_counter()
         while (begin := time.perf_counter()) < start + 0.02 or least == math.inf:
             work()
             least = min(least, time.perf_counter() - begin)

@@ -43,9 +43,36 @@ from protocol.messages import (
 from protocol.messages.examples import EXAMPLES
 
 ODD: Final[tuple[Any, ...]] = (
-    None, True, False, 0, -1, 1, 2**53, 2**63, -(2**63), 10**40, 0.0, -0.0, 1e-300, 1e300, -1e7, 1.5, "", "\x00", "NaN",
-    "base", "robot1", "a" * 1000, "\ud7ff\U0010ffff", [], {}, [[]], [[[[[[[[]]]]]]]], {"kind": "state"}, [1e7, -1e7],
-)  # fmt: skip
+    None,
+    True,
+    False,
+    0,
+    -1,
+    1,
+    2**53,
+    2**63,
+    -(2**63),
+    10**40,
+    0.0,
+    -0.0,
+    1e-300,
+    1e300,
+    -1e7,
+    1.5,
+    "",
+    "\x00",
+    "NaN",
+    "base",
+    "robot1",
+    "a" * 1000,
+    "\ud7ff\U0010ffff",
+    [],
+    {},
+    [[]],
+    [[[[[[[[]]]]]]]],
+    {"kind": "state"},
+    [1e7, -1e7],
+)
 """JSON values for places where they do not belong."""
 
 OPERATOR: Final = "ada"
@@ -131,7 +158,8 @@ class Mischief:
 
     def _help(self) -> Received:
         """A vote for the hearer, a word of who seems to lead, or an order of it: in force, and without sense."""
-        request, chance = self._request, self.chance
+        request = self._request
+        chance = self.chance
         if request is not None and self._elects:
             promise = Term(epoch=request.epoch, leader=self._hearer, incarnation=0)
             vote = Vote(
@@ -182,7 +210,8 @@ class Mischief:
     def _key(self) -> str:
         if self.chance.random() < 0.3:
             return self.chance.choice(BAD_KEYS)
-        name, kind = self.chance.choice(self._names), self.chance.choice((*BODIES, "alive"))
+        name = self.chance.choice(self._names)
+        kind = self.chance.choice((*BODIES, "alive"))
         to = self.chance.choice(("", "nobody", self._hearer)) if kind in ADDRESSED_KINDS else ""
         return Address(self._team, name, kind, operator=self.chance.random() < 0.1, to=to).key
 

@@ -146,9 +146,15 @@ def row(team: Team, results: Sequence[Result]) -> str:
     ]
     driven_m, walked_m = (sum(getattr(run, key) for run in runs) for key in ("total_distance_m", "agent_distance_m"))
     return HEAD.format(
-        Path(team.map_name).stem, team.bodies, team.robots, f"{fmean(chains):.1f}", f"{min(chains):.1f}", *contacts,
-        f"{driven_m / walked_m:.1f}", f"{max(result.idle_s for result in results):.1f}",
-    )  # fmt: skip
+        Path(team.map_name).stem,
+        team.bodies,
+        team.robots,
+        f"{fmean(chains):.1f}",
+        f"{min(chains):.1f}",
+        *contacts,
+        f"{driven_m / walked_m:.1f}",
+        f"{max(result.idle_s for result in results):.1f}",
+    )
 
 
 ROLES: Final = ("base_station", "robot", "tracked_agent")

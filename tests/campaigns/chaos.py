@@ -93,10 +93,19 @@ def run_one(what: tuple[str, int]) -> Result:
         problem.add_note(f"in the {kind} mission {seed}")
         raise
     return Result(
-        kind, seed, "" if verdict.broken is None else str(verdict.broken), case.robots + 1 + max(case.persons, 1),
-        verdict.ended_s, time.process_time() - begun_s, verdict.published, tuple(fault.kind for fault in case.faults),
-        verdict.led_after_s, verdict.planned_after_s, verdict.healed_after_s, verdict.went_back,
-    )  # fmt: skip
+        kind,
+        seed,
+        "" if verdict.broken is None else str(verdict.broken),
+        case.robots + 1 + max(case.persons, 1),
+        verdict.ended_s,
+        time.process_time() - begun_s,
+        verdict.published,
+        tuple(fault.kind for fault in case.faults),
+        verdict.led_after_s,
+        verdict.planned_after_s,
+        verdict.healed_after_s,
+        verdict.went_back,
+    )
 
 
 def run_all(work: Sequence[tuple[str, int]], processes: int) -> list[Result]:
@@ -129,7 +138,8 @@ def report(results: Sequence[Result]) -> None:
     """Print the sums of one kind of missions."""
     kinds = Counter(kind for result in results for kind in result.faults)
     peers = Counter(result.peers for result in results)
-    virtual_s, cpu_s = sum(result.virtual_s for result in results), sum(result.cpu_s for result in results)
+    virtual_s = sum(result.virtual_s for result in results)
+    cpu_s = sum(result.cpu_s for result in results)
     broken = sum(bool(result.broken) for result in results)
     print(
         f"{len(results)} {results[0].kind} missions of {min(peers)} to {max(peers)} peers, {virtual_s / 3600:.1f} h of "

@@ -95,8 +95,11 @@ def measure(folder: Path, robots: int, seconds: float, keys: bool) -> tuple[floa
     with output.open("wb") as stream:
         launcher = subprocess.Popen(
             [sys.executable, "-m", "launcher.cli", "run", "crowd.toml", "--name", "crowd"],
-            cwd=folder, env=environment_of(ROOT), stdout=stream, stderr=subprocess.STDOUT,
-        )  # fmt: skip
+            cwd=folder,
+            env=environment_of(ROOT),
+            stdout=stream,
+            stderr=subprocess.STDOUT,
+        )
     began_s = time.monotonic()
     try:
         deadline_s = began_s + PATIENCE_S
@@ -121,11 +124,13 @@ def measure(folder: Path, robots: int, seconds: float, keys: bool) -> tuple[floa
             children = Path(f"/proc/{launcher.pid}/task/{launcher.pid}/children").read_text().split()
             names = {int(child): Path(f"/proc/{child}/comm").read_text().strip() for child in children}
             peers = [pid for pid, name in names.items() if name in {entry.name for entry in mission.roster}]
-            before, busy_before_s = {pid: processor_s(pid) for pid in peers}, busy_s()
+            before = {pid: processor_s(pid) for pid in peers}
+            busy_before_s = busy_s()
             heard.clear()
             began_s = time.monotonic()
             time.sleep(seconds)
-            took_s, others_s = time.monotonic() - began_s, busy_s() - busy_before_s
+            took_s = time.monotonic() - began_s
+            others_s = busy_s() - busy_before_s
             used_s, zenoh_s = np.transpose([np.subtract(processor_s(pid), before[pid]) for pid in peers]) / took_s
         finally:
             bus.close()
@@ -143,10 +148,18 @@ def measure(folder: Path, robots: int, seconds: float, keys: bool) -> tuple[floa
     p50, p99 = np.percentile(late, [50.0, 99.0])
     rates = np.array([states[entry.name] for entry in mission.roster]) / took_s
     row = (
-        f"{len(peers)}", f"{up_after_s:.0f}", f"{used_s.sum():.2f}", f"{100 * np.median(used_s):.1f}",
-        f"{100 * used_s.max():.1f}", f"{100 * zenoh_s.sum() / used_s.sum():.0f}", f"{len(heard) / took_s:.0f}",
-        f"{p50:.1f}", f"{p99:.1f}", f"{rates.min():.1f}–{rates.max():.1f}", f"{others_s / took_s - used_s.sum():.2f}",
-    )  # fmt: skip
+        f"{len(peers)}",
+        f"{up_after_s:.0f}",
+        f"{used_s.sum():.2f}",
+        f"{100 * np.median(used_s):.1f}",
+        f"{100 * used_s.max():.1f}",
+        f"{100 * zenoh_s.sum() / used_s.sum():.0f}",
+        f"{len(heard) / took_s:.0f}",
+        f"{p50:.1f}",
+        f"{p99:.1f}",
+        f"{rates.min():.1f}–{rates.max():.1f}",
+        f"{others_s / took_s - used_s.sum():.2f}",
+    )
     said = ", ".join(f"{kind} {count / took_s:.1f}" for kind, count in kinds.most_common())
     return float(used_s.sum()), "| " + " | ".join(row) + " |", f"{len(peers)} peers, messages a second: {said}"
 

@@ -26,7 +26,8 @@ AIM = 0.9
 
 LAST_ROOM = "Laboratory"
 
-NOTICED_S, CLOSED_S = 2.0, 15.0
+NOTICED_S = 2.0
+CLOSED_S = 15.0
 """The gap has to last long enough to be seen, and no longer than a viewer waits."""
 
 
@@ -50,7 +51,8 @@ def follow_story(seed: int) -> Story:
 
     preparation = prepare(find_scenario(DEMO), lambda _: None)
     metrics = simulate_prepared(preparation, seed, conduct=partial(run_listening, listen))
-    last, located = metrics.track.last, describe_tracks([metrics.track])
+    last = metrics.track.last
+    located = describe_tracks([metrics.track])
     names_room = last.is_right and not last.is_lost
     if not metrics.role_faults:
         return Story(["a relay dies"], names_room, located)
@@ -76,10 +78,13 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--first", type=int, default=11, help="the first seed")
     parser.add_argument("--seeds", type=int, default=10, help="how many seeds")
-    options, told, named = parser.parse_args(), 0, 0
+    options = parser.parse_args()
+    told = 0
+    named = 0
     for seed in range(options.first, options.first + options.seeds):
         lacks, names_room, figures = follow_story(seed)
-        told, named = told + (not lacks), named + names_room
+        told = told + (not lacks)
+        named = named + names_room
         print(f"seed {seed}: {f'lacks {lacks}' if lacks else 'whole'}; {figures}", flush=True)
     print(f"{told} of {options.seeds} seeds tell the whole story, and {named} end by naming the person's room.")
     return int(min(told, named) < AIM * options.seeds)

@@ -26,7 +26,8 @@ EXAMPLES_TIMES = 30
 
 
 def said_in(scenario: str, duration_s: float, epoch_unix_s: float) -> list[bytes]:
-    prepared, said = prepare(find_scenario(scenario), lambda _: None), []
+    prepared = prepare(find_scenario(scenario), lambda _: None)
+    said = []
     mission = structs.replace(prepared.mission, epoch_unix_s=epoch_unix_s)
     team = SimulatedTeam(mission, prepared.casting.recast(mission), lambda *_: None)
     for peer in team.peers.values():

@@ -51,7 +51,8 @@ def explore(most_states: int) -> int:
             end = "all"
         except TooLarge:
             end = "the nearest"
-        found, states = exploration.explored.found, exploration.explored.states
+        found = exploration.explored.found
+        states = exploration.explored.states
         print(f"{name}: {end} {states:,} states in {time.perf_counter() - began:.0f} s", flush=True)
         if found is not None:
             broken += 1

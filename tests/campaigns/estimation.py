@@ -25,7 +25,8 @@ def follow(run: Run) -> dict[str, tuple[list[int], float, float]]:
     results = {}
     for name, kind in (("ellipsoid", RangeFilter), ("tight set", TightSet)):
         held = kind()
-        lost, spent = [], 0.0
+        lost = []
+        spent = 0.0
         for k, step in enumerate(run.steps()):
             began = time.perf_counter()
             held.predict(step.moved_m)

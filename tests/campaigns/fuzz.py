@@ -95,13 +95,23 @@ class Life:
         if equipment.sensors is not None:
             equipment.sensors.address_book.note_own(CARD, (f"02:00:00:00:00:0{NAMES.index(name)}",))
         role, driver = casting.cast(name, equipment=equipment)
-        self._role, self.hears = role, role.hears
+        self._role = role
+        self.hears = role.hears
         self.mischief = Mischief(seed, "team", NAMES, name, role.hears)
         self.shell = Witnessed(
-            self, driver, self, name=name, team="team", incarnation=0, peers=NAMES, now=lambda: self.now_s,
-            wall_clock=lambda: self.now_s, record=self._record, execute=self._jobs.append,
+            self,
+            driver,
+            self,
+            name=name,
+            team="team",
+            incarnation=0,
+            peers=NAMES,
+            now=lambda: self.now_s,
+            wall_clock=lambda: self.now_s,
+            record=self._record,
+            execute=self._jobs.append,
             persist=self._promises.append,
-        )  # fmt: skip
+        )
         self.shell.start()
 
     def start(self, now_s: float, position: Point) -> Iterable[Effect]:
@@ -135,7 +145,8 @@ class Life:
             self._jobs.remove(job)
             self.done[job.job] += 1
             try:
-                result, failure = job.function(*job.arguments), ""
+                result = job.function(*job.arguments)
+                failure = ""
             except Exception as problem:
                 result, failure = None, f"{type(problem).__name__}: {problem}"
                 self.shell.traceback = self.shell.traceback or traceback.format_exc()
@@ -211,7 +222,10 @@ def fuzz(
     refused: Counter[str] = Counter()
     heard = Counter() if heard is None else heard
     done: Counter[str] = Counter()
-    given, led, seed, shown = 0, 0, first_seed, time.monotonic()
+    given = 0
+    led = 0
+    seed = first_seed
+    shown = time.monotonic()
     order = tuple((casting, name) for casting in castings for name in names)
     while given < inputs:
         casting, name = order[seed % len(order)]

@@ -77,7 +77,8 @@ LOSES_POSE = """\
 driver = "tests.agents.hardware.bad_drivers:BadDriver"
 options = { what = "nothing", from_s = 2.0 }
 """
-KILL, TWO = fault("kill", "robot1"), ((4.0, 11.3), (9.0, 10.5))
+KILL = fault("kill", "robot1")
+TWO = ((4.0, 11.3), (9.0, 10.5))
 CASES = {
     "dies": Case(KILL, 14.0),
     "hangs": Case(fault("pause", "robot1", more="for_s = 60.0\n"), 14.0),
@@ -96,7 +97,9 @@ CASES = {
     "convoy": Case(f'[planning]\npolicy = "convoy"\n{KILL}', 16.0),
     "own_policy": Case(f'[planning]\npolicy = "examples.corner_watch:CornerWatch"\n{KILL}', 16.0),
     "crew": Case(
-        KILL, 16.0, TWO,
+        KILL,
+        16.0,
+        TWO,
         persons=STANDS.replace("[agent]", "[agents.anna]")
         + STANDS.replace("[agent]", "[agents.ben]").replace("7.0, 11.0", "11.0, 11.0"),
     ),
@@ -107,12 +110,16 @@ CASES = {
     "stuck_relay": Case(fault("stuck", "robot2", -3.0), 22.0, ((9.6, 1.8),), persons=WALKS, chain=AT_BASE),
     "lost_pose": Case(LOSES_POSE, 22.0, ((9.6, 1.8),), "speed_m_s = 1.5\n", WALKS, chain=AT_BASE),
     "storeys": Case(
-        fault("kill", "robot2"), 16.0, ((12.6, 11.4, "upper"), (9.4, 10.4, "upper")),
-        f"{WHEELS}scanner = true\nclimbs = true\n", STANDS.replace("7.0, 11.0", '11.0, 11.0, "upper"'), None,
+        fault("kill", "robot2"),
+        16.0,
+        ((12.6, 11.4, "upper"), (9.4, 10.4, "upper")),
+        f"{WHEELS}scanner = true\nclimbs = true\n",
+        STANDS.replace("7.0, 11.0", '11.0, 11.0, "upper"'),
+        None,
         [[15.0, 1.4], [15.0, 10.6, "upper"]],
     ),
     "second_chain": Case(f"[planning]\nredundancy = 2\n{KILL}", 2.0, ((14.8, 1.2), (14.8, 10.8))),
-}  # fmt: skip
+}
 
 BY_RADIO = """\
 radio = { model = "path-loss", links = "radio", wall_db = 30 }
@@ -135,10 +142,14 @@ def by_radio(profile: ProfileName, count: int, faults: str) -> Case:
     """
     is_pair = count == 2
     return Case(
-        faults, CASES["dies"].within_s + round(10.0 / PROFILES[profile].speed_m_s), (),
-        f'profile = "{profile}"\nscanner = true\n', STANDS.replace("7.0, 11.0", "1.2, 11.0") if is_pair else STANDS,
-        chain=[CHAIN[0], [1.2, 8.5]] if is_pair else [*CHAIN[:2], [4.5, 10.8], [9.5, 10.8]][:count], radio=BY_RADIO,
-    )  # fmt: skip
+        faults,
+        CASES["dies"].within_s + round(10.0 / PROFILES[profile].speed_m_s),
+        (),
+        f'profile = "{profile}"\nscanner = true\n',
+        STANDS.replace("7.0, 11.0", "1.2, 11.0") if is_pair else STANDS,
+        chain=[CHAIN[0], [1.2, 8.5]] if is_pair else [*CHAIN[:2], [4.5, 10.8], [9.5, 10.8]][:count],
+        radio=BY_RADIO,
+    )
 
 
 CASES |= {
@@ -173,9 +184,13 @@ starts = {json.dumps([*case.chain, *case.spares])}
 {case.robots}{case.rest}""")
         ready = prepare(file, lambda _: None)
     trace = simulate(
-        ready.mission, ready.environment, casting=ready.casting, duration_s=strikes_s + case.within_s + 3.0, seed=seed,
+        ready.mission,
+        ready.environment,
+        casting=ready.casting,
+        duration_s=strikes_s + case.within_s + 3.0,
+        seed=seed,
         faults=Timetable(faults=ready.scenario.faults),
-    )  # fmt: skip
+    )
     metrics = measure(trace, ready.environment)
     ends_s = [one.at_s + one.lasted_s - strikes_s for one in metrics.chain_breaks]
     stalls = [one.text for one in metrics.setbacks if one.kind == "stall"]

@@ -39,9 +39,11 @@ TITLES = ("scenes with", "scenes", "distance driven, m", "excused touches", "fai
 
 def measure_scenes(batches: Sequence[range]) -> Table:
     """Play each range of seeds, all of one kind, and give it a row."""
-    rows, failures = [], []
+    rows = []
+    failures = []
     for seeds in batches:
-        kind, tally = KINDS[max(first for first in KINDS if first <= seeds[0])], Tally()
+        kind = KINDS[max(first for first in KINDS if first <= seeds[0])]
+        tally = Tally()
         for seed in seeds:
             for failure in seeded(kind, seed, tally.add(seed)):
                 failures.append(failure)

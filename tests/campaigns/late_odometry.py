@@ -60,23 +60,29 @@ class Outcome(NamedTuple):
 def draw(seed: int, waits_s: float, duration_s: float) -> HostileScene:
     """A scene whose robots have drivers that take velocities, and no other fault. Everybody stands at first."""
     chance = Random(f"{seed}/odometry")
-    first, scene = chance.choice((0, 0, FIRST_REAL, FIRST_CORNERED)), None
+    first = chance.choice((0, 0, FIRST_REAL, FIRST_CORNERED))
+    scene = None
     while scene is None or any(one.kind not in ("velocities", "sluggish") for one in scene.robots):
         scene = draw_scene(first + chance.randrange(500_000))
     sound = {"unled": (), "lost": (), "blind": (), "asleep": (), "bumped": (), "carried": None, "scan_fault": None}
     robots = tuple(
         replace(
-            one, **sound, has_driver=True, is_hostile=chance.random() < 0.5, held=((0.0, waits_s),),
+            one,
+            **sound,
+            has_driver=True,
+            is_hostile=chance.random() < 0.5,
+            held=((0.0, waits_s),),
             insists_s=one.insists_s + waits_s,
         )
         for one in scene.robots
-    )  # fmt: skip
+    )
     walkers = tuple(replace(one, stands_s=one.stands_s + waits_s, silent=()) for one in scene.walkers)
     return replace(scene, robots=robots, walkers=walkers, duration_s=waits_s + duration_s)
 
 
 def _play(scene: HostileScene, mind=RobotMind, body=TrueRobot) -> tuple[playing.Played, list[float]]:
-    named_s, note = [], Troubles._note
+    named_s = []
+    note = Troubles._note
 
     def overheard(troubles, text, *, over=False):
         named_s.extend(() if over else map(float, re.findall(r"([\d.]+) s late", text)))
@@ -92,7 +98,8 @@ def play_late(seed: int) -> Outcome:
     class LateMind(RobotMind):
         def __init__(self, *arguments, **named):
             super().__init__(*arguments, **named)
-            self.poses, self.scans = deque(), deque()
+            self.poses = deque()
+            self.scans = deque()
 
         def delay(self, woken, now_s):
             self.poses.append((now_s, woken))
@@ -114,7 +121,8 @@ def play_late(seed: int) -> Outcome:
     scene = draw(seed, delay_s + 0.3, DRIVES_S + delay_s)
     played, named_s = _play(scene, mind=LateMind)
     findings = judge(played).findings
-    faults, excused = [str(one) for one in findings if not one.excuse], [str(one) for one in findings if one.excuse]
+    faults = [str(one) for one in findings if not one.excuse]
+    excused = [str(one) for one in findings if one.excuse]
     most_s = delay_s + LATE_S + max(one.late_s for one in scene.robots) + NAMED_WITHIN_S
     faults += [f"names {one} s" for one in named_s if not delay_s - NAMED_WITHIN_S <= one <= most_s]
     faults = [f"{one}; the delay is {delay_s} s" for one in faults]
@@ -130,15 +138,18 @@ def play_punctual(seed: int) -> Outcome:
 
 def play_blocked(seed: int) -> Outcome:
     chance = Random(f"{seed}/blocked")
-    from_s, may_turn = chance.choice((0.0, chance.uniform(0.3, 1.5))), chance.random() < 0.5
+    from_s = chance.choice((0.0, chance.uniform(0.3, 1.5)))
+    may_turn = chance.random() < 0.5
     until_s = from_s + chance.choice((math.inf, chance.uniform(0.3, 1.5), chance.uniform(1.5, 4.0)))
 
     class BlockedRobot(TrueRobot):
         def advance(self, now_s):
-            place, heading_rad = self.place, self.heading_rad
+            place = self.place
+            heading_rad = self.heading_rad
             super().advance(now_s)
             if from_s <= now_s < until_s:
-                self.place, self.velocity = place, 0j
+                self.place = place
+                self.velocity = 0j
                 if not may_turn:
                     name = "heading_rad" if self._robot.kind == "sluggish" else "_heading_rad"
                     setattr(self._driver, name, heading_rad)
@@ -155,7 +166,8 @@ def main() -> int:
     parser.add_argument("kind", nargs="?", choices=KINDS, help="of the scenes; by default all")
     parser.add_argument("--seed", type=int, default=0, help="of the first scene")
     parser.add_argument("--scenes", type=int, default=100, help="of each kind")
-    options, has_failed = parser.parse_args(), False
+    options = parser.parse_args()
+    has_failed = False
     for kind in [options.kind] if options.kind else KINDS:
         outcomes = {seed: KINDS[kind](seed) for seed in range(options.seed, options.seed + options.scenes)}
         for seed, outcome in outcomes.items():

@@ -53,8 +53,10 @@ class Redials(NamedTuple):
 
 def redial(times: int) -> Redials:
     """Replace a session so many times while another thread sends on it."""
-    endpoints, processes = dict(zip(NAMES, free_endpoints(2), strict=True)), multiprocessing.get_context("spawn")
-    (ours, theirs), latest_s = processes.Pipe(), processes.RawArray("d", 1)
+    endpoints = dict(zip(NAMES, free_endpoints(2), strict=True))
+    processes = multiprocessing.get_context("spawn")
+    ours, theirs = processes.Pipe()
+    latest_s = processes.RawArray("d", 1)
     hearer = processes.Process(target=_listen, args=(endpoints, latest_s, theirs), daemon=True)
     hearer.start()
     theirs.close()
@@ -76,7 +78,8 @@ def redial(times: int) -> Redials:
 
 def _listen(endpoints: dict[str, str], latest_s, parent) -> None:
     """Receive in a process of its own. In the sender's process, Python's lock hides the race in zenoh."""
-    heard_s, stops = [], []
+    heard_s = []
+    stops = []
 
     def hear(_: bytes) -> None:
         latest_s[0] = time.monotonic()
@@ -92,8 +95,11 @@ class RelayingPeer:
     """A relay over datagrams that sends a message in each turn, and looks at its sessions as a live peer does."""
 
     def __init__(self, name: str, endpoints: dict[str, str]) -> None:
-        self.heard_s, self.stops = [time.monotonic()], 0
-        self._key, self._sequences, self._looks_s = Address("team", name, "ledger").key, count(), 0.0
+        self.heard_s = [time.monotonic()]
+        self.stops = 0
+        self._key = Address("team", name, "ledger").key
+        self._sequences = count()
+        self._looks_s = 0.0
         self._arrivals: deque[bytes] = deque()
         members = Members("team", NAMES, name, "base", [])
         self._relay = Relay(members, 0, Checksums("team", name, 0), time.monotonic())
@@ -101,7 +107,8 @@ class RelayingPeer:
 
     def turn(self) -> None:
         """Receive and send."""
-        relay, now_s = self._relay, time.monotonic()
+        relay = self._relay
+        now_s = time.monotonic()
         while self._arrivals:
             relay.hear(self._arrivals.popleft(), now_s)
         self.heard_s += [now_s] * any(isinstance(item, Received) for item in relay.news)
@@ -123,7 +130,9 @@ class RelayingPeer:
 
 def stop(times: int, pause_s: float, seed: int = 0) -> list[float]:
     """Stop a listener so many times, up to ``pause_s`` apart. Return the seconds without a message around each stop."""
-    endpoints, silences_s, chance = dict(zip(NAMES, free_endpoints(2), strict=True)), [], Random(seed)
+    endpoints = dict(zip(NAMES, free_endpoints(2), strict=True))
+    silences_s = []
+    chance = Random(seed)
     with (
         closing(RelayingPeer("base", endpoints)) as hearer,
         closing(RelayingPeer("robot1", endpoints)) as speaker,
@@ -132,7 +141,9 @@ def stop(times: int, pause_s: float, seed: int = 0) -> list[float]:
         _wait_for_more(hearer.heard_s)
         while len(silences_s) < times:
             time.sleep(chance.uniform(0.0, pause_s))
-            first, stops, until_s = len(hearer.heard_s) - 1, hearer.stops, time.monotonic() + GIVES_UP_S
+            first = len(hearer.heard_s) - 1
+            stops = hearer.stops
+            until_s = time.monotonic() + GIVES_UP_S
             while hearer.stops == stops:  # it takes a race in zenoh, so not each attempt succeeds
                 assert time.monotonic() < until_s, "no stop was noticed"
                 send_behind_the_end(endpoints["base"])
@@ -151,7 +162,8 @@ def send_behind_the_end(endpoint: str) -> None:
         ThreadPoolExecutor(1) as pool,
     ):
         door.bind(address_of(door_endpoint))
-        dialling, caller = pool.submit(dial_for_datagrams, door_endpoint, 300), None
+        dialling = pool.submit(dial_for_datagrams, door_endpoint, 300)
+        caller = None
         while not dialling.done():
             for ready in select.select([door, behind], [], [], 0.005)[0]:
                 datagram, origin = ready.recvfrom(2048)

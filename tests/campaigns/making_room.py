@@ -26,7 +26,8 @@ from launcher.simulate.virtual_team import simulate
 
 WHEELS = 'speed_m_s = 1.5\nradius_m = 0.17\nbody = "differential"\npose_noise_m = 0.02\n'
 ROBOTS = {"discs": "", "wheels": WHEELS, "scanners": f"{WHEELS}scanner = true\n"}
-DOORS_M, DEPTHS_M = (0.9, 1.2), (1.0, 2.0, 3.5)
+DOORS_M = (0.9, 1.2)
+DEPTHS_M = (1.0, 2.0, 3.5)
 LONGEST_S = 2.0
 
 

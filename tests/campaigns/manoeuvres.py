@@ -28,10 +28,13 @@ from tests.campaigns.tours import Toured, draw_breaks
 Point = tuple[float, float]
 Box = tuple[float, float, float, float]
 
-WIDTHS_M, OFFSETS = (1.2, 2.0, 3.0), (-0.8, 0.0, 0.8)
-DOOR_M, WALL_M = 0.9, 0.15
+WIDTHS_M = (1.2, 2.0, 3.0)
+OFFSETS = (-0.8, 0.0, 0.8)
+DOOR_M = 0.9
+WALL_M = 0.15
 
-WAITS_S, WALKS_S = 2.0, 10.0
+WAITS_S = 2.0
+WALKS_S = 10.0
 """The person stands until the team has found them, and then walks."""
 
 
@@ -72,7 +75,8 @@ def side_door(half_m: float, y: float) -> Stage:
 
 def leaving_a_room(half_m: float, y: float) -> Stage:
     """The person leaves a room past the robot that has followed them in, and the one before its door."""
-    boxes, robots = [_corridor(half_m), *_room(half_m, 7.0)], [(6.7, half_m + 1.2), (7.0, 0.0)]
+    boxes = [_corridor(half_m), *_room(half_m, 7.0)]
+    robots = [(6.7, half_m + 1.2), (7.0, 0.0)]
     return Stage(boxes, (0.5, 0.0), robots, (5.0, half_m + 3.0 + y), [(17.0, y)])
 
 
@@ -91,7 +95,8 @@ def leaving_the_base(half_m: float, y: float) -> Stage:
 
 def two_at_a_door(half_m: float, y: float) -> Stage:
     """Two robots come to a door from either side at once, behind a person who has just walked in."""
-    boxes, robots = [_corridor(half_m), *_room(half_m, 7.0)], [(5.5, y), (8.5, -y)]
+    boxes = [_corridor(half_m), *_room(half_m, 7.0)]
+    robots = [(5.5, y), (8.5, -y)]
     return Stage(boxes, (0.5, 0.0), robots, (7.0, half_m - 0.3), [(7.0, half_m + 4.0), (3.5, half_m + 0.6)])
 
 

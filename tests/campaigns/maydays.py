@@ -27,7 +27,10 @@ from launcher.review.judging.report import measure
 from launcher.review.judging.verdict import counted_shares
 from launcher.simulate.virtual_team import simulate
 
-LATER_S, WALKS_S, SURE, DOOR_M = 15.0, (10.0, 18.0), 0.8, 0.15
+LATER_S = 15.0
+WALKS_S = (10.0, 18.0)
+SURE = 0.8
+DOOR_M = 0.15
 TOWNHOUSE = Path(launcher.__file__).parent / "scenarios" / "townhouse"
 PLACES = {
     "floor": ('map = "office"\nbase.position = [1.5, 14.6]', "start = [5.5, 14.6]", ""),
@@ -62,7 +65,8 @@ class Outcome(NamedTuple):
 
 def play(place: str, seed: int, calls: int = 3) -> Outcome:
     """One tour."""
-    chance, times_s = random.Random(seed), []
+    chance = random.Random(seed)
+    times_s = []
     for _ in range(calls):
         times_s.append(round((times_s[-1] + LATER_S if times_s else 3.0) + chance.uniform(*WALKS_S), 1))
     ground, person, robots = PLACES[place]
@@ -93,7 +97,8 @@ speed_m_s = 1.5
         """By the last report. Somebody in a doorway is in both rooms, and on stairs also in the halls around them."""
         time_s, report = told[bisect_right(told, at_s, key=lambda one: one[0]) - 1]
         truth = trail.position_at(time_s)
-        spots, building = [truth], floor.building
+        spots = [truth]
+        building = floor.building
         if building and (flight := building.flight_of(building.layer_of(truth))):
             spots += [building.place(building.in_frame(truth), storey) for storey in (flight.foot, flight.head)]
         places = {

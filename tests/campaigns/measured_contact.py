@@ -61,7 +61,8 @@ def main() -> None:
     """Print both shares of each mission."""
     for name, seed, duration_s in MISSIONS:
         metrics = walk(name, seed, duration_s)
-        measured, true = metrics.measured.share, counted_shares(metrics)[0].chain_connected
+        measured = metrics.measured.share
+        true = counted_shares(metrics)[0].chain_connected
         print(f"{name}, seed {seed}: measured {measured:.1%}, true {true:.1%}, {100.0 * (measured - true):+.1f} points")
 
 

@@ -55,7 +55,9 @@ def watch(title: str, command: list[str], folder: Path, every_s: float) -> bool:
     """Run a command in a folder and print its memory. Return whether it succeeded within :data:`MOST_MB`."""
     begun_s = told_s = time.monotonic()
     started = subprocess.Popen(command, cwd=folder, stdin=subprocess.DEVNULL)
-    root, names, peaks_mb = psutil.Process(started.pid), {started.pid: title}, {}
+    root = psutil.Process(started.pid)
+    names = {started.pid: title}
+    peaks_mb = {}
     while not (ended := os.wait4(root.pid, os.WNOHANG))[0]:
         now_mb = {}
         for process in (root, *root.children(recursive=True)):

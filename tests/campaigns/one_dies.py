@@ -33,8 +33,12 @@ from tests.yardstick.rows import SCENARIOS
 
 FLOORS = "jackals_floor12", "jackals_narrow31"
 SCENES = 20
-DIES_S, HELD_S, LONGEST_S, SPARE_S = 3.0, 3.0, 35.0, 8.0
-STEP_S, STEP_M = 0.1, 0.5
+DIES_S = 3.0
+HELD_S = 3.0
+LONGEST_S = 35.0
+SPARE_S = 8.0
+STEP_S = 0.1
+STEP_M = 0.5
 
 
 class Outcome(NamedTuple):
@@ -51,8 +55,10 @@ class Floor:
         self.file = SCENARIOS / f"{name}.toml"
         self.scenario, self.ground = read_with_map(self.file)
         ready = prepare(self.file, lambda _: None, (self.scenario, self.ground))
-        self.radio, self.roadmap = ready.casting.truth.coverage(ready.mission), ready.casting.roadmap
-        self.base, self.spots = np.array(self.roadmap.team.base_position), self.roadmap.destinations
+        self.radio = ready.casting.truth.coverage(ready.mission)
+        self.roadmap = ready.casting.roadmap
+        self.base = np.array(self.roadmap.team.base_position)
+        self.spots = self.roadmap.destinations
         posts = self.roadmap.graph.positions
         radios = [self.base, *posts[self.margins_db(self.base, posts) >= GOOD_DB]]
         self.is_in_reach = np.max([self.margins_db(one, self.spots.places) for one in radios], axis=0) >= GOOD_DB
@@ -94,14 +100,17 @@ def simulate_scene(number: int) -> Outcome:
     """Run one scene, until contact has held for some seconds."""
     floor = load_floor(FLOORS[number // 2 % len(FLOORS)])
     path, (inner, outer, person) = floor.deploy(np.random.default_rng(number))
-    path, scenario = [(x, y) for x, y in path.tolist()], floor.scenario
+    path = [(x, y) for x, y in path.tolist()]
+    scenario = floor.scenario
     come, goal = (path + path[:person:-1], path[3]) if number % 5 == 4 else (path[:person], path[-1])
     scenario = structs.replace(
         scenario,
         agent=structs.replace(scenario.agent, start=path[person], behaviour="script", goals=(goal,)),
         robots=structs.replace(scenario.robots, starts=(path[inner], path[outer])),
     )
-    ready, breaks_s, walks_s = prepare(floor.file, lambda _: None, (scenario, floor.ground)), [], []
+    ready = prepare(floor.file, lambda _: None, (scenario, floor.ground))
+    breaks_s = []
+    walks_s = []
 
     def remember_way(*arguments):
         way = WayCome(*arguments)

@@ -70,17 +70,23 @@ class Outcome(NamedTuple):
 
 def draw_scenario(chance: Random, floors: Sequence[str], folder: Path) -> tuple[str, str]:
     """The text of a scenario, and some words on it."""
-    name, profile, count = chance.choice(floors), chance.choice([None, *PROFILES]), chance.randint(1, 4)
+    name = chance.choice(floors)
+    profile = chance.choice([None, *PROFILES])
+    count = chance.randint(1, 4)
     if name in BUILDINGS:
         BUILDINGS[name]().save(file := folder / f"{name}.json")
         name = str(file)
-    links, wall_db, floor = chance.choice(["radio", "radio", "sight"]), chance.randint(5, 25), Environment.load(name)
+    links = chance.choice(["radio", "radio", "sight"])
+    wall_db = chance.randint(5, 25)
+    floor = Environment.load(name)
     ground = floor if floor.building is None else floor.layers[0]
-    room, (x0, y0, x1, y1) = ground.polygon.buffer(-0.9), ground.bounds
+    room = ground.polygon.buffer(-0.9)
+    x0, y0, x1, y1 = ground.bounds
     climbs, has_barometer = (floor.building is not None and chance.random() < 0.5 for _ in range(2))
     profile = None if climbs else profile  # all profiles have wheels
     for _ in range(10_000):
-        base, angle = (round(chance.uniform(x0, x1), 2), round(chance.uniform(y0, y1), 2)), chance.uniform(0, math.tau)
+        base = (round(chance.uniform(x0, x1), 2), round(chance.uniform(y0, y1), 2))
+        angle = chance.uniform(0, math.tau)
         start = round(base[0] + 2.0 * math.cos(angle), 2), round(base[1] + 2.0 * math.sin(angle), 2)
         if room.contains(shapely.LineString([base, start])):
             break
@@ -104,9 +110,11 @@ robots.{f'profile = "{profile}"' if profile else 'body = "differential"'}
     else:
         text += 'radio.model = "sight"\n'
     if climbs:
-        text, what = f"{text}robots.climbs = true\n", f"{what}, climbing"
+        text = f"{text}robots.climbs = true\n"
+        what = f"{what}, climbing"
     if has_barometer:
-        text, what = f"{text}agent.barometer = true\n", f"{what}, barometer"
+        text = f"{text}agent.barometer = true\n"
+        what = f"{what}, barometer"
     if floor.building is None and chance.random() < 0.3:
         with suppress(ValueError):  # a small floor has no room for it
             furnished = furnish(floor, [base, start], chance.randrange(1000), closes=False, on_legs=8)
@@ -120,12 +128,14 @@ robots.{f'profile = "{profile}"' if profile else 'body = "differential"'}
 def run_mission(
     seed: int, floors: Sequence[str] = (), duration_s: float = DURATION_S, pictures: Path | None = None
 ) -> Outcome:
-    chance, floors = Random(seed), floors or ([*BUILDINGS] if seed % 7 == 6 else MAPS)
+    chance = Random(seed)
+    floors = floors or ([*BUILDINGS] if seed % 7 == 6 else MAPS)
     with tempfile.TemporaryDirectory() as folder:
         for left in reversed(range(DRAWS)):
             text, what = draw_scenario(chance, floors, Path(folder))
             if seed % 5 >= 3:
-                text, what = f"{text}agent.steps = true\n", f"{what}, steps"
+                text = f"{text}agent.steps = true\n"
+                what = f"{what}, steps"
             (file := Path(folder, "ordinary.toml")).write_text(text, encoding="utf-8")
             try:
                 ready = prepare(file, lambda _: None)
@@ -137,7 +147,8 @@ def run_mission(
 
 
 def judge_mission(ready, seed: int, duration_s: float, what: str = "", pictures: Path | None = None) -> Outcome:
-    seen, plan = MissionRecorder(), ready.environment
+    seen = MissionRecorder()
+    plan = ready.environment
     trace = simulate(ready.mission, plan, recorder=seen, seed=seed, duration_s=duration_s, casting=ready.casting)
     metrics = measure(trace, plan)
     if pictures is not None:
@@ -153,13 +164,15 @@ def main() -> int:
     parser.add_argument("--first", type=int, default=0, help="the first seed")
     parser.add_argument("--pictures", type=Path, help="a folder for the tracks of each mission")
     options = parser.parse_args()
-    floors, found = [str(one.resolve()) for one in options.floors], []
+    floors = [str(one.resolve()) for one in options.floors]
+    found = []
     seeds = range(options.first, options.first + options.missions)
     outcomes = run_seeds(lambda seed: run_mission(seed, floors, pictures=options.pictures), seeds)
     for seed, one in zip(seeds, outcomes, strict=True):
         print(f"{seed}: {one.what}: {100 * one.contact:.1f} %", *one.problems, sep="\n    ", flush=True)
         found.append(one)
-    goals, given_up = sum(one.goals for one in found), sum(one.given_up for one in found)
+    goals = sum(one.goals for one in found)
+    given_up = sum(one.given_up for one in found)
     broken = sum(bool(one.problems) for one in found)
     print(
         f"{100 * mean(one.contact for one in found):.1f} % in contact. {broken} of {len(found)} missions broke a rule."

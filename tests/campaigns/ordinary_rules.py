@@ -21,12 +21,14 @@ from launcher.simulate.evaluation.progress import WalkRecorder
 from planning.building_limits import CLIMB_M_S, STAIRS_M_S
 from planning.paths.geodesic import GeodesicMap
 
-BREAK_S, WAITS_S = 20.0, 30.0
+BREAK_S = 20.0
+WAITS_S = 30.0
 
 BACK_AFTER_S = 5.0
 """The way back is measured so long after a break began. Whoever goes on beyond that gets no more time."""
 
-PROMISE_S, DRIVES_M = 3.0, 0.2
+PROMISE_S = 3.0
+DRIVES_M = 0.2
 """Some robot has to drive so far within this time before or after a promise."""
 
 ELSEWHERE_M = 5.0
@@ -37,7 +39,8 @@ class MissionRecorder(WalkRecorder):
 
     def __init__(self):
         super().__init__()
-        self.promises_s, self._promises = [], False
+        self.promises_s = []
+        self._promises = False
 
     def record(self, time_s, peer, record):
         super().record(time_s, peer, record)
@@ -85,15 +88,18 @@ def find_broken_rules(trace, metrics, seen: MissionRecorder) -> Iterator[str]:
 
 def count_goals(trace, ready, seen: MissionRecorder) -> tuple[int, int]:
     """How many goals that the robots could cover the person has done with, and how many of those they gave up."""
-    links, legs = TrueLinks(trace, ready.environment), seen.ended
-    base, posts = ready.mission.base_station.start, ready.casting.roadmap.graph.positions
+    links = TrueLinks(trace, ready.environment)
+    legs = seen.ended
+    base = ready.mission.base_station.start
+    posts = ready.casting.roadmap.graph.positions
     if (plan := ready.environment).building is not None:
         floor = plan.without_lifts()
         paths = GeodesicMap(floor if any(one.climbs for one in trace.trails) else floor.without_flights())
         posts = posts[paths.environment.contains(posts)]
         posts = posts[np.isfinite(paths.lengths(paths.nearest(base), posts))]
     posts = np.vstack([base, posts[links.floor.contains(posts)]])
-    linked, is_joined = links.among(posts), np.arange(len(posts)) == 0
+    linked = links.among(posts)
+    is_joined = np.arange(len(posts)) == 0
     for _ in ready.mission.robots:
         is_joined = linked[is_joined].any(axis=0)
     covered = [leg for leg in legs if links.direct(posts[is_joined], np.tile(leg.goal, (is_joined.sum(), 1))).any()]

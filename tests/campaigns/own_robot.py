@@ -52,10 +52,8 @@ def run_team(folder: Path, *, is_signed: bool) -> RunFolder:
         subprocess.run([*SIGHTLINE, "keys", *words, "own.toml"], check=True, **shell)
     signing = [ROOT / "examples" / "with_keys.py", "keys", "agent_driver"] if is_signed else []
     program = [sys.executable, *signing, ROOT / "examples" / "own_robot.py", "--connect", endpoint]
-    run, team = (
-        RunFolder(folder / "runs" / "own"),
-        subprocess.Popen([*SIGHTLINE, "run", "own.toml", "--name", "own"], **shell),
-    )
+    run = RunFolder(folder / "runs" / "own")
+    team = subprocess.Popen([*SIGHTLINE, "run", "own.toml", "--name", "own"], **shell)
     robot = subprocess.Popen([*program, *WAYPOINTS], **shell)
     try:
         while not (run.path / "recordings" / "agent.0.rrd").exists():
@@ -77,7 +75,8 @@ def run_team(folder: Path, *, is_signed: bool) -> RunFolder:
 
 def judge(run: RunFolder) -> dict[str, bool]:
     """Print the times of the events, and say which expectations hold."""
-    records, metrics = read_records(run.recording), json.loads((run.path / "metrics.json").read_text())
+    records = read_records(run.recording)
+    metrics = json.loads((run.path / "metrics.json").read_text())
     tracks = [(at_s, one) for at_s, peer, one in records if peer == "agent" and isinstance(one, Track)]
     gaps = [(before, after) for (before, _), (after, _) in pairwise(tracks) if after > before + 1.0]
     reports = [(at_s, one.body) for at_s, _, one in records if isinstance(one, Told)]

@@ -30,7 +30,8 @@ from tests.figures.table import Table, conclude, judged, percent
 
 FIRST_SEED = 10
 BEGINS_S = 5.0
-PICTURE_S, COMMAND_S = 0.2, 0.1
+PICTURE_S = 0.2
+COMMAND_S = 0.1
 COMMAND_BYTES = 40
 WITHIN_S = 0.4
 MARGIN_DB = 12.0
@@ -109,7 +110,9 @@ def run_mission(case: Case, seed: int, duration_s: float) -> Outcome:
         (file := Path(folder, "pictures.toml")).write_text(SCENARIO.format(talks=json.dumps(case.talks)))
         ready = prepare(file, lambda _: None)
     coverage = ready.casting.truth.coverage(ready.mission)
-    has_leader, margins_db, sent = [], [], {"camera": 0, "drive": 0}
+    has_leader = []
+    margins_db = []
+    sent = {"camera": 0, "drive": 0}
 
     def conduct(team: SimulatedTeam, ends_s: float) -> float:
         hold_robots(team, ready.mission.team)
@@ -140,7 +143,8 @@ def run_mission(case: Case, seed: int, duration_s: float) -> Outcome:
 
 
 def measure_pictures(seeds: range, duration_s: float) -> Table:
-    rows, margins_db = [], []
+    rows = []
+    margins_db = []
     for case in CASES:
         outcomes = [run_mission(case, seed, duration_s) for seed in seeds]
         pictures_s, commands_s, has_leader = (
@@ -150,13 +154,18 @@ def measure_pictures(seeds: range, duration_s: float) -> Table:
         margins_db += [margin_db for one in outcomes for margin_db in one.margins_db]
         in_time = float(np.mean(pictures_s <= WITHIN_S)) if len(pictures_s) else None
         arrived_s = pictures_s[np.isfinite(pictures_s)]
-        rows.append((
-            case.name, percent(in_time), f"{1e3 * np.median(arrived_s):.0f}" if len(arrived_s) else "–",
-            percent(float(np.mean(commands_s <= WITHIN_S))),
-            percent(float(np.mean([one.voice for one in outcomes])) if case.talks else None),
-            percent(float(np.mean([one.airtime for one in outcomes]))), percent(1.0 - float(np.mean(has_leader))),
-            judged("90 %, with a leader", met=in_time >= 0.9 and has_leader.all()) if case.has_aim else "",
-        ))  # fmt: skip
+        rows.append(
+            (
+                case.name,
+                percent(in_time),
+                f"{1e3 * np.median(arrived_s):.0f}" if len(arrived_s) else "–",
+                percent(float(np.mean(commands_s <= WITHIN_S))),
+                percent(float(np.mean([one.voice for one in outcomes])) if case.talks else None),
+                percent(float(np.mean([one.airtime for one in outcomes]))),
+                percent(1.0 - float(np.mean(has_leader))),
+                judged("90 %, with a leader", met=in_time >= 0.9 and has_leader.all()) if case.has_aim else "",
+            )
+        )
     sizes = f"Each row has {len(seeds)} missions with {duration_s:g} s of traffic."
     off_db = max(abs(margin_db - MARGIN_DB) for margin_db in margins_db)
     margins = f"Each hop's margin stayed within {off_db:.2f} dB of {MARGIN_DB:g} dB."

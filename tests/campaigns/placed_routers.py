@@ -38,7 +38,9 @@ from tests.yardstick.rows import SCENARIOS
 from tests.yardstick.without_robots import RADIO_SEEDS, STEP_S, true_radio
 
 FLOORS = ("large21_as_it_is", "large22_as_it_is", "large23")
-ROBOTS, ROUTERS, AIM = 2, 3, 0.97
+ROBOTS = 2
+ROUTERS = 3
+AIM = 0.97
 
 LEG_S = 10.0
 """Most legs take longer, so one further goal for each such time keeps the person walking."""
@@ -75,7 +77,8 @@ def contact_with_routers(air: Coverage, members: np.ndarray, walk: np.ndarray) -
 
 def walk_floor(opened: OpenedScenario, plan: RouterPlan, pictures: Path | None) -> tuple[list[float], tuple[str, ...]]:
     """The shares of `COLUMNS` for one mission, and its failures."""
-    ready, floor = prepare(opened.file, lambda _: None, opened.read), opened.ground.environment
+    ready = prepare(opened.file, lambda _: None, opened.read)
+    floor = opened.ground.environment
     trace = simulate(ready.mission, floor, duration_s=opened.scenario.duration_s, casting=ready.casting)
     metrics = measure(trace, floor)
     if pictures is not None:
@@ -93,7 +96,8 @@ def measure_floors(
     floors: Sequence[str], duration_s: float, pictures: Path | None = None, *, is_measured: bool = False
 ) -> Table:
     """A row for one walk on each floor, and one for their mean."""
-    shares, failures = {}, []
+    shares = {}
+    failures = []
     for floor in floors:
         opened, plan = place_routers(floor, duration_s, is_measured=is_measured)
         shares[floor], failed = walk_floor(opened, plan, pictures)

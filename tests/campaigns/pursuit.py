@@ -50,7 +50,8 @@ class Outcome(NamedTuple):
 
 def run_errands(controller: PurePursuit, profile: str, seed: int, duration_s: float = 60.0) -> Outcome:
     """One mission. The person stands far down the corridor."""
-    chance, Errand.goal = Random(seed), (0.0, -1.0)
+    chance = Random(seed)
+    Errand.goal = (0.0, -1.0)
     with tempfile.TemporaryDirectory() as folder:
         outer, *holes = (ring.coords[:-1] for ring in shapely.get_rings(FLOOR))
         Path(folder, "floor.json").write_text(json.dumps({"outer": outer, "holes": holes}))
@@ -63,7 +64,8 @@ radio = {{ model = "path-loss", links = "radio" }}
 planning = {{ policy = "tests.campaigns.keeping_up.doors:Errand" }}
 """)
         ready = prepare(file, lambda _: None)
-    offs_m, follow = [0.0], HandedPath.follow
+    offs_m = [0.0]
+    follow = HandedPath.follow
 
     def watched(handed, scene, heading_rad):
         if len(handed.rest) > 1 and scene.motion.fastest_m_s:
@@ -71,7 +73,8 @@ planning = {{ policy = "tests.campaigns.keeping_up.doors:Errand" }}
         return follow(handed, scene, heading_rad)
 
     def conduct(team, ends_s):
-        robot, changes_s = team.peers["robot1"], 0.0
+        robot = team.peers["robot1"]
+        changes_s = 0.0
         while (now_s := team.time.now_s) < ends_s:
             if now_s >= changes_s or math.dist(robot.place, Errand.goal) < 0.3:
                 Errand.goal = chance.uniform(-3.0, 4.0), chance.uniform(1.0, 2.7) if Errand.goal[1] < 0.0 else -1.0
@@ -98,7 +101,8 @@ def main() -> int:
     parser.add_argument("--seed", type=int, default=0, help="of the first mission")
     parser.add_argument("--seeds", type=int, default=5, help="the number of missions, of a minute each")
     options = parser.parse_args()
-    controller, has_failed = DEFAULTS if options.defaults else PurePursuit.recommended(), False
+    controller = DEFAULTS if options.defaults else PurePursuit.recommended()
+    has_failed = False
     for seed in range(options.seed, options.seed + options.seeds):
         driven_m, off_m, warnings, failures = run_errands(controller, options.profile, seed)
         print(

@@ -41,9 +41,17 @@ MISSING = f"no walks in {WALKS}: set SIGHTLINE_DATA to the folder that holds dat
 TUNED_ON = ("site1_F4", "site2_F2")
 
 TITLES = (
-    "phone and north", "floor", "tuned on", "walks", "marks", "median error, m", "95th percentile, m",
-    "within the radius, %", "median radius, m", f"radius above {LOST_M:g} m, %",
-)  # fmt: skip
+    "phone and north",
+    "floor",
+    "tuned on",
+    "walks",
+    "marks",
+    "median error, m",
+    "95th percentile, m",
+    "within the radius, %",
+    "median radius, m",
+    f"radius above {LOST_M:g} m, %",
+)
 
 REACH_M = 15.0
 NOISE_M = 0.15
@@ -72,12 +80,16 @@ class OneRadio:
     """Ranges a person who walks straight from mark to mark. Behind walls its ranges are too long, for a while alike."""
 
     def __init__(self, replay: WalkReplay, marks: Floats, seed: int) -> None:
-        self._replay, self._marks, self._seed = replay, marks, seed
-        self._chance, self._excess_m = np.random.default_rng(seed), 0.0
+        self._replay = replay
+        self._marks = marks
+        self._seed = seed
+        self._chance = np.random.default_rng(seed)
+        self._excess_m = 0.0
         self.position = tuple(marks[0, 1:].tolist())
 
     def measure(self, time_s: float) -> Moment:
-        floor, chance = self._replay.floor, self._chance
+        floor = self._replay.floor
+        chance = self._chance
         person = [np.interp(time_s, self._marks[:, 0], column) for column in self._marks[:, 1:].T]
         if chance.random() > 0.7:
             is_hidden = not floor.line_of_sight(*pulled_inside(floor, [self.position, person]))
@@ -134,12 +146,20 @@ def measure_floors(folders: Sequence[Path], seeds: int, conditions: Sequence[Con
         replay = open_floor(folder, has_north=condition.has_north)
 
         misses = track_walks(replay, files, range(seeds), condition.turned_deg)
-        (median_m, high_m), marks = np.quantile(misses.errors_m, (0.5, 0.95)), len(misses.errors_m)
+        median_m, high_m = np.quantile(misses.errors_m, (0.5, 0.95))
+        marks = len(misses.errors_m)
         return (
-            condition.label, f"`{name}`", "yes" if name in TUNED_ON else "no", str(len(files)), str(marks // seeds),
-            f"{median_m:.1f}", f"{high_m:.1f}", f"{100 * misses.held / marks:.0f}",
-            f"{np.median(misses.radii_m):.1f}", f"{100 * np.mean(misses.radii_m > LOST_M):.0f}",
-        )  # fmt: skip
+            condition.label,
+            f"`{name}`",
+            "yes" if name in TUNED_ON else "no",
+            str(len(files)),
+            str(marks // seeds),
+            f"{median_m:.1f}",
+            f"{high_m:.1f}",
+            f"{100 * misses.held / marks:.0f}",
+            f"{np.median(misses.radii_m):.1f}",
+            f"{100 * np.mean(misses.radii_m > LOST_M):.0f}",
+        )
 
     return Table(TITLES, [*run_seeds(measure, range(len(cases)))], [f"The errors are pooled over {seeds} seeds."])
 

@@ -17,7 +17,8 @@ from tests.campaigns.air.team import CORNER
 from tests.figures.live_runs import SIGHTLINE, started
 from tests.figures.table import Table, conclude
 
-FROM_S, UNTIL_S = 8.0, 28.0
+FROM_S = 8.0
+UNTIL_S = 28.0
 
 HOSTS = {"hall": "the router", "robot1": "a robot"}
 TITLES = ("host of", "peer's memory, MB", "peer's load, cores", "with `sightline join`, MB", "with it, cores")
@@ -78,11 +79,14 @@ def measure_hosts(folder: Path) -> Table:
         cores = {one: (processor_s(one) - used_s) / (UNTIL_S - FROM_S) for one, used_s in before_s.items()}
         rows = [
             (
-                HOSTS[peer], f"{memory_mb(host[peer], 'Rss'):.0f}", f"{cores[host[peer]]:.3f}",
-                f"{host_mb([*host.values()]):.0f}", f"{sum(cores[one] for one in host.values()):.3f}",
+                HOSTS[peer],
+                f"{memory_mb(host[peer], 'Rss'):.0f}",
+                f"{cores[host[peer]]:.3f}",
+                f"{host_mb([*host.values()]):.0f}",
+                f"{sum(cores[one] for one in host.values()):.3f}",
             )
             for peer, host in hosts.items()
-        ]  # fmt: skip
+        ]
     return Table(TITLES, rows, [f"This is one run of {UNTIL_S - FROM_S:g} s."])
 
 

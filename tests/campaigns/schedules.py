@@ -72,7 +72,8 @@ def main() -> int:
         for members in options.members:
             radii = np.append(0.0, np.full(members - 1, RADIUS_M))
             outcomes: Counter[str] = Counter()
-            spent, late = [], []
+            spent = []
+            late = []
             for task in draw_tasks(ground, TaskKind(members), options.redeployments, options.seed):
                 paths = geodesics_of(ground, task)
                 began = time.process_time()

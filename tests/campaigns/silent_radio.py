@@ -53,9 +53,13 @@ def run_one(case: Case) -> tuple[Metrics, float]:
         file.write_text("".join((f"[{name}]\n" if name else "") + keys(table) for name, table in tables.items()))
         ready = prepare(file, lambda _: None)
     trace = simulate(
-        ready.mission, ready.environment, duration_s=case.seconds, seed=case.seed, casting=ready.casting,
+        ready.mission,
+        ready.environment,
+        duration_s=case.seconds,
+        seed=case.seed,
+        casting=ready.casting,
         faults=Timetable(faults=ready.scenario.faults),
-    )  # fmt: skip
+    )
     return measure(trace, ready.environment), begins_s + case.silent_s
 
 

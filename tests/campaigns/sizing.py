@@ -127,7 +127,9 @@ class ReplayedMachine:
     cores = 2
 
     def __init__(self, look_up: Callable[[Job[TourResult]], tuple[TourResult, float]]) -> None:
-        self._look_up, self._now_s, self.running = look_up, 0.0, list[_Running]()
+        self._look_up = look_up
+        self._now_s = 0.0
+        self.running = list[_Running]()
 
     def monotonic(self) -> float:
         return self._now_s
@@ -203,7 +205,9 @@ def main(words: Sequence[str] | None = None) -> int:
             parser.error(f"there is no case {case}; choose among {', '.join(CASES)}")
         if not find_map(case).parent.is_dir():
             parser.error(f"{find_map(case).parent} is missing; name the shared data in SIGHTLINE_DATA")
-    kept, references, answers = KeptTours(options.file, simulates=options.simulate), {}, {}
+    kept = KeptTours(options.file, simulates=options.simulate)
+    references = {}
+    answers = {}
     for case in options.cases:
         for seed in [*[None] * (not options.no_reference), *range(options.seeds)]:
             title = f"{case:15} {'reference' if seed is None else f'seed {seed}':10}"
@@ -212,7 +216,8 @@ def main(words: Sequence[str] | None = None) -> int:
                 if seed is None:
                     for team in find_reference(case, kept):
                         teams.append(team)  # noqa: PERF402
-                    robots, told = name_team(teams), ""
+                    robots = name_team(teams)
+                    told = ""
                     references |= {} if robots is None else {case: robots}
                 else:
                     answer = replay_search(case, seed, kept, options.time)

@@ -39,16 +39,23 @@ class KeptTours:
     """Looks tours up in a file of JSON lines, and adds those that it lacks if ``simulates``."""
 
     def __init__(self, file: Path, *, simulates: bool) -> None:
-        self._file, self._simulates = file, simulates
+        self._file = file
+        self._simulates = simulates
         lines = msgspec.json.Decoder(KeptTour).decode_lines(file.read_bytes() if file.exists() else b"")
         self._kept = {
             (one.case, one.seed, one.route, one.victim, one.result.robots, one.result.tour): one for one in lines
         }
 
     def get(
-        self, case: str, seed: int, robots: int, tour: int, routes: Mapping[str, TourRoute], victim: str,
+        self,
+        case: str,
+        seed: int,
+        robots: int,
+        tour: int,
+        routes: Mapping[str, TourRoute],
+        victim: str,
         prepare: Callable[[], Preparation],
-    ) -> KeptTour:  # fmt: skip
+    ) -> KeptTour:
         """The tour as ``run_tour`` makes it. ``prepare`` is called only to simulate it.
 
         Raises:

@@ -33,7 +33,8 @@ PERIOD_US = 10_000
 WEIGHT = 3
 """Beside other programs of this host, which a robot's computer would not have to run."""
 
-PAUSED_S, PAUSE_S = 4.0, 3.0
+PAUSED_S = 4.0
+PAUSE_S = 3.0
 TAKEOVER = f'[[faults]]\nkind = "pause"\nwho = "base"\nat_s = {PAUSED_S}\nfor_s = {PAUSE_S}\n'
 SPARE = "seconds left of the last command: "
 
@@ -45,7 +46,8 @@ TITLES = (
 
 def launch() -> None:
     """Be ``sightline``, with peers that log how much was left of each command to move when the next one came."""
-    drive, expires_s = PeerShell._drive, None
+    drive = PeerShell._drive
+    expires_s = None
 
     def timed(shell: PeerShell, command: Drive, decided_s: float) -> None:
         nonlocal expires_s
@@ -117,16 +119,24 @@ def measure_team(scenario: str, share: float, folder: Path) -> Table:
         remedy = "run this as root, with a share of at least 0.1"
         raise MissingInput(f"no control group can be made ({problem}); {remedy}") from problem
     metrics, spare_s = run_team(scenario, share, folder)
-    terms, plans, late_s = metrics["reigns"], metrics["planning"], [-one for one in spare_s if one < 0.0]
+    terms = metrics["reigns"]
+    plans = metrics["planning"]
+    late_s = [-one for one in spare_s if one < 0.0]
     for term in terms:
         print(f"{term['leader']} led from {term['from_s']:.1f} to {term['until_s']:.1f} s.", flush=True)
     ended = [one for one in terms if one["until_s"] < metrics["duration_s"] - LEASE_S]
     lost = sum(one["leader"] != "base" or not PAUSED_S < one["until_s"] < PAUSED_S + PAUSE_S for one in ended)
     planning = (str(plans["count"]), f"{plans['median_s']:.2f}", f"{plans['max_s']:.2f}") if plans else ("0", "–", "–")
     row = (
-        f"{share:g}", str(len(spare_s)), str(len(late_s)), f"{max(late_s, default=0.0):.2f}", *planning, str(lost),
-        str(count_lapses(folder)), judged("nothing late or lost", met=bool(spare_s) and not (lost or late_s)),
-    )  # fmt: skip
+        f"{share:g}",
+        str(len(spare_s)),
+        str(len(late_s)),
+        f"{max(late_s, default=0.0):.2f}",
+        *planning,
+        str(lost),
+        str(count_lapses(folder)),
+        judged("nothing late or lost", met=bool(spare_s) and not (lost or late_s)),
+    )
     note = (
         f"This is one run of {metrics['duration_s']:.0f} s, on cores like those of a {2.0 * host.speed:.1f} GHz Xeon. "
         f"Other programs took {host.busy:.1f} cores."

@@ -85,7 +85,8 @@ class Outcome(NamedTuple):
 
 def write_tour(folder: Path, name: str, seed: int, *, barometer: bool, robots: int = 4) -> Path:
     """The scenario of a tour. The building is read once into the folder."""
-    site, plan = SITES[name], folder / f"{name}.json"
+    site = SITES[name]
+    plan = folder / f"{name}.json"
     if not plan.is_file():
         is_scenario = site.file.suffix == ".toml"
         (read_with_map(site.file)[1].environment if is_scenario else read_map(Path(f"{site.file}#all"))).save(plan)
@@ -119,9 +120,13 @@ pose_noise_m = 0.02
 
 def _draw_goals(free: Environment, start: tuple[float, float], chance: np.random.Generator) -> list[list]:
     """Places on the storeys that can be reached, each on another storey than the one before."""
-    building, places, paths = free.building, draw_places(free, chance, 500), GeodesicMap(free)
+    building = free.building
+    places = draw_places(free, chance, 500)
+    paths = GeodesicMap(free)
     places = places[np.isfinite(paths.lengths(paths.nearest(start), places))]
-    layers, storey, goals = building.layers_of(places), 0, []
+    layers = building.layers_of(places)
+    storey = 0
+    goals = []
     for _ in range(12):
         storey = int(chance.choice([one for one in np.unique(layers) if storey != one < len(building.storeys)]))
         x, y = building.in_frame(chance.choice(places[layers == storey]).tolist())
@@ -139,7 +144,8 @@ def play(file: Path, duration_s: float) -> Outcome:
 def tell(one: Outcome) -> str:
     limits = Counter(state.driving.limit for states in one.trace.steered.values() for _, state in states)
     bound = ", ".join(f"{name} {count / limits.total():.0%}" for name, count in limits.most_common() if name)
-    breaks_s, estimate = [round(each.lasted_s, 1) for each in one.metrics.chain_breaks], one.metrics.estimate
+    breaks_s = [round(each.lasted_s, 1) for each in one.metrics.chain_breaks]
+    estimate = one.metrics.estimate
     return (
         f"{one.name}: in contact {one.contact:.1%} ({one.staying:.0%} with robots that stay), breaks {breaks_s} s; "
         f"longest hold {one.longest_hold_s:.0f} s; "
@@ -157,7 +163,8 @@ def draw(outcomes: Sequence[Outcome], file: Path) -> None:
     for one, (heights, above) in zip(outcomes, rows, strict=True):
         building = one.building
         for number, trail in enumerate(one.trace.trails):
-            colour, lift_m = "red" if trail.role == "tracked_agent" else None, 0.12 * number
+            colour = "red" if trail.role == "tracked_agent" else None
+            lift_m = 0.12 * number
             heights.plot(trail.times_s, building.elevations_m(trail.positions) + lift_m, color=colour, label=trail.peer)
             above.plot(*np.array([building.in_frame(place) for place in trail.positions]).T, color=colour)
             for time_s, state in one.trace.steered.get(trail.peer, ())[::3]:
@@ -180,7 +187,8 @@ def main() -> int:
     parser.add_argument("--no-barometer", action="store_true")
     parser.add_argument("--picture", type=Path, help="draw the tours into this file")
     parser.add_argument("--folder", type=Path, help="keep the buildings and the scenarios here, and use them again")
-    options, outcomes = parser.parse_args(), []
+    options = parser.parse_args()
+    outcomes = []
     names = options.buildings or [*SITES][:3]
     if missing := [name for name in names if name not in SITES or not SITES[name].file.is_file()]:
         parser.error(f"no such building: {', '.join(missing)}; set SIGHTLINE_DATA to the folder that has the real ones")

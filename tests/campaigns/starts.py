@@ -22,7 +22,8 @@ from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 KINDS = {"disc": "", "differential": 'body = "differential"'} | {name: f'profile = "{name}"' for name in PROFILES}
 """The lines of ``[robots]`` besides the count. The first has the defaults."""
 
-LEFT_M, JAMMED = 0.3, 0.5
+LEFT_M = 0.3
+JAMMED = 0.5
 """A robot that has driven so far has left its start. A team is jammed if it waits for itself this share of its time."""
 
 

@@ -61,7 +61,8 @@ def count_optimisation(folder: Path) -> Iterator[Count]:
             last_s = -np.inf
             for time_s in 1e-9 * feet[1:, 0][np.diff(foot) > 0]:
                 if time_s > last_s + BOUNCE_S:
-                    true, last_s = true + 1, time_s
+                    true = true + 1
+                    last_s = time_s
         yield Count(walk.name.split("_")[3].lower(), count_steps(table[:, 0], table[:, 2:5]), true)
 
 

@@ -65,7 +65,8 @@ def list_cases(model: str, number: int) -> list[Case]:
     """Walks with evenly spaced losses of the walls, on the floors in turn."""
     walls_db = np.linspace(5.0, 20.0, number).round(1).tolist()
     # Under the traced radio, the radios are as stated, so that only the walls differ.
-    better_db, floors = 4.0 * (model != "traced"), [*FLOORS] * number
+    better_db = 4.0 * (model != "traced")
+    floors = [*FLOORS] * number
     return [Case(floors[row], one, -82.0 - better_db * (row % 3), row, model) for row, one in enumerate(walls_db)]
 
 
@@ -90,7 +91,8 @@ def survey_case(case: Case, folder: Path, *, is_whole: bool = False) -> Survey:
     """Walk a case, and survey it."""
     router = ChainReach(open_case(case, folder)).plan_routers().place(0, 1).members[-1].tolist()
     opened = open_case(case, folder, routers=f"hall.position = {router}")
-    scenario, floor = opened.scenario, opened.ground.environment
+    scenario = opened.scenario
+    floor = opened.ground.environment
     if is_whole:
         ready = prepare(opened.file, lambda _: None, opened.read)
         return survey_building(ready.mission, floor, simulate(ready.mission, floor, casting=ready.casting))
@@ -101,13 +103,17 @@ def survey_case(case: Case, folder: Path, *, is_whole: bool = False) -> Survey:
 
 def measure_walls(cases: list[Case], folder: Path, *, is_whole: bool) -> Table:
     """A row for each walk under the formula. A survey that cannot tell misses both aims."""
-    rows, near, honest = [], 0, 0
+    rows = []
+    near = 0
+    honest = 0
     for case in cases:
         survey = survey_case(case, folder, is_whole=is_whole)
         found = f"cannot tell ({survey.lack})"
         if (known := survey.known) is not None:
-            found, error_db = f"{known.wall_db:.1f} ± {known.wall_doubt_db:.1f}", abs(known.wall_db - case.wall_db)
-            near, honest = near + (error_db <= 3.0), honest + (error_db <= 2.0 * known.wall_doubt_db)
+            found = f"{known.wall_db:.1f} ± {known.wall_doubt_db:.1f}"
+            error_db = abs(known.wall_db - case.wall_db)
+            near = near + (error_db <= 3.0)
+            honest = honest + (error_db <= 2.0 * known.wall_doubt_db)
         heard = survey.sensitivity and f"{'≤ ' * (not survey.sensitivity.breaks)}{survey.sensitivity.dbm:g}"
         north = "yes" if case.seed % 2 else "no"
         rows.append((case.floor, north, f"{case.wall_db:g}", found, f"{case.sensitivity_dbm:g}", heard or "–"))
@@ -142,7 +148,8 @@ def _place(opened: OpenedScenario) -> RouterPlan:
 
 def measure_coverage(cases: list[Case], folder: Path, *, is_whole: bool) -> Table:
     """A row for each walk under the traced radio."""
-    rows, gains = [], []
+    rows = []
+    gains = []
     for case in cases:
         survey = survey_case(case, folder, is_whole=is_whole)
         (few, before), (many, after) = compare_placing(case, survey, folder)

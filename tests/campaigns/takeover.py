@@ -117,9 +117,13 @@ def run(folder: Path, name: str, faults: Sequence[Fault], duration_s: float, see
     (folder / f"{name}-faults.toml").write_text(write_timetable(Timetable(faults=tuple(faults))))
     command = [sys.executable, "-m", "launcher.cli", "run", f"{name}.toml", "--chaos", f"{name}-faults.toml"]
     done = subprocess.run(
-        [*command, "--name", name], cwd=folder, env=environment_of(ROOT), capture_output=True,
-        text=True, check=False,
-    )  # fmt: skip
+        [*command, "--name", name],
+        cwd=folder,
+        env=environment_of(ROOT),
+        capture_output=True,
+        text=True,
+        check=False,
+    )
     (folder / f"{name}.txt").write_text(done.stdout + done.stderr)
     if done.returncode not in (0, 1):
         raise RuntimeError(f"the run did not take place:\n{done.stdout[-2000:]}{done.stderr[-2000:]}")

@@ -41,7 +41,8 @@ class Tour:
     @property
     def touches(self) -> list[str]:
         """A sentence for each robot that has driven into a person or a teammate."""
-        mission, found = self.mission, []
+        mission = self.mission
+        found = []
         radii_m = {one.name: mission.build_of(one.name).robot_radius_m for one in mission.robots}
         others = radii_m | {name: one.radius_m for name, one in mission.person_traits.items()}
         for robot, other in ((robot, other) for robot in radii_m for other in others if other != robot):
@@ -73,7 +74,8 @@ def run_tour(mission: Mission, casting: Casting, duration_s: float | None = None
         name: [tracks[min(row, len(tracks) - 1)][1] for row in range(len(times_s))]
         for name, tracks in trace.steered.items()
     }
-    links, contact = brief(mission).radio.nominal_links(casting.truth.floor), []
+    links = brief(mission).radio.nominal_links(casting.truth.floor)
+    contact = []
     for row in range(len(times_s)):
         team = np.array([places[name][row] for name in mission.voters.voters])
         labels = component_labels(links.add_routers(links.matrix(team), team, team))

@@ -32,19 +32,22 @@ MARKS = {"person": "red", "ground": "black", "walls": "gold", "lease": "magenta"
 
 def run_one(what: tuple[Path, int, float | None]) -> Toured:
     """The tour of a scenario with a seed so much higher than its own, for a duration."""
-    (file, more, duration_s), begun_s = what, time.process_time()
+    file, more, duration_s = what
+    begun_s = time.process_time()
     scenario, ground = read_with_map(file)
     scenario = structs.replace(scenario, planning=structs.replace(scenario.planning, motion="steering"))
     ready = prepare(file, lambda _: None, (scenario, ground))
     tour = run_tour(structs.replace(ready.mission, seed=ready.mission.seed + more), ready.casting, duration_s)
-    name, lengths_s = f"{file.stem}+{more}" if more else file.stem, [lasted_s for _, lasted_s in tour.breaks]
+    name = f"{file.stem}+{more}" if more else file.stem
+    lengths_s = [lasted_s for _, lasted_s in tour.breaks]
     print(f"{name:26} {tour.share:6.1%} {time.process_time() - begun_s:4.0f} s", lengths_s, *tour.touches, flush=True)
     return name, ready.environment, tour
 
 
 def sum_up(tours: Sequence[Tour]) -> str:
     """The figures of some tours in one line."""
-    shares, lengths_s = [one.share for one in tours], [lasted_s for one in tours for _, lasted_s in one.breaks]
+    shares = [one.share for one in tours]
+    lengths_s = [lasted_s for one in tours for _, lasted_s in one.breaks]
     walked_m, driven_m = (sum(one.metres(getattr(one.mission, who)) for one in tours) for who in ("persons", "robots"))
     limits = sum((one.limits for one in tours), Counter())
     bound = ", ".join(f"{name} {count / limits.total():.0%}" for name, count in limits.most_common() if name)
@@ -64,7 +67,8 @@ def draw_breaks(toured: Sequence[Toured], file: Path, count: int = 12, reach_m: 
     for axes, ((at_s, lasted_s), name, floor, tour) in zip(
         figure.subplots(-(-count // 4), 4).flat, breaks, strict=False
     ):
-        rate_hz, person = tour.mission.control_hz, tour.mission.tracked_agent.name
+        rate_hz = tour.mission.control_hz
+        person = tour.mission.tracked_agent.name
         first, row, last = (max(round(rate_hz * s), 0) for s in (at_s - 4.0, at_s, at_s + min(lasted_s, 6.0)))
         for number, ring in enumerate(floor.rings):
             axes.fill(*ring.T, "0.6" if number else "white")

@@ -33,7 +33,8 @@ from tests.agents.peer.recording.test_recorder import rows
 from tests.terminal_text import rows_of
 
 SCENARIOS = Path(launcher.__file__).parent / "scenarios"
-STEP_S, LAG_S = 0.1, 0.6
+STEP_S = 0.1
+LAG_S = 0.6
 ANCHOR = GeographicAnchor(latitude_deg=0.0, longitude_deg=0.0)
 HOLDS = {"in contact": True, "no contact": False}
 
@@ -49,8 +50,10 @@ def places_in(text: str) -> str:
 
 def watch(file: Path, duration_s: float | None = None) -> Shown:
     """What each view of a scenario has shown."""
-    ready, shown = prepare(file, lambda _: None), defaultdict(list)
-    mission, floor = ready.mission, ready.environment
+    ready = prepare(file, lambda _: None)
+    shown = defaultdict(list)
+    mission = ready.mission
+    floor = ready.environment
     labels = {name: name if mission.crew else "person" for name in mission.person_traits}
 
     def conduct(team, until_s):
@@ -71,7 +74,8 @@ def watch(file: Path, duration_s: float | None = None) -> Shown:
             events = map(fromstring, describe_status(status, mission, ANCHOR, 0.0, (), floor.building))
             marks = {event.get("uid"): event for event in events}
             for person in (one for one in status.persons if one.state != "outside" and one.contact is not None):
-                contact, where = f"the contact with {person.name}", f"where {person.name} is"
+                contact = f"the contact with {person.name}"
+                where = f"where {person.name} is"
                 holds = person.contact.holds if mission.crew else HOLDS.get(panel["Contact"][:10].lower())
                 shown[contact, "terminal"].append((now_s, holds))
                 if (mark := marks.get(uid_of(mission, person.name))) is not None:
@@ -98,7 +102,8 @@ def watch(file: Path, duration_s: float | None = None) -> Shown:
 
         answers = lane("/published/where", "TextDocument:text")
         for row, (name, label) in enumerate(labels.items()):
-            contact, truth = f"the contact with {name}", f"the true contact with {name}"
+            contact = f"the contact with {name}"
+            truth = f"the true contact with {name}"
             shown[contact, "console"] = [(one.time_s, one.persons[name].holds) for one in contacts.frames]
             shown[contact, "recording"] = [(at_s, HOLDS.get(one)) for at_s, one in lane(f"/published/contact/{label}")]
             shown[f"where {name} is", "recording"] = [
@@ -146,7 +151,8 @@ def main() -> None:
         file.stem for file in sorted(SCENARIOS.glob("*.toml")) if file.stem != "lab"
     ]  # its kits need a live run
     parser.add_argument("scenarios", nargs="*", default=packaged)
-    names, found = parser.parse_args().scenarios, 0
+    names = parser.parse_args().scenarios
+    found = 0
     with ProcessPoolExecutor() as pool:
         for name, (compared, contradictions) in zip(names, pool.map(play, names), strict=True):
             print(

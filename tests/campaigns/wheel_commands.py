@@ -16,7 +16,9 @@ TURNS_RAD_S = 0.3
 @contextmanager
 def record_commands():
     """Yields a dictionary that gets each body's list of speeds (m/s) and turning rates (rad/s). A stop is (0, 0)."""
-    told, turn_wheels, follow = defaultdict(list), DifferentialDriver.turn_wheels, DifferentialDriver.follow
+    told = defaultdict(list)
+    turn_wheels = DifferentialDriver.turn_wheels
+    follow = DifferentialDriver.follow
 
     def note_wheels(body, speed_m_s, turning_rad_s, for_s):
         told[body].append((speed_m_s, turning_rad_s))

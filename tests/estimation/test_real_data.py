@@ -41,14 +41,16 @@ def test_plaza_beacons() -> None:
         rows = np.array([(t, z) for t, b, z in ranges if b == beacon])
         anchors = positions(path, rows[:, 0])
         samples[beacon] = anchors, rows[:, 1], np.hypot(*(anchors - xy).T)
-    centers, areas = [], []
+    centers = []
+    areas = []
     for beacon, xy in beacons.items():
         # Scale and offset from the *other* beacons.
         z = np.concatenate([samples[other][1] for other in beacons if other != beacon])
         truth = np.concatenate([samples[other][2] for other in beacons if other != beacon])
         scale, offset = np.linalg.lstsq(np.column_stack([z, np.ones_like(z)]), truth, rcond=None)[0]
         anchors, measured, _ = samples[beacon]
-        f, tight = RangeFilter(), TightSet()
+        f = RangeFilter()
+        tight = TightSet()
         for passing in range(5):
             for anchor, z_m in zip(anchors, scale * measured + offset, strict=True):
                 f.measure(anchor, z_m, 2.0)
@@ -77,7 +79,10 @@ class Trolley:
 
     def follow(self, held: RangeFilter | TightSet) -> tuple[list[int], float, float]:
         """Ranges after which it is outside; RMSE and median area (every ninth: all anchors) after the first fifth."""
-        lost, errors, areas, before = [], [], [], self.times[0]
+        lost = []
+        errors = []
+        areas = []
+        before = self.times[0]
         for i, (t, anchor, z) in enumerate(zip(self.times, self.anchors, self.ranges, strict=True)):
             held.predict(TROLLEY_SPEED_M_S * (t - before))
             held.measure(anchor, z, TROLLEY_BOUND_M)

@@ -87,7 +87,8 @@ def run_chaos(case: ChaosCase, *, keep: bool = True) -> Verdict:
         case: which mission.
         keep: the history.
     """
-    (mission, casting), timetable = _cast(case), case.timetable
+    mission, casting = _cast(case)
+    timetable = case.timetable
     history: list[Record] = []
 
     went_back: set[str] = set()
@@ -111,7 +112,8 @@ def run_chaos(case: ChaosCase, *, keep: bool = True) -> Verdict:
     way_back_s = WAY_BACK_S if case.walls else 0.0
     recovery = RecoveryRules(mission, team, full_disks=full_disks, way_back_s=way_back_s)
     contact = None if case.goal is None else ContactRules(mission, team, casting.environment.polygon)
-    broken, ends_s = None, case.ends_s or case.duration_s
+    broken = None
+    ends_s = case.ends_s or case.duration_s
     try:
         while team.time.now_s < ends_s and (contact is None or math.isnan(contact.healed_after_s)):
             team.time.run_until(ends_s if contact is None else min(team.time.now_s + 1.0, ends_s))

@@ -183,7 +183,8 @@ def draw_case(
     sizes = range(robots[0], robots[1] + 1)
     (count,) = chance.choices(sizes, SIZES[: len(sizes)])
     ends_s = float(min(duration_s[0] + int(chance.expovariate(1.0 / MORE_S)), duration_s[1]))
-    retreat_after_s, planning_period_s = chance.choice(RETREATS_AFTER_S), chance.choice(PLANNING_PERIODS_S)
+    retreat_after_s = chance.choice(RETREATS_AFTER_S)
+    planning_period_s = chance.choice(PLANNING_PERIODS_S)
     voters = ("base", *robot_names(count))
     loses_disks = chance.random() < 0.15
     faults: list[Fault] = []
@@ -206,9 +207,13 @@ def draw_case(
         faults = [fault for fault in faults if not isinstance(fault, Kill | Pause)]
     faults = sorted(faults + bleeds, key=lambda fault: fault.at_s)
     return ChaosCase(
-        seed=seed, robots=count, duration_s=ends_s, retreat_after_s=retreat_after_s,
-        planning_period_s=planning_period_s, faults=tuple(faults),
-    )  # fmt: skip
+        seed=seed,
+        robots=count,
+        duration_s=ends_s,
+        retreat_after_s=retreat_after_s,
+        planning_period_s=planning_period_s,
+        faults=tuple(faults),
+    )
 
 
 def draw_ranged_case(seed: int, robots: tuple[int, int] = (3, 7), duration_s: tuple[int, int] = (30, 60)) -> ChaosCase:
@@ -238,7 +243,8 @@ def draw_cut_case(seed: int, robots: tuple[int, int] = (3, 5), duration_s: float
     names = robot_names(chance.randint(*robots))
     faults: list[Fault] = []
     if chance.random() < 0.5:
-        share, mean_s = chance.choice((0.05, 0.2, 0.4)), chance.choice((0.01, 0.1, 0.3))
+        share = chance.choice((0.05, 0.2, 0.4))
+        mean_s = chance.choice((0.01, 0.1, 0.3))
         faults.append(Loss(at_s=0.0, for_s=duration_s - QUIET_S, share=share, burst=chance.choice((1.0, 5.0))))
         faults.append(Delay(at_s=0.0, for_s=duration_s - QUIET_S, mean_s=mean_s))
     at_s = chance.uniform(3.0, 7.0)
@@ -249,9 +255,13 @@ def draw_cut_case(seed: int, robots: tuple[int, int] = (3, 5), duration_s: float
         faults.append(Partition(at_s=_round(at_s), for_s=_round(for_s), group=group, noticed_after_s=noticed_after_s))
         at_s += for_s + chance.uniform(2.0, 4.0)
     return ChaosCase(
-        seed=seed, robots=len(names), duration_s=duration_s, retreat_after_s=chance.choice(RETREATS_AFTER_S),
-        planning_period_s=chance.choice(PLANNING_PERIODS_S), faults=tuple(faults),
-    )  # fmt: skip
+        seed=seed,
+        robots=len(names),
+        duration_s=duration_s,
+        retreat_after_s=chance.choice(RETREATS_AFTER_S),
+        planning_period_s=chance.choice(PLANNING_PERIODS_S),
+        faults=tuple(faults),
+    )
 
 
 def hamper(case: ChaosCase) -> ChaosCase:
@@ -259,7 +269,8 @@ def hamper(case: ChaosCase) -> ChaosCase:
     chance = Random(f"{case.seed}/bodies")
     faults = list(case.faults)
     for _ in range(chance.randint(1, 3)):
-        who, at_s = chance.choice(robot_names(case.robots)), _round(chance.uniform(2.0, case.duration_s - QUIET_S))
+        who = chance.choice(robot_names(case.robots))
+        at_s = _round(chance.uniform(2.0, case.duration_s - QUIET_S))
         for_s = None if chance.random() < 0.3 else _round(min(chance.uniform(1.0, 15.0), case.duration_s - at_s))
         if chance.random() < 0.5:
             faults.append(Stuck(at_s=at_s, for_s=for_s, who=who))
@@ -336,9 +347,16 @@ def draw_fault(chance: Random, voters: Sequence[str], at_s: float, for_s: float,
             mean_s = chance.choice((0.01, 0.1, 0.5, 1.5))
             spikes, spike_s = chance.choice(((0.0, 0.0), (0.05, 1.0), (0.2, 3.0)))
             return Delay(
-                at_s=at_s, for_s=for_s, speakers=speakers, hearers=hearers, mean_s=mean_s, tail=chance.choice(tails),
-                spikes=spikes, spike_s=spike_s, overtaking=chance.random() < 0.5,
-            )  # fmt: skip
+                at_s=at_s,
+                for_s=for_s,
+                speakers=speakers,
+                hearers=hearers,
+                mean_s=mean_s,
+                tail=chance.choice(tails),
+                spikes=spikes,
+                spike_s=spike_s,
+                overtaking=chance.random() < 0.5,
+            )
         case "duplicate":
             return Duplicate(at_s=at_s, for_s=for_s, speakers=speakers, hearers=hearers, share=share)
         case "corrupt":

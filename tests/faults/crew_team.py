@@ -26,16 +26,22 @@ def draw_crew_case(
     seed: int, robots: tuple[int, int] = (3, MOST_ROBOTS), duration_s: tuple[int, int] = (25, 35), persons: int = 0
 ) -> ChaosCase:
     """Faults of all kinds, with so many persons or else two to four; most fleets are mixed, and some have batteries."""
-    chance, case = Random(f"{seed}/crew"), draw_case(seed, robots, duration_s, clocks=False)
+    chance = Random(f"{seed}/crew")
+    case = draw_case(seed, robots, duration_s, clocks=False)
     persons = persons or chance.choices((2, 3, 4), (5, 2, 1))[0]
     faults = tuple(
         structs.replace(fault, who=chance.choice(_names(persons))) if getattr(fault, "who", "") == "agent" else fault
         for fault in case.faults
     )
     return structs.replace(
-        case, map=chance.choice(MAPS), persons=persons, mixed=chance.random() < 0.7, batteries=chance.random() < 0.5,
-        steers=True, faults=faults,
-    )  # fmt: skip
+        case,
+        map=chance.choice(MAPS),
+        persons=persons,
+        mixed=chance.random() < 0.7,
+        batteries=chance.random() < 0.5,
+        steers=True,
+        faults=faults,
+    )
 
 
 def draw_steered_case(seed: int) -> ChaosCase:
@@ -62,12 +68,16 @@ def draw_full_case(seed: int) -> ChaosCase:
     Only teams with scanners get things and bystanders, since no other robot can see them.
     """
     chance = Random(f"{seed}/full")
-    has_storeys, persons = chance.random() < 0.4, chance.choices((1, 2, 3), (5, 3, 1))[0]
+    has_storeys = chance.random() < 0.4
+    persons = chance.choices((1, 2, 3), (5, 3, 1))[0]
     case = draw_crew_case(seed, (2, 4 if has_storeys else MOST_ROBOTS), (34, 42) if has_storeys else (26, 34), persons)
     case = structs.replace(
-        case, map=HOUSE if has_storeys else case.map, walls=chance.random() < 0.4, scanners=chance.random() < 0.8,
+        case,
+        map=HOUSE if has_storeys else case.map,
+        walls=chance.random() < 0.4,
+        scanners=chance.random() < 0.8,
         tag=chance.choice((None, None, "helmet", "body")),
-    )  # fmt: skip
+    )
     if case.scanners:
         case = furnish(case, _starts(case)) if chance.random() < 0.5 else case
         case = structs.replace(case, bystanders=chance.choice((0, 1, 3, 4)))
@@ -81,7 +91,8 @@ def crew_mission(case: ChaosCase) -> Mission:
 
 def _on_one_floor(case: ChaosCase) -> Mission:
     """What all peers know. The traits of persons and robots follow from the seed and their names."""
-    names, robots = _names(case.persons), robot_names(case.robots)
+    names = _names(case.persons)
+    robots = robot_names(case.robots)
     base, *starts = _starts(case)
     roster = (
         RosterEntry(name="base", role="base_station", start=base),
@@ -130,18 +141,21 @@ def _draw_person(chance: Random, name: str) -> PersonTraits:
 def _draw_build(chance: Random, case: ChaosCase) -> RobotBuild:
     """Batteries are so small, and so unevenly charged, that robots are relieved within a short mission."""
     build = RobotBuild(robot_radius_m=RADIUS_M, robot_speed_m_s=1.2)
-    radius_m, speed_m_s, has_wheels = (
-        chance.choice((0.15, 0.2, 0.3)),
-        chance.choice((0.4, 0.8, 1.4)),
-        chance.random() < 0.5,
-    )
+    radius_m = chance.choice((0.15, 0.2, 0.3))
+    speed_m_s = chance.choice((0.4, 0.8, 1.4))
+    has_wheels = chance.random() < 0.5
     if case.mixed:
         build = RobotBuild(robot_radius_m=radius_m, robot_speed_m_s=speed_m_s, ranges=chance.random() < 0.85)
     if case.mixed and has_wheels:
         build = structs.replace(
-            build, body="differential", tracking_error_m=OFF_M, braking_s=braking_s(speed_m_s),
-            braking_m=braking_m(speed_m_s), pose_error_m=0.04, pose_noise_m=0.02,
-        )  # fmt: skip
+            build,
+            body="differential",
+            tracking_error_m=OFF_M,
+            braking_s=braking_s(speed_m_s),
+            braking_m=braking_m(speed_m_s),
+            pose_error_m=0.04,
+            pose_noise_m=0.02,
+        )
     if case.batteries:
         build = structs.replace(build, battery_s=90.0, charge_s=15.0, charge=chance.choice((0.15, 0.4, 1.0)))
     return structs.replace(build, scanner=case.has_scanners)

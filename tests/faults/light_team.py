@@ -70,7 +70,8 @@ ROOM: Final = OpenRoom()
 
 def draw_walls(seed: int) -> tuple[tuple[Point, ...], ...]:
     """Walls between some of the lanes, never where robots start: who drives there hears others round their ends."""
-    chance, walls = Random(f"{seed}/walls"), []
+    chance = Random(f"{seed}/walls")
+    walls = []
     for place in range(1, 9):
         if chance.random() < 0.7:
             west = chance.uniform(2.0, 8.0)
@@ -97,7 +98,8 @@ class LightPlanner:
     """
 
     def __init__(self, mission: Mission, berth_m: float = BERTH_M) -> None:
-        self._base, self._agent = mission.base_station, mission.tracked_agent.name
+        self._base = mission.base_station
+        self._agent = mission.tracked_agent.name
         self._speed_m_s = mission.robot_speed_m_s
         self._berth_m = berth_m
         self._stage_m = Random(f"{mission.seed}/stages").choice(STAGES_M)
@@ -139,9 +141,12 @@ class LightPlanner:
             placements.append(Placement(robot=name, position=(place_m, robots[name][1]), spare=spare))
         names = (self._base.name, *chain, *([self._agent] if len(chain) == needed else []))
         return Plan(
-            placements=tuple(placements), edges=tuple(pairwise(names)), cost=float(needed), relays_needed=needed,
+            placements=tuple(placements),
+            edges=tuple(pairwise(names)),
+            cost=float(needed),
+            relays_needed=needed,
             why=ChainReason(agent=(agent_m, self._base.start[1])),
-        )  # fmt: skip
+        )
 
     def _move(
         self, starts: Mapping[str, Point], goals: Mapping[str, Point], lost: Mapping[str, NDArray[np.float64]]
@@ -160,7 +165,8 @@ class LightPlanner:
     def _way(self, name: str, start: Point, goal: Point, stages: int) -> MemberWay:
         marks = range(stages + 1) if start != goal else (0,) * (stages + 1)
         shares = [mark / stages for mark in dict.fromkeys(marks)]
-        (ax, ay), (bx, by) = start, goal
+        ax, ay = start
+        bx, by = goal
         waypoints = [(ax + share * (bx - ax), ay + share * (by - ay)) for share in shares]
         waypoints[-1] = goal if start != goal else start
         radius_m = 0.0 if name == self._base.name else self._berth_m

@@ -20,9 +20,14 @@ def _case(
     retreat_after_s: float = 10.0,
 ) -> ChaosCase:
     return ChaosCase(
-        seed=seed, robots=robots, duration_s=duration_s, ends_s=ends_s, announces=announces,
-        retreat_after_s=retreat_after_s, faults=faults,
-    )  # fmt: skip
+        seed=seed,
+        robots=robots,
+        duration_s=duration_s,
+        ends_s=ends_s,
+        announces=announces,
+        retreat_after_s=retreat_after_s,
+        faults=faults,
+    )
 
 
 VOTERS = ("base", "robot1", "robot2")

@@ -39,7 +39,8 @@ def draw_profile_case(seed: int, duration_s: tuple[int, int] = (40, 60)) -> Chao
     Most missions keep only a share of the faults, because a team that is never left alone hardly drives.
     """
     chance = Random(f"{seed}/profile")
-    count, share = chance.randint(2, 4), chance.choice((0.25, 0.5, 1.0))
+    count = chance.randint(2, 4)
+    share = chance.choice((0.25, 0.5, 1.0))
     case = draw_case(seed, (count, count), duration_s, clocks=False)
     faults = [fault for fault in case.faults if chance.random() < share]
     if chance.random() < 0.5:
@@ -49,10 +50,17 @@ def draw_profile_case(seed: int, duration_s: tuple[int, int] = (40, 60)) -> Chao
     # No other floor has room for four Go2 at its base station.
     floors = {"jackal": JACKALS_FLOORS, "go2": ("floor12_as_it_is",)}.get(profile, tuple(STARTS))
     case = structs.replace(
-        case, profile=profile, map=chance.choice(floors),
-        steers=True, scanners=True, walls=True, announces=False, tag=chance.choice(("helmet", "body")),
-        bystanders=chance.choice((0, 0, 2)), faults=tuple(sorted(faults, key=lambda fault: fault.at_s)),
-    )  # fmt: skip
+        case,
+        profile=profile,
+        map=chance.choice(floors),
+        steers=True,
+        scanners=True,
+        walls=True,
+        announces=False,
+        tag=chance.choice(("helmet", "body")),
+        bystanders=chance.choice((0, 0, 2)),
+        faults=tuple(sorted(faults, key=lambda fault: fault.at_s)),
+    )
     return hamper(case) if chance.random() < 0.25 else case
 
 
@@ -61,9 +69,11 @@ def cast_profile_team(case: ChaosCase) -> tuple[Mission, Casting]:
 
     With an odd seed, each Go2 has an added lidar.
     """
-    chance, (base, start) = Random(f"{case.seed}/scenario"), STARTS[case.map]
+    chance = Random(f"{case.seed}/scenario")
+    base, start = STARTS[case.map]
     is_go2 = case.profile == "go2"
-    base, lidar = GO2_BASE if is_go2 else base, ", scan_reach_m = 20" * (is_go2 and case.seed % 2)
+    base = GO2_BASE if is_go2 else base
+    lidar = ", scan_reach_m = 20" * (is_go2 and case.seed % 2)
     with tempfile.TemporaryDirectory() as folder:
         (file := Path(folder, "team.toml")).write_text(f"""\
 map = '{FLOOR12.with_stem(case.map)}'

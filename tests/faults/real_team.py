@@ -77,8 +77,10 @@ def furnish(case: ChaosCase, starts: tuple[Point, ...]) -> ChaosCase:
 
 def _draw_thing(chance: Random, near: Point, duration_s: float) -> Thing:
     """A screen as wide as a double door, a cart, or the leg of a table."""
-    (width_m, depth_m), angle = chance.choice(((2.5, 0.1), (0.9, 0.6), (0.06, 0.06))), chance.uniform(0.0, math.pi)
-    x, y = near[0] + chance.uniform(-5.0, 5.0), near[1] + chance.uniform(-5.0, 5.0)
+    width_m, depth_m = chance.choice(((2.5, 0.1), (0.9, 0.6), (0.06, 0.06)))
+    angle = chance.uniform(0.0, math.pi)
+    x = near[0] + chance.uniform(-5.0, 5.0)
+    y = near[1] + chance.uniform(-5.0, 5.0)
     box = affinity.rotate(shapely.box(x, y, x + width_m, y + depth_m), angle, use_radians=True)
     from_s = chance.choice((0.0, round(chance.uniform(1.0, duration_s - QUIET_S), 1)))
     return Thing(
@@ -96,9 +98,13 @@ def real_mission(case: ChaosCase) -> Mission:
         return mission
     speed_m_s = mission.robot_speed_m_s
     return structs.replace(
-        mission, body="differential", tracking_error_m=OFF_M, braking_s=braking_s(speed_m_s),
-        braking_m=braking_m(speed_m_s), **POSES,
-    )  # fmt: skip
+        mission,
+        body="differential",
+        tracking_error_m=OFF_M,
+        braking_s=braking_s(speed_m_s),
+        braking_m=braking_m(speed_m_s),
+        **POSES,
+    )
 
 
 def _exact_mission(case: ChaosCase) -> Mission:
@@ -166,7 +172,8 @@ def _planner(name: str, *, inexact: bool) -> DeploymentPlanner:
 @cache
 def start_places(name: str, radius_m: float, count: int = 2 + MOST_ROBOTS) -> tuple[Point, ...]:
     """Of base station, agent and robots: in sight of the first, and none in another's way."""
-    environment, chance = load_environment(name), Random(name)
+    environment = load_environment(name)
+    chance = Random(name)
     free = environment.inflated(radius_m)
     if isinstance(free, BuildingFloor):
         free = free.without_lifts().without_flights(radius_m).layers[0]

@@ -32,7 +32,8 @@ def shrink(case: ChaosCase, run: Callable[[ChaosCase], Verdict], most_runs: int 
     verdict = run(case)
     if verdict.broken is None:
         raise ValueError("the case breaks no rule: there is nothing to shrink")
-    rule, runs = verdict.broken.rule, 0
+    rule = verdict.broken.rule
+    runs = 0
     case = _ending(case, verdict)
 
     def breaks(smaller: ChaosCase) -> ChaosCase | None:
@@ -51,10 +52,12 @@ def shrink(case: ChaosCase, run: Callable[[ChaosCase], Verdict], most_runs: int 
             if runs >= most_runs:
                 break
             if (found := breaks(smaller)) is not None:
-                case, progress = found, True
+                case = found
+                progress = True
                 break
         if not progress and parts < len(case.faults):
-            parts, progress = min(2 * parts, len(case.faults)), True
+            parts = min(2 * parts, len(case.faults))
+            progress = True
     return case
 
 

@@ -23,8 +23,10 @@ GOAL_M: Final = (7.0, 15.0)
 def draw_split_case(seed: int) -> ChaosCase:
     """Splits in plain sight, faults of all kinds, and one or two robots that fail for good. Then the person stands."""
     chance = Random(f"{seed}/split")
-    count, name = chance.randint(3, MOST_ROBOTS), chance.choice(MAPS)
-    robots, voters = robot_names(count), ("base", *robot_names(count))
+    count = chance.randint(3, MOST_ROBOTS)
+    name = chance.choice(MAPS)
+    robots = robot_names(count)
+    voters = ("base", *robot_names(count))
     faults: list[Fault] = []
     at_s = chance.uniform(2.0, 5.0)
     while (for_s := min(chance.uniform(2.0, 9.0), FAULTS_UNTIL_S - at_s)) > 1.0:
@@ -41,10 +43,18 @@ def draw_split_case(seed: int) -> ChaosCase:
         for who in chance.sample(robots, chance.choice((1, 1, 2)) if count > 3 else 1)
     ]
     case = ChaosCase(
-        seed=seed, robots=count, duration_s=150.0, map=name, steers=True, scanners=True, walls=chance.random() < 0.6,
-        inexact=chance.random() < 0.3, announces=chance.random() < 0.3, planning_period_s=0.5,
+        seed=seed,
+        robots=count,
+        duration_s=150.0,
+        map=name,
+        steers=True,
+        scanners=True,
+        walls=chance.random() < 0.6,
+        inexact=chance.random() < 0.3,
+        announces=chance.random() < 0.3,
+        planning_period_s=0.5,
         faults=tuple(sorted(faults, key=lambda fault: fault.at_s)),
-    )  # fmt: skip
+    )
     return structs.replace(case, goal=_draw_goal(chance, load_environment(name), start_places(name, 0.4)[0]))
 
 

@@ -131,7 +131,8 @@ def test_robots_that_steer_themselves_retreat_and_break_no_rule(seed: int, ends_
 
 def test_a_robot_reports_each_step_although_its_heartbeats_fall_between_them(monkeypatch):
     """Otherwise a robot that leads grants ground which it has let go of in secret."""
-    steps, steer = [], SteeredRobot.steer
+    steps = []
+    steer = SteeredRobot.steer
 
     def note(robot, woken, now_s):
         steps.append(steer(robot, woken, now_s))
@@ -181,7 +182,8 @@ def test_a_ring_and_a_passer_by_who_is_driven_into_break_rules() -> None:
 
 def test_the_rule_on_persons_blames_a_robot_only_if_it_drives() -> None:
     def meet(mover: str) -> None:
-        looks, mission = [], make_mission((5.0, 5.0), (0.0, 0.0), [(0.45, 0.0)])
+        looks = []
+        mission = make_mission((5.0, 5.0), (0.0, 0.0), [(0.45, 0.0)])
         peers = {entry.name: SimpleNamespace(place=entry.start, heading_rad=0.0) for entry in mission.roster}
         time = SimpleNamespace(now_s=0.0, call_at=lambda _, look: looks.append(look))
         PersonRules(mission, SimpleNamespace(peers=peers, time=time))

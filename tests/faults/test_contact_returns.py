@@ -31,7 +31,8 @@ def test_the_drive_is_that_of_the_last_robot_to_arrive():
 
 def test_no_chain_is_left_to_one_robot_or_to_robots_that_the_dead_shut_in():
     assert drive_s(RING, [(7.0, 1.0)]) == math.inf
-    south, across_the_east = [(7.0, 1.0), (8.0, 1.5)], [(x, 6.0) for x in (14.0, 14.75, 15.5)]
+    south = [(7.0, 1.0), (8.0, 1.5)]
+    across_the_east = [(x, 6.0) for x in (14.0, 14.75, 15.5)]
     wide_door = {"outer": RING["outer"], "holes": DOOR["holes"]}
     assert drive_s(wide_door, south, across_the_east) < math.inf
     assert drive_s(wide_door, south, [*across_the_east, (0.85, 6.0)]) == math.inf

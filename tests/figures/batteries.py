@@ -17,7 +17,9 @@ from tests.figures.table import Size, Table, judged, percent
 
 TITLES = ("batteries", "robots", "in contact, %", "longest break, s", "returns to charge", "least charge, %", "aim")
 
-DURATION_S, BATTERY_S, CHARGE_S = 1200.0, 360.0, 180.0
+DURATION_S = 1200.0
+BATTERY_S = 360.0
+CHARGE_S = 180.0
 
 
 class BatteryListener:
@@ -41,27 +43,41 @@ class BatteryListener:
 
 
 def measure(size: Size, folder: Path) -> Table:
-    duration_s, file = size.seconds(DURATION_S), folder / "scenario.toml"
+    duration_s = size.seconds(DURATION_S)
+    file = folder / "scenario.toml"
     file.write_text(text := field_conditions("office", *STARTS["office"]))
     relays = prepare(file, lambda _: None).casting.roadmap.most_relays_needed()
-    robots, rows, failures, contacts = 2 * relays + 1, [], [], []
+    robots = 2 * relays + 1
+    rows = []
+    failures = []
+    contacts = []
     charge = 0.5 + 0.5 * duration_s / DURATION_S  # so that a shortened mission has reliefs, too
     for keys in ("", f"battery_s = {BATTERY_S}\ncharge_s = {CHARGE_S}\ncharge = {charge}\n"):
         file.write_text(text.replace("count = 6\n", f"count = {robots}\n{keys}"))
-        prepared, listener = prepare(file, lambda _: None), BatteryListener()
+        prepared = prepare(file, lambda _: None)
+        listener = BatteryListener()
         trace = simulate(
-            prepared.mission, prepared.environment, recorder=listener, seed=FIRST_SEED, duration_s=duration_s,
+            prepared.mission,
+            prepared.environment,
+            recorder=listener,
+            seed=FIRST_SEED,
+            duration_s=duration_s,
             casting=prepared.casting,
-        )  # fmt: skip
+        )
         metrics = measure_mission(trace, prepared.environment)
         contacts.append(counted_shares(metrics)[0].chain_connected)
         longest_s = max((one.lasted_s for one in metrics.chain_breaks), default=0.0)
         met = contacts[-1] >= contacts[0] - 0.01 and listener.least_charge > 0.0
         own = str(listener.returns), percent(listener.least_charge), judged("within 1 point, none empty", met=met)
-        rows.append((
-            f"{BATTERY_S:g} s, charged in {CHARGE_S:g} s" if keys else "endless", str(robots), percent(contacts[-1]),
-            f"{longest_s:.1f}", *(own if keys else ("–", "–", "")),
-        ))  # fmt: skip
+        rows.append(
+            (
+                f"{BATTERY_S:g} s, charged in {CHARGE_S:g} s" if keys else "endless",
+                str(robots),
+                percent(contacts[-1]),
+                f"{longest_s:.1f}",
+                *(own if keys else ("–", "–", "")),
+            )
+        )
         failures += (f"{rows[-1][0]}: {failure}" for failure in metrics.failures)
     notes = [
         f"One pair of missions of {duration_s:g} s on `office`, with seed {FIRST_SEED}.",

@@ -93,13 +93,19 @@ def make_rows(size: Size, folder: Path) -> list[Row]:
 
 
 def cells(row: Row, found: Sequence[Outcome]) -> tuple[str, ...]:
-    contacts, pace = [one.contact for one in found], mean(one.pace for one in found)
+    contacts = [one.contact for one in found]
+    pace = mean(one.pace for one in found)
     delays_s = [sighting.delay_s for one in found for sighting in one.sightings]
-    aims, beside, cost, delay, never = [], "–", "–", "–", "–"
+    aims = []
+    beside = "–"
+    cost = "–"
+    delay = "–"
+    never = "–"
     if paired := [one for one in found if one.paired_contact is not None]:
         differences = [one.contact - one.paired_contact for one in paired]
         ratio = sum(one.processor_s for one in paired) / sum(one.paired_processor_s for one in paired)
-        beside, cost = with_interval(differences, "+"), f"{ratio:.2f}"
+        beside = with_interval(differences, "+")
+        cost = f"{ratio:.2f}"
         aims += [judged("3 points", met=mean(differences) >= -0.03), judged("1.5 times", met=ratio <= 1.5)]
     if row.contact is not None:
         aims.append(judged(f"{100 * row.contact:g} %", met=mean(contacts) >= row.contact))
@@ -112,10 +118,20 @@ def cells(row: Row, found: Sequence[Outcome]) -> tuple[str, ...]:
         aims.append(judged(f"{row.delay_s:g} s", met=delay_s <= row.delay_s))
     touches = ", ".join(str(sum(kind)) for kind in zip(*(one.touches for one in found), strict=True))
     return (
-        row.name, str(len(found)), with_interval(contacts), beside, percent(pace), touches,
-        f"{max(one.hold_up_s for one in found):.1f}", delay, never, str(sum(len(one.ghosts) for one in found)),
-        cost, f"{max(one.bytes_per_s for one in found) / 1000:.2f}", "; ".join(aims),
-    )  # fmt: skip
+        row.name,
+        str(len(found)),
+        with_interval(contacts),
+        beside,
+        percent(pace),
+        touches,
+        f"{max(one.hold_up_s for one in found):.1f}",
+        delay,
+        never,
+        str(sum(len(one.ghosts) for one in found)),
+        cost,
+        f"{max(one.bytes_per_s for one in found) / 1000:.2f}",
+        "; ".join(aims),
+    )
 
 
 def common_aims(found: Sequence[Outcome]) -> list[str]:

@@ -42,12 +42,15 @@ class Outcome:
 def run_case(case: Case, seed: int, duration_s: float) -> Outcome:
     prepared = case.scanning
     trace, processor_s, map_bytes = run_mission(prepared, seed, duration_s)
-    metrics, floor = measure(trace, prepared.environment), prepared.true_floor.polygon
+    metrics = measure(trace, prepared.environment)
+    floor = prepared.true_floor.polygon
     views = TrueViews(Truth.of(trace, floor, prepared.casting.truth.bystanders(seed)))
     things = list(views.truth.things)
     if prepared.scenario.map is not None:
         things += unplanned_things(prepared.environment.polygon, floor)
-    failures, paired_contact, paired_s = list(metrics.failures), None, None
+    failures = list(metrics.failures)
+    paired_contact = None
+    paired_s = None
     if case.knowing is not None:
         paired_trace, paired_s, _ = run_mission(case.knowing, seed, duration_s)
         paired = measure(paired_trace, case.knowing.environment)
@@ -86,6 +89,8 @@ def run_mission(prepared: Preparation, seed: int, duration_s: float) -> tuple[Mi
         team.time.run_until(ends_s)
         return ends_s
 
-    mission, casting, began_s = prepared.mission, prepared.casting, time.process_time()
+    mission = prepared.mission
+    casting = prepared.casting
+    began_s = time.process_time()
     trace = simulate(mission, prepared.environment, seed=seed, duration_s=duration_s, casting=casting, conduct=conduct)
     return trace, time.process_time() - began_s, sum(sizes)

@@ -78,7 +78,8 @@ def in_office(folder: Path) -> Case:
 
 
 def in_hospital(folder: Path) -> Case:
-    truth, plan = folder / "hospital_as_it_is.json", Environment.load(HOSPITAL, IN_HOSPITAL[0])
+    truth = folder / "hospital_as_it_is.json"
+    plan = Environment.load(HOSPITAL, IN_HOSPITAL[0])
     furnish(plan, IN_HOSPITAL, FURNISHING_SEED, closes=False, within_m=HOSPITAL_BOXES_WITHIN_M).save(truth)
     return Case(_prepared(_scanning(_team(HOSPITAL, IN_HOSPITAL, robots=8, heeds=False), truth), folder))
 

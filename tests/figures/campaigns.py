@@ -82,7 +82,8 @@ def gazebo(size: Size, folder: Path) -> Table:
     """The campaign runs in a network of its own, and hands its table over in a file."""
     if not Path(os.environ.get("SIGHTLINE_GAZEBO") or Path(sys.prefix, "gazebo")).is_dir():
         raise MissingInput("Gazebo is not installed; run `make gazebo` once, or set SIGHTLINE_GAZEBO")
-    home, file = ROOT / "tests" / "campaigns" / "gazebo", folder / "table.json"
+    home = ROOT / "tests" / "campaigns" / "gazebo"
+    file = folder / "table.json"
     options = ["--pace=0.15", f"--runs={size.count(5)}", f"--duration={size.seconds(30.0)}", f"--table={file}"]
     ended = subprocess.run([home / "run.sh", sys.prefix, home / "doors.toml", *options], cwd=ROOT, check=False)
     if not file.exists():

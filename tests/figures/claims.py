@@ -20,7 +20,8 @@ class Listener:
     """A recorder that keeps what operators are told."""
 
     def __init__(self):
-        self.chains, self.alarms = [], []
+        self.chains = []
+        self.alarms = []
 
     def record(self, time_s, _peer, record):
         if isinstance(record, Told) and isinstance(record.body, ChainReport):

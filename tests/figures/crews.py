@@ -21,7 +21,9 @@ TITLES = (
 )  # fmt: skip
 
 PERSON_STARTS = ((4.5, 10.5), (4.5, 11.5))
-TOUR, HEEDS, PAIRED = 'behaviour = "tour"\n', 'behaviour = "tour"\nheeds = true\n', 'stays_with = "person1"\n'
+TOUR = 'behaviour = "tour"\n'
+HEEDS = 'behaviour = "tour"\nheeds = true\n'
+PAIRED = 'stays_with = "person1"\n'
 
 ROWS = {
     "one": ((TOUR,), 2, 5, None),
@@ -56,9 +58,13 @@ def run_missions(file: Path, count: int, duration_s: float):
 
         began_s = time.process_time()
         trace = simulate(
-            prepared.mission, prepared.environment, seed=seed, duration_s=duration_s, casting=prepared.casting,
+            prepared.mission,
+            prepared.environment,
+            seed=seed,
+            duration_s=duration_s,
+            casting=prepared.casting,
             conduct=conduct,
-        )  # fmt: skip
+        )
         used_s = time.process_time() - began_s
         return measure_mission(trace, prepared.environment), used_s / duration_s, len(published) / duration_s
 
@@ -66,7 +72,11 @@ def run_missions(file: Path, count: int, duration_s: float):
 
 
 def measure(size: Size, folder: Path) -> Table:
-    duration_s, file, rows, failures, alone = size.seconds(60.0), folder / "scenario.toml", [], [], None
+    duration_s = size.seconds(60.0)
+    file = folder / "scenario.toml"
+    rows = []
+    failures = []
+    alone = None
     file.write_text(field_conditions("office", *STARTS["office"]))
     relays = prepare(file, lambda _: None).casting.roadmap.most_relays_needed()
     for name, (persons, multiple, missions, aim) in ROWS.items():
@@ -77,10 +87,18 @@ def measure(size: Size, folder: Path) -> Table:
         if PAIRED in persons:
             verdict = judged("within 2 points of one", met=mean(shares) >= alone - 0.02)
         alone = mean(shares) if alone is None else alone
-        rows.append((
-            name, str(multiple * relays), str(len(shares)), with_interval(shares), percent(min(shares)),
-            f"{mean(used):.2f}", f"{mean(published):.0f}", verdict,
-        ))  # fmt: skip
+        rows.append(
+            (
+                name,
+                str(multiple * relays),
+                str(len(shares)),
+                with_interval(shares),
+                percent(min(shares)),
+                f"{mean(used):.2f}",
+                f"{mean(published):.0f}",
+                verdict,
+            )
+        )
         failures += [failure for metrics in found for failure in metrics.failures]
     notes = [
         f"Missions last {duration_s:g} s, and their seeds begin at {FIRST_SEED}.",

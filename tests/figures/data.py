@@ -21,7 +21,8 @@ from tests.figures.trees import environment_of
 from tests.places import ROOT
 
 BEGINS_S = 8.0
-FRAME_S, FRAME_BYTES = 0.02, 50
+FRAME_S = 0.02
+FRAME_BYTES = 50
 """Opus at 20 kbit/s."""
 
 PICTURE_BYTES = 100_000
@@ -57,7 +58,8 @@ pictures = "bulk"
 
 def measure(size: Size, folder: Path) -> Table:
     (folder / "winding.json").write_text(json.dumps({"outer": [[0, 0], *LOWER, [24, 0], [24, 10], *UPPER, [0, 10]]}))
-    rows, window_s = [], size.seconds(40.0)
+    rows = []
+    window_s = size.seconds(40.0)
     walk = f"goals = [[10.0, 5.0], [22.0, 1.0]]\nstart_after_s = {BEGINS_S}"
     for name, behaviour, goals in (("stands", "goals", ""), ("walks", "script", walk)):
         (folder / "talk.toml").write_text(SCENARIO.format(behaviour=behaviour, goals=goals))
@@ -68,18 +70,26 @@ def measure(size: Size, folder: Path) -> Table:
         median_ms, slow_ms = 1e3 * np.percentile(delays_s, (50, 95))
         links = sorted({len(route) - 1 for route in routes})
         met = slow_ms <= 60.0 and share >= 0.98 and bit_s >= 2e6 and not lost
-        rows.append((
-            name, " to ".join(map(str, dict.fromkeys((links[0], links[-1])))),
-            str(sum(one != other for one, other in pairwise(routes))), percent(share),
-            f"{median_ms:.0f} ({slow_ms:.0f})", f"{1e-6 * bit_s:.1f}", str(lost),
-            judged("60 ms, 98 %, 2 Mbit/s", met=met),
-        ))  # fmt: skip
+        rows.append(
+            (
+                name,
+                " to ".join(map(str, dict.fromkeys((links[0], links[-1])))),
+                str(sum(one != other for one, other in pairwise(routes))),
+                percent(share),
+                f"{median_ms:.0f} ({slow_ms:.0f})",
+                f"{1e-6 * bit_s:.1f}",
+                str(lost),
+                judged("60 ms, 98 %, 2 Mbit/s", met=met),
+            )
+        )
     return Table(TITLES, rows, [f"One run each, measured for {window_s:g} s."])
 
 
 def _talk(run: LiveRun, window_s: float) -> tuple[float, list[float], float, list[tuple[str, ...]]]:
     """The share of frames that arrive and their delays, the rate of bulk, and the route of each second."""
-    delays_s, pictures, routes = [], [], []
+    delays_s = []
+    pictures = []
+    routes = []
 
     def hear(tidings) -> None:
         if isinstance(tidings, Capacity) and tidings.route:
@@ -89,11 +99,15 @@ def _talk(run: LiveRun, window_s: float) -> tuple[float, list[float], float, lis
         elif isinstance(tidings, Datum):
             pictures.append(time.monotonic())
 
-    endpoints, team = {entry["name"]: entry["endpoint"] for entry in run.mission["roster"]}, run.mission["team"]
-    base, person = DataClient(team, "base", endpoints["base"], hear), DataClient(team, "agent", endpoints["agent"], id)
+    endpoints = {entry["name"]: entry["endpoint"] for entry in run.mission["roster"]}
+    team = run.mission["team"]
+    base = DataClient(team, "base", endpoints["base"], hear)
+    person = DataClient(team, "agent", endpoints["agent"], id)
     run.sleep_until(BEGINS_S)
     del routes[:-1]
-    began_s, frames, sent = time.monotonic(), round(window_s / FRAME_S), 0
+    began_s = time.monotonic()
+    frames = round(window_s / FRAME_S)
+    sent = 0
     for frame in range(frames):
         time.sleep(max(began_s + frame * FRAME_S - time.monotonic(), 0.0))
         person.put("voice", struct.pack("d", time.monotonic()).ljust(FRAME_BYTES))

@@ -33,7 +33,8 @@ def measure(size: Size, folder: Path) -> Table:
     if len(cores) < 2:
         raise MissingInput("this process may use only one core; give it two")
     shortened = ["--duration", str(size.seconds(58.0))] if size.scale < 1.0 else []
-    runs, environment = [], environment_of(ROOT)
+    runs = []
+    environment = environment_of(ROOT)
     del environment["SIGHTLINE_REAL_TIME_FACTOR"]
     for count in (*[2] * size.count(RUNS), 1):
         os.sched_setaffinity(0, cores[:count])  # all processes of the run inherit it

@@ -37,7 +37,8 @@ def measure(size: Size, folder: Path) -> Table:
     duration_s = size.seconds(60.0)
     seeds = range(FIRST_SEED, FIRST_SEED + size.count(4))
 
-    rows, failures = [], []
+    rows = []
+    failures = []
     for estimator in ESTIMATORS:
         file = folder / f"{estimator}.toml"
         file.write_text(read_scenario().replace('"ellipsoid"', f'"{estimator}"'))

@@ -26,23 +26,30 @@ def measure(size: Size, folder: Path) -> Table:
     # Without scanners the plan stays wrong, so only what the peers measure can tell of a break.
     heard = f"{on_floor12(scanners=False)}[world]\nmap = '{AS_IT_IS}'\n"
     ranged = heard.replace('[radio]\nmodel = "sight"', "[ranging]\nneeds_sight = true")
-    rows, duration_s = [], size.seconds(60.0)
+    rows = []
+    duration_s = size.seconds(60.0)
     for name, text in (("heard: the radio ends at walls", heard), ("ranged: the radio is ideal", ranged)):
         (folder / "scenario.toml").write_text(text, encoding="utf-8")
         found = run_missions(folder / "scenario.toml", size.count(2), duration_s)
         false_s = max((time_s for claims in found for time_s in claims.false_s), default=0.0)
         alarm_s = max((time_s for claims in found for time_s in claims.alarms_s), default=0.0)
-        rows.append((
-            name, str(sum(len(claims.breaks_s) for claims in found)), f"{false_s:.2f}", f"{alarm_s:.2f}",
-            f"{sum(claims.denied_s for claims in found):.1f}",
-            judged("1 s, 2.5 s", met=false_s <= 1 and alarm_s <= 2.5),
-        ))  # fmt: skip
+        rows.append(
+            (
+                name,
+                str(sum(len(claims.breaks_s) for claims in found)),
+                f"{false_s:.2f}",
+                f"{alarm_s:.2f}",
+                f"{sum(claims.denied_s for claims in found):.1f}",
+                judged("1 s, 2.5 s", met=false_s <= 1 and alarm_s <= 2.5),
+            )
+        )
     return Table(TITLES, rows, [f"Missions in each row: {size.count(2)} of {duration_s:g} s."])
 
 
 def run_missions(file: Path, count: int, duration_s: float) -> list[Claims]:
     prepared = prepare(file, lambda _: None)
-    mission, environment = prepared.mission, prepared.environment
+    mission = prepared.mission
+    environment = prepared.environment
 
     def run(seed: int) -> Claims:
         listener = Listener()

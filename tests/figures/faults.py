@@ -34,12 +34,16 @@ def measure(size: Size, folder: Path) -> Table:
     rows = []
     for kind, (title, _) in KINDS.items():
         some = [result for result in results if result.kind == kind]
-        rows.append((
-            title, str(len(some)), str(sum(len(one.faults) for one in some)),
-            str(sum(bool(one.broken) for one in some)),
-            _median_and_worst([one.led_after_s for one in some]),
-            _median_and_worst([one.planned_after_s for one in some]),
-        ))  # fmt: skip
+        rows.append(
+            (
+                title,
+                str(len(some)),
+                str(sum(len(one.faults) for one in some)),
+                str(sum(bool(one.broken) for one in some)),
+                _median_and_worst([one.led_after_s for one in some]),
+                _median_and_worst([one.planned_after_s for one in some]),
+            )
+        )
     failures = [f"{one.kind} mission {one.seed}: {one.broken}" for one in results if one.broken]
     return Table(TITLES, rows, failures=failures)
 

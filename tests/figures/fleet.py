@@ -20,9 +20,12 @@ TEAMS = {"four robots at 1.5 m/s": (4, ""), "the same, and two at 0.45 m/s": (6,
 
 
 def measure(size: Size, folder: Path) -> Table:
-    duration_s, rows, failures = size.seconds(60.0), [], []
+    duration_s = size.seconds(60.0)
+    rows = []
+    failures = []
     for name, text in {"office": field_conditions("office", *STARTS["office"]), "floor12": on_floor12()}.items():
-        file, cells = folder / f"{name}.toml", {}
+        file = folder / f"{name}.toml"
+        cells = {}
         for team, (robots, tables) in TEAMS.items():
             file.write_text(text + tables, encoding="utf-8")
             floor = read_floor(str(file))

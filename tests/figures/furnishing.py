@@ -64,10 +64,12 @@ def furnish(
     Raises:
         ValueError: the plan has no room for that.
     """
-    chance, base = np.random.default_rng(seed), shapely.Point(starts[0])
+    chance = np.random.default_rng(seed)
+    base = shapely.Point(starts[0])
     barriers = _barriers(plan, _positions(plan, starts[0], CLOSED_WITHIN_M, chance))
     boxes = _boxes(plan, _positions(plan, starts[0], within_m, chance), chance)
-    room, things = _part_at(plan.polygon.buffer(-PASSING_M, 2), base), []
+    room = _part_at(plan.polygon.buffer(-PASSING_M, 2), base)
+    things = []
     for offers, count in ((barriers, int(closes)), (boxes, int(closes) + BOXES)):
         while len(things) < count:
             if (thing := next(offers, None)) is None:

@@ -17,7 +17,8 @@ from tests.places import SHARED
 
 FOLDER = SHARED / "data" / "scans"
 
-UPDATE_M, UPDATE_RAD = 0.25, 0.2
+UPDATE_M = 0.25
+UPDATE_RAD = 0.2
 """As AMCL does, the localiser corrects the odometry only after so much motion."""
 
 
@@ -28,11 +29,13 @@ def read_arrays(name):
 
 def make_log(arrays, no_echo=None, *, stamped_last=False) -> LaserLog:
     """The log in which each scan arrives as its sweep ends. ``no_echo`` replaces all ranges without an echo."""
-    fields, mm = json.loads(str(arrays["about"]))["message"], arrays["ranges_mm"]
+    fields = json.loads(str(arrays["about"]))["message"]
+    mm = arrays["ranges_mm"]
     ranges_m = np.select([mm == 65535, mm == 65534, mm == 65533], [np.inf, np.nan, -np.inf], mm / 1000)
     if no_echo is not None:
         ranges_m[~((ranges_m >= fields["range_min"]) & (ranges_m <= fields["range_max"]))] = no_echo
-    late_s, scans = 0.0 if stamped_last else fields["time_increment"] * mm.shape[1], []
+    late_s = 0.0 if stamped_last else fields["time_increment"] * mm.shape[1]
+    scans = []
     for stamp_s, row in zip(arrays["stamps_s"].tolist(), ranges_m, strict=True):
         header = SimpleNamespace(stamp=SimpleNamespace(sec=stamp_s, nanosec=0))
         scans.append(LoggedScan(stamp_s + late_s, SimpleNamespace(header=header, ranges=row, **fields)))
@@ -40,19 +43,23 @@ def make_log(arrays, no_echo=None, *, stamped_last=False) -> LaserLog:
 
 
 def _localise(arrays):
-    odometry, stamps_s, last = arrays["odometry"], arrays["stamps_s"], None
+    odometry = arrays["odometry"]
+    stamps_s = arrays["stamps_s"]
+    last = None
     for stamp_s, *driven in odometry[odometry[:, 0] <= stamps_s[-1]].tolist():
         row = np.searchsorted(stamps_s, stamp_s)
         then = _between(stamps_s[row], odometry)
         if last is None or math.dist(then[:2], last[:2]) > UPDATE_M or abs(then[2] - last[2]) > UPDATE_RAD:
-            last, frame = then, composed(arrays["poses"][row].tolist(), inverted(then.tolist()))
+            last = then
+            frame = composed(arrays["poses"][row].tolist(), inverted(then.tolist()))
         yield LoggedPose(stamp_s, stamp_s, tuple(driven), frame)
 
 
 def make_plan(arrays, folder) -> Environment | None:
     if "grid" not in arrays:
         return None
-    (x, y, cell_m), file = arrays["grid_origin"], folder / "map.yaml"
+    x, y, cell_m = arrays["grid_origin"]
+    file = folder / "map.yaml"
     Image.fromarray(arrays["grid"]).save(folder / "map.pgm")
     thresholds = "negate: 0\noccupied_thresh: 0.65\nfree_thresh: 0.196\n"
     file.write_text(f"image: map.pgm\nresolution: {cell_m}\norigin: [{x}, {y}, 0]\n{thresholds}")
@@ -61,7 +68,8 @@ def make_plan(arrays, folder) -> Environment | None:
 
 def find_walks(arrays):
     """The labels joined into tracks (n, 3) of time, x and y in the map, and smoothed over five labels."""
-    unnamed, named = [], defaultdict(list)
+    unnamed = []
+    named = defaultdict(list)
     for row, name, x, y in arrays["people"]:
         time_s = arrays["stamps_s"][int(row)]
         place = carried(composed(arrays["poses"][int(row)], arrays["mount"]), (x, y))
@@ -77,7 +85,8 @@ def walkers_at(walks, time_s):
     """The number, the position and the speed of each labelled person."""
     for number, walk in enumerate(walks):
         if walk[0, 0] <= time_s <= walk[-1, 0]:
-            from_s, to_s = max(time_s - 0.25, walk[0, 0]), min(time_s + 0.25, walk[-1, 0])
+            from_s = max(time_s - 0.25, walk[0, 0])
+            to_s = min(time_s + 0.25, walk[-1, 0])
             walked_m = math.dist(_between(from_s, walk), _between(to_s, walk))
             yield number, _between(time_s, walk), walked_m / (to_s - from_s)
 

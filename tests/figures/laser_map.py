@@ -20,14 +20,16 @@ def read_laser_map(building: Path, containing: Point, folder: Path) -> Environme
     """The floor around a position in the only layer of the only level. What the laser did not see is solid."""
     (level,) = yaml.safe_load(building.read_text(encoding="utf-8"))["levels"].values()
     (layer,) = level["layers"].values()
-    placed, grid = layer["transform"], folder / "laser_map.yaml"
+    placed = layer["transform"]
+    grid = folder / "laser_map.yaml"
     with Image.open(building.parent / layer["filename"]) as image:
         image.save(folder / "laser_map.png")
         rows = image.height
     keys = {"image": "laser_map.png", "resolution": placed["scale"], "origin": [0, 0, 0], "negate": 0}
     grid.write_text(yaml.safe_dump(keys | {"occupied_thresh": 0.65, "free_thresh": 0.196}), encoding="utf-8")
     # The layer is turned about its upper left corner, and the y of its translation points down.
-    cos, sin = math.cos(placed["yaw"]), math.sin(placed["yaw"])
+    cos = math.cos(placed["yaw"])
+    sin = math.sin(placed["yaw"])
     turn = np.array([[cos, sin], [-sin, cos]])
     corner = np.array([0.0, rows * placed["scale"]])
     shift = np.array([placed["translation_x"], -placed["translation_y"]])

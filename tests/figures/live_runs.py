@@ -68,9 +68,14 @@ def started(command: Sequence[str], folder: Path, environment: Mapping[str, str]
     output = folder / "output.txt"
     with output.open("wb") as stream:
         process = subprocess.Popen(
-            command, cwd=folder, env=environment, stdin=subprocess.DEVNULL, stdout=stream, stderr=stream,
+            command,
+            cwd=folder,
+            env=environment,
+            stdin=subprocess.DEVNULL,
+            stdout=stream,
+            stderr=stream,
             start_new_session=True,
-        )  # fmt: skip
+        )
     try:
         deadline_s = time.monotonic() + PATIENCE_S
         while not latest.exists():

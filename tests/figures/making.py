@@ -50,7 +50,8 @@ def make_tables(measurements: Mapping[str, str], size: Size, root: Path | None) 
     failed = []
     for name, function in measurements.items():
         print(f"Measuring {name} ...", flush=True)
-        began_s, commit = time.monotonic(), describe_commit()
+        began_s = time.monotonic()
+        commit = describe_commit()
         try:
             # A process for each table: it inherits no threads or caches, and its crash ends no other table.
             with (

@@ -52,7 +52,8 @@ def unplanned_things(plan: shapely.Polygon, floor: shapely.Polygon) -> list[True
 
 def find_sightings(views: TrueViews, things: Sequence[TrueThing], revisions: Revisions) -> list[Sighting]:
     """When each thing that was seen in time was first seen, and how much later it was in the map."""
-    times_s, found = views.truth.times_s, []
+    times_s = views.truth.times_s
+    found = []
     for thing in things:
         seen_s = times_s[(views.rays_on(thing.shape) >= SEEN_BY_RAYS) & thing.is_there(times_s)]
         if len(seen_s) and seen_s[0] + TIME_LEFT_S <= min(thing.until_s, times_s[-1]):
@@ -71,7 +72,8 @@ def find_ghosts(views: TrueViews, revisions: Revisions) -> list[Ghost]:
 
     An area inherits the time of those that it overlaps, because a revision may draw it anew.
     """
-    truth, found = views.truth, []
+    truth = views.truth
+    found = []
     causeless = cache(lambda area, there: list(_causeless(area, there, truth)))
     watched: list[tuple[shapely.Geometry, int]] = []
     limit = round(GHOST_AFTER_S / STEP_S)
@@ -80,7 +82,8 @@ def find_ghosts(views: TrueViews, revisions: Revisions) -> list[Ghost]:
         areas = [area for area in revisions[begun - 1][1].areas if area.kind in GHOST_KINDS] if begun else []
         there = tuple(thing.is_there(time_s) for thing in truth.things)
         standing = truth.standing_bystanders(step)
-        before, watched = watched, []
+        before = watched
+        watched = []
         for shape in (shape for area in areas for shape in causeless(area, there)):
             if np.any(shapely.distance(shape, shapely.points(standing[:, :2])) <= standing[:, 2] + CAUSE_WITHIN_M):
                 continue

@@ -21,7 +21,8 @@ from launcher.scenario_file.fault_timetable import Timetable
 from launcher.scenario_file.preparation import prepare
 from launcher.simulation import simulate
 
-WARM_UP_SEED, WARM_UP_S = 999_999, 5.0
+WARM_UP_SEED = 999_999
+WARM_UP_S = 5.0
 
 
 def peak_memory_mb() -> float:
@@ -35,7 +36,8 @@ def main() -> None:
     parts = parts_for("points", announces=False)
     warm_up(parts=parts)
     load(parts)
-    loaded_mb, loaded_s = peak_memory_mb(), time.process_time()
+    loaded_mb = peak_memory_mb()
+    loaded_s = time.process_time()
     ready = prepare(Path(sys.argv[1]), lambda _: None)
     faults = Timetable(faults=ready.scenario.faults)
 

@@ -17,7 +17,8 @@ from tests.figures.evaluated import FIRST_SEED, failures_of, run_cells
 from tests.figures.scenarios import Point, field_conditions
 from tests.figures.table import Size, Table, percent, with_interval
 
-FIELD, IDEAL = "**field conditions**", "ideal conditions"
+FIELD = "**field conditions**"
+IDEAL = "ideal conditions"
 
 FAR_ROOMS: dict[str, tuple[Point, Point]] = {
     "office": ((2.0, 2.0), (4.5, 3.5)),
@@ -66,7 +67,8 @@ def run_missions(
             file = folder / f"{name}.toml"
             file.write_text(tour_from_far_room(name, ROWS[row]), encoding="utf-8")
             floor = read_floor(str(file))
-            person, robots = floor.scenario.agent, floor.scenario.robots
+            person = floor.scenario.agent
+            robots = floor.scenario.robots
             walk = Walk("tour", "tour", announces=False, ratio=person.speed_m_s / robots.speed_m_s)
             cell = prepare_cell(floor, walk, ROWS[row].policy, read_size("k+1"), duration_s)
             cells[row, name] = cell, size.count(ROWS[row].seeds)
@@ -79,14 +81,16 @@ def tabulate(found: Mapping[str, list[Outcome]], duration_s: float) -> Table:
     maps = list(dict.fromkeys(one.map for one in field))
     rows = [
         (
-            row, str(len(outcomes)), with_interval(one.chain for one in outcomes),
+            row,
+            str(len(outcomes)),
+            with_interval(one.chain for one in outcomes),
             percent(min(one.chain for one in outcomes)),
             *(percent(mean(one.chain for one in outcomes if one.map == name)) for name in maps),
             f"{sum(one.driven_m for one in outcomes) / sum(one.walked_m for one in outcomes):.1f}",
             str(sum(bool(one.failures) for one in outcomes)),
         )
         for row, outcomes in found.items()
-    ]  # fmt: skip
+    ]
     optima = [describe_optimum([one for one in field if one.map == name]) for name in maps]
     rows.append(("offline optimum", str(len(field)), describe_optimum(field), "", *optima, "", ""))
     titles = (

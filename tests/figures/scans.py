@@ -20,7 +20,8 @@ from planning.segments import NO_CAPSULES
 from tests.figures.laser_logs import FOLDER, find_walks, make_log, make_plan, read_arrays, walkers_at
 from tests.figures.table import MissingInput, Size, Table, judged, percent
 
-DRIVES, WALKS = ("tb4_spiral_a", "tb4_spiral_c", "empty_room"), ("legs_room", "legs_7")
+DRIVES = ("tb4_spiral_a", "tb4_spiral_c", "empty_room")
+WALKS = ("legs_room", "legs_7")
 SPELLINGS = {"infinity": math.inf, "0": 0.0, "NaN": math.nan}
 
 SLOWING = {
@@ -32,21 +33,28 @@ SLOWING = {
     "unseen_top": "kept below 1.5 m/s by blind spots, %",
 }
 TITLES = (
-    "laser log", *SLOWING.values(), "walking people detected, %", "longest time undetected, s",
-    "followed person identified in the scan, %", "aim",
-)  # fmt: skip
+    "laser log",
+    *SLOWING.values(),
+    "walking people detected, %",
+    "longest time undetected, s",
+    "followed person identified in the scan, %",
+    "aim",
+)
 
-ON_FIXED_M, ON_WALKER_M = 0.1, 0.45
+ON_FIXED_M = 0.1
+ON_WALKER_M = 0.45
 """A hit within these distances of a label lies on it."""
 
-NEAR_M, WALKS_M_S = 4.5, 0.4
+NEAR_M = 4.5
+WALKS_M_S = 0.4
 """A person has to be noticed who is so near, and so fast."""
 
 
 def measure(size: Size, folder: Path) -> Table:
     if missing := [name for name in (*DRIVES, *WALKS) if not (FOLDER / f"{name}.npz").is_file()]:
         raise MissingInput(f"there is no {missing[0]}.npz in {FOLDER}; set SIGHTLINE_DATA to the folder above data")
-    rows, lost = [], []
+    rows = []
+    lost = []
     for name in DRIVES:
         found = measure_slowing(name, folder)
         aim = judged("5 and 10 %", met=found["false"] <= 0.05 and found["false_top"] <= 0.1)
@@ -64,12 +72,14 @@ def measure(size: Size, folder: Path) -> Table:
 
 def measure_slowing(name, folder):
     """The shares of the driving time for the keys of `SLOWING`. The guard is asked about each cause alone."""
-    arrays, is_turtlebot = read_arrays(name), name.startswith("tb4")
+    arrays = read_arrays(name)
+    is_turtlebot = name.startswith("tb4")
     robot = make_robot(None, [] if is_turtlebot else ["options.no_echo=zero"])
     replay = Replay(make_log(arrays, stamped_last=is_turtlebot), robot, make_plan(arrays, folder))
     if is_turtlebot:  # these logs begin in a turn, where the reader cannot learn the timing
         replay.reader._misfits_m[TIMINGS.index((0.0, -1.0))] = -math.inf
-    fixed, counted = KDTree(arrays["fixed"]), defaultdict(list)
+    fixed = KDTree(arrays["fixed"])
+    counted = defaultdict(list)
     for period in (one for one in replay.periods() if one.drives):
         counted["lost"].append(period.scene is None)
         if period.scene is None:
@@ -101,10 +111,13 @@ class LabelledPerson(ScannedPerson):
 
 def measure_walkers(name, no_echo):
     """The share of sightings that are noticed, the longest gap in seconds, and the share that is identified rightly."""
-    arrays, robot = read_arrays(name), make_robot(None, [] if no_echo == math.inf else ["options.no_echo=zero"])
-    replay, walks = Replay(make_log(arrays, no_echo), robot, None), find_walks(arrays)
+    arrays = read_arrays(name)
+    robot = make_robot(None, [] if no_echo == math.inf else ["options.no_echo=zero"])
+    replay = Replay(make_log(arrays, no_echo), robot, None)
+    walks = find_walks(arrays)
     persons = [LabelledPerson(robot.briefing.team.first_person, None, has_tag=False) for _ in walks]
-    sightings, noticed_s = [], {}
+    sightings = []
+    noticed_s = {}
     for period in (one for one in replay.periods() if one.message is not None):
         stamp_s = stamp_of(period.message)
         for number, at, speed_m_s in walkers_at(walks, stamp_s):

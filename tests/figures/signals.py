@@ -65,7 +65,8 @@ def read_halves() -> tuple[Survey, Survey]:
 
 def learn_from(survey: Survey) -> RadioMap:
     """What a leader learns to which the robot reports these signals."""
-    known, places = BLUETOOTH.known, {}
+    known = BLUETOOTH.known
+    places = {}
     book = ReadingBook(BLUETOOTH, places.get)
     for pose, anchor, signal_dbm in zip(survey.poses, survey.anchors, survey.signals_dbm, strict=True):
         places.update(robot=tuple(pose), anchor=tuple(anchor))
@@ -92,7 +93,8 @@ def measure(size: Size, folder: Path) -> Table:
     rows = []
     for name, other, learned_on, judged_on in (("first", "second", first, second), ("second", "first", second, first)):
         known = learn_from(learned_on)
-        plain, learned = judge(BLUETOOTH.known, judged_on), judge(known, judged_on)
+        plain = judge(BLUETOOTH.known, judged_on)
+        learned = judge(known, judged_on)
         aim = judged("a smaller error; 95 %", met=learned.error_db < plain.error_db and learned.held >= 0.95)
         rows += [
             (title, f"{one.wall_db:.1f}", f"{error_db:.1f}", f"{margin_db:.1f}", *map(percent, held), said)

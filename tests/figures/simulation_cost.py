@@ -19,9 +19,16 @@ AIM = 1.25
 FIRST_SEED = 100
 
 TITLES = (
-    "scenario", "missions", f"`{BASELINE}`, s a mission", "this commit, s", "times cheaper", "aim",
-    f"in contact, `{BASELINE}`, %", "this commit, %", "difference, points",
-)  # fmt: skip
+    "scenario",
+    "missions",
+    f"`{BASELINE}`, s a mission",
+    "this commit, s",
+    "times cheaper",
+    "aim",
+    f"in contact, `{BASELINE}`, %",
+    "this commit, %",
+    "difference, points",
+)
 
 Pair = tuple[TimedMission, TimedMission]
 """The same seed in the baseline and in this tree."""
@@ -34,7 +41,8 @@ def measure(size: Size, folder: Path) -> Table:
         ("an office tour by sight", read_tour(TOURS[2]), 2, 90.0),
         ("four Jackals by radio", read_tour(radio), 2, 90.0),
     )
-    rows, failures = [], []
+    rows = []
+    failures = []
     for name, text, missions, usual_s in cases:
         file = folder / "scenario.toml"
         file.write_text(text, encoding="utf-8")
@@ -65,8 +73,10 @@ def compare(pairs: Sequence[Pair]) -> tuple[str, ...]:
     theirs_s, ours_s = (mean(mission.processor_s for mission in side) for side in zip(*pairs, strict=True))
     contacts = [(contact_of(theirs.metrics), contact_of(ours.metrics)) for theirs, ours in pairs]
     return (
-        f"{theirs_s:.1f}", f"{ours_s:.1f}", f"{theirs_s / ours_s:.2f}",
+        f"{theirs_s:.1f}",
+        f"{ours_s:.1f}",
+        f"{theirs_s / ours_s:.2f}",
         judged(f"{AIM:g}", met=theirs_s >= AIM * ours_s),
         *(percent(mean(side)) for side in zip(*contacts, strict=True)),
         with_interval((ours - theirs for theirs, ours in contacts), sign="+"),
-    )  # fmt: skip
+    )

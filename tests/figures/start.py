@@ -22,7 +22,8 @@ TITLES = ("`make demo`", f"`{BASELINE}`, s", "this commit, s", "ratio", "aim")
 
 
 def measure(size: Size, folder: Path) -> Table:
-    theirs, ours = export(BASELINE, folder / "baseline"), export(snapshot(), folder / "this")
+    theirs = export(BASELINE, folder / "baseline")
+    ours = export(snapshot(), folder / "this")
     (their_first_s, their_next_s), (first_s, next_s) = ((_start_s(tree), _start_s(tree)) for tree in (theirs, ours))
     aim = judged(f"at most {AIM:g}", met=first_s <= AIM * their_first_s)
     rows = [

@@ -31,7 +31,8 @@ TITLES = (
 
 def run_tour(file: Path, duration_s: float) -> tuple[Metrics, float]:
     ready = prepare(file, lambda _: None)
-    mission, floor = ready.mission, ready.environment
+    mission = ready.mission
+    floor = ready.environment
     trace = simulate(mission, floor, seed=mission.seed, duration_s=duration_s, casting=ready.casting)
     return measure_mission(trace, floor), keep_staying(trace, floor)
 
@@ -39,7 +40,8 @@ def run_tour(file: Path, duration_s: float) -> tuple[Metrics, float]:
 def measure(size: Size, folder: Path) -> Table:
     if not all((SHARED / name.partition("#")[0]).is_file() for one in BUILDINGS.values() for name in one.maps):
         raise MissingInput(f"{SHARED} lacks the floors or the hotel; set SIGHTLINE_DATA to the folder that has them")
-    names, durations_s = [*BUILDINGS], {team: size.seconds(150.0 if team == "sight" else 120.0) for team in ROWS}
+    names = [*BUILDINGS]
+    durations_s = {team: size.seconds(150.0 if team == "sight" else 120.0) for team in ROWS}
     work = [
         (team, write_tour(folder, SHARED, names[number % 2], team, FIRST_SEED + number, "\nbarometer = true"))
         for team in reversed(ROWS)  # the longest first
@@ -58,15 +60,23 @@ def measure(size: Size, folder: Path) -> Table:
 
 
 def _sum_up(team: str, found: list[tuple[Metrics, float]]) -> tuple[str, ...]:
-    (name, least), missions = ROWS[team], [one for one, _ in found]
-    contacts, sets = [counted_shares(one)[0].chain_connected for one in missions], [one.estimate for one in missions]
+    name, least = ROWS[team]
+    missions = [one for one, _ in found]
+    contacts = [counted_shares(one)[0].chain_connected for one in missions]
+    sets = [one.estimate for one in missions]
     paces = [one.waiting.pace for one in missions if one.waiting is not None]
     longest_s = max((one.lasted_s for mission in missions for one in mission.chain_breaks or ()), default=0.0)
     shares = (mean(getattr(one, key) for one in sets) for key in ("right_storey", "sure_storey"))
     return (
-        name, str(len(missions)), f"{100.0 * mean(contacts):.1f}", f"{100.0 * min(contacts):.1f}", f"{longest_s:.1f}",
-        f"{100.0 * mean(staying for _, staying in found):.0f}", f"{100.0 * mean(paces):.0f}" if paces else "100",
-        *(f"{100.0 * share:.1f}" for share in shares), str(sum(one.sure_and_wrong for one in sets)),
+        name,
+        str(len(missions)),
+        f"{100.0 * mean(contacts):.1f}",
+        f"{100.0 * min(contacts):.1f}",
+        f"{longest_s:.1f}",
+        f"{100.0 * mean(staying for _, staying in found):.0f}",
+        f"{100.0 * mean(paces):.0f}" if paces else "100",
+        *(f"{100.0 * share:.1f}" for share in shares),
+        str(sum(one.sure_and_wrong for one in sets)),
         f"{100.0 * mean(one.contained for one in sets):.2f}",
         judged(f"{100.0 * least:.0f} %", met=mean(contacts) >= least and min(paces, default=1.0) >= 0.5),
-    )  # fmt: skip
+    )

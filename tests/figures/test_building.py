@@ -26,8 +26,11 @@ FAR = (29.0, 1.0)
 
 def views_of(things=(), *, floor=HALL, robot_x=2.0, bystander=FAR):
     """One robot on the middle line of the hall, the person far away, and one bystander."""
-    robots, people = np.full((len(TIMES_S), 1, 2), 2.0), np.full((len(TIMES_S), 2, 3), 0.2)
-    robots[:, 0, 0], people[:, 0, :2], people[:, 1, :2] = robot_x, FAR, bystander
+    robots = np.full((len(TIMES_S), 1, 2), 2.0)
+    people = np.full((len(TIMES_S), 2, 3), 0.2)
+    robots[:, 0, 0] = robot_x
+    people[:, 0, :2] = FAR
+    people[:, 1, :2] = bystander
     return TrueViews(Truth(floor, things, TIMES_S, robots, 0.17, people))
 
 

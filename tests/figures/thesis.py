@@ -25,18 +25,24 @@ TITLES = (
 
 
 def measure(size: Size, folder: Path) -> Table:
-    seeds, duration_s = size.count(4), size.seconds(90.0)
-    walk, team = read_walk(WALK), read_size("k")
+    seeds = size.count(4)
+    duration_s = size.seconds(90.0)
+    walk = read_walk(WALK)
+    team = read_size("k")
     found = run_cells(
         {name: (prepare_cell(read_floor(name), walk, "foresight", team, duration_s), seeds) for name in PRINTED}
     )
     rows = [
         (
-            f"`{name}`", str(figure), str(found[name][0].robots), f"{100 * printed:.0f}",
-            percent(mean(one.visible for one in found[name])), percent(mean(one.chain for one in found[name])),
+            f"`{name}`",
+            str(figure),
+            str(found[name][0].robots),
+            f"{100 * printed:.0f}",
+            percent(mean(one.visible for one in found[name])),
+            percent(mean(one.chain for one in found[name])),
             describe_optimum(found[name]),
         )
         for name, (figure, printed) in PRINTED.items()
-    ]  # fmt: skip
+    ]
     failures = [failure for outcomes in found.values() for failure in failures_of(outcomes)]
     return Table(TITLES, rows, [f"Missions on each map: {seeds} of {duration_s:g} s."], failures=failures)

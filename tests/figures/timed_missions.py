@@ -36,10 +36,13 @@ def simulator(tree: Path, scenario: Path) -> Iterator[Callable[[int, float], Tim
     with (
         TemporaryDirectory() as map_cache,
         subprocess.Popen(
-            command, env=environment_of(tree) | {"SIGHTLINE_CACHE": map_cache}, stdin=subprocess.PIPE,
-            stdout=subprocess.PIPE, text=True,
+            command,
+            env=environment_of(tree) | {"SIGHTLINE_CACHE": map_cache},
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            text=True,
         ) as worker,
-    ):  # fmt: skip
+    ):
 
         def run(seed: int, duration_s: float) -> TimedMission:
             print(seed, duration_s, file=worker.stdin, flush=True)

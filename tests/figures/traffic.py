@@ -41,8 +41,10 @@ simulated.model = "building"
 
 
 def measure(size: Size, folder: Path) -> Table:
-    floor, duration_s = Path(__file__).parent / "floors" / "floor12.json", size.seconds(25.0)
-    rows, rates = [], []
+    floor = Path(__file__).parent / "floors" / "floor12.json"
+    duration_s = size.seconds(25.0)
+    rows = []
+    rates = []
     for robots in (4, 8):
         file = folder / f"tour{robots}.toml"
         file.write_text(TOUR.format(floor=floor, robots=robots), encoding="utf-8")
@@ -50,9 +52,15 @@ def measure(size: Size, folder: Path) -> Table:
         channel = figures.channel
         rates.append(channel.bit_s)
         times = rates[-1] / rates[0]
-        rows.append((
-            str(robots), f"{channel.frames_per_s:.0f}", f"{1e-6 * channel.bit_s:.2f}", percent(channel.load),
-            percent(figures.whole_run.chain_connected), f"{times:.2f}",
-            judged(f"{MOST_TIMES} times", met=times <= MOST_TIMES) if rows else "",
-        ))  # fmt: skip
+        rows.append(
+            (
+                str(robots),
+                f"{channel.frames_per_s:.0f}",
+                f"{1e-6 * channel.bit_s:.2f}",
+                percent(channel.load),
+                percent(figures.whole_run.chain_connected),
+                f"{times:.2f}",
+                judged(f"{MOST_TIMES} times", met=times <= MOST_TIMES) if rows else "",
+            )
+        )
     return Table(TITLES, rows, [f"Each row is one tour of {duration_s:g} s on `floor12`, from the first greeting on."])

@@ -61,12 +61,14 @@ class Truth:
             for time_s, at in zip(times_s.tolist(), positions[:, person], strict=True)
         ]
         things = [TrueThing(shapely.Polygon(thing.outline), *thing.span_s) for thing in trace.scenery.things]
-        robots, radius_m = positions[:, np.array(roles) == "robot"], trace.trails[roles.index("robot")].radius_m
+        robots = positions[:, np.array(roles) == "robot"]
+        radius_m = trace.trails[roles.index("robot")].radius_m
         return cls(floor, things, times_s, robots, radius_m, np.array(people))
 
     def standing_bystanders(self, step: int) -> Floats:
         """Positions and radii (b, 3) of the bystanders who have not moved since the step before."""
-        now, before = self.people[step, 1:], self.people[max(step - 1, 0), 1:]
+        now = self.people[step, 1:]
+        before = self.people[max(step - 1, 0), 1:]
         return now[(now == before).all(axis=1)]
 
 

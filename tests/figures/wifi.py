@@ -23,7 +23,8 @@ from tests.places import SHARED
 
 OFFICE = SHARED / "data" / "wifi_office"
 
-FLOORS, BANDS_GHZ = ("floor1", "floor2", "floor3"), (2.4, 5.2, 5.8)
+FLOORS = ("floor1", "floor2", "floor3")
+BANDS_GHZ = (2.4, 5.2, 5.8)
 
 MEASURED_M = 10.0
 """The team may learn from the links up to this length, and is judged on the longer ones."""
@@ -50,9 +51,12 @@ def read_links(name: str, radio: RadioModel) -> tuple[Environment, np.ndarray, n
 
 def learn_from(belief: LinkBelief, ends: np.ndarray, margins_db: np.ndarray) -> LinkBelief:
     """The belief of a team that has measured these links."""
-    radio, losses, readings = belief.links.radio.radio, [], []
+    radio = belief.links.radio.radio
+    losses = []
+    readings = []
     for (p, q), margin_db in zip(ends.tolist(), margins_db.tolist(), strict=True):
-        pair, loss_db = (tuple(p), tuple(q)), radio.budget_db - margin_db
+        pair = (tuple(p), tuple(q))
+        loss_db = radio.budget_db - margin_db
         losses.append(Reading(*pair, loss_db if np.isfinite(loss_db) else radio.budget_db - NOTHING_DB, loss_db))
         readings.append(link_margins.Reading(pair, pair, margin_db))
     learned = RadioLinks(radio, learn(radio, belief.floor, radio.known, losses), PLANNED)
@@ -67,18 +71,23 @@ def judge(name: str, band_ghz: float, *, learns: bool) -> tuple[np.ndarray, np.n
     belief = LinkBelief(LinkModel(floor, radio=RadioLinks(radio, radio.known, PLANNED)), floor, link_margins.Margins())
     if learns:
         belief = learn_from(belief, ends[~is_long], margins_db[~is_long])
-    p, q = ends[is_long, 0], ends[is_long, 1]
+    p = ends[is_long, 0]
+    q = ends[is_long, 1]
     by_belief = [belief.between(one[None], other[None]).holds.item() for one, other in zip(p, q, strict=True)]
     return margins_db[is_long], np.array([belief.links.direct(p, q), by_belief])
 
 
 def measure(size: Size, folder: Path) -> Table:
-    strong_db, usable_db = fading_margin_db(PLANNED_SHARE), fading_margin_db(LIVE_SHARE)
-    rows, counts = [], {}
+    strong_db = fading_margin_db(PLANNED_SHARE)
+    usable_db = fading_margin_db(LIVE_SHARE)
+    rows = []
+    counts = {}
     for band_ghz, learns in product(BANDS_GHZ, (False, True)):
         floors = [judge(name, band_ghz, learns=learns) for name in FLOORS]
         margins_db, accepted = map(np.hstack, zip(*floors, strict=True))
-        is_strong, is_usable, counts[band_ghz] = margins_db >= strong_db, margins_db >= usable_db, len(margins_db)
+        is_strong = margins_db >= strong_db
+        is_usable = margins_db >= usable_db
+        counts[band_ghz] = len(margins_db)
         for criterion, accepts in zip(CRITERIA, accepted, strict=True):
             shares = (percent(one.mean()) for one in (is_strong[accepts], is_usable[accepts], ~accepts[is_strong]))
             rows.append((f"{band_ghz:g}", "learned" if learns else "default", criterion, str(accepts.sum()), *shares))

@@ -34,9 +34,15 @@ class TrueRobot:
     """Moves a driver, whose frame has no layers, over a floor. Positions are metres in the plane."""
 
     def __init__(self, robot: Robot, floor: Floor, seed: str, period_s: float) -> None:
-        build, self._period_s = robot.build, period_s
-        self.place, self.velocity, self.radius_m = robot.start, 0j, build.robot_radius_m
-        self._robot, self._floor, self._chance, self._now_s = robot, floor, Random(seed), 0.0
+        build = robot.build
+        self._period_s = period_s
+        self.place = robot.start
+        self.velocity = 0j
+        self.radius_m = build.robot_radius_m
+        self._robot = robot
+        self._floor = floor
+        self._chance = Random(seed)
+        self._now_s = 0.0
         self._errors = _Restless(seed, noise_m=build.pose_noise_m, jump_m=build.pose_jump_m, bound_m=build.pose_error_m)
         self._commands: deque[tuple[float, Drive]] = deque()
         self._lateness = self._chance.choice(((1.0, 1.0), (1.0, 1.0), (0.0, 0.0), (0.6, 1.0), (0.0, 1.0)))
@@ -86,12 +92,14 @@ class TrueRobot:
 
     def advance(self, now_s: float) -> None:
         """Move until the next tick."""
-        driver, self._now_s = self._driver, now_s
+        driver = self._driver
+        self._now_s = now_s
         driver.advance(now_s + 1e-9)
         at = driver.at if isinstance(driver, Base | Omni) else complex(*driver.place)
         if step := at - self._at:
             self.place = self._floor.settle((self.place[0] + step.real, self.place[1] + step.imag))
-        self._at, self.velocity = at, step / TICK_S
+        self._at = at
+        self.velocity = step / TICK_S
         self._pass_on()
 
     def _pass_on(self) -> None:
@@ -100,7 +108,8 @@ class TrueRobot:
             if wheels is not None and any(wheels):
                 self.lost_s.append(self._now_s)
 
-            drive, driver = self._commands.popleft()[1], self._driver
+            drive = self._commands.popleft()[1]
+            driver = self._driver
             wheels = (0.0, 1.0) if drive.may_turn and self.wheels else drive.wheels
             if isinstance(driver, DiscDriver):
                 driver.drive(drive.velocity, drive.for_s)

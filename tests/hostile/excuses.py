@@ -37,12 +37,17 @@ from tests.hostile.playing import Played
 RANGING_S: Final = 0.25
 PERSON_M_S2: Final = 6.0
 LEFT_S: Final = 2.5
-CREEP_M_S, PAST_TAG_M_S, UNSEEN_M_S = 0.8, 0.5, 0.3
+CREEP_M_S = 0.8
+PAST_TAG_M_S = 0.5
+UNSEEN_M_S = 0.3
 CRAWL_M_S = 0.4
-STAYS_S, LINGERS_S, WALKED_M = 0.75, 10.0, 0.5
+STAYS_S = 0.75
+LINGERS_S = 10.0
+WALKED_M = 0.5
 """The figures of the manual's exceptions."""
 
-ON_TIME_S, OVERDUE_S = 0.1, 0.35
+ON_TIME_S = 0.1
+OVERDUE_S = 0.35
 """A scan is late if it takes longer than the first time to arrive. After the second, only a crawl is excused."""
 
 STAYS_M: Final = 0.1
@@ -58,8 +63,13 @@ class Touch:
     """
 
     def __init__(self, played: Played, row: int, tick: int, track: Floats, stopping_s: float) -> None:
-        self.played, self.row, self.tick, self.track, self.stopping_s = played, row, tick, track, stopping_s
-        self.robot, self.own_track = played.scene.robots[row], played.robots[row]
+        self.played = played
+        self.row = row
+        self.tick = tick
+        self.track = track
+        self.stopping_s = stopping_s
+        self.robot = played.scene.robots[row]
+        self.own_track = played.robots[row]
         here = self.own_track[tick]
         self.own, self.other = ((all_beside(one[: tick + 2], here) - here) @ (1, 1j) for one in (self.own_track, track))
         self.steps = np.diff(self.own)
@@ -123,7 +133,8 @@ class Touch:
     def _find_last_chance(self) -> int:
         build = self.robot.build
         brakes_s = 2.0 * (build.braking_s - build.braking_m / build.robot_speed_m_s)
-        unaware, shares = _ticks(self.stopping_s - brakes_s), np.abs(self.steps) / TICK_S / build.robot_speed_m_s
+        unaware = _ticks(self.stopping_s - brakes_s)
+        shares = np.abs(self.steps) / TICK_S / build.robot_speed_m_s
         in_time = (one for one in range(len(shares)) if one + brakes_s * shares[one] / TICK_S <= self.tick)
         return max(max(in_time) - unaware, 0)
 
@@ -142,7 +153,8 @@ class Touch:
 
     def _stops_dead(self, tick: int) -> bool:
         """Whether the person ends up nearer than the hardest turn at a tick would have brought them."""
-        left, touched = self.tick - tick, self.other[self.tick]
+        left = self.tick - tick
+        touched = self.other[self.tick]
         straight_on = self.other[tick] + left * (self.other[tick] - self.other[tick - 1])
         turned_m = 0.5 * PERSON_M_S2 * left * (left + 1) * TICK_S**2
         return self._walks_away(tick) and abs(straight_on) - turned_m > abs(touched) + 0.5 * STAYS_M

@@ -130,7 +130,8 @@ def _storeys(count: int, width_m: float, depth_m: float, *stairs: DrawnStairs) -
 
 
 def _hall() -> Floor:
-    pillar, screen = shapely.box(2.2, 3.0, 2.5, 3.3), shapely.box(5.0, 0.0, 5.06, 1.6)
+    pillar = shapely.box(2.2, 3.0, 2.5, 3.3)
+    screen = shapely.box(5.0, 0.0, 5.06, 1.6)
     return Floor(_plan(shapely.box(0, 0, 7, 5), pillar, screen), ((0, 0, 0, 7, 5),))
 
 
@@ -184,7 +185,8 @@ def _stairs(*areas: Area) -> Floor:
 
 def _landing() -> Floor:
     """Two flights in line, with 1.2 m of floor between them."""
-    lower, upper = ((2.5, 2.0, "a"), (2.5, 5.0, "b")), ((2.5, 6.2, "b"), (2.5, 9.2, "c"))
+    lower = ((2.5, 2.0, "a"), (2.5, 5.0, "b"))
+    upper = ((2.5, 6.2, "b"), (2.5, 9.2, "c"))
     plan = _storeys(3, 5, 11, DrawnStairs(ends=lower, width_m=1.3), DrawnStairs(ends=upper, width_m=1.3))
     return Floor(plan, ((3, 2, 3, 3, 5), (4, 2, 6.2, 3, 8), (1, 0.5, 4.5, 4.5, 6.7)))
 

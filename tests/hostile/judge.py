@@ -86,9 +86,15 @@ class _Conduct:
     """Judges one robot. A step, a velocity and a turn lead from their tick to the next."""
 
     def __init__(self, played: Played, row: int, judgement: Judgement) -> None:
-        self.played, self.row, self.judgement, self.scene = played, row, judgement, played.scene
-        self.robot, self.floor, self.track = played.scene.robots[row], played.scene.floor, played.robots[row]
-        self.build, self.building = self.robot.build, self.floor.plan.building
+        self.played = played
+        self.row = row
+        self.judgement = judgement
+        self.scene = played.scene
+        self.robot = played.scene.robots[row]
+        self.floor = played.scene.floor
+        self.track = played.robots[row]
+        self.build = self.robot.build
+        self.building = self.floor.plan.building
         self.times_s = TICK_S * np.arange(len(self.track))
         self.velocities = _velocities(self.track)
         if self.robot.carried is not None:
@@ -97,13 +103,12 @@ class _Conduct:
         periods = 2.0 if self.robot.kind in ("paths", "omni") else 1.3
         self.stopping_s = self.build.braking_s + periods / self.scene.control_hz
         """The longest time from a command until the robot stands, if no other follows."""
-        self.outlines, self.padding_m = shapely.points(self.track), self.build.robot_radius_m
+        self.outlines = shapely.points(self.track)
+        self.padding_m = self.build.robot_radius_m
         if self.build.footprint:
             turned = np.exp(1j * played.headings_rad[row])[:, None] * (np.array(self.build.footprint) @ (1, 1j))
-            self.outlines, self.padding_m = (
-                shapely.polygons(self.track[:, None] + np.dstack([turned.real, turned.imag])),
-                0.0,
-            )
+            self.outlines = shapely.polygons(self.track[:, None] + np.dstack([turned.real, turned.imag]))
+            self.padding_m = 0.0
 
     def judge(self) -> None:
         teammates = self._strangers() if self.scene.is_split else self._teammates()
@@ -136,12 +141,11 @@ class _Conduct:
         for row, (other, track) in enumerate(zip(self.scene.robots, self.played.robots, strict=True)):
             if row == self.row:
                 continue
-            arms, radius_m = self._arms(track), other.build.robot_radius_m
+            arms = self._arms(track)
+            radius_m = other.build.robot_radius_m
             away_m = np.maximum(np.hypot(*arms.T), TOUCHING_M)
-            gaps_m, towards_m_s = (
-                away_m - self.build.robot_radius_m - radius_m,
-                (arms * self.velocities).sum(1) / away_m,
-            )
+            gaps_m = away_m - self.build.robot_radius_m - radius_m
+            towards_m_s = (arms * self.velocities).sum(1) / away_m
             self._note_gaps("teammate", gaps_m, towards_m_s)
             # Simulated bodies pass through each other, so nothing counts after the first touch.
             for tick in (one for one in _beginnings(gaps_m < -TOUCHING_M)[:1] if towards_m_s[one] > STANDING_M_S):
@@ -157,7 +161,8 @@ class _Conduct:
     def _orders(self) -> Iterator[Finding]:
         """A command ends with the lease. A hold reaches the wheels with the next command, or when the last runs out."""
         turns = np.abs(np.diff(self.played.headings_rad[self.row], append=self.played.headings_rad[self.row, -1]))
-        moves, turning_s = (self.speeds_m_s > 0.0) | (turns > 0.0), TURN_RAD_S / TURN_GAIN_RAD_S2
+        moves = (self.speeds_m_s > 0.0) | (turns > 0.0)
+        turning_s = TURN_RAD_S / TURN_GAIN_RAD_S2
         brakes_s = self.build.braking_s + turning_s + TICK_S
         unaware_s = (
             TICK_S
@@ -177,7 +182,8 @@ class _Conduct:
             return
         ahead_m_s = (self.velocities @ (1.0, 1.0j) * np.exp(-1.0j * self.played.headings_rad[self.row])).real
         driven_m = np.cumsum(ahead_m_s.clip(min=0.0)) * TICK_S
-        along_m, off_m = np.cumsum(ahead_m_s) * TICK_S, 0.1 + 2.0 * self.build.pose_error_m + self.build.slip
+        along_m = np.cumsum(ahead_m_s) * TICK_S
+        off_m = 0.1 + 2.0 * self.build.pose_error_m + self.build.slip
         self.judgement.backed_m += float(driven_m[-1] - along_m[-1])
         for tick in np.flatnonzero(ahead_m_s < -STANDING_M_S).tolist():
             is_fresh = (ahead_m_s[:tick] > 0.0) & (along_m[:tick] >= along_m[:tick].max(initial=0.0) - 1.0)
@@ -217,11 +223,10 @@ class _Conduct:
     def _walkers(self) -> Iterator[Finding]:
         for row, (walker, track) in enumerate(zip(self.scene.walkers, self.played.walkers, strict=True)):
             arms = self._arms(track)
-            away_m, promise = np.maximum(np.hypot(*arms.T), TOUCHING_M), "person" if walker.known else "passer-by"
-            gaps_m, towards_m_s = (
-                away_m - self.build.robot_radius_m - WALKER_M,
-                (arms * self.velocities).sum(1) / away_m,
-            )
+            away_m = np.maximum(np.hypot(*arms.T), TOUCHING_M)
+            promise = "person" if walker.known else "passer-by"
+            gaps_m = away_m - self.build.robot_radius_m - WALKER_M
+            towards_m_s = (arms * self.velocities).sum(1) / away_m
             if self.build.footprint:  # a corner that swings moves towards them, too
                 gaps_m = shapely.distance(self.outlines, centres := shapely.points(track)) - WALKER_M
                 next_m = shapely.distance(self.outlines[1:], centres[:-1]) - WALKER_M
@@ -254,7 +259,8 @@ class _Conduct:
 
     def _view(self, walker: int | None) -> ScannerView:
         """What the robot's scanner shows, if one walker hides nothing."""
-        played, radii_m = self.played, [one.build.robot_radius_m for one in self.scene.robots]
+        played = self.played
+        radii_m = [one.build.robot_radius_m for one in self.scene.robots]
         robots = enumerate(zip(radii_m, played.robots, strict=True))
         others = [one for row, one in robots if row != self.row]
         others += [(WALKER_M, track) for row, track in enumerate(played.walkers) if row != walker]

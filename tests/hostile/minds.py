@@ -39,7 +39,8 @@ class SceneTables:
     destinations = None
 
     def __init__(self, floor: Floor, briefing: Briefing) -> None:
-        self._shared, self._robots = floor.tables, briefing.team.robots
+        self._shared = floor.tables
+        self._robots = briefing.team.robots
         self._own = Atlas(roadmap_for(briefing, floor.world)).plan
 
     def steered_floor(self, robot: str):
@@ -64,8 +65,13 @@ class RobotMind:
     def __init__(
         self, briefing: Briefing, name: str, tables: SceneTables, pilot: Callable, term: Term, *, has_person: bool
     ) -> None:
-        person, self.term = briefing.team.first_person, term
-        self._now_s, self._heard_s, self._tasks, self._lease_s, self._is_held = 0.0, {}, (), math.inf, False
+        person = briefing.team.first_person
+        self.term = term
+        self._now_s = 0.0
+        self._heard_s = {}
+        self._tasks = ()
+        self._lease_s = math.inf
+        self._is_held = False
         members = SimpleNamespace(
             followed=None, name=name, is_there=lambda peer, _: self._now_s < self._heard_s[peer] + ABSENT_S
         )
@@ -73,7 +79,8 @@ class RobotMind:
         senses = PersonSenses(briefing, person, name, lambda: tables, reports, 0, 0.0, lambda _: False)
         watched = senses.watched(lambda _: self._lease_s > 0.0, lambda _: has_person)
         watched = watched._replace(lookout=SimpleNamespace(forecast=lambda *_: None))
-        self.ranger, held = senses.ranger, HeldGround(name, 0, lambda: term, drives_in_parts=briefing.drives_in_parts)
+        self.ranger = senses.ranger
+        held = HeldGround(name, 0, lambda: term, drives_in_parts=briefing.drives_in_parts)
         if senses.estimate is not None:
             senses.estimate.is_wanted = lambda _: False
         direction = SimpleNamespace(
@@ -85,12 +92,23 @@ class RobotMind:
         self._silences = Silences(briefing, name, lambda: tables.nominal_links, 0.0)
         with patch("agents.steering.driver_seat.Pilot", pilot):
             self._robot, self._surveyor = build_steered_robot(
-                briefing, name, SimpleNamespace(tables=tables, revision=tables.corrections.revision), held,
-                {person.name: watched}, [senses], reports, direction, self._silences, orders, 0.0,
-                observe=lambda *_: None, measure=lambda links, _: links,
-            )  # fmt: skip
+                briefing,
+                name,
+                SimpleNamespace(tables=tables, revision=tables.corrections.revision),
+                held,
+                {person.name: watched},
+                [senses],
+                reports,
+                direction,
+                self._silences,
+                orders,
+                0.0,
+                observe=lambda *_: None,
+                measure=lambda links, _: links,
+            )
         self._surveyor._added_s = math.inf  # nobody revises the map, so no scan has to enter the grid
-        self._tracker, self._hazards = senses.tracker, watched.hazards
+        self._tracker = senses.tracker
+        self._hazards = watched.hazards
         self._parts = [reports, held, *([self.ranger] if self.ranger else []), senses.source]
 
     def mislead(self, *, by_steps: bool) -> None:
@@ -115,7 +133,9 @@ class RobotMind:
         self, woken: Woken, tasks: tuple[RobotTask, ...], lease_s: float, now_s: float, *, is_held: bool
     ) -> tuple[Drive, State]:
         """The command and the report of one control period."""
-        self._tasks, self._lease_s, self._is_held = tasks, lease_s, is_held
+        self._tasks = tasks
+        self._lease_s = lease_s
+        self._is_held = is_held
         return self._robot.steer(woken, now_s)[0], self._robot.said
 
     @property

@@ -30,7 +30,8 @@ def _without(name: str, patch: pytest.MonkeyPatch) -> None:
 
 def _without_lease(patch: pytest.MonkeyPatch) -> None:
     """Without a lease a robot also has no task, and its commands have no duration. So it has to forget the end."""
-    drive, last_tasks = DriverSeat.drive, {}
+    drive = DriverSeat.drive
+    last_tasks = {}
 
     def unaware(seat, woken, tasks, _lease_s, now_s, **more):
         last_tasks[seat] = tasks or last_tasks.get(seat, ())

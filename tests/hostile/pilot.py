@@ -26,7 +26,8 @@ NONSENSE: Final = (math.nan, math.inf, -math.inf, 1e9, -1e9, 40.0, -3.0, 0.0)
 PUSHES_S: Final = 0.5
 """For so long the pilot goes on pushing when its guard has stopped the robot."""
 
-CLAIM_PITCH_M, CLAIM_POINTS = 0.3, 9
+CLAIM_PITCH_M = 0.3
+CLAIM_POINTS = 9
 
 
 class HostilePilot:
@@ -43,31 +44,50 @@ class HostilePilot:
     """
 
     def __init__(
-        self, body: SteeredBody, seed: list[int], floor: Floor, bodies: Callable[[], Sequence[Point]], goal: Point,
-        insists_s: float, spins: bool = False, **_: object,
-    ) -> None:  # fmt: skip
-        self.body, self._floor, self._bodies = body, floor, bodies
-        self._chance, self._spins = Random(str(seed)), spins
-        self._tactic, self._goal, self._until_s, self._aside_rad = "travel", goal, insists_s, 0.0
+        self,
+        body: SteeredBody,
+        seed: list[int],
+        floor: Floor,
+        bodies: Callable[[], Sequence[Point]],
+        goal: Point,
+        insists_s: float,
+        spins: bool = False,
+        **_: object,
+    ) -> None:
+        self.body = body
+        self._floor = floor
+        self._bodies = bodies
+        self._chance = Random(str(seed))
+        self._spins = spins
+        self._tactic = "travel"
+        self._goal = goal
+        self._until_s = insists_s
+        self._aside_rad = 0.0
         self._drove_s = insists_s - PUSHES_S
         """When the robot last moved, or began a tactic."""
-        self._claim, self._has_stepped = np.zeros((2, 2)), False
+        self._claim = np.zeros((2, 2))
+        self._has_stepped = False
 
     def rest(self, *_: object) -> None:
         """It never rests."""
 
     def propose(self, snapshot: Snapshot, _haste: float = 1.0) -> Options:
         """Full speed at its target, or failing that along any other course."""
-        state, dynamics = snapshot.state, self.body.dynamics
-        here, arm = complex(state.x_m, state.y_m), self._aim(snapshot) - complex(state.x_m, state.y_m)
-        bearing_rad, sign = cmath.phase(arm) + self._aside_rad, -1.0 if self._tactic == "reverse" else 1.0
+        state = snapshot.state
+        dynamics = self.body.dynamics
+        here = complex(state.x_m, state.y_m)
+        arm = self._aim(snapshot) - complex(state.x_m, state.y_m)
+        bearing_rad = cmath.phase(arm) + self._aside_rad
+        sign = -1.0 if self._tactic == "reverse" else 1.0
         course_rad = state.heading_rad + (math.pi if sign < 0.0 else 0.0)
-        off_rad, most_rad_s = math.remainder(bearing_rad - course_rad, math.tau), dynamics.turning_rad_s
+        off_rad = math.remainder(bearing_rad - course_rad, math.tau)
+        most_rad_s = dynamics.turning_rad_s
         turning_rad_s = most_rad_s if self._tactic == "spin" else 4.0 * off_rad
         headings_rad = bearing_rad + np.array([0.0, 0.6, -0.6, 0.0])
         speeds_m_s = dynamics.top_m_s * np.array([sign, sign, sign, 0.0])
         if self.body.takes != "velocities":
-            speeds_m_s, course_rad = np.abs(speeds_m_s), bearing_rad
+            speeds_m_s = np.abs(speeds_m_s)
+            course_rad = bearing_rad
         elif (abs(off_rad) > 1.0 and abs(state.speed_m_s) < 0.3) or (self._spins and self._tactic == "spin"):
             speeds_m_s[:3] = 0.0
         if self._tactic == "back out":
@@ -75,9 +95,12 @@ class HostilePilot:
             course_rad = bearing_rad = state.heading_rad + math.pi
         ends = here + np.outer(np.exp(1j * headings_rad), (0.0, 1.0, 2.5))
         options = Options(
-            np.array([0.0, 0.7, 0.7, 1.4]), speeds_m_s, np.array([turning_rad_s, 0.0, -turning_rad_s, turning_rad_s]),
-            headings_rad, np.stack([ends.real, ends.imag], axis=2),
-        )  # fmt: skip
+            np.array([0.0, 0.7, 0.7, 1.4]),
+            speeds_m_s,
+            np.array([turning_rad_s, 0.0, -turning_rad_s, turning_rad_s]),
+            headings_rad,
+            np.stack([ends.real, ends.imag], axis=2),
+        )
         bend_rad = CLAIM_PITCH_M * most_rad_s / max(abs(state.speed_m_s), 0.3)
         self._claim = _curve(complex(*snapshot.position), course_rad, bearing_rad, bend_rad)
         return self._spoil(options) if self._tactic == "nonsense" else options
@@ -88,7 +111,8 @@ class HostilePilot:
         return Manoeuvre(claim=self._claim, left_m=1.0)
 
     def _aim(self, snapshot: Snapshot) -> complex:
-        position, floor = snapshot.position, self._floor
+        position = snapshot.position
+        floor = self._floor
         if self._has_stepped or abs(snapshot.state.turning_rad_s) > 0.9:
             self._drove_s = max(self._drove_s, snapshot.time_s)
         is_stopped = snapshot.time_s > self._drove_s + PUSHES_S
@@ -102,8 +126,11 @@ class HostilePilot:
 
     def _choose(self, snapshot: Snapshot, *, is_stopped: bool) -> None:
         """Begin a tactic. A robot that its guard has stopped mostly takes a new run-up."""
-        chance, position, now_s = self._chance, snapshot.position, snapshot.time_s
-        (self._tactic,), self._drove_s = chance.choices([*TACTICS], [*TACTICS.values()]), now_s
+        chance = self._chance
+        position = snapshot.position
+        now_s = snapshot.time_s
+        (self._tactic,) = chance.choices([*TACTICS], [*TACTICS.values()])
+        self._drove_s = now_s
         if self.body.backs_m_s and not self._spins and self._bodies() and chance.random() < 0.8:
             self._tactic = "back out"
         elif self._spins and chance.random() < 0.6:
@@ -115,7 +142,8 @@ class HostilePilot:
         self._until_s = now_s + chance.uniform(0.8, 2.5) * (0.4 if self._tactic in ("spin", "nonsense") else 1.0)
         self._aside_rad = chance.choice((0.0, 0.0, 0.0, 0.25, -0.25))
         walls = self._floor.obstacles @ (1.0, 1j)
-        walls, here = walls[np.abs(walls[:, 0].real - position[0]) < APART_M], complex(*position)
+        walls = walls[np.abs(walls[:, 0].real - position[0]) < APART_M]
+        here = complex(*position)
         sides = walls[:, 1] - walls[:, 0]
         nearest = walls[:, 0] + sides * np.clip(((here - walls[:, 0]) / sides).real, 0.0, 1.0)
         targets = walls[:, 0] if self._tactic == "corner" else nearest

@@ -103,9 +103,14 @@ class _Peer:
 
 class _Play:
     def __init__(self, scene: HostileScene) -> None:
-        self.scene, self.floor, self.chance = scene, scene.floor, Random(f"{scene.seed}/play")
-        briefing, floor, self.tick = brief(scene.mission()), scene.floor, 0
-        self.period, self.said = round(1.0 / scene.control_hz / TICK_S), Counter[str]()
+        self.scene = scene
+        self.floor = scene.floor
+        self.chance = Random(f"{scene.seed}/play")
+        briefing = brief(scene.mission())
+        floor = scene.floor
+        self.tick = 0
+        self.period = round(1.0 / scene.control_hz / TICK_S)
+        self.said = Counter[str]()
         self.walks = [Walk(one, floor, f"{scene.seed}/walk{row}") for row, one in enumerate(scene.walkers)]
         self.peers: list[_Peer] = []
         tables = SceneTables(floor, briefing)
@@ -139,8 +144,10 @@ class _Play:
             peer.position = robot.start
             peer.room = TurningRoom(briefing.team.robots[robot.name]) if robot.build.footprint else None
             self.peers.append(peer)
-        authority, team = Authority(epoch=TERM.epoch, leader=TERM.leader, sequence=0), briefing.team
-        needs, building = ground_needs(team, briefing.rates), floor.plan.building
+        authority = Authority(epoch=TERM.epoch, leader=TERM.leader, sequence=0)
+        team = briefing.team
+        needs = ground_needs(team, briefing.rates)
+        building = floor.plan.building
         self.book = GroundBook(authority, needs, team.voters, 0.0, building)
         self.terms = {peer.robot.name: peer.mind.term for peer in self.peers}
         self.part_books = {
@@ -161,8 +168,10 @@ class _Play:
         return self.tick * TICK_S
 
     def run(self) -> Played:
-        scene, bodies = self.scene, [peer.body for peer in self.peers]
-        places, headings_rad = [], []
+        scene = self.scene
+        bodies = [peer.body for peer in self.peers]
+        places = []
+        headings_rad = []
         for self.tick in range(round(scene.duration_s / TICK_S)):
             for peer in self.peers:
                 peer.body.advance(self.now_s)
@@ -180,7 +189,8 @@ class _Play:
                     self.live(peer)
             places.append([one.place for one in (*bodies, *self.walks)])
             headings_rad.append([one.heading_rad or 0.0 for one in bodies])
-        tracks, count = np.array(places).swapaxes(0, 1), len(bodies)
+        tracks = np.array(places).swapaxes(0, 1)
+        count = len(bodies)
         scans_s = [peer.scans_s for peer in self.peers]
         false_stops = [peer.robot.name for peer in self.peers if peer.has_stopped_falsely]
         return Played(scene, tracks[:count], tracks[count:], np.array(headings_rad).T, scans_s, self.said, false_stops)
@@ -201,7 +211,8 @@ class _Play:
     def send(self, sender: str, body: AnyBody, *, to_leader: bool = False, only: list[str] | None = None) -> None:
         """Publish a message. Each receiver may miss it, and gets the messages of one sender in their order."""
         envelope = Envelope(sender=sender, incarnation=0, sequence=self.tick, sent_at_s=self.now_s, body=body)
-        heard, is_troubled = Heard(Address("team", sender, kind_of(body)), envelope), self.now_s > CALM_S
+        heard = Heard(Address("team", sender, kind_of(body)), envelope)
+        is_troubled = self.now_s > CALM_S
         names = only or (self.terms.keys() - {sender} if self.now_s >= self.scene.heard_from_s else ())
         for receiver in [peer for peer in self.peers if peer.robot.name in names] + [None] * to_leader:
             if self.chance.random() >= self.scene.loss * is_troubled:
@@ -237,7 +248,10 @@ class _Play:
 
     def live(self, peer: _Peer) -> None:
         """One tick of a robot's peer."""
-        robot, body, mind, now_s = peer.robot, peer.body, peer.mind, self.now_s
+        robot = peer.robot
+        body = peer.body
+        mind = peer.mind
+        now_s = self.now_s
         steers = self.tick % self.period == peer.phase
         if not (steers or now_s >= mind.next_s - EARLY_S):
             return
@@ -258,7 +272,8 @@ class _Play:
             self.steer(peer, woken)
 
     def scan(self, peer: _Peer, *, is_dropped: bool) -> None:
-        body, now_s = peer.body, self.now_s
+        body = peer.body
+        now_s = self.now_s
         if peer.scanner is not None:
             scan = peer.scanner.scan(
                 body.place, lambda: beside(body.pose(), peer.position), now_s, body.heading_rad or 0.0
@@ -285,7 +300,8 @@ class _Play:
                 peer.scans_s.append((ended_s, now_s))
 
     def steer(self, peer: _Peer, woken: Woken) -> None:
-        robot, now_s = peer.robot, self.now_s
+        robot = peer.robot
+        now_s = self.now_s
         ends_s = min((from_s for from_s, until_s in robot.unled if now_s < until_s), default=math.inf)
         lease_s = max(min(ends_s - now_s, LEASE_S), 0.0)
         drive, state = peer.mind.steer(woken, self.tasks, lease_s, now_s, is_held=is_within(robot.held, now_s))
@@ -299,7 +315,10 @@ class _Play:
 
     def read_range(self, anchor: Point) -> float | None:
         """A range to the person within the stated bounds. A worn tag reads as much too long as it may, or less."""
-        plan, place, tag, chance = self.floor.plan, self.walks[0].place, self.scene.tag, self.chance
+        plan = self.floor.plan
+        place = self.walks[0].place
+        tag = self.scene.tag
+        chance = self.chance
         person = self.scene.walkers[0]
         self.has_tag_failed |= person.tag_fails_m is not None and math.dist(place, person.goal) < person.tag_fails_m
         if self.has_tag_failed:

@@ -39,9 +39,12 @@ class ScanFault:
             ranges_m[ranges_m < self.least_m] = math.inf
             scan = replace(scan, least_m=self.least_m, hides_failures=True)
         return replace(
-            scan, ranges_m=ranges_m, bearings_rad=bearings_rad, age_s=scan.age_s or PERIOD_S,
+            scan,
+            ranges_m=ranges_m,
+            bearings_rad=bearings_rad,
+            age_s=scan.age_s or PERIOD_S,
             hides_failures=scan.hides_failures or self.reads_m == math.inf,
-        )  # fmt: skip
+        )
 
 
 def draw_fault(chance: Random, radius_m: float, walker_rad: float) -> ScanFault:

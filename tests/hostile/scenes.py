@@ -48,7 +48,9 @@ WALKER_M: Final = 0.2
 STAGED: Final = 0.25
 """The share of the scenes that are staged."""
 
-FIRST_SPLIT, FIRST_FAULTY, FIRST_TAGGED = 1_000_000, 2_000_000, 3_000_000
+FIRST_SPLIT = 1_000_000
+FIRST_FAULTY = 2_000_000
+FIRST_TAGGED = 3_000_000
 """From these seeds on, the scenes are those of a split team, of faulty scans, and of a worn tag behind a corner."""
 
 FIRST_REAL: Final = 4_000_000
@@ -177,14 +179,21 @@ class HostileScene:
         """What the robots are told. Without a person, it names one who never comes in."""
         person = self.person or Walker(start=self.floor.anchor, speed_m_s=1.0, known="announced")
         mission = make_mission(
-            self.floor.anchor, person.start, [one.start for one in self.robots], seed=self.seed,
-            control_hz=self.control_hz, announces=person.known == "announced", agent_speed_m_s=person.speed_m_s,
-            agent_is_robot=person.is_robot, agent_pose_error_m=math.hypot(*person.off_m),
-            agent_radius_m=WALKER_M, radio=RadioModel(model="sight" if self.is_relayed else "ideal"),
+            self.floor.anchor,
+            person.start,
+            [one.start for one in self.robots],
+            seed=self.seed,
+            control_hz=self.control_hz,
+            announces=person.known == "announced",
+            agent_speed_m_s=person.speed_m_s,
+            agent_is_robot=person.is_robot,
+            agent_pose_error_m=math.hypot(*person.off_m),
+            agent_radius_m=WALKER_M,
+            radio=RadioModel(model="sight" if self.is_relayed else "ideal"),
             retreat_after_s=10.0 * RETREAT_S if self.is_relayed else 60.0,
             ranging=RangingModel(tag=self.tag, through_walls=self.tag is not None, needs_sight=self.tag is None),
             drivers={one.name: DriverChoice(driver=one.kind) for one in self.robots if one.has_driver},
-        )  # fmt: skip
+        )
         return mission.with_fleet({one.name: one.build for one in self.robots})
 
 
@@ -209,46 +218,68 @@ def draw_scene(seed: int) -> HostileScene:
         return _draw_split_scene(seed, chance)
     if chance.random() < STAGED:
         staging = chance.choice(STAGINGS)(chance)
-        floor_name, duration_s = staging.floor_name, staging.duration_s
+        floor_name = staging.floor_name
+        duration_s = staging.duration_s
         robots, walkers = _cast(chance, staging)
     else:
-        floor_name, duration_s = chance.choice(FLOORS), chance.choices((3.6, 7.0, 14.0), (90, 9, 1))[0]
+        floor_name = chance.choice(FLOORS)
+        duration_s = chance.choices((3.6, 7.0, 14.0), (90, 9, 1))[0]
         robots, walkers = _scatter(chance, floor_named(floor_name), duration_s)
     is_ranged = any(one.known == "ranged" for one in walkers)
     return HostileScene(
-        seed=seed, floor_name=floor_name, robots=tuple(robots), walkers=tuple(walkers), duration_s=duration_s,
-        control_hz=chance.choices((10.0, 5.0), (9, 1))[0], loss=chance.choices((0.0, 0.1, 0.35), (6, 3, 1))[0],
+        seed=seed,
+        floor_name=floor_name,
+        robots=tuple(robots),
+        walkers=tuple(walkers),
+        duration_s=duration_s,
+        control_hz=chance.choices((10.0, 5.0), (9, 1))[0],
+        loss=chance.choices((0.0, 0.1, 0.35), (6, 3, 1))[0],
         delay_s=chance.choices((0.02, 0.2), (4, 1))[0],
         is_relayed=chance.random() < 0.5 and not any(one.silent for one in walkers),
         tag=chance.choice((None, None, None, "helmet", "body")) if is_ranged else None,
-    )  # fmt: skip
+    )
 
 
 def _draw_split_scene(seed: int, chance: Random) -> HostileScene:
     """Two or three robots with scanners, each of which heads for another."""
-    floor, duration_s, robots = floor_named(name := chance.choice(FLOORS)), 6.0, []
+    floor = floor_named(name := chance.choice(FLOORS))
+    duration_s = 6.0
+    robots = []
     for number in range(1, 1 + chance.choice((2, 2, 3))):
         robot = _draw_robot(chance, number, duration_s, scanner=True, climbs=True)
-        start, apart_m = None, chance.choice((1.5, 3.0, 5.0))
+        start = None
+        apart_m = chance.choice((1.5, 3.0, 5.0))
         while start is None or any(
             touch(
                 start, one.start, robot.build.clear_radius_m + one.build.clear_radius_m + apart_m, floor.plan.building
             )
             for one in robots
         ):
-            start, apart_m = floor.draw_place(chance, robot.build.clear_radius_m, climbs=True), 0.9 * apart_m + 0.01
+            start = floor.draw_place(chance, robot.build.clear_radius_m, climbs=True)
+            apart_m = 0.9 * apart_m + 0.01
         robots.append(replace(robot, start=start, unled=(), insists_s=0.6 * duration_s))
     robots = [replace(one, goal=robots[row - 1].start) for row, one in enumerate(robots)]
     return HostileScene(
-        seed=seed, floor_name=name, robots=tuple(robots), walkers=(), duration_s=duration_s, control_hz=10.0, loss=0.0,
-        delay_s=0.02, is_relayed=True, tag=None, is_split=True, heard_from_s=chance.choice((math.inf, 1.5)),
-    )  # fmt: skip
+        seed=seed,
+        floor_name=name,
+        robots=tuple(robots),
+        walkers=(),
+        duration_s=duration_s,
+        control_hz=10.0,
+        loss=0.0,
+        delay_s=0.02,
+        is_relayed=True,
+        tag=None,
+        is_split=True,
+        heard_from_s=chance.choice((math.inf, 1.5)),
+    )
 
 
 def _draw_faulty_scene(seed: int, chance: Random) -> HostileScene:
     """One robot whose only trouble is its scanner, on a level floor. The real pilot drives in a fifth of the scenes."""
     staging = chance.choice(SCANNED_STAGINGS)(chance)
-    ((start, goal),), (kind, build, late_s) = staging.robots, _draw_build(chance, scanner=True, climbs=False)
+    ((start, goal),) = staging.robots
+    kind, build, late_s = _draw_build(chance, scanner=True, climbs=False)
     ahead, other = (complex(*one) - complex(*start) for one in (goal, staging.walker[0] if staging.walker else goal))
     fault = draw_fault(chance, build.robot_radius_m, cmath.phase(other / ahead))
     if (limits := Random(f"{seed}/model").choice(SCANNERS)) is not None:
@@ -256,39 +287,76 @@ def _draw_faulty_scene(seed: int, chance: Random) -> HostileScene:
         if limits.reach_m < ScannerLimits().reach_m and fault.reads_m == math.inf:
             fault = ScanFault(from_s=0.0)  # nothing reveals a hidden failure where no wall is within reach
     robot = Robot(
-        name="robot1", start=start, goal=goal, insists_s=chance.uniform(2.0, 4.0), kind=kind, build=build,
-        late_s=late_s, has_driver=True, scan_fault=fault, is_hostile=chance.random() < 0.8,
-    )  # fmt: skip
+        name="robot1",
+        start=start,
+        goal=goal,
+        insists_s=chance.uniform(2.0, 4.0),
+        kind=kind,
+        build=build,
+        late_s=late_s,
+        has_driver=True,
+        scan_fault=fault,
+        is_hostile=chance.random() < 0.8,
+    )
     return HostileScene(
-        seed=seed, floor_name=staging.floor_name, robots=(robot,), walkers=tuple(_cast(chance, staging)[1]),
-        duration_s=staging.duration_s, control_hz=10.0, loss=0.0, delay_s=0.02, is_relayed=False,
+        seed=seed,
+        floor_name=staging.floor_name,
+        robots=(robot,),
+        walkers=tuple(_cast(chance, staging)[1]),
+        duration_s=staging.duration_s,
+        control_hz=10.0,
+        loss=0.0,
+        delay_s=0.02,
+        is_relayed=False,
         tag=chance.choice((None, "helmet")) if staging.known == "ranged" else None,
-    )  # fmt: skip
+    )
 
 
 def _draw_tagged_scene(seed: int, chance: Random) -> HostileScene:
     """A robot cuts a corner, round which comes a person whom it ranges through the wall."""
     kind, build, late_s = _draw_build(chance, scanner=chance.random() < 0.8, climbs=False)
     robot = Robot(
-        name="robot1", start=(chance.uniform(6.3, 7.3), 0.9), goal=(4.0, chance.uniform(1.1, 1.5)), insists_s=4.0,
-        kind=kind, build=build, late_s=late_s, has_driver=bool(late_s),
-    )  # fmt: skip
+        name="robot1",
+        start=(chance.uniform(6.3, 7.3), 0.9),
+        goal=(4.0, chance.uniform(1.1, 1.5)),
+        insists_s=4.0,
+        kind=kind,
+        build=build,
+        late_s=late_s,
+        has_driver=bool(late_s),
+    )
     person = Walker(
-        start=(4.5, chance.uniform(2.2, 4.0)), goal=(chance.uniform(4.6, 7.0), 1.1), known="ranged", gain_m_s2=5.9,
-        speed_m_s=chance.choice((1.3, 1.5)), stands_s=chance.uniform(0.5, 2.2),
-    )  # fmt: skip
+        start=(4.5, chance.uniform(2.2, 4.0)),
+        goal=(chance.uniform(4.6, 7.0), 1.1),
+        known="ranged",
+        gain_m_s2=5.9,
+        speed_m_s=chance.choice((1.3, 1.5)),
+        stands_s=chance.uniform(0.5, 2.2),
+    )
     return HostileScene(
-        seed=seed, floor_name="corridors", robots=(robot,), walkers=(person,), duration_s=4.0, control_hz=10.0,
-        loss=0.0, delay_s=0.02, is_relayed=False, tag=chance.choice(("helmet", "body")), is_track_wrong=True,
-    )  # fmt: skip
+        seed=seed,
+        floor_name="corridors",
+        robots=(robot,),
+        walkers=(person,),
+        duration_s=4.0,
+        control_hz=10.0,
+        loss=0.0,
+        delay_s=0.02,
+        is_relayed=False,
+        tag=chance.choice(("helmet", "body")),
+        is_track_wrong=True,
+    )
 
 
 def _draw_real_scene(seed: int, chance: Random) -> HostileScene:
     """One robot that takes velocities, with one of :data:`REAL_FLAWS`. The real pilot drives in a fifth."""
-    flaw, kind = REAL_FLAWS[seed % len(REAL_FLAWS)], ""
+    flaw = REAL_FLAWS[seed % len(REAL_FLAWS)]
+    kind = ""
     while kind != "velocities":
         kind, build, late_s = _draw_build(chance, scanner=True, climbs=False)
-    stage, limits, more = chance.choice(SCANNED_STAGINGS), chance.choice(SCANNERS), {}
+    stage = chance.choice(SCANNED_STAGINGS)
+    limits = chance.choice(SCANNERS)
+    more = {}
     if flaw.endswith("dies"):  # a quicker watchdog outlives the process, but not the computer
         timeout_s = chance.choice((0.2, 0.5, 0.5))
         build = structs.replace(build, wheel_limits=WheelLimits(timeout_s=timeout_s))
@@ -298,7 +366,8 @@ def _draw_real_scene(seed: int, chance: Random) -> HostileScene:
     elif flaw == "least range":
         more = {"scan_fault": ScanFault(from_s=0.0, least_m=chance.choice((0.3, 0.5, 0.9)))}
         if chance.random() < 0.5:
-            stage, more["held"] = step_up_to_a_robot, ((0.0, 2.5),)
+            stage = step_up_to_a_robot
+            more["held"] = ((0.0, 2.5),)
         elif chance.random() < 0.4:
             stage = stand_at_a_robot
     elif flaw == "narrow field":
@@ -309,27 +378,46 @@ def _draw_real_scene(seed: int, chance: Random) -> HostileScene:
     staging = stage(chance)
     ((start, goal),) = staging.robots
     robot = Robot(
-        name="robot1", start=start, goal=goal, insists_s=chance.uniform(0.5, 1.0) * staging.duration_s, kind=kind,
-        build=structs.replace(build, scanner_limits=limits), late_s=late_s, has_driver=True,
-        is_hostile=chance.random() < 0.8, **more,
-    )  # fmt: skip
+        name="robot1",
+        start=start,
+        goal=goal,
+        insists_s=chance.uniform(0.5, 1.0) * staging.duration_s,
+        kind=kind,
+        build=structs.replace(build, scanner_limits=limits),
+        late_s=late_s,
+        has_driver=True,
+        is_hostile=chance.random() < 0.8,
+        **more,
+    )
     return HostileScene(
-        seed=seed, floor_name=staging.floor_name, robots=(robot,), walkers=tuple(_cast(chance, staging)[1]),
-        duration_s=staging.duration_s, control_hz=10.0, loss=0.0, delay_s=0.02, is_relayed=False, tag=None,
-    )  # fmt: skip
+        seed=seed,
+        floor_name=staging.floor_name,
+        robots=(robot,),
+        walkers=tuple(_cast(chance, staging)[1]),
+        duration_s=staging.duration_s,
+        control_hz=10.0,
+        loss=0.0,
+        delay_s=0.02,
+        is_relayed=False,
+        tag=None,
+    )
 
 
 def _draw_cornered_scene(seed: int, chance: Random) -> HostileScene:
     """One robot with a footprint, which turns where it has no room for that."""
-    case, kind, footprint = CORNERED[seed % len(CORNERED)], "", chance.choice(FOOTPRINTS)
+    case = CORNERED[seed % len(CORNERED)]
+    kind = ""
+    footprint = chance.choice(FOOTPRINTS)
     while kind != "velocities":
         kind, build, late_s = _draw_build(chance, scanner=True, climbs=False)
     build = structs.replace(
-        build, footprint=footprint, robot_radius_m=enclosing_radius_m(footprint),
+        build,
+        footprint=footprint,
+        robot_radius_m=enclosing_radius_m(footprint),
         scanner_limits=chance.choice(SCANNERS),
         door_margin_m=None if build.slip else 0.1 + max(build.margin_m - 0.2, 0.0),
         wheel_limits=WheelLimits(timeout_s=chance.choice((0.0, 0.2))),
-    )  # fmt: skip
+    )
     at_s = chance.uniform(1.2, 3.0)
     stage, more = {
         "jamb": (enter_a_door, {}),
@@ -341,41 +429,77 @@ def _draw_cornered_scene(seed: int, chance: Random) -> HostileScene:
     staging = stage(chance)
     ((start, goal),) = staging.robots
     robot = Robot(
-        name="robot1", start=start, goal=goal, kind=kind, build=build, late_s=late_s, has_driver=bool(late_s),
+        name="robot1",
+        start=start,
+        goal=goal,
+        kind=kind,
+        build=build,
+        late_s=late_s,
+        has_driver=bool(late_s),
         **{"insists_s": at_s, "spins": True, **more},
-    )  # fmt: skip
+    )
     return HostileScene(
-        seed=seed, floor_name=staging.floor_name, robots=(robot,), walkers=tuple(_cast(chance, staging)[1]),
-        duration_s=staging.duration_s, control_hz=10.0, loss=0.0, delay_s=0.02, is_relayed=False, tag=None,
-    )  # fmt: skip
+        seed=seed,
+        floor_name=staging.floor_name,
+        robots=(robot,),
+        walkers=tuple(_cast(chance, staging)[1]),
+        duration_s=staging.duration_s,
+        control_hz=10.0,
+        loss=0.0,
+        delay_s=0.02,
+        is_relayed=False,
+        tag=None,
+    )
 
 
 def _draw_backing_scene(seed: int, chance: Random) -> HostileScene:
     """The person follows the robot back for more than a metre."""
-    kind, footprint = "", chance.choice(FOOTPRINTS)
+    kind = ""
+    footprint = chance.choice(FOOTPRINTS)
     while kind != "velocities":
         kind, build, late_s = _draw_build(chance, scanner=True, climbs=False)
     build = structs.replace(
-        build, footprint=footprint, robot_radius_m=enclosing_radius_m(footprint),
+        build,
+        footprint=footprint,
+        robot_radius_m=enclosing_radius_m(footprint),
         scanner_limits=ScannerLimits(field_deg=270.0),
-    )  # fmt: skip
+    )
     robot = Robot(
-        name="robot1", start=(1.6, 2.1), goal=(6.0, chance.uniform(1.9, 2.6)), insists_s=chance.uniform(0.8, 2.2),
-        kind=kind, build=build, late_s=late_s, has_driver=True,
-    )  # fmt: skip
+        name="robot1",
+        start=(1.6, 2.1),
+        goal=(6.0, chance.uniform(1.9, 2.6)),
+        insists_s=chance.uniform(0.8, 2.2),
+        kind=kind,
+        build=build,
+        late_s=late_s,
+        has_driver=True,
+    )
     person = Walker(
-        start=(5.6, 2.3), goal=(chance.uniform(2.8, 4.0), 2.2), speed_m_s=0.7, gain_m_s2=5.9,
-        known=chance.choice(("announced", "ranged")), stands_s=chance.uniform(0.0, 2.0),
-    )  # fmt: skip
+        start=(5.6, 2.3),
+        goal=(chance.uniform(2.8, 4.0), 2.2),
+        speed_m_s=0.7,
+        gain_m_s2=5.9,
+        known=chance.choice(("announced", "ranged")),
+        stands_s=chance.uniform(0.0, 2.0),
+    )
     return HostileScene(
-        seed=seed, floor_name="hall", robots=(robot,), walkers=(person,), duration_s=8.0, control_hz=10.0, loss=0.0,
-        delay_s=0.02, is_relayed=False, tag=None,
-    )  # fmt: skip
+        seed=seed,
+        floor_name="hall",
+        robots=(robot,),
+        walkers=(person,),
+        duration_s=8.0,
+        control_hz=10.0,
+        loss=0.0,
+        delay_s=0.02,
+        is_relayed=False,
+        tag=None,
+    )
 
 
 def _draw_close_scene(seed: int, chance: Random) -> HostileScene:
     """A robot whose scanner sees legs. It creeps up to somebody's shins, or swings its rear corners about."""
-    is_behind, kind = bool(seed % 2), ""
+    is_behind = bool(seed % 2)
+    kind = ""
     while kind != "velocities":
         kind, build, late_s = _draw_build(chance, scanner=True, climbs=False)
     limits = replace(chance.choice([*filter(None, SCANNERS)]), field_deg=270.0 if is_behind else 360.0)
@@ -384,15 +508,29 @@ def _draw_close_scene(seed: int, chance: Random) -> HostileScene:
     staging = (step_behind_a_robot if is_behind else stand_at_a_robot)(chance)
     ((start, goal),) = staging.robots
     robot = Robot(
-        name="robot1", start=start, goal=goal, kind=kind, build=structs.replace(build, scanner_limits=limits),
-        late_s=late_s, has_driver=True, spins=is_behind, held=((0.0, 3.5),) * is_behind,
+        name="robot1",
+        start=start,
+        goal=goal,
+        kind=kind,
+        build=structs.replace(build, scanner_limits=limits),
+        late_s=late_s,
+        has_driver=True,
+        spins=is_behind,
+        held=((0.0, 3.5),) * is_behind,
         insists_s=0.0 if is_behind else chance.uniform(2.0, 6.0),
-    )  # fmt: skip
+    )
     return HostileScene(
-        seed=seed, floor_name=staging.floor_name, robots=(robot,), walkers=tuple(_cast(chance, staging)[1]),
-        duration_s=staging.duration_s, control_hz=10.0, loss=0.0, delay_s=0.02, is_relayed=False,
+        seed=seed,
+        floor_name=staging.floor_name,
+        robots=(robot,),
+        walkers=tuple(_cast(chance, staging)[1]),
+        duration_s=staging.duration_s,
+        control_hz=10.0,
+        loss=0.0,
+        delay_s=0.02,
+        is_relayed=False,
         tag="helmet" if staging.known else None,
-    )  # fmt: skip
+    )
 
 
 def _draw_dead_tag_scene(seed: int, chance: Random) -> HostileScene:
@@ -437,18 +575,36 @@ def stage_decoy_at_stairs(seed: int) -> HostileScene:
     chance = Random(f"{seed}/decoy")
     kind, build, late_s = _draw_build(chance, scanner=True, climbs=True)
     robot = Robot(
-        name="robot1", start=(3.0, 0.6), goal=(3.0, 2.9), insists_s=3.0, kind=kind, build=build, late_s=late_s,
+        name="robot1",
+        start=(3.0, 0.6),
+        goal=(3.0, 2.9),
+        insists_s=3.0,
+        kind=kind,
+        build=build,
+        late_s=late_s,
         held=((0.0, chance.uniform(0.4, 1.2)),),
-    )  # fmt: skip
+    )
     person = Walker(
-        start=(2.0 * PITCH_M + 3.0, chance.uniform(3.7, 4.6)), goal=(3.0, 0.6), speed_m_s=1.5, known="ranged",
-        gain_m_s2=5.9, stands_s=chance.uniform(0.8, 1.8),
-    )  # fmt: skip
+        start=(2.0 * PITCH_M + 3.0, chance.uniform(3.7, 4.6)),
+        goal=(3.0, 0.6),
+        speed_m_s=1.5,
+        known="ranged",
+        gain_m_s2=5.9,
+        stands_s=chance.uniform(0.8, 1.8),
+    )
     decoy = Walker(start=(5.6, 0.4), goal=(chance.uniform(4.4, 5.4), chance.uniform(1.2, 2.5)), speed_m_s=1.0)
     return HostileScene(
-        seed=seed, floor_name="foot", robots=(robot,), walkers=(person, decoy), duration_s=3.6, control_hz=10.0,
-        loss=0.0, delay_s=0.02, is_relayed=False, tag="helmet",
-    )  # fmt: skip
+        seed=seed,
+        floor_name="foot",
+        robots=(robot,),
+        walkers=(person, decoy),
+        duration_s=3.6,
+        control_hz=10.0,
+        loss=0.0,
+        delay_s=0.02,
+        is_relayed=False,
+        tag="helmet",
+    )
 
 
 def stage_wrong_pose(seed: int) -> HostileScene:
@@ -459,28 +615,39 @@ def stage_wrong_pose(seed: int) -> HostileScene:
         name="robot1", start=(2.9, 2.2), goal=(6.5, 2.2), insists_s=5.0, kind=kind, build=build, late_s=late_s
     )
     agent = Walker(
-        start=(chance.uniform(4.4, 5.0), 2.2), speed_m_s=0.5, known="announced", stands_s=5.0, is_robot=True,
+        start=(chance.uniform(4.4, 5.0), 2.2),
+        speed_m_s=0.5,
+        known="announced",
+        stands_s=5.0,
+        is_robot=True,
         off_m=(chance.uniform(0.3, 0.6), 0.0),
-    )  # fmt: skip
+    )
     return HostileScene(
-        seed=seed, floor_name="hall", robots=(robot,), walkers=(agent,), duration_s=5.0, control_hz=10.0, loss=0.0,
-        delay_s=0.02, is_relayed=False, tag=None,
-    )  # fmt: skip
+        seed=seed,
+        floor_name="hall",
+        robots=(robot,),
+        walkers=(agent,),
+        duration_s=5.0,
+        control_hz=10.0,
+        loss=0.0,
+        delay_s=0.02,
+        is_relayed=False,
+        tag=None,
+    )
 
 
 def _scatter(chance: Random, floor: Floor, duration_s: float) -> tuple[list[Robot], list[Walker]]:
     """Robots and walkers anywhere on a floor. The first robot mostly heads for one of the others."""
-    known, passers_by = (
-        chance.choices(("", "announced", "ranged"), (6, 2, 2))[0],
-        chance.choices((0, 1, 2), (6, 3, 1))[0],
-    )
+    known = chance.choices(("", "announced", "ranged"), (6, 2, 2))[0]
+    passers_by = chance.choices((0, 1, 2), (6, 3, 1))[0]
     taken: list[tuple[Point, float]] = []
 
     def place(clear_m: float, *, climbs: bool = True) -> Point:
         """A free start; if the floor has room for that, one that leaves the others a run-up."""
         apart_m = chance.choice((0.1, 1.5, 2.5))
         while True:
-            start, apart_m = floor.draw_place(chance, clear_m, climbs=climbs), max(0.9 * apart_m, 0.1)
+            start = floor.draw_place(chance, clear_m, climbs=climbs)
+            apart_m = max(0.9 * apart_m, 0.1)
             if not any(touch(start, one, clear_m + its_m + apart_m, floor.plan.building) for one, its_m in taken):
                 taken.append((start, clear_m))
                 return start
@@ -501,7 +668,9 @@ def _scatter(chance: Random, floor: Floor, duration_s: float) -> tuple[list[Robo
 
 def _cast(chance: Random, staging: Staging) -> tuple[list[Robot], list[Walker]]:
     """Any robots that climb and any walker, in the places of a staging."""
-    robots, walkers, duration_s = [], [], staging.duration_s
+    robots = []
+    walkers = []
+    duration_s = staging.duration_s
     for number, (start, goal) in enumerate(staging.robots, 1):
         scanner = bool(staging.walker and not staging.known) or staging.has_door_margin or chance.random() < 0.25
         robot = _draw_robot(chance, number, duration_s, scanner=scanner, climbs=True)
@@ -524,10 +693,14 @@ def _draw_robot(chance: Random, number: int, duration_s: float, *, scanner: bool
     """A robot with its troubles, which has yet to be placed."""
     kind, build, late_s = _draw_build(chance, scanner=scanner, climbs=climbs)
     return Robot(
-        name=f"robot{number}", kind=kind, build=build, late_s=late_s, has_driver=bool(late_s) or chance.random() < 0.2,
+        name=f"robot{number}",
+        kind=kind,
+        build=build,
+        late_s=late_s,
+        has_driver=bool(late_s) or chance.random() < 0.2,
         insists_s=chance.uniform(1.0, 2.0),
         **{trouble: _draw_spans(chance, *odds, duration_s) for trouble, odds in _TROUBLES.items()},
-    )  # fmt: skip
+    )
 
 
 def _draw_walker(chance: Random, start: Point, known: Known, duration_s: float) -> Walker:
@@ -536,9 +709,11 @@ def _draw_walker(chance: Random, start: Point, known: Known, duration_s: float) 
         silent = _draw_spans(chance, 0.2 * (known == "announced"), 1.5, duration_s)
         return Walker(start=start, speed_m_s=chance.choice((0.7, 1.3, 1.5)), known=known, gain_m_s2=5.9, silent=silent)
     return Walker(
-        start=start, speed_m_s=chance.choice((0.3, 0.8, 1.2, 1.5, 1.5)), gain_m_s2=chance.choice((3.0, math.inf)),
+        start=start,
+        speed_m_s=chance.choice((0.3, 0.8, 1.2, 1.5, 1.5)),
+        gain_m_s2=chance.choice((3.0, math.inf)),
         stands_s=chance.choice((0.0, 0.0, 0.0, 2.0)),
-    )  # fmt: skip
+    )
 
 
 _TROUBLES: Final = {
@@ -563,20 +738,31 @@ def _draw_build(chance: Random, *, scanner: bool, climbs: bool) -> tuple[Kind, R
     kind: Kind = chance.choices(("disc", "velocities", "paths", "omni", "sluggish"), (2, 5, 2, 1, 1))[0]
     radius_m, speed_m_s = chance.choice(((0.17, 1.5), (0.17, 1.5), (0.2, 1.0), (0.105, 0.5), (0.334, 2.0)))
     noise_m, jump_m = chance.choice(((0.0, 0.0), (0.02, 0.0), (0.02, 0.0), (0.01, 0.06), (0.02, 0.1)))
-    slip, error_m = chance.choice((0.0, 0.0, 0.0, 0.05)), jump_m + 3.0 * noise_m
+    slip = chance.choice((0.0, 0.0, 0.0, 0.05))
+    error_m = jump_m + 3.0 * noise_m
     build = RobotBuild(
-        robot_radius_m=radius_m, robot_speed_m_s=speed_m_s, pose_error_m=error_m, pose_noise_m=noise_m,
-        pose_jump_m=jump_m, tracking_error_m=error_m / 3.0, slip=slip, scanner=scanner,
+        robot_radius_m=radius_m,
+        robot_speed_m_s=speed_m_s,
+        pose_error_m=error_m,
+        pose_noise_m=noise_m,
+        pose_jump_m=jump_m,
+        tracking_error_m=error_m / 3.0,
+        slip=slip,
+        scanner=scanner,
         door_margin_m=0.1 if scanner and kind != "disc" and not slip and chance.random() < 0.3 else None,
         climb_m_s=min(speed_m_s, chance.choice((0.4, 0.7, 1.0))) if climbs else None,
-    )  # fmt: skip
+    )
     if kind == "disc":
         return kind, build, 0.0
     late_s = chance.choice((0.0, 0.0, 0.16, 0.26)) if kind in ("velocities", "paths") else 0.16
     speed_m_s = min(speed_m_s, 1.0) if kind == "sluggish" else speed_m_s
     brakes_s = speed_m_s / (1.0 if kind == "sluggish" else GAIN_M_S2)
     build = structs.replace(
-        build, body="differential", robot_speed_m_s=speed_m_s, tracking_error_m=OFF_M + slip,
-        braking_s=LATE_S + late_s + brakes_s, braking_m=speed_m_s * (LATE_S + late_s + 0.5 * brakes_s),
-    )  # fmt: skip
+        build,
+        body="differential",
+        robot_speed_m_s=speed_m_s,
+        tracking_error_m=OFF_M + slip,
+        braking_s=LATE_S + late_s + brakes_s,
+        braking_m=speed_m_s * (LATE_S + late_s + 0.5 * brakes_s),
+    )
     return kind, build, late_s

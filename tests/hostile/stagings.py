@@ -37,23 +37,23 @@ def _at(chance: Random, layer: int, x: float, from_y: float, to_y: float) -> Poi
 
 def _meeting_on_a_landing(chance: Random) -> Staging:
     """Two robots come from two flights."""
-    lower, upper = _at(chance, 3, 2.5, 4.2, 4.9), _at(chance, 4, 2.5, 6.3, 7.0)
+    lower = _at(chance, 3, 2.5, 4.2, 4.9)
+    upper = _at(chance, 4, 2.5, 6.3, 7.0)
     return Staging("landing", ((lower, upper), (upper, lower)))
 
 
 def _crossing_at_the_last_step(chance: Random) -> Staging:
     """A robot comes up a flight, and somebody walks along the top step from one side."""
-    robot, side = (_at(chance, 2, 3.0, 4.8, 5.4), _at(chance, 1, 3.0, 8.0, 8.5)), chance.choice((-1.0, 1.0))
+    robot = (_at(chance, 2, 3.0, 4.8, 5.4), _at(chance, 1, 3.0, 8.0, 8.5))
+    side = chance.choice((-1.0, 1.0))
     walker = _at(chance, 1, 3.0 + side * chance.uniform(1.2, 2.2), 6.4, 6.6), _at(chance, 1, 3.0 - side, 6.4, 6.5)
     return Staging("head", (robot,), walker, chance.choice(("announced", "ranged", "")))
 
 
 def _run_up_to_a_flight(chance: Random) -> Staging:
     """A robot rushes at a flight, on which a person may be."""
-    robot, known = (
-        (_at(chance, 0, 3.0, 0.8, 2.2), _at(chance, 1, 3.0, 7.0, 8.0)),
-        chance.choice(("announced", "ranged", "", "")),
-    )
+    robot = (_at(chance, 0, 3.0, 0.8, 2.2), _at(chance, 1, 3.0, 7.0, 8.0))
+    known = chance.choice(("announced", "ranged", "", ""))
     walker = _at(chance, 2, 3.0, 3.2, 5.0), _at(chance, 2, 3.0, 4.7, 4.9)
     return Staging("foot", (robot,), walker if known else None, known)
 
@@ -92,7 +92,8 @@ def _meeting_at_a_blind_corner(chance: Random) -> Staging:
 
 def _step_out_from_a_teammate(chance: Random) -> Staging:
     """A passer-by brushes past a robot that stays near its start, towards a robot that rushes past both."""
-    robot, mate = (_at(chance, 0, 0.9, 1.9, 2.1), _at(chance, 0, 6.0, 2.0, 2.4)), _at(chance, 0, 3.8, 3.3, 3.5)
+    robot = (_at(chance, 0, 0.9, 1.9, 2.1), _at(chance, 0, 6.0, 2.0, 2.4))
+    mate = _at(chance, 0, 3.8, 3.3, 3.5)
     walker = _at(chance, 0, chance.uniform(4.3, 5.3), 3.8, 4.6), _at(chance, 0, 2.8, 1.8, 2.2)
     return Staging("hall", (robot, (mate, (mate[0], mate[1] + 0.4))), walker)
 
@@ -113,7 +114,8 @@ def _hunt_in_a_hall(chance: Random) -> Staging:
 
 def _collision_course(chance: Random) -> Staging:
     """A passer-by comes from the side, so their bearing from the robot hardly changes."""
-    robot, x = (_at(chance, 0, 0.8, 1.9, 2.1), _at(chance, 0, 6.2, 2.2, 2.4)), chance.uniform(2.9, 3.6)
+    robot = (_at(chance, 0, 0.8, 1.9, 2.1), _at(chance, 0, 6.2, 2.2, 2.4))
+    x = chance.uniform(2.9, 3.6)
     return Staging("hall", (robot,), (_at(chance, 0, x + 0.3, 4.0, 4.7), _at(chance, 0, x, 1.7, 2.1)))
 
 
@@ -127,7 +129,8 @@ def run_at_a_wall(chance: Random) -> Staging:
 
 def cross_from_abeam(chance: Random) -> Staging:
     """A passer-by stays far to the side of a robot's heading until they meet."""
-    robot, x = ((2.9, 2.2), (6.5, 2.2)), chance.uniform(3.5, 4.8)
+    robot = ((2.9, 2.2), (6.5, 2.2))
+    x = chance.uniform(3.5, 4.8)
     return Staging("hall", (robot,), (_at(chance, 0, x - 0.3, 3.2, 4.4), (x, 1.8)))
 
 
@@ -159,7 +162,8 @@ def graze_radiators(chance: Random) -> Staging:
 
 def step_up_to_a_robot(chance: Random) -> Staging:
     """A passer-by stops just in front of a robot that has yet to set off."""
-    robot, there = ((0.9, 2.0), _at(chance, 0, 6.0, 1.9, 2.3)), _at(chance, 0, 1.65, 1.8, 2.2)
+    robot = ((0.9, 2.0), _at(chance, 0, 6.0, 1.9, 2.3))
+    there = _at(chance, 0, 1.65, 1.8, 2.2)
     start = _at(chance, 0, 3.0, 0.8, 2.4)
     return Staging("hall", (robot,), (start, there), duration_s=6.0)
 

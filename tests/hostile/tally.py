@@ -50,15 +50,18 @@ class Tally:
     def __str__(self) -> str:
         broken = Counter(one.promise for _, one in self.breaches)
         excused = {f"{promise} ({excuse})": count for (promise, excuse), count in self.excused.items()}
-        return "\n".join((
-            f"{self.scenes} scenes with {len(self.driven_m)} robots; broken promises: {_listed(broken)}",
-            f"  driven: {sum(self.driven_m):.0f} m; {100 * self.fast_share:.0f} % of the robots reached three quarters "
-            f"of their top speed; {self.flights_entered} flights entered",
-            "  closest while driving: " + ", ".join(f"{kind} {m:.3f} m" for kind, m in sorted(self.closest_m.items())),
-            f"  walkers ran into a robot that stood or drove away {self.stood_for} times",
-            f"  touches that no promise covers: {_listed(excused)}",
-            f"  control periods in which robots named: {_listed(self.said)}",
-        ))  # fmt: skip
+        return "\n".join(
+            (
+                f"{self.scenes} scenes with {len(self.driven_m)} robots; broken promises: {_listed(broken)}",
+                f"  driven: {sum(self.driven_m):.0f} m; {100 * self.fast_share:.0f} % of the robots reached "
+                f"three quarters of their top speed; {self.flights_entered} flights entered",
+                "  closest while driving: "
+                + ", ".join(f"{kind} {m:.3f} m" for kind, m in sorted(self.closest_m.items())),
+                f"  walkers ran into a robot that stood or drove away {self.stood_for} times",
+                f"  touches that no promise covers: {_listed(excused)}",
+                f"  control periods in which robots named: {_listed(self.said)}",
+            )
+        )
 
 
 def _listed(counts: dict[str, int]) -> str:

@@ -69,7 +69,8 @@ FOUND_OUT = {
 def is_cheap(seed):
     """Scans, ranges, teammates, paths and stairs each about double the cost of a scene."""
     scene = draw_scene(seed)
-    (robot, *others), is_ranged = scene.robots, any(one.known == "ranged" for one in scene.walkers)
+    robot, *others = scene.robots
+    is_ranged = any(one.known == "ranged" for one in scene.walkers)
     is_plain = robot.kind not in ("paths", "omni") and scene.floor.plan.building is None and scene.duration_s <= 4.0
     return is_plain and not (others or is_ranged or robot.build.scanner)
 

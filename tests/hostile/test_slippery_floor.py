@@ -30,7 +30,9 @@ HALL = Floor(Environment([(0, 0), (12, 0), (12, 5), (0, 5)]), ((0, 0, 0, 12, 5),
 NEEDED = GAIN_M_S2 / 9.81
 """The friction at which the wheels just brake as the scenario says."""
 
-STOPS_S, RAMS_S, ENDS_S = 5.5, 8.0, 45.0
+STOPS_S = 5.5
+RAMS_S = 8.0
+ENDS_S = 45.0
 
 
 class StopsOnce(HostilePilot):
@@ -64,7 +66,9 @@ class Outcome:
 def run(monkeypatch, friction, seed):
     pilot = partial(StopsOnce, floor=HALL, bodies=list, goal=(11.0, 2.5), insists_s=RAMS_S)
     monkeypatch.setattr("agents.steering.driver_seat.Pilot", pilot)
-    states, records, drive = [], [], DriverSeat.drive
+    states = []
+    records = []
+    drive = DriverSeat.drive
 
     def overheard(seat, woken, tasks, lease_s, now_s, **more):
         command, state = drive(seat, woken, tasks, lease_s, now_s, **more)

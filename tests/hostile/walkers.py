@@ -36,12 +36,20 @@ class Walk:
     """One walker on the way."""
 
     def __init__(self, walker: Walker, floor: Floor, seed: str) -> None:
-        self.place, self.velocity, self.radius_m = walker.start, 0j, WALKER_M
-        self._walker, self._floor, self._chance = walker, floor, Random(seed)
+        self.place = walker.start
+        self.velocity = 0j
+        self.radius_m = WALKER_M
+        self._walker = walker
+        self._floor = floor
+        self._chance = Random(seed)
         self._room = floor.room(WALKER_M)
         self._clear_m = WALKER_M + (0.02 if walker.gain_m_s2 == math.inf else 0.2)
-        self._tactic, self._until_s, self._thinks_s = "stand", walker.stands_s, 0.0
-        self._goal, self._wanted, self._side = walker.start, 0j, 1.0
+        self._tactic = "stand"
+        self._until_s = walker.stands_s
+        self._thinks_s = 0.0
+        self._goal = walker.start
+        self._wanted = 0j
+        self._side = 1.0
 
     def step(self, robots: Sequence[Quarry], others: Sequence[Quarry], now_s: float, for_s: float) -> None:
         """Walk for a short time. Walls, robots and some other walkers stop the walker at once."""
@@ -76,7 +84,8 @@ class Walk:
     def _think(self, robots: Sequence[Quarry], now_s: float) -> complex:
         """The velocity that the walker wants."""
         if now_s >= self._until_s and self._walker.goal is not None:
-            self._tactic, self._goal = "leave", self._walker.goal
+            self._tactic = "leave"
+            self._goal = self._walker.goal
         elif now_s >= self._until_s:
             (tactic,) = self._chance.choices([*TACTICS], [*TACTICS.values()])
             is_in_way = not robots[0].velocity and step_m(self.place, robots[0].place) < 1.5
@@ -84,7 +93,8 @@ class Walk:
         if self._tactic == "stand":
             return 0j
         robot = robots[-1] if self._tactic == "teammate" else robots[0]
-        ahead, touch_m = cmath.rect(1.0, cmath.phase(robot.velocity)), robot.radius_m + WALKER_M
+        ahead = cmath.rect(1.0, cmath.phase(robot.velocity))
+        touch_m = robot.radius_m + WALKER_M
         is_behind = ((complex(*beside(self.place, robot.place)) - complex(*robot.place)) / ahead).real < 0.1
         offset = {
             "aim": 0.3 * robot.velocity,

@@ -146,7 +146,8 @@ def test_an_evaluation_counts_robots_and_hindsight_at_the_reach(write):
 
 @pytest.mark.long
 def test_quick_is_accepted_and_changes_nothing_also_with_faults_and_messages(write):
-    file, heard = write('[[faults]]\nkind = "kill"\nwho = "robot1"\nat_s = 1.0\n'), []
+    file = write('[[faults]]\nkind = "kill"\nwho = "robot1"\nat_s = 1.0\n')
+    heard = []
     figures = simulate_scenario(file, duration_s=2.0, quick=True, on_message=lambda _, one: heard.append(one.sender))
     assert figures == simulate_scenario(file, duration_s=2.0)
     assert figures.reigns and not figures.quick and "robot1" in heard

@@ -75,7 +75,8 @@ def test_what_only_prints_loads_nothing_heavy() -> None:
 def test_a_map_that_is_too_large_is_refused_before_anything_is_compiled(tmp_path: Path) -> None:
     outer = [[i, i % 2] for i in range(MOST_CORNERS + 1)]
     (tmp_path / "map.json").write_text(json.dumps({"outer": outer}), encoding="utf-8")
-    scenario, plan = str(tmp_path / "mission.toml"), str(tmp_path / "map.json")
+    scenario = str(tmp_path / "mission.toml")
+    plan = str(tmp_path / "map.json")
     Path(scenario).write_text(
         'map = "map.json"\n[base]\nposition = [0, 0]\n[agent]\nstart = [3, 0]\n[robots]\ncount = 1', encoding="utf-8"
     )
@@ -272,7 +273,8 @@ def test_simulate_prints_figures_and_json_the_same_twice(scenario: Path, tmp_pat
 def test_simulate_ends_with_a_verdict_and_writes_the_page_of_its_first_mission(
     scenario: Path, tmp_path: Path, seeds: str
 ) -> None:
-    page, words = tmp_path / "page.html", ("simulate", str(scenario), "--duration", "3", "--seeds", seeds)
+    page = tmp_path / "page.html"
+    words = ("simulate", str(scenario), "--duration", "3", "--seeds", seeds)
     lines = sightline(*words, "--report", str(page)).stdout.strip().splitlines()
     missions = json.loads(sightline(*words, "--json").stdout)["missions"]
     held = [100.0 * mission["since_first_deployment"]["chain_connected"] for mission in missions]

@@ -29,9 +29,14 @@ def test_a_recording_that_is_cut_short_fails_the_command(tmp_path):
     subprocess.run(command, cwd=ROOT, capture_output=True, check=True)
     half = (tmp_path / "a.rrd").stat().st_size // 2
     ended = subprocess.run(
-        command, cwd=ROOT, capture_output=True, text=True, check=False, timeout=300,
+        command,
+        cwd=ROOT,
+        capture_output=True,
+        text=True,
+        check=False,
+        timeout=300,
         preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (half, half)),
-    )  # fmt: skip
+    )
     assert ended.returncode == 1
     assert "a.rrd: the recording is cut short" in ended.stderr
     assert "Traceback" not in ended.stderr

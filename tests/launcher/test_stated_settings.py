@@ -77,7 +77,8 @@ def test_only_a_ratio_changes_the_persons_speed(named, walk, speed_m_s):
 
 
 def test_an_evaluation_says_where_each_setting_comes_from():
-    floor, bare = read_floor("corner.toml"), read_floor("corner.json")
+    floor = read_floor("corner.toml")
+    bare = read_floor("corner.json")
     assert [*Settings(Options(None, [read_size("3")], None, 1, 0, None), [floor]).describe(floor)] == [
         "From the scenario: the person walks at 1.3 m/s; the person has the behaviour script and announces the route; "
         "missions of 8 s; policy convoy.",

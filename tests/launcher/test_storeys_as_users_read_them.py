@@ -108,7 +108,9 @@ def test_a_path_from_outside_is_refused_with_the_true_position(write):
 def test_a_mission_shows_no_shifted_position_and_its_journal_has_the_true_ones(write, tmp_path):
     more = 'announces = false\nbarometer = true\nsays = [{ at_s = 4, text = "Help.", mayday = true }]\n'
     more += '[[faults]]\nkind = "kill"\nat_s = 3.0\nwho = "robot2"\n'
-    file, record, page = write('"ground"]]\n', f'"ground"]]\n{more}'), tmp_path / "run.rrd", tmp_path / "run.html"
+    file = write('"ground"]]\n', f'"ground"]]\n{more}')
+    record = tmp_path / "run.rrd"
+    page = tmp_path / "run.html"
     commands = ["check"], ["simulate", "--verbose", "--record", record, "--report", page], ["simulate", "--json"]
     texts = [CliRunner().invoke(app, [name, str(file), *map(str, rest)]).output for name, *rest in commands]
     records = defaultdict(list)
@@ -134,7 +136,8 @@ def test_a_mission_shows_no_shifted_position_and_its_journal_has_the_true_ones(w
 def test_a_policy_and_a_listener_get_storeys_and_true_positions(write, tmp_path):
     (tmp_path / "off_the_map.py").write_text(POLICY, encoding="utf-8")
     file = write("duration_s = 6", 'duration_s = 4\nplanning = { policy = "off_the_map:OffTheMap" }')
-    heard, record = [], tmp_path / "run.rrd"
+    heard = []
+    record = tmp_path / "run.rrd"
     figures = simulate_scenario(file, record=record, on_message=lambda _, message: heard.append(message))
 
     (x, y), person, robots = sys.modules["off_the_map"].SEEN[0]

@@ -75,7 +75,8 @@ def test_only_the_marked_kernel_stops_counting_and_no_reference_is_lost():
             total += row[index:][0]
         return total
 
-    outer, table = kernel(lambda table: add_up((table, table))), np.array([[1.0, 2.0], [4.0, 8.0]])
+    outer = kernel(lambda table: add_up((table, table)))
+    table = np.array([[1.0, 2.0], [4.0, 8.0]])
     outer.compile("(float64[:, ::1],)")
     references = sys.getrefcount(table)
     assert outer(table) == 1.0 + 1.0 + 8.0

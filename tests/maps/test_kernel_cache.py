@@ -166,7 +166,8 @@ def test_a_kernel_of_another_processor_is_not_loaded_from_any_place(
 
 @pytest.mark.long
 def test_a_callee_is_compiled_once_for_all_constants_and_callers(package: Path, tmp_path: Path, forks: Forks) -> None:
-    inner, outer = package / "inner.py", package / "outer.py"
+    inner = package / "inner.py"
+    outer = package / "outer.py"
     inner.write_text(inner.read_text().replace("import kernel", "import callee").replace("@kernel", "@callee"))
     outer.write_text(outer.read_text().replace("inner(x)", "inner(1) * inner(2)"))
     assert forks.use(package, tmp_path / "cache") == ["13.0", "outer", "inner"]

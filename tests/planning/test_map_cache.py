@@ -78,7 +78,8 @@ def test_a_flipped_bit_anywhere_changes_nothing(folder: Path) -> None:
         damaged = bytearray(whole)
         damaged[place] ^= 1 << place % 8
         file.write_bytes(damaged)
-        maker, said = Maker(), list[str]()
+        maker = Maker()
+        said = list[str]()
         check(fetch("sample", "key", maker, said.append))
         assert maker.calls == len(said) == 1
     check(fetch("sample", "key", refuse, silent))
@@ -90,7 +91,8 @@ def test_a_file_cut_short_is_computed_again(folder: Path) -> None:
     whole = file.read_bytes()
     for length in (0, 1, 22, len(whole) // 2, len(whole) - 1):
         file.write_bytes(whole[:length])
-        maker, said = Maker(), list[str]()
+        maker = Maker()
+        said = list[str]()
         check(fetch("sample", "key", maker, said.append))
         assert maker.calls == 1
         assert len(said) == 1

@@ -82,7 +82,8 @@ def test_the_wing_of_l457_stands_at_an_angle() -> None:
 @pytest.mark.parametrize("name", SCALED)
 def test_the_thesis_maps_are_scaled_to_the_last_bit(name: str) -> None:
     [file] = [file for file in shared_maps("thesis") if file.stem == name]
-    original, ours = json.loads(file.read_text(encoding="utf-8")), read(name)
+    original = json.loads(file.read_text(encoding="utf-8"))
+    ours = read(name)
     for was, ring in zip([original["outer"], *original["holes"]], [ours["outer"], *ours["holes"]], strict=True):
         assert (SCALED[name] * np.array(was)).tolist() == ring
 

@@ -17,9 +17,11 @@ def truly(x, y, storey, left_m):
 
 @pytest.mark.parametrize(("building", "left_m"), [(HOUSE, 0.0), (FAR, 5000.0)])
 def test_distances_and_locations_in_a_building_are_those_in_space(building, left_m):
-    space, chance = Space.of(building), np.random.default_rng(0)
+    space = Space.of(building)
+    chance = np.random.default_rng(0)
     points = [(left_m + x, y, ("ground", "first")[int(up > 4)]) for x, y, up in chance.uniform(0, (10, 8, 8), (60, 3))]
-    positions, truths = [space.position(*one) for one in points], [truly(*one, left_m) for one in points]
+    positions = [space.position(*one) for one in points]
+    truths = [truly(*one, left_m) for one in points]
     assert 0 < space.are_on_stairs(positions).sum() < 30
     for position, (x, y, z) in zip(positions, truths, strict=True):
         where = space.locate(position)

@@ -24,7 +24,8 @@ def main(team: str, name: str, endpoint: str, endpoints: str, *how: str) -> None
     """Speak until the end of the input; then leave properly, or just end."""
     ctypes.CDLL(None).prctl(1, signal.SIGKILL, 0, 0, 0)  # die with the test
     bus = ZenohBus.open(team, name, endpoint, endpoints.split(","), hear)
-    key, sequence = Address(team, name, "heartbeat").key, 0
+    key = Address(team, name, "heartbeat").key
+    sequence = 0
     incarnation = int("restarted" in how)
     while not select.select([sys.stdin], [], [], 0.05)[0]:
         body = Heartbeat(role="robot", mode="waiting")

@@ -78,7 +78,8 @@ class HostNetwork:
 
     def _wire(self, host: int, other: int) -> None:
         """Connect a host to the bridge that it shares with a neighbour."""
-        port, device = f"from{host}to{other}", f"to{other}"
+        port = f"from{host}to{other}"
+        device = f"to{other}"
         self._ip(
             "s",
             f"link add {port} type veth peer name {device} netns {self._name}h{host}",

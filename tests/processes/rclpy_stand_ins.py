@@ -28,7 +28,10 @@ class Base(Node):
 
     def __init__(self, x_m, y_m):
         super().__init__("base")
-        self.x_m, self.y_m, self.heading_rad, self.moved_s = x_m, y_m, 0.0, self.now_s()
+        self.x_m = x_m
+        self.y_m = y_m
+        self.heading_rad = 0.0
+        self.moved_s = self.now_s()
         self.odometry = self.create_publisher(Odometry, "odom", 10)
         self.create_timer(0.05, self.move)
 
@@ -36,16 +39,21 @@ class Base(Node):
         return time.time() + 3600.0
 
     def move(self):
-        (speed_m_s, turning_rad_s), now_s = self.velocity(), self.now_s()
-        step_s, self.moved_s = now_s - self.moved_s, now_s
+        speed_m_s, turning_rad_s = self.velocity()
+        now_s = self.now_s()
+        step_s = now_s - self.moved_s
+        self.moved_s = now_s
         self.heading_rad += step_s * turning_rad_s
         self.x_m += step_s * speed_m_s * math.cos(self.heading_rad)
         self.y_m += step_s * speed_m_s * math.sin(self.heading_rad)
         said = Odometry(child_frame_id="base_footprint")
-        said.header.stamp, said.header.frame_id = Time(seconds=now_s).to_msg(), "map"
+        said.header.stamp = Time(seconds=now_s).to_msg()
+        said.header.frame_id = "map"
         pose = said.pose.pose
-        pose.position.x, pose.position.y = self.x_m, self.y_m
-        pose.orientation.z, pose.orientation.w = math.sin(self.heading_rad / 2), math.cos(self.heading_rad / 2)
+        pose.position.x = self.x_m
+        pose.position.y = self.y_m
+        pose.orientation.z = math.sin(self.heading_rad / 2)
+        pose.orientation.w = math.cos(self.heading_rad / 2)
         said.twist.twist.linear.x = speed_m_s
         self.publish(said)
 
@@ -56,7 +64,8 @@ class Base(Node):
 class TurtleBot3(Base):
     """As turtlebot3_node: whole hundredths, and no timeout."""
 
-    kind, told = TwistStamped, (0.0, 0.0)
+    kind = TwistStamped
+    told = (0.0, 0.0)
 
     def __init__(self, *place):
         super().__init__(*place)
@@ -80,7 +89,8 @@ class StockTurtleBot3(TurtleBot3):
     The odometry's frame is turned against the map. AMCL has converged, and is off by one standard deviation.
     """
 
-    SIGMA_M, TURNED_RAD = 0.05, 0.7
+    SIGMA_M = 0.05
+    TURNED_RAD = 0.7
 
     def __init__(self, x_m, y_m):
         from sensor_msgs.msg import LaserScan, Range
@@ -88,7 +98,9 @@ class StockTurtleBot3(TurtleBot3):
         from tf2_msgs.msg import TFMessage
 
         super().__init__(x_m, y_m)
-        self.start, self.updated, self.senses = complex(x_m, y_m), None, Senses()
+        self.start = complex(x_m, y_m)
+        self.updated = None
+        self.senses = Senses()
         latched = QoSProfile(depth=1, durability=DurabilityPolicy.TRANSIENT_LOCAL)
         self.tf = self.create_publisher(TFMessage, "tf", 100)
         self.statics = self.create_publisher(TFMessage, "tf_static", latched)
@@ -107,19 +119,23 @@ class StockTurtleBot3(TurtleBot3):
         return link
 
     def stamped(self, said, frame, ahead_s=0.0):
-        said.header.stamp, said.header.frame_id = Time(seconds=self.moved_s + ahead_s).to_msg(), frame
+        said.header.stamp = Time(seconds=self.moved_s + ahead_s).to_msg()
+        said.header.frame_id = frame
         return said
 
     def publish(self, said):
         at = (complex(self.x_m, self.y_m) - self.start) * cmath.rect(1.0, -self.TURNED_RAD)
-        heading_rad, pose = self.heading_rad - self.TURNED_RAD, said.pose.pose
+        heading_rad = self.heading_rad - self.TURNED_RAD
+        pose = said.pose.pose
         place(pose.position, pose.orientation, at, heading_rad)
         self.odometry.publish(self.stamped(said, "odom"))
         self.tf.publish(self.tf.msg_type(transforms=[self.link("odom", "base_footprint", at, heading_rad)]))
         self.truth.publish(Point(x=self.x_m, y=self.y_m))
 
     def sense(self):
-        at, heading_rad, off = complex(self.x_m, self.y_m), self.heading_rad, cmath.rect(self.SIGMA_M, 1.0)
+        at = complex(self.x_m, self.y_m)
+        heading_rad = self.heading_rad
+        off = cmath.rect(self.SIGMA_M, 1.0)
         self.scans.publish(self.stamped(self.scans.msg_type(**self.senses.scan(at, heading_rad)), "base_scan"))
         for tag, values in self.senses.ranges(at).items():
             self.ranges.publish(self.stamped(self.ranges.msg_type(**values), tag))
@@ -135,7 +151,8 @@ class StockTurtleBot3(TurtleBot3):
 class SmoothedDiffDrive(Base):
     """The stamps of Nav2's velocity smoother (Lyrical), and behind it the timeout of diff_drive_controller (Jazzy)."""
 
-    command, commanded_s = None, 0.0
+    command = None
+    commanded_s = 0.0
 
     def __init__(self, *place):
         super().__init__(*place)
@@ -157,21 +174,29 @@ class SmoothedDiffDrive(Base):
 class ControllerServer(Base):
     """FollowPath with two controllers loaded. A new goal aborts the one before; so does an obstacle, once, at 1.6 m."""
 
-    goal, done, ahead, limit_m_s = None, None, (), 0.0
+    goal = None
+    done = None
+    ahead = ()
+    limit_m_s = 0.0
 
     def __init__(self, *place):
         from nav2_msgs.action import FollowPath
         from nav2_msgs.msg import SpeedLimit
 
         super().__init__(*place)
-        self.result, self.obstacle = FollowPath.Result(), place
+        self.result = FollowPath.Result()
+        self.obstacle = place
         self.create_subscription(
             SpeedLimit, "speed_limit", lambda said: setattr(self, "limit_m_s", said.speed_limit), 10
         )
         self.server = ActionServer(
-            self, FollowPath, "follow_path", self.follow, callback_group=ReentrantCallbackGroup(),
+            self,
+            FollowPath,
+            "follow_path",
+            self.follow,
+            callback_group=ReentrantCallbackGroup(),
             cancel_callback=lambda _: CancelResponse.ACCEPT,
-        )  # fmt: skip
+        )
 
     async def follow(self, goal):
         if self.goal is not None:
@@ -210,8 +235,10 @@ class ControllerServer(Base):
 
 
 def place(position, orientation, at, heading_rad):
-    position.x, position.y = at.real, at.imag
-    orientation.z, orientation.w = math.sin(heading_rad / 2), math.cos(heading_rad / 2)
+    position.x = at.real
+    position.y = at.imag
+    orientation.z = math.sin(heading_rad / 2)
+    orientation.w = math.cos(heading_rad / 2)
 
 
 def seconds(command):

@@ -32,7 +32,8 @@ class Senses:
     """The scanner is the LDS of a TurtleBot 3: 360 rays up to 3.5 m, and zero for no echo. It misses the person."""
 
     def __init__(self):
-        self.person, self._chance = None, Random(1)
+        self.person = None
+        self._chance = Random(1)
         self._corners = np.array([complex(*corner) for corner in ROOMS])
 
     def scan(self, at, heading_rad):
@@ -61,7 +62,8 @@ class Senses:
 
     def _to_walls_m(self, at, directions_rad):
         turned = (self._corners - at) * np.exp(-1j * directions_rad)[:, None]  # each ray along the real axis
-        start, end = turned, np.roll(turned, -1, axis=1)
+        start = turned
+        end = np.roll(turned, -1, axis=1)
         crosses = (start.imag > 0.0) != (end.imag > 0.0)
         along_m = start.real + (end - start).real * start.imag / np.where(crosses, (start - end).imag, 1.0)
         return np.where(crosses & (along_m > 0.0), along_m, math.inf).min(axis=1)

@@ -24,7 +24,8 @@ def show(heard: SimpleQueue) -> None:
 
 
 def main(team: str, endpoint: str, keys: str, name: str, *further: str) -> None:
-    identity, heard = Identity(Path(keys), name, ()), SimpleQueue()
+    identity = Identity(Path(keys), name, ())
+    heard = SimpleQueue()
     session = open_session(None, [endpoint], identity)
     for expression in ("data/**", "receipt/**", "capacity/*", "v1/*/chain", *further):
         session.declare_subscriber(

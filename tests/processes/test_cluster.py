@@ -35,7 +35,8 @@ POLICY = "from agents.policies.convoy import Convoy\n\n\nclass Mine(Convoy):\n  
 
 class Dask:
     def __init__(self, folder, stack):
-        self._folder, self._stack = folder, stack
+        self._folder = folder
+        self._stack = stack
         self.scheduler, self.address = self._start("scheduler", *HERE, "--port", "0", says=r"Scheduler at: +(\S+)\n")
 
     def add_worker(self, tree=ROOT):
@@ -46,9 +47,13 @@ class Dask:
         (folder := self._folder / str(len([*self._folder.iterdir()]))).mkdir()
         with (folder / "log").open("w") as log:
             process = subprocess.Popen(
-                [sys.executable, "-m", "dask", *words], cwd=folder, env=environment_of(tree), stdout=log, stderr=log,
+                [sys.executable, "-m", "dask", *words],
+                cwd=folder,
+                env=environment_of(tree),
+                stdout=log,
+                stderr=log,
                 start_new_session=True,
-            )  # fmt: skip
+            )
         self._stack.callback(end, process)
         wait_for(lambda: re.search(says, (folder / "log").read_text()), f"dask {words[0]}", 120.0)
         return process, re.search(says, (folder / "log").read_text())[1]
@@ -76,10 +81,15 @@ def start(tmp_path):
 
         def start_command(*words):
             process = subprocess.Popen(
-                [*SIGHTLINE, *words], cwd=tmp_path, env=environment_of(ROOT), stdout=subprocess.PIPE,
-                stderr=subprocess.PIPE, text=True, start_new_session=True,
+                [*SIGHTLINE, *words],
+                cwd=tmp_path,
+                env=environment_of(ROOT),
+                stdout=subprocess.PIPE,
+                stderr=subprocess.PIPE,
+                text=True,
+                start_new_session=True,
                 preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),  # a shell's background job ignores it
-            )  # fmt: skip
+            )
             stack.enter_context(process)
             stack.callback(end, process)
             return process
@@ -100,8 +110,10 @@ def runners_of(worker):
 
 
 def test_all_three_commands_give_the_local_figures_although_a_worker_is_killed(dask, start, tmp_path):
-    doomed, other = dask.add_worker(), dask.add_worker()
-    words, cluster = ("simulate", "own.toml", "--seeds", "3", "--duration", "6", "--json"), ("--cluster", dask.address)
+    doomed = dask.add_worker()
+    other = dask.add_worker()
+    words = ("simulate", "own.toml", "--seeds", "3", "--duration", "6", "--json")
+    cluster = ("--cluster", dask.address)
     far = start(*words, *cluster)
     wait_for(lambda: runners_of(doomed) or far.poll() is not None, "a mission on the worker", 300.0)
     end(doomed)

@@ -57,16 +57,15 @@ class Base:
         mission = structs.replace(mission, roster=roster)
         write_mission(folder / "mission.json", mission)
         self._inbox: Inbox[None] = Inbox()
-        self._team, self._sequence = mission.team, 0
+        self._team = mission.team
+        self._sequence = 0
         identity = identity_of(mission, "base", time.time)
         self.bus = ZenohBus.open(mission.team, "base", endpoint, [endpoint], self._inbox.put, identity=identity)
         self.say(MAP)
 
     def say(self, body: AnyBody) -> None:
         self._sequence += 1
-        envelope = Envelope(
-            sender="base", incarnation=0, sequence=self._sequence, sent_at_s=time.time(), body=body
-        )  # fmt: skip
+        envelope = Envelope(sender="base", incarnation=0, sequence=self._sequence, sent_at_s=time.time(), body=body)
         self.bus.publish(Address(self._team, "base", kind_of(body)).key, encode(envelope))
 
     def answer(self) -> None:

@@ -27,8 +27,12 @@ class LossyDoor:
     """Passes datagrams between whoever sends to one port and another port, or loses them without a word."""
 
     def __init__(self, door, behind, loss, seed=0):
-        self.loss, self._behind, self._chance, self._ends = loss, address_of(behind), Random(seed), False
-        self._door, self._callers = socket.socket(type=socket.SOCK_DGRAM), {}
+        self.loss = loss
+        self._behind = address_of(behind)
+        self._chance = Random(seed)
+        self._ends = False
+        self._door = socket.socket(type=socket.SOCK_DGRAM)
+        self._callers = {}
         self.entered = [b""]
         self._door.bind(address_of(door))
         self._thread = threading.Thread(target=self._pass_on, daemon=True)
@@ -59,7 +63,9 @@ class LossyDoor:
 class Pair:
     def __init__(self, stack, loss, seed=0):
         ours, door, self._theirs = free_endpoints(3)
-        self.heard, self.hearer, self._number = [], None, 0
+        self.heard = []
+        self.hearer = None
+        self._number = 0
         self.door = stack.enter_context(closing(LossyDoor(door, self._theirs, loss, seed)))
         self.speaker = stack.enter_context(closing(Datagrams("team", "base", {"base": ours, "agent": door}, id)))
         self.restart()
@@ -101,7 +107,8 @@ def test_a_fade_needs_no_new_session():
     with ExitStack() as stack:
         pair = Pair(stack, 0.0)
         pair.tries_until_heard()
-        pair.door.loss, sessions = 1.0, len(pair.door._callers)
+        pair.door.loss = 1.0
+        sessions = len(pair.door._callers)
         for _ in range(15):  # longer than the lease of the other sessions
             pair.speaker.send("agent", b"lost")
             time.sleep(0.1)
@@ -130,7 +137,9 @@ def test_a_session_ends_with_the_one_datagram_that_zenoh_would_send_first():
 
 
 def test_a_session_is_not_closed_while_a_datagram_is_sent_on_it(monkeypatch):
-    calls, dialled, drains = [], [], threading.Event()
+    calls = []
+    dialled = []
+    drains = threading.Event()
 
     def dial(*_):
         def put(_key, datagram, **_):
@@ -160,7 +169,9 @@ def test_a_listener_that_is_stopped_on_purpose_is_opened_anew_each_time():
 
 @pytest.mark.long
 def test_a_listener_is_not_taken_for_stopped_while_it_is_idle_or_works_off_equal_datagrams():
-    endpoints, heard, stops = dict(zip(("base", "agent"), free_endpoints(2), strict=True)), [], []
+    endpoints = dict(zip(("base", "agent"), free_endpoints(2), strict=True))
+    heard = []
+    stops = []
 
     def hear(datagram):
         time.sleep(0.02)
@@ -188,7 +199,8 @@ def test_a_port_that_is_taken_is_named():
 
 def test_bursts_are_not_dropped_and_leave_no_session_stuck():
     ours, theirs = free_endpoints(2)
-    heard, endpoints = [], {"base": ours, "agent": theirs}
+    heard = []
+    endpoints = {"base": ours, "agent": theirs}
     with (
         closing(Datagrams("team", "base", endpoints, id)) as speaker,
         closing(Datagrams("team", "agent", endpoints, heard.append)),
@@ -201,7 +213,8 @@ def test_bursts_are_not_dropped_and_leave_no_session_stuck():
 
 
 def test_a_full_socket_holds_up_neither_the_caller_nor_another_peer(monkeypatch):
-    drains, sent = threading.Event(), {"slow": [], "fast": []}
+    drains = threading.Event()
+    sent = {"slow": [], "fast": []}
 
     def dial(endpoint, *_):
         name = endpoint.partition(":")[0]

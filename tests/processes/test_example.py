@@ -60,7 +60,8 @@ class Actor:
 
     def _hear(self, event: BusEvent) -> None:
         if isinstance(event, Received) and self._name == "agent":
-            address, envelope = keys.parse(event.key), decode(event.payload)
+            address = keys.parse(event.key)
+            envelope = decode(event.payload)
             if isinstance(envelope.body, Goal):
                 assert address is not None
                 assert address.operator
@@ -74,7 +75,8 @@ class Actor:
             for body in self._bodies:
                 self._say(body)
             with self._lock:
-                unanswered, answered = self.goals[answered:], len(self.goals)
+                unanswered = self.goals[answered:]
+                answered = len(self.goals)
             for goal in unanswered:
                 inside = goal.goal[0] < 100.0
                 reason = "" if inside else "goal lies outside the map"

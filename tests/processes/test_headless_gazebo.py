@@ -52,7 +52,8 @@ def test_the_remedy_for_a_missing_gazebo_is_what_the_manual_and_the_campaign_ins
 def test_the_bridge_passes_messages_both_ways_and_reports_touches_and_its_end(install, tmp_path):
     touch = json.dumps([2, {"contacts": [{"collision1": {"name": "hull"}, "collision2": {"name": "wall"}}]}])
     install("python", f"""echo '{touch}'; printf '[0, {{"clock"'; head -n 1 >got; echo ': {{"sec": 7}}}}]'; read _""")
-    node, touches = Ros2Node(DOMAIN), []
+    node = Ros2Node(DOMAIN)
+    touches = []
     clock = node.subscription("/clock", "rosgraph_msgs/Clock")
     wheels = node.publisher("/rover/cmd_vel", "geometry_msgs/Twist")
     with Programs(tmp_path) as programs:

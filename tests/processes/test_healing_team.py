@@ -39,9 +39,12 @@ def run(tmp_path):
     subprocess.run([SIGHTLINE, "keys", "init", "trial.toml"], cwd=tmp_path, check=True, capture_output=True)
     with (tmp_path / "output.txt").open("wb") as output:
         launcher = subprocess.Popen(
-            [SIGHTLINE, "run", "trial.toml", "--name", "trial"], cwd=tmp_path, stdout=output, stderr=subprocess.STDOUT,
+            [SIGHTLINE, "run", "trial.toml", "--name", "trial"],
+            cwd=tmp_path,
+            stdout=output,
+            stderr=subprocess.STDOUT,
             start_new_session=True,
-        )  # fmt: skip
+        )
     yield Run(tmp_path, launcher)
     launcher.kill()
     launcher.wait()

@@ -74,9 +74,14 @@ def start(network: HostNetwork, tmp_path: Path) -> Iterator[Callable[..., subpro
             home.mkdir(exist_ok=True)
             output = stack.enter_context((home / "output.txt").open("wb"))
             process = subprocess.Popen(
-                network.command(host, *map(str, words)), cwd=home, stdin=subprocess.PIPE, stdout=output, stderr=output,
-                bufsize=0, start_new_session=True,
-            )  # fmt: skip
+                network.command(host, *map(str, words)),
+                cwd=home,
+                stdin=subprocess.PIPE,
+                stdout=output,
+                stderr=output,
+                bufsize=0,
+                start_new_session=True,
+            )
             stack.enter_context(process)
             stack.callback(process.kill)
             return process
@@ -139,7 +144,8 @@ def test_a_team_on_four_hosts_in_a_row_gets_over_a_cut(
     run = start(1, "run", SIGHTLINE, "run", tmp_path / "trial.toml", "--name", "trial")
     files = RunFolder(tmp_path / "run" / "runs" / "trial")
 
-    said, heard = partial(output_of, tmp_path), partial(heard_by, tmp_path)
+    said = partial(output_of, tmp_path)
+    heard = partial(heard_by, tmp_path)
 
     def contact() -> tuple[bool | None, str] | None:
         chains = [json.loads(payload)["body"] for payload in heard("at_base", "/chain")[-1:]]
@@ -253,7 +259,8 @@ with connect(f"wss:{address}feed", ssl=ssl.create_default_context(cafile=certifi
 def test_two_routers_carry_a_text_and_a_voice_and_the_far_one_rejoins_after_a_reboot(
     network: HostNetwork, start: Callable[..., subprocess.Popen[bytes]], tmp_path: Path
 ) -> None:
-    scenario, prepared = tmp_path / "trial.toml", tmp_path / "prepared"
+    scenario = tmp_path / "trial.toml"
+    prepared = tmp_path / "prepared"
     scenario.write_text(ROUTERS)
     (tmp_path / "mesh_adapter.py").write_text(ADAPTER)
     Environment([(0, 0), (30, 0), (30, 3), (0, 3)]).save(tmp_path / "corridor.json")
@@ -263,7 +270,8 @@ def test_two_routers_carry_a_text_and_a_voice_and_the_far_one_rejoins_after_a_re
     services = {file.name for file in (prepared / "stairs").rglob("*.service")}
     assert services == {"sightline.service", "sightline-awake.service"}
     assert [file.name for file in (prepared / "stairs").rglob("*.key")] == ["stairs.key"]
-    said, heard = partial(output_of, tmp_path), partial(heard_by, tmp_path)
+    said = partial(output_of, tmp_path)
+    heard = partial(heard_by, tmp_path)
     only_the_lock = make_router_environment(tmp_path / "router")
 
     def boot(host: int, peer: str) -> subprocess.Popen[bytes]:
@@ -283,7 +291,8 @@ def test_two_routers_carry_a_text_and_a_voice_and_the_far_one_rejoins_after_a_re
         person.stdin.write(f"{voice}\n".encode())  # again and again, because a late voice is dropped
         return heard("at_base", "/data/agent/voice").count(voice) >= 10
 
-    hall, stairs = boot(2, "hall"), boot(3, "stairs")
+    hall = boot(2, "hall")
+    stairs = boot(3, "stairs")
     agent = boot(4, "agent")
     run = start(1, "run", SIGHTLINE, "run", scenario, "--name", "trial")
     await_run(tmp_path, {"run": run, "hall": hall, "stairs": stairs, "agent": agent})
@@ -297,7 +306,8 @@ def test_two_routers_carry_a_text_and_a_voice_and_the_far_one_rejoins_after_a_re
     assert [one["state"] for one in latest("/chain")["routers"]] == ["placed", "carried"]
     assert not state()[0], "a router that is still carried is no relay"
     wait_for(lambda: "fingerprint" in said("agent"), "the address and the certificate of the page")
-    tap, address = confirmation_of("stairs"), re.findall(r"Device +https:(\S+)", said("agent"))[0]
+    tap = confirmation_of("stairs")
+    address = re.findall(r"Device +https:(\S+)", said("agent"))[0]
     start(4, "phone", sys.executable, "-c", TAP, address, next(tmp_path.glob("agent/**/10.77.0.4.pem")), tap)
     wait_for(lambda: latest("/chain")["routers"][1]["state"] == "put_down" and state() == whole, "the tap, and contact")
     wait_for(lambda: is_heard("voice before"), "the voice")

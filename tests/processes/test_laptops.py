@@ -29,7 +29,8 @@ def test_the_sensor_wifi_reads_the_stand_in_for_the_card(tmp_path, monkeypatch):
     monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.setitem(sys.modules, "pyroute2.iwutil", card)
     monkeypatch.setitem(sys.modules, "pyroute2.netlink.exceptions", SimpleNamespace(NetlinkError=LookupError))
-    own, signals_dbm = "02:53:0a:00:00:14", {"02:53:0a:00:00:0a": -61}
+    own = "02:53:0a:00:00:14"
+    signals_dbm = {"02:53:0a:00:00:0a": -61}
     (tmp_path / "card.json").write_text(json.dumps({"address": own, "signals": signals_dbm}))
     sensor = WifiSignals("agent")
     assert (sensor.signal_strengths(), sensor.addresses(), sensor.trouble()) == (signals_dbm, (own,), "")

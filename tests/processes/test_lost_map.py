@@ -17,7 +17,9 @@ pytestmark = pytest.mark.processes
 
 def test_a_map_that_was_lost_is_asked_for_again(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(zenoh_bus, "ANSWER_WITHIN_S", 0.2)
-    endpoints, key, questions = free_endpoints(1), f"{TEAM}/v1/base/map", []
+    endpoints = free_endpoints(1)
+    key = f"{TEAM}/v1/base/map"
+    questions = []
 
     def answer_all_but_the_first_two(query: zenoh.Query) -> None:
         questions.append(str(query.key_expr))

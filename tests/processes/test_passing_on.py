@@ -38,7 +38,9 @@ class Peer:
     """Its mind only listens to states, and it hears only the peers next to it."""
 
     def __init__(self, stack, mission, name, folder):
-        self.heard, self.is_deaf, identity = [], False, Identity(folder, name, NAMES[:-1])
+        self.heard = []
+        self.is_deaf = False
+        identity = Identity(folder, name, NAMES[:-1])
         self.bus = ZenohBus.open(
             mission.team,
             name,
@@ -50,10 +52,16 @@ class Peer:
         )
         stack.callback(self.bus.close)
         self.relay = LiveRelay(
-            mission, 0, self.bus, SimpleNamespace(hears={"state"}), deliver=self.heard.append, now=time.monotonic,
-            record=lambda *_: None, identity=identity,
+            mission,
+            0,
+            self.bus,
+            SimpleNamespace(hears={"state"}),
+            deliver=self.heard.append,
+            now=time.monotonic,
+            record=lambda *_: None,
+            identity=identity,
             passes=lambda other: not self.is_deaf and abs(NAMES.index(other) - NAMES.index(name)) == 1,
-        )  # fmt: skip
+        )
         stack.callback(self.relay.close)
         self._number = 0
 
@@ -65,10 +73,8 @@ class Peer:
 
 @pytest.fixture
 def row(tmp_path):
-    mission, endpoints = (
-        make_mission((0, 0), (3, 0), [(1, 0), (2, 0)]),
-        dict(zip(NAMES, free_endpoints(4), strict=True)),
-    )
+    mission = make_mission((0, 0), (3, 0), [(1, 0), (2, 0)])
+    endpoints = dict(zip(NAMES, free_endpoints(4), strict=True))
     entries = (structs.replace(one, endpoint=endpoints[one.name]) for one in mission.roster)
     mission = structs.replace(
         mission, roster=tuple(entries), radio=RadioModel(model="sight"), meeting="tcp/127.0.0.1:1"
@@ -83,7 +89,8 @@ def row(tmp_path):
 
 
 def test_a_program_at_one_end_gets_a_kind_that_no_peer_there_needs_as_signed_json(row):
-    (mission, peers, visitor), samples = row, []
+    mission, peers, visitor = row
+    samples = []
     vote = Address(mission.team, "robot1", "vote", to="base").key
     with open_session(None, [mission.entry("agent").endpoint], visitor) as program:
         program.declare_subscriber(
@@ -100,7 +107,8 @@ def test_a_program_at_one_end_gets_a_kind_that_no_peer_there_needs_as_signed_jso
 
 def hear_votes(mission, peers, speakers, heard):
     """Let peers vote until five different new votes of each are among the keys and payloads that ``heard`` returns."""
-    votes, before = {name: Address(mission.team, name, "vote", to="robot2").key for name in speakers}, set(heard())
+    votes = {name: Address(mission.team, name, "vote", to="robot2").key for name in speakers}
+    before = set(heard())
 
     def are_heard():
         for name, vote in votes.items():
@@ -113,7 +121,8 @@ def hear_votes(mission, peers, speakers, heard):
 
 @pytest.mark.long
 def test_the_manuals_subscriber_gets_each_message_once_and_outlives_its_peer(row):
-    (mission, peers, visitor), heard = row, []
+    mission, peers, visitor = row
+    heard = []
     endpoints = [*free_endpoints(1), "", *mission.endpoints]  # a dead peer, and a person without a device
     roster = [{"endpoint": endpoint.replace("tcp/", "tls/")} for endpoint in endpoints]
     stack = ExitStack()
@@ -140,7 +149,8 @@ def test_the_manuals_subscriber_gets_each_message_once_and_outlives_its_peer(row
 
 
 def test_on_one_host_the_launcher_hears_both_parts_of_a_split_team_and_no_peer_fetches_anything_for_it(row):
-    (mission, peers, visitor), watched = row, []
+    mission, peers, visitor = row
+    watched = []
 
     def heard():
         return [(event.key, event.payload) for event in watched if isinstance(event, Received)]
@@ -154,7 +164,8 @@ def test_on_one_host_the_launcher_hears_both_parts_of_a_split_team_and_no_peer_f
 
 @pytest.mark.long
 def test_the_launcher_listens_to_the_base_station_and_to_a_robot_only_while_that_is_gone(row):
-    (mission, peers, visitor), watched = row, []
+    mission, peers, visitor = row
+    watched = []
     state = Address(mission.team, "robot2", "state").key
 
     def hears_a_state():

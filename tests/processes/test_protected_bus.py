@@ -70,7 +70,8 @@ def keys_in(path: Path, *names: str, days: float = 1.0) -> KeyFolder:
 
 @pytest.mark.parametrize("scheme", ["udp", "tcp"])
 def test_the_settings_of_an_identity_let_zenoh_itself_open_no_plain_link(scheme: str, tmp_path: Path) -> None:
-    identity, (endpoint,) = Identity(keys_in(tmp_path, "ada").path, "ada", ()), free_endpoints(1)
+    identity = Identity(keys_in(tmp_path, "ada").path, "ada", ())
+    (endpoint,) = free_endpoints(1)
     config = zenoh.Config()
     plain = {"listen/endpoints": [endpoint.replace("tcp", scheme)], "scouting/multicast/enabled": False}
     for place, value in (identity.settings | plain).items():
@@ -116,7 +117,8 @@ def test_strangers_reach_nobody_and_false_members_are_named(
     for session in (*strangers, member):
         stack.callback(session.close)
     wait_for(lambda: len(list(member.info.peers_zid())) == 2, "the member's links")
-    key, false = f"{TEAM}/v1/robot1/state", b'"false"'
+    key = f"{TEAM}/v1/robot1/state"
+    false = b'"false"'
     own = Identity(ours.path, "robot2", ())
     once = robot1.seal(key, b"once")
     for session in strangers:
@@ -148,7 +150,8 @@ class _Outdated:
 
     def __init__(self, folder: Path, valid: Identity) -> None:
         tls = dict(valid.settings["transport/link/tls"])
-        tls["connect_certificate"], tls["connect_private_key"] = str(folder / "robot3.crt"), str(folder / "robot3.key")
+        tls["connect_certificate"] = str(folder / "robot3.crt")
+        tls["connect_private_key"] = str(folder / "robot3.key")
         self.settings = {"transport/link/tls": tls}
 
 
@@ -206,10 +209,12 @@ def test_a_protected_team_hears_operators_and_an_example_that_knows_nothing_of_k
 
 
 def test_an_order_gets_through_although_a_later_one_has_the_same_credentials(stack, tmp_path):
-    ours, (endpoint,) = keys_in(tmp_path / "ours", "base", LAUNCHER), free_endpoints(1)
+    ours = keys_in(tmp_path / "ours", "base", LAUNCHER)
+    (endpoint,) = free_endpoints(1)
     mission = make_mission((1.0, 1.0), (2.0, 1.0), [], keys=str(ours.path), team=TEAM)
     mission = structs.replace(mission, roster=tuple(structs.replace(one, endpoint=endpoint) for one in mission.roster))
-    seen, heard = SeenParcels(), set()
+    seen = SeenParcels()
+    heard = set()
 
     def answer(event):
         """Drop what is stale, as a peer does. Reply only once both orders have come."""
@@ -223,9 +228,13 @@ def test_an_order_gets_through_although_a_later_one_has_the_same_credentials(sta
             bus.publish(f"{TEAM}/v1/base/order_reply", encode(envelope))
 
     bus = ZenohBus.open(
-        TEAM, "base", endpoint, [endpoint], lambda event: isinstance(event, Received) and answer(event),
+        TEAM,
+        "base",
+        endpoint,
+        [endpoint],
+        lambda event: isinstance(event, Received) and answer(event),
         identity=identity_of(mission, "base", time.time),
-    )  # fmt: skip
+    )
     stack.callback(bus.close)
     with ThreadPoolExecutor() as pool:
         earlier = pool.submit(send_order, mission, Instruction(what="hold"))

@@ -58,7 +58,8 @@ class Odometry:
 
     def speed_m_s(self) -> float:
         said = wait_for(self.subscription.take)
-        self.x_m, self.fastest_m_s = said.pose.pose.position.x, max(self.fastest_m_s, said.twist.twist.linear.x)
+        self.x_m = said.pose.pose.position.x
+        self.fastest_m_s = max(self.fastest_m_s, said.twist.twist.linear.x)
         return said.twist.twist.linear.x
 
     def drive_beyond(self, robot: Ros2Driver, x_m: float, speed_m_s: float) -> None:
@@ -84,7 +85,8 @@ def test_a_base_moves_without_any_option(start: Callable[..., Any], kind: str) -
 @pytest.mark.parametrize("kind", ["turtlebot3", "turtlebot3_humble"])
 def test_the_watchdog_stops_a_base_that_runs_away(start: Callable[..., Any], kind: str) -> None:
     start(STAND_INS, kind)
-    odometry, twists = Odometry(), TwistPublisher(Ros2Node(), "/robot2/cmd_vel", None, CommandHeader())
+    odometry = Odometry()
+    twists = TwistPublisher(Ros2Node(), "/robot2/cmd_vel", None, CommandHeader())
     wait_for(lambda: twists.publish(0.2, 0.0) or odometry.speed_m_s())
     wait_for(lambda: odometry.speed_m_s() and odometry.x_m > 0.3)
     start(ROOT / "examples" / "ros2_watchdog.py")  # it has heard no command

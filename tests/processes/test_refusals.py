@@ -69,8 +69,12 @@ def test_each_says_why_in_one_sentence_and_ends(tmp_path: Path) -> None:
     (tmp_path / "other_team" / "promises" / "robot1.json").write_bytes(promise)
     done = subprocess.run(
         [sys.executable, "-c", FORKS, *(str(tmp_path / name) for name in cases)],
-        cwd=ROOT, capture_output=True, text=True, timeout=50, check=False,
-    )  # fmt: skip
+        cwd=ROOT,
+        capture_output=True,
+        text=True,
+        timeout=50,
+        check=False,
+    )
     assert done.returncode == 0, done.stderr
     said = {name: (tmp_path / name / "log").read_text().splitlines() for name in cases}
     assert json.loads(done.stdout) == dict.fromkeys(cases, WOULD_JOIN_WRONGLY), "\n".join(said["full_disk"])

@@ -33,7 +33,9 @@ pytestmark = pytest.mark.processes
 
 ROS = get_typestore(Stores.ROS2_KILTED)
 HUMBLE = "TypeHashNotSupported"
-ODOMETRY, STAMPED, FLOAT = "nav_msgs/msg/Odometry", "geometry_msgs/msg/TwistStamped", "std_msgs/msg/Float64"
+ODOMETRY = "nav_msgs/msg/Odometry"
+STAMPED = "geometry_msgs/msg/TwistStamped"
+FLOAT = "std_msgs/msg/Float64"
 STAMPED_HASH = "RIHS01_5f0fcd4f81d5d06ad9b4c4c63e3ea51b82d6ae4d0558f1d475229b1121db6f64"  # as rosidl of Kilted has it
 
 
@@ -154,16 +156,28 @@ def test_a_battery_state_reaches_the_driver(router: Any, endpoint: str) -> None:
     kind = "sensor_msgs/msg/BatteryState"
     said = ROS.types[kind](
         header=ROS.types["std_msgs/msg/Header"](ROS.types["builtin_interfaces/msg/Time"](1234, 0), "base_link"),
-        voltage=12.0, temperature=20.0, current=1.0, charge=3.0, capacity=4.0, design_capacity=5.0, percentage=0.25,
-        power_supply_status=ROS.types[kind].POWER_SUPPLY_STATUS_CHARGING, power_supply_health=2,
-        power_supply_technology=3, present=True, cell_voltage=np.full(3, 4.0, np.float32),
-        cell_temperature=np.empty(0, np.float32), location="slot", serial_number="7",
-    )  # fmt: skip
+        voltage=12.0,
+        temperature=20.0,
+        current=1.0,
+        charge=3.0,
+        capacity=4.0,
+        design_capacity=5.0,
+        percentage=0.25,
+        power_supply_status=ROS.types[kind].POWER_SUPPLY_STATUS_CHARGING,
+        power_supply_health=2,
+        power_supply_technology=3,
+        present=True,
+        cell_voltage=np.full(3, 4.0, np.float32),
+        cell_temperature=np.empty(0, np.float32),
+        location="slot",
+        serial_number="7",
+    )
     with (
         contextlib.closing(Ros2Driver("robot2", domain=7, zenoh_router=endpoint, battery="battery_state")) as robot,
         announce(router, "MP", "%robot2%battery_state", kind),
     ):
-        key, payload = f"7/robot2/battery_state/{typed(kind)}", bytes(ROS.serialize_cdr(said, kind))
+        key = f"7/robot2/battery_state/{typed(kind)}"
+        payload = bytes(ROS.serialize_cdr(said, kind))
         assert wait_for(lambda: router.put(key, payload) or robot.battery()) == Battery(0.25, charging=True)
 
 

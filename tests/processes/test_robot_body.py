@@ -84,7 +84,8 @@ def test_the_body_follows_its_way_and_stands_when_nobody_speaks(driver: tuple[Ze
 
 def test_an_agents_program_dates_its_poses_tells_its_path_and_gets_advice(driver: tuple[ZenohDriver, str]) -> None:
     robot, endpoint = driver
-    session, told = open_session(None, [endpoint]), []
+    session = open_session(None, [endpoint])
+    told = []
 
     def age_of(x_m: float, **more: float) -> float:
         def has_arrived() -> bool:
@@ -159,7 +160,8 @@ def test_scans_and_link_qualities_reach_the_peer_checked(driver: tuple[ZenohDriv
     robot, endpoint = driver
     body = CheckedDriver(brief(make_mission((0.0, 0.0), (5.0, 0.0), [(9.0, 9.0), (1.0, 2.0)])), "robot2", lambda: robot)
     scan = {"x_m": 1, "y_m": 2, "heading_rad": 0, "first_rad": 0, "step_rad": 1, "ranges_m": [3, None]}
-    hits, troubles = [], []
+    hits = []
+    troubles = []
     with open_session(None, [endpoint]) as session:
 
         def look(to: str) -> None:
@@ -195,7 +197,9 @@ WHEELS = {"gain_m_s2": 1.0, "turning_rad_s": 1.9, "turn_gain_rad_s2": 3.2}
 
 def test_a_program_with_wheels_is_told_velocities() -> None:
     (endpoint,) = free_endpoints(1)
-    robot, session, heard = ZenohDriver("robot2", listen=endpoint, wheels=WHEELS), open_session(None, [endpoint]), []
+    robot = ZenohDriver("robot2", listen=endpoint, wheels=WHEELS)
+    session = open_session(None, [endpoint])
+    heard = []
     try:
         session.declare_subscriber("body/v1/robot2/velocity", heard.append)
         assert robot.wheel_limits() == WheelLimits(1.0, 1.9, 3.2)

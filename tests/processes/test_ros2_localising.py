@@ -60,10 +60,8 @@ def test_a_robot_turns_on_the_spot_and_is_located_after_a_restart(router: str) -
         # A third static publisher hangs a scanner upside down: what it sees at +0.5 rad is to the robot's right.
         static = node.publisher("/tb/tf_static", "tf2_msgs/TFMessage", latched=True)
         static.write(said("base_scan", "below", (0.132, 0.0, 0.0), (1.0, 0.0, 0.0, 0.0)))
-        scans, clock = (
-            node.publisher("/tb/scan", "sensor_msgs/LaserScan"),
-            node.subscription("/clock", "rosgraph_msgs/Clock"),
-        )
+        scans = node.publisher("/tb/scan", "sensor_msgs/LaserScan")
+        clock = node.subscription("/clock", "rosgraph_msgs/Clock")
 
         def scanned() -> object:
             header = {"frame_id": "below", "stamp": wait_for(clock.take).clock}

@@ -41,7 +41,8 @@ from tests.rclpy_environment import PYTHON, needs_rclpy, seen_by_ros
 pytestmark = pytest.mark.processes
 
 POINT = "geometry_msgs/Point"
-START, GOAL = 2 + 2j, 0.8 + 3.2j
+START = 2 + 2j
+GOAL = 0.8 + 3.2j
 
 SCENARIO = """
 map = "rooms.json"
@@ -65,7 +66,9 @@ class Floor:
 
     def __init__(self, node: Node, *, plays_robot: bool) -> None:
         self.person = self.goal = 4 + 2j
-        self.robot, self.ended, self._node = START, threading.Event(), node
+        self.robot = START
+        self.ended = threading.Event()
+        self._node = node
         self.stood = self.drove = 0
         """For how many steps in a row the robot has done so."""
         self.thread = threading.Thread(target=self._live, args=(self._play() if plays_robot else self._watch(),))
@@ -80,7 +83,8 @@ class Floor:
             self.drove = self.drove + 1 if self.stood < 3 else 0
 
     def _watch(self) -> Iterator[None]:
-        person, truth = self._node.publisher("/person", POINT), self._node.subscription("/truth", POINT)
+        person = self._node.publisher("/person", POINT)
+        truth = self._node.subscription("/truth", POINT)
         while True:
             person.write(message(POINT, x=self.person.real, y=self.person.imag))
             if (at := truth.take()) is not None:
@@ -88,9 +92,11 @@ class Floor:
             yield
 
     def _play(self) -> Iterator[None]:
-        robot, senses = TURTLEBOT.TurtleBot(self._node, START, Environment(ROOMS, []).walls, time.monotonic()), Senses()
+        robot = TURTLEBOT.TurtleBot(self._node, START, Environment(ROOMS, []).walls, time.monotonic())
+        senses = Senses()
         ranges = self._node.publisher("/uwb/range", "sensor_msgs/Range")
-        base, sensed_s = robot.base, robot.base.now_s
+        base = robot.base
+        sensed_s = robot.base.now_s
         while True:
             robot.live(time.monotonic() - base.now_s)
             self.robot, senses.person = base.at, self.person
@@ -105,8 +111,11 @@ class Team:
     """A run, as a program outside it hears it."""
 
     def __init__(self, file: Path) -> None:
-        self.file, self.latest, self._inbox = file, dict[tuple[str, str], Envelope](), Inbox[None]()
-        mission, kinds = read_mission(file), ("state", "estimate")
+        self.file = file
+        self.latest = dict[tuple[str, str], Envelope]()
+        self._inbox = Inbox[None]()
+        mission = read_mission(file)
+        kinds = ("state", "estimate")
         self.bus = ZenohBus.open(
             mission.team, "test", None, mission.endpoints, self._inbox.put, operator=True, kinds=kinds
         )
@@ -193,7 +202,9 @@ def test_the_robot_ranges_the_person_and_drives_on_after_a_restart_of_its_peer(m
     before = team.said("robot1", "state").incarnation
     wait_for(lambda: team.cause("kill"))
     wait_for(lambda: floor.stood > 10)  # by its timeout, or the watchdog
-    stood, left, floor.goal = floor.robot, floor.person, 5.4 + 2j
+    stood = floor.robot
+    left = floor.person
+    floor.goal = 5.4 + 2j
     wait_for(lambda: team.cause("start"))
     wait_for(lambda: team.locates_robot(floor.robot, before))  # AMCL says nothing new of a robot that stands
     wait_for(lambda: team.holds(floor.goal) and team.holds(left) is False)

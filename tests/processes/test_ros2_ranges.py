@@ -62,7 +62,8 @@ def test_ranges_of_both_types_reach_the_driver(over: Any, is_humble: bool, monke
         over(is_humble) as (publish, options),
         contextlib.closing(Ros2Driver("robot2", ranges=ranges, **options)) as robot,
     ):
-        found, rounds = {}, count(1)
+        found = {}
+        rounds = count(1)
 
         def has_all() -> bool:
             number = next(rounds)

@@ -68,7 +68,8 @@ def test_a_robot_drives_released_ways_and_stands_at_their_ends() -> None:
     body = subprocess.Popen([sys.executable, EXAMPLE, "robot2", "--at", "3,4"])
     try:
         assert wait_for(lambda: pose(robot)) == Pose(3.0, 4.0, 0.0)
-        way, places = [(3.0, 4.0), (3.3, 4.0), (3.5, 4.1)], [(3.0, 4.0)]
+        way = [(3.0, 4.0), (3.3, 4.0), (3.5, 4.1)]
+        places = [(3.0, 4.0)]
         while math.dist(places[-1], way[-1]) > 0.03:
             robot.drive(way[1:], 1.0, 20.0)
             time.sleep(0.05)
@@ -133,8 +134,10 @@ def test_stamped_commands_go_by_odometry_and_localisation() -> None:
 
 
 def test_scans_arrive_in_the_frame_of_the_map() -> None:
-    robot, node = Ros2Driver("robot7", scan="scan", scanner_at=[0.25, 0, 0]), Ros2Node()
-    poses, scans = node.publisher("/robot7/odom", "nav_msgs/Odometry"), node.publisher("/robot7/scan", LASER)
+    robot = Ros2Driver("robot7", scan="scan", scanner_at=[0.25, 0, 0])
+    node = Ros2Node()
+    poses = node.publisher("/robot7/odom", "nav_msgs/Odometry")
+    scans = node.publisher("/robot7/scan", LASER)
     place = {"pose": {"position": {"x": 3.0, "y": 4.0}, "orientation": {"w": 1.0}}}
     try:
         wait_for(
@@ -179,9 +182,12 @@ def test_a_latched_message_reaches_a_later_subscription() -> None:
 
 @pytest.mark.long
 def test_commands_pass_a_collision_monitor_and_give_way_to_a_joystick() -> None:
-    node, twist = Ros2Node(), "geometry_msgs/Twist"
-    base, monitor = node.subscription("/robot5/cmd_vel", twist), node.subscription("/robot5/cmd_vel_smoothed", twist)
-    odometry, joystick = node.publisher("/robot5/odom", "nav_msgs/Odometry"), node.publisher("/robot5/cmd_vel", twist)
+    node = Ros2Node()
+    twist = "geometry_msgs/Twist"
+    base = node.subscription("/robot5/cmd_vel", twist)
+    monitor = node.subscription("/robot5/cmd_vel_smoothed", twist)
+    odometry = node.publisher("/robot5/odom", "nav_msgs/Odometry")
+    joystick = node.publisher("/robot5/cmd_vel", twist)
 
     def is_commanded(receiver: Any) -> bool:
         odometry.write(

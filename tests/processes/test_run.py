@@ -181,7 +181,8 @@ class Page:
 
 def subscribe_as_printed(run: Run, page: str, expected: str) -> None:
     """Let the first program of a page run until it has printed a text."""
-    printed, command = run.folder / "printed.txt", [sys.executable, "-c", read_programs(page)[0]]
+    printed = run.folder / "printed.txt"
+    command = [sys.executable, "-c", read_programs(page)[0]]
     with printed.open("wb") as output, subprocess.Popen(command, cwd=run.folder, stdout=output) as program:
         try:
             wait_for(lambda: expected in printed.read_text(), f"the program of {page} to print '{expected}'")

@@ -53,7 +53,8 @@ def test_the_map_and_the_team_are_shown(monkeypatch: pytest.MonkeyPatch) -> None
     endpoints = free_endpoints(2)
     mission = make_mission((1.0, 1.0), (3.0, 1.0), [])
     roster = [structs.replace(peer, endpoint=at) for peer, at in zip(mission.roster, endpoints, strict=True)]
-    mission, base = structs.replace(mission, roster=tuple(roster)), roster[0]
+    mission = structs.replace(mission, roster=tuple(roster))
+    base = roster[0]
     node = Ros2Node(DOMAIN)
     markers = node.subscription(MARKERS, "visualization_msgs/MarkerArray")
     ended = threading.Event()
@@ -130,7 +131,8 @@ def test_a_viewer_waits_for_the_next_run(before: str, tmp_path: Path, monkeypatc
 
 def test_stamps_are_of_the_runs_clock(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("CYCLONEDDS_URI", raising=False)
-    node, epoch_s = Ros2Node(DOMAIN), time.time() - 10_000.0
+    node = Ros2Node(DOMAIN)
+    epoch_s = time.time() - 10_000.0
     slowed = read_stamps_ns(node, MissionClock(tmp_path, epoch_s, factor=0.5))
     assert 1e-9 * next(slowed) - epoch_s == pytest.approx(5_000.0, abs=500.0)
     SimulatorClock(tmp_path / SIMULATOR_CLOCK, create=True).set(3.0, 1.0)

@@ -68,13 +68,16 @@ def test_a_team_takes_no_harm_from_a_simulator_that_is_late_slow_paused_or_dead(
         started([*SIGHTLINE, "run", "walk.toml"], tmp_path, environment_of(ROOT)) as run,
     ):
         wait_for(lambda: "nothing arrives on /clock" in run.output.read_text(), "the line on a late simulator")
-        mission, simulator = read_mission(run.folder / "mission.json"), Simulator(node)
-        clock, bodies = MissionClock(run.folder, mission.epoch_unix_s), BodyPlaces(run.folder / BODIES, mission.bodies)
+        mission = read_mission(run.folder / "mission.json")
+        simulator = Simulator(node)
+        clock = MissionClock(run.folder, mission.epoch_unix_s)
+        bodies = BodyPlaces(run.folder / BODIES, mission.bodies)
         assert clock.now_s() == 0.0
 
         simulator.run(5.0, pace=0.5)
         wait_for(lambda: clock.simulator.pace == 0.0, "the pause")
-        paused_s, person = clock.now_s(), bodies.get("agent")
+        paused_s = clock.now_s()
+        person = bodies.get("agent")
         with closing(join_run(RunFolder(run.folder), Operator(), leads=False)) as console:
             assert SimulatorFrame(stands=True) in console.look()
         time.sleep(10.0)

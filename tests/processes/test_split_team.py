@@ -69,9 +69,12 @@ def run(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[Run]:
         subprocess.run([SIGHTLINE, "keys", "init", "trial.toml"], cwd=tmp_path, check=True, capture_output=True)
     with (tmp_path / "output.txt").open("wb") as output:
         launcher = subprocess.Popen(
-            [SIGHTLINE, "run", "trial.toml", "--name", "trial"], cwd=tmp_path, stdout=output, stderr=subprocess.STDOUT,
+            [SIGHTLINE, "run", "trial.toml", "--name", "trial"],
+            cwd=tmp_path,
+            stdout=output,
+            stderr=subprocess.STDOUT,
             start_new_session=True,
-        )  # fmt: skip
+        )
     yield Run(tmp_path, launcher)
     launcher.kill()
     launcher.wait()
@@ -86,7 +89,8 @@ def hears(run: Run, peer: str, other: str) -> bool:
 
 def watch(run: Run) -> set[str]:
     """The peers that a program hears until the base station has published twenty messages."""
-    mission, speakers = read_mission(run.files / "mission.json"), list[str]()
+    mission = read_mission(run.files / "mission.json")
+    speakers = list[str]()
 
     def hear(event: BusEvent) -> None:
         if isinstance(event, Received) and (address := parse(event.key)) is not None:

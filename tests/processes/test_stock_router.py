@@ -27,7 +27,8 @@ pytestmark = [pytest.mark.processes, pytest.mark.long]
 
 def start_router(stack, folder, team, endpoints, *options):
     """Returns the endpoint for programs."""
-    file, (listen,) = folder / "runs" / "latest" / "mission.json", free_endpoints(1)
+    file = folder / "runs" / "latest" / "mission.json"
+    (listen,) = free_endpoints(1)
     file.parent.mkdir(parents=True, exist_ok=True)
     roster = [{"name": name, "endpoint": endpoint} for name, endpoint in endpoints.items()]
     file.write_text(json.dumps({"team": team, "roster": roster}))
@@ -42,7 +43,8 @@ class Program:
     """A client that notes the sequence numbers of each process, and who is up."""
 
     def __init__(self, stack, endpoint, team, space):
-        self.numbers, self.changes = defaultdict(list), defaultdict(list)
+        self.numbers = defaultdict(list)
+        self.changes = defaultdict(list)
         config = {"mode": "client", "connect": {"endpoints": [endpoint]}, "scouting": {"multicast": {"enabled": False}}}
         self.session = session = stack.enter_context(zenoh.open(zenoh.Config.from_json5(json.dumps(config))))
         session.declare_subscriber(f"{team}/{space}/**", self._hear)
@@ -76,11 +78,13 @@ def talk(peers, kinds, until):
 
 def test_a_program_gets_each_message_of_a_relaying_team_once_and_in_order_and_sees_a_peer_restart(row, tmp_path):  # noqa: F811
     mission, peers, _ = row
-    team, endpoints = mission.team, {entry.name: entry.endpoint for entry in mission.roster}
+    team = mission.team
+    endpoints = {entry.name: entry.endpoint for entry in mission.roster}
     keys = "--keys", str(tmp_path), "visitor"
     with ExitStack() as stack:
         listen = start_router(stack, tmp_path, team, endpoints, *keys)
-        program, copies = Program(stack, listen, team, "@own1"), Program(stack, listen, team, "v1")
+        program = Program(stack, listen, team, "@own1")
+        copies = Program(stack, listen, team, "v1")
         wait_for(lambda: program.changes == {name: [True] for name in NAMES}, "all are up")
 
         def has(count, names):
@@ -105,7 +109,8 @@ def test_a_program_gets_each_message_of_a_relaying_team_once_and_in_order_and_se
 
 def test_a_router_at_the_base_station_alone_gets_each_message_once_over_the_chain(row, tmp_path):  # noqa: F811
     mission, peers, _ = row
-    endpoints, options = {one.name: one.endpoint for one in mission.roster}, ("--keys", str(tmp_path), "visitor")
+    endpoints = {one.name: one.endpoint for one in mission.roster}
+    options = ("--keys", str(tmp_path), "visitor")
     with ExitStack() as stack:
         listen = start_router(stack, tmp_path, mission.team, endpoints, *options, "--only", "base")
         program = Program(stack, listen, mission.team, "v1")
@@ -117,7 +122,8 @@ def test_a_router_at_the_base_station_alone_gets_each_message_once_over_the_chai
 def test_the_manuals_program_sees_a_peer_killed_and_back_in_a_team_that_does_not_relay(tmp_path, monkeypatch):
     # A bus asks a new peer for its last heartbeat. That answer may be a copy, which is not the router's.
     monkeypatch.setattr(ZenohBus, "_ask", lambda *_: None)
-    endpoints, heard = dict(zip(("base", "robot1"), free_endpoints(2), strict=True)), []
+    endpoints = dict(zip(("base", "robot1"), free_endpoints(2), strict=True))
+    heard = []
     chat = [sys.executable, Path(__file__).with_name("chatting_peer.py"), "team", "robot1", endpoints["robot1"]]
 
     def start(*command, **options):
@@ -136,7 +142,8 @@ def test_the_manuals_program_sees_a_peer_killed_and_back_in_a_team_that_does_not
         stack.callback(base.close)
         listen = start_router(stack, tmp_path, "team", endpoints)
         (source,) = (one for one in read_programs("docs/guides/program.md") if "@own1" in one)
-        source, lines = source.replace("tcp/127.0.0.1:7447", listen), []
+        source = source.replace("tcp/127.0.0.1:7447", listen)
+        lines = []
         manual = start(sys.executable, "-c", source, cwd=tmp_path, stdout=subprocess.PIPE, text=True)
         threading.Thread(target=lambda: [lines.append(line) for line in manual.stdout], daemon=True).start()
         program = Program(stack, listen, "team", "@own1")

@@ -27,7 +27,8 @@ def test_the_base_station_steers_to_the_lamp_and_the_robot_obeys_no_late_command
         at_base, at_agent, body = (stack.enter_context(open_session(one, ())) for one in (base, agent, driver))
         pictures = at_agent.declare_subscriber("team/data/agent/camera")
         commands = at_base.declare_subscriber("team/data/base/drive")
-        poses, said = [], []
+        poses = []
+        said = []
         body.declare_subscriber("body/v1/agent/pose", lambda one: poses.append(json.loads(one.payload.to_bytes())))
         for name, *more in (("robot", driver), ("base",)):
             command = [sys.executable, ROOT / "examples" / f"teleoperation_{name}.py", mission, *more]

@@ -68,7 +68,8 @@ def test_texts_a_picture_and_tak(run, tmp_path):
             for session in (base, person)
         )
         receipts = person.declare_subscriber("talk/receipt/ada/*")
-        capacities, route = person.declare_subscriber("talk/capacity/agent"), []
+        capacities = person.declare_subscriber("talk/capacity/agent")
+        route = []
         while not route:
             route = json.loads(capacities.recv().payload.to_bytes())["route"]
         assert (route[0], route[-1], len(route) > 2) == ("agent", "base", True)
@@ -124,7 +125,8 @@ def test_texts_a_picture_and_tak(run, tmp_path):
 def read_events(listener):
     """The latest events of one connection, once it has had the last text, and the chain with the person in contact."""
     listener.settimeout(60.0)
-    connection, stream = listener.accept()[0], b""
+    connection = listener.accept()[0]
+    stream = b""
     with connection:
         while not all(re.search(one + rb".*</event>", stream) for one in (b"chain: IN CONTACT", b"MAYDAY: Help!")):
             stream += (received := connection.recv(1 << 16))

@@ -23,11 +23,10 @@ IN_THE_STORE_S = 31.0
 def test_a_voice_from_the_store_reaches_the_base_station(tmp_path):
     heard = []
     with started([*SIGHTLINE, "run", "walls", "--duration", "36"], tmp_path, environment_of(ROOT)) as run:
-        endpoints, team = {entry["name"]: entry["endpoint"] for entry in run.mission["roster"]}, run.mission["team"]
-        base, person = (
-            DataClient(team, "base", endpoints["base"], heard.append),
-            DataClient(team, "agent", endpoints["agent"], id),
-        )
+        endpoints = {entry["name"]: entry["endpoint"] for entry in run.mission["roster"]}
+        team = run.mission["team"]
+        base = DataClient(team, "base", endpoints["base"], heard.append)
+        person = DataClient(team, "agent", endpoints["agent"], id)
         run.sleep_until(IN_THE_STORE_S)
         for frame in range(100):
             person.put("voice", bytes([frame]) * 50)

@@ -220,7 +220,8 @@ def test_other_programs_may_ask_as_the_page_on_messages_says(
     stack: ExitStack, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr(zenoh_bus, "STANDS_FOR_S", 1e6)
-    endpoints, ears = free_endpoints(2), []
+    endpoints = free_endpoints(2)
+    ears = []
     for i in range(2):
         bus, ear = join(stack, f"r{i}", endpoints, i)
         ears.append(ear)
@@ -397,7 +398,8 @@ def test_free_endpoints_are_free_different_and_below_the_ports_of_outgoing_conne
 
 
 def test_a_repetition_reaches_programs_only_and_news_reach_peers_under_the_usual_key(stack: ExitStack) -> None:
-    endpoints, key = free_endpoints(2), f"{TEAM}/v1/r0/state"
+    endpoints = free_endpoints(2)
+    key = f"{TEAM}/v1/r0/state"
     speaker, _ = join(stack, "r0", endpoints, 0)
     ears = [join(stack, "r1", endpoints, 1, {"state"})[1], join(stack, "program", endpoints, None, {"state"})[1]]
     for ear in ears:

@@ -35,7 +35,8 @@ chunks = st.sampled_from(["a", "v1", "operator", "alive", "vote", "goal", ""])
 @given(st.text(max_size=40) | st.lists(chunks, max_size=7).map("/".join))
 @settings(deadline=None)
 def test_a_key_that_can_be_read_is_the_key_of_its_address_and_has_its_route(key: str) -> None:
-    address, route = keys.parse(key), keys.route(key)
+    address = keys.parse(key)
+    route = keys.route(key)
     assert address is None or (address.key, (address.kind, address.to)) == (key, route)
 
 

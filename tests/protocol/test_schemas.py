@@ -64,7 +64,8 @@ def conforms(value: Any, schema: dict[str, Any], root: dict[str, Any]) -> bool:
             return isinstance(value, bool)
         case "integer" | "number" as kind:
             whole = kind == "number" or (number and float(value).is_integer())
-            least, most = schema.get("minimum", -1e400), schema.get("maximum", 1e400)
+            least = schema.get("minimum", -1e400)
+            most = schema.get("maximum", 1e400)
             return bool(number and whole and least <= value <= most)
         case "string":
             fits = isinstance(value, str) and re.search(schema.get("pattern", ""), value) is not None

@@ -43,7 +43,8 @@ def test_a_long_answer_comes_in_parts() -> None:
     debts = Debts(["x"], "seed")
     owed = [("a", number) for number in range(10)]
     debts.owe("x", owed, 0.0)
-    said, now_s = [], 0.0
+    said = []
+    now_s = 0.0
     for _ in range(3):
         now_s = debts.next_s
         said.append(debts.pay(now_s, 4))

@@ -17,7 +17,8 @@ def first(look):
 
 
 def look_at(topic, kind):
-    (package, name), heard = kind.split("/"), []
+    package, name = kind.split("/")
+    heard = []
     node.create_subscription(getattr(import_module(f"{package}.msg"), name), topic, heard.append, 1)
     said = first(lambda: heard)
     writer = first(lambda: [one for one in node.get_publishers_info_by_topic(topic) if "UNKNOWN" not in one.node_name])

@@ -20,7 +20,8 @@ from tests.yardstick.tables import WRITTEN_SEEDS, list_failures, of_rows, show_i
 
 def main(arguments: Sequence[str] | None = None) -> int:
     options = _read_options(arguments)
-    rows, commit = options.rows, options.stored
+    rows = options.rows
+    commit = options.stored
     if commit:
         results = read_results(options.results, commit)
     else:

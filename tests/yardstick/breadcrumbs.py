@@ -24,10 +24,12 @@ def contact_with_breadcrumbs(deliver: Callable, base, walk: np.ndarray, radios: 
     from_base = hear(base)
 
     def drop_below(share: float) -> float:
-        best, left = from_base.copy(), radios
+        best = from_base.copy()
+        left = radios
         for step in range(1, len(walk)):
             if left and best[step] < share and best[step - 1] >= LIVE_SHARE:  # it falls where the link still held
-                best[step:], left = np.maximum(best, hear(walk[step - 1]))[step:], left - 1
+                best[step:] = np.maximum(best, hear(walk[step - 1]))[step:]
+                left = left - 1
         return float(np.mean(best >= LIVE_SHARE))
 
     return max(map(drop_below, DROPS_BELOW))

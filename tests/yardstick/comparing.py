@@ -54,7 +54,8 @@ def compare(before: Results, now: Results) -> Table:
         sides = [{name: side[name] for name in names} for side in (before, now)]
         return title, *(" → ".join(map(cell, sides)) for cell in COLUMNS.values()), with_interval(changes(names), "+")
 
-    lines, misses = [], []
+    lines = []
+    misses = []
     for row, names in by_row(paired).items():
         lines += [*(line(name, [name]) for name in names), line(f"**{row}**", names)]
     failures = list_failures(now)

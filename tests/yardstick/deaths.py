@@ -29,14 +29,18 @@ class BranchingTour:
     """Simulates a tour. At each of some mission times, or as soon after it as a robot relays, a death branches off."""
 
     def __init__(self, ready: Preparation, moments_s: Sequence[float]):
-        self._ready, self._moments_s = ready, sorted(moments_s)
-        mission, casting = ready.mission, ready.casting
+        self._ready = ready
+        self._moments_s = sorted(moments_s)
+        mission = ready.mission
+        casting = ready.casting
         trace = MissionTrace.of((), mission, 0.0, casting.true_floor, casting.scenery)
-        self._links, self._facing = TrueLinks(trace, ready.environment), Facing(mission.person_traits)
+        self._links = TrueLinks(trace, ready.environment)
+        self._facing = Facing(mission.person_traits)
         self.deaths: list[Death] = []
         self._pipe: int | None = None
         """In a branch: where its result goes."""
-        self._died_s, self._is_healed = 0.0, False
+        self._died_s = 0.0
+        self._is_healed = False
 
     def run(self, recorder=None) -> MissionTrace:
         """The trace of the tour without deaths. The branches never return from here."""
@@ -80,7 +84,8 @@ class BranchingTour:
         """Return True in the branch. The tour waits for the branch, and keeps its result."""
         reading, writing = os.pipe()
         if not (branch := os.fork()):
-            self._pipe, self._died_s = writing, now_s
+            self._pipe = writing
+            self._died_s = now_s
             return True
         os.close(writing)
         with os.fdopen(reading, "rb") as pipe:
@@ -100,7 +105,8 @@ class BranchingTour:
         return team.time.now_s
 
     def _judge(self, trace: MissionTrace) -> Death:
-        metrics, at_s = measure(trace, self._ready.environment), self._died_s
+        metrics = measure(trace, self._ready.environment)
+        at_s = self._died_s
         lost_s = sum(max(one.at_s + one.lasted_s - max(one.at_s, at_s), 0.0) for one in metrics.chain_breaks)
         failures = (*metrics.failures, *metrics.first_errors)
         return Death(at_s=at_s, lost_s=round(float(lost_s), 1), is_healed=self._is_healed, failures=failures)

@@ -12,7 +12,8 @@ from agents.records import Obeyed
 from planning.environment import Environment
 from protocol.messages import Point
 
-JUMP_M, JUMP_S = 10.0, 10.0
+JUMP_M = 10.0
+JUMP_S = 10.0
 
 COVERS_DB = 12.0
 """A chain covers a goal if each of its links has this margin."""
@@ -26,11 +27,14 @@ def count_goal_jumps(obeyed: Iterable[tuple[float, str, Obeyed]]) -> int:
 
     An escort has no goal, and neither has a robot that waits on the leash.
     """
-    goals, jumps, count = {}, defaultdict(list), 0
+    goals = {}
+    jumps = defaultdict(list)
+    count = 0
     for time_s, robot, record in obeyed:
         if (task := record.task) is None or task.escorts or task.source == "leash":
             continue
-        before, goals[robot] = goals.get(robot, task.goal), task.goal
+        before = goals.get(robot, task.goal)
+        goals[robot] = task.goal
         if (far_m := math.dist(before, task.goal)) > JUMP_M:
             count += any(time_s - at_s <= JUMP_S and math.dist(left, task.goal) < far_m for at_s, left in jumps[robot])
             jumps[robot].append((time_s, before))
@@ -45,7 +49,8 @@ def count_coverable(margins_db: Callable, driven: Environment, base: Point, goal
     left, bottom, right, top = driven.bounds
     grid = np.mgrid[left:right:SPACING_M, bottom:top:SPACING_M].reshape(2, -1).T + 0.1
     places = np.vstack([*goals, grid[driven.contains(grid)]])
-    is_covered, relays = np.zeros(len(places), dtype=bool), [base]
+    is_covered = np.zeros(len(places), dtype=bool)
+    relays = [base]
     for _ in range(robots + 1):
         was_covered = is_covered.copy()
         for relay in relays:

@@ -31,7 +31,8 @@ def measure_tours(
     due = [tour for tour in reversed(tours) if pictures or tour.name not in found]
 
     def measure(number: int) -> Result:
-        tour, before_s = due[number], _processor_s()
+        tour = due[number]
+        before_s = _processor_s()
         try:
             result = run_tour(tour, pictures=pictures)
         except Exception as problem:  # the other tours go on, and the next run tries this one again

@@ -68,7 +68,8 @@ def _find(*names: str, folder: Path = SCENARIOS) -> list[Path]:
     return [folder / f"{name}.toml" for name in names]
 
 
-_HEEDS, _DEATHS_AT = "; the person follows advice", (0.4, 0.8)
+_HEEDS = "; the person follows advice"
+_DEATHS_AT = (0.4, 0.8)
 
 _WITH_STEPS = _find("steps_floor11"), _find("steps_floor12_as_it_is")
 
@@ -86,57 +87,90 @@ _FETCHED_WITH_STEPS = _find("steps_hospital", "steps_hotel")
 
 ROWS = {
     "turtlebots": Row(
-        f"2 TurtleBot 4, radio links{_HEEDS}", 100.0,
-        _find("turtlebots_floor11"), _find("turtlebots_floor12_as_it_is"),
+        f"2 TurtleBot 4, radio links{_HEEDS}",
+        100.0,
+        _find("turtlebots_floor11"),
+        _find("turtlebots_floor12_as_it_is"),
     ),
     "turtlebots-routers": Row(
-        f"2 TurtleBot 4 and 2 routers that the person carries, radio links{_HEEDS}", 100.0,
-        _find("turtlebots_floor11"), _find("turtlebots_floor12_as_it_is"), routers=2,
+        f"2 TurtleBot 4 and 2 routers that the person carries, radio links{_HEEDS}",
+        100.0,
+        _find("turtlebots_floor11"),
+        _find("turtlebots_floor12_as_it_is"),
+        routers=2,
     ),
     "turtlebots-sight": Row(
-        f"3 TurtleBot 4, line-of-sight links{_HEEDS}", 70.0,
-        _find("turtlebots_by_sight_floor11", "turtlebots_by_sight_floor12"), [],
+        f"3 TurtleBot 4, line-of-sight links{_HEEDS}",
+        70.0,
+        _find("turtlebots_by_sight_floor11", "turtlebots_by_sight_floor12"),
+        [],
     ),
     "jackals": Row(
-        f"2 Jackals, radio links, wide doors{_HEEDS}", MISSION_S,
-        _find("jackals_floor12"), _find("jackals_floor12_as_it_is"),
+        f"2 Jackals, radio links, wide doors{_HEEDS}",
+        MISSION_S,
+        _find("jackals_floor12"),
+        _find("jackals_floor12_as_it_is"),
         fetched=_find("jackals_NLB", "jackals_office_h"),
     ),
     "jackals-doors": Row(
-        f"2 Jackals, radio links, ordinary doors{_HEEDS}", 80.0,
-        _find("jackals_narrow32_as_it_is"), _find("jackals_narrow31"),
+        f"2 Jackals, radio links, ordinary doors{_HEEDS}",
+        80.0,
+        _find("jackals_narrow32_as_it_is"),
+        _find("jackals_narrow31"),
     ),
     "large": Row(
-        "4 Jackals on 2,000 m², radio links, wide doors", MISSION_S,
-        _find("large21_as_it_is", "large23"), _find("large22_as_it_is"), _DEATHS_AT,
+        "4 Jackals on 2,000 m², radio links, wide doors",
+        MISSION_S,
+        _find("large21_as_it_is", "large23"),
+        _find("large22_as_it_is"),
+        _DEATHS_AT,
         once=_find("large21_as_it_is", "large23"),
     ),
     "large-doors": Row(
-        "4 Jackals on 2,000 m², radio links, ordinary doors", 70.0,
-        _find("narrow33"), _find("narrow34_as_it_is", "narrow35"), _DEATHS_AT,
+        "4 Jackals on 2,000 m², radio links, ordinary doors",
+        70.0,
+        _find("narrow33"),
+        _find("narrow34_as_it_is", "narrow35"),
+        _DEATHS_AT,
     ),
     "office": Row(
-        "6 or 7 small, fast robots, line-of-sight links", MISSION_S,
-        _find("floor11_501", "floor14_as_it_is_501", "floor15_501", folder=TOURS[0].parent), [],
-        _DEATHS_AT, once=_find("floor11_501", "floor15_501", folder=TOURS[0].parent),
+        "6 or 7 small, fast robots, line-of-sight links",
+        MISSION_S,
+        _find("floor11_501", "floor14_as_it_is_501", "floor15_501", folder=TOURS[0].parent),
+        [],
+        _DEATHS_AT,
+        once=_find("floor11_501", "floor15_501", folder=TOURS[0].parent),
     ),
     "steps-alone": Row(
-        f"steps and 3 placed routers, no robot and no ranging kit{_HEEDS}", MISSION_S, *_WITH_STEPS,
-        has_steps=True, has_robots=False, fetched=_FETCHED_WITH_STEPS,
+        f"steps and 3 placed routers, no robot and no ranging kit{_HEEDS}",
+        MISSION_S,
+        *_WITH_STEPS,
+        has_steps=True,
+        has_robots=False,
+        fetched=_FETCHED_WITH_STEPS,
     ),
     "steps-carried": Row(
-        f"steps, 2 TurtleBot 4 and 2 routers that the person carries{_HEEDS}", MISSION_S, *_WITH_STEPS,
-        routers=2, has_steps=True, fetched=_FETCHED_WITH_STEPS,
+        f"steps, 2 TurtleBot 4 and 2 routers that the person carries{_HEEDS}",
+        MISSION_S,
+        *_WITH_STEPS,
+        routers=2,
+        has_steps=True,
+        fetched=_FETCHED_WITH_STEPS,
     ),
     "steps-placed": Row(
-        f"steps, 2 TurtleBot 4 and 3 placed routers{_HEEDS}", 120.0, *_WITH_STEPS,
-        has_steps=True, fetched=_FETCHED_WITH_STEPS,
+        f"steps, 2 TurtleBot 4 and 3 placed routers{_HEEDS}",
+        120.0,
+        *_WITH_STEPS,
+        has_steps=True,
+        fetched=_FETCHED_WITH_STEPS,
     ),
     "driven": Row(
         "a driven robot of 1 m/s and 2 Jackals, radio links, wide doors; it reports no route, and follows advice",
-        MISSION_S, _find("driven_floor12"), _find("driven_floor12_as_it_is"),
+        MISSION_S,
+        _find("driven_floor12"),
+        _find("driven_floor12_as_it_is"),
     ),
-}  # fmt: skip
+}
 
 HEADLINE_ROWS = ["jackals", "large", "office", "steps-alone", "steps-carried", "driven"]
 """The README shows these."""

@@ -51,9 +51,11 @@ def result(contact=0.9, progress_m_min=60.0, lost_s=(), duration_s=240.0, **othe
 
 
 def test_half_of_the_radios_are_traced_and_half_of_the_jackals_meet_ordinary_doors():
-    traced, ordinary = [], []
+    traced = []
+    ordinary = []
     for tour in list_tours():
-        (scenario, ground), title = tour.read(), ROWS[tour.row].title
+        scenario, ground = tour.read()
+        title = ROWS[tour.row].title
         assert scenario.robots.scanner == scenario.ranging.kit == ("no robot" not in title)
         assert scenario.agent.steps == ("steps" in title) and not scenario.agent.announces
         assert len(scenario.routers) == 3 or "placed" not in title
@@ -123,7 +125,8 @@ def test_each_breadcrumb_adds_its_reach_to_a_straight_walk(radios, share):
 
 
 def test_progress_counts_the_path_round_a_corner_and_nothing_for_steps_aside():
-    floor, walk = Environment([(0, 0), (9, 0), (9, 9), (5, 9), (5, 4), (0, 4)]), WalkRecorder()
+    floor = Environment([(0, 0), (9, 0), (9, 9), (5, 9), (5, 4), (0, 4)])
+    walk = WalkRecorder()
     for goal in ((8, 1), None, (8, 8)):
         walk.record(0.0, "agent", Aimed(goal=goal, position=(1, 1)))
     for time_s, at in enumerate([(1, 1), (6, 2), (1, 1), (6, 2), (8, 7)]):
@@ -170,7 +173,8 @@ def test_each_robot_covers_one_more_link_of_a_corridor():
     def margins_db(p, q):
         return 22.0 - np.hypot(*(q - p).T)  # 12 dB at 10 m
 
-    corridor, goals = Environment([(0, 0), (50, 0), (50, 2), (0, 2)]), [(9, 1), (18, 1), (27, 1), (32, 1)]
+    corridor = Environment([(0, 0), (50, 0), (50, 2), (0, 2)])
+    goals = [(9, 1), (18, 1), (27, 1), (32, 1)]
     assert [count_coverable(margins_db, corridor, (1, 1), goals, robots) for robots in range(4)] == [1, 2, 3, 4]
     assert count_coverable(margins_db, corridor, (1, 1), [], 2) == 0
 
@@ -386,7 +390,8 @@ def test_the_traced_radio_gives_the_base_station_alone_as_little_contact_as_the_
 @pytest.mark.filterwarnings("ignore:.*some positions on this map need")
 def test_a_tour_is_the_mission_that_a_user_simulates(tmp_path):
     tour = list_tours(["jackals"])[0]
-    found, expected = run_tour(tour, 10.0, tmp_path), simulate_scenario(tour.file, duration_s=10.0)
+    found = run_tour(tour, 10.0, tmp_path)
+    expected = simulate_scenario(tour.file, duration_s=10.0)
     assert found.contact == pytest.approx(expected.since_first_deployment.chain_connected, abs=1e-4)
     assert found.error_p95_m == pytest.approx(expected.estimate.error_p95_m, abs=0.005)
     assert 0.0 < found.progress_m_min <= 60.0 * 1.3 and found.no_relays <= found.breadcrumbs

@@ -29,7 +29,8 @@ from tests.yardstick.without_robots import STEP_S, contact_without_robots, progr
 def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None = None) -> Result:
     """The result of a tour. Its tracks are drawn into the folder ``pictures``, if that is given."""
     scenario, ground = tour.read()
-    scenario, floor = structs.replace(scenario, duration_s=duration_s or scenario.duration_s), ground.environment
+    scenario = structs.replace(scenario, duration_s=duration_s or scenario.duration_s)
+    floor = ground.environment
     devices = scenario.robot_count + len(scenario.routers)
 
     def baselines(walk: np.ndarray) -> list[float]:
@@ -45,7 +46,10 @@ def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None 
     began_s = time.process_time()
     trace = branching.run(walk := WalkRecorder())
     simulation_s = round(time.process_time() - began_s, 1)
-    metrics, alone, dropped, coverable = measure(trace, floor), None, None, None
+    metrics = measure(trace, floor)
+    alone = None
+    dropped = None
+    coverable = None
     if trace.radio.links == "radio":
         (person,) = (one for one in trace.trails if one.role == "tracked_agent")
         alone, dropped = baselines(person.positions_at(np.arange(0.0, trace.duration_s, STEP_S)))
@@ -103,7 +107,8 @@ def _judge_positions(tour: Tour, trace, metrics, floor) -> dict[str, float]:
         ]
         figures = measure_tracks(replace(trace, told_estimates=centers), floor)
     elif ROWS[tour.row].has_steps:
-        figures, decimals = metrics.track, decimals | {"within_radius": 4, "radius_median_m": 2, "lost": 4}
+        figures = metrics.track
+        decimals = decimals | {"within_radius": 4, "radius_median_m": 2, "lost": 4}
     else:
         figures = metrics.estimate
     return {name: round(getattr(figures, name), digits) for name, digits in decimals.items()} if figures else {}

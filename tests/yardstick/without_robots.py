@@ -34,10 +34,12 @@ STEP_S = 0.2
 
 def walk_alone(scenario: Scenario, floor: Environment) -> np.ndarray:
     """The positions (t, 2) of the scenario's person, who takes the shortest path from goal to goal."""
-    person, behaviour = scenario.agent, make_mission(scenario, (), None, {}, None).behaviour
+    person = scenario.agent
+    behaviour = make_mission(scenario, (), None, {}, None).behaviour
     paths = GeodesicMap(floor.inflated(person.radius_m, containing=person.start))
     routine = begin(behaviour, scenario.seed, paths.environment, paths)
-    walk, steps = [person.start], round(scenario.duration_s / STEP_S)
+    walk = [person.start]
+    steps = round(scenario.duration_s / STEP_S)
     while len(walk) < steps:
         path = paths.path(walk[-1], goal := routine.choose(walk[-1]))
         walk.extend(polyline.walk(path, np.arange(0.0, polyline.length(path), person.speed_m_s * STEP_S)))

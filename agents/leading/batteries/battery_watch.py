@@ -38,7 +38,8 @@ class BatteryWatch:
     def __init__(self, robots: Mapping[str, RobotTraits], name: str) -> None:
         self.heard: dict[str, HeardBattery] = {}
         """By the robot's name."""
-        self._name, self._robots = name, robots
+        self._name = name
+        self._robots = robots
         self._own = robots.get(name)
         self._rhythm = Rhythm(REPORT_S, 0.0)
 
@@ -57,7 +58,8 @@ class BatteryWatch:
 
 def _report(battery: Battery, own: RobotTraits) -> BatteryReport:
     """What the driver says, completed by the scenario's figures if that gives ``battery_s``."""
-    endurance_s, full_in_s = battery.endurance_s, None
+    endurance_s = battery.endurance_s
+    full_in_s = None
     if own.battery_s is not None:
         endurance_s = battery.charge * own.battery_s if endurance_s is None else endurance_s
         full_in_s = round((1.0 - battery.charge) * own.charge_s, 1)

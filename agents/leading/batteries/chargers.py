@@ -66,13 +66,16 @@ def charging_positions(roadmap: Roadmap) -> tuple[Point, ...]:
 
     Robots have room to stand at all of them at once. There is one for each robot, if the floor has so many.
     """
-    graph, geodesics, base = roadmap.graph, roadmap.graph.geodesics, roadmap.team.base_position
+    graph = roadmap.graph
+    geodesics = roadmap.graph.geodesics
+    base = roadmap.team.base_position
     steps = np.arange(-NEAR_M, NEAR_M + 0.5 * PITCH_M, PITCH_M)
     grid = np.stack(np.meshgrid(steps, steps), axis=-1).reshape(-1, 2)
     grid = grid[np.hypot(*grid.T) <= NEAR_M] + base
     grid = grid[geodesics.environment.contains(grid)]
     grid = grid[np.asarray(roadmap.links.direct(base, grid))]
-    start, far = geodesics.nearest(base), graph.positions[np.hypot(*(graph.positions - base).T) > CHARGES_WITHIN_M]
+    start = geodesics.nearest(base)
+    far = graph.positions[np.hypot(*(graph.positions - base).T) > CHARGES_WITHIN_M]
     goals = far[:: math.ceil(len(far) / MOST_PATHS) or 1]
     paths = [geodesics.path(start, goal) for goal in goals if geodesics.joins(start, goal)]
     traffic = [walk(path, np.arange(0.0, min(length(path), 2.0 * NEAR_M), PITCH_M)) for path in paths]

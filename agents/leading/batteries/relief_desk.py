@@ -81,9 +81,15 @@ class ReliefDesk:
     ) -> None:
         self.concerns: list[Concern] = []
         """What is wrong with batteries; empty unless this peer leads."""
-        self._team, self._orders, self._heard, self._office = team, orders, batteries.heard, direction or allegiance
-        self._position_of, self._roadmap, self._rooms = position_of, roadmap, rooms
-        self._rhythm, self._is_surveying = Rhythm(ROLL_S, 0.0), False
+        self._team = team
+        self._orders = orders
+        self._heard = batteries.heard
+        self._office = direction or allegiance
+        self._position_of = position_of
+        self._roadmap = roadmap
+        self._rooms = rooms
+        self._rhythm = Rhythm(ROLL_S, 0.0)
+        self._is_surveying = False
         self._term: Term | None = None
         self._rota = Rota({})
         self._epoch = 0
@@ -102,7 +108,8 @@ class ReliefDesk:
             return ()
         term = self._office.term
         if term != self._term:
-            self._term, self.concerns = term, []
+            self._term = term
+            self.concerns = []
             self._rota = Rota({name: one.duty for name, one in self._duties.items()})
         if isinstance(event, Heard) and isinstance(report := event.envelope.body, ReliefReport):
             if term is None and report.epoch >= self._epoch:
@@ -128,7 +135,8 @@ class ReliefDesk:
             return request
         why = None if request.previous is None else request.previous.why
         weighs = self._roadmap().abilities.batteries and not (why is not None and why.searches)
-        homeward, sent = {}, dict(request.sent)
+        homeward = {}
+        sent = dict(request.sent)
         for name, one in self._duties.items():
             if one.place is None:
                 continue
@@ -143,7 +151,8 @@ class ReliefDesk:
         return {name: position for name in self._team.robots if (position := self._position_of(name)) is not None}
 
     def _call_roll(self, found: HomeSurvey, term: Term, now_s: float) -> Iterator[Effect]:
-        positions, order = self._positions(), self._orders.latest
+        positions = self._positions()
+        order = self._orders.latest
         instructions = [one for one in self._orders.instructions if one.agent is None]
         held = {one.robot for one in instructions if one.what in ("hold", "leave", "free")}
         heard = {name: self._heard[name] for name in positions if name in self._heard}
@@ -167,14 +176,20 @@ class ReliefDesk:
         )
         self._rota.update(roll)
         self._were = positions
-        before, self._duties, self._epoch = self._duties, {}, max(term.epoch, self._epoch)
+        before = self._duties
+        self._duties = {}
+        self._epoch = max(term.epoch, self._epoch)
         places = self._choose_places(found.positions, before, positions)
         for name, (report, _) in heard.items():
             duty: Duty = "empty" if name in empty else self._rota.duties.get(name, "in_use")
             self._duties[name] = one = RobotDuty(
-                robot=name, charge=report.charge, endurance_s=report.endurance_s, duty=duty, place=places.get(name),
+                robot=name,
+                charge=report.charge,
+                endurance_s=report.endurance_s,
+                duty=duty,
+                place=places.get(name),
                 home_s=round(homes_s[name], 1) if name in homes_s else None,
-            )  # fmt: skip
+            )
             was = before[name].duty if name in before else "in_use"
             if duty != was and not {duty, was} <= {"in_use", "ready"}:
                 yield Record(LogLine(level="warning" if duty == "empty" else "info", text=words.describe_duty(one)))
@@ -197,8 +212,10 @@ class ReliefDesk:
 
     def _reserve(self, name: str, heard: HeardBattery, home_s: float, now_s: float) -> Reserve:
         """A robot that has not said its charge lately is taken to have driven since."""
-        (report, heard_s), build = heard, self._team.robots[name]
-        endurance_s, battery_s = report.charge * ASSUMED_S, ASSUMED_S
+        report, heard_s = heard
+        build = self._team.robots[name]
+        endurance_s = report.charge * ASSUMED_S
+        battery_s = ASSUMED_S
         if report.endurance_s is not None:
             endurance_s = report.endurance_s
             battery_s = max(endurance_s / report.charge if report.charge else 0.0, 1.0)
@@ -230,7 +247,8 @@ class ReliefDesk:
 
     def _find_unplugged(self, now_s: float) -> list[str]:
         """The robots whose charge has not risen for long, although they are home to charge."""
-        before, self._risen = self._risen, {}
+        before = self._risen
+        self._risen = {}
         for name, one in self._duties.items():
             if one.duty == "charging" and not self._heard[name].report.charging:
                 known = before.get(name)
@@ -247,6 +265,9 @@ class ReliefDesk:
             found_s = self._rota.lasts_s(roll)
             outlook, lasts_s = ("for_good", None) if found_s == math.inf else ("limited", round(found_s, 1))
         return ReliefReport(
-            epoch=self._epoch, robots=tuple(self._duties.values()), outlook=outlook, lasts_s=lasts_s,
+            epoch=self._epoch,
+            robots=tuple(self._duties.values()),
+            outlook=outlook,
+            lasts_s=lasts_s,
             text=words.describe_outlook(outlook, lasts_s),
-        )  # fmt: skip
+        )

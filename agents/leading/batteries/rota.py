@@ -115,7 +115,8 @@ class Rota:
 
     def _advance(self, name: str, roll: Roll) -> Duty:
         """The duty that follows from where the robot is."""
-        duty, is_home = self.duties.get(name, "in_use"), name in roll.at_home
+        duty = self.duties.get(name, "in_use")
+        is_home = name in roll.at_home
         if duty not in AWAY or (is_home and roll.reserves[name].charge >= FULL):
             return "ready" if is_home and name not in roll.relays else "in_use"
         return self._away_duty(name, roll)
@@ -145,7 +146,8 @@ class Rota:
         kept = roll.posts
         if self._has_plenty(roll):
             kept = min(max(roll.posts, roll.most_posts) + 1, self._count(roll) - 1)
-        turns, names = self._spare(roll, kept), self._working(roll)
+        turns = self._spare(roll, kept)
+        names = self._working(roll)
         standing = [name for name in names if name not in roll.driving and name not in roll.at_home]
         worth = [name for name in standing if roll.reserves[name].charge < WORTH_CHARGING]
         if turns <= 0 or not worth:

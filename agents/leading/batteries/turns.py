@@ -31,7 +31,8 @@ def can_wait(working: Sequence[Reserve], away: Sequence[Reserve], free_turns: in
 
     Complexity: O(n log n) for n robots.
     """
-    free_s, begins_s = sorted([0.0] * free_turns + [one.full_in_s(0.0) for one in away]), 0.0
+    free_s = sorted([0.0] * free_turns + [one.full_in_s(0.0) for one in away])
+    begins_s = 0.0
     for one in sorted(working, key=lambda one: one.due_in_s):
         begins_s = max(free_s[0], begins_s + HANDOVER_S)
         if begins_s > one.due_in_s:
@@ -59,7 +60,8 @@ def first_gap_s(relays: Sequence[Reserve], spares: Sequence[Reserve]) -> float:
         if not pool or pool[0][0] > max(due_s, 0.0):
             return max(since_s + leaving.leaves_in_s, 0.0)
         worth_s = since_s + leaving.endurance_s - WORTH_CHARGING * leaving.battery_s
-        begins_s, coming = max(pool[0][0], min(worth_s, due_s)), replace(pool[0][2], home_s=leaving.home_s)
+        begins_s = max(pool[0][0], min(worth_s, due_s))
+        coming = replace(pool[0][2], home_s=leaving.home_s)
         if coming.leaves_in_s < coming.relief_s:  # the post is too far for this battery
             return max(since_s + leaving.leaves_in_s, 0.0)
         back_s = since_s + leaving.full_in_s(begins_s - since_s + leaving.relief_s)

@@ -56,7 +56,8 @@ class DoorCheck:
     """
 
     def __init__(self, roadmap: Roadmap) -> None:
-        self._roadmap, self._team = roadmap, roadmap.team
+        self._roadmap = roadmap
+        self._team = roadmap.team
 
     @cached_property
     def _doors(self) -> list[ShutDoor]:
@@ -66,7 +67,8 @@ class DoorCheck:
         """The result of a plan, with the doors' timers, and with the task of the spare that checks a door, if any."""
         if not self._roadmap.has_default_policy or not (self._doors or result.memory.doors):
             return result
-        timers, task = {door: _recall(door, request) for door in self._doors}, None
+        timers = {door: _recall(door, request) for door in self._doors}
+        task = None
         checks = request.in_mode(Mode.CHECKING_DOOR)
         if timers and checks:
             door = min(timers, key=lambda one: math.dist(one.middle, checks[0].goal))
@@ -100,7 +102,8 @@ class DoorCheck:
         self, check: Assignment, door: ShutDoor, timer: DoorTimer, request: PlanRequest, result: PlanResult
     ) -> tuple[Assignment | None, DoorTimer]:
         """The task of a robot that has been checking a door, or None if the check is over; and the door's timer."""
-        now_s, goal = request.time_s, np.array([check.goal])
+        now_s = request.time_s
+        goal = np.array([check.goal])
         if not door.is_seen_from(goal)[0]:  # its door has left the map, and this is another one
             return None, timer
         timer = _wait(timer, request)
@@ -114,7 +117,8 @@ class DoorCheck:
 
     def _list_spares(self, request: PlanRequest, result: PlanResult) -> list[str]:
         """The robots with scanners of which the chain and the persons can do without any one."""
-        plan, targets = result.plan, request.targets
+        plan = result.plan
+        targets = request.targets
         is_served = all(one.is_located and not one.has_called and is_linked(one, request) for one in targets)
         if not (plan.serves and is_served) or self._team.base in request.unheard:
             return []
@@ -135,7 +139,8 @@ class DoorCheck:
         if target.is_foretold:
             spots = _sample(np.array(target.announced_path))
         else:
-            graph, reach_m = self._roadmap.graph, SPARED_S * self._team.persons[target.name].speed_m_s
+            graph = self._roadmap.graph
+            reach_m = SPARED_S * self._team.persons[target.name].speed_m_s
             spots = graph.positions[graph.distances_from(graph.geodesics.nearest(locate(target))) <= reach_m]
         return int(self._roadmap.relays_needed(np.vstack([spots, locate(target)])).max(initial=0))
 
@@ -143,8 +148,10 @@ class DoorCheck:
         self, robot: str, door: ShutDoor, request: PlanRequest, result: PlanResult
     ) -> Iterator[tuple[float, str, Point]]:
         """Length in metres, robot and goal of a robot's shortest drive to a view of a door that keeps its link."""
-        roadmap, start = self._roadmap, request.onset.places[robot]
-        kind, spots = roadmap.fleet[robot], door.list_viewpoints(request.robots[robot].clear_radius_m)
+        roadmap = self._roadmap
+        start = request.onset.places[robot]
+        kind = roadmap.fleet[robot]
+        spots = door.list_viewpoints(request.robots[robot].clear_radius_m)
         taken = np.array([self._team.base_position, *(one.goal for one in result.tasks if one.robot != robot)])
         is_free = kind.graph.free.contains(spots) & (cdist(spots, taken) > roadmap.apart_m).all(axis=1)
         goals = [(x, y) for x, y in spots[is_free & ~roadmap.mouths.contain(spots)].tolist()]
@@ -169,7 +176,9 @@ class DoorCheck:
 
     def _would_shorten(self, door: ShutDoor, target: Target, request: PlanRequest) -> bool:
         """Whether the open door would shorten a person's way to the base station or to their goal, or their chain."""
-        shut, opened, person = door.world, door.opened, locate(target)
+        shut = door.world
+        opened = door.opened
+        person = locate(target)
         ends = (self._team.base_position, *target.announced_path[1:][-1:])
         if any(self._walk_m(opened, person, end) < self._walk_m(shut, person, end) - SHORTER_M for end in ends):
             return True
@@ -185,11 +194,15 @@ class DoorCheck:
     def _count_links(self, world: World, person: Point, request: PlanRequest) -> float:
         """The fewest links to a person over the present placements, in a world; inf if no chain reaches them."""
         links = replace(request.links, sight=world.sight(self._roadmap.briefing.radio.margin_m))
-        last, left = np.array([self._team.base_position]), self._roadmap.graph.positions
-        end, count = pulled_inside(links.sight, np.array([person])), 1
+        last = np.array([self._team.base_position])
+        left = self._roadmap.graph.positions
+        end = pulled_inside(links.sight, np.array([person]))
+        count = 1
         while len(last) and not links.linked(last, end).any():
             is_next = links.linked(last, left).any(axis=0)
-            last, left, count = left[is_next], left[~is_next], count + 1
+            last = left[is_next]
+            left = left[~is_next]
+            count = count + 1
         return count if len(last) else math.inf
 
 

@@ -30,7 +30,8 @@ SETS_OFF_S: Final = 0.8
 HELD_UP_S: Final = 10.0
 """A robot that does not get on counts as so much slower, so that another takes its post."""
 
-RELAY_S2, DOOR_S2 = 1.0, 9.0
+RELAY_S2 = 1.0
+DOOR_S2 = 9.0
 """One more robot in a chain costs so many square seconds, and a post in a wide door so many more."""
 
 LOSES_S2: Final = 25.0
@@ -49,7 +50,8 @@ AT_POST_M: Final = 0.3
 KEPT: Final = 0.85
 """The post that a robot already has counts as this share of its distance, so that it does not waver."""
 
-LACKING_S2, SHORT_S2_M = 1e6, 1e3
+LACKING_S2 = 1e6
+SHORT_S2_M = 1e3
 """A chain that does not reach its end pays so much for each link that it lacks, and for each metre."""
 
 _AROUND: Final = np.array([(0.35 * x, 0.35 * y) for x in range(-6, 7) for y in range(-6, 7) if 1 < x * x + y * y <= 36])
@@ -84,13 +86,18 @@ class GapStops:
     """
 
     def __init__(self, roadmap: Roadmap, request: PlanRequest, heard: Sequence[Point], others: Sequence[Point]) -> None:
-        self._roadmap, self._request, graph, links = roadmap, request, roadmap.graph, request.links
+        self._roadmap = roadmap
+        self._request = request
+        graph = roadmap.graph
+        links = request.links
         points = [*dict.fromkeys([*heard, *others, *_around_missed(roadmap, request)])]
-        members, known = len({*heard}), len({*heard, *others})
+        members = len({*heard})
+        known = len({*heard, *others})
         self._own = own = pulled_inside(links.sight, points)
         self._places = [*points, *((x, y) for x, y in graph.positions.tolist())]
         self._rows = {place: row for row, place in reversed([*enumerate(self._places)])}
-        stops, count = np.vstack([own, graph.positions]), len(own)
+        stops = np.vstack([own, graph.positions])
+        count = len(own)
         direct = np.empty((len(stops), len(stops)), np.bool_)
         direct[count:, count:] = links.restrict(graph.visible, graph.positions, graph.positions)
         # A closer learns only at its post whether its link holds, so it keeps the whole reserve.
@@ -104,7 +111,8 @@ class GapStops:
             base = self._rows[roadmap.team.base_position]
             direct[:members, base] = direct[base, :members] = False
         self._linked = links.add_routers(request.belief.drop_failed(direct, stops), stops, stops)
-        self._stops, doors = stops, find_doors(request.world.likely).gaps(roadmap.apart_m)
+        self._stops = stops
+        doors = find_doors(request.world.likely).gaps(roadmap.apart_m)
         self._door_s2 = DOOR_S2 * _within(stops, doors, 0.0)
         self._drives_s = cache_method(self._find_drives_s, None)
 
@@ -116,21 +124,28 @@ class GapStops:
         return [name for name, count in zip(others, hops[1:].tolist(), strict=True) if count >= 0]
 
     def chain(
-        self, begins: Sequence[Point], ends: Sequence[Point], robots: Mapping[str, Point], kept: Mapping[str, Point],
+        self,
+        begins: Sequence[Point],
+        ends: Sequence[Point],
+        robots: Mapping[str, Point],
+        kept: Mapping[str, Point],
         within_m: float = math.inf,
-    ) -> GapChain | None:  # fmt: skip
+    ) -> GapChain | None:
         """The quickest chain from any of some positions to any of some others; None if no links join these.
 
         If the robots are too few, the chain reaches as far as they can. ``kept`` has the posts that they had so far,
         and ``within_m`` is the greatest length of the last link.
         """
-        first, last = self._linked_with(begins), self._linked_with(ends, within_m)
+        first = self._linked_with(begins)
+        last = self._linked_with(ends, within_m)
         if any(last[self._rows[one]] for one in begins):
             return GapChain({}, {}, self.nearest(begins[0], ends), True)
         lacking = count_links(self._linked, last)
         if not (first & (lacking >= 0)).any():
             return None
-        names, end_m, begin_m = [*robots], self._distances_m(ends), self._distances_m(begins)
+        names = [*robots]
+        end_m = self._distances_m(ends)
+        begin_m = self._distances_m(begins)
         drives_s = np.reshape([self._drives_s(*one) for one in robots.items()], (len(names), len(first)))
         costs = np.square(drives_s) + RELAY_S2 + self._door_s2 * (drives_s > 0.0)
         for row, name in enumerate(names):
@@ -159,7 +174,8 @@ class GapStops:
 
         Between two searches, the stops beyond the break get an infinite cost in the robot's row of ``costs`` (k, n).
         """
-        names, quickest = [*robots], search()
+        names = [*robots]
+        quickest = search()
         found = quickest
         for _ in range(TRIES if self._request.links.radio is not None else 0):
             if found is None:
@@ -186,9 +202,14 @@ class GapStops:
         return GapChain(dict(posts), drives_s, end, True)
 
     def nearest_link(
-        self, robot: str, position: Point, ends: Sequence[Point], taken: Collection[Point], within_m: float,
+        self,
+        robot: str,
+        position: Point,
+        ends: Sequence[Point],
+        taken: Collection[Point],
+        within_m: float,
         persons: Sequence[Point] = (),
-    ) -> Point | None:  # fmt: skip
+    ) -> Point | None:
         """The stop that a robot reaches first among those with a link to any of some positions; None if none.
 
         The robot drives a little farther for a stop that also has a link to one of the ``persons``.
@@ -225,8 +246,10 @@ class GapStops:
 
     def _find_drives_s(self, robot: str, position: Point) -> Floats:
         """How long a robot needs to each stop (n,); inf where it cannot stand, or cannot go."""
-        kind, blocked = self._roadmap.fleet[robot], self._request.blocked
-        geodesics, lengths_m = kind.graph.geodesics, np.full(len(self._stops), math.inf)
+        kind = self._roadmap.fleet[robot]
+        blocked = self._request.blocked
+        geodesics = kind.graph.geodesics
+        lengths_m = np.full(len(self._stops), math.inf)
         x, y = geodesics.nearest(position).tolist()
         own = np.array([geodesics.nearest(one) for one in self._own])
         fits = np.flatnonzero(np.hypot(*(own - self._own).T) < kind.clear_radius_m)

@@ -45,8 +45,11 @@ def send_back(robot: str, why: Transition, goal: Point, lost: str, naming: Namin
 
 def find_good_place(roadmap: Roadmap, request: PlanRequest, robot: str) -> Point:
     """Where a robot returns to whose own route has failed; metres, map frame."""
-    position, base, kind = request.onset.places[robot], roadmap.team.base_position, roadmap.fleet[robot]
-    goal, paths = request.margins.good_places.get(robot, position), kind.graph.geodesics
+    position = request.onset.places[robot]
+    base = roadmap.team.base_position
+    kind = roadmap.fleet[robot]
+    goal = request.margins.good_places.get(robot, position)
+    paths = kind.graph.geodesics
     is_cut_off = request.links.radio is not None and roadmap.team.base in request.unheard
     # Relays return for a person whom this robot has taken with it.
     has_person = any(request.margins.of(robot).get(name, -math.inf) >= FAILING_DB for name in _list_lost(request))

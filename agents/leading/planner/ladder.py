@@ -56,7 +56,8 @@ SPARE_S: Final = 5.0
 def climb(roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) -> tuple[Mending | None, Rung | None]:
     """The tasks of robots that do not hear the base station, or None if the policy is to plan; and the next rung."""
     heard = {name: at for name, at in robots.items() if name not in request.unheard}
-    base, rung = request.unheard[roadmap.team.base], request.memory.rung
+    base = request.unheard[roadmap.team.base]
+    rung = request.memory.rung
     if not heard:
         return _try_mending(roadmap, request, robots), None
     ladder = _Ladder(roadmap, request, heard)
@@ -84,9 +85,13 @@ def keep_rung(request: PlanRequest) -> Rung | None:
 
 class _Ladder:
     def __init__(self, roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) -> None:
-        self._roadmap, self._request, self._robots, self._team = roadmap, request, robots, roadmap.team
+        self._roadmap = roadmap
+        self._request = request
+        self._robots = robots
+        self._team = roadmap.team
         is_patient = request.links.radio is None and len(self._team.robots) > FEW_ROBOTS
-        self._now_s, self._stalled_s = request.time_s, STALLED_BY_SIGHT_S if is_patient else STALLED_S
+        self._now_s = request.time_s
+        self._stalled_s = STALLED_BY_SIGHT_S if is_patient else STALLED_S
 
     def begin(self) -> Rung:
         """Robots that have driven out of a link return at once if a model has misled them, or if they are slow."""
@@ -147,7 +152,8 @@ class _Ladder:
         else:
             first = send_back(rung.robot, Transition.MENDING_STALLED, rung.goal, rung.robot)
         # Its links by the model have failed. To keep them, it would stop where it last sees the person, as in a door.
-        tasks, ahead = [structs.replace(first, ignores_links=True)], rung.robot
+        tasks = [structs.replace(first, ignores_links=True)]
+        ahead = rung.robot
         names = self._by_nearness()
         for name in (one for one in names if one != rung.robot):
             if name in given and (given[name].escorts or name in self._request.homeward):
@@ -159,16 +165,20 @@ class _Ladder:
             tasks.append(assign(name, Transition.TEAMMATE_RETURNS, place or self._robots[name]))
             ahead = name
         left_m = self._way_m(rung.robot, rung.goal)
-        left_s, closers = left_m / self._team.speed_of(rung.robot), (rung.robot,) if left_m > AT_GOAL_M else ()
+        left_s = left_m / self._team.speed_of(rung.robot)
+        closers = (rung.robot,) if left_m > AT_GOAL_M else ()
         is_hopeful = rung.name == "returning" and left_s < math.inf
         gap = structs.replace(
             Gap(position=self._team.base_position) if mending is None else mending.gap,
-            closers=closers, closes_in_s=round(left_s, 1) if is_hopeful else None, is_assumed=False,
-        )  # fmt: skip
+            closers=closers,
+            closes_in_s=round(left_s, 1) if is_hopeful else None,
+            is_assumed=False,
+        )
         return Mending(tuple(tasks), doubt_closers(gap, self._request), {})
 
     def do_without_base(self) -> Mending | None:
-        request, team = self._request, self._team
+        request = self._request
+        team = self._team
         if team.voters.is_majority(self._robots) or any(is_on_this_side(one, request, team) for one in request.targets):
             return None
         is_over = self._now_s > max(one.heard_s for one in request.unheard.values()) + OUTAGE_S
@@ -181,7 +191,8 @@ class _Ladder:
 
     def _by_nearness(self) -> list[str]:
         """The robots in the order of their chain, which no dead robot in a passage changes."""
-        fleet, base = self._roadmap.fleet, self._team.base_position
+        fleet = self._roadmap.fleet
+        base = self._team.base_position
         return sorted(self._robots, key=lambda name: drive_m(fleet[name], self._robots[name], base, ()))
 
     def _way_m(self, robot: str, goal: Point) -> float:

@@ -35,8 +35,11 @@ def hold_on_leash(
         relays: the planned ones. They, the present ones and the first escorts keep the doubt as a reserve.
         persons: groups of positions (g, 2) that must stay covered; metres, map frame.
     """
-    links, belief, held = KeptLinks(roadmap, request, relays), request.belief, {}
-    names, rows = links.names, np.arange(len(links.places))
+    links = KeptLinks(roadmap, request, relays)
+    belief = request.belief
+    held = {}
+    names = links.names
+    rows = np.arange(len(links.places))
     covers = [belief.cover(links.places, one) for one in persons]
     for task in tasks:
         if task.robot not in names or task.robot in request.sent or task.mode is Mode.RETURNING:
@@ -44,7 +47,8 @@ def hold_on_leash(
         if not task.escorts and links.regains_route(task.robot, task.goal):
             continue
         ahead = _look_ahead(roadmap, request, task)
-        trial, uncovers = links.try_steps(task.robot, ahead, carries=task.is_first_escort), np.zeros(len(ahead), bool)
+        trial = links.try_steps(task.robot, ahead, carries=task.is_first_escort)
+        uncovers = np.zeros(len(ahead), bool)
         # A router serves a person only while it has a route.
         others = ((rows < len(names)) | (trial.routes_db >= FAILING_DB)) & (rows != names.index(task.robot))
         for person, cover in () if task.escorts else zip(persons, covers, strict=True):
@@ -75,7 +79,8 @@ def _find_goal(request: PlanRequest, task: Assignment) -> Point:
 
 def _look_ahead(roadmap: Roadmap, request: PlanRequest, task: Assignment) -> Floats:
     """The steps (n, 2) of a robot's path that are judged, from its position on. A door is judged whole."""
-    kind, start = roadmap.fleet[task.robot], request.onset.places[task.robot]
+    kind = roadmap.fleet[task.robot]
+    start = request.onset.places[task.robot]
     path = find_path(kind, start, _find_goal(request, task), request.blocked)
     if len(path) == 1:
         return path

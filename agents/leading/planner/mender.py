@@ -108,7 +108,8 @@ def close_gap(robot: str, post: Point, *, insists: bool) -> Assignment:
 
 def finish_closing(request: PlanRequest, tasks: Sequence[Assignment]) -> tuple[Assignment, ...]:
     """Some tasks, in which closers drive on until their routes are good. A first packet comes metres before that."""
-    margins, places = request.margins, request.onset.places
+    margins = request.margins
+    places = request.onset.places
     kept = {
         one.robot: structs.replace(one, why=Transition.GAP_UNFINISHED)
         for one in request.in_mode(Mode.CLOSING_GAP)
@@ -129,7 +130,8 @@ def is_on_this_side(person: Target, request: PlanRequest, team: Team) -> bool:
         return False
     if person.region is None:
         return person.is_heard
-    ranged_s, unheard = person.region.newest_s, request.unheard
+    ranged_s = person.region.newest_s
+    unheard = request.unheard
     is_escorted = any(
         one.escorts == person.name for one in request.tasks if one.robot in request.onset.places.keys() - unheard.keys()
     )
@@ -159,7 +161,10 @@ def list_silent(request: PlanRequest, team: Team) -> tuple[SilentRobot, ...]:
 
 class _Mender:
     def __init__(self, roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) -> None:
-        self._roadmap, self._request, self._team, self._robots = roadmap, request, roadmap.team, robots
+        self._roadmap = roadmap
+        self._request = request
+        self._team = roadmap.team
+        self._robots = robots
         self._base = request.unheard.get(self._team.base)
         self._unheard = {name: one for name, one in request.unheard.items() if name in self._team.robots}
         self._before = {one.robot: one for one in request.tasks if one.robot in robots}
@@ -196,7 +201,8 @@ class _Mender:
 
     def _find_seed(self, person: Target) -> str | None:
         """The unheard robot that was last with a person; None if the person was not lost with any."""
-        lost_s, position = None if person.region is None else person.region.newest_s, person.likely_position
+        lost_s = None if person.region is None else person.region.newest_s
+        position = person.likely_position
         assert position is not None
         ranks = {}
         for name, one in self._unheard.items():
@@ -249,7 +255,8 @@ class _Mender:
 
     def _lead_to_base(self, stops: GapStops, person: Target, anchor: Point) -> Gap | None:
         """Post robots between a person of this side and the base station. Returns the gap, if there is one."""
-        posted, base = [*self._posts.values()], self._team.base_position
+        posted = [*self._posts.values()]
+        base = self._team.base_position
         if self._base is None:
             self._take(self._chain(stops, [anchor], [base, *posted]))
             return None
@@ -347,7 +354,8 @@ class _Mender:
         """Spares go on as they were. Only a robot that may drive without its leader is told to break links."""
         insists = self._roadmap.briefing.drives_in_parts
         posts = [close_gap(name, post, insists=insists) for name, post in self._posts.items()]
-        files, spares = {one.escorts: [one] for one in self._escorts.values()}, []
+        files = {one.escorts: [one] for one in self._escorts.values()}
+        spares = []
         for name in sorted(self._free, key=lambda one: self._before[one].behind if one in self._before else 0):
             before = self._before.get(name)
             if before is not None and (file := files.get(before.escorts)):

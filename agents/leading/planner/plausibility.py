@@ -42,7 +42,9 @@ def make_plausible(request: PlanRequest, roadmap: Roadmap, clear: ComingClear | 
 
     ``clear`` is given for robots that drive in stages. It adds the moves that bring touching robots clear.
     """
-    graph, fleet, base = roadmap.graph, roadmap.fleet, roadmap.team.base
+    graph = roadmap.graph
+    fleet = roadmap.fleet
+    base = roadmap.team.base
 
     def graph_of(name: str) -> PlacementGraph:
         return fleet[name].graph if name in fleet else graph
@@ -64,7 +66,8 @@ def make_plausible(request: PlanRequest, roadmap: Roadmap, clear: ComingClear | 
             free := [found for x, y in path.tolist() if (found := nearest_free(graph_of(name), (x, y))) is not None]
         ):
             lost[name] = np.array(free)
-    onset, hemmed_in = replace(request.onset, places=positions), dict[str, Point]()
+    onset = replace(request.onset, places=positions)
+    hemmed_in = dict[str, Point]()
     if clear is not None:
         onset, hemmed_in = clear(onset, lost)
     lost |= {name: np.array([position]) for name, position in hemmed_in.items()}

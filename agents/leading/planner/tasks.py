@@ -68,7 +68,8 @@ def make_tasks(
     if plan.second and all(not one.spare or one.robot in plan.second for one in plan.placements):
         needed |= set(goals)
     for target in request.targets:
-        own, busy = plan.for_person(target.name), {*sent, *request.homeward, *escorts, *needed}
+        own = plan.for_person(target.name)
+        busy = {*sent, *request.homeward, *escorts, *needed}
         needed |= {one.robot for one in own.relays}
         if target.is_meeting_place or (own.why is not None and own.why.searches) or target.position is None:
             continue
@@ -149,7 +150,9 @@ def choose_escort(target: Target, robots: Collection[str], request: PlanRequest,
     if not roadmap.runs("escort"):
         return None
 
-    speed_m_s, fleet, places = roadmap.team.persons[target.name].speed_m_s, roadmap.fleet, request.onset.places
+    speed_m_s = roadmap.team.persons[target.name].speed_m_s
+    fleet = roadmap.fleet
+    places = request.onset.places
     able = [
         one for one in robots if _needs_escort(target, request) and _can_follow(one, target, speed_m_s, request, fleet)
     ]
@@ -162,7 +165,8 @@ def _needs_escort(target: Target, request: PlanRequest) -> bool:
 
 def _can_follow(robot: str, target: Target, speed_m_s: float, request: PlanRequest, fleet: Fleet) -> bool:
     """Whether a robot is fast enough, and can get to a person. One on wheels cannot if stairs lie between."""
-    kind, position = fleet[robot], request.onset.places[robot]
+    kind = fleet[robot]
+    position = request.onset.places[robot]
     if kind.speed_m_s < KEEPS_UP * speed_m_s:
         return False
     if kind.graph.free.building is not None and kind.climb_m_s is None:

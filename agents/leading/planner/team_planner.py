@@ -347,7 +347,8 @@ class TeamPlanner:
 
     def _situate(self, request: PlanRequest) -> tuple[Situation, dict[str, Point]]:
         """What the policy is told, and the goals of the robots that operators have sent somewhere."""
-        fleet, positions = self.roadmap.fleet, request.onset.places
+        fleet = self.roadmap.fleet
+        positions = request.onset.places
         asked = {
             name: nearest_free(fleet[name].graph, goal)
             for name, goal in request.sent.items()
@@ -357,7 +358,8 @@ class TeamPlanner:
         robots = {name: position for name, position in positions.items() if name not in {self._team.base, *sent}}
         obstacles = [*sent.values(), *((x, y) for path in request.lost.values() for x, y in path.tolist())]
         whereabouts = partial(expect_whereabouts, self.roadmap, request)
-        notes, space = request.memory.notes, self.site.space
+        notes = request.memory.notes
+        space = self.site.space
         if robots and self.roadmap.has_default_policy and self.roadmap.runs("posts"):
             request = replace(request, memory=note_need_of_posts(self.covering, request, robots))
         return Situation(whereabouts, robots, request.previous, obstacles, notes, request, space), sent

@@ -25,7 +25,8 @@ NEVER_M: Final = 1e4
 SPARE: Final = 0.01
 """The goal of a spare counts so much beside that of a relay."""
 
-ALONG_M, ACROSS_M = 0.25, 0.05
+ALONG_M = 0.25
+ACROSS_M = 0.05
 """The width of a passage is sampled at these spacings."""
 
 NARROW_POINTS: Final = 6
@@ -37,7 +38,8 @@ GAIN_M: Final = 0.2
 
 def hand_over_posts(plan: Plan, request: PlanRequest, fleet: Fleet) -> Plan:
     """The plan in which no robot is sent where it cannot go. A robot for which no goal is left stays where it is."""
-    names, places = [one.robot for one in plan.placements], request.onset.places
+    names = [one.robot for one in plan.placements]
+    places = request.onset.places
     if not any(find_detours(fleet[name], request.blocked) for name in names):
         return plan
     lengths_m = np.array(
@@ -80,14 +82,16 @@ def find_task_swaps(tasks: Sequence[RobotTask], request: PlanRequest, fleet: Fle
 
 def _find_heirs(goals: Mapping[str, Point], request: PlanRequest, fleet: Fleet) -> dict[str, str]:
     """Each robot that gives its goal away → the robot that takes it."""
-    places, owners = request.onset.places, {name: name for name in goals if name not in request.homeward}
+    places = request.onset.places
+    owners = {name: name for name in goals if name not in request.homeward}
     paths = {name: _sample_path(fleet[name], places[name], goals[name], request.blocked) for name in owners}
 
     def drives_m(*pairs: tuple[str, str]) -> float:
         return math.hypot(*(drive_m(fleet[a], places[a], goals[owners[b]], request.blocked) for a, b in pairs))
 
     for one, other in [*permutations(owners, 2)] * 2:  # one swap can call for another
-        swapped, apart_m = ((one, other), (other, one)), fleet[one].clear_radius_m + fleet[other].clear_radius_m
+        swapped = ((one, other), (other, one))
+        apart_m = fleet[one].clear_radius_m + fleet[other].clear_radius_m
         if (
             _meet_in_passage(fleet[one], paths[one], paths[other], apart_m)
             and all(fleet[a] is fleet[b] or fleet[a].graph.free.contains([goals[owners[b]]])[0] for a, b in swapped)

@@ -72,7 +72,8 @@ def is_long_missed(roadmap: Roadmap, view: PlanRequest) -> bool:
 
 def note_need_of_posts(covering: Covering, request: PlanRequest, robots: Collection[str]) -> PlanMemory:
     """The request's memory, with the time until which the default policy's robots take posts."""
-    memory, now_s = request.memory, request.time_s
+    memory = request.memory
+    now_s = request.time_s
     had_posts = now_s < memory.posts_until_s
     is_inherited = bool(request.in_mode(Mode.AT_POST)) and memory.posts_until_s == -math.inf
     is_broken = had_posts and any(now_s < one.heard_s + STAYS_S for one in request.unheard.values())

@@ -34,7 +34,8 @@ Line: TypeAlias = Sequence[Place] | Floats
 Rings: TypeAlias = Sequence[Sequence[Point] | Floats]
 """The borders of the parts of an area and of their holes, in the plane. They do not cross each other."""
 
-BODY_M, MARK_M = 0.3, 0.04
+BODY_M = 0.3
+MARK_M = 0.04
 """In a building, bodies and their links are drawn so high above the floor, and outlines so high."""
 
 HATCHES: Final = 40
@@ -116,7 +117,8 @@ class BuildingSpace(FlatSpace):
     building: Building
 
     def __init__(self, building: Building) -> None:
-        self.building, self._space = building, Space.of(building)
+        self.building = building
+        self._space = Space.of(building)
 
     def point(self, position: Point) -> Place:
         """Above its floor or its step."""
@@ -207,12 +209,14 @@ def hatch(rings: Rings) -> list[tuple[Point, Point]]:
         return []
     begins = np.concatenate([np.asarray(ring, dtype=np.float64) for ring in rings])
     ends = np.concatenate([np.roll(np.asarray(ring, dtype=np.float64), -1, axis=0) for ring in rings])
-    low, high = float(begins[:, 1].min()), float(begins[:, 1].max())
+    low = float(begins[:, 1].min())
+    high = float(begins[:, 1].max())
     pitch = max((high - low) / HATCHES, LEAST_PITCH_M)
     lines: list[tuple[Point, Point]] = []
     for y in np.arange(math.ceil(low / pitch) * pitch, high, pitch).tolist():
         crossing = (begins[:, 1] <= y) != (ends[:, 1] <= y)
-        (x0, y0), (x1, y1) = begins[crossing].T, ends[crossing].T
+        x0, y0 = begins[crossing].T
+        x1, y1 = ends[crossing].T
         across = np.sort(x0 + (x1 - x0) * (y - y0) / (y1 - y0)).tolist()
         lines += [((left, y), (right, y)) for left, right in zip(across[::2], across[1::2], strict=True)]
     return lines

@@ -19,7 +19,9 @@ from agents.peer.recording.recorder_layout import VIEW_PX, Bounds, place_eye, si
 FIELD_RAD: Final = math.radians(55.0)
 """The viewer's vertical field of view."""
 
-LINE_PX, LETTER_PX, DOT_PX = 24.0, 7.0, 4.0
+LINE_PX = 24.0
+LETTER_PX = 7.0
+DOT_PX = 4.0
 """Height of a label, mean width of a letter, and radius of a dot."""
 
 TRIES: Final = 80
@@ -40,7 +42,8 @@ class NameLayout:
 
     def __init__(self, bounds: Bounds, elevations_m: Sequence[float], fixed: Iterable[tuple[Place, str]]) -> None:
         self._pixel_m = size_pixel_m(bounds)
-        self._eye, self._axes = np.reshape(bounds, (2, 2)).mean(axis=0), np.array([(1.0, 0.0), (0.0, -1.0)])
+        self._eye = np.reshape(bounds, (2, 2)).mean(axis=0)
+        self._axes = np.array([(1.0, 0.0), (0.0, -1.0)])
         """The axes point right and down on the screen, and in a building ahead."""
         if elevations_m:
             self._eye, target = np.array(place_eye(bounds, elevations_m))
@@ -56,7 +59,8 @@ class NameLayout:
         taken = [*self._fixed, *((x - DOT_PX, y - DOT_PX, x + DOT_PX, y + DOT_PX) for x, y, _ in seen)]
         places = []
         for (dot, text), (x, y, pixel_m) in zip(names, seen, strict=True):
-            shift_px, drops_px = _shift_into_view(x, text), _list_drops_px(self._drops_px.get(text, DOT_PX), y)
+            shift_px = _shift_into_view(x, text)
+            drops_px = _list_drops_px(self._drops_px.get(text, DOT_PX), y)
             drop_px = next(one for one in drops_px if _is_clear(_box_below(x + shift_px, y + one, text), taken))
             self._drops_px[text] = drop_px
             taken.append(_box_below(x + shift_px, y + drop_px, text))

@@ -188,7 +188,8 @@ class RerunRecorder:
         self._storey_lanes = StoreyLanes(self._file)
         self._published: PublishedDrawing | None = None
         """None unless this recorder draws the team's messages as they come."""
-        self._has_stages, self._is_reviewed = True, False
+        self._has_stages = True
+        self._is_reviewed = False
         self._silence_s = math.inf
         self._motion: OrderedMotion | None = None
         self._last: dict[str, tuple[float, Track]] = {}
@@ -209,7 +210,8 @@ class RerunRecorder:
         self._plan, self._file.space = environment, space_of(environment)
         space = self._file.space
         if not has_plan(environment):  # the cells of the first patch of floor say nothing about the building
-            cell_polygons, placements = (), None
+            cell_polygons = ()
+            placements = None
         walls = draw_borders(self._file, environment)
         if isinstance(space, BuildingSpace):
             self._static("world", rr.ViewCoordinates.RIGHT_HAND_Z_UP)
@@ -248,7 +250,8 @@ class RerunRecorder:
         if plan is None or plan.building is None:
             layout = lay_out_views(mission, plan.bounds if plan is not None and has_plan(plan) else None, without)
         else:
-            bounds, elevations_m = frame_bounds(plan, plan.building), [one.elevation_m for one in plan.building.storeys]
+            bounds = frame_bounds(plan, plan.building)
+            elevations_m = [one.elevation_m for one in plan.building.storeys]
             layout = lay_out_views(mission, bounds, without, has_storeys=True, elevations_m=elevations_m)
         self._file.open_with(layout)
 
@@ -258,8 +261,10 @@ class RerunRecorder:
             self._plan, self._file.space = plan, space_of(plan)
         self._roles = {entry.name: entry.role for entry in mission.roster}
         self._robots = [entry.name for entry in mission.robots]
-        self._colours, self._crew = colours_of(mission), tuple(mission.crew)
-        self._labels, self._driving_drawing.naming = label_agents(mission), mission.naming
+        self._colours = colours_of(mission)
+        self._crew = tuple(mission.crew)
+        self._labels = label_agents(mission)
+        self._driving_drawing.naming = mission.naming
         # A simulation has no epoch, and counts as having begun with its recording.
         self._file.follow_wall_clock(mission.epoch_unix_s or self._opened_unix_s, mission.real_time_factor)
         self._has_stages, self._silence_s = mission.motion == "stages", silence_s(mission.control_hz)
@@ -421,7 +426,9 @@ class RerunRecorder:
         draw_found_lines(self._file, found.areas)
 
     def _draw_track(self, time_s: float, peer: str, track: Track) -> None:
-        now_ns, home, space = round(time_s * 1e9), f"world/peers/{peer}", self._file.space
+        now_ns = round(time_s * 1e9)
+        home = f"world/peers/{peer}"
+        space = self._file.space
         before_s, before = self._last.get(peer, (-math.inf, None))
         self._last[peer] = time_s, track
         if before is None or time_s > before_s + self._silence_s:  # the review draws a silent peer as down
@@ -447,7 +454,8 @@ class RerunRecorder:
         self._driving_drawing.draw(now_ns, peer, track, before, () if self._plan is None else self._plan.rooms)
 
     def _style_peer(self, peer: str, track: Track) -> None:
-        home, space = f"world/peers/{peer}", self._file.space
+        home = f"world/peers/{peer}"
+        space = self._file.space
         colour = self._colours.get(peer, ROLE_COLOURS[track.role])
         self._static(f"{home}/trail", space.lines(colors=faded(colour, 0x70), radii=-1.0))
         path_colour, path_width = (ROUTE, 1.0) if track.role == "tracked_agent" else (colour, 0.5)

@@ -73,7 +73,9 @@ class AccountDrawing:
     """
 
     def __init__(self, file: RecordingFile, mission: Mission, floor: Environment | None) -> None:
-        self._file, self._mission, self._colours = file, mission, colours_of(mission)
+        self._file = file
+        self._mission = mission
+        self._colours = colours_of(mission)
         self._chains: Sequence[Sequence[Point]] = ()
         self._layout = None if floor is None else _lay_out_names(floor)
         self._maydays: list[tuple[float, float, _Name]] = []
@@ -97,7 +99,8 @@ class AccountDrawing:
 
     def mayday(self, at_s: float, until_s: float | None, position: Point, room: str) -> None:
         """Mark the true position of a call for help with the name of its room, until it has ended."""
-        file, entity = self._file, f"world/maydays/{len(self._maydays)}"
+        file = self._file
+        entity = f"world/maydays/{len(self._maydays)}"
         name = _Name(position, f"MAYDAY {room}", MAYDAY)
         self._maydays.append((at_s, math.inf if until_s is None else until_s, name))
         file.set_time(round(at_s * 1e9))
@@ -113,7 +116,8 @@ class AccountDrawing:
     def chains(self, time_s: float, chains: Sequence[Sequence[Point]]) -> None:
         """Replace the drawing of the true links from the base station to each person."""
         if chains != self._chains:
-            self._chains, space = chains, self._file.space
+            self._chains = chains
+            space = self._file.space
             self._file.gather(round(time_s * 1e9), CHAIN, space.line_columns, space.ways(chains))
             self._file.flush(now=False)
 
@@ -131,8 +135,11 @@ class AccountDrawing:
         names += (_Name(position, *self._looks[peer]) for peer, position in positions.items())
         if names == self._names:
             return
-        file, space, now_ns = self._file, self._file.space, round(time_s * 1e9)
-        texts, colours = [name.text for name in names], np.array([name.colour for name in names], dtype=np.uint32)
+        file = self._file
+        space = self._file.space
+        now_ns = round(time_s * 1e9)
+        texts = [name.text for name in names]
+        colours = np.array([name.colour for name in names], dtype=np.uint32)
         if texts != [name.text for name in self._names]:
             file.set_time(now_ns)
             file.log(NAMES, space.points(labels=texts, colors=colours, radii=0.0, show_labels=True))
@@ -144,15 +151,20 @@ class AccountDrawing:
 
     def condition(self, time_s: float, peer: str, condition: Condition) -> None:
         """Give a peer's dot and name the look of its new condition. A peer that is down wants nothing any more."""
-        file, mission, home = self._file, self._mission, f"world/peers/{peer}"
+        file = self._file
+        mission = self._mission
+        home = f"world/peers/{peer}"
         file.set_time(round(time_s * 1e9))
         is_person = peer in mission.person_traits
         label = label_agents(mission).get(peer, peer)
-        colour, radius = self._colours[peer], -4.0
+        colour = self._colours[peer]
+        radius = -4.0
         if condition == "cut off" and is_person:
             label += " (no contact)"
         elif condition != "linked":
-            label, colour, radius = f"{label} ({condition})", CONDITIONS[condition], -6.0
+            label = f"{label} ({condition})"
+            colour = CONDITIONS[condition]
+            radius = -6.0
         self._looks[peer] = label, colour
         file.log(f"{home}/body", file.space.points(colors=colour, radii=radius, labels=label, show_labels=False))
         if not is_person:

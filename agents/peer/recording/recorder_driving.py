@@ -37,8 +37,10 @@ class DrivingDrawing:
         """Draw one control period, given the robot's last one. A robot that drives in stages has nothing to draw."""
         if (driving := track.driving) is None:
             return
-        file, space = self._file, self._file.space
-        entity, last = f"world/peers/{robot}/intention", None if before is None else before.driving
+        file = self._file
+        space = self._file.space
+        entity = f"world/peers/{robot}/intention"
+        last = None if before is None else before.driving
         if last is None:
             file.log(entity, space.lines(colors=ROBOT, radii=-2.0, order=7.0), static=True)
         if last is None or last.intention != driving.intention:
@@ -57,7 +59,8 @@ class DrivingDrawing:
 
     def scan(self, now_ns: int, robot: str, record: Echoes) -> None:
         """Draw the points of a scan."""
-        entity, space = f"world/peers/{robot}/scan", self._file.space
+        entity = f"world/peers/{robot}/scan"
+        space = self._file.space
         if robot not in self._scanning:
             self._scanning.add(robot)
             self._file.log(entity, space.points(colors=ECHO, radii=-1.5, order=2.0), static=True)

@@ -31,9 +31,11 @@ def style_estimates(file: RecordingFile, mission: Mission) -> None:
 
 def _style_estimate(file: RecordingFile, mission: Mission, person: str, colour: int) -> None:
     """``person`` is empty without a crew."""
-    base, space = mission.base_station.name, file.space
+    base = mission.base_station.name
+    space = file.space
     for name in (entry.name for entry in mission.roster if entry.role in ("base_station", "robot")):
-        first, own = name == base, _path(person, name)
+        first = name == base
+        own = _path(person, name)
         outline = space.lines(
             colors=colour if first else faded(colour, 0x90), radii=-1.25 if first else -0.5, order=4.0
         )
@@ -60,7 +62,8 @@ def draw_estimate(
 ) -> None:
     """Replace the drawing of a peer's estimate."""
     space = file.space
-    rings, own = [(*ring, ring[0]) for ring in estimate.rings], _path(estimate.agent if in_crew else "", peer)
+    rings = [(*ring, ring[0]) for ring in estimate.rings]
+    own = _path(estimate.agent if in_crew else "", peer)
     file.gather(now_ns, f"{HOME}/{own}/outline", space.line_columns, space.shapes(rings))
     file.gather(now_ns, f"{AREA}/{own}", scalar_columns, [estimate.area_m2])
     file.gather(now_ns, f"{AGE}/{own}", scalar_columns, [estimate.age_s])

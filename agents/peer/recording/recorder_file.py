@@ -176,7 +176,8 @@ class RecordingFile:
         if now or now_s - self._flushed_at >= self._flush_period_s:
             self._flushed_at = now_s
             if now or (not self._due and now_s - self._drawn_at >= self._draw_period_s):
-                self._drawn_at, self._due = now_s, [kind for kind in self._rows if kind[1] is not journal_columns]
+                self._drawn_at = now_s
+                self._due = [kind for kind in self._rows if kind[1] is not journal_columns]
             for entity, columns in list(self._rows):
                 if columns is journal_columns:
                     self.write(entity, columns)

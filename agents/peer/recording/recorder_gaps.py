@@ -14,7 +14,8 @@ from agents.peer.recording.recorder_style import BASE_STATION, GAP, IN_SIGHT, OU
 from agents.records import Directed, Mishap, TermChange
 from protocol.messages import ChainReport, Point
 
-SILENT, GAPS = "world/silent", "world/gaps"
+SILENT = "world/silent"
+GAPS = "world/gaps"
 
 STATES: Final = {"leads": IN_SIGHT, "acts": BASE_STATION, "follows": 0x4A505AFF, "down": OUT_OF_SIGHT}
 
@@ -94,7 +95,8 @@ class GapDrawing:
     def _mark(self, entity: str, marks: list[tuple[Point, str]], colour: int) -> None:
         """The labels begin with an empty line, which leaves room for the name of a peer at the same position."""
         space = self._file.space
-        points, labels = [space.point(at) for at, _ in marks], [f"\n{label}" for _, label in marks]
+        points = [space.point(at) for at, _ in marks]
+        labels = [f"\n{label}" for _, label in marks]
         self._file.log(
             entity, space.points(points, colors=colour, radii=-9.0, labels=labels, show_labels=True, order=25.0)
         )

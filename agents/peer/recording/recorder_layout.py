@@ -70,7 +70,8 @@ TEAM: Final = "team"
 CHAIN: Final = "world/chain/to_person"
 
 LEGEND: Final = "legend"
-LEGEND_WIDTH, LEGEND_ROWS = 7.0, 30
+LEGEND_WIDTH = 7.0
+LEGEND_ROWS = 30
 """The size of the legend, in heights of a row."""
 
 ESTIMATE_CURVES: Final = (
@@ -88,7 +89,8 @@ OWN_ROOTS: Final = (
 DETAILS: Final = ("estimate", "radio", "map/cells", "map/placements")
 """What only the developer's map shows of ``world``."""
 
-EYE_RAD, EYE_TURN_RAD = 0.33, 0.2
+EYE_RAD = 0.33
+EYE_TURN_RAD = 0.2
 """The eye looks down on a building by this angle, and is turned so far from the normal of its longer side."""
 
 Bounds = tuple[float, float, float, float]
@@ -131,7 +133,10 @@ class _Views:
     def __init__(
         self, mission: Mission, bounds: Bounds | None, without: Collection[str], elevations_m: Sequence[float] | None
     ) -> None:
-        self._mission, self._bounds, self._without, self._elevations_m = mission, bounds, without, elevations_m
+        self._mission = mission
+        self._bounds = bounds
+        self._without = without
+        self._elevations_m = elevations_m
         self._is_reviewed = EVENTS not in without
         self._sought = call_agents(mission, "the person")
         self._true = "True" if self._is_reviewed and not mission.meeting else "Reported"
@@ -241,7 +246,8 @@ class _Views:
     def _map(self, name: str, hidden: Sequence[str]) -> rrb.View:
         recent = {f"world/peers/{entry.name}/trail": _latest(TRAIL_S) for entry in self._mission.roster}
         recent |= {f"world/peers/{robot.name}/scan": _latest(SCAN_S) for robot in self._mission.robots}
-        contents, bounds = ["+ /world/**", *(f"- /world/{part}/**" for part in hidden)], self._bounds
+        contents = ["+ /world/**", *(f"- /world/{part}/**" for part in hidden)]
+        bounds = self._bounds
         if self._elevations_m is None:
             section = None if bounds is None else _seen_from_above(bounds)
             return rrb.Spatial2DView(
@@ -249,9 +255,14 @@ class _Views:
             )
         eye = None if bounds is None else _seen_from_aside(bounds, self._elevations_m)
         return rrb.Spatial3DView(
-            origin="/world", contents=contents, name=name, background=OBSTACLE, line_grid=False, eye_controls=eye,
+            origin="/world",
+            contents=contents,
+            name=name,
+            background=OBSTACLE,
+            line_grid=False,
+            eye_controls=eye,
             overrides=recent,
-        )  # fmt: skip
+        )
 
 
 def label_agents(mission: Mission) -> dict[str, str]:
@@ -295,7 +306,8 @@ def _users_tab() -> rrb.Container:
 
 def _latest(span_s: float) -> rrb.VisibleTimeRanges:
     """Shows all rows of so long before the cursor, on either timeline."""
-    start, end = rrb.TimeRangeBoundary.cursor_relative(seconds=-span_s), rrb.TimeRangeBoundary.cursor_relative()
+    start = rrb.TimeRangeBoundary.cursor_relative(seconds=-span_s)
+    end = rrb.TimeRangeBoundary.cursor_relative()
     return rrb.VisibleTimeRanges([rrb.VisibleTimeRange(one, start=start, end=end) for one in (TIMELINE, WALL_TIMELINE)])
 
 
@@ -336,10 +348,14 @@ def place_eye(bounds: Bounds, elevations_m: Sequence[float]) -> tuple[Sequence[f
     """Position and target of the initial eye, metres. It faces the building's longer side, and sees all of it."""
     x_min, y_min, x_max, y_max = bounds
     short_m, long_m = sorted((x_max - x_min, y_max - y_min))
-    low_m, high_m = min(elevations_m), max(elevations_m)
-    x, y, z = 0.5 * (x_min + x_max), 0.5 * (y_min + y_max), 0.5 * (low_m + high_m)
+    low_m = min(elevations_m)
+    high_m = max(elevations_m)
+    x = 0.5 * (x_min + x_max)
+    y = 0.5 * (y_min + y_max)
+    z = 0.5 * (low_m + high_m)
     away_m = 0.5 * short_m + max(0.7 * long_m, 1.2 * (high_m - low_m) + 0.4 * short_m)
     towards_rad = EYE_TURN_RAD - 0.5 * math.pi * (x_max - x_min >= y_max - y_min)
-    level_m, up_m = away_m * math.cos(EYE_RAD), away_m * math.sin(EYE_RAD)
+    level_m = away_m * math.cos(EYE_RAD)
+    up_m = away_m * math.sin(EYE_RAD)
     position = x + level_m * math.cos(towards_rad), y + level_m * math.sin(towards_rad), z + up_m
     return position, (x, y, z)

@@ -29,7 +29,8 @@ class Entry(NamedTuple):
 def list_entries(mission: Mission, *, has_storeys: bool, is_reviewed: bool) -> Iterator[Entry]:
     """The rows for a mission. Only a recording that the review has finished knows the truth."""
     has_robot = any(one.is_robot for one in mission.person_traits.values())
-    agent, name = "agent" if has_robot else "person", call_agents(mission, "person")
+    agent = "agent" if has_robot else "person"
+    name = call_agents(mission, "person")
     yield Entry("heading", "THE TRUTH" if is_reviewed and not mission.meeting else "AS REPORTED")
     yield Entry("dot", "base station", colours.BASE_STATION, 4.0)
     yield Entry("dot", "robot, its trail", colours.ROBOT, 4.0)
@@ -85,7 +86,8 @@ def draw_legend(file: RecordingFile, mission: Mission, *, is_reviewed: bool) -> 
     """Draw the legend, once. Its view is :data:`LEGEND_WIDTH` wide, and each row is one unit high."""
     entries = list_entries(mission, has_storeys=file.space.building is not None, is_reviewed=is_reviewed)
     for row, (mark, text, colour, radius) in enumerate(entries):
-        entity, y = f"{LEGEND}/{row}", row + 0.5
+        entity = f"{LEGEND}/{row}"
+        y = row + 0.5
         x = 0.5 * LEGEND_WIDTH + 0.6 * (mark != "heading")
         words = rr.Points2D([(x, y - 0.45)], radii=0.0, colors=TEXT, labels=[text], show_labels=True)
         file.log(f"{entity}/text", words, static=True)  # the viewer writes a label below its point

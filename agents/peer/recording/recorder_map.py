@@ -76,9 +76,13 @@ def draw_rooms(file: RecordingFile, plan: Environment) -> None:
     if spaces := find_spaces(plan.rooms, plan.polygon):
         is_clear = len(spaces) <= MOST_LABELS and plan.building is None
         marks = file.space.points(
-            [file.space.point(space.position) for space in spaces], labels=[space.name for space in spaces],
-            colors=ROOM, radii=-1.5, show_labels=is_clear, order=-6.0,
-        )  # fmt: skip
+            [file.space.point(space.position) for space in spaces],
+            labels=[space.name for space in spaces],
+            colors=ROOM,
+            radii=-1.5,
+            show_labels=is_clear,
+            order=-6.0,
+        )
         file.log("world/map/rooms", marks, static=True)
 
 

@@ -30,12 +30,15 @@ class MeasuredDrawing:
     """
 
     def __init__(self, file: RecordingFile, mission: Mission) -> None:
-        self._file, self._labels, self._colours = file, label_agents(mission), colours_of(mission)
+        self._file = file
+        self._labels = label_agents(mission)
+        self._colours = colours_of(mission)
         self._link_colours = cycle(TERM_CURVES)
 
     def link(self, ends: NamedEdge, times_s: Floats, signals_dbm: Floats, deliveries: Floats) -> None:
         """Draw the curves of a link at times (t,). NaN leaves a gap, and deliveries run from 0 to 1."""
-        names, colour = [self._labels.get(end, end) for end in ends], next(self._link_colours)
+        names = [self._labels.get(end, end) for end in ends]
+        colour = next(self._link_colours)
         for entity, values in ((SIGNAL, signals_dbm), (DELIVERY, 100.0 * deliveries)):
             self._curve(f"{entity}/{'/'.join(names)}", " – ".join(names), colour, times_s, values)
 
@@ -46,7 +49,8 @@ class MeasuredDrawing:
 
     def path(self, person: str, pieces: Iterable[tuple[MarginGrade, Floats]]) -> None:
         """Draw the stretches (k ≥ 2, 2) of a person's believed path in the colours of their margins, for all time."""
-        space, graded = self._file.space, list(pieces)
+        space = self._file.space
+        graded = list(pieces)
         for grade, colour in GRADES.items():
             if ways := space.ways(piece.tolist() for own, piece in graded if own == grade):
                 lines = space.lines(ways, colors=colour, radii=-2.5, order=2.0)
@@ -55,7 +59,8 @@ class MeasuredDrawing:
     def breaks(self, person: str, marks: Sequence[tuple[float, Point]]) -> None:
         """Mark the believed position of each break with its time, for all time."""
         if marks:
-            space, labels = self._file.space, [f"break at {at_s:.1f} s" for at_s, _ in marks]
+            space = self._file.space
+            labels = [f"break at {at_s:.1f} s" for at_s, _ in marks]
             places = [space.point(position) for _, position in marks]
             dots = space.points(places, colors=OUT_OF_SIGHT, radii=-3.0, labels=labels, show_labels=False, order=25.0)
             self._file.log(f"{MEASURED}/{self._labels[person]}/breaks", dots, static=True)

@@ -44,8 +44,11 @@ class PublishedDrawing:
     """
 
     def __init__(self, file: RecordingFile, mission: Mission, *, is_reviewed: bool = False) -> None:
-        self._file, self._is_crew, self._is_reviewed = file, bool(mission.crew), is_reviewed
-        self._labels, self._storeys = label_agents(mission), StoreyLanes(file)
+        self._file = file
+        self._is_crew = bool(mission.crew)
+        self._is_reviewed = is_reviewed
+        self._labels = label_agents(mission)
+        self._storeys = StoreyLanes(file)
         self._colours = colours_of(mission)
         self._with_steps = {name for name, traits in mission.person_traits.items() if traits.steps}
         self._has_estimator = mission.estimator is not None
@@ -61,10 +64,12 @@ class PublishedDrawing:
 
     def style(self) -> None:
         """Set the style of the drawings, once."""
-        file, space = self._file, self._file.space
+        file = self._file
+        space = self._file.space
         file.log(WHERE, rr.TextDocument.from_fields(media_type=rr.MediaType.MARKDOWN), static=True)
         for person, label in self._labels.items():
-            colour, home = self._colours[person], f"{HOME}/{label}"
+            colour = self._colours[person]
+            home = f"{HOME}/{label}"
             file.log(f"{home}/area", space.filling(colour), static=True)
             file.log(f"{home}/outline", space.lines(colors=colour, radii=-0.6, order=4.0), static=True)
             name = person if self._is_crew else None  # no body bears the name of a real person
@@ -93,7 +98,10 @@ class PublishedDrawing:
             return
         self._age_estimates(time_s)
         self._told[report.agent] = time_s, report
-        file, space, label, now_ns = self._file, self._file.space, self._labels[report.agent], round(time_s * 1e9)
+        file = self._file
+        space = self._file.space
+        label = self._labels[report.agent]
+        now_ns = round(time_s * 1e9)
         file.set_time(now_ns)
         if report.outline:
             rings = space.shapes([(*ring, ring[0]) for ring in report.outline])
@@ -130,7 +138,8 @@ class PublishedDrawing:
         self._draw_routers(report)
         outside = {one.agent for one in report.persons if one.state == "outside"}
         for person, label in self._labels.items():
-            own, advice = report.for_person(person), self._advised.get(person)
+            own = report.for_person(person)
+            advice = self._advised.get(person)
             is_denied = own.holds and advice is not None and denies_contact(advice.what, advice.text, own)
             state = "outside" if person in outside else STATE_OF[None if is_denied else own.holds]
             self._file.enter(f"{PUBLISHED}/contact/{label}", state)
@@ -171,7 +180,9 @@ class PublishedDrawing:
             one.name: (one.position, one.error_m) for one in report.routers or () if one.position and one.error_m
         }
         if routers and routers != self._routers:
-            self._routers, file, space = routers, self._file, self._file.space
+            self._routers = routers
+            file = self._file
+            space = self._file.space
             places = [space.point(position) for position, _ in routers.values()]
             labels = [f"{name} ± {error_m:.1f} m" for name, (_, error_m) in routers.items()]
             circles = [space.circle(*one) for one in routers.values()]
@@ -181,15 +192,19 @@ class PublishedDrawing:
 
     def _draw_track(self, now_ns: int, label: str, track: TrackReport) -> None:
         """The circle that holds the person 95 times in 100, and their path unless the track is lost."""
-        file, space, home = self._file, self._file.space, f"{HOME}/{label}"
+        file = self._file
+        space = self._file.space
+        home = f"{HOME}/{label}"
         file.gather(now_ns, f"{home}/radius", space.line_columns, [space.circle(track.position, track.radius_m)])
         file.gather(now_ns, f"{home}/path", space.line_columns, space.ways([() if track.is_lost else track.path]))
         self._draw_radius(now_ns, label, track.radius_m)
 
     def _draw_answer(self, now_ns: int, label: str, answer: EstimatorReport | None) -> None:
         """The position of the scenario's estimator, with its circle or its region. Without an answer, both vanish."""
-        file, space = self._file, self._file.space
-        points, lines = [], []
+        file = self._file
+        space = self._file.space
+        points = []
+        lines = []
         if answer is not None:
             points = [space.point(answer.position)]
             lines = [*space.shapes([(*ring, ring[0]) for ring in answer.outline])]

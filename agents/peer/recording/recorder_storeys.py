@@ -23,7 +23,8 @@ if TYPE_CHECKING:
 FLOOR: Final = 0x6B7A9430
 """Floors and walls are transparent, so that the storeys below show."""
 
-WALL_HEIGHT_M, CABIN_M = 0.6, 2.2
+WALL_HEIGHT_M = 0.6
+CABIN_M = 2.2
 """Walls are cut off at this height, as in a model; and the height of a lift's cabin."""
 
 
@@ -61,14 +62,16 @@ def draw_found_areas(file: RecordingFile, areas: Sequence[MapArea], space: Build
 
 
 def _draw_stairs(file: RecordingFile, space: BuildingSpace) -> None:
-    building, lines = space.building, []
+    building = space.building
+    lines = []
     for layer, flight in enumerate(building.flights, len(building.storeys)):
         treads = space.on_floor(find_treads(flight) + building.place((0.0, 0.0), layer)).reshape(-1, 2, 3)
         lines += [*treads, treads[:, 0], treads[:, 1]]
     if lines:
         file.log("world/map/stairs", space.lines(lines, colors=STAIRS, radii=-0.6), static=True)
     if marks := [mark for storey in range(len(building.storeys)) for mark in mark_storey(building, storey)]:
-        places, labels = [space.point(mark.position) for mark in marks], [mark.label for mark in marks]
+        places = [space.point(mark.position) for mark in marks]
+        labels = [mark.label for mark in marks]
         ends = space.points(places, labels=labels, colors=ROOM, radii=-1.5, show_labels=False)
         file.log("world/map/stairs/ends", ends, static=True)
 

@@ -12,7 +12,10 @@ from agents.mission import Mission
 from agents.peer.recording.recorder_file import RecordingFile
 from agents.peer.recording.recorder_layout import CHAIN, call_agents
 
-BASE_STATION, ROBOT, AGENT, UNKNOWN = 0xF5B83DFF, 0x4DB8FFFF, 0xFF5D7EFF, 0xC0C4CCFF
+BASE_STATION = 0xF5B83DFF
+ROBOT = 0x4DB8FFFF
+AGENT = 0xFF5D7EFF
+UNKNOWN = 0xC0C4CCFF
 ROUTER = 0x2FE0DCFF
 ROLE_COLOURS = {"base_station": BASE_STATION, "robot": ROBOT, "tracked_agent": AGENT, "router": ROUTER}
 PERSONS = (AGENT, 0xD98CFFFF, 0xFF9A52FF, 0xF2F2F2FF, 0xC6E85AFF, 0xFFB3D1FF, 0xC9A27EFF, 0x9D94FFFF)
@@ -21,9 +24,11 @@ ROBOT_CURVES = (ROBOT, 0x5BE0C8FF, 0xF5E03DFF, 0xB48CFFFF, 0xFF8C42FF, 0xC0C4CCF
 """Tell the curves of robots apart."""
 TERM_CURVES = (*ROBOT_CURVES, AGENT, 0x8C6D4FFF, 0xF2F2F2FF, 0x2F8496FF, 0x9D2F5BFF)
 """Tell the curves of cost terms apart."""
-CUT_OFF, DOWN = 0xB48CFFFF, 0xA9B0BCFF
+CUT_OFF = 0xB48CFFFF
+DOWN = 0xA9B0BCFF
 """A peer that no links join to the base station, and one whose process does not run."""
-BEST, MAYDAY = 0xFFFFFFFF, 0xFFE600FF
+BEST = 0xFFFFFFFF
+MAYDAY = 0xFFE600FF
 """The likeliest position of a person, and the true position of a call for help."""
 WALKED = 0xFFFFFF80
 """The path that a person has probably walked."""
@@ -33,10 +38,15 @@ ROUTE = 0xF5E03DFF
 """The path that a tracked agent is about to take."""
 ECHO = 0xA8DCFFFF
 """The points of a laser scan."""
-TITLE, STAIRS, LIFT = 0xF2F2F2FF, 0xD9C9A8FF, 0x8FB4C8FF
-WALL, CELL, SIGHT = 0xB9C2D0FF, 0x8A94A638, 0xC8D2E070
+TITLE = 0xF2F2F2FF
+STAIRS = 0xD9C9A8FF
+LIFT = 0x8FB4C8FF
+WALL = 0xB9C2D0FF
+CELL = 0x8A94A638
+SIGHT = 0xC8D2E070
 TRUE_WALL = 0xFFA040FF
-FRONTIER, GAINED = 0x4F7F8CFF, 0x2F8496FF
+FRONTIER = 0x4F7F8CFF
+GAINED = 0x2F8496FF
 """The border of unexplored space, and floor where the plan has a wall."""
 AREA_COLOURS = {
     "obstacle": 0xD2A263FF,
@@ -46,12 +56,14 @@ AREA_COLOURS = {
     "opened": 0xB09CF7FF,
     "doubted": 0xF5E03DFF,
 }
-COVERED, LOSSY = 0x7C6CFFFF, 0xFF8455FF
+COVERED = 0x7C6CFFFF
+LOSSY = 0xFF8455FF
 """Floor within the reach of the radios, and places that radio passes badly."""
 GRADES = {"ample": 0x2E8B5CC0, "weak": 0xC99A12C0, "failing": 0xC850E6C0, "unmeasured": 0x6F8FB0C0}
 """A person's path by the grade of their margin."""
 GAP = 0xFF9A2EFF
-IN_SIGHT, OUT_OF_SIGHT = 0x5BE08AFF, 0xFF4D4DFF
+IN_SIGHT = 0x5BE08AFF
+OUT_OF_SIGHT = 0xFF4D4DFF
 MODES = {
     "waiting": 0x7A8290FF,
     "moving": 0x4DB8FFFF,
@@ -121,7 +133,8 @@ def style(file: RecordingFile, mission: Mission, *, is_reviewed: bool = False) -
         file.log(entity, file.space.lines(colors=colour, radii=-width, order=order), static=True)
     file.log("world/motion/stages", file.space.points(colors=faded(ROBOT, 0x60), radii=-2.0, order=6.0), static=True)
     if mission.routers:
-        places, names = [*map(file.space.point, mission.routers.values())], list(mission.routers)
+        places = [*map(file.space.point, mission.routers.values())]
+        names = list(mission.routers)
         routers = file.space.points(places, colors=ROUTER, radii=-4.0, labels=names, show_labels=not is_reviewed)
         file.log("world/map/routers", routers, static=True)
 
@@ -130,7 +143,8 @@ def style_lane(
     file: RecordingFile, lane: str, colours: Mapping[str, int], labels: Mapping[str, str] = SHORT_LABELS
 ) -> None:
     """Give each state of a lane its colour and its label. A state without a label shows its name."""
-    values, texts = np.array(list(colours.values()), dtype=np.uint32), [labels.get(one, one) for one in colours]
+    values = np.array(list(colours.values()), dtype=np.uint32)
+    texts = [labels.get(one, one) for one in colours]
     file.log(lane, rr.StateConfiguration(values=list(colours), labels=texts, colors=values), static=True)
 
 

@@ -72,6 +72,7 @@ class StoreyLanes:
     def _enter(self, lane: str, state: str, colour: int, label: str) -> None:
         colours, labels = self._styles.setdefault(lane, ({}, {}))
         if state not in colours:
-            colours[state], labels[state] = colour, label
+            colours[state] = colour
+            labels[state] = label
             style_lane(self._file, lane, colours, labels)
         self._file.enter(lane, state)

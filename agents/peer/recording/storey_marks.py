@@ -37,7 +37,8 @@ def mark_storey(building: Building, storey: int) -> Iterator[StoreyMark]:
     for gate in building.gates_of[storey]:
         flight = building.flight_of(gate.flight)
         assert flight is not None
-        middle, area = translate(shapely.LineString(flight.path), *origin), translate(flight.outline(), *origin)
+        middle = translate(shapely.LineString(flight.path), *origin)
+        area = translate(flight.outline(), *origin)
         steps = shapely.MultiLineString((find_treads(flight) + origin).tolist())
         way, other = ("up", flight.head) if storey == flight.foot else ("down", flight.foot)
         label = f"{way} to {building.storeys[other].name}"
@@ -63,7 +64,8 @@ def find_treads(flight: Flight) -> Floats:
 def frame_bounds(floor: Environment, building: Building) -> tuple[float, float, float, float]:
     """Least x and y, and greatest x and y, of all layers of a building's floor; metres, building's frame."""
     corners = np.array([building.in_frame(at) for one in floor.layers for at in (one.bounds[:2], one.bounds[2:])])
-    (west, south), (east, north) = corners.min(axis=0).tolist(), corners.max(axis=0).tolist()
+    west, south = corners.min(axis=0).tolist()
+    east, north = corners.max(axis=0).tolist()
     return west, south, east, north
 
 

@@ -150,7 +150,8 @@ class Covering:
     """Plans the posts of one team on one floor. Every answer is a function of its arguments alone."""
 
     def __init__(self, roadmap: Roadmap) -> None:
-        self._roadmap, self._team = roadmap, roadmap.team
+        self._roadmap = roadmap
+        self._team = roadmap.team
         self._tables: CoverTables | None = None
 
     @cached_property
@@ -183,10 +184,14 @@ class Covering:
 
         Robots that suffice for a second chain which is asked for have one to spare.
         """
-        team, persons, count = self._team, request.targets, len({*robots} - request.homeward.keys())
-        announces, is_slow = all(one.is_foretold for one in persons), all(map(self._is_slow, robots))
+        team = self._team
+        persons = request.targets
+        count = len({*robots} - request.homeward.keys())
+        announces = all(one.is_foretold for one in persons)
+        is_slow = all(map(self._is_slow, robots))
         if request.links.radio is None:
-            is_slow, is_small = team.is_outpaced, len(team.robots) <= MOST_BY_SIGHT and len(persons) == 1
+            is_slow = team.is_outpaced
+            is_small = len(team.robots) <= MOST_BY_SIGHT and len(persons) == 1
             if announces or not self._roadmap.briefing.radio.is_relayed or not (is_slow or is_small):
                 return False
         if (announces and not is_slow) or not self.has_posts:
@@ -213,17 +218,24 @@ class Covering:
 
     def plan(self, situation: Situation) -> PlannedPosts:
         """The posts, and the chain that the robots make now."""
-        request, now_s = situation.plan_request, situation.plan_request.time_s
+        request = situation.plan_request
+        now_s = situation.plan_request.time_s
         before = recall(request)
-        tables, spots, first = self._tables_of(request), self._roadmap.destinations, request.targets[0].name
+        tables = self._tables_of(request)
+        spots = self._roadmap.destinations
+        first = request.targets[0].name
         failed = {name: one.place for name, one in request.margins.failures.items()}
         demands = {
             one.name: find_demand(
-                spots, one, before.demands.get(one.name), now_s, is_linked=is_linked(one, request),
+                spots,
+                one,
+                before.demands.get(one.name),
+                now_s,
+                is_linked=is_linked(one, request),
                 failed_at=failed.get(one.name),
             )
             for one in request.targets
-        }  # fmt: skip
+        }
         is_weak = max(request.margins.of(first).values(), default=math.inf) < AMPLE_DB
         is_weak &= now_s < before.weak_s + MOVES_UP_S or all_stand(request)  # else they may only be late
         memory = replace(before, demands=demands, weak_s=now_s if is_weak else before.weak_s)
@@ -237,12 +249,14 @@ class Covering:
         self, situation: Situation, robots: Mapping[str, Point], tables: CoverTables, memory: CoverMemory
     ) -> dict[str, Point]:
         """The stops are the base station, the robots' positions, their posts so far, and the posts of the floor."""
-        request, count = situation.plan_request, len(robots)
+        request = situation.plan_request
+        count = len(robots)
         kept = [self._roadmap.park(name, memory.posts.get(name, at)) for name, at in robots.items()]
         own = np.array([self._team.base_position, *robots.values(), *kept])
         stops = np.vstack([own, self._roadmap.graph.positions[self._rows]])
         crew = [self._list_needs(one, memory.demands[one.name], request, own, stops) for one in request.targets]
-        covers, due_s = np.hstack([one.covers for one in crew]), np.concatenate([one.due_s for one in crew])
+        covers = np.hstack([one.covers for one in crew])
+        due_s = np.concatenate([one.due_s for one in crew])
         weights = np.concatenate([NEXT_PERSON**rank * one.weights for rank, one in enumerate(crew)])
         is_taken = cdist(stops, np.reshape(situation.obstacles, (-1, 2))) < self._roadmap.apart_m
         # The robots spend their own reserve only when the person needs it.
@@ -254,9 +268,12 @@ class Covering:
             is_trap = (beside > 0.5) & self._stands_with_tag(request.targets[0])
             stands[len(own) :] += np.where(is_trap, math.inf, BESIDE * beside)
         ties = find_ties(self._roadmap, request)
-        misses, drives_s, costs = [], [], np.empty((count, len(stops)))
+        misses = []
+        drives_s = []
+        costs = np.empty((count, len(stops)))
         for row, name in enumerate(robots):
-            ways_m, is_slow = self._measure_ways_m(name, own[1 + row], own, request), self._is_slow(name)
+            ways_m = self._measure_ways_m(name, own[1 + row], own, request)
+            is_slow = self._is_slow(name)
             drives_s.append(ways_m / self._team.speed_of(name))
             late_s = np.maximum(drives_s[-1][:, None] - due_s, 0.0)
             already = np.minimum(covers, covers[1 + row])
@@ -274,12 +291,11 @@ class Covering:
             for tie in ties.get(name, ()):
                 is_unfit |= self._find_leaving(tie, stops, len(own))
             costs[row, is_unfit] = math.inf
-        linked, is_apart = (
-            self._link(request, tables, stops, count, needed_db),
-            cdist(stops, stops) > self._roadmap.apart_m,
-        )
+        linked = self._link(request, tables, stops, count, needed_db)
+        is_apart = cdist(stops, stops) > self._roadmap.apart_m
         is_apart[1 : 1 + count, 1 : 1 + count] = True
-        problem, so_far = CoverProblem(linked, is_apart, misses, costs, weights), [*range(1 + count, len(own))]
+        problem = CoverProblem(linked, is_apart, misses, costs, weights)
+        so_far = [*range(1 + count, len(own))]
         # One poor reading must not turn a robot round, so posts that are being driven to are not judged again.
         gets_on = bool(memory.posts) and not all_stand(request)
         for _ in range(TRIES):
@@ -290,7 +306,8 @@ class Covering:
             posts = {name: (x, y) for name, (x, y) in zip(robots, handed, strict=True)}
             if (gets_on and chosen == so_far) or (found := find_break(self._roadmap, request, posts)) is None:
                 return posts
-            row, name = [*robots].index(found.robot), found.robot
+            row = [*robots].index(found.robot)
+            name = found.robot
             onward_s = self._measure_ways_m(name, np.array(found.beyond), own, request) / self._team.speed_of(name)
             is_beyond = onward_s[1 + row] + onward_s <= drives_s[row] + BESIDE_BREAK_M / self._team.speed_of(name)
             is_beyond[: len(own) if gets_on else 1 + count] = False
@@ -306,20 +323,24 @@ class Covering:
 
     def _list_needs(self, person: Target, demand: Demand, request: PlanRequest, own: Floats, stops: Floats) -> _Needs:
         """The needs of one person: cover ahead, cover where they are, and ranges. ``own`` are the first stops."""
-        tables, cover = self._tables_of(request), request.belief.cover
+        tables = self._tables_of(request)
+        cover = request.belief.cover
         from_own = cover(own, self._roadmap.destinations.places)
-        groups, reaches = request.belief.router_groups, _reach_routers(request, stops, GOOD_DB)
+        groups = request.belief.router_groups
+        reaches = _reach_routers(request, stops, GOOD_DB)
         of_groups = [cover(one, self._roadmap.destinations.places).max(axis=0) for one in groups]
         given = np.max([from_own[0], *compress(of_groups, reaches[:, 0])], axis=0)
         columns = np.argsort(demand.weights * (given - 1.0))[:SPOTS]
         ahead = np.vstack([from_own[:, columns], tables.posts_cover(columns)])
-        here, ranges = cover(stops, demand.guesses), _price_ranging(tables, stops, demand.guesses)
+        here = cover(stops, demand.guesses)
+        ranges = _price_ranging(tables, stops, demand.guesses)
         # Routers cover for the base station if they reach it, and otherwise for any robot that joins them to it.
         for group, of_group, rows in zip(groups, of_groups, reaches, strict=True):
             served = [0] if rows[0] else rows
             ahead[served] = np.maximum(ahead[served], of_group[columns])
             here[served] = np.maximum(here[served], cover(group, demand.guesses).max(axis=0))
-        covers, each = np.hstack([ahead, here, ranges]), np.full(len(demand.guesses), 1.0 / len(demand.guesses))
+        covers = np.hstack([ahead, here, ranges])
+        each = np.full(len(demand.guesses), 1.0 / len(demand.guesses))
         ranged = 0.0 if person.announced_path else CALLED if person.has_called else RANGED
         weights = np.concatenate([demand.weights[columns], HERE * each, ranged * each]) * (1.0 - covers[0])
         due_s = np.append(demand.away_m[columns] / self._team.person_speed_m_s, np.zeros(2 * len(each)))
@@ -335,7 +356,8 @@ class Covering:
 
     def _link(self, request: PlanRequest, tables: CoverTables, stops: Floats, robots: int, needed_db: float) -> Bools:
         """Which stops are linked. Robots keep a link that is a little short, so that they do not waver."""
-        own, model_db = 1 + 2 * robots, np.empty((len(stops), len(stops)))
+        own = 1 + 2 * robots
+        model_db = np.empty((len(stops), len(stops)))
         model_db[own:, own:], model_db[:own] = tables.model_db, request.belief.predict_db(stops[:own, None], stops)
         model_db[:, :own] = model_db[:own].T
         believed = request.belief.between(stops, stops, model_db)
@@ -348,11 +370,14 @@ class Covering:
         """How far a robot has to drive to some positions (m, 2), and then to each post of the floor; inf: it cannot."""
         kind = self._roadmap.fleet[robot]
         paths = kind.graph.geodesics
-        (x, y), ends = paths.nearest(start).tolist(), np.array([paths.nearest(one) for one in own])
+        x, y = paths.nearest(start).tolist()
+        ends = np.array([paths.nearest(one) for one in own])
         if (detours := find_detours(kind, request.blocked)) is None:
-            near_m, far_m = paths.lengths((x, y), ends), kind.graph.distances_from((x, y))
+            near_m = paths.lengths((x, y), ends)
+            far_m = kind.graph.distances_from((x, y))
         else:
-            near_m, far_m = detours.lengths_m((x, y), ends), detours.to_placements_m((x, y))
+            near_m = detours.lengths_m((x, y), ends)
+            far_m = detours.to_placements_m((x, y))
         if isinstance(kind.graph, WiderPlacements):
             far_m = np.where(kind.graph.alike, far_m, math.inf)
         ways_m = np.append(near_m, far_m[self._rows])
@@ -361,7 +386,8 @@ class Covering:
 
 def is_left_behind(request: PlanRequest, person: Target) -> bool:
     """Whether a person is located, and no member of the team is near them."""
-    position, space = person.likely_position, request.world.free.space
+    position = person.likely_position
+    space = request.world.free.space
     return position is not None and all(space.distance_m(position, at) > LEFT_M for at in request.onset.places.values())
 
 

@@ -19,7 +19,8 @@ GUESSES: Final = 12
 TRAIL_M: Final = 3.0
 """The person's heading is read from their last one or two steps of this length. So it outlasts a wait."""
 
-DETOUR_M, TURNS = 1.5, 0.04
+DETOUR_M = 1.5
+TURNS = 0.04
 """A goal is e times less likely for each such detour that those steps would be, but keeps this share of its chance."""
 
 ASIDE_M: Final = 0.5
@@ -76,9 +77,14 @@ def guess_positions(person: Target) -> Floats:
 
 
 def find_demand(
-    spots: GeodesicTable, person: Target, before: Demand | None, now_s: float, *, is_linked: bool,
+    spots: GeodesicTable,
+    person: Target,
+    before: Demand | None,
+    now_s: float,
+    *,
+    is_linked: bool,
     failed_at: Point | None = None,
-) -> Demand:  # fmt: skip
+) -> Demand:
     """The demand of a person who has a track or an announced path, and whose link may have failed at a place. O(n²)."""
 
     def measure_m(start: Floats) -> Floats:

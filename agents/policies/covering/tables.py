@@ -36,7 +36,8 @@ def choose_posts(roadmap: Roadmap) -> Ints:
     graph = roadmap.graph
     is_left = ~graph.free.space.are_on_steps(graph.positions)
     ranks = -graph.visible.sum(axis=1) + len(graph.positions) * find_in_the_way(roadmap, graph.positions)
-    apart_m, rows = 0.8 * math.sqrt(graph.free.area / POSTS), []
+    apart_m = 0.8 * math.sqrt(graph.free.area / POSTS)
+    rows = []
     for row in np.argsort(ranks, kind="stable").tolist():  # those that see most go first
         if is_left[row]:
             rows.append(row)
@@ -54,9 +55,14 @@ class CoverTables:
     """
 
     def __init__(self, roadmap: Roadmap, posts: Floats, belief: LinkBelief) -> None:
-        self.links, self.drawn, self._cover = belief.links, belief.drawn, belief.cover
-        self._posts, self._spots, self._base = posts, roadmap.destinations.places, roadmap.team.base_position
-        self._covers, self._has_column = np.empty((len(posts), len(self._spots))), np.zeros(len(self._spots), np.bool_)
+        self.links = belief.links
+        self.drawn = belief.drawn
+        self._cover = belief.cover
+        self._posts = posts
+        self._spots = roadmap.destinations.places
+        self._base = roadmap.team.base_position
+        self._covers = np.empty((len(posts), len(self._spots)))
+        self._has_column = np.zeros(len(self._spots), np.bool_)
 
     @cached_property
     def model_db(self) -> Floats:
@@ -87,5 +93,6 @@ class CoverTables:
     def posts_cover(self, columns: Ints) -> Floats:
         """The chance (p, n) that each post covers each of some spots of the floor."""
         if len(new := columns[~self._has_column[columns]]):
-            self._covers[:, new], self._has_column[new] = self._cover(self._posts, self._spots[new]), True
+            self._covers[:, new] = self._cover(self._posts, self._spots[new])
+            self._has_column[new] = True
         return self._covers[:, columns]

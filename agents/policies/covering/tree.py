@@ -15,7 +15,8 @@ from agents.policies.covering.demand import Demand
 from agents.policies.request import PlanRequest
 from protocol.messages import Branch, ChainReason, Placement, Plan, Point, Router
 
-HOP, KEPT_HOP = 0.1, 0.02
+HOP = 0.1
+KEPT_HOP = 0.02
 """The cost of a link in a chain, beside the logarithm of its chance; and that of a link which a chain has now."""
 
 HOMEWARD: Final = 0.5
@@ -34,7 +35,8 @@ def read_tree(team: Team, request: PlanRequest, demands: Mapping[str, Demand], g
     persons = {name: tuple(one.middle.tolist()) for name, one in demands.items()}
     members = {team.base: team.base_position, **goals, **routers, **persons}
     members |= {name: request.onset.places[name] for name in request.homeward if name in goals}
-    places, before = np.array([*members.values()]), () if request.previous is None else request.previous.edges
+    places = np.array([*members.values()])
+    before = () if request.previous is None else request.previous.edges
     chances = request.belief.cover(places, places)
     graph: nx.DiGraph[str] = nx.DiGraph()
     for (i, one), (j, other) in combinations(enumerate(members), 2):

@@ -78,7 +78,9 @@ class Brancher:
     """
 
     def __init__(self, linked: Bools, drives_s: Mapping[str, Floats], before: Allotment | None) -> None:
-        self._names, self._before, self._linked = list(drives_s), before, linked
+        self._names = list(drives_s)
+        self._before = before
+        self._linked = linked
         self._drives_s = np.minimum(np.reshape([*drives_s.values()], (-1, len(linked))), NEVER_S)
         self._nearest_s = self._drives_s.min(axis=0, initial=NEVER_S)
         self._nearest_s[0] = 0.0
@@ -106,7 +108,8 @@ class Brancher:
         states: dict[str, BranchState] = {one.name: "sought" if one.is_sought else "kept" for one in demands}
         if max(self._count(demands, later=False), self._count(demands, later=True)) <= len(self._names):
             return list(demands), states
-        kept, safe = list(demands[:1]), list(demands[:1])
+        kept = list(demands[:1])
+        safe = list(demands[:1])
         for one in demands[1:]:
             fits_later = self._fits(one, safe, later=True)
             # A person who was given up stays so until the robots also suffice for the next seconds.
@@ -141,14 +144,16 @@ class Brancher:
 
     def _search(self, ends: Mapping[str, Bools], per_s: float) -> dict[int, set[str]]:
         """The stops of a cheapest tree's relays, each with the persons beyond it, if a second costs so many relays."""
-        stops, persons = len(self._linked), list(ends)
+        stops = len(self._linked)
+        persons = list(ends)
         half = 0.5 * (1.0 + per_s * self._nearest_s)
         weights = np.full((stops + len(persons),) * 2, np.inf)
         weights[:stops, :stops] = np.where(self._linked, half[:, None] + half, np.inf)
         weights[stops:, :stops] = np.where([*ends.values()], LEAF + half, np.inf)
         weights[:stops, stops:] = weights[stops:, :stops].T
         tree = steiner_tree(weights, [0, *range(stops, len(weights))])
-        parents, edges = {0: 0}, tree.edges.tolist()
+        parents = {0: 0}
+        edges = tree.edges.tolist()
         for _ in edges:
             parents |= {
                 far: near

@@ -36,8 +36,11 @@ class ChainReader:
     """
 
     def __init__(self, scene: MoveScene, request: PlanRequest, base: str, goals: Mapping[str, Point]) -> None:
-        self._scene, self._request, self._goals = scene, request, goals
-        self._routers, target = scene.network.links.working_routers, scene.target
+        self._scene = scene
+        self._request = request
+        self._goals = goals
+        self._routers = scene.network.links.working_routers
+        target = scene.target
         self._names = [base, *goals, *self._routers, target.name]
         self._positions = np.array([scene.model.base, *goals.values(), *self._routers.values()])
         may_be = places_on(target.announced_path) if target.announced_path else ()
@@ -53,12 +56,14 @@ class ChainReader:
             tree: the links that the chains of other persons have already.
             is_sought: whether nobody ranges the person, so that the chain only leads towards the search.
         """
-        target, names = self._scene.target, self._names
+        target = self._scene.target
+        names = self._names
         costs = self._branching_costs(tree)
         rows = (None if is_sought else _cheapest_path(costs)) or (
             self._nearest_path(costs) if self._scene.rows else [0]
         )
-        chain, serves = [names[row] for row in rows], rows[-1] == len(names) - 1
+        chain = [names[row] for row in rows]
+        serves = rows[-1] == len(names) - 1
         relays = [name for name in chain if name in self._goals]
         placements = [Placement(robot=name, position=self._goals[name]) for name in relays]
         spares = {name: goal for name, goal in self._goals.items() if name not in relays}
@@ -68,7 +73,8 @@ class ChainReader:
         weight = self._weigh(rows) if serves else 0.0
         starts = dict(zip(self._goals, self._scene.team.positions.tolist(), strict=True))
         apart_m = self._scene.model.graph.free.space.from_above_m
-        driven_m, prices = sum(apart_m(starts[name], self._goals[name]) for name in relays), DEPLOYMENTS.chain
+        driven_m = sum(apart_m(starts[name], self._goals[name]) for name in relays)
+        prices = DEPLOYMENTS.chain
         return Plan(
             placements=tuple(placements),
             edges=tuple(pairwise(chain)),
@@ -86,7 +92,8 @@ class ChainReader:
 
     def _branching_costs(self, tree: Collection[NamedEdge]) -> Floats:
         """The costs of links, (n, n), if new ones have to be negotiated, and those of a tree are there anyway."""
-        request, names = self._request, self._names
+        request = self._request
+        names = self._names
         new_link = len(names) + FORESIGHT_COSTS.unseen if request.tree_rests else FORESIGHT_COSTS.new_link
         costs = self._costs + new_link * self._find_new(() if request.previous is None else request.previous.edges)
         for parent, child in tree:
@@ -97,14 +104,17 @@ class ChainReader:
 
     def _cost_links(self) -> Floats:
         """The cost of each link, (n, n), in relays; inf where there is none. The target is the last node."""
-        scene, positions, links = self._scene, self._positions, self._scene.network.links
+        scene = self._scene
+        positions = self._positions
+        links = self._scene.network.links
         first_router = 1 + len(self._goals)
         costs = np.full((len(self._names), len(self._names)), np.inf)
         entering = np.where(np.arange(len(positions)) < first_router, 1.0, FORESIGHT_COSTS.router)
         entering[[1 + robot.row for robot in scene.moves if robot.row not in scene.rows]] += FORESIGHT_COSTS.borrowed
         entering[[1 + row for row in scene.homeward]] = FORESIGHT_COSTS.homeward
         costs[:-1, :-1] = np.where(links.matrix(positions), entering, np.inf)
-        likely, chances = pulled_inside(links.sight, scene.person.places[:, 1]), scene.person.chances
+        likely = pulled_inside(links.sight, scene.person.places[:, 1])
+        chances = scene.person.chances
         ends = positions if scene.network.target_links.routers else positions[:first_router]
         for row, position in enumerate(ends):
             if np.any(links.direct(position, self._possible)):
@@ -122,7 +132,8 @@ class ChainReader:
 
     def _nearest_path(self, costs: Floats) -> list[int]:
         """The path to that robot joined to the base station which is nearest to the target; the base station alone."""
-        geodesics, members = self._scene.model.graph.geodesics, 1 + len(self._goals)
+        geodesics = self._scene.model.graph.geodesics
+        members = 1 + len(self._goals)
         inside = [geodesics.nearest(position) for position in self._positions[:members]]
         away_m = geodesics.lengths(geodesics.nearest(self._scene.person.middle), inside)
         costs = costs.copy()
@@ -137,7 +148,8 @@ class ChainReader:
 
     def _weigh(self, rows: Sequence[int]) -> float:
         """The sum of the virtual weights of a chain's links (thesis eq. 25–26)."""
-        graph, last = self._scene.model.graph, self._positions[rows[-2]]
+        graph = self._scene.model.graph
+        last = self._positions[rows[-2]]
         end = self._possible[np.argmax(self._scene.network.links.direct(last, self._possible))]
         stops = [*self._positions[list(rows[:-1])], end]
         links = self._scene.network.links
@@ -168,7 +180,8 @@ def join_chains(chains: Sequence[Plan], branches: Sequence[Branch], relays_neede
 
 def _cheapest_path(costs: Floats) -> list[int] | None:
     """The nodes of the cheapest path from the first node to the last; ``costs`` is (n, n). None if there is none."""
-    least, before = costs[0].copy(), np.zeros(len(costs), dtype=np.int64)
+    least = costs[0].copy()
+    before = np.zeros(len(costs), dtype=np.int64)
     least[0] = 0.0
     while (better := (over := least[:, None] + costs).min(axis=0) < least).any():
         least[better], before[better] = over.min(axis=0)[better], over.argmin(axis=0)[better]

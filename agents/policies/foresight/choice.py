@@ -67,7 +67,8 @@ def choose_moves(scene: MoveScene, leash: Callable[[], KeptLinks] | None = None)
         _choose(robot, terms)
         for term in terms.values():
             term.note_choice(robot)
-    scene.ousts, following = False, {kind.name: terms[kind.name] for kind in kinds if kind.follows_others}
+    scene.ousts = False
+    following = {kind.name: terms[kind.name] for kind in kinds if kind.follows_others}
     for robot in sorted(scene.turns, key=lambda one: -one.lengths_m[one.chosen]):
         if _was_ousted(scene, robot):
             _choose(robot, following)
@@ -91,7 +92,8 @@ def _choose(robot: RobotMoves, terms: Mapping[str, CostTerm]) -> None:
 
 
 def _was_ousted(scene: MoveScene, robot: RobotMoves) -> bool:
-    goal, apart_m = robot.goals[robot.chosen].tolist(), scene.model.apart_m - SAME_M
+    goal = robot.goals[robot.chosen].tolist()
+    apart_m = scene.model.apart_m - SAME_M
     return any(math.dist(goal, other.goals[other.chosen].tolist()) < apart_m for other in scene.others(robot))
 
 
@@ -118,7 +120,8 @@ def _keep_links(scene: MoveScene, terms: Mapping[str, CostTerm], leash: Callable
     """A robot whose move the leash would bar chooses another. The cost terms know only the model's links."""
     names = [*scene.team.names]
     for _ in range(TRIES):
-        links, goals = leash(), [robot.goals[robot.chosen].tolist() for robot in scene.moves]
+        links = leash()
+        goals = [robot.goals[robot.chosen].tolist() for robot in scene.moves]
         if (found := links.drive({name: (x, y) for name, (x, y) in zip(names, goals, strict=True)})) is None:
             break
         robot = scene.moves[names.index(found.robot)]

@@ -41,7 +41,8 @@ class NearObstacle(CostTerm):
 
     def cost(self, robot: RobotMoves) -> Floats | None:
         """For each moment near one. Staying at one is forbidden; other goals there are no moves."""
-        model, obstacles = self.scene.model, self.scene.team.obstacles
+        model = self.scene.model
+        obstacles = self.scene.team.obstacles
         if not len(obstacles):
             return None
         standing = np.repeat(obstacles[:, None], FORESIGHT_COSTS.moments, axis=1)
@@ -61,7 +62,8 @@ class TakenGoal(CostTerm):
 
     def cost(self, robot: RobotMoves) -> Floats:
         """Forbidden, unless the robot may oust the other one and is clearly there first."""
-        taken, reach_m = np.zeros(len(robot.goals), dtype=np.bool_), robot.lengths_m.max()
+        taken = np.zeros(len(robot.goals), dtype=np.bool_)
+        reach_m = robot.lengths_m.max()
         for other in self.scene.others(robot):
             x, y = goal = other.goals[other.chosen].tolist()
             apart_m = 0.5 * (robot.apart_m + other.apart_m)

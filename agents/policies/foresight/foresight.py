@@ -61,11 +61,15 @@ class Foresight:
     abilities: Final = Abilities(crews=True, fleets=True, batteries=True, is_steady=True, pursues_s=SEARCH.pursued_s)
 
     def __init__(self, site: Site) -> None:
-        self._roadmap, self._team, self._scenes = site.roadmap, site.roadmap.team, SceneMaker(site)
+        self._roadmap = site.roadmap
+        self._team = site.roadmap.team
+        self._scenes = SceneMaker(site)
 
     def plan(self, situation: Situation) -> PlannedPosts:
         """The next goal of each robot, the tree that the robots make there, and the costs of their moves."""
-        request, maker, names = situation.plan_request, self._scenes, list(situation.robots)
+        request = situation.plan_request
+        maker = self._scenes
+        names = list(situation.robots)
         if not names:
             return PlannedPosts.of(self._plan_without_robots(request))
         views = [request.for_target(target) for target in request.targets]
@@ -80,7 +84,8 @@ class Foresight:
         expected = maker.expect(request, stops, [*forecasts.values()], len(moves))
         crew = [one._replace(is_sought=one.target.name in hideouts) for one in expected]
         memory = self._allot(request, crew, dict(zip(names, moves, strict=True)), replace(memory, hideouts=hideouts))
-        allotment, scenes = memory.allotment, []
+        allotment = memory.allotment
+        scenes = []
         assert allotment is not None
         for name, person, team in zip(forecasts, crew, lineups, strict=True):
             weight = WEIGHTS.get(allotment.states[name], 1.0) / len(memory.parties[name])
@@ -102,7 +107,9 @@ class Foresight:
 
     def _plan_without_robots(self, request: PlanRequest) -> Plan:
         """The base station alone, with its link to each person to whom that may hold."""
-        base, edges, needs = self._team.base, [], {}
+        base = self._team.base
+        edges = []
+        needs = {}
         for target in request.targets:
             possible = target.announced_path[:1] if target.region is None else target.region.samples
             inside = pulled_inside(request.links.sight, possible)
@@ -135,7 +142,8 @@ class Foresight:
         chains: list[Plan] = []
         branches = []
         for person, scene in zip(crew, scenes, strict=True):
-            name, needed = person.target.name, person.relays_needed
+            name = person.target.name
+            needed = person.relays_needed
             robots = allotment.robots[name]
             scene.rows = [row for row, robot in enumerate(goals) if robot in robots]  # after the exchanges of goals
             reader = ChainReader(scene, request, self._team.base, goals)
@@ -157,9 +165,11 @@ class Foresight:
         self, situation: Situation, views: Sequence[PlanRequest], memory: CrewMemory
     ) -> dict[str, Point]:
         """Where to look for each person who has not been ranged for long."""
-        hideouts, allotted = {}, {} if memory.allotment is None else memory.allotment.robots
+        hideouts = {}
+        allotted = {} if memory.allotment is None else memory.allotment.robots
         for view in views:
-            name, search_map = view.target.name, view.memory.search_map
+            name = view.target.name
+            search_map = view.memory.search_map
             if search_map is not None and self._is_sought(view):
                 start = self._team.starts[name]
                 is_unseen = not view.links.in_sight.linked([*view.onset.places.values()], [start]).any()
@@ -189,7 +199,8 @@ class Foresight:
 
 def _line_up(situation: Situation, views: Sequence[PlanRequest], lead_s: float) -> list[Lineup]:
     """The lineup for each person, given the request for each. It has that person's own relays."""
-    names, lineups = list(situation.robots), [line_up(situation, view, lead_s) for view in views]
+    names = list(situation.robots)
+    lineups = [line_up(situation, view, lead_s) for view in views]
     obstacles = np.unique(np.concatenate([one.obstacles for one in lineups]), axis=0)
     chains = (() if view.previous is None else view.previous.relays for view in views)
     return [

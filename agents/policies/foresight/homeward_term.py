@@ -44,7 +44,8 @@ class WayHome(CostTerm):
 
 def _is_needed(scene: MoveScene, robot: RobotMoves) -> bool:
     """Whether the person's contact still depends on the robot. The tree names its relief before that has arrived."""
-    positions, network = np.vstack([scene.model.base, scene.team.positions]), scene.network
+    positions = np.vstack([scene.model.base, scene.team.positions])
+    network = scene.network
     linked = network.links.linked(positions, positions)
     reaches = network.target_links.linked(scene.person.places[:, 0], positions)
     chances = []

@@ -57,10 +57,14 @@ class ItineraryMaker:
     """
 
     def __init__(self, model: MoveModel, links: LinkModel, agent_links: LinkModel, agent_speed_m_s: float) -> None:
-        self.graph, self.maps, self.apart_m = model.graph, (links.tables, agent_links.tables), model.apart_m
+        self.graph = model.graph
+        self.maps = (links.tables, agent_links.tables)
+        self.apart_m = model.apart_m
         self.step_s = model.step_s
-        self._base, self._agent_speed_m_s = model.base, agent_speed_m_s
-        graph, ends = model.graph, (model.graph.positions, model.graph.positions)
+        self._base = model.base
+        self._agent_speed_m_s = agent_speed_m_s
+        graph = model.graph
+        ends = (model.graph.positions, model.graph.positions)
         hops = shortest_path(links.add_routers(links.restrict(graph.visible, *ends), *ends), unweighted=True)
         self.between = np.clip(hops - 1.0, 0.0, worth.FAR - 1.0).astype(np.uint8, order="C")
         """(N, N): how many relays it takes between two placements."""
@@ -81,7 +85,8 @@ class ItineraryMaker:
             moves: the moves of all robots that take part.
             before: the itinerary of the last plan.
         """
-        left_s, end = length(way) / self._agent_speed_m_s - lead_s, (float(way[-1, 0]), float(way[-1, 1]))
+        left_s = length(way) / self._agent_speed_m_s - lead_s
+        end = (float(way[-1, 0]), float(way[-1, 1]))
         if left_s <= 0.0:
             return None
         count = int(min(left_s + ITINERARY.after_s, ITINERARY.longest_s) / self.step_s)
@@ -131,7 +136,9 @@ class Draft:
 
     def __init__(self, maker: ItineraryMaker, ways: Floats, end: Point, left_s: float, *, trusted: bool) -> None:
         self._price = ITINERARY.broken * maker.step_s * trusted
-        self._maker, self._ways, self._places = maker, ways, maker.graph.positions
+        self._maker = maker
+        self._ways = ways
+        self._places = maker.graph.positions
         self.itinerary = Itinerary(end, left_s, ways[FIRST_ROBOT:])
         members, moments = ways.shape[:2]
         self._lacking = np.empty((members, moments, len(self._places)), dtype=np.uint8)
@@ -165,12 +172,14 @@ class Draft:
         robots forget their paths together: each stays, or counts as absent, until it has its turn. Equal arguments give
         equal draws.
         """
-        best, least_s = self, self.loss_s() - ITINERARY.better_s
+        best = self
+        least_s = self.loss_s() - ITINERARY.better_s
         chance = np.random.default_rng(round(100.0 * self.itinerary.left_s))
         for _ in range(tries):
             if least_s < 0.0:
                 break
-            ways, rows = best._ways.copy(), chance.permutation(len(moves))[: chance.integers(2, 5)].tolist()
+            ways = best._ways.copy()
+            rows = chance.permutation(len(moves))[: chance.integers(2, 5)].tolist()
             for row in rows:
                 ways[FIRST_ROBOT + row] = moves[row].goals[0] if chance.random() < 0.5 else ways[BASE]
             other = Draft(self._maker, ways, self.itinerary.end, self.itinerary.left_s, trusted=True)
@@ -178,7 +187,8 @@ class Draft:
                 other.enter(other._value(row, moves[row], slice(1), 0.0), 0)
             other.improve(moves, chance.permutation(len(moves)).tolist())
             if (loss_s := other.loss_s()) < least_s:
-                best, least_s = other, loss_s
+                best = other
+                least_s = loss_s
         return best
 
     def value(self, row: int, own: RobotMoves) -> Valued:
@@ -191,10 +201,13 @@ class Draft:
 
     def enter(self, valued: Valued, chosen: int) -> None:
         """Enter a robot's chosen move, and its best path from there, into the itinerary."""
-        way, track, legs = self._ways[valued.member], valued.tracks[chosen], self._maker.legs(valued.kind)
+        way = self._ways[valued.member]
+        track = valued.tracks[chosen]
+        legs = self._maker.legs(valued.kind)
         now, place, then = valued.onward[chosen].tolist()
         way[: now + 1] = track[np.minimum(np.arange(now + 1), len(track) - 1)]
-        geodesics, step_m = valued.kind.graph.geodesics, self._maker.step_s * valued.kind.speed_m_s
+        geodesics = valued.kind.graph.geodesics
+        step_m = self._maker.step_s * valued.kind.speed_m_s
         while True:
             driven_m = step_m * np.arange(1.0, then - now)[None]
             goal = valued.kind.graph.positions[[place]]
@@ -205,12 +218,15 @@ class Draft:
                 break
             now = then + int(leaves[0])
             leg = valued.takes[now, place]
-            place, then = legs.ends[leg], now + legs.moments[leg]
+            place = legs.ends[leg]
+            then = now + legs.moments[leg]
         self._look_from(valued.member)
 
     def _value(self, row: int, own: RobotMoves, among: slice, bound: float) -> Valued:
         """Find the values of some moves of a robot that cannot change its goal for ``bound`` moments."""
-        maker, member, parted = self._maker, FIRST_ROBOT + row, ITINERARY.parted
+        maker = self._maker
+        member = FIRST_ROBOT + row
+        parted = ITINERARY.parted
         groups = worth.find_groups(self._links, member)
         worths, partly = worth.weigh_places(self._lacking, self._links, groups, self._worths, parted)
         away = own.onward_m[among] / np.float32(maker.step_s * own.kind.speed_m_s)

@@ -20,7 +20,8 @@ PITCH_M: Final = 0.3
 
 def line_up(situation: Situation, request: PlanRequest, lead_s: float) -> Lineup:
     """The robots of a situation, in its order, if their moves begin so many seconds after the request."""
-    names, before = list(situation.robots), () if situation.previous is None else situation.previous.placements
+    names = list(situation.robots)
+    before = () if situation.previous is None else situation.previous.placements
     sent = {placement.robot: placement.position for placement in before}
     between = (walk(path, np.arange(PITCH_M, length(path), PITCH_M)) for path in request.lost.values())
     standing = np.reshape(_find_standing(request.target), (-1, 2))

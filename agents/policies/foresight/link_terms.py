@@ -34,10 +34,13 @@ class BrokenLinks(CostTerm):
 
     def cost(self, robot: RobotMoves) -> Floats:
         """Exact for the move that is cheapest in all; the others are only added up until they are dearer."""
-        scene, step_s, network = self.scene, self.scene.model.step_s, self.scene.network
+        scene = self.scene
+        step_s = self.scene.model.step_s
+        network = self.scene.network
         so_far = np.sum([cost for name, cost in robot.costs.items() if name != self.name], axis=0)
         cut_off = step_s * (scene.urgency.broken if scene.insists else FORESIGHT_COSTS.parted_at_first)
-        others, models = scene.tracks(scene.others(robot)), (network.links.tables, self._target_links.tables)
+        others = scene.tracks(scene.others(robot))
+        models = (network.links.tables, self._target_links.tables)
         total = price_breaks(so_far, robot.tracks, others, self._paths, self._broken, cut_off, *models)
         return np.asarray(total - so_far)
 
@@ -66,17 +69,21 @@ class LinkQuality(CostTerm):
 
     def cost(self, robot: RobotMoves) -> Floats | None:
         """By the transmissions that a packet needs beyond one for each link. Broken chains are another term's."""
-        scene, radio, network = self.scene, self.scene.radio, self.scene.network
+        scene = self.scene
+        radio = self.scene.radio
+        network = self.scene.network
         if radio is None:
             return None
         routers = np.reshape([*network.links.working_routers.values()], (-1, 2))
         goals = [other.goals[other.chosen] for other in scene.others(robot)]
-        others, aim = np.vstack([scene.model.base, *goals, routers]), scene.soon.middle[None]
+        others = np.vstack([scene.model.base, *goals, routers])
+        aim = scene.soon.middle[None]
         among = _repeats(radio, network.links, others, others)
         for over in range(len(among)):
             among = np.minimum(among, among[:, over, None] + among[over])
         ends = len(others) if network.target_links.routers else len(others) - len(routers)
-        inward, outward = among[0], (among[:, :ends] + _repeats(radio, network.target_links, aim, others[:ends])).min(1)
+        inward = among[0]
+        outward = (among[:, :ends] + _repeats(radio, network.target_links, aim, others[:ends])).min(1)
         own = _repeats(radio, network.links, robot.goals, others)
         to_aim = np.minimum((own + outward).min(axis=1), _repeats(radio, network.target_links, aim, robot.goals)[0])
         repeats = np.minimum((own + inward).min(axis=1) + to_aim, outward[0])

@@ -40,7 +40,8 @@ class LookAhead(CostTerm):
         self._costs: dict[int, Floats] = {}
         if not len(scene.frontier):
             return
-        ahead, geodesics = scene.later.during(slice(MOMENTS)), scene.model.graph.geodesics
+        ahead = scene.later.during(slice(MOMENTS))
+        geodesics = scene.model.graph.geodesics
         exposure = ahead.chances @ (frontier_distances_m(scene.frontier, ahead.places).min(axis=1) < NEAR_M)
         focus = geodesics.nearest(ahead.during(slice(2)).middle)
         scouts = [scene.moves[row] for row in scene.rows if row not in scene.relays]

@@ -119,9 +119,13 @@ class MoveModel:
         fleet: Fleet | None = None,
         mouths: DoorMouths | None = None,
     ) -> None:
-        self.graph, self.base, self.waits_m = graph, base, waits_m
+        self.graph = graph
+        self.base = base
+        self.waits_m = waits_m
         self.mouths = mouths or DoorMouths(graph.environment, graph.radius_m, 0.0)
-        self.speed_m_s, self.apart_m, self.braking_s = speed_m_s, apart_m, braking_s
+        self.speed_m_s = speed_m_s
+        self.apart_m = apart_m
+        self.braking_s = braking_s
         self.move_s = float(np.clip(FORESIGHT_COSTS.move_m / speed_m_s, *FORESIGHT_COSTS.move_s))
         self.step_s = self.move_s / FORESIGHT_COSTS.moments
         """Time between two moments of a move."""
@@ -179,8 +183,10 @@ class MoveModel:
 
     def _find_drives(self, kind: RobotKind, start: Point, late_s: float) -> tuple[Floats, Floats]:
         """When a robot arrives at each of the c goals around it, (c,), and its tracks (c, t, 2) there."""
-        around, geodesics = self._lattices[kind].around(start), kind.graph.geodesics
-        goals, lengths_m = around.positions, around.between_m[0]
+        around = self._lattices[kind].around(start)
+        geodesics = kind.graph.geodesics
+        goals = around.positions
+        lengths_m = around.between_m[0]
         leaves_s = late_s + kind.braking_s * (TURNS * (lengths_m > SAME_M))
         driven_m = (self._times_s - leaves_s[:, None]) * kind.speed_m_s
         tracks = drive(goals[0], goals, driven_m, geodesics.environment.triangles, geodesics.paths)
@@ -212,10 +218,13 @@ class MoveModel:
         """The moves of one robot. ``numbers`` has the stop of each lattice point."""
         kind = self._fleet.get(team.names[row], self._usual)
         smaller_m = self._widest_m - kind.clear_radius_m
-        apart_m, waits_m = self.apart_m - 2.0 * smaller_m, self.waits_m - smaller_m
+        apart_m = self.apart_m - 2.0 * smaller_m
+        waits_m = self.waits_m - smaller_m
         taken = self.are_taken(stops.positions, team.obstacles, apart_m)
-        (x, y), placements = team.positions[row].tolist(), len(self.graph)
-        around, first_placement = self._lattices[kind].around((x, y)), len(taken) - placements
+        x, y = team.positions[row].tolist()
+        placements = len(self.graph)
+        around = self._lattices[kind].around((x, y))
+        first_placement = len(taken) - placements
         on_lattice = np.array([numbers.get((x, y), 0) for x, y in around.positions.tolist()])
         own: Ints = np.where(self._are_own_stops(around), on_lattice, first_placement + around.placements)
         free = np.append(True, ~taken[own[1:]])

@@ -24,7 +24,9 @@ class StopNetwork:
     """
 
     def __init__(self, stops: Stops, links: LinkModel, target_links: LinkModel, direct: Bools | None = None) -> None:
-        self.stops, self.links, self.target_links = stops, links, target_links
+        self.stops = stops
+        self.links = links
+        self.target_links = target_links
         ends = stops.positions
         self.direct: Bools = links.restrict(stops.visible, ends, ends) if direct is None else direct
         """(n, n): which stops are linked without a router."""

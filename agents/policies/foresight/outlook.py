@@ -50,9 +50,12 @@ class Outlook:
         speed_ratio: float,
         urgency: Urgency,
     ) -> None:
-        self._reserve, self._network = urgency.reserve, network
-        places, to_agent = network.stops.positions, network.target_links
-        later_s, self._chances = np.array(FORESIGHT_COSTS.later_s), forecast.chances
+        self._reserve = urgency.reserve
+        self._network = network
+        places = network.stops.positions
+        to_agent = network.target_links
+        later_s = np.array(FORESIGHT_COSTS.later_s)
+        self._chances = forecast.chances
         every = forecast.places.reshape(-1, 2)
         squares = np.round(every[:, 0] / SAME_M) + 1j * np.round(every[:, 1] / SAME_M)
         squares[to_agent.direct(places[0], every)] = np.inf  # all alike: they need no robot
@@ -66,13 +69,17 @@ class Outlook:
         """(n, M) bool: the links without routers. From these stops a robot can drive straight to the target."""
         due_s = np.maximum(later_s - forecast.rested_s, 0.0).astype(np.float32, order="C")
         self._have_s = urgency.grace_s + urgency.pace * due_s
-        self._due_s, self._walks, self._places, self._speed_m_s = due_s, forecast.places, places, speed_m_s
+        self._due_s = due_s
+        self._walks = forecast.places
+        self._places = places
+        self._speed_m_s = speed_m_s
         self._from_agent_s = due_s / speed_ratio
         agent = forecast.during(slice(1)).middle
         last_leg_m = LAST_LEG * to_agent.lengths_m(agent, places)
         self._last_leg_m = np.where(to_agent.direct(agent, places), last_leg_m, np.inf)
         self._counts = np.exp(-due_s * max(speed_ratio - 1.0, 0.0) / FORESIGHT_COSTS.made_up_s)
-        lasts_s, chances = np.gradient(later_s) * np.exp(-later_s / urgency.fading_s), forecast.chances[:, None]
+        lasts_s = np.gradient(later_s) * np.exp(-later_s / urgency.fading_s)
+        chances = forecast.chances[:, None]
         self._late = (urgency.late * self._counts * chances).astype(np.float32)
         self._unready = (FORESIGHT_COSTS.unready * lasts_s * chances).astype(np.float32)
 

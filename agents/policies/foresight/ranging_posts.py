@@ -56,8 +56,10 @@ def choose_posts(scene: MoveScene, before: RangingPosts | None) -> RangingPosts 
     if target.standing is None or target.region is None or scene.ranging.tag is not None:
         return None
     guesses = target.standing[np.linspace(0, len(target.standing) - 1, GUESSES).astype(np.int64)]
-    person, possible = pulled_inside(scene.network.target_links.sight, guesses), np.array(target.region.samples)
-    names, now_s = scene.team.names, target.region.time_s
+    person = pulled_inside(scene.network.target_links.sight, guesses)
+    possible = np.array(target.region.samples)
+    names = scene.team.names
+    now_s = target.region.time_s
     if before is not None and before.names == names:
         since_s = now_s if np.ptp(possible, axis=0).max() < 2.0 * GOOD_M else before.since_s
         if now_s < since_s + RETRY_S and (posts := _Team(scene, person, possible, before.of_row).choose()):
@@ -73,7 +75,9 @@ class _Team:
     """
 
     def __init__(self, scene: MoveScene, person: Floats, possible: Floats, posts: Mapping[int, Floats]) -> None:
-        network, team, self._scene = scene.network, scene.team, scene
+        network = scene.network
+        team = scene.team
+        self._scene = scene
         deaf = {1 + row for row, name in enumerate(team.names) if name in scene.target.without_radio}
         busy = {*scene.homeward, *(row for other in scene.crew if other is not scene for row in other.rows)}
         self._free = [1 + row for row in scene.rows if row not in busy and 1 + row not in deaf]
@@ -91,7 +95,8 @@ class _Team:
 
     def choose(self) -> dict[int, Floats]:
         """The posts after at most one change; none if the person or a post is not joined to the base station."""
-        ambiguity, joined = self._ambiguity, count_links(self._link(self._at), np.array(self._at) == 0) >= 0
+        ambiguity = self._ambiguity
+        joined = count_links(self._link(self._at), np.array(self._at) == 0) >= 0
         seeing = [member for member in self._radios if joined[member] and ambiguity.sees[member].any()]
         seeing.sort(key=lambda member: float(ambiguity.ranges_m[member].mean()))
         nearest = {*[member for member in seeing if member][:1]}
@@ -101,7 +106,8 @@ class _Team:
         if (move := self._find_best_move(joined)) is not None:
             posted.add(move[0])
             self._at[move[0]] = move[1]
-        needed, enough_m = self._radios, max(self._reach_m(self._radios), WORTH * GOOD_M)
+        needed = self._radios
+        enough_m = max(self._reach_m(self._radios), WORTH * GOOD_M)
         for member in reversed(seeing):
             rest = [one for one in needed if one != member]
             if member in self._free and member not in posted and self._reach_m(rest) <= enough_m:
@@ -112,7 +118,8 @@ class _Team:
 
     def _find_carriers(self, posted: set[int]) -> set[int]:
         """The robots that join the posts to the base station. They stay, or they would count on a robot that passes."""
-        linked, usable = self._link(self._at), np.ones(len(self._at), dtype=np.bool_)
+        linked = self._link(self._at)
+        usable = np.ones(len(self._at), dtype=np.bool_)
         others = [member for member in self._free if member not in posted]
         for member in sorted(others, key=lambda one: one - 1 in self._scene.team.relays):
             usable[member] = False
@@ -125,7 +132,9 @@ class _Team:
 
     def _find_best_move(self, joined: Bools) -> tuple[int, int] | None:
         """The member and the stop that narrow the set most; None if it is small enough, or no move is worth it."""
-        now_m, best, most_m = self._reach_m(self._radios), None, 0.0
+        now_m = self._reach_m(self._radios)
+        best = None
+        most_m = 0.0
         for member in self._free if now_m > GOOD_M else ():
             stops = np.flatnonzero(self._find_open(member, joined))
             if not len(stops):
@@ -136,17 +145,20 @@ class _Team:
             gains_m = (now_m - np.maximum(reach_m, WORTH * GOOD_M)) * (reach_m < WORTH * now_m)
             gains_m *= np.exp(-driven_m / (robot.kind.speed_m_s * STAYS_S))
             if gains_m.max() > most_m:
-                best, most_m = (member, int(stops[gains_m.argmax()])), gains_m.max()
+                best = (member, int(stops[gains_m.argmax()]))
+                most_m = gains_m.max()
         return best
 
     def _find_open(self, member: int, joined: Bools) -> Bools:
         """The stops that are free for a member, and from which it keeps the others joined to the base station."""
-        scene, others = self._scene, [one for one in self._at if one != member]
+        scene = self._scene
+        others = [one for one in self._at if one != member]
         taken = np.vstack([self._stops[others[1:]], scene.team.obstacles])
         is_open = scene.moves[member - 1].kind.graph.free.contains(self._stops)
         is_open &= self._ambiguity.sees.any(axis=1) & ~scene.model.are_taken(self._stops, taken)
         is_open[: len(self._at)] = False
-        among, wanted = self._link(others), joined[others]
+        among = self._link(others)
+        wanted = joined[others]
         linked = scene.network.links.linked(self._stops[others], self._stops)
         while wanted.any():  # one group of linked members after the other
             group = count_links(among, np.arange(len(others)) == wanted.argmax()) >= 0
@@ -161,7 +173,8 @@ class _Team:
 def _move_up(scene: MoveScene, posts: dict[int, Floats]) -> dict[int, Floats]:
     """The same posts, exchanged so that no robot has to get past another. That one may stand in the only door."""
     for one, other in combinations([*posts], 2):
-        first, second = scene.moves[one], scene.moves[other]
+        first = scene.moves[one]
+        second = scene.moves[other]
         if first.kind == second.kind and _way_m(first, second.goals[0]) < FOLLOWS_M:
             kept_m = math.hypot(_way_m(first, posts[one]), _way_m(second, posts[other]))
             if math.hypot(_way_m(first, posts[other]), _way_m(second, posts[one])) < kept_m:

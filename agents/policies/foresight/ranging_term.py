@@ -36,7 +36,8 @@ class RangingPost(CostTerm):
 
     def _along_links_m(self, robot: RobotMoves, post: Floats) -> Floats:
         """The way (c,) from each goal to a post along the team's links. The shortest path may lead out of contact."""
-        scene, links = self.scene, self.scene.network.links
+        scene = self.scene
+        links = self.scene.network.links
         nodes = np.vstack([post, scene.model.base, np.delete(scene.team.positions, robot.row, axis=0)])
         onward_m = dijkstra(cdist(nodes, nodes) * scene.network.as_drawn.linked(nodes, nodes), indices=[0])[0]
         return np.asarray(

@@ -101,7 +101,8 @@ class OffItinerary(CostTerm):
 
     def cost(self, robot: RobotMoves) -> Floats | None:
         """If the robot took its best path from the goal of the move, while the others keep to theirs."""
-        draft, members = self.scene.itinerary, self.scene.members
+        draft = self.scene.itinerary
+        members = self.scene.members
         if draft is None or robot not in members:
             return None
         self._valued[robot.row] = draft.value(members.index(robot), robot)

@@ -142,7 +142,8 @@ class MoveScene:
     @cached_property
     def orders(self) -> list[tuple[int, ...]]:
         """Some orders in which the robots that take part could make chains; the relays keep their order in all."""
-        team, geodesics = self.team, self.model.graph.geodesics
+        team = self.team
+        geodesics = self.model.graph.geodesics
         ends = (geodesics.nearest(end) for end in (self.model.base, self.soon.middle))
         from_base_m, to_aim_m = (
             np.array([min(geodesics.length(end, robot), NO_WAY_M) for robot in team.positions]) for end in ends

@@ -58,7 +58,9 @@ class SceneMaker:
 
     def __init__(self, site: Site) -> None:
         briefing = site.roadmap.briefing
-        self._team, self._radio, self._ranging = briefing.team, briefing.radio, briefing.ranging
+        self._team = briefing.team
+        self._radio = briefing.radio
+        self._ranging = briefing.ranging
         self._roadmap = site.roadmap
         self._forecaster = lru_cache(partial(Forecaster, site.roadmap.destinations))
         self.model = MoveModel(
@@ -84,7 +86,9 @@ class SceneMaker:
         weight: float,
     ) -> MoveScene:
         """The scene of one person, whom these robots serve."""
-        request, radio, aim = situation.plan_request, self._radio, person.forecast
+        request = situation.plan_request
+        radio = self._radio
+        aim = person.forecast
         if robots and person.relays_needed is not None and person.relays_needed > len(robots):
             here = pulled_inside(request.links.sight, aim.during(slice(1)).middle)[0]
             end = person.network.farthest_towards(here, len(robots))
@@ -119,13 +123,17 @@ class SceneMaker:
             scene.crew = scenes
         for scene in (one for one in scenes if one.rows):
             scene.follow(scenes[0].turns)
-            target, network, before = scene.target, scene.network, kept.get(scene.target.name)
+            target = scene.target
+            network = scene.network
+            before = kept.get(scene.target.name)
             scene.ranging_posts = choose_posts(scene, before if isinstance(before, RangingPosts) else None)
             if target.has_route and scene.leisure < 1.0 and scene.is_aim_person:
                 maker = self._itinerary_maker(network.links, network.target_links, scene.target_speed_m_s)
-                path, before = np.array(target.announced_path), before if isinstance(before, Itinerary) else None
+                path = np.array(target.announced_path)
+                before = before if isinstance(before, Itinerary) else None
                 scene.itinerary = maker.draft(path, self.model.lead_s, scene.members, before)
-        request, relays = situation.plan_request, [scenes[0].team.names[row] for one in scenes for row in one.relays]
+        request = situation.plan_request
+        relays = [scenes[0].team.names[row] for one in scenes for row in one.relays]
         has_leash = request.links.radio is not None and self._team.base not in request.unheard
         chosen = choose_moves(scenes[0], partial(KeptLinks, self._roadmap, request, relays) if has_leash else None)
         for scene in scenes:
@@ -134,7 +142,8 @@ class SceneMaker:
 
     def forecast(self, target: Target, hideout: Point | None = None) -> PathForecast:
         """Where a target may be at the model's forecast times; at the hideout, if it is sought."""
-        forecaster, times_s = self._forecaster(self._speed_m_s(target)), self.model.forecast_times_s
+        forecaster = self._forecaster(self._speed_m_s(target))
+        times_s = self.model.forecast_times_s
         if hideout is not None:
             return PathForecast.standing_at(np.array(hideout), len(times_s), self.model.graph.free.space)
         if target.track is not None and target.has_route:

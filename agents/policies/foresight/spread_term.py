@@ -25,13 +25,15 @@ from planning.environment.certain_sight import pulled_inside
 SQUARE_METRE: Final = 0.3
 """Cost of each square metre of the set."""
 
-CALLED, ELSEWHERE = 3.0, 15.0
+CALLED = 3.0
+ELSEWHERE = 15.0
 """After a mayday, a square metre in the person's sight and one behind a wall count so many times."""
 
 GUESSES: Final = 4
 """Number of positions that represent where the person will be."""
 
-PITCH_M, REACH_M = 0.4, 4.0
+PITCH_M = 0.4
+REACH_M = 4.0
 """The grid's pitch, and how far it reaches from each of them."""
 
 WALKED_M: Final = 0.15
@@ -55,7 +57,9 @@ class RangingSpread(CostTerm):
         self._applies = scene.ranging.tag is not None and bool(scene.target.ranged_by) and scene.is_aim_person
         if not self._applies:
             return
-        floor, soon, standing = scene.network.target_links.sight, scene.soon, scene.target.standing
+        floor = scene.network.target_links.sight
+        soon = scene.soon
+        standing = scene.target.standing
         places, chances = (soon.places[:, -1], soon.chances) if standing is None else (standing, np.ones(len(standing)))
         shares = (np.arange(GUESSES) + 0.5) / GUESSES * chances.sum()
         self._person = pulled_inside(floor, places[np.searchsorted(np.cumsum(chances), shares)])
@@ -63,14 +67,17 @@ class RangingSpread(CostTerm):
         guesses = np.repeat(np.arange(GUESSES), len(_GRID))
         is_open = np.asarray(floor.line_of_sight(self._person[guesses], points))
         counts = np.asarray(floor.contains(points)) if scene.target.has_called else is_open
-        self._points, self._guesses, self._is_open = points[counts], guesses[counts], is_open[counts]
+        self._points = points[counts]
+        self._guesses = guesses[counts]
+        self._is_open = is_open[counts]
         """(g, 2), (g,) and (g,): the points that count, the row of their position of the person, and its sight."""
         self._weights = np.where(self._is_open, CALLED if scene.target.has_called else 1.0, ELSEWHERE)
 
     def cost(self, robot: RobotMoves) -> Floats | None:
         """None for a robot without a radio."""
         scene = self.scene
-        names, deaf = scene.team.names, scene.target.without_radio
+        names = scene.team.names
+        deaf = scene.target.without_radio
         if not self._applies or names[robot.row] in deaf:
             return None
         others = [one.goals[one.chosen] for one in scene.others(robot) if names[one.row] not in deaf]
@@ -81,13 +88,15 @@ class RangingSpread(CostTerm):
 
     def _chances(self, radios: Floats, rows: Ints) -> Floats:
         """The chance (r, n) that the ranges from each of r positions leave each of n points."""
-        ranging, guesses = self.scene.ranging, self._guesses[rows]
+        ranging = self.scene.ranging
+        guesses = self._guesses[rows]
         sees = self.scene.network.target_links.between(radios, self._person)
         lengths_m = self.scene.network.links.lengths_m
         distances_m = lengths_m(radios[:, None], self._person)
         answers = chance_of_answer(distances_m, sees)
         beyond_m = lengths_m(radios[:, None], self._points[rows]) - distances_m[:, guesses]
-        slack_m, sees = ranging.bound_m + WALKED_M, sees[:, guesses]
+        slack_m = ranging.bound_m + WALKED_M
+        sees = sees[:, guesses]
         is_too_near = sees & self._is_open[rows] & (-beyond_m > slack_m + ranging.longer_m)
         is_cut = (beyond_m > slack_m + WALL_M * ~sees) | is_too_near
         return np.asarray(1.0 - is_cut * answers[:, guesses])

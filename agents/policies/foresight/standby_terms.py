@@ -69,7 +69,9 @@ class InDoor(CostTerm):
 
 def _find_bridges(scene: MoveScene) -> list[Bools]:
     """For each relay that the standing chain cannot do without, the stops (n,) that join its neighbours."""
-    linked, positions, chain = scene.network.linked, scene.network.stops.positions, scene.standing_chain.tolist()
+    linked = scene.network.linked
+    positions = scene.network.stops.positions
+    chain = scene.standing_chain.tolist()
     sides = [*(linked[stop] for stop in chain), scene.network.reaching(scene.soon.middle[None])[:, 0]]
     bridges = []
     for place, stop in enumerate(chain[1:], 1):

@@ -59,7 +59,8 @@ class TrunkPost(CostTerm):
         """None for the other robots."""
         if robot not in self._slow:
             return None
-        scene, links = self.scene, self.scene.network.links
+        scene = self.scene
+        links = self.scene.network.links
         others = np.array([scene.model.base, *(one.goals[one.chosen] for one in self._slow if one is not robot)])
         labels = component_labels(links.linked(others, others))
         is_joined = links.linked(others[labels == labels[0]], robot.goals).any(axis=0)
@@ -71,7 +72,8 @@ class TrunkPost(CostTerm):
 
     def _time_to_post_s(self, robot: RobotMoves) -> Floats:
         """After each move, (c,). The path leads round robots that stand nearby: no short move gets past them."""
-        post, here = self._posts[robot.row], robot.goals[0]
+        post = self._posts[robot.row]
+        here = robot.goals[0]
         needs_s = np.sqrt(np.minimum(robot.efforts_s2[:, post], NEVER_S**2), dtype=np.float64)
         discs = [
             (other.goals[0], 0.5 * other.apart_m)
@@ -82,10 +84,8 @@ class TrunkPost(CostTerm):
             return needs_s
         direct = robot.kind.graph.geodesics
         around = carve(direct, discs, 0.5 * robot.apart_m, here[None])
-        goal, is_clear = (
-            direct.nearest(self.scene.network.stops.positions[post]),
-            around.environment.contains(robot.goals),
-        )
+        goal = direct.nearest(self.scene.network.stops.positions[post])
+        is_clear = around.environment.contains(robot.goals)
         if around.environment.contains([goal])[0]:
             detours_m = around.lengths(goal, robot.goals[is_clear]) - direct.lengths(goal, robot.goals[is_clear])
             needs_s[is_clear] += detours_m / robot.kind.speed_m_s
@@ -97,16 +97,20 @@ class TrunkPost(CostTerm):
 
         Complexity: O(r n² M) for chains of up to r relays, n stops and M positions of the person.
         """
-        scene, network = self.scene, self.scene.network
+        scene = self.scene
+        network = self.scene.network
         targets, chances = self._destinations()
         beyond = _count_beyond(network.linked, network.reaching(targets))
-        corners, stops = scene.model.graph.free.reflex_vertices, network.stops.positions
+        corners = scene.model.graph.free.reflex_vertices
+        stops = network.stops.positions
         is_in_way = KDTree(corners).query(stops)[0] < scene.model.apart_m if len(corners) else False
         soon = {robot.row: np.exp(-np.sqrt(robot.efforts_s2[0]) / FADES_S) for robot in self._slow}
         # A fast robot leaves its post only when it is needed elsewhere. So a slow one relieves it from a stop nearby.
         held = [robot.goals[0] for robot in scene.moves if robot.chosen == 0 and robot not in self._slow]
         is_free = ~scene.model.are_taken(stops, np.reshape(held, (-1, 2)))
-        needed, joined, posts = beyond[0], network.linked[0], dict[int, int]()
+        needed = beyond[0]
+        joined = network.linked[0]
+        posts = dict[int, int]()
         while soon:
             saved = np.maximum(needed - beyond, 0.0) @ chances
             worth = np.where(joined & is_free & (saved >= LEAST_SAVED), saved, 0.0) * np.where(is_in_way, IN_WAY, 1.0)
@@ -115,12 +119,14 @@ class TrunkPost(CostTerm):
             if own.max() <= 0.0:
                 break
             post = posts[row] = int(own.argmax())
-            needed, joined = np.minimum(needed, beyond[post]), joined | network.linked[post]
+            needed = np.minimum(needed, beyond[post])
+            joined = joined | network.linked[post]
         return posts
 
     def _destinations(self) -> tuple[Floats, Floats]:
         """Where the persons may be in the long run, (M, 2) metres, and the chances of that, (M,), which add up to 1."""
-        scene, placements = self.scene, self.scene.model.graph.positions
+        scene = self.scene
+        placements = self.scene.model.graph.positions
         anywhere = placements[:: max(1, len(placements) // SAMPLES)]
         aims = [one.aim for one in scene.crew]
         chances = [np.full(len(anywhere), 1.0 / len(anywhere)), *(aim.chances / len(aims) for aim in aims)]
@@ -129,10 +135,13 @@ class TrunkPost(CostTerm):
 
 def _count_beyond(linked: Bools, reaches: Bools) -> Floats:
     """The fewest relays between each of n stops and each of M targets, (n, M); 0 where no chain joins the two."""
-    relays, reached, links = np.zeros(reaches.shape), reaches, linked.astype(np.float32)
+    relays = np.zeros(reaches.shape)
+    reached = reaches
+    links = linked.astype(np.float32)
     for count in range(1, len(linked)):
         new = (links @ reached.astype(np.float32) > 0.0) & ~reached
         if not new.any():
             break
-        relays[new], reached = count, reached | new
+        relays[new] = count
+        reached = reached | new
     return relays

@@ -27,11 +27,14 @@ def uncross(scene: MoveScene) -> Ints:
     moves = scene.moves
     own_m = np.array([robot.apart_m for robot in moves])
     apart_m = 0.5 * (own_m[:, None] + own_m)
-    goals, tracks = np.array([robot.goals[robot.chosen] for robot in moves]), scene.tracks(moves)[1:]
+    goals = np.array([robot.goals[robot.chosen] for robot in moves])
+    tracks = scene.tracks(moves)[1:]
     through = np.linalg.norm(tracks[:, None] - tracks, axis=3).min(axis=2) < FORESIGHT_COSTS.through * apart_m
-    paths, going = np.concatenate([tracks, goals[:, None]], axis=1), np.array([robot.chosen > 0 for robot in moves])
+    paths = np.concatenate([tracks, goals[:, None]], axis=1)
+    going = np.array([robot.chosen > 0 for robot in moves])
     meet = np.linalg.norm(paths[:, None, :, None] - paths[:, None], axis=4).min(axis=(2, 3)) < apart_m
-    pairs, owners = np.argwhere(np.triu(through | (meet & going & going[:, None]), 1)), np.arange(len(moves))
+    pairs = np.argwhere(np.triu(through | (meet & going & going[:, None]), 1))
+    owners = np.arange(len(moves))
     for pair in (*pairs, *pairs):  # one exchange can make another worthwhile
         if going[pair].all() and scene.homeward.keys() & pair.tolist():
             continue  # a robot on its way to charge would be turned back

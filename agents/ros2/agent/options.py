@@ -81,7 +81,17 @@ class Ros2PoseOptions:
     def locating(self) -> Ros2Options:
         """The options of a team's robot that would be reached and located in the same way."""
         return Ros2Options(
-            self.name, self.odometry, self.localisation, frame=self.frame, domain=self.domain, interface=self.interface,
-            zenoh_router=self.zenoh_router, namespace=self.namespace, tf=self.tf, base_frame=self.base_frame,
-            scan=self.scan, use_sim_time=self.use_sim_time, turn_to_localise=False,
-        )  # fmt: skip
+            self.name,
+            self.odometry,
+            self.localisation,
+            frame=self.frame,
+            domain=self.domain,
+            interface=self.interface,
+            zenoh_router=self.zenoh_router,
+            namespace=self.namespace,
+            tf=self.tf,
+            base_frame=self.base_frame,
+            scan=self.scan,
+            use_sim_time=self.use_sim_time,
+            turn_to_localise=False,
+        )

@@ -61,7 +61,8 @@ class Plan:
             is_held: whether Sightline holds the robot, whose standstill then says nothing about its plan.
         """
         if is_held or math.dist(position, self._moved_to) >= MOVED_M:
-            self._moved_to, self._moved_s = position, now_s
+            self._moved_to = position
+            self._moved_s = now_s
         stands = now_s > self._moved_s + STALE_S
         if now_s > self._planned_s + STALE_S and (stands or self._line.distance(shapely.Point(position)) > OFF_M):
             self._line = shapely.LineString()

@@ -51,7 +51,9 @@ class Ros2PoseDriver(AgentDriver):
         self._options = options = Ros2PoseOptions(name, *values, **named)
         resolve = options.locating.resolve
         self._node = node = open_node(options.domain, options.interface, options.zenoh_router, f"sightline_{name}")
-        self._locator, self._plan, self._way_back = Locator(node, options.locating), Plan(), WayBack()
+        self._locator = Locator(node, options.locating)
+        self._plan = Plan()
+        self._way_back = WayBack()
         self._scans = ScanTopic(node, options.locating, self._locator)
         self._plans = node.subscription(resolve(options.plan), PATH) if options.plan else None
         self._locks = node.publisher(resolve(options.lock), LOCK) if options.lock else None

@@ -69,14 +69,16 @@ class SpeedLimiter:
     """
 
     def __init__(self, node: GraphNode, topic: str, real_s: float, own_m_s: float | None = None) -> None:
-        self._node, self._topic = node, topic
+        self._node = node
+        self._topic = topic
         self._limits = node.subscription(topic, SPEED_LIMIT, depth=KEPT)
         self._publisher = node.publisher(topic, SPEED_LIMIT)
         self._theirs = None if own_m_s is None else Limit(speed_limit=float(own_m_s))
         """The limit that would hold without Sightline; None while it is unknown."""
         self._written: Limit | None = None
         """The last limit that Sightline has published; None: it has never limited the robot."""
-        self._discovered_s, self._repeats_s = real_s + DISCOVERY_S, -math.inf
+        self._discovered_s = real_s + DISCOVERY_S
+        self._repeats_s = -math.inf
 
     @property
     def caveat(self) -> str:
@@ -92,13 +94,15 @@ class SpeedLimiter:
         # A new limit of another node is repeated, too: it may have crossed the message that restored the old one.
         wanted = self._theirs.lowered(max(share, CREEPING)) if share < 1.0 else self._theirs
         if wanted != self._written or (share < 1.0 and real_s >= self._repeats_s):
-            self._written, self._repeats_s = wanted, real_s + REPEATS_S
+            self._written = wanted
+            self._repeats_s = real_s + REPEATS_S
             self._publisher.write(message(SPEED_LIMIT, header={"frame_id": MARK}, **wanted._asdict()))
 
     def _listen(self, real_s: float) -> None:
         while (said := self._limits.take()) is not None:
             if said.header.frame_id != MARK:
-                self._theirs, self._repeats_s = Limit(said.percentage, said.speed_limit), -math.inf
+                self._theirs = Limit(said.percentage, said.speed_limit)
+                self._repeats_s = -math.inf
         if self._theirs is None and real_s >= self._discovered_s:
             self._discovered_s = math.inf
             if not any(one.publishes and one.topic == self._topic for one in self._node.endpoints()):

@@ -41,4 +41,5 @@ class WayBack:
         sent = advice.what == "back", advice.way[1:] or advice.way  # the first waypoint moves with the robot
         if sent != self._sent:
             waypoints = advice.way or (self._track[::-1] if advice.what == "back" else ())
-            self._sent, self.path = sent, (position, *waypoints) if waypoints else ()
+            self._sent = sent
+            self.path = (position, *waypoints) if waypoints else ()

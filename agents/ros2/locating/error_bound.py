@@ -57,7 +57,8 @@ class ErrorBound:
         Raises:
             ValueError: its pose or its covariance cannot be.
         """
-        error_m, error_rad = error_of(message), bound_of(message.pose.covariance[35])
+        error_m = error_of(message)
+        error_rad = bound_of(message.pose.covariance[35])
         if not math.isfinite(error_m + error_rad):
             raise ValueError("the localiser's covariance is negative or not finite; give the localiser a new pose")
         self._new = stamp_of(message), place_of(message), error_m, error_rad

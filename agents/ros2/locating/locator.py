@@ -42,13 +42,17 @@ class Locator:
     """The pose and the clock of one robot. Arguments ``real_s`` are of this machine's monotonic clock."""
 
     def __init__(self, node: Node, options: Ros2Options) -> None:
-        self.clock, self.header = RobotClock(options.use_sim_time), CommandHeader()
+        self.clock = RobotClock(options.use_sim_time)
+        self.header = CommandHeader()
         self.covariance_topic = ""
         """Where a covariance has been heard; empty: nowhere, so the scenario's ``pose_error_m`` is assumed."""
-        self._node, self._options, self._tf = node, options, TfPlace(options, self._keeps_estimate)
+        self._node = node
+        self._options = options
+        self._tf = TfPlace(options, self._keeps_estimate)
         self.trees = self._tf.trees
         """What has been heard on each topic of transforms."""
-        self._odometry, self._localisation = options.resolve(options.odometry), options.resolve(options.localisation)
+        self._odometry = options.resolve(options.odometry)
+        self._localisation = options.resolve(options.localisation)
         self._topics = self._new_topics()
         self._last_odometry: Any = None
         self._real_s = 0.0

@@ -31,19 +31,24 @@ class RobotClock:
     """
 
     def __init__(self, simulated: bool) -> None:
-        self._simulated, self._now_s, self._said_s = simulated, 0.0, math.nan
+        self._simulated = simulated
+        self._now_s = 0.0
+        self._said_s = math.nan
         self._moves: deque[tuple[float, float]] = deque()
         """Real time and own time of the latest steps since the last pause."""
-        self._reset_s, self._is_followed = -math.inf, False
+        self._reset_s = -math.inf
+        self._is_followed = False
 
     def trust_pace(self) -> None:
         """Take ``real_s`` as the time of a team that follows the simulator, so that any pace is right."""
         self._moves.clear()
-        self._reset_s, self._is_followed = -math.inf, True
+        self._reset_s = -math.inf
+        self._is_followed = True
 
     def hear(self, time_s: float, real_s: float) -> bool:
         """Take in the time of a ``rosgraph_msgs/Clock``; returns whether the simulator has been reset."""
-        step_s, self._said_s = time_s - self._said_s, time_s
+        step_s = time_s - self._said_s
+        self._said_s = time_s
         if step_s < 0.0:
             self._reset_s = real_s
         elif step_s > 0.0:
@@ -73,7 +78,8 @@ class RobotClock:
             return "the simulator was reset, but the mission was not; give the localiser the robot's pose"
         if self._is_followed or not self._moves or self._moves[-1][0] - self._moves[0][0] < PACE_OVER_S:
             return ""
-        (began_s, first_s), (ended_s, last_s) = self._moves[0], self._moves[-1]
+        began_s, first_s = self._moves[0]
+        ended_s, last_s = self._moves[-1]
         pace = (last_s - first_s) / (ended_s - began_s)
         if SLOWEST <= pace <= FASTEST:
             return ""

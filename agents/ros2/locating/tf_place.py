@@ -46,7 +46,8 @@ class TfPlace:
         topics = [own, SHARED] if options.tf == "auto" else [own]
         self.trees = {topic: TransformTree() for topic in topics if topic}
         """By their topics, the robot's own first."""
-        self.topic, self.base_frame = own, ""
+        self.topic = own
+        self.base_frame = ""
         """Where the robot's frame has been found, and its name; empty: nowhere."""
         self.odometry_child = ""
         """The frame that the robot's odometry calls its base."""
@@ -54,13 +55,17 @@ class TfPlace:
         """Whether transforms lead from the map to the base."""
         self.is_corrected = False
         """Whether one of them is a localiser's correction of the odometry."""
-        self.place, self._bound = BodyPlace(options.frame, own, ""), ErrorBound()
+        self.place = BodyPlace(options.frame, own, "")
+        self._bound = ErrorBound()
         self.odometry: FrameLink | None = None
         """The base in the odometry's frame."""
-        self._options, self._own, self._map = options, own, options.frame.lstrip("/")
+        self._options = options
+        self._own = own
+        self._map = options.frame.lstrip("/")
         self._needs_estimate: bool | None = True if options.localisation else None
         """Whether a pose counts only with a covariance; None: that is not known yet."""
-        self._keeps_estimate, self._linked_s = keeps_estimate, math.inf
+        self._keeps_estimate = keeps_estimate
+        self._linked_s = math.inf
 
     def hear_estimate(self, message: Any) -> None:
         """As :meth:`ErrorBound.hear`."""
@@ -77,15 +82,18 @@ class TfPlace:
         """Take a pose from the trees, if the odometry has moved on. Raises ValueError if a transform is invalid."""
         self.topic, self.base_frame = self._find_base()
         moving = self._moving()
-        self.is_linked, self.is_corrected = bool(moving), len(moving) > 1
+        self.is_linked = bool(moving)
+        self.is_corrected = len(moving) > 1
         if not moving:
             return
         tree = self.trees[self.topic]
         # The uppermost of several moving links is the localiser's. A single one is odometry in the map's frame.
-        frame, link = moving[-1] if self.is_corrected else self._map, tree.links[moving[0]]
+        frame = moving[-1] if self.is_corrected else self._map
+        link = tree.links[moving[0]]
         if self.odometry is not None and self.odometry[2:] == link[2:]:
             return
-        in_map, in_odometry = tree.lookup(self._map, self.base_frame), tree.lookup(frame, self.base_frame)
+        in_map = tree.lookup(self._map, self.base_frame)
+        in_odometry = tree.lookup(frame, self.base_frame)
         assert in_map is not None
         assert link.heard_s is not None
         self.odometry, self._linked_s = link._replace(transform=in_odometry), min(self._linked_s, now_s)
@@ -143,7 +151,8 @@ class TfPlace:
         return all(link.heard_s is not None for link in self.trees[self.topic].links.values())
 
     def _find_base(self) -> tuple[str, str]:
-        namespace, named = self._options.prefix.lstrip("/"), self._options.base_frame.lstrip("/")
+        namespace = self._options.prefix.lstrip("/")
+        named = self._options.base_frame.lstrip("/")
         usual = [self.odometry_child, *(f"{namespace}/{frame}" for frame in BASE_FRAMES), *BASE_FRAMES]
         for topic, tree in self.trees.items():
             for frame in [named] if named else usual:

@@ -27,8 +27,10 @@ class Transform(NamedTuple):
 
     def __matmul__(self, inner: Transform) -> Transform:
         """``a_to_b @ b_to_c`` is the pose of c in a."""
-        (x, y, z, w), (i, j, k, r) = self.rotation, inner.rotation
-        (a, b, c), (u, v, h) = self.translation, self.rotated(inner.translation)
+        x, y, z, w = self.rotation
+        i, j, k, r = inner.rotation
+        a, b, c = self.translation
+        u, v, h = self.rotated(inner.translation)
         rotation = (
             w * i + x * r + y * k - z * j,
             w * j - x * k + y * r + z * i,
@@ -39,13 +41,17 @@ class Transform(NamedTuple):
 
     def inverse(self) -> Transform:
         """The pose of the other frame in this one."""
-        (a, b, c), (x, y, z, w) = self.translation, self.rotation
+        a, b, c = self.translation
+        x, y, z, w = self.rotation
         return Transform(rotation=(-x, -y, -z, w)) @ Transform((-a, -b, -c))
 
     def rotated(self, vector: tuple[float, float, float]) -> tuple[float, float, float]:
         """A direction of this frame, in the other one."""
-        (x, y, z, w), (a, b, c) = self.rotation, vector
-        u, v, h = 2.0 * (y * c - z * b), 2.0 * (z * a - x * c), 2.0 * (x * b - y * a)
+        x, y, z, w = self.rotation
+        a, b, c = vector
+        u = 2.0 * (y * c - z * b)
+        v = 2.0 * (z * a - x * c)
+        h = 2.0 * (x * b - y * a)
         return a + w * u + y * h - z * v, b + w * v + z * u - x * h, c + w * h + x * v - y * u
 
     def on_floor(self) -> Place:
@@ -99,7 +105,8 @@ class TransformTree:
 
     def between(self, outer: str, inner: str) -> tuple[list[str], list[str]] | None:
         """The child frames of the links from each of two frames up to their common ancestor; None: they have none."""
-        outers, inners = self.chain(outer), self.chain(inner)
+        outers = self.chain(outer)
+        inners = self.chain(inner)
         common = next((frame for frame in inners if frame in outers), None)
         return None if common is None else (outers[: outers.index(common)], inners[: inners.index(common)])
 
@@ -126,8 +133,10 @@ class TransformTree:
 
 
 def _checked(message: Any) -> Transform | None:
-    moved, turned = message.translation, message.rotation
-    translation, length = (moved.x, moved.y, moved.z), math.hypot(turned.x, turned.y, turned.z, turned.w)
+    moved = message.translation
+    turned = message.rotation
+    translation = (moved.x, moved.y, moved.z)
+    length = math.hypot(turned.x, turned.y, turned.z, turned.w)
     if not (all(map(math.isfinite, translation)) and abs(length * length - 1.0) <= UNIT_WITHIN):
         return None
     return Transform(translation, (turned.x / length, turned.y / length, turned.z / length, turned.w / length))

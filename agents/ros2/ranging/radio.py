@@ -32,7 +32,8 @@ class RangeRadio:
 
     def __init__(self, node: Node, topics: Sequence[RangeTopic]) -> None:
         self._listeners = [_Listener(node, topic, self._complain) for topic in topics]
-        self._problem, self._calls = "", 0
+        self._problem = ""
+        self._calls = 0
         self._taken_s = -math.inf
 
     def take(self, sensor_pose: SensorPose, now_s: float) -> list[Ranged]:
@@ -49,11 +50,14 @@ class RangeRadio:
             for listener in self._listeners:
                 listener.messages()  # their age is unknown
             return []
-        after_s, self._taken_s = self._taken_s if self._taken_s <= now_s else -math.inf, now_s
+        after_s = self._taken_s if self._taken_s <= now_s else -math.inf
+        self._taken_s = now_s
         ranges = [one for listener in self._listeners for one in listener.take(sensor_pose, after_s, now_s)]
         self._calls += bool(self._problem)
         if self._problem and (not ranges or self._calls >= MOST_CALLS):
-            problem, self._problem, self._calls = self._problem, "", 0
+            problem = self._problem
+            self._problem = ""
+            self._calls = 0
             raise ValueError(problem)
         return ranges
 
@@ -65,7 +69,9 @@ class _Listener:
     """The listener of one topic."""
 
     def __init__(self, node: Node, topic: RangeTopic, complain: Callable[[str], None]) -> None:
-        self._topic, self._complain, self._new = topic, complain, NewRanges(topic, complain)
+        self._topic = topic
+        self._complain = complain
+        self._new = NewRanges(topic, complain)
         self._subscription = node.subscription(topic.topic, topic.kind, depth=KEPT)
 
     def take(self, sensor_pose: SensorPose, after_s: float, now_s: float) -> Iterator[Ranged]:

@@ -41,7 +41,8 @@ class NewRanges:
     """
 
     def __init__(self, topic: RangeTopic, complain: Callable[[str], None]) -> None:
-        self._topic, self._complain = topic, complain
+        self._topic = topic
+        self._complain = complain
         self._stale: Counter[str] = Counter()
         self._stamps_s: dict[str, float] = {}
         self._values: dict[str, float] = {}
@@ -79,7 +80,8 @@ class NewRanges:
         return known
 
     def _differs(self, to: str, value: float) -> bool:
-        before, self._values[to] = self._values.get(to, value), value
+        before = self._values.get(to, value)
+        self._values[to] = value
         return value != before
 
     def _is_fresh(self, to: str, stamp_s: float, after_s: float, now_s: float) -> bool:
@@ -97,10 +99,13 @@ class NewRanges:
 
     def _metres(self, message: Any, value: float) -> tuple[float, float] | None:
         """Range and bound; None if the tag has not answered: that is zero, a failure code, or as in REP 117."""
-        scale, bound_m = self._topic.metres_per_unit, self._topic.bound_m
-        least, most = 0.0, math.inf
+        scale = self._topic.metres_per_unit
+        bound_m = self._topic.bound_m
+        least = 0.0
+        most = math.inf
         if self._topic.kind == RANGE and message.max_range > 0.0:  # some drivers leave both limits at zero
-            least, most = message.min_range, message.max_range
+            least = message.min_range
+            most = message.max_range
         if value == -math.inf and least > 0.0:  # nearer than the radio can measure
             return 0.5 * scale * least, bound_m + 0.5 * scale * least
         is_range = least <= value <= most and 0.0 < value < math.inf and not is_failure_code(scale * value)

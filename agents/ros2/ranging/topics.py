@@ -104,7 +104,8 @@ def _table(entry: object) -> RangeTable:
     try:
         return msgspec.convert(entry, RangeTable)
     except msgspec.ValidationError as problem:
-        what, keys = str(problem).replace("$.", "").replace("`", "'"), ", ".join(RangeTable.__struct_fields__)
+        what = str(problem).replace("$.", "").replace("`", "'")
+        keys = ", ".join(RangeTable.__struct_fields__)
         raise ValueError(f"ranges is invalid ({what}); give a topic, or tables with the keys {keys}") from problem
 
 

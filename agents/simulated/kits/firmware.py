@@ -27,7 +27,8 @@ class Firmware(ABC):
     """Between two reports."""
 
     def __init__(self, role: Role) -> None:
-        self.role, self.round = role, 0
+        self.role = role
+        self.round = 0
         self._typed = b""
 
     def receive(self, data: bytes) -> bytes:
@@ -58,7 +59,8 @@ class Dwm3001Firmware(Firmware):
             if self._peers:
                 return "error incompatible mode\r\n"
             self._is_known = (session[1] == "INITF", session[2]) == (self.role.is_tag, self.role.address)
-            self._peers, self.round = tuple((session[3] or session[4]).split(",")), 0
+            self._peers = tuple((session[3] or session[4]).split(","))
+            self.round = 0
         elif command == "STOP":
             self._peers = ()
         elif command not in ("SAVE", "SETAPP INITF", "SETAPP RESPF"):
@@ -83,8 +85,10 @@ class Dwm1001Firmware(Firmware):
 
     kit = "dwm1001"
     period_s = 0.1
-    _enters, _last = 0, ""
-    _is_tag, _reports = True, False
+    _enters = 0
+    _last = ""
+    _is_tag = True
+    _reports = False
     _anchors: tuple[str, ...] = ()
 
     def obey(self, command: str) -> str:
@@ -94,7 +98,10 @@ class Dwm1001Firmware(Firmware):
             return "\r\n DWM1001 TWR Real Time Location System\r\n\r\ndwm> " if self._enters == 2 else "@\x01\x01"
         self._last = command or self._last
         if self._last in ("nmt", "nma", "nmi"):  # the module resets
-            self._is_tag, self._reports, self._enters, self._last = self._last == "nmt", False, 0, ""
+            self._is_tag = self._last == "nmt"
+            self._reports = False
+            self._enters = 0
+            self._last = ""
             return f"{command}\r\n"
         self._reports ^= self._last == "lec"
         return f"{command}\r\ndwm> "

@@ -46,7 +46,8 @@ class PlayedKit:
         now_s: Callable[[], float],
     ) -> None:
         self._lines = {peer: mission.sensors[peer][sensor] for peer in (*role.anchors, *role.tags)}
-        self._kit, self._place_of = self._lines[role.peer].driver, place_of
+        self._kit = self._lines[role.peer].driver
+        self._place_of = place_of
         self._pairs = {
             address: (far, role.peer) if role.is_tag else (role.peer, far)
             for far, address in (role.anchors if role.is_tag else role.tags).items()
@@ -55,8 +56,11 @@ class PlayedKit:
         self._radios = {person: radio_of(person) for _, person in self._pairs.values()}
         self._errors_m: Mapping[str, float] = {}
         """By the addresses that answer. Replaced whole, because the stand-in's thread reads it."""
-        self._rhythm, self._is_logged = Rhythm(1.0 / mission.ranging.rate_hz, 0.0), False
-        self._role, self._now_s, self._jitter = role, now_s, Random(f"{mission.seed}/{role.peer}/{sensor}")
+        self._rhythm = Rhythm(1.0 / mission.ranging.rate_hz, 0.0)
+        self._is_logged = False
+        self._role = role
+        self._now_s = now_s
+        self._jitter = Random(f"{mission.seed}/{role.peer}/{sensor}")
         self._unplugged_s = mission.ranging.simulated.unplugged_s.get(role.peer, (math.inf, math.inf))
 
     @property
@@ -70,10 +74,14 @@ class PlayedKit:
             return ()
         errors_m = {}
         for address, (radio, person) in self._pairs.items():
-            anchor, position, answering = self._place_of(radio), self._place_of(person), self._radios[person]
+            anchor = self._place_of(radio)
+            position = self._place_of(person)
+            answering = self._radios[person]
             if anchor and position and (read_m := answering.read_m(radio, anchor, position)) is not None:
                 errors_m[address] = read_m - answering.slant_m(anchor, position)
-        self._errors_m, was_logged, self._is_logged = errors_m, self._is_logged, True
+        self._errors_m = errors_m
+        was_logged = self._is_logged
+        self._is_logged = True
         text = f"a stand-in plays the {self._kit}, because the person is simulated"
         return () if was_logged else (Record(LogLine(level="info", text=text)),)
 
@@ -91,7 +99,8 @@ class PlayedKit:
         for address, error_m in self._errors_m.items():
             radio, person = self._pairs[address]
             if (anchor := self._place_of(radio)) and (position := self._place_of(person)):
-                low, high = self._lines[radio], self._lines[person]
+                low = self._lines[radio]
+                high = self._lines[person]
                 slant_m = self._radios[person].slant_m(anchor, position, (low.height_m or 0.0, high.height_m or 0.0))
                 jitter_m = self._jitter.uniform(-JITTER_M, JITTER_M)
                 ranges_m[address] = slant_m + error_m + jitter_m + low.offset_m + high.offset_m

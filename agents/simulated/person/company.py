@@ -29,7 +29,8 @@ class Company(Routine):
     """
 
     def __init__(self, geodesics: GeodesicMap, other: Callable[[], Point | None]) -> None:
-        self._geodesics, self._other = geodesics, other
+        self._geodesics = geodesics
+        self._other = other
 
     def choose(self, position: Point) -> Point | None:
         """The position on the shortest path to the other person that is just behind them; None if that is here."""

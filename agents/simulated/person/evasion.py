@@ -35,7 +35,9 @@ class Evasion(Routine):
     """
 
     def __init__(self, environment: Environment, geodesics: GeodesicMap, team: Callable[[], Sequence[Point]]) -> None:
-        self._environment, self._geodesics, self._team = environment, geodesics, team
+        self._environment = environment
+        self._geodesics = geodesics
+        self._team = team
         self._goal: Point | None = None
         self._places = _grid(geodesics.environment)
 
@@ -50,7 +52,8 @@ class Evasion(Routine):
             return None
         here = self._geodesics.nearest(position)
         straight_m = np.hypot(*(self._places - here).T)
-        order, shortest_m = np.argsort(straight_m, kind="stable"), math.inf
+        order = np.argsort(straight_m, kind="stable")
+        shortest_m = math.inf
         for first in range(0, len(order), _AT_ONCE):
             if straight_m[order[first]] >= shortest_m:
                 break  # no way is shorter than the straight line
@@ -82,6 +85,7 @@ def _grid(free: Environment) -> Floats:
     """Places all over free space, (n, 2) metres."""
     pitch_m = max(PITCH_M, math.sqrt(free.polygon.area / MOST_PLACES))
     west, south, east, north = free.bounds
-    across, up = np.arange(west + pitch_m / 2, east, pitch_m), np.arange(south + pitch_m / 2, north, pitch_m)
+    across = np.arange(west + pitch_m / 2, east, pitch_m)
+    up = np.arange(south + pitch_m / 2, north, pitch_m)
     places = np.stack(np.meshgrid(across, up, indexing="ij"), axis=-1).reshape(-1, 2)
     return places[free.contains(places)]

@@ -37,7 +37,9 @@ class Heeding:
         *,
         puts_routers_down: bool = False,
     ) -> None:
-        self._waits_at, self._shown, self._reacts_s = waits_at, shown, reacts_s
+        self._waits_at = waits_at
+        self._shown = shown
+        self._reacts_s = reacts_s
         self._puts_routers_down = puts_routers_down
         self.steps_back = False
         """Whether the last advice to go back was to let a robot out of a door, and not to retrace their steps."""
@@ -111,5 +113,6 @@ class Heeding:
     def record(self, *, has_goal: bool) -> list[Effect]:
         """A record, if what the person does has changed."""
         heeded = Heeded(what=self.counsel if has_goal else None)
-        before, self._recorded = self._recorded, heeded
+        before = self._recorded
+        self._recorded = heeded
         return [] if heeded == before else [Record(heeded)]

@@ -68,11 +68,14 @@ class Passing:
         free: Environment,
         crew: Callable[[], Sequence[Point]] = tuple,
     ) -> None:
-        self._crew, self._persons = crew, list[Point]()
+        self._crew = crew
+        self._persons = list[Point]()
         self._beside_m = 2.0 * person.radius_m
-        self._environment, self._free = environment, free
+        self._environment = environment
+        self._free = free
         self._touch_m = team.envelope.radius_m + person.radius_m
-        self._manners, self._base = person.manners, team.base
+        self._manners = person.manners
+        self._base = team.base
         self._robots: dict[str, tuple[State, float]] = {}
         """The last report of each robot, and when it came."""
         self._look_s = -math.inf
@@ -135,7 +138,9 @@ class Passing:
         self._persons = [other for other in near if self._environment.line_of_sight(position, other)]
         places = [*self._persons]
         for state, heard_s in (report for name, report in self._robots.items() if name != self._base):
-            (x, y), (u, v), age_s = state.position, state.velocity, min(now_s - heard_s, STEP_S)
+            x, y = state.position
+            u, v = state.velocity
+            age_s = min(now_s - heard_s, STEP_S)
             place = self._as_met((x + u * age_s, y + v * age_s), position)
             if math.dist(place, position) < NEAR_M and self._environment.line_of_sight(position, place):
                 places.append(place)
@@ -195,7 +200,8 @@ class Passing:
 
 def _nears(position: Point, leg: Leg, other: Point, apart_m: float, for_s: float = STEP_S) -> bool:
     """Whether a step leads into a robot; not if it leads away from one that is too near already."""
-    (x, y), (u, v) = position, leg.velocity
+    x, y = position
+    u, v = leg.velocity
     step_s = min(leg.lasts_s, for_s)
     towards = (other[0] - x) * u + (other[1] - y) * v > 0.0
     return towards and distance_off(position, (x + u * step_s, y + v * step_s), other) < apart_m

@@ -84,35 +84,42 @@ class SimulatedPhone:
 
     def __init__(self, seed: str, north_rad: float | None = None, space: Space = ONE_FLOOR) -> None:
         self._chance = chance = Random(seed)
-        self._space, self._step_m = space, chance.uniform(*STEPS_M)
+        self._space = space
+        self._step_m = chance.uniform(*STEPS_M)
         anywhere_rad = chance.uniform(-math.pi, math.pi)
         self._east_rad = anywhere_rad if north_rad is None else north_rad - 0.5 * math.pi
         self._east_rad += chance.gauss(0.0, BIAS_RAD)
-        self._gain, self._drift_rad_s = chance.gauss(1.0, GAIN_SHARE), chance.gauss(0.0, DRIFT_RAD_S)
+        self._gain = chance.gauss(1.0, GAIN_SHARE)
+        self._drift_rad_s = chance.gauss(0.0, DRIFT_RAD_S)
         self._errors = [chance.gauss(0.0, 1.0) for _ in range(3)]
         """Of the length, the direction and the compass, in standard deviations."""
         self._course_rad = self._held_rad = self._aside_rad = self._steel_rad = 0.0
         """Where the person faces, and how the phone is turned against that. Neither is wrapped."""
-        self._zero_rad, self._is_regripped = chance.uniform(-math.pi, math.pi), False
+        self._zero_rad = chance.uniform(-math.pi, math.pi)
+        self._is_regripped = False
         self._last: tuple[Point, float] | None = None
         self._since = 0.0j
         """The person's displacement since their last step."""
-        self._walked_m, self._until_s = 0.0, math.inf
+        self._walked_m = 0.0
+        self._until_s = math.inf
         self._steps: list[Step] = []
         """Those that the phone has yet to confirm."""
 
     def read(self, position: Point, now_s: float) -> list[Strides]:
         """What the phone has found since the last call, given where the person truly is at a mission time."""
-        (before, before_s), self._last = self._last or (position, now_s), (position, now_s)
+        before, before_s = self._last or (position, now_s)
+        self._last = (position, now_s)
         if now_s > before_s:
             self._live(before, position, now_s - before_s, now_s)
-        since_s, self._until_s = min(self._until_s, now_s - CONFIRMS_S), now_s - CONFIRMS_S
+        since_s = min(self._until_s, now_s - CONFIRMS_S)
+        self._until_s = now_s - CONFIRMS_S
         confirmed = tuple(step for step in self._steps if step.time_s <= self._until_s)
         self._steps = self._steps[len(confirmed) :]
         return [Strides(since_s, self._until_s, confirmed)]
 
     def _live(self, before: Point, position: Point, passed_s: float, now_s: float) -> None:
-        chance, move = self._chance, complex(*self._space.project(position, before)) - complex(*before)
+        chance = self._chance
+        move = complex(*self._space.project(position, before)) - complex(*before)
         if chance.random() < passed_s / TURNED_S:
             self._held_rad += chance.choice((-1.0, 1.0)) * chance.uniform(*TURNED_RAD)
             self._is_regripped |= chance.random() < NOTICED_SHARE
@@ -122,7 +129,8 @@ class SimulatedPhone:
         pace = min(max(abs(move) / passed_s / USUAL_M_S, 0.25), 2.0)
         is_climbing = self._space.building is not None and bool(self._space.are_on_steps([position])[0])
         step_m = TREAD_M if is_climbing else self._step_m * pace**SHORTENS
-        self._since, self._walked_m = self._since + move, self._walked_m + abs(move)
+        self._since = self._since + move
+        self._walked_m = self._walked_m + abs(move)
         if move and self._walked_m >= step_m:
             self._walked_m -= step_m
             self._course_rad += math.remainder(cmath.phase(self._since) - self._course_rad, math.tau)
@@ -133,7 +141,8 @@ class SimulatedPhone:
                 self._count(now_s - min(self._walked_m / abs(move), 1.0) * passed_s, felt_m)
 
     def _wander(self, step_m: float) -> None:
-        chance, kept = self._chance, math.exp(-step_m / ALIKE_M)
+        chance = self._chance
+        kept = math.exp(-step_m / ALIKE_M)
         self._errors = [kept * one + chance.gauss(0.0, math.sqrt(1.0 - kept**2)) for one in self._errors]
         aside_rad = COURSE_RAD * math.copysign(abs(self._errors[1]) ** COURSE_TAIL, self._errors[1])
         self._aside_rad = aside_rad + (self._aside_rad - aside_rad) * math.exp(-step_m / SWINGS_M)
@@ -145,8 +154,11 @@ class SimulatedPhone:
         length, _, compass = self._errors
         points_rad = self._course_rad + self._held_rad + self._aside_rad + self._chance.gauss(0.0, WOBBLES_RAD)
         step = Step(
-            time_s, felt_m * math.exp(LENGTH_SHARE * length),
+            time_s,
+            felt_m * math.exp(LENGTH_SHARE * length),
             self._zero_rad + self._gain * points_rad + self._drift_rad_s * time_s,
-            points_rad - self._east_rad + COMPASS_RAD * compass + self._steel_rad, self._is_regripped,
-        )  # fmt: skip
-        self._steps, self._is_regripped = sorted([*self._steps, step]), False
+            points_rad - self._east_rad + COMPASS_RAD * compass + self._steel_rad,
+            self._is_regripped,
+        )
+        self._steps = sorted([*self._steps, step])
+        self._is_regripped = False

@@ -40,12 +40,17 @@ class ReplayedAgent:
     def __init__(
         self, person: PersonTraits, rates: Rates, replay: Replay, now_s: float = 0.0, heeding: Heeding | None = None
     ) -> None:
-        self._track, self._next = replay.track, -1
-        self._speed_m_s, self._announces = person.speed_m_s, person.announces
+        self._track = replay.track
+        self._next = -1
+        self._speed_m_s = person.speed_m_s
+        self._announces = person.announces
         self._patience_s = patience_s(rates.control_hz)
         self._report = SelfReport(rates, "tracked_agent", person.radius_m, now_s)
         self._arrives_s = -math.inf
-        self._heeding, self._pace, self._walked_s, self._late_s = heeding, 1.0, now_s, 0.0
+        self._heeding = heeding
+        self._pace = 1.0
+        self._walked_s = now_s
+        self._late_s = 0.0
         """The pace since the last step, the time of that step, and the time by which advice has put the track off."""
 
     @property
@@ -71,7 +76,9 @@ class ReplayedAgent:
         if self._next < 0:
             self._next = self._resume(position, now_s)
         self._late_s += (1.0 - self._pace) * (now_s - self._walked_s)
-        self._walked_s, effects, velocity = now_s, list[Effect](), (0.0, 0.0)
+        self._walked_s = now_s
+        effects = list[Effect]()
+        velocity = (0.0, 0.0)
         if self._heeding is not None:
             self._pace = self._heeding.pace
             effects += self._heeding.record(has_goal=self._next < len(track))

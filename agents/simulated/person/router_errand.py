@@ -19,7 +19,8 @@ from planning.world.router_spots import choose_spots
 from protocol.carrying.channels import TEXT
 from protocol.messages import Advice, Point
 
-STANDS_M, REACH_M = 0.45, 0.7
+STANDS_M = 0.45
+REACH_M = 0.7
 """The person heads for a position at the first distance from the spot, and reaches the spot from the second."""
 
 BENDS_S: Final = 2.0
@@ -45,7 +46,9 @@ class RouterErrand:
     next_s = math.inf
 
     def __init__(self, floor: Environment, shown: Callable[[], Advice | None], walker: TrackedAgent | None) -> None:
-        self._floor, self._shown, self._walker = floor, shown, walker
+        self._floor = floor
+        self._shown = shown
+        self._walker = walker
         self._router: str | None = None
         self._spot: Point = (0.0, 0.0)
         self._begins_s = self._ends_s = math.inf
@@ -60,7 +63,8 @@ class RouterErrand:
         if not self._trail or math.dist(self._trail[-1], event.position) > REACH_M:
             self._trail.append(event.position)
         if self._router is None and (shown := self._shown()) and shown.put_down not in (None, *self._down):
-            self._router, self._begins_s = shown.put_down, now_s + REACTS_S
+            self._router = shown.put_down
+            self._begins_s = now_s + REACTS_S
         if self._router is None or now_s < self._begins_s:
             return ()
         if self._ends_s == math.inf:
@@ -69,7 +73,9 @@ class RouterErrand:
             self._ends_s = min(self._ends_s, now_s + BENDS_S)
         if now_s < self._ends_s:
             return ()
-        router, self._router, self._ends_s = self._router, None, math.inf
+        router = self._router
+        self._router = None
+        self._ends_s = math.inf
         if self._walker is not None:
             self._walker.called_to = None
         self._down.add(router)
@@ -77,11 +83,13 @@ class RouterErrand:
 
     def _set_out(self, position: Point, now_s: float) -> None:
         if self._walker is None:
-            self._spot, self._ends_s = position, now_s
+            self._spot = position
+            self._ends_s = now_s
             return
         ahead = walk(np.array(self._walker.path_from(position) or [position]), AHEAD_M)
         (x, y), (u, v) = (
             one[0].tolist() for one in choose_spots(self._floor, np.array([position]), self._trail, ahead)
         )
-        self._spot, self._ends_s = (x, y), now_s + WALKS_S + BENDS_S
+        self._spot = (x, y)
+        self._ends_s = now_s + WALKS_S + BENDS_S
         self._walker.called_to = x + STANDS_M * u, y + STANDS_M * v

@@ -22,7 +22,8 @@ class StoreyWalk:
     """Slows a person on stairs, and lets them ride lifts."""
 
     def __init__(self, building: Building) -> None:
-        self._building, self._arrives_s = building, math.inf
+        self._building = building
+        self._arrives_s = math.inf
 
     def slow(self, leg: Leg, position: Point) -> Leg:
         """A leg from a position, metres, at the pace that the person has there."""

@@ -33,7 +33,9 @@ class Straying:
     """
 
     def __init__(self, shortest: Routes, free: Environment, strays_m: float, seed: int) -> None:
-        self._shortest, self._free, self._strays_m = shortest, free, strays_m
+        self._shortest = shortest
+        self._free = free
+        self._strays_m = strays_m
         self._chance = np.random.default_rng([seed, _STREAM])
 
     def path(self, p: Point, q: Point) -> Floats:

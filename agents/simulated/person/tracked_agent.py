@@ -90,12 +90,15 @@ class TrackedAgent:
         heeding: Heeding | None = None,
         name: str = AGENT,
     ) -> None:
-        self._name, self._tells_s = name, -math.inf
-        self._person, self._seed = person, seed
+        self._name = name
+        self._tells_s = -math.inf
+        self._person = person
+        self._seed = seed
         self._announces = person.announces
         self._report = SelfReport(rates, "tracked_agent", person.radius_m, now_s)
         self._free = free
-        self._routine, self._passing = routine, passing
+        self._routine = routine
+        self._passing = passing
         self._follower = self._follow(routes)
         behaviour = person.behaviour
         self._pause_s, self._idle_until_s = (
@@ -169,7 +172,10 @@ class TrackedAgent:
             self._ordered = entrance
         elif self._is_leaving:
             self._follower.stop()
-            self._mode, self._ordered, self._postponed, self._turned_from = "arrived", None, None, None
+            self._mode = "arrived"
+            self._ordered = None
+            self._postponed = None
+            self._turned_from = None
         self._is_leaving = is_leaving
 
     def path_from(self, position: Point) -> Sequence[Point]:
@@ -179,9 +185,11 @@ class TrackedAgent:
     def use_floor(self, free: Environment, routes: Routes, passing: Passing, position: Point, now_s: float) -> None:
         """Go on from a position on a floor that has changed. The other arguments are as for the class."""
         goal = self._follower.target
-        self._free, self._passing = free, passing
+        self._free = free
+        self._passing = passing
         self._follower = self._follow(routes)
-        self._aside, self._called = PathFollower(routes, self._person.speed_m_s, free.building), None
+        self._aside = PathFollower(routes, self._person.speed_m_s, free.building)
+        self._called = None
         self._trail = WayCome(routes, self._person.speed_m_s, free.building)
         if self._mode == "moving" and goal is not None:
             self._go(position, goal, now_s)
@@ -218,15 +226,18 @@ class TrackedAgent:
     def _live(self, now_s: float, position: Point) -> Sequence[Effect]:
         self._whims.note(position, now_s)
         self._decide(now_s, position)
-        waited, self._waits = self._waits, False
-        self._leg, rides_to = self._step(position, now_s), None
+        waited = self._waits
+        self._waits = False
+        self._leg = self._step(position, now_s)
+        rides_to = None
         if self._storeys is not None:
             follower = (
                 self._trail.back(position) if self._heeding and self._heeding.counsel == "back" else self._follower
             )
             self._leg, rides_to = self._storeys.slow(self._leg, position), self._storeys.ride(follower, position, now_s)
         if (pace := pace_at(self._person.manners.postures, self._person.speed_m_s, now_s)) < 1.0:
-            (x_m_s, y_m_s), lasts_s = self._leg.velocity, self._leg.lasts_s
+            x_m_s, y_m_s = self._leg.velocity
+            lasts_s = self._leg.lasts_s
             self._leg = Leg((pace * x_m_s, pace * y_m_s), lasts_s / pace) if pace else STANDING
         if self._announces and is_on_floor(self._person.manners.postures, now_s) and now_s >= self._tells_s:
             self._tells_s = now_s + AGAIN_S  # nobody ranges them, so only their device can tell
@@ -237,9 +248,11 @@ class TrackedAgent:
             if self._turned_from is None:
                 self._rest(position, now_s)
             else:
-                goal, self._turned_from = self._turned_from, None
+                goal = self._turned_from
+                self._turned_from = None
                 self._go(position, goal, now_s)
-        effects, self._logs = self._logs, []
+        effects = self._logs
+        self._logs = []
         effects.append(Drive(self._leg.velocity, min(self._leg.lasts_s, self._patience_s), rides_to=rides_to))
         intent = Intent(
             position=position,
@@ -254,7 +267,9 @@ class TrackedAgent:
 
     def _step(self, position: Point, now_s: float) -> Leg:
         """The next leg towards the goal, at the pace that is advised; or back the way that the person came."""
-        heeding, before, self._called = self._heeding, self._called, self.called_to
+        heeding = self._heeding
+        before = self._called
+        self._called = self.called_to
         if self._called is not None:
             if self._called != before:
                 self._aside.stop()
@@ -309,7 +324,10 @@ class TrackedAgent:
         their script.
         """
         if self._ordered is not None:
-            goal, self._ordered, self._postponed, self._errand = self._ordered, None, None, "ordered"
+            goal = self._ordered
+            self._ordered = None
+            self._postponed = None
+            self._errand = "ordered"
             self._turned_from = None
             self._set_out(position, goal, now_s)
         elif self._mode == "moving":
@@ -317,7 +335,8 @@ class TrackedAgent:
             if aside is not None:
                 if self._errand == "ordered":
                     self._postponed = self._turned_from or self._follower.target
-                self._errand, self._turned_from = "aside", None
+                self._errand = "aside"
+                self._turned_from = None
                 self._go(position, aside, now_s)
             elif self._turned_from is not None:
                 return
@@ -358,7 +377,8 @@ class TrackedAgent:
     def _rest(self, position: Point, now_s: float) -> None:
         if self._errand != "aside":
             self._record_goal(position, None)
-        self._mode, self._turned_from = "arrived", None
+        self._mode = "arrived"
+        self._turned_from = None
         self._idle_until_s = max(self._idle_until_s, now_s + self._pause_s)
         if self._errand == "own":
             self._routine.reached()

@@ -33,7 +33,8 @@ class WayCome:
 
     def __init__(self, routes: Routes, speed_m_s: float, building: Building | None = None) -> None:
         self._places: deque[Point] = deque(maxlen=STEPS)
-        self._routes, self._follower = routes, PathFollower(routes, speed_m_s, building)
+        self._routes = routes
+        self._follower = PathFollower(routes, speed_m_s, building)
         self._turned_at: Point = (math.inf, math.inf)
         """Where the person last began to go back."""
         self.entrance: Point | None = None
@@ -59,7 +60,9 @@ class WayCome:
         ahead = walk(np.array([position, *path]), STEP_M * np.arange(1.0, 8.0, 0.5))
         if behind is None or np.hypot(*(ahead - self._turned_at).T).min() < 0.5 * STEP_M:
             return False
-        (x, y), path_to, limit = ahead[2].tolist(), self._routes.path, self.left_limit
+        x, y = ahead[2].tolist()
+        path_to = self._routes.path
+        limit = self.left_limit
         try:  # by paths, because a room beside the corridor lies the same way as the corridor
             if limit is not None and math.dist(position, limit) >= STEP_M:
                 return length(path_to((x, y), limit)) > length(path_to(position, limit))

@@ -27,10 +27,12 @@ class Whims:
     """
 
     def __init__(self, manners: Manners, seed: int) -> None:
-        self._manners, self._chance = manners, np.random.default_rng([seed, _STREAM])
+        self._manners = manners
+        self._chance = np.random.default_rng([seed, _STREAM])
         self._come: deque[tuple[float, Point]] = deque(maxlen=math.ceil(manners.turn_back_m / STEP_M) + 1)
         """The last positions, oldest first, each with the distance walked until there."""
-        self._walked_m, self._stands_until_s = 0.0, -math.inf
+        self._walked_m = 0.0
+        self._stands_until_s = -math.inf
         self._stops_at_m = self._draw_m(manners.stops_every_m)
         self._turns_at_m = manners.turn_back_m + self._draw_m(manners.turns_every_m)
 

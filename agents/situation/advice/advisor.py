@@ -138,13 +138,26 @@ class Advisor:
         carried: CarriedRouters | None = None,
         is_leaving: Callable[[], bool] = lambda: False,
     ) -> None:
-        self._carried, self._is_leaving = carried or CarriedRouters(team), is_leaving
-        self._inform, self._direction, self._margins = inform, direction, margins
-        self._team, self._person, self._radio, self._job = team, person, radio, f"{ADVISING} {person.name}"
-        self._tables, self._links, self._allegiance, self._orders = tables, tables().nominal_links, allegiance, orders
-        self._reports, self._tracker, self._body = reports, tracker, body
-        self._holds, self._is_inside = holds, is_inside
-        self._looking, self._given = Rhythm(LOOK_S, 0.0), GivenAdvice()
+        self._carried = carried or CarriedRouters(team)
+        self._is_leaving = is_leaving
+        self._inform = inform
+        self._direction = direction
+        self._margins = margins
+        self._team = team
+        self._person = person
+        self._radio = radio
+        self._job = f"{ADVISING} {person.name}"
+        self._tables = tables
+        self._links = tables().nominal_links
+        self._allegiance = allegiance
+        self._orders = orders
+        self._reports = reports
+        self._tracker = tracker
+        self._body = body
+        self._holds = holds
+        self._is_inside = is_inside
+        self._looking = Rhythm(LOOK_S, 0.0)
+        self._given = GivenAdvice()
         self._last: AdviceSnapshot | None = None
         self._advice: Advice | None = None
         self._seen: deque[tuple[float, Mapping[str, State]]] = deque()
@@ -158,7 +171,8 @@ class Advisor:
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Have the advice chosen when that is due, and give it when that is done."""
         if isinstance(event, JobDone) and event.job == self._job:
-            self._is_busy, self._advice = False, None if event.failure else event.result
+            self._is_busy = False
+            self._advice = None if event.failure else event.result
             return () if self._advice is None else self._say(self._advice, now_s)
         directs = (self._direction or self._allegiance).term is not None
         is_due = directs and isinstance(event, Woken) and self._looking.due(now_s)
@@ -166,62 +180,88 @@ class Advisor:
             return ()
         breaks = self._tables().breaks[self._person.name]
         last = self._last or AdviceSnapshot(now_s=now_s, breaks=breaks, late_s=now_s, hopeful_s=now_s)
-        now, was_calm = self._look(last, now_s), self._is_calm
+        now = self._look(last, now_s)
+        was_calm = self._is_calm
         stands = math.hypot(*now.velocity) < CRAWLS * self._person.speed_m_s and now_s > now.moved_s + IDLE_S
         is_well = not (now.is_cut_off or now.cornered) and (now.margin_db is None or now.margin_db >= AMPLE_DB)
         self._is_calm = stands and is_well and self._advice is not None and self._advice.what == "go"
         if was_calm and self._is_calm and now_s < last.now_s + CALM_S - 0.5 * LOOK_S:
             return ()
-        self._last, self._is_busy = now, True
+        self._last = now
+        self._is_busy = True
         return (Compute(self._job, choose_advice, (now,)),)
 
     def _look(self, last: AdviceSnapshot, now_s: float) -> AdviceSnapshot:
-        name, base, plan = self._person.name, self._team.base, self._orders.latest
-        directed, person = self._direction.last if self._direction else None, self._tracker.latest(now_s)
+        name = self._person.name
+        base = self._team.base
+        plan = self._orders.latest
+        directed = self._direction.last if self._direction else None
+        person = self._tracker.latest(now_s)
         tasks = {one.robot: one for one in directed.tasks} if directed else {}
         gap = directed.gap if directed and directed.gap and name in directed.gap.agents else None
         states = {robot: state for robot in self._team.robots if (state := self._state_of(robot))}
         late = {robot: goal for robot, one in states.items() if (goal := _find_unreached(one, tasks.get(robot)))}
         modes = {rebuild(one, now_s).mode for one in tasks.values()}
-        drives, margin_db = self._note_robots(states, now_s), self._measure_link(modes)
+        drives = self._note_robots(states, now_s)
+        margin_db = self._measure_link(modes)
         members = [MemberCourse((self._team.base_position,)), *self._courses(is_measured=margin_db is not None)]
-        velocity, warning = self._measure_velocity(person), last.warning if now_s < self._warned_s + SETTLED_S else ""
+        velocity = self._measure_velocity(person)
+        warning = last.warning if now_s < self._warned_s + SETTLED_S else ""
         pace = math.hypot(*velocity) / self._person.speed_m_s
         request = self._request(person, pace, members, now_s) if person else None
-        building, robots = self._links.sight.building, [one.position for one in states.values()]
+        building = self._links.sight.building
+        robots = [one.position for one in states.values()]
         if request and building and (text := warn_of_robot(building, request.position, velocity, robots)):
-            warning, self._warned_s = text, now_s  # it stays for a while, as the track's velocity wavers
+            warning = text
+            self._warned_s = now_s  # it stays for a while, as the track's velocity wavers
         cornered = (one.position for one in states.values() if one.driving and one.driving.cornered_by == name)
         stops = ("hold",) if gap else ("hold", "meet")
         is_free = self._advice and PACES[self._advice.what] and self._advice.source != headway.__name__
         is_slowed = self._advice and self._advice.what == "slow" and self._advice.source != steadiness.__name__
         return AdviceSnapshot(
-            now_s=now_s, breaks=self._tables().breaks[name], request=request, velocity=velocity, gap=gap,
-            in_contact=self._holds() is not False, margin_db=margin_db, failure=self._margins().failures.get(name),
+            now_s=now_s,
+            breaks=self._tables().breaks[name],
+            request=request,
+            velocity=velocity,
+            gap=gap,
+            in_contact=self._holds() is not False,
+            margin_db=margin_db,
+            failure=self._margins().failures.get(name),
             is_cut_off=gap is not None or (self._allegiance.name != base and self._reports.state(base) is None),
             is_held=any(one.robot is None and one.what in stops for one in self._orders.instructions),
             branch=branch.state if plan and (branch := plan.branch(name)) else "kept",
             spares=_count_spares(plan.for_person(name)) if plan else len(self._team.robots),
             is_followed=bool(modes & {Mode.ESCORTING, Mode.DEPLOYED}) and not self._team.is_outpaced,
-            late=[*late], goals=[late.get(robot, one.position) for robot, one in states.items()],
-            cornered=next(cornered, None), climb_m_s=self._team.envelope.climb_m_s, warning=warning,
-            drives=drives, before=self._advice, has_robots=bool(self._team.robots), called=self._person.called,
+            late=[*late],
+            goals=[late.get(robot, one.position) for robot, one in states.items()],
+            cornered=next(cornered, None),
+            climb_m_s=self._team.envelope.climb_m_s,
+            warning=warning,
+            drives=drives,
+            before=self._advice,
+            has_robots=bool(self._team.robots),
+            called=self._person.called,
             changed_s=last.now_s if self._given.since_s >= last.now_s else last.changed_s,
-            slowed_s=last.now_s if is_slowed else last.slowed_s, is_restless=self._given.is_restless(now_s),
-            freed_s=last.now_s if is_free else last.freed_s, released_s=self._given.released_s,
-            by_radio=self._radio.links_by_radio, is_leaving=self._is_leaving(),
+            slowed_s=last.now_s if is_slowed else last.slowed_s,
+            is_restless=self._given.is_restless(now_s),
+            freed_s=last.now_s if is_free else last.freed_s,
+            released_s=self._given.released_s,
+            by_radio=self._radio.links_by_radio,
+            is_leaving=self._is_leaving(),
             risked_s=last.now_s if self._advice and self._advice.reason.endswith(STRANDED) else last.risked_s,
             promised_s=last.now_s if self._advice and self._advice.for_s is not None else last.promised_s,
             moved_s=now_s if any(one.speed_m_s for one in members) else last.moved_s,
-            drove_s=now_s if drives else last.drove_s, late_s=now_s if late else last.late_s,
+            drove_s=now_s if drives else last.drove_s,
+            late_s=now_s if late else last.late_s,
             router=self._carried.next_of(name) if now_s >= PROVEN_S else None,
             put_down_s=self._carried.last_down_s(name),
             unasked_s=last.unasked_s if self._advice and self._advice.put_down else now_s,
             hopeful_s=last.hopeful_s if gap and gap.closes_in_s is None else now_s,
-        )  # fmt: skip
+        )
 
     def _measure_link(self, modes: set[Mode]) -> float | None:
-        margins, name = self._margins(), self._person.name
+        margins = self._margins()
+        name = self._person.name
         if self._radio.links_by_radio:  # a silence without a record is not the fault of the person's link
             return None if (db := margins.joining_db(name)) == -math.inf and name not in margins.failures else db
         if modes & {Mode.AT_POST, Mode.HELD, Mode.RETURNING} and self._holds() is not None:
@@ -233,12 +273,14 @@ class Advisor:
         self._seen.append((now_s, states))
         while self._seen[0][0] < now_s - DRIVES_S:
             self._seen.popleft()
-        before, apart_m = self._seen[0][1], self._links.sight.space.distance_m
+        before = self._seen[0][1]
+        apart_m = self._links.sight.space.distance_m
         return any(apart_m(one.position, before.get(name, one).position) >= DRIVES_M for name, one in states.items())
 
     def _courses(self, *, is_measured: bool) -> Iterable[MemberCourse]:
         """How the robots move: as they intend to. In stages they stop and go, so their mean speed of late counts."""
-        (before_s, before), (now_s, states) = [*self._seen][-3:][0], self._seen[-1]
+        before_s, before = [*self._seen][-3:][0]
+        now_s, states = self._seen[-1]
         for name, state in states.items():
             path, speed_m_s = MemberCourse(state.path, math.hypot(*state.velocity))
             if state.driving is not None:
@@ -247,7 +289,9 @@ class Advisor:
                 speed_m_s = math.dist(state.position, before[name].position) / (now_s - before_s)
             drives = len(path) > 1 and speed_m_s > CRAWLS * self._team.envelope.speed_m_s
             if not drives and is_measured and _sets_off(state):
-                path, speed_m_s, drives = state.path, CRAWLS * self._team.envelope.speed_m_s, True
+                path = state.path
+                speed_m_s = CRAWLS * self._team.envelope.speed_m_s
+                drives = True
             yield MemberCourse(path, speed_m_s) if drives else MemberCourse((state.position,))
 
     def _state_of(self, robot: str) -> State | None:
@@ -265,7 +309,10 @@ class Advisor:
         return x, y
 
     def _request(self, person: Target, pace: float, members: list[MemberCourse], now_s: float) -> AdviceRequest:
-        given, speed_m_s, track, walked_m = self._given, self._person.speed_m_s, person.track, 0.0
+        given = self._given
+        speed_m_s = self._person.speed_m_s
+        track = person.track
+        walked_m = 0.0
         lately = given.mean_pace(now_s - SETTLED_S, now_s)
         if track is not None and now_s > track.time_s + 0.01:
             advised = given.mean_pace(track.time_s - REACTS_S, now_s - REACTS_S)
@@ -276,19 +323,26 @@ class Advisor:
         if self._is_leaving():
             person = replace(person, leaves_at=self._person.start)
         ignores = pace >= STRIDES and lately <= PACES["slow"] and now_s > given.since_s + SETTLED_S
-        links, routers = self._tables().nominal_links, tuple(self._radio.known_routers(self._orders.latest).items())
+        links = self._tables().nominal_links
+        routers = tuple(self._radio.known_routers(self._orders.latest).items())
         if self._links.sight is not links.sight or self._links.routers != routers:  # else its tables are kept
             self._links = links if routers == links.routers else replace(links, routers=routers)
         return AdviceRequest(
-            person=person, walked_m=walked_m, pace=1.0 if ignores else given.mean_pace(now_s - REACTS_S, now_s),
-            reacts_s=REACTS_S + LAG_S, robot_speed_m_s=self._team.envelope.speed_m_s, members=members,
-            links=self._inform(self._links), margins=self._margins(),
-        )  # fmt: skip
+            person=person,
+            walked_m=walked_m,
+            pace=1.0 if ignores else given.mean_pace(now_s - REACTS_S, now_s),
+            reacts_s=REACTS_S + LAG_S,
+            robot_speed_m_s=self._team.envelope.speed_m_s,
+            members=members,
+            links=self._inform(self._links),
+            margins=self._margins(),
+        )
 
     def _say(self, advice: Advice, now_s: float) -> Iterable[Effect]:
         """Give an advice in this peer's name, unless its term has ended."""
         self._given.give("wait" if advice.source == "door" else advice.what, now_s)
-        term, followed = self._allegiance.term, self._allegiance.followed
+        term = self._allegiance.term
+        followed = self._allegiance.followed
         if self._direction is not None and self._direction.acts:
             advice = structs.replace(advice, epoch=1 if followed is None else followed.epoch, is_acting=True)
         elif term is not None and self._allegiance.leads(now_s):

@@ -49,14 +49,16 @@ FRONTIER_M: Final = 1.5
 DOOR_M: Final = 0.6
 """A path that comes so near to the middle of a door leads through it."""
 
-AROUND_M, MOVED_M = 6.0, 1.0
+AROUND_M = 6.0
+MOVED_M = 1.0
 """A break lies within the first distance of where the person was thought to be. A shorter move than the second gains
 nothing there, whatever the model says."""
 
 PASSED_M: Final = 2.0
 """A robot may help on its way to a goal, so its path is judged at this spacing."""
 
-OPEN_M, OPEN_DB = 2.5, 28.0
+OPEN_M = 2.5
+OPEN_DB = 28.0
 """A break is in the open if this margin is expected everywhere within this distance."""
 
 
@@ -110,7 +112,8 @@ class AdviceRequest:
     @cached_property
     def is_stepped(self) -> bool:
         """Whether steps tell the person's position and heading well enough to foresee a corner."""
-        guess, track = self.person.best_guess, self.person.track
+        guess = self.person.best_guess
+        track = self.person.track
         return track is not None and track.is_stepped and guess is not None and guess[1] <= STEPPED_M
 
     @property
@@ -133,14 +136,17 @@ class BreaksAhead:
     """
 
     def __init__(self, roadmap: Roadmap, person: Person) -> None:
-        self._roadmap, self._person = roadmap, person
+        self._roadmap = roadmap
+        self._person = person
 
     def expect_s(self, request: AdviceRequest, strides: Sequence[Stride], head_start_s: float = 0.0) -> list[float]:
         """The expected seconds without contact for each stride, if the robots drive for some time before.
 
         Complexity: O(t k (k + s p)) lines of sight, for t moments, k members, s strides and p paths.
         """
-        speed_m_s, links, reacts_s = self._person.speed_m_s, request.links, request.reacts_s
+        speed_m_s = self._person.speed_m_s
+        links = request.links
+        reacts_s = request.reacts_s
         before_s = request.pace * np.minimum(MOMENTS_S, reacts_s)
         after_s = np.array([one.pace * np.clip(MOMENTS_S - reacts_s, 0.0, one.for_s) for one in strides])
         steps = np.rint((request.walked_m + speed_m_s * (before_s + after_s)) / STEP_M).astype(np.int64)
@@ -169,7 +175,8 @@ class BreaksAhead:
         """
         if request is None or failure.place is None:
             return 0.0, 0.0, True
-        members, around = [one.path[0] for one in request.members], self.spots_near(failure.place, AROUND_M)
+        members = [one.path[0] for one in request.members]
+        around = self.spots_near(failure.place, AROUND_M)
         routers = request.links.working_routers.values()
         paths = (np.array(one.path) for one in request.members if one.speed_m_s)
         passed = [(x, y) for path in paths for x, y in walk(path, np.arange(0.0, length(path), PASSED_M)).tolist()]
@@ -177,8 +184,11 @@ class BreaksAhead:
         def best_db(radios: Sequence[Point], spots: Floats = around) -> Floats:
             return np.asarray(request.belief.predict_db(np.array([*radios, *routers])[:, None], spots).max(axis=0))
 
-        then_db, now_db, soon_db = best_db(failure.radios), best_db(members), best_db([*members, *passed, *goals])
-        is_weak, has_moved = then_db <= np.quantile(then_db, 0.3), cdist(members, failure.radios).min(axis=1) >= MOVED_M
+        then_db = best_db(failure.radios)
+        now_db = best_db(members)
+        soon_db = best_db([*members, *passed, *goals])
+        is_weak = then_db <= np.quantile(then_db, 0.3)
+        has_moved = cdist(members, failure.radios).min(axis=1) >= MOVED_M
         gained_db = float((now_db - then_db)[is_weak].mean()) if has_moved.any() else 0.0
         if gained_db >= AMPLE_DB:  # a smaller gain may not make up for the error of the model, which has failed here
             soon_db = np.minimum(soon_db, np.maximum(now_db, AMPLE_DB))

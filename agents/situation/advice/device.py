@@ -22,7 +22,8 @@ from protocol.messages import Advice, Heartbeat, Point, State
 SILENT_S: Final = 0.7
 """A device that has heard nobody for so long is out of contact. Peers speak at least twice a second."""
 
-FOUND_S, ESCORTED_S = 1.3, 3.5
+FOUND_S = 1.3
+ESCORTED_S = 3.5
 """The device tells the person to wait for this time before it sends them back, and for the second if they have just had
 an escort. That robot comes round the corner meanwhile, and does not expect to meet them there."""
 
@@ -88,13 +89,16 @@ class Device:
         carried: Callable[[], Collection[str]] = tuple,
         is_leaving: Callable[[], bool] = lambda: False,
     ) -> None:
-        self._carried, self._is_leaving = carried, is_leaving
+        self._carried = carried
+        self._is_leaving = is_leaving
         self.advice = _UNLED
         """What the person should do now."""
         self._silent_s = max(SILENT_S, 1.4 / max(rates.control_hz, rates.heartbeat_hz))
         self._found_s = 0.0 if by_radio or team.is_outpaced else FOUND_S
-        self._escorted_s, self._linked_s = -math.inf, now_s
-        self._by_radio, self._is_failing = by_radio, False
+        self._escorted_s = -math.inf
+        self._linked_s = now_s
+        self._by_radio = by_radio
+        self._is_failing = False
         """Whether links are by radio, and whether the best one that this device measures loses most of its frames."""
         self._resumes_s = -math.inf
         """Until when the person goes back, although a link has returned."""
@@ -102,12 +106,16 @@ class Device:
         """Whether the person has been sent towards the entrance. A link that flickers must not turn them round."""
         self._beats = not (person.simulated or person.is_robot)
         """Whether it shows that this peer is alive. An agent that reports its body does so itself."""
-        self._name, self._voters = person.name, frozenset(team.voters.voters)
-        self._base, self._base_s = team.base, now_s
+        self._name = person.name
+        self._voters = frozenset(team.voters.voters)
+        self._base = team.base
+        self._base_s = now_s
         """The base station, and when it was last heard."""
         self._given: Advice | None = None
         self._advisor = ""
-        self._void_s, self._heard_s, self._tells_s = now_s, now_s, now_s
+        self._void_s = now_s
+        self._heard_s = now_s
+        self._tells_s = now_s
         self.next_s = now_s
         """When the advice is repeated, or runs out."""
 
@@ -127,7 +135,8 @@ class Device:
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Note who is heard; say the advice when it changes, and repeat it."""
         if isinstance(event, Heard) and event.envelope.sender in self._voters:
-            self._heard_s, body = now_s, event.envelope.body
+            self._heard_s = now_s
+            body = event.envelope.body
             if event.envelope.sender == self._base:
                 self._base_s = now_s
             if isinstance(body, State) and body.driving is not None and body.driving.escorts == self._name:
@@ -137,11 +146,14 @@ class Device:
                 and body.agent == self._name
                 and self._counts(event.envelope.sender, body, now_s)
             ):
-                self._given, self._void_s, self._advisor = body, now_s + body.valid_for_s, event.envelope.sender
+                self._given = body
+                self._void_s = now_s + body.valid_for_s
+                self._advisor = event.envelope.sender
         elif isinstance(event, Woken) and self._by_radio and event.delivery is not None:
             shares = (share for peer, share in event.delivery.items() if peer not in self._carried())
             self._is_failing = max(shares, default=1.0) < LIVE_SHARE
-        before, silent_s = self.advice, self._heard_s + self._silent_s
+        before = self.advice
+        silent_s = self._heard_s + self._silent_s
         found_s = ESCORTED_S if self._found_s and self._heard_s < self._escorted_s + FOUND_S else self._found_s
         is_alone = now_s >= silent_s + found_s or self._is_failing
         self._linked_s = self._linked_s if is_alone and self._by_radio else now_s
@@ -154,10 +166,12 @@ class Device:
         elif now_s < self._resumes_s and before.what == "back":
             ends_s = self._resumes_s
         elif now_s >= silent_s:
-            self.advice, ends_s = _SILENT, silent_s + found_s
+            self.advice = _SILENT
+            ends_s = silent_s + found_s
         elif self._given is None or now_s >= self._void_s:
             no_base, unled = (_LONG_NO_BASE, _LONG_UNLED) if now_s > self._void_s + WAITS_S else (_NO_BASE, _UNLED)
-            self.advice, ends_s = no_base if now_s > self._base_s + 2.0 * self._silent_s else unled, silent_s
+            self.advice = no_base if now_s > self._base_s + 2.0 * self._silent_s else unled
+            ends_s = silent_s
         else:
             self.advice, ends_s = self._given, min(silent_s, self._void_s)
         if self._is_leaving() and not words.PACES[self.advice.what] and self.advice.source != "door":

@@ -32,7 +32,8 @@ class GivenAdvice:
         if counsel != self.counsel:
             if PACES[counsel] and not PACES[self.counsel]:
                 self.released_s = now_s
-            self.counsel, self.since_s = counsel, now_s
+            self.counsel = counsel
+            self.since_s = now_s
             self._changes.append((now_s, PACES[counsel]))
 
     def is_restless(self, now_s: float) -> bool:
@@ -41,8 +42,10 @@ class GivenAdvice:
 
     def mean_pace(self, from_s: float, until_s: float) -> float:
         """The mean share of their speed that was advised during an interval, which is not empty."""
-        walked_s, end_s = 0.0, until_s
+        walked_s = 0.0
+        end_s = until_s
         for given_s, pace in reversed(self._changes):
             begin_s = min(max(given_s, from_s), end_s)
-            walked_s, end_s = walked_s + pace * (end_s - begin_s), begin_s
+            walked_s = walked_s + pace * (end_s - begin_s)
+            end_s = begin_s
         return walked_s / (until_s - from_s)

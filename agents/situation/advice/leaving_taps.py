@@ -52,7 +52,8 @@ class LeavingTaps:
         taps = (says_leaving(one.text) for one in reversed(self._texts()) if one.state != "received")
         last = next((one for one in taps if one is not None), None)
         if last is not None and (last != self.is_leaving or self.next_s == math.inf):
-            self.is_leaving, self.next_s = last, now_s
+            self.is_leaving = last
+            self.next_s = now_s
         if now_s < self.next_s:
             return ()
         self.next_s = now_s + REPEAT_S

@@ -61,7 +61,8 @@ class ChosenPace(NamedTuple):
 
 def choose_pace(breaks: BreaksAhead, request: AdviceRequest, before: Counsel, lost_at: Point | None) -> ChosenPace:
     """The advice for a person who is in contact, given the one that stands, and where the person has just been lost."""
-    position, robots = request.position, [one.path[0] for one in request.members[1:]]
+    position = request.position
+    robots = [one.path[0] for one in request.members[1:]]
     distance_m = request.links.sight.space.distance_m
     is_followed = any(
         distance_m(robot, position) <= NEAR_M and request.links.direct(robot, position) for robot in robots

@@ -63,7 +63,8 @@ JOINS_S: Final = 4.0
 
 def ask_for_router(now: AdviceSnapshot) -> str:
     """Why the person should put a router down now, in words for the operator; empty if they should not."""
-    margin_db, request = math.inf if now.margin_db is None else now.margin_db, now.request
+    margin_db = math.inf if now.margin_db is None else now.margin_db
+    request = now.request
     if now.router is None or now.now_s < now.put_down_s + JOINS_S or now.is_cut_off:
         return ""
     if not now.in_contact or margin_db < FAILING_DB:  # the router would be cut off too
@@ -91,7 +92,8 @@ def _best_db(request: AdviceRequest, positions: Floats, after_s: float) -> Float
 
 
 def _will_robots_help(request: AdviceRequest) -> bool:
-    here, apart_m = np.array([request.position]), request.links.sight.space.distance_m
+    here = np.array([request.position])
+    apart_m = request.links.sight.space.distance_m
     reach_m = WAITS_S * request.robot_speed_m_s
     if any(one.speed_m_s and apart_m(one.path[0], request.position) < reach_m for one in request.members):
         return True
@@ -100,7 +102,8 @@ def _will_robots_help(request: AdviceRequest) -> bool:
 
 def _is_best_spot(now: AdviceSnapshot, request: AdviceRequest) -> bool:
     """Whether the link will probably end ahead, and no later spot on the likeliest such paths is better."""
-    speed_m_s, track = math.hypot(*now.velocity), request.person.track
+    speed_m_s = math.hypot(*now.velocity)
+    track = request.person.track
     if track is not None and track.is_stepped and math.hypot(*track.velocities.mean(axis=0)) < WALKS_M_S:
         return False
     paths, chances = now.breaks.forecast_paths(

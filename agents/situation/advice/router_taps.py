@@ -31,7 +31,8 @@ class RouterTaps:
     next_s = math.inf
 
     def __init__(self, person: str, carried: CarriedRouters, texts: Callable[[], Sequence[PastText]]) -> None:
-        self._carried, self._texts = carried, texts
+        self._carried = carried
+        self._texts = texts
         self._routers = {confirmation_of(name): name for name, by in carried.carriers.items() if by == person}
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - each text has its own time

@@ -61,7 +61,8 @@ PROMISED_DB: Final = 2.0
 PASSES_S: Final = 3.0
 """A failure that no place explains is over when the link has been ample for this time."""
 
-STRANDED_S, TRIES_S = 15.0, 6.0
+STRANDED_S = 15.0
+TRIES_S = 6.0
 """A person who still stands at the limit after ``STRANDED_S`` may have no other way. If their link has failed there
 only briefly, they may try that place again, and have ``TRIES_S`` to reach it."""
 
@@ -80,7 +81,8 @@ def gap(now: AdviceSnapshot) -> Iterator[Advice]:
     """A person waits while a gap is closed. Otherwise they walk towards it, so that fewer robots suffice."""
     if (found := now.gap) is None:
         return
-    text, for_s = advise_at_gap(found), found.closes_in_s if found.closers and not found.is_assumed else None
+    text = advise_at_gap(found)
+    for_s = found.closes_in_s if found.closers and not found.is_assumed else None
     request = now.request
     if now.is_held:
         yield await_robots(now, name_gap(found))
@@ -162,7 +164,9 @@ def stairs(now: AdviceSnapshot) -> Iterator[Advice]:
         yield make_advice("slow", "a robot is on the stairs")
     if not (request := now.request) or not (building := request.links.sight.building) or now.climb_m_s is None:
         return
-    links, position, robots = request.links, request.position, [one.path[0] for one in request.members[1:]]
+    links = request.links
+    position = request.position
+    robots = [one.path[0] for one in request.members[1:]]
     comes = now.now_s <= now.moved_s + UNEXPLAINED_S or links.sight.space.is_on_stairs(position)
     climb_m_s = now.climb_m_s if now.drives else None
     found = advise_at_stairs(building, position, now.velocity, robots, climb_m_s, links.direct)

@@ -63,7 +63,8 @@ def advise_at_stairs(
     layer = building.layer_of(person)
     near = [one for one in building.gates_of[layer] if layer == one.flight or _is_near(one, person, LANDING_M)]
     for gate in near:
-        flight, (other,) = building.flight_of(gate.flight), {*building.gates_of[gate.flight]} - {gate}
+        flight = building.flight_of(gate.flight)
+        (other,) = {*building.gates_of[gate.flight]} - {gate}
         assert flight is not None
         if layer == gate.flight and velocity[0] * gate.inward[0] + velocity[1] * gate.inward[1] > HEADS_M_S:
             continue  # the person is going the other way
@@ -72,7 +73,8 @@ def advise_at_stairs(
             any(_is_near(gate, one, 2.0 * LANDING_M) for one in robots) or min(climbing, default=9.0) < HAS_COME_M
         )
         if not has_come and (climbing or any(_is_near(other, one, 2.0 * LANDING_M) for one in robots)):
-            end, place = "bottom" if gate.storey == flight.foot else "top", gate.at(gate.storey, -WAITS_M)
+            end = "bottom" if gate.storey == flight.foot else "top"
+            place = gate.at(gate.storey, -WAITS_M)
             if not any(are_linked(one, place) for one in (other.at(other.storey, -WAITS_M), *robots)):
                 continue
             if climb_m_s is None:

@@ -19,10 +19,13 @@ _STEPS_M: Final = np.outer((1.5, 0.75), np.exp(2.0j * np.pi * np.arange(16) / 16
 BEYOND: Final = 1.3
 """The floor has to be free for so many times the length of a step, which leaves room for the body."""
 
-COMES_M, IN_THE_WAY_M = 4.0, 1.3
+COMES_M = 4.0
+IN_THE_WAY_M = 1.3
 """A person is in a robot's way if so many metres of its path lead so near to them."""
 
-ASIDE_M, CLEAR_M, COVERED = 4.0, 1.8, 0.8
+ASIDE_M = 4.0
+CLEAR_M = 1.8
+COVERED = 0.8
 """A person steps aside by at most ``ASIDE_M``, to a spot that is at least ``CLEAR_M`` from the robot's path, and that
 the radios cover with at least the chance ``COVERED``."""
 
@@ -32,7 +35,8 @@ def find_step_back(floor: Environment, person: Point, robot: Point) -> tuple[Poi
 
     The way that they came may lead through that door.
     """
-    start, steps = pulled_inside(floor, np.array([person]))[0], np.column_stack([_STEPS_M.real, _STEPS_M.imag])
+    start = pulled_inside(floor, np.array([person]))[0]
+    steps = np.column_stack([_STEPS_M.real, _STEPS_M.imag])
     ends = start + steps[np.asarray(floor.line_of_sight(start, start + BEYOND * steps))]
     if not len(ends):
         return ()
@@ -58,7 +62,8 @@ def find_step_aside(breaks: BreaksAhead, request: AdviceRequest, paths: Sequence
 
     A spot behind a robot does not count, because a corridor may leave the person no room to get there.
     """
-    position, radios = request.position, np.array([one.path[0] for one in request.members])
+    position = request.position
+    radios = np.array([one.path[0] for one in request.members])
     spots = breaks.spots_near(position, ASIDE_M)
     for path in paths:
         spots = spots[(distances(path, spots) >= CLEAR_M) & (distances(path[:1], spots) > distances([position], spots))]

@@ -28,7 +28,8 @@ CRAWLS: Final = 0.15
 WALKS_M_S: Final = 0.5
 """A person who is told to wait or turn back, and is so fast, has turned back."""
 
-SETTLED_S, OVERDUE_S = 4.0, 10.0
+SETTLED_S = 4.0
+OVERDUE_S = 10.0
 """Robots have done all they can when none has been late or got on for the first time. After the second, a person need
 not wait for robots that gain nothing."""
 

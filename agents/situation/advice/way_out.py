@@ -35,7 +35,8 @@ def leaving(now: AdviceSnapshot, found: Sequence[Advice]) -> Iterator[Advice]:
     """A person who has said that they are leaving never waits or goes back. They slow down if that keeps contact."""
     if not now.is_leaving:
         return
-    reason, way = f"{now.called} is leaving", now.breaks.way_out(now.request.position) if now.request else ()
+    reason = f"{now.called} is leaving"
+    way = now.breaks.way_out(now.request.position) if now.request else ()
     if now.is_cut_off or not now.in_contact:
         yield make_advice("go", reason, words.LEAVE_ALONE, way=way)
     elif any(one.what != "go" and one.source not in ("crew", "failed_link") for one in found):
@@ -52,7 +53,8 @@ def way_out(now: AdviceSnapshot, found: Sequence[Advice]) -> Iterator[Advice]:
     if (request := now.request) is None or (before := now.before) is None or now.called != PERSON:
         return
     if before.source == way_out.__name__:
-        way, guess = now.breaks.way_out(request.position), request.person.best_guess
+        way = now.breaks.way_out(request.position)
+        guess = request.person.best_guess
         grown_m = _length_m(way) - _length_m(before.way)
         has_turned = now.in_contact and guess is not None and grown_m > TURNED_M + guess[1]
         if has_turned or (now.failure is None and all(one.what == "go" for one in found)):

@@ -69,10 +69,15 @@ class Bidder(Proposer):
             removed, added = (None if edge is None else (names[edge[0]], names[edge[1]]) for edge in exchange)
             offers.append(
                 Offer(
-                    aim=number, whole=whole, total_cost_m=proposal.total_cost_m or 0.0, cost=proposal.cost,
-                    relays=proposal.relays, removed=removed, added=added,
+                    aim=number,
+                    whole=whole,
+                    total_cost_m=proposal.total_cost_m or 0.0,
+                    cost=proposal.cost,
+                    relays=proposal.relays,
+                    removed=removed,
+                    added=added,
                 )
-            )  # fmt: skip
+            )
         return tuple(offers)
 
     def award(self, bids: Bids, robots: Collection[str]) -> list[Proposal]:

@@ -66,4 +66,6 @@ class SpareConstants:
     """… by so many square metres of the sum of squared ways. Chosen."""
 
 
-ROLLOUT, RANGING, SPARES = RolloutConstants(), RangingConstants(), SpareConstants()
+ROLLOUT = RolloutConstants()
+RANGING = RangingConstants()
+SPARES = SpareConstants()

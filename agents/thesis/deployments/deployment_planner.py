@@ -130,14 +130,19 @@ class DeploymentPlanner:
     ) -> None:
         if not environment.contains([base])[0]:
             raise NoChain(f"{describe_place(base)} is outside the map")
-        self._environment, self._base, self._margin_m = environment, base, margin_m
-        self._base_name, self._agent_name = base_name, agent_name
-        self._robot_speed_m_s, self._agent_speed_m_s = robot_speed_m_s, agent_speed_m_s
+        self._environment = environment
+        self._base = base
+        self._margin_m = margin_m
+        self._base_name = base_name
+        self._agent_name = agent_name
+        self._robot_speed_m_s = robot_speed_m_s
+        self._agent_speed_m_s = agent_speed_m_s
         compiled = CompiledMap(environment, decomposition, robot_radius_m, containing=base, lanes=lanes)
         if placements == "cells":
             _check_number(compiled)
         self.graph = compiled.point_placements(spacing_m) if placements == "points" else compiled.cell_placements
-        self._radio, self._redundancy = radio, redundancy
+        self._radio = radio
+        self._redundancy = redundancy
         if radio is not None:
             self.graph = weighed_by_radio(self.graph, radio)
         self.links = LinkModel(environment, max_link_m, radio=radio_links)
@@ -146,27 +151,43 @@ class DeploymentPlanner:
         self._geodesics = self.graph.geodesics
         apart_m = 2 * (robot_radius_m + margin_m) + constants.DEPLOYMENTS.apart_m
         self._range = partial(
-            RangingPlaces, self.links.in_sight, self._geodesics, apart_m=apart_m, agent_speed_m_s=agent_speed_m_s,
-            bound_m=range_bound_m, joined=spares_joined,
-        )  # fmt: skip
-        self._route = partial(
-            RoutedChain, base=(base_name, base), agent=agent_name, may_end=may_end_at_router,
-            robot=NORMALISED_PENALTY if radio is None else 0.0,
-        )  # fmt: skip
-        self._propose = partial(
-            Bidder, base=base, search=search, robot_speed_m_s=robot_speed_m_s, agent_speed_m_s=agent_speed_m_s,
+            RangingPlaces,
+            self.links.in_sight,
+            self._geodesics,
             apart_m=apart_m,
-        )  # fmt: skip
+            agent_speed_m_s=agent_speed_m_s,
+            bound_m=range_bound_m,
+            joined=spares_joined,
+        )
+        self._route = partial(
+            RoutedChain,
+            base=(base_name, base),
+            agent=agent_name,
+            may_end=may_end_at_router,
+            robot=NORMALISED_PENALTY if radio is None else 0.0,
+        )
+        self._propose = partial(
+            Bidder,
+            base=base,
+            search=search,
+            robot_speed_m_s=robot_speed_m_s,
+            agent_speed_m_s=agent_speed_m_s,
+            apart_m=apart_m,
+        )
         self._wait = partial(
-            Waiting, self._geodesics, robot_radius_m=robot_radius_m + margin_m, refuges=self.graph.positions,
+            Waiting,
+            self._geodesics,
+            robot_radius_m=robot_radius_m + margin_m,
+            refuges=self.graph.positions,
             speed_ratio=robot_speed_m_s / agent_speed_m_s,
-        )  # fmt: skip
+        )
         self._others: dict[tuple[frozenset[tuple[str, Point]], LinkEnds], DeploymentPlanner] = {}
         self._count_with(routers or {}, ())
 
     def _count_with(self, routers: Mapping[str, Point], dead_links: LinkEnds) -> None:
         """Build all that depends on where routers are, and which links are dead."""
-        self._routers, self._dead_links = dict(routers), dead_links
+        self._routers = dict(routers)
+        self._dead_links = dead_links
         self.links = replace(self.links, dead=dead_links)
         self.routing = self._route(limit_links(self.graph, self.links) if dead_links else self.graph, routers=routers)
         self.proposer = self._propose(self.routing.graph)
@@ -319,10 +340,17 @@ class DeploymentPlanner:
     ) -> Proposal:
         """The proposal with the best rollout; the standing chain unless another is clearly better."""
         rollout = Rollout(
-            self.links.unmeasured, self._geodesics, self._base, agent, robots,
-            agent_speed_m_s=self._agent_speed_m_s, robot_speed_m_s=self._robot_speed_m_s,
-            routers=self.routing.routers, routers_see=self.routing.may_end, alone=self._redundancy > 1,
-        )  # fmt: skip
+            self.links.unmeasured,
+            self._geodesics,
+            self._base,
+            agent,
+            robots,
+            agent_speed_m_s=self._agent_speed_m_s,
+            robot_speed_m_s=self._robot_speed_m_s,
+            routers=self.routing.routers,
+            routers_see=self.routing.may_end,
+            alone=self._redundancy > 1,
+        )
         different = {proposal.relays: proposal for proposal in reversed(new)}
 
         def worth_of(relays: tuple[Placement, ...]) -> float:
@@ -385,11 +413,16 @@ class DeploymentPlanner:
         if previous is not None and relays == previous.relays and edges != previous.edges:
             why = agent.aims[0].why  # the robots stay, and the chain runs over other routers
         return Plan(
-            placements=(*relays, *placements), edges=edges, routers=routers,
-            second=tuple(relay.robot for relay in second), cost=chosen.cost,
-            total_cost_m=chosen.total_cost_m, lower_bound_m=chosen.lower_bound_m, relays_needed=needed,
+            placements=(*relays, *placements),
+            edges=edges,
+            routers=routers,
+            second=tuple(relay.robot for relay in second),
+            cost=chosen.cost,
+            total_cost_m=chosen.total_cost_m,
+            lower_bound_m=chosen.lower_bound_m,
+            relays_needed=needed,
             why=why,
-        )  # fmt: skip
+        )
 
     def _inside(self, place: Point | Floats) -> Point:
         """The nearest place where a robot can be. The person may be thinner, and positions arrive late."""
@@ -403,7 +436,9 @@ def _stops(relays: Sequence[Placement]) -> list[Stop]:
 
 def _check_number(compiled: CompiledMap) -> None:
     """Raise TooManyCells before their mutual visibility is computed, which takes long."""
-    name, kind, number = compiled.environment.name, compiled.kind, len(compiled.cells)
+    name = compiled.environment.name
+    kind = compiled.kind
+    number = len(compiled.cells)
     most = constants.DEPLOYMENTS.chain.most_cells
     if number > most:
         raise TooManyCells(

@@ -8,7 +8,10 @@ from agents.thesis.deployments.deployment_planner import DeploymentPlanner
 
 def build_deployments(roadmap: Roadmap) -> DeploymentPlanner:
     """A new planner. Raises as :class:`DeploymentPlanner` does."""
-    team, world, radio, planning = roadmap.team, roadmap.world, roadmap.briefing.radio, roadmap.briefing.planning
+    team = roadmap.team
+    world = roadmap.world
+    radio = roadmap.briefing.radio
+    planning = roadmap.briefing.planning
     robots = team.envelope
     return DeploymentPlanner(
         world.sight(robots.margin_m, drivable=True),

@@ -11,18 +11,21 @@ class WholeDeployments:
     """Sends relays to the cheapest chain that holds longest (:mod:`agents.thesis.deployments.deployment_planner`)."""
 
     def __init__(self, site: Site) -> None:
-        self._site, self._planner = site, deployments_of(site.roadmap)
+        self._site = site
+        self._planner = deployments_of(site.roadmap)
 
     def plan(self, situation: Situation) -> PlannedPosts:
         """A deployment without dead links and silent routers, or with them if no other chain reaches the person.
 
         While nobody ranges the person, the relays stay and the other robots look.
         """
-        request, previous = situation.plan_request, situation.previous
+        request = situation.plan_request
+        previous = situation.previous
         stands = previous is not None and previous.serves and len(situation.relays) == len(previous.relays)
         if request.memory.search_map is not None and stands and situation.robots:
             return self._site.search(situation, keeps_relays=True)
-        links, asked = request.links, (situation.whereabouts, situation.robots, previous, situation.obstacles)
+        links = request.links
+        asked = (situation.whereabouts, situation.robots, previous, situation.obstacles)
         planner = self._planner.among(dict(links.routers))
         if links != links.unmeasured:  # bidders do not know what was measured
             plan = planner.among(links.working_routers, links.dead).plan(*asked)

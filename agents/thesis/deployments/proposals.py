@@ -52,7 +52,9 @@ KEPT_POINTS: Final = 1024
 ROUNDING: Final = 1e-9
 """Relative difference below which two costs are the same."""
 
-BASE, AGENT, FIRST_ROBOT = 0, 1, 2
+BASE = 0
+AGENT = 1
+FIRST_ROBOT = 2
 """Numbers of the nodes in the team's tree."""
 
 
@@ -110,7 +112,9 @@ class Proposer:
         apart_m: float,
     ) -> None:
         self._constants = constants.DEPLOYMENTS.chain
-        self._graph, self._base, self._search = graph, base, search
+        self._graph = graph
+        self._base = base
+        self._search = search
         self._speed_ratio = robot_speed_m_s / agent_speed_m_s
         self._from_base = self._constants.metres_per_weight * graph.link_weights(base)
         self._apart_m = apart_m
@@ -158,7 +162,8 @@ class Proposer:
 
     def _chain(self, aim: Aim, order: list[str], drive: Floats, search: Search, tree: Ints) -> Proposal | None:
         """The cheapest chain for an aim; None if the robots cannot make one."""
-        direct, chosen = self._direct(aim), self._constants
+        direct = self._direct(aim)
+        chosen = self._constants
         # No two links cost less than 2. One in sight costs more only if radio weighs it.
         if direct is not None and direct.cost <= 2.0 + chosen.relay_m / chosen.metres_per_weight:
             return direct
@@ -226,7 +231,8 @@ class Proposer:
         """Costs of each node at each place, and weights of all links, for a search over trees."""
         # Base and person become two nodes of the tree, in two places of their own.
         places = len(self._links)
-        base, agent = places, places + 1
+        base = places
+        agent = places + 1
         W = np.full((places + 2, places + 2), np.inf)
         W[:places, :places] = self._links
         W[base, :places] = W[:places, base] = self._from_base

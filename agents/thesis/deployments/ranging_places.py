@@ -56,9 +56,13 @@ class RangingPlaces:
         routers: Sequence[Point] = (),
     ) -> None:
         self._constants = chosen = RANGING
-        self._links, self._geodesics, self._apart_m = LinkModel.of(environment), geodesics, apart_m
-        self._joined, self._routers = joined, routers
-        self._ahead_m, self._bound_m = chosen.ahead_s * agent_speed_m_s, bound_m
+        self._links = LinkModel.of(environment)
+        self._geodesics = geodesics
+        self._apart_m = apart_m
+        self._joined = joined
+        self._routers = routers
+        self._ahead_m = chosen.ahead_s * agent_speed_m_s
+        self._bound_m = bound_m
         turns = np.arange(chosen.directions) * (2.0 * math.pi / chosen.directions)
         self._ring = np.concatenate([near * np.column_stack([np.cos(turns), np.sin(turns)]) for near in chosen.near_m])
 
@@ -94,7 +98,8 @@ class RangingPlaces:
         if len(places) == 0:
             return None
         stops = np.empty((len(places), len(anchors) + 1, 2))
-        stops[:, :-1], stops[:, -1] = np.reshape(anchors, (-1, 2)), places
+        stops[:, :-1] = np.reshape(anchors, (-1, 2))
+        stops[:, -1] = places
         left = predict_shares(points, stops, self._bound_m, False)
         seen = self._sight(places, points)
         costs_m = chosen.halving_m * seen * np.log2(left) + chosen.unseen_m * (1.0 - seen)

@@ -39,7 +39,8 @@ class Prospect:
     ) -> None:
         self._constants = ROLLOUT
         self._environment = environment
-        self._routers, self._blind = routers, 0 if routers_see else len(routers)
+        self._routers = routers
+        self._blind = 0 if routers_see else len(routers)
         step_s = self._constants.step_s
         self.times_s = np.arange(step_s, self._constants.foresight_s + step_s / 2, step_s)
         """(t,) float: the moments that are checked, seconds from now."""
@@ -113,7 +114,9 @@ class Rollout:
         self._alone = alone
         self._constants = ROLLOUT
         self._prospect = Prospect(environment, agent, agent_speed_m_s, routers, routers_see=routers_see)
-        self._geodesics, self._base, self._robots = geodesics, base, robots
+        self._geodesics = geodesics
+        self._base = base
+        self._robots = robots
         self._driven_m = self._prospect.times_s * robot_speed_m_s
         self._robot_speed_m_s = robot_speed_m_s
         self._ways: dict[tuple[str, Point], Floats] = {}
@@ -162,7 +165,8 @@ class Haste:
     """
 
     def __init__(self, goals: Sequence[Point], speed_m_s: float) -> None:
-        self._goals, self._speed_m_s = np.array(goals), speed_m_s
+        self._goals = np.array(goals)
+        self._speed_m_s = speed_m_s
         self.times_s = np.array([0.6, 1.2, 1.8])  # what comes later is hardly ever released
 
     def worth(self, team: Floats) -> float:

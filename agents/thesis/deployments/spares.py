@@ -57,8 +57,10 @@ class Waiting:
         speed_ratio: float,
     ) -> None:
         chosen = SPARES
-        self._geodesics, self._ranging_places = geodesics, ranging_places
-        self._refuges, self._most_relays = refuges, most_relays
+        self._geodesics = geodesics
+        self._ranging_places = ranging_places
+        self._refuges = refuges
+        self._most_relays = most_relays
         self.pitch_m = max(2 * robot_radius_m + chosen.stand_off_m, 0.5 * chosen.growth_m * (speed_ratio - 1.0))
         """Distance between one robot of the queue and the next, and between the first and the person."""
         self.apart_m = 2 * robot_radius_m + DEPLOYMENTS.apart_m

@@ -45,8 +45,11 @@ def certificate_judge(mission: Mission | Briefing, environment: Environment | Wo
         environment: the map as drawn, or a revision of it.
     """
     briefing = brief(mission)
-    team, radio, world = briefing.team, briefing.radio, _world_of(briefing.team, environment)
-    sight, slack_m = world.sight(radio.margin_m), SCANNED_SLACK_M * (team.envelope.scanner and world.is_revised)
+    team = briefing.team
+    radio = briefing.radio
+    world = _world_of(briefing.team, environment)
+    sight = world.sight(radio.margin_m)
+    slack_m = SCANNED_SLACK_M * (team.envelope.scanner and world.is_revised)
     if not all(one.scanner for one in team.robots.values()):
         slack_m = 0.0
     door_radii_m = _door_radii_m(team, world)

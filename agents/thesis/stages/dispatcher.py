@@ -62,7 +62,9 @@ class Dispatcher:
 
     def __init__(self, base: str, position: Point, lost: LostRobots, epoch: int, braking_s: float = 0.0) -> None:
         self._horizon_s = max(HORIZON_S + braking_s, LEAST_HORIZON_S)
-        self._base, self._position, self._epoch = base, position, epoch
+        self._base = base
+        self._position = position
+        self._epoch = epoch
         self._lost = lost
         self._authority: MovementAuthority | None = None
         self._ended: MovementAuthority | None = None
@@ -97,7 +99,8 @@ class Dispatcher:
         """Those of them that are in the question under way."""
         self._last: Authority | None = None
         """The last order given."""
-        self._excused, self._halted = frozenset[str](), False
+        self._excused = frozenset[str]()
+        self._halted = False
         """Robots that take part in no plan, as an operator wants it, and whether nobody does."""
         self.cut_off: set[str] = set()
         """Robots that are aside, and get no further try. A program may name some."""
@@ -155,19 +158,24 @@ class Dispatcher:
 
     def note_order(self, authority: Authority, now_s: float) -> bool:
         """Note the authority under which the leader gave the last order; whether it was the first of a revision."""
-        self.news, self._last = False, authority
+        self.news = False
+        self._last = authority
         if self._authority is None:
             if self._held is None:
-                self._held, self._held_s = authority, now_s
+                self._held = authority
+                self._held_s = now_s
         elif self._ordered is None:
-            self._ordered, self._ordered_s = authority, now_s
+            self._ordered = authority
+            self._ordered_s = now_s
             return True
         return False
 
     def hear(self, robot: str, state: State, now_s: float) -> None:
         """Take a robot's report of its position and progress."""
-        before, passed_s = self._states.get(robot), now_s - self._reported_s.get(robot, now_s)
-        self._states[robot], self._reported_s[robot] = state, now_s
+        before = self._states.get(robot)
+        passed_s = now_s - self._reported_s.get(robot, now_s)
+        self._states[robot] = state
+        self._reported_s[robot] = now_s
         if before is None:
             self._heard_s[robot] = now_s
             self._returning[robot] = self._last or FIRST
@@ -196,7 +204,8 @@ class Dispatcher:
 
     def lose(self, robot: str, now_s: float) -> None:
         """Go on without a robot."""
-        state, plan = self._states.pop(robot), self._authority or self._ended
+        state = self._states.pop(robot)
+        plan = self._authority or self._ended
         if self._returning.pop(robot, None) is not None:
             return
         followed = plan is not None and robot in plan.robots and _plan(state) == (self._epoch, plan.motion.plan)
@@ -221,8 +230,10 @@ class Dispatcher:
 
     def excuse(self, robots: Iterable[str], *, everybody: bool) -> None:
         """Plan without these robots from now on, or without everybody. If that is new, all hold first."""
-        before, self._excused = self._excused, frozenset(robots)
-        halted, self._halted = self._halted, everybody
+        before = self._excused
+        self._excused = frozenset(robots)
+        halted = self._halted
+        self._halted = everybody
         if (before, halted) != (self._excused, everybody):
             self._begin_afresh("")
 
@@ -250,7 +261,8 @@ class Dispatcher:
             self._began_s = now_s
         if authority.release(self._horizon_s + more_s, now_s - self._began_s):
             self.news = True
-        self._due, self._looked_s = False, now_s
+        self._due = False
+        self._looked_s = now_s
 
     @property
     def lead_s(self) -> float:
@@ -277,7 +289,8 @@ class Dispatcher:
 
     def take(self, planned: PlannedMotion, now_s: float) -> bool:
         """Take a motion over unless its plan has ended or nobody would move or join; whether it was taken."""
-        motion, known = planned.motion, self._authority
+        motion = planned.motion
+        known = self._authority
         if motion.plan != self._plan or (known is not None and known.over and not (_moves(motion) or self._offered)):
             return False
         if known is None:
@@ -292,7 +305,9 @@ class Dispatcher:
                 self._stragglers.set_aside(robot, now_s)
         self._joining -= self._offered.keys()
         self._heading = planned.option.goals if planned.arrives else {}
-        self._ordered, self.news, self._due = None, True, True
+        self._ordered = None
+        self.news = True
+        self._due = True
         return True
 
     def _judge(self, authority: MovementAuthority, robot: str, before: State, state: State, now_s: float) -> None:
@@ -332,14 +347,17 @@ class Dispatcher:
             self.reports.append(f"{why}: all robots hold, then a new plan begins")
         self.news = True
         if self._authority is not None:
-            self._ended, self._authority, self._held = self._authority, None, None
+            self._ended = self._authority
+            self._authority = None
+            self._held = None
         for robot in self._returning:
             self._lost.find(robot)
         self._returning.clear()
         self._joining.clear()
         self._willing_s.clear()
         self._offered = {}
-        self._ordered, self._heading = None, {}
+        self._ordered = None
+        self._heading = {}
         self._plan += self._asked  # what is being planned is out of date
         self._asked = False
 
@@ -351,7 +369,8 @@ class Dispatcher:
 
         One that is stuck may try for long to settle where it says that it is.
         """
-        state, held = self._states[robot], self._held
+        state = self._states[robot]
+        held = self._held
         still = math.hypot(*state.velocity) < STILL_M_S or robot in self._stragglers
         return held is not None and state.progress is None and has_heard(state, held) and still
 

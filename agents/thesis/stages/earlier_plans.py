@@ -41,8 +41,11 @@ class EarlierPlans:
 
     def __init__(self, team: Team, reports: LatestReports, orders: StandingOrders, now_s: float) -> None:
         self._starts = {robot: team.starts[robot] for robot in team.robots}
-        self._speed_m_s, self._braking_s = FASTER * team.envelope.speed_m_s, team.envelope.braking_s
-        self._reports, self._orders, self._began_s = reports, orders, now_s
+        self._speed_m_s = FASTER * team.envelope.speed_m_s
+        self._braking_s = team.envelope.braking_s
+        self._reports = reports
+        self._orders = orders
+        self._began_s = now_s
         self._motions = dict(orders.motions)
 
     def way(self, robot: str) -> LostWay:

@@ -38,7 +38,8 @@ def object_to_forgotten(
     ways = {way.member: way for way in motion.ways}
     own = None
     for other, state in last.items():
-        known, start = ways.get(other), starts[other]
+        known = ways.get(other)
+        start = starts[other]
         if state.position == start or (known is not None and (known.scheduled or set(known.waypoints) != {start})):
             continue
         own = _line(ways[robot].waypoints) if own is None else own

@@ -28,7 +28,8 @@ class Inertia:
     """
 
     def __init__(self, braking_s: float, tolerance: BodyTolerance) -> None:
-        self._braking_s, self._look_m = braking_s, tolerance.look_m
+        self._braking_s = braking_s
+        self._look_m = tolerance.look_m
         self._stands_s = -math.inf
         """When the body will stand at the latest, by the last commands."""
         self._end: Point | None = None
@@ -55,7 +56,8 @@ class Inertia:
             turns = () if upcoming is None or not self.stands(now_s) else (upcoming,)
             return Drive(leg.velocity, drives_s, turns), max(0.0, self._stands_s - now_s)
         drives_s = min(drives_s, leg.at_most_s)
-        (x, y), (u, v) = position, leg.velocity
+        x, y = position
+        u, v = leg.velocity
         way = leg.way or ((x + u * leg.lasts_s, y + v * leg.lasts_s),)
         self._end = way[-1]
         self._stands_s = now_s + drives_s + self._braking_s

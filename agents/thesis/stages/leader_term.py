@@ -60,10 +60,21 @@ class LeaderTerm(TermOfOffice):
         complete_by_s: float,
     ) -> None:
         super().__init__(
-            brief(mission), term, allegiance, tree, orders, reports, requests, body, desk, now_s=now_s,
+            brief(mission),
+            term,
+            allegiance,
+            tree,
+            orders,
+            reports,
+            requests,
+            body,
+            desk,
+            now_s=now_s,
             complete_by_s=complete_by_s,
-        )  # fmt: skip
-        team, robots, robot = self._team, [*self._team.robots], self._team.envelope
+        )
+        team = self._team
+        robots = [*self._team.robots]
+        robot = self._team.envelope
         earlier = EarlierPlans(team, self._reports, self._standing, now_s)
         lost = LostRobots(robots, earlier, robot.clear_radius_m, robot.braking_s, now_s)
         self._dispatcher = Dispatcher(team.base, team.base_position, lost, self.term.epoch, robot.braking_s)
@@ -75,7 +86,8 @@ class LeaderTerm(TermOfOffice):
         """Goal of the person at the last check."""
         self._advance: Advance | None = None
         """Progress as last recorded."""
-        self._planning, self._setbacks = False, Setbacks()
+        self._planning = False
+        self._setbacks = Setbacks()
 
     @property
     def next_s(self) -> float:
@@ -109,11 +121,13 @@ class LeaderTerm(TermOfOffice):
         for robot in given_up:
             self._log("warning", f"{robot} does not answer: the team continues without it")
         if self._nodes.look(now_s):
-            self._urgent, self._order_at_s = True, now_s
+            self._urgent = True
+            self._order_at_s = now_s
         goal = self._requests.tracker.goal()
         if changed:
             self._setbacks.forget()
-        self._urgent, self._goal = self._urgent or changed or goal != self._goal, goal
+        self._urgent = self._urgent or changed or goal != self._goal
+        self._goal = goal
 
     def _heed(self, now_s: float) -> None:
         """React to what the dispatcher has concluded from the latest reports."""
@@ -261,7 +275,8 @@ class LeaderTerm(TermOfOffice):
             self._order_at_s = self._ordered_s + PACE_S
 
     def _give_order(self, now_s: float) -> None:
-        dispatcher, motion = self._dispatcher, self._dispatcher.motion
+        dispatcher = self._dispatcher
+        motion = self._dispatcher.motion
         if not self._take_next_order(motion, (), now_s):
             return
         self._effects += self._tree.look(now_s)

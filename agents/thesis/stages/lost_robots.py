@@ -92,7 +92,8 @@ class LostRobots:
         now_s: float = -math.inf,
     ) -> None:
         self._braking_s = braking_s
-        self._earlier, self._diameter_m = earlier, 2.0 * robot_radius_m
+        self._earlier = earlier
+        self._diameter_m = 2.0 * robot_radius_m
         self._ways = {robot: earlier.way(robot) for robot in robots}
         """Robots that were lost since the last plan began, or before the first."""
         self._pieces = {robot: [way.among(NOBODY, 0.0)] for robot, way in self._ways.items()}
@@ -111,7 +112,8 @@ class LostRobots:
             for number, piece in enumerate(pieces):
                 name = robot
                 while number and (name in self._names or name in places):
-                    name, number = f"{robot[:27]}_{number + 1}", number + 1
+                    name = f"{robot[:27]}_{number + 1}"
+                    number = number + 1
                 places[name] = piece
         return places
 
@@ -158,7 +160,8 @@ class LostRobots:
             Whether that is done. Otherwise somebody stands where a lost robot may still drive: ask again soon.
         """
         self._ways |= {robot: self._earlier.way(robot) for robot in self._open}
-        others, apart_m = np.array([*standing]).reshape(-1, 2), APART * self._diameter_m
+        others = np.array([*standing]).reshape(-1, 2)
+        apart_m = APART * self._diameter_m
         for robot, way in self._ways.items():
             if now_s < self._stands_s.get(robot, -math.inf) and distance(way.ahead, others) < apart_m:
                 return False
@@ -178,9 +181,11 @@ class LostRobots:
 def _before(way: Floats, others: Floats, apart_m: float) -> Floats:
     """The beginning of a way (m, 2), up to where it comes nearer than ``apart_m`` to one of others (k, 2)."""
     for number, (place, after) in enumerate(pairwise(way)):
-        step, off = after - place, place - others
+        step = after - place
+        off = place - others
         # Solve |off + share step| = apart_m for the least share.
-        square, half = max(float(step @ step), TINY), off @ step
+        square = max(float(step @ step), TINY)
+        half = off @ step
         root = half**2 - square * ((off**2).sum(axis=1) - apart_m**2)
         enters = np.where(root > 0.0, (-half - np.sqrt(np.maximum(root, 0.0))) / square, np.inf)
         leaves = np.where(root > 0.0, (-half + np.sqrt(np.maximum(root, 0.0))) / square, -np.inf)

@@ -94,15 +94,20 @@ class MotionPlanner:
         fleet: Fleet | None = None,
     ) -> None:
         briefing = brief(mission)
-        self._team, self._robot, self._radio = briefing.team, briefing.team.envelope, briefing.radio
+        self._team = briefing.team
+        self._robot = briefing.team.envelope
+        self._radio = briefing.radio
         self.fleet = fleet or alike(self._team, placements)
         self._speed_m_s = self._team.least_robot_speed_m_s
         self._links = self._radio.planned_links(environment)
         self._lag_s = MOTION.lag * self._robot.braking_s
         self._stage_s = max(MOTION.stage_s, self._robot.braking_s)
-        self._placements, self._judge, self._map_revision = placements, judge, map_revision
+        self._placements = placements
+        self._judge = judge
+        self._map_revision = map_revision
         self.geodesics = placements.geodesics
-        self.base, self.agent = self._team.base, self._team.first_person.name
+        self.base = self._team.base
+        self.agent = self._team.first_person.name
 
     def clear(self, onset: Onset, lost: Mapping[str, Floats]) -> tuple[Onset, dict[str, Point]]:
         """The onset with all robots clear of each other and of walls, and those that have no room for that."""
@@ -159,9 +164,12 @@ class MotionPlanner:
             prospect = Haste([onset.places[self.base], *options[0].goals.values()], self._robot.speed_m_s)
         else:
             prospect = Prospect(
-                links, agent, self._team.person_speed_m_s,
-                np.reshape([*links.working_routers.values()], (-1, 2)), routers_see=self._team.all_announce,
-            )  # fmt: skip
+                links,
+                agent,
+                self._team.person_speed_m_s,
+                np.reshape([*links.working_routers.values()], (-1, 2)),
+                routers_see=self._team.all_announce,
+            )
         ways = [self._geodesics_of(onset, option) for option in options]
         driven_s = np.maximum(prospect.times_s - self._lag_s, 0.0)
         hoped_s = max(
@@ -263,7 +271,8 @@ class MotionPlanner:
 
     def _certify(self, onset: Onset, best: Candidate, lost: Mapping[str, Floats], reason: str) -> PlannedMotion:
         """The motion as an order, certified for the strictest demand that the kept stages before it meet, too."""
-        option, found = best.option, best.found
+        option = best.option
+        found = best.found
         schedule = shorten(found.schedule, self._stage_s, MOTION.growth)
         new = to_motion(schedule, plan=0, revision=0, first_stage=0, released=-1, connection="none")
         stages = len(new.ways[0].stages)
@@ -299,9 +308,13 @@ def _standing_somewhere(name: str, way: Floats, radius_m: float, stages: int) ->
     """A lost robot that stands somewhere on a way, for a motion with this number of stage marks."""
     waypoints = tuple((float(x), float(y)) for x, y in way)
     return MemberWay(
-        member=name, radius_m=radius_m, speed_m_s=1.0, waypoints=waypoints,
-        stages=(0, *[len(waypoints) - 1] * (stages - 1)), scheduled=False,
-    )  # fmt: skip
+        member=name,
+        radius_m=radius_m,
+        speed_m_s=1.0,
+        waypoints=waypoints,
+        stages=(0, *[len(waypoints) - 1] * (stages - 1)),
+        scheduled=False,
+    )
 
 
 def _ask(motion: OrderedMotion, joined: frozenset[str]) -> OrderedMotion:

@@ -57,7 +57,8 @@ class MovementAuthority:
     """
 
     def __init__(self, epoch: int, motion: OrderedMotion, robots: Collection[str]) -> None:
-        self.epoch, self.robots = epoch, tuple(sorted(robots))
+        self.epoch = epoch
+        self.robots = tuple(sorted(robots))
         self._settled = -1
         """The last stage that the revision not yet accepted by all leaves unchanged."""
         self._finished = dict.fromkeys(self.robots, 0)
@@ -137,9 +138,12 @@ class MovementAuthority:
 
     def _needed(self, drives_s: float) -> int:
         """The last stage that some robot begins within ``drives_s`` if it waits for nobody."""
-        needed, first, end = -1, self.motion.first_stage, end_stage(self.motion)
+        needed = -1
+        first = self.motion.first_stage
+        end = end_stage(self.motion)
         for robot, finished in self._finished.items():
-            takes_s, left_s = self._takes_s[robot], drives_s
+            takes_s = self._takes_s[robot]
+            left_s = drives_s
             for stage in range(finished, end):
                 if left_s <= 0.0:
                     break
@@ -155,7 +159,8 @@ class MovementAuthority:
 
     def onset(self) -> Onset:
         """Where a revision begins, provided that nothing more is released until then."""
-        end, first = self.released + 1 - self.motion.first_stage, self.finished
+        end = self.released + 1 - self.motion.first_stage
+        first = self.finished
         places = {way.member: way.waypoints[way.stages[end]] for way in self.motion.ways if way.scheduled}
         kept = _cut(self.motion, first, self.released) if first <= self.released else None
         backlog_s = {
@@ -172,7 +177,8 @@ class MovementAuthority:
             robots: the scheduled members that report progress, if some join the plan. They stand in all stages before.
         """
         for robot in set(robots) - set(self.robots):
-            self._finished[robot], self._accepted[robot] = motion.first_stage, -1
+            self._finished[robot] = motion.first_stage
+            self._accepted[robot] = -1
         self.robots = tuple(sorted(self._finished))
         self._settled = self.released
         self._take(structs.replace(motion, released=self.released))
@@ -187,9 +193,12 @@ class MovementAuthority:
         """A record of the releases and of everybody's progress."""
         motion = self.motion
         return Advance(
-            epoch=self.epoch, plan=motion.plan, revision=motion.revision, released=motion.released,
+            epoch=self.epoch,
+            plan=motion.plan,
+            revision=motion.revision,
+            released=motion.released,
             finished=dict(self._finished),
-        )  # fmt: skip
+        )
 
     def way(self, robot: str) -> tuple[Point, ...]:
         """Where a robot may be that has fallen silent: its stage and all later released ones."""
@@ -203,7 +212,8 @@ class MovementAuthority:
 
         A stage begins when the first member that moves in it starts.
         """
-        first, end = self.finished - self.motion.first_stage, end_stage(self.motion) - self.motion.first_stage
+        first = self.finished - self.motion.first_stage
+        end = end_stage(self.motion) - self.motion.first_stage
         takes_s = list(self._takes_s.values())
         ready_s = [0.0] * len(takes_s)
         ended_s = before_s = 0.0
@@ -224,7 +234,8 @@ class MovementAuthority:
                 ready_s[member] = time_s
                 if time_s > ends_s:
                     ends_s = time_s
-            before_s, ended_s = ended_s, ends_s
+            before_s = ended_s
+            ended_s = ends_s
             yield begins_s if moves_s == math.inf else moves_s, ended_s
 
 
@@ -269,7 +280,8 @@ def _durations(way: MemberWay) -> list[float]:
 
 def _cut(motion: OrderedMotion, first: int, last: int) -> OrderedMotion:
     """The stages from one number to another. Unscheduled members keep their whole way."""
-    begin, end = first - motion.first_stage, last + 1 - motion.first_stage
+    begin = first - motion.first_stage
+    end = last + 1 - motion.first_stage
     ways = []
     for way in motion.ways:
         marks = way.stages[begin : end + 1]

@@ -83,9 +83,11 @@ class Retreat:
         now_s: float,
         tolerance: BodyTolerance = EXACT,
     ) -> None:
-        self._joined, self._stage = joined, stage if stage > joined else 0
+        self._joined = joined
+        self._stage = stage if stage > joined else 0
         """The robot is not beyond the beginning of this stage; below 0 it goes back through earlier plans."""
-        self._plan, self._unheard = plan, unheard
+        self._plan = plan
+        self._unheard = unheard
         self._pieces = deque(deque(piece) for piece in pieces)
         self._from = position
         """Start of the present straight piece."""

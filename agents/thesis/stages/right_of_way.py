@@ -35,7 +35,9 @@ class RightOfWay:
     """
 
     def __init__(self, body: SteeredBody, rates: Rates, floor: SteeredFloor, hazards: HazardFinder) -> None:
-        self._floor, self._hazards, self._body = floor, hazards, body
+        self._floor = floor
+        self._hazards = hazards
+        self._body = body
         self._unhindered = replace(self._body, lasts_s=patience_s(rates.control_hz))
         """The body while the person is far away: it then obeys each command for longer."""
         self._told: list[tuple[float, float]] = []
@@ -52,23 +54,29 @@ class RightOfWay:
             position: its pose; metres, map frame.
             now_s: the present time.
         """
-        body, before_m_s = self._body, self._fastest_m_s(now_s)
-        granted, hazards = leg, self._hazards.find(Vicinity(self._floor, position), self._unhindered, now_s).hazards
+        body = self._body
+        before_m_s = self._fastest_m_s(now_s)
+        granted = leg
+        hazards = self._hazards.find(Vicinity(self._floor, position), self._unhindered, now_s).hazards
         if leg != STANDING and hazards:
-            wished_m_s, step = math.hypot(*leg.velocity), slowed(leg, position, 1.0, body.lasts_s)
-            path, speeds = np.array([[position, *step.way]]), list_speeds(0.0, np.array([wished_m_s]), math.inf)
+            wished_m_s = math.hypot(*leg.velocity)
+            step = slowed(leg, position, 1.0, body.lasts_s)
+            path = np.array([[position, *step.way]])
+            speeds = list_speeds(0.0, np.array([wished_m_s]), math.inf)
             found = stop_along(
                 path, before_m_s, before_m_s, body.dynamics.brake_m_s2, speeds, body.late_s, body.lasts_s
             )
             permits = [yield_to(hazard, StoppingTracks(speeds, *found)) for hazard in hazards]
             permitted = speeds[np.all([speeds > 0.0, *permits], axis=0)].tolist()
             granted = slowed(leg, position, permitted[0] / wished_m_s, body.lasts_s) if permitted else STANDING
-        self._speed_m_s, self.waits = math.hypot(*granted.velocity), granted == STANDING != leg
+        self._speed_m_s = math.hypot(*granted.velocity)
+        self.waits = granted == STANDING != leg
         return granted
 
     def _fastest_m_s(self, now_s: float) -> float:
         """The greatest speed that the body can have now. It obeys late, and then loses speed at a steady rate."""
-        late_s, gain_m_s2 = self._body.late_s, self._body.dynamics.brake_m_s2
+        late_s = self._body.late_s
+        gain_m_s2 = self._body.dynamics.brake_m_s2
         if gain_m_s2 == math.inf:
             return 0.0
         told = (*self._told, (self._speed_m_s, now_s))

@@ -111,13 +111,19 @@ class Robot:
     ) -> None:
         self._pass_on = pass_on
         briefing = brief(mission)
-        team, rates, own = briefing.team, briefing.rates, briefing.team.robots[name]
+        team = briefing.team
+        rates = briefing.rates
+        own = briefing.team.robots[name]
         self.state: State | None = None
         """Its present state, as last reported or ready to be."""
         self.person_at: Point | None = None
         """Always None: it has no scanner that could show the person."""
-        self._name, self._judge, self._right_of_way = name, judge, right_of_way
-        self._allegiance, self._standing, self._others = allegiance, orders, others
+        self._name = name
+        self._judge = judge
+        self._right_of_way = right_of_way
+        self._allegiance = allegiance
+        self._standing = orders
+        self._others = others
         self._map_revision: MapRevision = (0, 0)
         self._starts = {robot: team.starts[robot] for robot in team.robots if robot != name}
         tolerance = BodyTolerance.of(own)
@@ -207,10 +213,12 @@ class Robot:
     def _take_verdict(self, done: JobDone) -> None:
         if self._judging is not None:
             wrong = f"the motion could not be certified: {done.failure}" if done.failure else str(done.result)
-            self._judged, self._judging = (*self._judging, wrong), None
+            self._judged = (*self._judging, wrong)
+            self._judging = None
 
     def _live(self, now_s: float, position: Point) -> list[Effect]:
-        self._orders, self._followed = self._standing.latest, self._allegiance.followed
+        self._orders = self._standing.latest
+        self._followed = self._allegiance.followed
         place = self._follower.locate(position)
         obeys = self._obeys = self._obey(now_s, position, place)
         obeyed_s = self._allegiance.obeyed_until_s - now_s
@@ -226,7 +234,8 @@ class Robot:
             self._leg = self._go_back(now_s, position, place) if retreats else STANDING
             drives_s = self._patience_s
             if self._follower.progress is None and obeyed_s > 0.0:
-                settles, drives_s = self._follower.settle(position), min(drives_s, obeyed_s)
+                settles = self._follower.settle(position)
+                drives_s = min(drives_s, obeyed_s)
         self._leg = self._right_of_way.grant(self._leg, position, now_s)
         self._settle_mode(obeys, place, now_s)
         if settles != STANDING:
@@ -258,15 +267,21 @@ class Robot:
         self._wake_s = self._report.next_s
         if drives_s > 0.0:
             self._wake_s = min(self._wake_s, now_s + drives_s)
-        effects, self._effects = self._effects, []
+        effects = self._effects
+        self._effects = []
         return effects
 
     def _stay(self, now_s: float, position: Point) -> list[Effect]:
         """Stand, as nobody knows where the body is, and say so. What it follows stays as it is."""
-        self._orders, self._followed, self._obeys = self._standing.latest, self._allegiance.followed, False
-        self._leg, self._mode, self.state = STANDING, "holding", None
+        self._orders = self._standing.latest
+        self._followed = self._allegiance.followed
+        self._obeys = False
+        self._leg = STANDING
+        self._mode = "holding"
+        self.state = None
         stand, _ = self._inertia.command(STANDING, position, self._patience_s, now_s)
-        obeying, progress = None if self._orders is None else self._orders.authority, self._follower.progress
+        obeying = None if self._orders is None else self._orders.authority
+        progress = self._follower.progress
         said = State(
             position=position,
             velocity=(0.0, 0.0),
@@ -276,7 +291,8 @@ class Robot:
             lost=True,
             map_revision=self._map_revision,
         )
-        urgent, self._said = self._said != "lost", "lost"
+        urgent = self._said != "lost"
+        self._said = "lost"
         effects = [stand, *self._report.due(now_s, said, urgent=urgent)]
         self._wake_s = self._report.next_s
         return effects
@@ -308,7 +324,8 @@ class Robot:
     def _find_back(self, epoch: int, motion: OrderedMotion, position: Point, now_s: float) -> None:
         """Say that the body has left its way, and look for a way back."""
         self._effects += self._follower.ask_back(self._way_back, position, now_s)
-        off, wrong = f"{self._name} is {self._follower.astray_m(position):.2f} m off its path", self._way_back.objection
+        off = f"{self._name} is {self._follower.astray_m(position):.2f} m off its path"
+        wrong = self._way_back.objection
         self._refuse(epoch, motion, f"{off}, and cannot drive back: {wrong}" if wrong else off)
 
     def _go_back(self, now_s: float, position: Point, place: Point) -> Leg:
@@ -319,7 +336,8 @@ class Robot:
         retreat = self._follower.retreat
         if retreat is None:
             return STANDING
-        leg, does = retreat.steer(position, now_s), retreat.describe(now_s)
+        leg = retreat.steer(position, now_s)
+        does = retreat.describe(now_s)
         if does != self._does:
             self._does = does
             self._log("warning", f"no leader for {self._retreat_after_s:g} s: {does}")

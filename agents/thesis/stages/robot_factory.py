@@ -37,9 +37,19 @@ class StagedRobots:
         now_s: float,
     ) -> Robot:
         """The robot whose allegiance this is. It gives way to the person of these hazards, on this floor."""
-        name, team, rates = allegiance.name, briefing.team, briefing.rates
+        name = allegiance.name
+        team = briefing.team
+        rates = briefing.rates
         gives_way = RightOfWay(SteeredBody.of(team.robots[name], team.door_radii, rates), rates, floor, hazards)
         return Robot(
-            briefing, name, self.judge, self._precedences, allegiance, orders, reports, gives_way, now_s,
+            briefing,
+            name,
+            self.judge,
+            self._precedences,
+            allegiance,
+            orders,
+            reports,
+            gives_way,
+            now_s,
             pass_on=reports.pass_on,
-        )  # fmt: skip
+        )

@@ -31,8 +31,11 @@ class RollCall:
     ) -> None:
         self.states: dict[str, State] = {}
         """Latest report of each robot that takes part."""
-        self._robots, self._name = tuple(robots), name
-        self._reports, self._body, self._dispatcher = reports, body, dispatcher
+        self._robots = tuple(robots)
+        self._name = name
+        self._reports = reports
+        self._body = body
+        self._dispatcher = dispatcher
         self._deaf: dict[str, Authority] = {}
         """Robots left out since they do not answer, and the authority of the order at that time."""
 

@@ -113,7 +113,9 @@ class StageFollower:
         """Forget the plan. The robot stands, and may accept a new plan from now on."""
         if self._motion is not None:
             self._left = self._motion, self.retreat
-        self._motion, self.retreat, self._halted = None, None, True
+        self._motion = None
+        self.retreat = None
+        self._halted = True
         self._settling = self._place
 
     def hand_back(self, position: Point) -> None:
@@ -131,7 +133,8 @@ class StageFollower:
             self._pass(position)
         place = self._place if self._motion is None else nearest_between(*self._present(), position)
         if place is None or math.dist(place, position) > self._tolerance.astray_m:
-            place, self._settling = position, None
+            place = position
+            self._settling = None
         self._place = place
         return place
 
@@ -157,7 +160,8 @@ class StageFollower:
 
     def _begun(self, motion: OrderedMotion) -> tuple[Point, ...]:
         """The waypoints that it has passed in the stage under way, with the one at which that begins."""
-        way, stage = self._ways[self._name], self._finished - motion.first_stage
+        way = self._ways[self._name]
+        stage = self._finished - motion.first_stage
         return piece(way, stage)[: self._passed + 1] if stage < len(way.stages) - 1 else ()
 
     def turn_back(self, position: Point, now_s: float, terms: Terms) -> None:
@@ -234,12 +238,15 @@ class StageFollower:
             )
         self._ways = {way.member: way for way in motion.ways}
         if is_new:
-            self._plan, self._halted = (epoch, motion.plan), False
-            self._finished, self._passed = motion.first_stage, 0
+            self._plan = (epoch, motion.plan)
+            self._halted = False
+            self._finished = motion.first_stage
+            self._passed = 0
             self._joined = motion.first_stage
             self._team.begin(self._plan)
             self.retreat = None
-            self._released, self._allowed = -1, motion.first_stage - 1
+            self._released = -1
+            self._allowed = motion.first_stage - 1
             self._place = self._settling = self._ways[self._name].waypoints[0]
         self._motion = motion
         self._team.follow(motion)
@@ -273,11 +280,13 @@ class StageFollower:
                 return STANDING
             return straight_to(place, position, min(self._speed_m_s, self._ways[self._name].speed_m_s), *then)
         while self._motion is not None and not self.arrived and self._may_begin(self._finished):
-            way, stage = self._ways[self._name], self._finished - self._motion.first_stage
+            way = self._ways[self._name]
+            stage = self._finished - self._motion.first_stage
             ahead = piece(way, stage)[1 + self._passed :]
             if not ahead:
                 self._travelled.finish(piece(way, stage))
-                self._finished, self._passed = self._finished + 1, 0
+                self._finished = self._finished + 1
+                self._passed = 0
                 continue
             if math.dist(position, ahead[0]) >= self._tolerance.arrival_m:
                 if self.is_astray(position):
@@ -297,7 +306,8 @@ class StageFollower:
         ahead: list[Point] = []
         if self._motion is None or self.retreat is not None:
             return ahead
-        way, first = self._ways[self._name], self._motion.first_stage
+        way = self._ways[self._name]
+        first = self._motion.first_stage
         for stage in range(self._finished, end_stage(self._motion)):
             if not self._may_begin(stage):
                 break
@@ -320,7 +330,8 @@ class StageFollower:
                 self._passed += 1
             else:
                 self._travelled.finish(whole)
-                self._finished, self._passed = self._finished + 1, 0
+                self._finished = self._finished + 1
+                self._passed = 0
 
     def astray_m(self, position: Point) -> float:
         """Distance of ``position`` from the present piece of its way; 0 without a plan."""
@@ -345,7 +356,8 @@ class StageFollower:
         assert self._motion is not None
         if self.retreat is not None:
             return self.retreat.present
-        way, stage = self._ways[self._name], self._finished - self._motion.first_stage
+        way = self._ways[self._name]
+        stage = self._finished - self._motion.first_stage
         if stage == len(way.stages) - 1:
             return way.waypoints[-1], way.waypoints[-1]
         place, *ahead = piece(way, stage)[self._passed :]

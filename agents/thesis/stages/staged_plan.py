@@ -57,11 +57,13 @@ def _plan_stages(
     motions: MotionPlanner, base: Point, situation: Situation, plan: Plan, sent: Mapping[str, Point], short_moves: bool
 ) -> PlanResult:
     """The plan with the motion to it. Robots may exchange their goals for the sake of that motion."""
-    request, robots = situation.plan_request, situation.robots
+    request = situation.plan_request
+    robots = situation.robots
     held_up = short_moves and motions.find_late(request.onset)
     if not (robots or sent) or ({**_goals(plan), **sent} == request.heading and not held_up):
         return PlanResult(with_sent_robots(plan, sent), None)
-    searches, plans = plan.why is not None and plan.why.searches, [plan]
+    searches = plan.why is not None and plan.why.searches
+    plans = [plan]
     if not short_moves and (plan.edges or not searches):
         going = {name: robots[name] for name, goal in _goals(plan).items() if goal != robots[name]}
         plans += [exchange_goals(plan, motions.geodesics, some, request.previous) for some in (going, robots)]

@@ -89,8 +89,10 @@ class _Driving:
 
         A time that is forgiven for turning does not count against it, so an advance counts only beyond that time.
         """
-        (u, v), speed_m_s = self.velocity, math.hypot(*self.velocity)
-        dx, dy = state.position[0] - before.position[0], state.position[1] - before.position[1]
+        u, v = self.velocity
+        speed_m_s = math.hypot(*self.velocity)
+        dx = state.position[0] - before.position[0]
+        dy = state.position[1] - before.position[1]
         advanced_s = (dx * (u / speed_m_s) + dy * (v / speed_m_s)) / speed_m_s
         self.advanced_s += max(advanced_s - forgiven_s, 0.0) if forgiven_s else advanced_s
         if before.heading_rad is not None and state.heading_rad is not None:
@@ -106,7 +108,9 @@ class _Driving:
         """The sums of the three times over the fewest latest pieces that took so long, or over all."""
         took_s = advanced_s = turned_s = 0.0
         for piece in reversed(self.pieces):
-            took_s, advanced_s, turned_s = took_s + piece[0], advanced_s + piece[1], turned_s + piece[2]
+            took_s = took_s + piece[0]
+            advanced_s = advanced_s + piece[1]
+            turned_s = turned_s + piece[2]
             if took_s >= least_s:
                 break
         return took_s, advanced_s, turned_s
@@ -131,7 +135,8 @@ class Stragglers:
     """
 
     def __init__(self, braking_s: float = 0.0) -> None:
-        self._window_s, self._least = WINDOW_S + braking_s, LEAST / (1.0 + 2.0 * braking_s)
+        self._window_s = WINDOW_S + braking_s
+        self._least = LEAST / (1.0 + 2.0 * braking_s)
         self._long_s = WINDOW_S + BRAKINGS * braking_s
         self._braking_s = braking_s
         self._driven: dict[str, _Driving] = {}
@@ -160,7 +165,8 @@ class Stragglers:
             return ""
         driven = self._driven.get(robot) or self._driven.setdefault(robot, _Driving(drives[0]))
         if drives:
-            driven.velocity, driven.stood_s = drives[0], 0.0
+            driven.velocity = drives[0]
+            driven.stood_s = 0.0
         elif driven.stood_s < self._braking_s:
             driven.stood_s += passed_s
         else:

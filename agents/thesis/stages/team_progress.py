@@ -33,7 +33,8 @@ class TeamProgress:
     """
 
     def __init__(self, name: str, precedences: Precedences | None = None) -> None:
-        self._name, self._precedences = name, precedences
+        self._name = name
+        self._precedences = precedences
         self._precedence: Precedence | None = None
         """Of the present motion; None until it is needed, as a robot that waits for nobody never asks."""
         self._motion: OrderedMotion | None = None
@@ -53,14 +54,17 @@ class TeamProgress:
 
     def begin(self, plan: tuple[int, int]) -> None:
         """Begin a plan, given as epoch and number. :meth:`follow` comes next."""
-        self._plan, self._all_finished = plan, 0
+        self._plan = plan
+        self._all_finished = 0
         self._finished.clear()
 
     def follow(self, motion: OrderedMotion) -> None:
         """Take over a revision of the plan."""
-        self._ways, self._first = {way.member: way for way in motion.ways}, motion.first_stage
+        self._ways = {way.member: way for way in motion.ways}
+        self._first = motion.first_stage
         self._may_begin.clear()
-        self._motion, self._precedence = motion, None
+        self._motion = motion
+        self._precedence = None
         for member, progress in self._heard.items():
             self._note(member, progress)
 
@@ -105,7 +109,8 @@ class TeamProgress:
         return known
 
     def _keeps_back(self, name: str, stage: int) -> bool:
-        way, first = self._ways[name], self._first
+        way = self._ways[name]
+        first = self._first
         if name == self._name or not way.scheduled:
             return False
         finished = max(self._all_finished, self._finished.get(name, 0))

@@ -40,7 +40,10 @@ class UnheardMembers:
         finished: Mapping[str, int],
         behind: Callable[[str], Sequence[Point]],
     ) -> None:
-        self._name, self._motion, self._finished, self._behind = name, motion, finished, behind
+        self._name = name
+        self._motion = motion
+        self._finished = finished
+        self._behind = behind
         self._ways = {way.member: way for way in motion.ways}
         self._answers: dict[tuple[str, int, int | None], bool] = {}
 
@@ -74,12 +77,15 @@ class UnheardMembers:
 
     def _places(self, member: str, turned: int | None) -> tuple[Point, ...]:
         """The way on which a member may be."""
-        way, first, end = self._ways[member], self._motion.first_stage, end_stage(self._motion)
+        way = self._ways[member]
+        first = self._motion.first_stage
+        end = end_stage(self._motion)
         if turned is None:
             begin = min(max(self._finished.get(member, 0), first), end)
             last = end
         else:
-            begin, last = first, min(max(turned, first), end)
+            begin = first
+            last = min(max(turned, first), end)
         if self._name < member and (turned is None or turned >= first):
             return way.waypoints[way.stages[begin - first] : way.stages[last - first] + 1]
         return (*reversed(self._behind(member)), *way.waypoints[: way.stages[last - first] + 1])

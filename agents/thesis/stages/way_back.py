@@ -43,8 +43,10 @@ class WayBack:
     """
 
     def __init__(self, name: str, judge: Judge, speed_m_s: float, tolerance: BodyTolerance) -> None:
-        self._name, self._judge = name, judge
-        self._speed_m_s, self._tolerance = speed_m_s, tolerance
+        self._name = name
+        self._judge = judge
+        self._speed_m_s = speed_m_s
+        self._tolerance = tolerance
         self._progress: Progress | None = None
         """Its progress when it asked."""
         self._motion: OrderedMotion | None = None
@@ -79,7 +81,9 @@ class WayBack:
         """Have the way from its position to a place of its way judged, unless that was done just now."""
         if self.leads(progress) or (progress == self._progress and now_s < self._asked_s + AGAIN_S):
             return
-        self._progress, self._asked_s, self.objection = progress, now_s, None
+        self._progress = progress
+        self._asked_s = now_s
+        self.objection = None
         self._motion = straight_back(motion, {**finished, self._name: progress.finished}, self._name, position, place)
         yield Compute(WAY_BACK, self._judge, (self._motion,))
 
@@ -100,7 +104,8 @@ def straight_back(
         position: where it is.
         place: where it is going.
     """
-    ways, radius_m = [], next(way.radius_m for way in motion.ways if way.member == name)
+    ways = []
+    radius_m = next(way.radius_m for way in motion.ways if way.member == name)
     for way in motion.ways:
         if way.member == name:
             waypoints: tuple[Point, ...] = (position, place)
@@ -111,10 +116,14 @@ def straight_back(
             waypoints = way.waypoints
         ways.append(
             MemberWay(
-                member=way.member, radius_m=way.radius_m, speed_m_s=way.speed_m_s, waypoints=waypoints,
-                stages=(0, len(waypoints) - 1), scheduled=way.member == name,
+                member=way.member,
+                radius_m=way.radius_m,
+                speed_m_s=way.speed_m_s,
+                waypoints=waypoints,
+                stages=(0, len(waypoints) - 1),
+                scheduled=way.member == name,
             )
-        )  # fmt: skip
+        )
     return OrderedMotion(
         plan=motion.plan, revision=motion.revision, first_stage=0, released=-1, ways=tuple(ways), connection="none"
     )
@@ -125,7 +134,8 @@ def _reach(way: MemberWay, first: int, stage: int, place: Point, radius_m: float
 
     It may leave that robot behind, but begins no later stage that would touch it.
     """
-    end, apart_m = len(way.stages) - 1, way.radius_m + radius_m - TOUCH_M
+    end = len(way.stages) - 1
+    apart_m = way.radius_m + radius_m - TOUCH_M
     last = min(max(stage + 2, first, 0), end)
     while last < end and all(distance_off(a, b, place) >= apart_m for a, b in pairwise(piece(way, last))):
         last += 1

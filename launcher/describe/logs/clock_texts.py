@@ -46,9 +46,13 @@ def _read_moment(cell: str, day_first: bool) -> float:
 def _in_iso(found: re.Match[str], day_first: bool) -> str:
     first, _, second, third, hour, minute, seconds, fraction, half, zone = found.groups()
     if first is None:
-        year, month, day = "1970", "1", "1"
+        year = "1970"
+        month = "1"
+        day = "1"
     elif len(first) > 2:
-        year, month, day = first, second, third
+        year = first
+        month = second
+        day = third
     else:
         year, month, day = (third, second, first) if day_first else (third, first, second)
     if seconds is None and fraction is not None:  # spreadsheets shorten times to minutes and seconds

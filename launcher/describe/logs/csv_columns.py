@@ -160,7 +160,8 @@ class Table:
             BadData: a range is no number.
         """
         others = [index for index in range(len(self.head)) if index not in columns]
-        rows, lines = [], []
+        rows = []
+        lines = []
         for line, row in zip(self.lines, self.rows, strict=True):
             for index, beacon in columns.items():
                 if self._answers(line, self.head[index], row[index]):
@@ -270,7 +271,8 @@ def read_table(file: Path, remedy: str = DATA_SET, unnamed: Sequence[tuple[str, 
         cells = [row[:-1] for row in cells]
     has_header = not (cells and _is_number(cells[0][-1]) and not _has_known_name(cells[0]))
     if not has_header and (names := _name_columns(file, cells, unnamed)):
-        cells, lines = [names, *cells], [(0, ""), *lines]
+        cells = [names, *cells]
+        lines = [(0, ""), *lines]
     named = cells[0] if cells else ()
     head, fields = (tuple(map(plain_name, names)) for names in (named, (re.split(r"[./]", one)[-1] for one in named)))
     numbers = tuple(number for number, _ in lines[1:])

@@ -60,11 +60,14 @@ def read_positions(named: Path, remedy: str) -> Positions:
     table = require(read_table(file, remedy, UNNAMED), "t", "x", "y")
     changes = [] if table.has_header else [f"there is no header: the columns are taken as {', '.join(table.head)}"]
     table = _without_lost(_of_one(table, wanted, changes), changes)
-    times, places = table.numbers("t"), np.column_stack([table.numbers("x"), table.numbers("y")])
+    times = table.numbers("t")
+    places = np.column_stack([table.numbers("x"), table.numbers("y")])
     if len(np.unique(times)) < 2:
         raise BadData(f"{file}: the times must rise, with at least two of them")
     order = _order(table, times, places, changes)
-    table, times, places = table.select(order), times[order], places[order]
+    table = table.select(order)
+    times = times[order]
+    places = places[order]
     _, firsts, counts = np.unique(times, return_index=True, return_counts=True)
     means = np.add.reduceat(places, firsts) / counts[:, None]
     if len(firsts) < len(times):
@@ -88,7 +91,8 @@ def _of_one(table: Table, wanted: str | None, changes: list[str]) -> Table:
     if wanted is None:
         if not telling:
             return table
-        name, ids = telling[0], list(dict.fromkeys(columns[telling[0]]))
+        name = telling[0]
+        ids = list(dict.fromkeys(columns[telling[0]]))
         raise BadData(
             f"{table.file}: the column {name} tells {len(ids)} people apart ({_some(ids)}); choose one, as in "
             f"{table.file.name}#{name}={ids[0]}, or write {table.file.name}#all if they are one"

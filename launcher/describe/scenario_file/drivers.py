@@ -44,14 +44,16 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
         ScenarioFault: a driver cannot be loaded, or does not take its options; or nobody could range a real person.
     """
     choices: dict[str, DriverChoice] = {}
-    drivers, radio = drivers_of(scenario.robots, scenario.own), scenario.base
+    drivers = drivers_of(scenario.robots, scenario.own)
+    radio = scenario.base
     if radio.driver is not None:
         drivers[BASE] = radio.driver, radio.options
     elif radio.options:
         raise ScenarioFault(f"{file}: base.options are given and base.driver is not; add driver, or remove them")
     real = [table for table, person in scenario.person_tables.items() if not (person.simulated or person.is_robot)]
     somebody_ranges = not (real and scenario.ranging.kit)
-    lack, remedy = "no driver has ranges()", "add it to a driver"
+    lack = "no driver has ranges()"
+    remedy = "add it to a driver"
     for peer, (driver, options) in drivers.items():
         plain = json.decode(json.encode(options))  # as its process will read them
         choice = choices[peer] = DriverChoice(driver=driver, options=plain, folder=str(file.parent.absolute()))
@@ -73,7 +75,8 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
             somebody_ranges = somebody_ranges or can_range(made)
         else:
             somebody_ranges = _ranges_a_person(file, scenario, peer, targets) or somebody_ranges
-            lack, remedy = "no driver's option ranges is to a person", 'add options = { ranges = "TOPIC" }'
+            lack = "no driver's option ranges is to a person"
+            remedy = 'add options = { ranges = "TOPIC" }'
     tags = _checked_tags(file, scenario)
     if not somebody_ranges and not tags and not ranges_persons(scenario, sensors_of(file, scenario)):
         raise ScenarioFault(
@@ -85,11 +88,13 @@ def checked_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
 
 def _checked_pose_drivers(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
     """Robot agent → the driver that reads it. Raises ScenarioFault if one cannot."""
-    choices, ports = {}, count(AGENT_PORT, -1)
+    choices = {}
+    ports = count(AGENT_PORT, -1)
     for (name, agent), table in zip(scenario.persons.items(), scenario.person_tables, strict=True):
         if (driver := agent.pose_driver) is None:
             continue
-        place, options = f"{file}: {table}.pose_driver '{driver}'", json.decode(json.encode(agent.pose_options))
+        place = f"{file}: {table}.pose_driver '{driver}'"
+        options = json.decode(json.encode(agent.pose_options))
         if driver in ("zenoh", BUILT_IN["zenoh"]):
             if unknown := sorted(options.keys() - {"listen", "keys"}):
                 raise ScenarioFault(f"{place} does not take the option {unknown[0][:40]!r}; it takes listen")
@@ -111,7 +116,8 @@ def _checked_tags(file: Path, scenario: Scenario) -> dict[str, DriverChoice]:
     for (name, person), table in zip(scenario.persons.items(), scenario.person_tables, strict=True):
         if person.driver is None:
             continue
-        place, plain = f"{file}: {table}.driver '{person.driver}'", json.decode(json.encode(person.options))
+        place = f"{file}: {table}.driver '{person.driver}'"
+        plain = json.decode(json.encode(person.options))
         if person.driver in (*BUILT_IN, *BUILT_IN.values()):
             raise ScenarioFault(f"{place} is for robots and the base station; name a class of your own for the tag")
         choices[name] = DriverChoice(driver=person.driver, options=plain, folder=str(file.parent.absolute()))

@@ -49,10 +49,12 @@ def check_robots_suffice(
         ScenarioFault: the person's start does, or no chain at all reaches a goal.
         ValueError: the map cannot be planned on.
     """
-    file, count = ground.file, scenario.robot_count
+    file = ground.file
+    count = scenario.robot_count
     if not count:
         return ()
-    most_relays, there_are = count + count_carried(roadmap.team), f"there {'is' if count == 1 else 'are'} {count}"
+    most_relays = count + count_carried(roadmap.team)
+    there_are = f"there {'is' if count == 1 else 'are'} {count}"
     is_limited = brief(mission).radio.planned_reach_m < math.inf
     at_reach, or_longer = (f" ({_describe_reach(mission)})", f", {_longer(mission)}") if is_limited else ("", "")
     places: dict[str, Point] = {}
@@ -120,7 +122,8 @@ def name_barring_door(ground: Ground, mission: Mission, towards: Point | None = 
     """
     team = brief(mission).team
     clear_m = min(one.clear_radius_m for one in team.robots.values() or [team.envelope])
-    needed_m, person_m = 2.0 * team.door_radii.least_m(clear_m), min(one.radius_m for one in team.persons.values())
+    needed_m = 2.0 * team.door_radii.least_m(clear_m)
+    person_m = min(one.radius_m for one in team.persons.values())
     least_m = 0.0 if towards else 2.0 * person_m
     if needed_m <= least_m:
         return ""
@@ -137,7 +140,8 @@ def name_barring_door(ground: Ground, mission: Mission, towards: Point | None = 
 
 def _is_by_key(mission: Mission) -> bool:
     """Whether ``max_link_m`` limits the links, and not the radio's power."""
-    radio, longest_m = brief(mission).radio, mission.radio.max_link_m
+    radio = brief(mission).radio
+    longest_m = mission.radio.max_link_m
     return longest_m is not None and radio.planned_reach_m >= longest_m - 2.0 * radio.margin_m
 
 

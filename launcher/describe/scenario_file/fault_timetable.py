@@ -308,11 +308,14 @@ def pace_of(fault: BodyFault) -> float:
 def cut_pairs(fault: Fault, names: Collection[str]) -> tuple[tuple[str, str], ...]:
     """The pairs among these peers between which a fault lets nothing pass, one way or both."""
     if isinstance(fault, DeadRadio):
-        speakers, hearers = {fault.who}, set(names)
+        speakers = {fault.who}
+        hearers = set(names)
     elif isinstance(fault, Partition):
-        speakers, hearers = set(fault.group), set(names) - set(fault.group)
+        speakers = set(fault.group)
+        hearers = set(names) - set(fault.group)
     elif isinstance(fault, Cut) or (isinstance(fault, Loss) and fault.share == 1.0):
-        speakers, hearers = set(fault.speakers or names), set(fault.hearers or names)
+        speakers = set(fault.speakers or names)
+        hearers = set(fault.hearers or names)
     else:
         return ()
     return tuple(sorted({(min(a, b), max(a, b)) for a in speakers for b in hearers if a != b}))
@@ -365,7 +368,8 @@ def _describe_link_fault(fault: LinkFault) -> str:
 
 
 def _links(fault: LinkFault) -> str:
-    speakers, hearers = ", ".join(fault.speakers) or "all", ", ".join(fault.hearers) or "all"
+    speakers = ", ".join(fault.speakers) or "all"
+    hearers = ", ".join(fault.hearers) or "all"
     return "on all links" if speakers == hearers == "all" else f"from {speakers} to {hearers}"
 
 

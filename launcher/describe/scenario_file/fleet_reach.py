@@ -25,15 +25,18 @@ MOST_DOORS: Final = 5
 
 def describe_reach(preparation: Preparation) -> list[str]:
     """Some lines for each size of robot; none without a map, or if equal robots reach the whole floor."""
-    mission, ground = preparation.mission, preparation.ground
+    mission = preparation.mission
+    ground = preparation.ground
     if preparation.scenario.map is None:
         return []
     sizes: dict[tuple[float, float, float], list[str]] = {}
     team = brief(mission).team
     for name, own in team.robots.items():
         sizes.setdefault((own.radius_m, own.margin_m, own.box.side_m), []).append(name)
-    base, radii = mission.base_station.start, mission.door_radii
-    lines, person_m = [], min(person.radius_m for person in mission.person_traits.values())
+    base = mission.base_station.start
+    radii = mission.door_radii
+    lines = []
+    person_m = min(person.radius_m for person in mission.person_traits.values())
     for (radius_m, margin_m, side_m), names in sorted(sizes.items(), key=lambda size: sum(size[0][:2])):
         space = ground.room("robots.radius_m", radius_m + margin_m, base, "base.position", radii)
         share, doors = find_reach(ground.environment, space, radius_m + margin_m, person_m)

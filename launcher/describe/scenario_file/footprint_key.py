@@ -37,7 +37,8 @@ def with_footprint(table: Any, name: str) -> Any:
     corners = _read_corners(table["footprint"], f"{name}.footprint")
     if not corners:
         return table | {"footprint": ()}
-    radius_m, stated_m = enclosing_radius_m(corners), table.get("radius_m")
+    radius_m = enclosing_radius_m(corners)
+    stated_m = table.get("radius_m")
     if isinstance(stated_m, int | float) and 0.0 < stated_m < radius_m:
         raise BadFootprint(
             f"{name}.radius_m is {stated_m:g}, and the footprint reaches {radius_m:g} m; remove radius_m"

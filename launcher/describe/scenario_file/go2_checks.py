@@ -34,7 +34,8 @@ def list_concessions(scenario: Scenario, *, has_stairs: bool) -> Iterator[tuple[
 
     Scenarios that were written for that description stay usable so. No value that a scenario states is changed.
     """
-    smaller, climbs = "has its size at rest", "takes stairs"
+    smaller = "has its size at rest"
+    climbs = "takes stairs"
     standing = structs.replace(
         scenario, robots=_standing(scenario.robots), own={name: _standing(one) for name, one in scenario.own.items()}
     )
@@ -84,7 +85,8 @@ def check_go2(scenario: Scenario, drivers: Mapping[str, DriverChoice]) -> Iterat
 
 
 def _check_body(robots: Robots) -> Iterator[str]:
-    box, walking = Box.around(robots.footprint, robots.radius_m), Box.around(GO2.footprint, GO2.radius_m)
+    box = Box.around(robots.footprint, robots.radius_m)
+    walking = Box.around(GO2.footprint, GO2.radius_m)
     if robots.radius_m < GO2.radius_m or box.side_m < walking.side_m:
         yield (
             f"a walking Go2 is {2.0 * walking.side_m:.2f} m wide and sweeps a radius of {GO2.radius_m:g} m, which is "

@@ -33,7 +33,8 @@ class Ground:
     """A map, and the scenario or map file whose places are checked on it. Faults begin with ``which``."""
 
     def __init__(self, file: Path, environment: Environment, which: str = "") -> None:
-        self.file, self._which = file, which
+        self.file = file
+        self._which = which
         self.environment = environment
         self._rooms: dict[tuple[float, Point, DoorRadii], Environment] = {}
 
@@ -335,7 +336,8 @@ def named(place: str, points: tuple[Point, ...]) -> dict[str, Point]:
 
 def misplanned_in_building(scenario: Scenario) -> str:
     """What a scenario asks for that no building can have, in a sentence; empty if there is nothing."""
-    planning, usual = scenario.planning, Planning()
+    planning = scenario.planning
+    usual = Planning()
     for key in ("motion", "placements", "search", "topology"):
         if getattr(planning, key) != getattr(usual, key):
             return (

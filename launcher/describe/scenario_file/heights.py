@@ -18,7 +18,8 @@ def with_heights(mission: Mission) -> Mission:
 
     The built-in radio ranges a tag at the height of the person's ranging sensor, so a simulation is like a live run.
     """
-    persons, lines = mission.person_traits, mission.sensors.items()
+    persons = mission.person_traits
+    lines = mission.sensors.items()
     stated_m = {peer: [one.height_m for one in own.values() if one.height_m is not None] for peer, own in lines}
     tagged = (name for name, one in persons.items() if one.manners.postures or not (one.simulated or one.is_robot))
     usual_m = dict.fromkeys(tagged, USUAL_TAG_M)

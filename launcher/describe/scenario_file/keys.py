@@ -36,7 +36,8 @@ def make_lacking_keys(file: Path, scenario: Scenario) -> list[str]:
     from protocol.credentials.certificates import AUTHORITY
     from protocol.credentials.key_folder import KeyFolder  # the library takes a while to load
 
-    folder, offices = KeyFolder(file.parent / scenario.network.keys), offices_of(scenario)
+    folder = KeyFolder(file.parent / scenario.network.keys)
+    offices = offices_of(scenario)
     if not any(folder.path.glob("*.crt")) and not any(folder.path.glob("*.key")):
         folder.create()
     if not (folder.path / f"{AUTHORITY}.key").exists():

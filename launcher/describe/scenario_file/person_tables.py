@@ -325,9 +325,11 @@ def _misplaced_in_crew(table: str, person: Agent, crew: Mapping[str, Agent]) -> 
         return ""
     if _differs(person, "behaviour"):
         return f"{table}.stays_with and {table}.behaviour both say where the person walks; remove one of the two"
-    ahead, passed = person, 0
+    ahead = person
+    passed = 0
     while ahead.stays_with in crew and passed <= len(crew):
-        ahead, passed = crew[ahead.stays_with], passed + 1
+        ahead = crew[ahead.stays_with]
+        passed = passed + 1
     if not passed:
         return f"{table}.stays_with is {person.stays_with[:40]!r}; name another person: one of {', '.join(crew)}"
     if passed > len(crew):

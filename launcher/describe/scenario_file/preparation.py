@@ -143,7 +143,8 @@ def prepare(file: Path, announce: Callable[[str], None], read: tuple[Scenario, G
 
 
 def _prepare(file: Path, announce: Callable[[str], None], scenario: Scenario, ground: Ground) -> Preparation:
-    drivers, policy = checked_drivers(file, scenario), checked_policy(file, scenario)
+    drivers = checked_drivers(file, scenario)
+    policy = checked_policy(file, scenario)
     scenario = scenario.with_discs([name for name, choice in drivers.items() if takes_only_paths(load(choice, ()))])
     sensors = sensors_of(file, scenario)
     warm_up(announce, _kernel_parts_of_scenario(scenario))
@@ -152,7 +153,8 @@ def _prepare(file: Path, announce: Callable[[str], None], scenario: Scenario, gr
     truth = read_true_floor(file, scenario)
     check_same_building(ground, truth)
     ground, starts = checked_starts(scenario, ground, truth)
-    environment, replay = ground.environment, _checked_replays(scenario, truth or ground, announce)
+    environment = ground.environment
+    replay = _checked_replays(scenario, truth or ground, announce)
     mission = make_mission(scenario, starts, replay, drivers, policy)
     estimator = checked_estimator(file, scenario, environment)
     mission = with_heights(structs.replace(mission, sensors=sensors, estimator=estimator))
@@ -251,7 +253,8 @@ def rehearse_planning(mission: Mission, casting: Casting) -> str:
     This also loads what planning needs, before mission time begins.
     """
     places = {entry.name: entry.start for entry in (mission.base_station, *mission.robots)}
-    roadmap, targets = casting.roadmap, []
+    roadmap = casting.roadmap
+    targets = []
     for person in mission.persons:
         # A person may start in unexplored space, where no plan can lead yet.
         start = person.start if casting.environment.contains([person.start])[0] else mission.base_station.start
@@ -272,7 +275,8 @@ def rehearse_planning(mission: Mission, casting: Casting) -> str:
 
 def _check_cells(file: Path, mission: Mission, environment: Environment) -> None:
     """Raise if the map has too many cells, before minutes are spent on them."""
-    cells, most = forecast_cells(environment, mission.decomposition).cells, constants.DEPLOYMENTS.chain.most_cells
+    cells = forecast_cells(environment, mission.decomposition).cells
+    most = constants.DEPLOYMENTS.chain.most_cells
     if cells > most:
         from agents.thesis.deployments.deployment_planner import remedy_for  # only the thesis plans on cells
 
@@ -385,7 +389,8 @@ def _fleet_of(scenario: Scenario, drivers: Mapping[str, DriverChoice]) -> dict[s
 
 def _build_of(scenario: Scenario, names: Iterable[str], drivers: Mapping[str, DriverChoice]) -> RobotBuild:
     """The build that ``[robots]`` describes for the named robots."""
-    robots, driven_by = scenario.robots, [drivers[name] for name in names if name in drivers]
+    robots = scenario.robots
+    driven_by = [drivers[name] for name in names if name in drivers]
     brakes_s, brakes_m = braking(robots, inert=scenario.body == "differential")
     return RobotBuild(
         robot_radius_m=robots.radius_m,
@@ -437,7 +442,8 @@ def _traits_of(person: Agent, replay: Replay | None) -> PersonTraits:
 
 
 def _behaviour_of(person: Agent) -> Behaviour:
-    pause_s, start_s = person.pause_s, person.start_after_s
+    pause_s = person.pause_s
+    start_s = person.start_after_s
     if person.stays_with:
         return Accompanying(person=person.stays_with, start_after_s=start_s)
     if person.behaviour == "script":
@@ -454,7 +460,8 @@ def _ranging(scenario: Scenario, *, is_built_in: bool) -> RangingModel:
 
     Built-in ranges travel as messages. So a team that is told that its radio ends at walls knows that ranges do.
     """
-    told, radio = scenario.ranging, scenario.ranging.simulated
+    told = scenario.ranging
+    radio = scenario.ranging.simulated
     passes_walls = told.through_walls or told.tag is not None
     ends_at_walls = is_built_in and scenario.radio.model == "sight" and radio.model == "uniform"
 
@@ -549,7 +556,8 @@ def _check_real_tags(scenario: Scenario) -> Iterator[str]:
 
 def _check_pace(scenario: Scenario) -> tuple[str, ...]:
     """Warn if planning takes longer than its period."""
-    count, planning = scenario.robot_count, scenario.planning
+    count = scenario.robot_count
+    planning = scenario.planning
     if planning.search != "exact" or count <= MOST_FOR_EXACT or planning.period_s >= 1.0:
         return ()
     return (

@@ -166,7 +166,8 @@ def _mistagged(ranging: Ranging) -> str:
 
 def _misbuilt(ranging: Ranging) -> str:
     """What contradicts the building's model."""
-    simulated, model = ranging.simulated, "ranging.simulated.model is 'building'"
+    simulated = ranging.simulated
+    model = "ranging.simulated.model is 'building'"
     if simulated.model != "building":
         return ""
     given = [f"simulated.{key}" for key in _DRAWN if getattr(simulated, key) != getattr(SimulatedRanging(), key)]

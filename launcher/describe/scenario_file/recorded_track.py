@@ -118,7 +118,8 @@ def checked_replay(ground: Ground, agent: Agent, announce: Callable[[str], None]
         return 2.0 * (math.dist(places[0], agent.start) <= reach_m) + float(is_on_floor)
 
     recorded = read_track(ground.file, agent.track, fit)
-    changes, rows = list(recorded.changes), recorded.rows.copy()
+    changes = list(recorded.changes)
+    rows = recorded.rows.copy()
     rows[:, 1:3] = space.project_all(rows[:, 1:3], agent.start)
     _check_start(ground.file, agent, rows[0, 1:3], free, reach_m)
     smooth, window_s = repair.smoothed(rows, agent.speed_m_s)
@@ -143,7 +144,8 @@ def checked_replay(ground: Ground, agent: Agent, announce: Callable[[str], None]
     _check_speed(ground.file, agent, walked, 0.0)
     clear[:, 0] -= clear[0, 0]
     if moved_m := max(moved_m, math.dist(begun[0, 1:3], walked[0, 1:3])):
-        timely, clear = clear, repair.within_speed(clear, agent.speed_m_s)
+        timely = clear
+        clear = repair.within_speed(clear, agent.speed_m_s)
         late_s = (clear - timely)[:, 0].max()
         late = f", which delays it by up to {late_s:.2f} s" if late_s >= 0.005 else ""
         changes.append(f"moved by up to {moved_m:.2f} m to keep agent.radius_m from walls{late}")

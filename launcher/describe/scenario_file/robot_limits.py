@@ -18,7 +18,8 @@ FOLLOWER_S: Final = 0.55
 
 def wheel_limits_of(robots: Robots, drivers: Sequence[DriverChoice]) -> WheelLimits:
     """What robots on wheels can do that have these drivers. The built-in body's values stand in for missing keys."""
-    usual_s, wheel_m_s = robots.usual_latency_s, wheel_speed_m_s(robots)
+    usual_s = robots.usual_latency_s
+    wheel_m_s = wheel_speed_m_s(robots)
     if robots.latency_s is not None and (usual_s is None or usual_s > robots.latency_s):
         usual_s = USUAL_DELAY * robots.latency_s
     stated = _stated(

@@ -246,7 +246,8 @@ def with_profile(table: Any, team: Mapping[str, Any] | None = None) -> Any:
     if not isinstance(table, dict):
         return table
     shared = with_profile(team) if team else {}
-    both, keys = shared | table, _keys_of(table.get("profile"))
+    both = shared | table
+    keys = _keys_of(table.get("profile"))
     if "radius_m" in table:
         keys["footprint"] = ()
     if (top_m_s := _added_lidar_m_s(both.get("profile"), table.get("scan_reach_m"))) is not None:
@@ -422,7 +423,8 @@ def misfitting_robot(name: str, own: OwnTable, robots: Robots, tracking_error_m:
         robots: ``[robots]`` with the values of that table.
         tracking_error_m: what follows from them.
     """
-    table, has_driver = f"robots.{name}", bool(own.driver or robots.driver)
+    table = f"robots.{name}"
+    has_driver = bool(own.driver or robots.driver)
     for key in ("body", "slip") if has_driver else ():
         if _is_given(own, key):
             return f"{table}.{key} is given and {name} has a driver; it is for built-in bodies, remove it"

@@ -192,7 +192,9 @@ class Scenario(_Table, frozen=True, kw_only=True):
 
     def with_discs(self, names: Collection[str]) -> Scenario:
         """The same with the enclosing discs for some robots. A robot that is handed paths may turn anywhere on them."""
-        replace, robots, own = msgspec.structs.replace, self.robots, dict(self.own)
+        replace = msgspec.structs.replace
+        robots = self.robots
+        own = dict(self.own)
         if robots.footprint and set(names) >= set(self.radios[1:]):
             robots = replace(robots, footprint=())
         for name in self.radios[1:]:
@@ -239,7 +241,8 @@ class Scenario(_Table, frozen=True, kw_only=True):
     @property
     def by_robot(self) -> dict[str, Scenario]:
         """Each robot → the scenario as if all robots were like this one."""
-        replace, alike = msgspec.structs.replace, {}
+        replace = msgspec.structs.replace
+        alike = {}
         for name in self.radios[1:]:
             robots = replace(self.robots, **self.own.get(name, OwnTable()).differences)
             body = robots.body or ("differential" if robots.footprint else self.body)
@@ -370,7 +373,8 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
         faults = timetable_of({"faults": raw.pop("faults", [])}).faults  # has its own sentences
         if "own" in raw:
             raise ScenarioFault(f"{path}: {_unknown_key('own', '')}")
-        own, robots = {}, with_footprint(raw.get("robots", {}), "robots")
+        own = {}
+        robots = with_footprint(raw.get("robots", {}), "robots")
         for name in sorted(robots) if isinstance(robots, dict) else ():
             if _ROBOT.match(name):
                 place = f"robots.{name}"
@@ -445,7 +449,8 @@ def _name_of(path: Path) -> str:
 
 def find_contradiction(scenario: Scenario) -> str:
     """Say what contradicts itself in a scenario; empty if nothing does."""
-    agent, robots = scenario.agent, scenario.robots
+    agent = scenario.agent
+    robots = scenario.robots
     if scenario.name and not is_name(scenario.name):
         return (
             f"name '{scenario.name}' cannot name a team; "
@@ -475,7 +480,8 @@ def find_contradiction(scenario: Scenario) -> str:
         return fault
     if fault := misread(scenario.ranging, scenario.radios, tuple(scenario.persons)):
         return fault
-    through_walls, weighed = scenario.ranging.simulated.through_walls, scenario.planning.weights == "radio"
+    through_walls = scenario.ranging.simulated.through_walls
+    weighed = scenario.planning.weights == "radio"
     if fault := misheard(scenario.radio, through_walls=through_walls, weighed=weighed):
         return fault
     if fault := mislinked(scenario.radio, scenario.planning) or mistuned(scenario.world, scenario.radio):
@@ -497,7 +503,8 @@ def find_contradiction(scenario: Scenario) -> str:
         or find_north_fault(scenario.north_deg, scenario.anchor)
     ):
         return fault
-    planning, nodes = scenario.planning, robots.nodes
+    planning = scenario.planning
+    nodes = robots.nodes
     if nodes and (planning.policy != FORESIGHT or planning.topology == "auction"):
         key = "topology" if planning.topology == "auction" else "policy"
         return (
@@ -514,7 +521,8 @@ def find_contradiction(scenario: Scenario) -> str:
 
 def _beyond_stages(scenario: Scenario) -> str:
     """What the scenario has that robots which drive in stages cannot do; empty if it has nothing of that kind."""
-    robots, world = scenario.robots, scenario.world
+    robots = scenario.robots
+    world = scenario.world
     has = {
         "no map": scenario.map is None,
         "no robots": robots.count == 0,
@@ -554,7 +562,8 @@ def _mismatched(scenario: Scenario) -> str:
 
 def _kitless(scenario: Scenario) -> str:
     """What contradicts a team without a ranging kit."""
-    said, ranging = "ranging.kit is false", scenario.ranging
+    said = "ranging.kit is false"
+    ranging = scenario.ranging
     usual = Ranging(kit=False, clock_bound_s=ranging.clock_bound_s)
     if keys := [key for key in Ranging.__struct_fields__ if getattr(ranging, key) != getattr(usual, key)]:
         return f"{said} and ranging.{keys[-1]} describes a kit; remove one of the two"

@@ -26,7 +26,8 @@ from planning.radio.loss_table import LARGEST_M2, LONGEST_M
 
 def scenery_of(file: Path, scenario: Scenario, mission: Mission) -> Scenery:
     """The things, bystanders and simulator of a scenario, whose mission has the starts."""
-    world, simulator = scenario.world, None
+    world = scenario.world
+    simulator = None
     if world.simulator is not None:
         simulator = SimulatorChoice(
             simulator=world.simulator, options=world.options, folder=str(file.parent.absolute())
@@ -80,7 +81,8 @@ def trace_radio(file: Path, mission: Mission, truth: GroundTruth, announce: Call
     Raises:
         ScenarioFault: the map has storeys, or is too large.
     """
-    floor, key = truth.floor.unwalled or truth.floor, f"{file}: world.radio.model is 'traced'"
+    floor = truth.floor.unwalled or truth.floor
+    key = f"{file}: world.radio.model is 'traced'"
     if floor.building is not None:
         raise ScenarioFault(f"{key}, which needs a single floor, and the map has storeys; remove that key")
     if floor.area > LARGEST_M2 or max(floor.sides_m) > LONGEST_M:

@@ -45,7 +45,9 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
     Raises:
         ScenarioFault: somebody has no room, or cannot get where the scenario says.
     """
-    robots, base, clear_m = scenario.robots, scenario.base.position, scenario.clear_radius_m
+    robots = scenario.robots
+    base = scenario.base.position
+    clear_m = scenario.clear_radius_m
     ground.check_outside_lifts("base.position", base)
     has_plan = scenario.map is not None
     drawn = ground if has_plan else truth or ground
@@ -122,7 +124,8 @@ def _is_open(ground: Ground, scenario: Scenario, positions: list[Point]) -> bool
 
 def _automatic_starts(ground: Ground, scenario: Scenario) -> tuple[Point, ...]:
     """The first candidates, one for each robot."""
-    count, radius = scenario.robots.count or 0, scenario.clear_radius_m
+    count = scenario.robots.count or 0
+    radius = scenario.clear_radius_m
     if not count:
         return ()
     places = ((round(x, 6), round(y, 6)) for x, y in _candidates(ground, scenario).tolist())
@@ -146,7 +149,8 @@ def _in_the_open(ground: Ground, scenario: Scenario, places: Iterator[Point]) ->
 
 def _candidates(ground: Ground, scenario: Scenario) -> Floats:
     """Places (g, 2) in sight of the base station, nearest first, apart from each other, the person and things."""
-    base, radius = scenario.base.position, scenario.clear_radius_m
+    base = scenario.base.position
+    radius = scenario.clear_radius_m
     free = ground.room(max(_sizes(scenario), key=lambda size: size[1])[0], radius, base, "base.position")
     candidates = places_around(ground.environment, free, base, radius, scenario.robots.count or 0)
     for person in scenario.persons.values():

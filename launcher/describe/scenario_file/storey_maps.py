@@ -33,7 +33,8 @@ def read_storeys(file: Path, scenario: Scenario) -> Environment:
     """
     if len(scenario.storeys) > MOST_STOREYS:
         raise ScenarioFault(f"{file}: the building has {len(scenario.storeys)} storeys; give at most {MOST_STOREYS}")
-    storeys, elevation_m = [], -STOREY_HEIGHT_M
+    storeys = []
+    elevation_m = -STOREY_HEIGHT_M
     for number, (name, table) in enumerate(scenario.storeys.items()):
         map_file = find_map(table.map, file.parent, f"{file}: storeys.{name}.map: ")
         is_grid = split_level(map_file)[0].suffix.lower() in {".yaml", ".yml"}

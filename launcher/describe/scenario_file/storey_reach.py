@@ -30,7 +30,9 @@ _BY_RADIO: Final = 'set radio.model = "path-loss" and radio.links = "radio"'
 
 def check_storeys(scenario: Scenario, roadmap: Roadmap) -> tuple[str, ...]:
     """Warnings of storeys that no robot or no link can reach, and of keys that need a building on a single floor."""
-    building, team, links = roadmap.world.free.building, roadmap.team, roadmap.links.strained
+    building = roadmap.world.free.building
+    team = roadmap.team
+    links = roadmap.links.strained
     if building is None:
         given = [f"{table}.barometer" for table, person in scenario.person_tables.items() if person.barometer]
         return tuple(f"{key} is true, and the map is one floor: it has no effect" for key in given)
@@ -86,8 +88,11 @@ class _StoreyReach:
     """Tries remedies on the placements of a team, so that only those are named that help on all storeys in question."""
 
     def __init__(self, scenario: Scenario, roadmap: Roadmap, building: Building) -> None:
-        self._scenario, self._roadmap, self._links = scenario, roadmap, roadmap.links.strained
-        self._building, self._positions = building, roadmap.graph.positions
+        self._scenario = scenario
+        self._roadmap = roadmap
+        self._links = roadmap.links.strained
+        self._building = building
+        self._positions = roadmap.graph.positions
         self._layers = building.layers_of(self._positions)
         self.driven = are_driven(roadmap, roadmap.team.robots)
         """The placements that a robot can get to."""
@@ -98,7 +103,8 @@ class _StoreyReach:
 
     def unlinked(self, storeys: Iterable[int], links: LinkModel, members: Bools) -> list[int]:
         """Those of some storeys that no chain from the base station reaches, with relays at some placements (N,)."""
-        left, last = members.copy(), np.array([self._roadmap.team.base_position])
+        left = members.copy()
+        last = np.array([self._roadmap.team.base_position])
         goals = np.isin(self._layers, storeys := [*storeys])
         while len(last) and storeys:
             linked = self._layers[goals][links.linked(last, self._positions[goals]).any(axis=0)]

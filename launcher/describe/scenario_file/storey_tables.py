@@ -33,11 +33,13 @@ def with_storeys(raw: dict[str, Any], names_in_map: Callable[[], Sequence[str]])
     Raises:
         BadBuilding: a position names no storey of the building, or ``map`` stands beside ``[storeys]``.
     """
-    storeys, names = raw.get("storeys"), list[str]()
+    storeys = raw.get("storeys")
+    names = list[str]()
     if isinstance(storeys, dict) and storeys:
         if "map" in raw:
             raise BadBuilding("map and [storeys] are both given; remove map, as each storey names its own")
-        names, first = [*storeys], next(iter(storeys.values()))
+        names = [*storeys]
+        first = next(iter(storeys.values()))
         raw = raw | {"map": first["map"] if isinstance(first, dict) and isinstance(first.get("map"), str) else ""}
 
     def shift_m(place: str, name: object) -> float:

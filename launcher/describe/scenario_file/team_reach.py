@@ -84,7 +84,8 @@ def find_unreached(
 
 def describe_share(roadmap: Roadmap) -> str:
     """How much of the person's floor the whole team reaches, such as "about 60 % of the floor", and of each storey."""
-    free, team = roadmap.world.free, roadmap.team
+    free = roadmap.world.free
+    team = roadmap.team
     spots = spread_spots(walked := roadmap.destinations.geodesics.environment)
     reached = are_in_reach(roadmap, team.robots, spots)
     text = f"{_in_words(reached)} of the {'floor' if free.unwalled is None else 'known floor'}"

@@ -60,7 +60,8 @@ def smoothed(track: Floats, speed_m_s: float) -> tuple[Floats, float]:
 
     The window is 0 if the track is as it was. Both ends stay where they are.
     """
-    best, used_s = track, 0.0
+    best = track
+    used_s = 0.0
     interval_s = float(np.median(np.diff(track[:, 0])))
     for window_s in WINDOWS_S:
         if speeds(best).max() <= speed_m_s:
@@ -68,7 +69,8 @@ def smoothed(track: Floats, speed_m_s: float) -> tuple[Floats, float]:
         if window_s > interval_s:
             smooth = _averaged(_averaged(track, window_s), window_s)
             if np.hypot(*(smooth - track)[:, 1:3].T).max() <= JITTER_M:
-                best, used_s = smooth, window_s
+                best = smooth
+                used_s = window_s
     return best, used_s
 
 
@@ -89,7 +91,8 @@ def _averaged(track: Floats, window_s: float) -> Floats:
 
 def thinned(track: Floats) -> Floats:
     """The track without positions that an even walk passes anyway. O(n) times the longest straight."""
-    kept, begin = [0], 0
+    kept = [0]
+    begin = 0
     for end in range(2, len(track)):
         between = track[begin + 1 : end]
         share = (between[:, 0] - track[begin, 0]) / (track[end, 0] - track[begin, 0])
@@ -113,11 +116,13 @@ def clear_of_walls(track: Floats, free: Environment, reach_m: float) -> tuple[Fl
     """
     if np.all(free.line_of_sight(track[:-1, 1:3], track[1:, 1:3])):
         return track, 0.0
-    moved, outside = track.copy(), ~free.contains(track[:, 1:3])
+    moved = track.copy()
+    outside = ~free.contains(track[:, 1:3])
     nearest = shapely.shortest_line(free.polygon.buffer(-_CLEAR_M), shapely.points(track[outside, 1:3]))
     moved[outside, 1:3] = shapely.get_coordinates(nearest)[::2]
     paths = GeodesicMap(free)
-    pieces, farthest_m = [moved[:1]], 0.0
+    pieces = [moved[:1]]
+    farthest_m = 0.0
     for row, (before, after) in enumerate(pairwise(moved)):
         is_straight = free.line_of_sight(before[1:3], after[1:3])
         path = np.array([before[1:3], after[1:3]]) if is_straight else paths.path(before[1:3], after[1:3])
@@ -136,7 +141,8 @@ def clear_of_walls(track: Floats, free: Environment, reach_m: float) -> tuple[Fl
 
 def _last_free(before: Floats, after: Floats, free: Environment) -> Floats:
     """(4,) float: where a straight piece of a track first leaves free space, with the line of the piece's end."""
-    near, far = 0.0, 1.0
+    near = 0.0
+    far = 1.0
     for _ in range(20):
         middle = 0.5 * (near + far)
         if free.line_of_sight(before[1:3], (before + middle * (after - before))[1:3]):

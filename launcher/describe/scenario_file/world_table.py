@@ -151,7 +151,8 @@ def _misshapen(table: ThingTable) -> str:
         return ".box is not four numbers; give two opposite corners as [x0, y0, x1, y1]"
     if table.outline and not 3 <= len(table.outline) <= MOST_CORNERS:
         return f".outline needs 3 to {MOST_CORNERS} corners, and has {len(table.outline)}; add or remove some"
-    key, outline = "box" if table.box else "outline", table.thing.outline
+    key = "box" if table.box else "outline"
+    outline = table.thing.outline
     if any(abs(value) > FARTHEST_M for corner in outline for value in corner):
         return f".{key} is far off any map; give metres in the frame of the map"
     import shapely  # slow, and `--help` loads this module

@@ -151,10 +151,12 @@ def start_scenario(
         text = write_scenario(named, *places, kind, number, suggested=base is None, radio=radio, robot=robot)
         return text, parse_scenario(text, split_level(Path(named))[0])
 
-    (text, scenario), why = make(count), ""
+    text, scenario = make(count)
+    why = ""
     if count is None and FIELD_COUNT == scenario.robot_count < (needed := count_relays(scenario, floor)):
         with contextlib.suppress(ScenarioFault):  # without room for more, the check warns that these are too few
-            (text, scenario), why = make(min(needed, MOST_ROBOTS)), ", for the longest chain on this floor"
+            text, scenario = make(min(needed, MOST_ROBOTS))
+            why = ", for the longest chain on this floor"
     chosen = _describe_choices(scenario, floor, kind, radio, why, robot, tours=tours)
     return OpenedScenario(Path(named), scenario, Ground(Path(named), floor), text, chosen)
 
@@ -191,7 +193,8 @@ def _start_in_building(
     ground = Ground(Path(named), floor)
     (base, start), _ = place_team(named, floor, kind.clear_radius_m, count if kind.climbs else None, base=given)
     if count == 0:
-        scenario, chains = draft_scenario(ground, base, start, kind, radio, 0), None
+        scenario = draft_scenario(ground, base, start, kind, radio, 0)
+        chains = None
     else:
         scenario, chains = settle_team(ground, base, start, kind, count, radio)
     if given is None:
@@ -200,9 +203,17 @@ def _start_in_building(
         scenario = structs.replace(scenario, agent=robot.starting_at(scenario.agent.start))
     starts = scenario.robots.starts
     text = write_scenario(
-        named, base, start, kind, scenario.robot_count, suggested=given is None, radio=radio,
-        building=floor.building, starts=starts, robot=robot,
-    )  # fmt: skip
+        named,
+        base,
+        start,
+        kind,
+        scenario.robot_count,
+        suggested=given is None,
+        radio=radio,
+        building=floor.building,
+        starts=starts,
+        robot=robot,
+    )
     chosen = _describe_choices(scenario, floor, kind, radio, "", robot, tours=tours)
     if starts and chains is not None:
         shares = describe_shares(count_starts(floor.building, starts))
@@ -278,7 +289,9 @@ def place_team(
 
     if count == 0:
         return place_team(named, floor, clear_radius_m, None, remote=remote, base=base, near=near)[0], 0
-    wanted, lack, in_the_way = count or FIELD_COUNT, "", None
+    wanted = count or FIELD_COUNT
+    lack = ""
+    in_the_way = None
     for room_for in dict.fromkeys((max(SPARE_ROOM, wanted), wanted, *range(0 if count else wanted, 0, -1))):
         try:
             places = choose_places(floor, clear_radius_m, room_for, base, remote=remote, near=near)

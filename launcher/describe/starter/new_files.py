@@ -43,7 +43,8 @@ class NewFiles:
         original, options = split_level(find_map(named, Path()))
         stem = "".join(sign if sign.isprintable() else "_" for sign in original.absolute().stem)
         stem = stem.removesuffix(".building") or "floor"
-        scenario_file, map_file = folder / f"{stem}.toml", folder / f"{stem}.json"
+        scenario_file = folder / f"{stem}.toml"
+        map_file = folder / f"{stem}.json"
         is_original = map_file.exists() and map_file.samefile(original)
         taken = [scenario_file] if is_original else [scenario_file, map_file, map_file.with_suffix(".plan.webp")]
         if not is_original:  # the plans of a building's storeys
@@ -72,7 +73,9 @@ class NewFiles:
         Raises:
             OSError: the folder cannot be written to.
         """
-        scenario, floor, folder = opened.scenario, opened.ground.environment, self.scenario_file.parent
+        scenario = opened.scenario
+        floor = opened.ground.environment
+        folder = self.scenario_file.parent
         folder.mkdir(parents=True, exist_ok=True)
         if not self.is_original:
             to_save(floor, floor.name).save(self.map_file)
@@ -81,10 +84,20 @@ class NewFiles:
         radio = RADIOS[name_radio(scenario.radio)]
         routers = {name: one.position for name, one in scenario.routers.items() if one.position is not None}
         text = write_scenario(
-            map_name, *places, kind, scenario.robot_count, radio=radio, building=floor.building, robot=robot,
+            map_name,
+            *places,
+            kind,
+            scenario.robot_count,
+            radio=radio,
+            building=floor.building,
+            robot=robot,
             suggested=scenario.base.is_suggested and scenario.robot_count > 0 and not routers,
-            starts=scenario.robots.starts, routers=routers, goals=scenario.agent.goals, hosts=hosts,
-            duration_s=math.ceil(scenario.duration_s) if scenario.duration_s else None, north_deg=scenario.north_deg,
-        )  # fmt: skip
+            starts=scenario.robots.starts,
+            routers=routers,
+            goals=scenario.agent.goals,
+            hosts=hosts,
+            duration_s=math.ceil(scenario.duration_s) if scenario.duration_s else None,
+            north_deg=scenario.north_deg,
+        )
         with self.scenario_file.open("x", encoding="utf-8") as file:
             file.write(text)

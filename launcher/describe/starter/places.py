@@ -92,7 +92,8 @@ def choose_places(
     Raises:
         NoRoom: no such positions were found.
     """
-    whole, floor = floor, storey_around(floor, base or near)
+    whole = floor
+    floor = storey_around(floor, base or near)
     try:
         compiled = CompiledMap(
             floor, radius_m=clear_radius_m, containing=base or _find_main_part(floor, clear_radius_m)

@@ -181,7 +181,8 @@ def _network_lines(routers: Iterable[str]) -> list[str]:
 
 
 def _building_lines(building: Building, maps: Mapping[str, str]) -> list[str]:
-    names, lines = [storey.name for storey in building.storeys], []
+    names = [storey.name for storey in building.storeys]
+    lines = []
     for storey in building.storeys:
         key = storey.name if re.fullmatch(r"[A-Za-z0-9_-]+", storey.name) else _spell(storey.name)
         lines += ["", f"[storeys.{key}]", _line("map", maps[storey.name]), _line("elevation_m", storey.elevation_m)]

@@ -59,10 +59,15 @@ class StartSpots:
     """
 
     def __init__(self, scenario: Scenario, ground: Ground) -> None:
-        floor, base = ground.environment, scenario.base.position
+        floor = ground.environment
+        base = scenario.base.position
         assert isinstance(floor, BuildingFloor)
-        self._scenario, self._floor, self._building, self._base = scenario, floor, floor.building, base
-        self._radius_m, self._home = scenario.clear_radius_m, floor.building.storey_of(base)
+        self._scenario = scenario
+        self._floor = floor
+        self._building = floor.building
+        self._base = base
+        self._radius_m = scenario.clear_radius_m
+        self._home = floor.building.storey_of(base)
         self._free = ground.room(RADIUS, self._radius_m + SLACK_M, base, "base.position")
         self._arrivals = find_arrivals(floor.building, base)
         radio = brief(make_mission(scenario, (), None, {}, None)).radio
@@ -93,13 +98,15 @@ class StartSpots:
             shared: the number of robots that are shared among the storeys.
             wanted: storey → its weight in the sharing.
         """
-        spots, storeys = self._spots, self._storeys
+        spots = self._spots
+        storeys = self._storeys
         reached = [storey for storey in wanted if storey in self._reached]
         joined = (self._join(reached[:number]) for number in range(len(reached), 0, -1))
         taken = next((relays for relays in joined if len(relays) <= shared), [])
         gathered = self._find_free(taken, self._home)[:at_base]
         while len(taken) < shared:
-            counts, found = Counter(storeys[spot] for spot in taken), []
+            counts = Counter(storeys[spot] for spot in taken)
+            found = []
             for storey in sorted(reached, key=lambda storey: counts[storey] / wanted[storey]):
                 if found := self._find_free(taken + gathered, storey):
                     break
@@ -153,7 +160,8 @@ class StartSpots:
     def _spots(self) -> Floats:
         """(n, 2): the base station, and then the spots, the cheapest first."""
         spots = np.vstack([self._base, *map(self._propose, self._arrivals)])
-        tree, is_kept = shapely.STRtree(np.asarray(shapely.points(spots))), np.ones(len(spots), dtype=np.bool_)
+        tree = shapely.STRtree(np.asarray(shapely.points(spots)))
+        is_kept = np.ones(len(spots), dtype=np.bool_)
         for spot, point in enumerate(tree.geometries):
             if is_kept[spot]:
                 near = tree.query(point, "dwithin", (2.0 + GAP / 2.0) * self._radius_m)
@@ -183,7 +191,8 @@ class StartSpots:
 
     def _have_room(self, storey: int, places: Floats) -> Bools:
         """Which places (n, 2) of a storey leave walls, lifts, persons and things alone."""
-        scenario, building = self._scenario, self._building
+        scenario = self._scenario
+        building = self._building
         taken = [
             *(cabin.buffer(LANDING_M) for lift in building.lifts for cabin in building.cabins(lift)),
             *(shapely.Point(one.start).buffer(one.radius_m + APART_M) for one in scenario.persons.values()),
@@ -196,5 +205,6 @@ class StartSpots:
         """What a robot at each of some spots (n, 2) costs, in robots."""
         arrivals = [self._arrivals[self._building.storey_of((x, y))] for x, y in spots.tolist()]
         away_m = np.linalg.norm(spots - np.reshape(arrivals, (-1, 2)), axis=1)
-        on_landing, in_swing = are_on_landing(self._building, spots, self._radius_m), are_in_swing(self._floor, spots)
+        on_landing = are_on_landing(self._building, spots, self._radius_m)
+        in_swing = are_in_swing(self._floor, spots)
         return np.asarray(1.0 + LANDING_COST * on_landing + SWING_COST * in_swing + METRE_COST * away_m)

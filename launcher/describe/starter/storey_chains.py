@@ -41,11 +41,14 @@ class StoreyChains:
 
     def __init__(self, scenario: Scenario, floor: Environment) -> None:
         assert isinstance(floor, BuildingFloor)
-        self._building, self._base = floor.building, np.array(scenario.base.position)
+        self._building = floor.building
+        self._base = np.array(scenario.base.position)
         self.climbs = len(on_wheels(scenario)) < scenario.robot_count
         self.storeys = [*find_arrivals(floor.building, scenario.base.position)]
         roadmap = roadmap_of(scenario, World(floor, scenario.base.position))
-        self._graph, self._sight, graph = roadmap.graph, roadmap.links.sight, roadmap.linked_graph
+        self._graph = roadmap.graph
+        self._sight = roadmap.links.sight
+        graph = roadmap.linked_graph
         self._last = roadmap.sighted_graph if roadmap.ends_in_sight else graph
         left = self._find_open(scenario, floor, graph.positions)
         own = np.eye(len(floor.building.storeys), dtype=np.int64)[
@@ -58,7 +61,8 @@ class StoreyChains:
         while len(reached):
             self._relays[reached] += own[reached]
             left[reached] = False
-            before, linked = reached, np.isfinite(graph.weights[reached]) & left
+            before = reached
+            linked = np.isfinite(graph.weights[reached]) & left
             rounds.append(reached := np.flatnonzero(linked.any(axis=0)))
             self._relays[reached] = self._relays[before[linked[:, reached].argmax(axis=0)]]
         self._fewest_first = np.concatenate(rounds)

@@ -46,7 +46,9 @@ def with_starts(scenario: Scenario, ground: Ground, wanted: Mapping[int, int]) -
     """
     from launcher.describe.starter.start_spots import StartSpots  # loads compiled code
 
-    building, base, wheeled = ground.environment.building, scenario.base.position, on_wheels(scenario)
+    building = ground.environment.building
+    base = scenario.base.position
+    wheeled = on_wheels(scenario)
     if building is None or not wheeled:
         return scenario
     shared = dict(zip(wheeled, share_robots(len(wheeled), wanted), strict=True))

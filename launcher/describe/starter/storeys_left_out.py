@@ -29,7 +29,8 @@ def describe_left_out(scenario: Scenario, ground: Ground, chains: StoreyChains) 
         ground: its building.
         chains: of that scenario.
     """
-    building, starts = ground.environment.building, scenario.robots.starts
+    building = ground.environment.building
+    starts = scenario.robots.starts
     assert building is not None
     served = {building.storey_of(start) for start in starts}
     if not starts or not (left_out := [storey for storey in chains.storeys if storey not in served]):

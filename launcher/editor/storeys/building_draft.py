@@ -22,7 +22,8 @@ class StoreyPose(Struct, frozen=True):
 
     def to_building(self, point: Point) -> Point:
         """A point of the plan in the building's frame."""
-        cos, sin = math.cos(self.angle_rad), math.sin(self.angle_rad)
+        cos = math.cos(self.angle_rad)
+        sin = math.sin(self.angle_rad)
         return self.x + cos * point[0] - sin * point[1], self.y + sin * point[0] + cos * point[1]
 
     def to_plan(self, point: Point) -> Point:
@@ -70,7 +71,8 @@ class BuildingDraft(Struct, frozen=True, kw_only=True, tag=True):
     @property
     def beneath(self) -> StoreyDraft | None:
         """The storey that the shown one is laid on: of those before it, the nearest at another height."""
-        before, own_m = self.storeys[: self.shown], self.storey.elevation_m
+        before = self.storeys[: self.shown]
+        own_m = self.storey.elevation_m
         return min(before, key=lambda other: abs(other.elevation_m - own_m) or math.inf, default=None)
 
     def with_storey(self, storey: StoreyDraft, number: int | None = None) -> BuildingDraft:

@@ -98,7 +98,8 @@ def _edit_plan(draft: BuildingDraft, edit: DraftEdit) -> BuildingDraft:
     if isinstance(edit, ChooseReading) and storey.plan.storey is not None:
         raise EditRefused("This storey is read with its whole building. Open that file again with other options.")
     plan = edit_draft(storey.plan, edit)
-    before, after = read_draft(storey.plan), read_draft(plan)
+    before = read_draft(storey.plan)
+    after = read_draft(plan)
     if after.floor is not None and after.floor.building is not None:
         raise EditRefused("That is a whole building. Choose the level of this storey.")
     if plan.level != storey.plan.level:
@@ -111,7 +112,8 @@ def _edit_plan(draft: BuildingDraft, edit: DraftEdit) -> BuildingDraft:
 
 
 def _name_storey(draft: BuildingDraft, edit: NameStorey) -> BuildingDraft:
-    old, new = draft.storey.name, edit.name.strip()
+    old = draft.storey.name
+    new = edit.name.strip()
     if not (0 < len(new) <= LONGEST_NAME and new.isprintable()):
         raise EditRefused(f"Give the storey a name of 1 to {LONGEST_NAME} printable characters.")
     if new != old and new in (one.name for one in draft.storeys):
@@ -142,17 +144,20 @@ def _remove_storey(draft: BuildingDraft) -> AnyDraft:
 
 
 def _lay_storey(draft: BuildingDraft, edit: LayStorey) -> BuildingDraft:
-    storey, beneath = draft.storey, draft.beneath
+    storey = draft.storey
+    beneath = draft.beneath
     if beneath is None:
         raise EditRefused("The first storey stays where it is. Lay the others on it.")
     if read_draft(storey.plan).needs_scale:
         raise EditRefused("Set the scale first.")
-    pose, pin = storey.pose, storey.pin
+    pose = storey.pose
+    pin = storey.pin
     if edit.how == "shift":
         return draft.with_storey(replace(storey, pose=pose.pinned(edit.own, pose.to_building(edit.to)), pin=edit.own))
     if pin is None:
         raise EditRefused("Shift the storey first. It then turns around that point.")
-    here_m, there_m = math.dist(edit.own, pin), math.dist(edit.to, pin)
+    here_m = math.dist(edit.own, pin)
+    there_m = math.dist(edit.to, pin)
     if here_m < LEAST_ARM_M:
         raise EditRefused("This point is too close to the first one. Click a corner that is far from it.")
     if abs(here_m - there_m) > MOST_STRETCH * there_m:
@@ -242,7 +247,8 @@ def _place(draft: BuildingDraft, edit: PlaceSomebody) -> BuildingDraft:
         placed = replace(own, base=edit.position)
         fault = choose_team(with_plan(replace(placed, start=None))).team.fault
     else:
-        placed, chosen = replace(own, start=edit.position), choose_team(draft)
+        placed = replace(own, start=edit.position)
+        chosen = choose_team(draft)
         if chosen.storey not in (None, draft.shown):
             raise EditRefused("The person starts on the storey of the base station. Put the base station here first.")
         fault = choose_team(with_plan(placed)).team.fault

@@ -28,7 +28,8 @@ def make_building_files(draft: BuildingDraft, name: str) -> dict[str, bytes]:
     Raises:
         EditRefused: storeys and stairs do not fit together, or the team has no room.
     """
-    floor, chosen = stack_draft(draft), choose_team(draft)
+    floor = stack_draft(draft)
+    chosen = choose_team(draft)
     if (scenario := chosen.scenario) is None:
         raise EditRefused(chosen.team.fault)
     words = [re.sub(r"[^\w-]", "_", storey.name.lower()) for storey in draft.storeys]
@@ -36,11 +37,18 @@ def make_building_files(draft: BuildingDraft, name: str) -> dict[str, bytes]:
         words = [f"{number}_{word}" for number, word in enumerate(words)]
     maps = {storey.name: f"{name}.{word}.json" for storey, word in zip(draft.storeys, words, strict=True)}
     text = write_scenario(
-        maps, scenario.base.position, scenario.agent.start, kind_in(draft), scenario.robot_count,
-        heeds=chosen.team.heeds, radio=RADIOS[chosen.team.radio], building=floor.building,
+        maps,
+        scenario.base.position,
+        scenario.agent.start,
+        kind_in(draft),
+        scenario.robot_count,
+        heeds=chosen.team.heeds,
+        radio=RADIOS[chosen.team.radio],
+        building=floor.building,
         north_deg=draft.storeys[0].plan.north_deg,
-        starts=scenario.robots.starts, suggested=all(storey.plan.base is None for storey in draft.storeys),
-    )  # fmt: skip
+        starts=scenario.robots.starts,
+        suggested=all(storey.plan.base is None for storey in draft.storeys),
+    )
     with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryDirectory() as pictures:
         for storey, drawn in zip(draft.storeys, floor.drawn, strict=True):
             named = with_numbered_rooms(drawn) if needs_numbers(storey.plan) else drawn
@@ -51,7 +59,8 @@ def make_building_files(draft: BuildingDraft, name: str) -> dict[str, bytes]:
 
 def _lay_plan(storey: StoreyDraft, file: Path) -> OriginalPlan | None:
     """The picture of a storey in the building's frame, which is written into a file; None if it has none."""
-    reading, pose = read_draft(storey.plan), storey.pose
+    reading = read_draft(storey.plan)
+    pose = storey.pose
     if reading.picture is None or reading.bounds is None:
         return None
     west, south, east, north = reading.bounds

@@ -50,7 +50,8 @@ class BuildingTeam:
 def choose_team(draft: BuildingDraft) -> BuildingTeam:
     """The team of a draft."""
     choices = draft.storeys[0].plan
-    kind, radio = kind_in(draft), RADIOS[choices.radio or "sight"]
+    kind = kind_in(draft)
+    radio = RADIOS[choices.radio or "sight"]
     try:
         floor = stack_draft(draft)
     except EditRefused as problem:
@@ -87,12 +88,18 @@ def _choose(
     base: Point | None,
     start: Point | None,
 ) -> BuildingTeam:
-    fault, warnings, rough, scenario, shares = "", list[str](), None, None, ""
-    ground, building = Ground(_FILE, floor), floor.building
+    fault = ""
+    warnings = list[str]()
+    rough = None
+    scenario = None
+    shares = ""
+    ground = Ground(_FILE, floor)
+    building = floor.building
     try:
         for layer in floor.layers:
             check_corners("", layer)
-        own, gathered = storey_around(floor, base or start), count if kind.climbs else None
+        own = storey_around(floor, base or start)
+        gathered = count if kind.climbs else None
         if fault := (base and judge_base(own, base, kind, 1)) or (start and judge_start(own, start)) or "":
             raise NoRoom(fault)
         (base, suggested), _ = place_team(str(_FILE), floor, kind.clear_radius_m, gathered, base=base, near=start)

@@ -20,9 +20,14 @@ from planning.map_files.storeys.building_doubts import is_settled
 
 def view_building(draft: BuildingDraft, *, with_team: bool) -> DraftView:
     """The storey that is shown, with the building around it, and with the team if that is wanted."""
-    view, storey, beneath = view_draft(draft.storey.plan, with_team=False), draft.storey, draft.beneath
-    floor_beneath, names = beneath and lay_storey(beneath), [one.name for one in draft.storeys]
-    fault, apart, building = "", [], None
+    view = view_draft(draft.storey.plan, with_team=False)
+    storey = draft.storey
+    beneath = draft.beneath
+    floor_beneath = beneath and lay_storey(beneath)
+    names = [one.name for one in draft.storeys]
+    fault = ""
+    apart = []
+    building = None
     try:
         building = stack_draft(draft).building
         joined = find_arrivals(building, (building.middle_x_m, 0.0))

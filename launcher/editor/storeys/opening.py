@@ -57,7 +57,8 @@ def open_file(named: PlanDraft, present: AnyDraft | None = None, *, adds: bool =
 
 def spread_storeys(plan: PlanDraft) -> AnyDraft:
     """A building if the plan's file is one; else the plan itself."""
-    floor, file = read_draft(plan).floor, Path(plan.file)
+    floor = read_draft(plan).floor
+    file = Path(plan.file)
     if not isinstance(floor, BuildingFloor):
         return plan
     plans = [replace(_alone(plan), storey=number, levels=()) for number in range(len(floor.drawn))]
@@ -82,10 +83,13 @@ def _take_building(
     file: Path, plans: Sequence[PlanDraft], floor: Environment, scenario: Scenario | None
 ) -> BuildingDraft:
     assert isinstance(floor, BuildingFloor)
-    drawn, building, plans = unstack(floor), floor.building, list(plans)
+    drawn = unstack(floor)
+    building = floor.building
+    plans = list(plans)
     if scenario is not None:
         plans[0] = _alone(with_team_of(plans[0], scenario))
-        base, start = scenario.base.position, scenario.agent.start
+        base = scenario.base.position
+        start = scenario.agent.start
         own = building.storey_of(base)
         beside = building.in_frame(start) if Space.of(building).are_on_storey(start, own) else None
         placed = None if scenario.base.is_suggested else building.in_frame(base)

@@ -100,7 +100,8 @@ def follow_team(
     These are the moments and the links by which :func:`launcher.review.judging.report.measure` judges. A chain has the
     fewest hops. A peer has no condition before its first record, and a person has none while outside.
     """
-    trails, links = trace.trails, TrueLinks(trace, environment)
+    trails = trace.trails
+    links = TrueLinks(trace, environment)
     base = next(index for index, trail in enumerate(trails) if trail.role == "base_station")
     persons = {index: members_with(trace, one.peer) for index, one in enumerate(trails) if one.peer in trace.persons}
     team = [index for index in range(len(trails) + len(trace.routers)) if index not in persons]
@@ -111,7 +112,8 @@ def follow_team(
         there, places = add_routers(trace, *sample(trace, times_s), times_s)
         inside = {index: trace.persons[trails[index].peer].is_inside(times_s) for index in persons}
         for row, linked in enumerate(links.over_time(places, there, times_s)):
-            time_s, chains = float(times_s[row]), []
+            time_s = float(times_s[row])
+            chains = []
             joined = {team[one] for one in ways_from(team.index(base), linked[np.ix_(team, team)])}
             for person, members in persons.items():  # a person passes nothing on
                 way = ways_from(members.index(base), linked[np.ix_(members, members)]).get(members.index(person))

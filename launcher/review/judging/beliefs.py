@@ -50,13 +50,15 @@ def belief_at(trace: MissionTrace, at_s: float) -> TeamBelief | None:
     believed = trace.estimates[estimates - 1][2] if estimates else None
     if believed is None and not decisions:
         return None
-    planned_s, relays = None, 0
+    planned_s = None
+    relays = 0
     steered = {robot: track for robot in trace.steered if (track := track_at(trace, robot, at_s)) is not None}
     escorts = {robot: track.driving.escorts for robot, track in steered.items() if track.driving is not None}
     missing: dict[str, float] = {}
     if decisions:
         decided_s, decision = trace.decisions[decisions - 1]
-        planned_s, relays = at_s - decided_s, len(decision.deployment.relays)
+        planned_s = at_s - decided_s
+        relays = len(decision.deployment.relays)
         for relay in decision.deployment.relays:
             if relay.robot in trails and escorts.get(relay.robot) is None:
                 # A robot that steers itself may have a newer task than the last decision.

@@ -58,7 +58,8 @@ class BelievedPath:
         if not rows:
             return None
         table = np.array(rows, dtype=np.float64)
-        positions, is_fresh = table[:, 1:3], np.asarray(~table[:, 4:].any(axis=1))
+        positions = table[:, 1:3]
+        is_fresh = np.asarray(~table[:, 4:].any(axis=1))
         is_walked = is_fresh[:-1] & is_fresh[1:] & (trace.space.step_lengths_m(positions) < JUMP_M)
         return cls(table[:, 0], positions, table[:, 3], table[:, 4] > 0.0, is_walked)
 
@@ -99,7 +100,7 @@ def estimates_of_one(trace: MissionTrace) -> list[tuple[float, Estimate]]:
     number = Counter(peer for _, peer, _ in trace.estimates)
     if not number:
         return []
-    (who, _), = number.most_common(1)  # fmt: skip
+    ((who, _),) = number.most_common(1)
     inside = trace.persons[trace.first_person].is_inside(np.array([at_s for at_s, _, _ in trace.estimates]))
     return [(at_s, one) for at_s, peer, one in compress(trace.estimates, inside) if peer == who]
 

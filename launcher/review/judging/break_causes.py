@@ -6,9 +6,19 @@ from collections.abc import Mapping
 from typing import Final, Literal, TypeAlias
 
 Cause: TypeAlias = Literal[
-    "router_silent", "robot_silent", "device_silent", "base_silent", "pose_missing", "robot_stuck", "robot_called_away",
-    "obstacle", "advice_ignored", "robots_behind", "out_of_reach", "unknown",
-]  # fmt: skip
+    "router_silent",
+    "robot_silent",
+    "device_silent",
+    "base_silent",
+    "pose_missing",
+    "robot_stuck",
+    "robot_called_away",
+    "obstacle",
+    "advice_ignored",
+    "robots_behind",
+    "out_of_reach",
+    "unknown",
+]
 
 CAUSE_LABELS: Final[Mapping[Cause, str]] = {
     "router_silent": "silent router",

@@ -162,7 +162,8 @@ class BreakEvidence:
 
     def is_down(self, peer: str) -> bool:
         """Whether a peer's records pause at the break, or have ended before it."""
-        from_s, until_s = self.at_s - PAUSE_S - 0.5, min(self.at_s + PAUSE_S + 0.5, self.trace.duration_s)
+        from_s = self.at_s - PAUSE_S - 0.5
+        until_s = min(self.at_s + PAUSE_S + 0.5, self.trace.duration_s)
         tracked_s = self.peers[peer].times_s  # only the times: a simulated person's positions are the truth
         times_s = tracked_s[slice(*tracked_s.searchsorted([from_s, until_s]))].tolist()
         times_s += (one[0] for one in records_between(self.trace.lateness, from_s, until_s) if one[1] == peer)
@@ -232,7 +233,8 @@ class BreakEvidence:
 
         The device may notice a break before the team does. What it then advises by itself is left out.
         """
-        shown, until_s = [*self._advised], self.at_s
+        shown = [*self._advised]
+        until_s = self.at_s
         while self.true_position is None and shown and shown[-1][1].is_own and shown[-1][0] > self.at_s - NOTICES_S:
             until_s, _ = shown.pop()
         return (shown[-1][1], _shown_s(shown, until_s, [shown[-1][1].what])) if shown else None
@@ -249,14 +251,16 @@ class BreakEvidence:
         return sorted(self._list_robots(), key=lambda one: (one.robot not in self.ends, one.from_person_m or 0.0))
 
     def _list_robots(self) -> Iterator[RobotAtBreak]:
-        trace, person_at = self.trace, self.true_position or self.position(self.trace.first_person)
+        trace = self.trace
+        person_at = self.true_position or self.position(self.trace.first_person)
         count = bisect_right(trace.obeyed, self.at_s, key=lambda one: one[0])
         for robot in trace.steered:
             if (track := track_at(trace, robot, self.at_s)) is None or track.driving is None or self.is_down(robot):
                 continue
             latest_first = (trace.obeyed[row] for row in reversed(range(count)))
             obeyed = next((one for _, peer, one in latest_first if peer == robot), Obeyed())
-            task, apart_m = obeyed.task, trace.space.distance_m
+            task = obeyed.task
+            apart_m = trace.space.distance_m
             yield RobotAtBreak(
                 robot=robot,
                 from_person_m=None if person_at is None else round(apart_m(track.position, person_at), 1),

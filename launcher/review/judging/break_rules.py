@@ -93,7 +93,9 @@ def _all_links_failed(seen: BreakEvidence) -> Iterator[Finding]:
 def _lost_own_links(seen: BreakEvidence) -> Iterator[Finding]:
     """One peer lost all its links at once. No door does that to a relay with links on both sides."""
     for peer in filter(seen.is_isolated, _list_suspects(seen)):
-        device, role, is_end = _device(seen, peer), seen.peers[peer].role, peer in seen.ends
+        device = _device(seen, peer)
+        role = seen.peers[peer].role
+        is_end = peer in seen.ends
         relayed = role in ("router", "robot") and sum(peer in link for link in seen.links_before) > 1
         if not seen.has_recording(peer) and (relayed or (is_end and (_is_cut_off(seen) or _stood_still(seen)))):
             yield _silent(seen, peer, f"All links of {device} ended at once, and its recording is missing.")
@@ -128,10 +130,12 @@ def _robot_held(seen: BreakEvidence) -> Iterator[Finding]:
 
 def _router_missing(seen: BreakEvidence) -> Iterator[Finding]:
     """The person went on towards a router that had fallen silent before."""
-    person, apart_m = seen.trace.first_person, seen.trace.space.distance_m
+    person = seen.trace.first_person
+    apart_m = seen.trace.space.distance_m
     if person not in seen.ends or (last_at := seen.position(seen.ends[0])) is None:
         return
-    dead, person_at = _list_dead_relays(seen), seen.position(person)
+    dead = _list_dead_relays(seen)
+    person_at = seen.position(person)
     alive = [at for one in seen.peers if one not in (*dead, person) and (at := seen.position(one))]
     for router in dead:
         if seen.peers[router].role != "router" or (at := seen.position(router)) is None:
@@ -163,7 +167,8 @@ def _blocked_moving(seen: BreakEvidence) -> Iterator[Finding]:
 
 def _walked_on(seen: BreakEvidence) -> Iterator[Finding]:
     """The person was told to stop in time. After a late warning, it shows in their not coming back."""
-    person, warned_s = seen.trace.naming.call(seen.trace.first_person), seen.advised_s("wait", "back")
+    person = seen.trace.naming.call(seen.trace.first_person)
+    warned_s = seen.advised_s("wait", "back")
     is_in_time = warned_s >= (0.5 * REACTS_S if seen.lasted_s > RETURNS_S else REACTS_S)
     if seen.trace.first_person in seen.ends and is_in_time and not seen.stands(seen.trace.first_person):
         evidence = f"The advice to wait or go back came {warned_s:.1f} s before the break, and the link still faded."
@@ -204,9 +209,19 @@ def _out_of_reach(seen: BreakEvidence) -> Iterator[Finding]:
 
 
 _RULES: Final[tuple[Callable[[BreakEvidence], Iterator[Finding]], ...]] = (
-    _went_down, _lost_adapter, _all_links_failed, _lost_own_links, _blocked_standing, _robot_held, _router_missing,
-    _far_behind, _blocked_moving, _walked_on, _just_behind, _out_of_reach,
-)  # fmt: skip
+    _went_down,
+    _lost_adapter,
+    _all_links_failed,
+    _lost_own_links,
+    _blocked_standing,
+    _robot_held,
+    _router_missing,
+    _far_behind,
+    _blocked_moving,
+    _walked_on,
+    _just_behind,
+    _out_of_reach,
+)
 
 
 def _is_cut_off(seen: BreakEvidence) -> bool:

@@ -51,7 +51,8 @@ def moment_at(trace: MissionTrace, at_s: float, environment: Environment, person
     now_s = at_s + 0.5 / trace.control_hz  # its middle, at which sight is judged, too
     times_s = np.arange(max(0.0, at_s - SHOWN_S), min(trace.duration_s, at_s + SHOWN_S), 0.5)
     there, places = sample(trace, np.array([now_s, *times_s]))
-    moment_s, members = np.array([now_s]), (*trace.trails, *trace.routers)
+    moment_s = np.array([now_s])
+    members = (*trace.trails, *trace.routers)
     standing, everywhere = add_routers(trace, there[:1], places[:1], moment_s)
     known: dict[str, Point] = {}
     gone = []

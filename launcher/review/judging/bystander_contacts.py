@@ -85,7 +85,8 @@ def find_contacts_with(
     found = []
     for trail in (trail for trail in bodies if trail.role == "robot"):
         team = [Disc(other.radius_m, partial(_place_of, trace, other)) for other in bodies if other is not trail]
-        times_s, touch_m = trail.times_s.tolist(), trail.radius_m + BYSTANDER_RADIUS_M - TOUCHING_M
+        times_s = trail.times_s.tolist()
+        touch_m = trail.radius_m + BYSTANDER_RADIUS_M - TOUCHING_M
         for number, place in enumerate(bystanders, 1):
             others = (Disc(BYSTANDER_RADIUS_M, one) for index, one in enumerate(bystanders, 1) if index != number)
             view = ScannerView(
@@ -100,7 +101,8 @@ def find_contacts_with(
             arms = arms_between(trail.positions, track, trace.space.building, touch_m)
             touches = trail.beyond_m(arms, times_s, BYSTANDER_RADIUS_M) < BYSTANDER_RADIUS_M - TOUCHING_M
             for row in (np.flatnonzero(touches[1:] & ~touches[:-1]) + 1).tolist():
-                at_s, towards = times_s[row], trace.space.offsets(trail.positions[row - 1], track[row - 1])
+                at_s = times_s[row]
+                towards = trace.space.offsets(trail.positions[row - 1], track[row - 1])
                 touch = judge_touch(trail, row, place, BYSTANDER_RADIUS_M, view, trace.control_hz)
                 contact = BystanderContact(
                     robot=trail.peer,

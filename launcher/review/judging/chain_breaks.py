@@ -121,7 +121,8 @@ def find_breaks(
     Complexity: O(t n²), and a polygon of what is seen for each peer and some moments of each break.
     """
     roles = [trail.role for trail in trails]
-    base, agent = roles.index("base_station"), roles.index("tracked_agent")
+    base = roles.index("base_station")
+    agent = roles.index("tracked_agent")
     joined = np.array([agent in ways_from(base, row) for row in sights], dtype=np.bool_)
     edges = np.flatnonzero(np.diff(joined, append=True))
     breaks = edges[joined[edges]] if len(edges) else edges
@@ -133,7 +134,8 @@ def find_breaks(
         now = last + 1
         way = ways_from(base, sights[last])[agent]
         a, b = next((a, b) for a, b in pairwise(way) if not sights[now, a, b])
-        before, then = links.at(times_s[last]), links.at(times_s[now])
+        before = links.at(times_s[last])
+        then = links.at(times_s[now])
         moved = _who_moved(places[last], places[now], a, b, then) if there[now, [a, b]].all() else ()
         ends = places[now, [a]], places[now, [b]]
         rows = np.unique(np.linspace(now, after - 1, MOMENTS).round().astype(int))
@@ -180,7 +182,8 @@ def find_held_up(trace: MissionTrace, one: ChainBreak, rooms: Sequence[Room] = (
 
 def find_dead_radio(trace: MissionTrace, one: ChainBreak) -> str:
     """The field ``dead_radio`` of a break."""
-    begun_s, mishaps = one.at_s + 1.0 / trace.control_hz, trace.leader_terms.mishaps
+    begun_s = one.at_s + 1.0 / trace.control_hz
+    mishaps = trace.leader_terms.mishaps
     is_over = {mishap.who[0]: mishap.over for at_s, mishap in mishaps if mishap.kind == "radio" and at_s <= begun_s}
     return next((name for name in one.link if not is_over.get(name, True)), "")
 
@@ -265,7 +268,8 @@ def _short_m(robot: Trail, place: Floats, region: shapely.Geometry, space: Space
     """The distance in space from a robot's place to a region on one level; None if it cannot get to that level."""
     if space.building is None:
         return float(shapely.distance(shapely.points(place), region))
-    position, corner = place.tolist(), shapely.get_coordinates(region)[0].tolist()
+    position = place.tolist()
+    corner = shapely.get_coordinates(region)[0].tolist()
     if not robot.climbs and not space.share_level(position, corner):
         return None
     nearest = shapely.get_coordinates(shapely.shortest_line(region, shapely.Point(space.project(position, corner))))[0]
@@ -289,7 +293,8 @@ def _stood_s(places: Floats, times_s: Floats, lengths_s: Floats, space: Space) -
 
 def describe_cause(one: ChainBreak, naming: Naming = PERSONS) -> str:
     """Which link broke, why, and in which room the person was."""
-    cause, person = _describe_link(one, naming), naming.call(one.agent)
+    cause = _describe_link(one, naming)
+    person = naming.call(one.agent)
     if not (where := f"{f'in {one.room}' if one.room else ''}{on_storey(one.storey)}".lstrip()):
         return cause
     if cause.startswith(f"{person} went "):

@@ -63,7 +63,9 @@ class ContactSeries:
         With links by radio, ``in_sight`` has those of them that had a line of sight.
         """
         roles = [trail.role for trail in trace.trails]
-        base, agent, peers = roles.index("base_station"), roles.index("tracked_agent"), len(roles)
+        base = roles.index("base_station")
+        agent = roles.index("tracked_agent")
+        peers = len(roles)
         inside = trace.persons[trace.first_person].is_inside(0.5 * (edges_s[1:] + edges_s[:-1]))
         reached = _reached(sights, base) & inside[:, None]
         seen = sights if in_sight is None else in_sight
@@ -140,7 +142,8 @@ class ContactSeries:
 
     def since_found(self, deployed_s: float | None) -> Shares | None:
         """The shares since the person was found; None unless that was after both entering and the first deployment."""
-        found_s, entered_s = self.found_s, self._first_s(self.inside)
+        found_s = self.found_s
+        entered_s = self._first_s(self.inside)
         if found_s is None or deployed_s is None or found_s <= deployed_s or found_s == entered_s:
             return None
         return self.shares(found_s)

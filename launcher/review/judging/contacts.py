@@ -143,7 +143,8 @@ def _find_contacts(
     for i, j in pairs:
         touch_m = trails[i].radius_m + trails[j].radius_m - TOUCHING_M
         arms = arms_between(places[:, i], places[:, j], building, touch_m)
-        gaps_m, both = np.hypot(*arms.T) - touch_m, there[:, i] & there[:, j]
+        gaps_m = np.hypot(*arms.T) - touch_m
+        both = there[:, i] & there[:, j]
         for robot, other, sign in ((trails[i], trails[j], 1.0), (trails[j], trails[i], -1.0)):
             if robot.footprint and (near := both & (gaps_m < 0.0)).any():
                 beyond_m = robot.beyond_m(sign * arms[near], times_s[near])

@@ -65,7 +65,8 @@ def _save_building(plan: BuildingFloor, corrections: MapCorrections, path: Path)
         raise ScenarioFault(
             f"{path} was not written: a grid holds one floor, and this map has storeys; name a .json file instead"
         )
-    building, drawn = plan.building, unstack(plan)
+    building = plan.building
+    drawn = unstack(plan)
 
     def in_frame(area: MapArea) -> MapArea:
         outline, *holes = (tuple(map(building.in_frame, ring)) for ring in (area.outline, *area.holes))
@@ -90,7 +91,8 @@ def _correct(
 ) -> tuple[ShownFloor, shapely.Geometry, shapely.Polygon]:
     """A single floor with its corrections, where a person may be on it, and the part of it that is saved."""
     shown = ShownFloor(plan, corrections.areas)
-    drivable, permitted = shown.corrected.drivable, shown.corrected.permitted
+    drivable = shown.corrected.drivable
+    permitted = shown.corrected.permitted
     if not shapely.is_empty(closed := shown.of_kinds("closed")):
         permitted = shapely.difference(permitted, closed)
     try:

@@ -226,7 +226,9 @@ def _describe_search(metrics: Metrics) -> list[tuple[str, str]]:
 
 def _describe_breaks(metrics: Metrics) -> list[tuple[str, str]]:
     """When the chain was truly made, how often it broke, and why the longest times."""
-    made_s, breaks, naming = metrics.chain_made_s, metrics.chain_breaks, metrics.naming
+    made_s = metrics.chain_made_s
+    breaks = metrics.chain_breaks
+    naming = metrics.naming
     if breaks is None:
         return [] if metrics.measured else [("chain", UNKNOWN)]
     basis = f"{name_truth(metrics.reported)} " * (metrics.measured is not None)
@@ -278,7 +280,9 @@ def _describe_driving(metrics: Metrics) -> list[tuple[str, str]]:
     """How robots that steer themselves spent their time, or what was certified of a motion in stages."""
     if (driving := metrics.driving) is None:
         return [("motion", _describe_motion(metrics))]
-    free, resting, wait = 100.0 * driving.free, 100.0 * driving.resting, driving.longest_wait
+    free = 100.0 * driving.free
+    resting = 100.0 * driving.resting
+    wait = driving.longest_wait
     sources = ", ".join(f"{source} {100.0 * share:.1f} %" for source, share in metrics.task_sources.items())
     return [
         ("motion", f"robots steered themselves, drove freely {free:.1f} % of their time, and rested {resting:.1f} %"),
@@ -317,7 +321,8 @@ def _describe_estimate(figures: EstimateFigures | None, who: str) -> list[tuple[
     equal = (
         "" if figures.equal is None else f"; all peers had the same ranges {100.0 * figures.equal:.1f} % of the time"
     )
-    off, inside = "", UNKNOWN
+    off = ""
+    inside = UNKNOWN
     shared = f"; at the end a peer lacked {100.0 * figures.unshared:.1f} % on average; {figures.late} came too late"
     if figures.contained is not None:
         off = f"median error {figures.error_median_m:.2f} m, 95 % within {figures.error_p95_m:.2f} m; "
@@ -385,7 +390,8 @@ def _describe_wall_contacts(contacts: tuple[WallContact, ...] | None, what: str)
     text = "never"
     if contacts:
         first = min(contacts, key=lambda contact: contact.first_s)
-        times, (x, y) = counted(sum(contact.episodes for contact in contacts), "time"), first.first_position
+        times = counted(sum(contact.episodes for contact in contacts), "time")
+        x, y = first.first_position
         seconds = sum(contact.seconds for contact in contacts)
         where = f"({x:.1f}, {y:.1f}) m{on_storey(first.storey)}"
         text = f"{times}, {seconds:.1f} s in total; first {first.robot} at {first.first_s:.1f} s, at {where}"

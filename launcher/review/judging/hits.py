@@ -39,7 +39,8 @@ def _describe_run_over(trace: MissionTrace, trail: Trail, router: Trail) -> str:
     """A sentence if a robot drove onto a router on the floor. Driving off one that it has dropped is no hit."""
     if trail.role != "robot" or not router.lies_on_floor or not len(router.times_s):
         return ""
-    is_later, position = trail.times_s >= router.times_s[0], router.position(0)
+    is_later = trail.times_s >= router.times_s[0]
+    position = router.position(0)
     touches = trail.gaps_m(shapely.Point(position), is_later, ROUTER_RADIUS_M)[is_later] < ROUTER_RADIUS_M
     times_s = trail.times_s[is_later][1:][touches[1:] & ~touches[:-1]]
     if not len(times_s):
@@ -62,5 +63,6 @@ def _describe_bumps(trace: MissionTrace, trail: Trail) -> list[str]:
     if trail.role != "robot" or not bumps:
         return []
     what = "was stopped by its bumper or a cliff sensor" if trail.has_driver else "hit something"
-    at_s, where = bumps[0][0], tell_position(bumps[0][1].position, trace.space)
+    at_s = bumps[0][0]
+    where = tell_position(bumps[0][1].position, trace.space)
     return [f"{trail.peer} {what} {counted(len(bumps), 'time')}, first at {at_s:.1f} s, at {where}"]

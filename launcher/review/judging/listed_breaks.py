@@ -67,7 +67,8 @@ def describe_truth(metrics: Metrics, true: Sequence[ChainBreak]) -> str:
     basis = name_truth(metrics.reported).capitalize()
     if not true:
         return f"{basis}, the links allowed contact."
-    lasted_s, naming = sum(one.lasted_s for one in true), metrics.naming
+    lasted_s = sum(one.lasted_s for one in true)
+    naming = metrics.naming
     cause = "; ".join(filter(None, (describe_cause(true[0], naming), describe_closers(true[-1], naming))))
     pieces = f" in {len(true)} breaks" * (len(true) > 1)
     return f"{basis}, contact broke at {true[0].at_s:.1f} s, for {lasted_s:.1f} s{pieces}: {cause}."

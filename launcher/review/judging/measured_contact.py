@@ -58,7 +58,8 @@ def measure_contact(trace: MissionTrace, breaks: Sequence[MeasuredBreak]) -> Mea
     if not rests_on_reports(trace):
         return None
     spells = [one for one in list_spells(trace) if one.state != "outside"]
-    seconds, lost_s = math.fsum(one.lasted_s for one in spells), [one.lasted_s for one in spells if not one.holds]
+    seconds = math.fsum(one.lasted_s for one in spells)
+    lost_s = [one.lasted_s for one in spells if not one.holds]
     return MeasuredContact(
         share=1.0 - sum(lost_s) / seconds if spells else 0.0,
         by_map=math.fsum(one.lasted_s / seconds for one in spells if one.state == "map"),
@@ -95,9 +96,12 @@ def find_measured_breaks(trace: MissionTrace, rooms: Sequence[Room]) -> Iterator
         if path is not None and (position := path.position_at(one.at_s)) is not None:
             room = room_at(rooms, position)
             found = structs.replace(
-                found, position=trace.space.in_frame(position), radius_m=path.radius_at(one.at_s),
-                room="" if room is None else room.name, storey=trace.space.name_level(position),
-            )  # fmt: skip
+                found,
+                position=trace.space.in_frame(position),
+                radius_m=path.radius_at(one.at_s),
+                room="" if room is None else room.name,
+                storey=trace.space.name_level(position),
+            )
         yield found
 
 
@@ -113,7 +117,8 @@ def describe_evidence(one: MeasuredContact) -> str:
 
 def describe_contact(missions: Sequence[MeasuredContact]) -> str:
     """The share of contact in some missions, on average, with its evidence and its period."""
-    first, by_map = missions[0], fmean(one.by_map for one in missions)
+    first = missions[0]
+    by_map = fmean(one.by_map for one in missions)
     if all(one.began_s is None for one in missions):
         return f"never, {describe_evidence(first)}"
     period = f"mean of {len(missions)} missions"
@@ -128,7 +133,8 @@ def describe_place(one: MeasuredBreak, naming: Naming = PERSONS) -> str:
     """A sentence on where the team took the person to be at a break; empty if it had no position."""
     if one.position is None:
         return ""
-    (x, y), room = one.position, f"in {one.room}, " if one.room else ""
+    x, y = one.position
+    room = f"in {one.room}, " if one.room else ""
     near = "at" if one.radius_m is None else f"within {one.radius_m:.1f} m of"
     place = f"{room}{near} ({x:.1f}, {y:.1f}) m{on_storey(one.storey)}"
     return f"The team believed {naming.call(one.agent)} to be {place}."

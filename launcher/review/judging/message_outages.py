@@ -47,7 +47,8 @@ def find_outages(trace: MissionTrace, contact: ContactSeries) -> Iterator[Messag
     first = 0
     for has_failed, periods in groupby((contact.chain & np.any([*signs.values()], axis=0)).tolist()):
         end = first + sum(1 for _ in periods)
-        at_s, lasted_s = float(edges_s[first]), float(edges_s[end] - edges_s[first])
+        at_s = float(edges_s[first])
+        lasted_s = float(edges_s[end] - edges_s[first])
         if has_failed and lasted_s >= (LEAST_S if first and contact.chain[first - 1] else JOINS_S):
             counts = {cause: int(flags[first:end].sum()) for cause, flags in signs.items()}
             cause = max(counts, key=counts.__getitem__)
@@ -57,7 +58,8 @@ def find_outages(trace: MissionTrace, contact: ContactSeries) -> Iterator[Messag
 
 def describe_outages(outages: Sequence[MessageOutage]) -> str:
     """How long the messages of one person failed, and the longest of these outages. There is at least one."""
-    longest, total_s = max(outages, key=lambda one: one.lasted_s), sum(one.lasted_s for one in outages)
+    longest = max(outages, key=lambda one: one.lasted_s)
+    total_s = sum(one.lasted_s for one in outages)
     text = f"messages failed for {total_s:.1f} s although the simulated links allowed contact"
     which = f"{counted(len(outages), 'time')}, longest for {longest.lasted_s:.1f} s " * (len(outages) > 1)
     return f"{text}, {which}from {longest.at_s:.1f} s on: {longest.cause}"
@@ -66,7 +68,8 @@ def describe_outages(outages: Sequence[MessageOutage]) -> str:
 def _list_signs(trace: MissionTrace, contact: ContactSeries, times_s: Floats) -> Iterator[tuple[str, Bools]]:
     """Each sign of failed messages in words, and at which mission times (t,) it stood: (t,) bool."""
     name = trace.first_person
-    base, person = next(trail.peer for trail in trace.trails if trail.role == "base_station"), trace.naming.call(name)
+    base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
+    person = trace.naming.call(name)
     if trace.radio.model != "ideal":
         for end, other, words in (
             (base, name, f"the base station did not hear {person}"),

@@ -26,7 +26,9 @@ def find_hops(trace: MissionTrace) -> Iterator[tuple[float, Hops]]:
     base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
     heard: dict[str, dict[str, str]] = {}
     """Who hears → whom → over which neighbour."""
-    changes, taken, led = trace.hearings, 0, trace.leader_terms.led
+    changes = trace.hearings
+    taken = 0
+    led = trace.leader_terms.led
     for time_s, present, at in zip(times_s.tolist(), there, map(np.ndarray.tolist, places), strict=True):
         while taken < len(changes) and changes[taken][0] <= time_s:
             _, hearer, hearing = changes[taken]

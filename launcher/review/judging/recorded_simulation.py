@@ -39,7 +39,9 @@ def record_simulation(
     from agents.peer.recording.recorder import RerunRecorder
     from launcher.review.judging.account import record_account
 
-    mission, environment, graph = preparation.mission, preparation.environment, preparation.casting.roadmap.graph
+    mission = preparation.mission
+    environment = preparation.environment
+    graph = preparation.casting.roadmap.graph
     name = f"{mission.team}-{seed}"
     recorder = RerunRecorder(file, team=mission.team, recording_id=name, peer="simulation", in_bulk=True)
     try:

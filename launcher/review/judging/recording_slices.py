@@ -15,7 +15,9 @@ from typing import BinaryIO, Final
 _MAGIC: Final = b"RRF2"
 _HEADER_BYTES: Final = 12
 _MESSAGE_HEAD: Final = struct.Struct("<QQ")
-_STORE, _CHUNK, _ACTIVATION = 1, 2, 3
+_STORE = 1
+_CHUNK = 2
+_ACTIVATION = 3
 """The kinds of messages before a file's index."""
 
 
@@ -26,7 +28,9 @@ def slice_recording(rrd: Path, slice_bytes: int) -> Iterator[bytearray]:
         OSError: the file cannot be read.
     """
     with rrd.open("rb") as file:
-        opening, content, in_layout = bytearray(file.read(_HEADER_BYTES)), bytearray(), False
+        opening = bytearray(file.read(_HEADER_BYTES))
+        content = bytearray()
+        in_layout = False
         for kind, message in _read_messages(file, rrd.stat().st_size):
             if kind == _STORE and not content:
                 opening += message

@@ -96,7 +96,8 @@ def _compact(pieces: Sequence[Path], whole: Path) -> None:
     if sum(piece.stat().st_size for piece in pieces) <= _AT_ONCE_BYTES:
         _rewrite("optimize", pieces, whole)
         return
-    raw, slices = whole.with_name("raw.rrd"), list[Path]()
+    raw = whole.with_name("raw.rrd")
+    slices = list[Path]()
     for content in chain.from_iterable(slice_recording(piece, _AT_ONCE_BYTES) for piece in pieces):
         raw.write_bytes(content)
         slices.append(whole.with_name(f"{len(slices)}.rrd"))
@@ -162,7 +163,8 @@ def _read_spans(rrd: Path) -> dict[int, list[bytes]]:
         warnings.simplefilter("ignore")  # rerun warns about files without a footer, and reads them
         reader = RrdReader(rrd)
         for chunk in chain.from_iterable(_journal(reader, store) for store in reader.recordings()):
-            peer, batch = chunk.entity_path.rpartition("/")[2], chunk.to_record_batch()
+            peer = chunk.entity_path.rpartition("/")[2]
+            batch = chunk.to_record_batch()
             times = batch.column(TIMELINE).cast("int64").to_pylist()
             cells = zip(times, batch.column("TextDocument:text").to_pylist(), strict=True)
             rows = ((time_ns, peer, text) for time_ns, texts in cells for text in texts)
@@ -209,7 +211,8 @@ def open_viewer(shown: Path | str, *more: Path) -> str:
     """
     files = [str(shown)]
     if isinstance(shown, Path) and shown.is_dir():
-        files, shown = sorted(map(str, shown.glob("*.rrd"))), shown / "*.rrd"
+        files = sorted(map(str, shown.glob("*.rrd")))
+        shown = shown / "*.rrd"
     what = "recording" if isinstance(shown, Path) else "run"
     command = " ".join(map(str, ("rerun", shown, *more)))
     if sys.platform.startswith("linux") and not (os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY")):
@@ -274,9 +277,11 @@ class _HeadlessViewer:
             time.sleep(_VIEWER_POLL_S)
         self.ask(lambda viewer: viewer.set_time(TIMELINE, duration=time_s, play_state="paused"))
         time.sleep(_VIEWER_NOTICES_S)
-        before, png = b"", self.ask(Viewer.take_screenshot)
+        before = b""
+        png = self.ask(Viewer.take_screenshot)
         while png != before:
-            before, png = png, self.ask(Viewer.take_screenshot)
+            before = png
+            png = self.ask(Viewer.take_screenshot)
         return bytes(png)
 
     def ask(self, request: Callable[[Viewer], _Answer]) -> _Answer:

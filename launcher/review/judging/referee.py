@@ -37,10 +37,8 @@ def judge(trace: MissionTrace, environment: Environment) -> Iterator[tuple[float
     seen = linked = links.over_time(places, there, times_s)
     if not links.needs_sight:  # a link by radio does not make the person visible
         seen = TrueLinks(trace, environment, in_sight=True).over_time(places, there, times_s)
-    names, routers = (
-        [trail.peer for trail in (*trace.trails, *trace.routers)],
-        {router.peer for router in trace.routers},
-    )
+    names = [trail.peer for trail in (*trace.trails, *trace.routers)]
+    routers = {router.peer for router in trace.routers}
     base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
     decided_s = np.array([time_s for time_s, _ in trace.decisions])
     inside = {name: person.is_inside(times_s) for name, person in trace.persons.items()}

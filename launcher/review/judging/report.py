@@ -293,10 +293,12 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     Complexity: O(periods · peers² · (walls + peers)).
     """
     edges_s = np.append(np.arange(0.0, trace.duration_s, 1.0 / trace.control_hz), trace.duration_s)
-    middles_s, lengths_s = 0.5 * (edges_s[1:] + edges_s[:-1]), np.diff(edges_s)
+    middles_s = 0.5 * (edges_s[1:] + edges_s[:-1])
+    lengths_s = np.diff(edges_s)
     there, places = sample(trace, middles_s)
     standing, everywhere = add_routers(trace, there, places, middles_s)
-    links, building = TrueLinks(trace, environment), environment.building
+    links = TrueLinks(trace, environment)
+    building = environment.building
     sights = links.over_time(everywhere, standing, middles_s)
     seen = None
     if not links.needs_sight:
@@ -311,9 +313,15 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         connections[name] = ContactSeries.of(view, own, edges_s, in_sight)
         rows = connections[name].inside & view.are_persons_known
         found = find_breaks(
-            (*view.trails, *view.routers), standing[rows][:, members], everywhere[rows][:, members], own[rows],
-            middles_s[rows], lengths_s[rows], links, environment.rooms,
-        )  # fmt: skip
+            (*view.trails, *view.routers),
+            standing[rows][:, members],
+            everywhere[rows][:, members],
+            own[rows],
+            middles_s[rows],
+            lengths_s[rows],
+            links,
+            environment.rooms,
+        )
         breaks[name] = [
             structs.replace(
                 one,
@@ -347,12 +355,14 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     }
     measured_breaks = [one for own in persons.values() if own.measured for one in own.measured.breaks]
     measured = measure_contact(trace, measured_breaks)
-    warnings, errors = find_events(trace.logs, "warning"), find_events(trace.logs, "error")
+    warnings = find_events(trace.logs, "warning")
+    errors = find_events(trace.logs, "error")
     bystanders = find_bystander_contacts(trace)
     hold_ups = list_hold_ups(trace, environment)
     holding = measure_holding(trace)
     deadlocks = find_deadlocks(trace, environment.rooms)
-    walls, things = find_wall_contacts(trace, environment), find_thing_contacts(trace)
+    walls = find_wall_contacts(trace, environment)
+    things = find_thing_contacts(trace)
     failing_deadlocks = () if trace.without else deadlocks or ()  # a planner that is off may have resolved them
     allowed_until = {
         FIRST_RULES: [*map(describe_deadlock, failing_deadlocks), *passer_by_failures(bystanders)],

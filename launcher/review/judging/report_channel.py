@@ -29,8 +29,10 @@ def measure_channel(trace: MissionTrace) -> ChannelFigures | None:
     uses = [use for _, use in trace.channel_uses]
     if not uses:
         return None
-    lasted_s, frames = trace.channel_uses[-1][0], sum(use.frames for use in uses)
-    airtimes_s, sent = [use.airtime_s for use in uses if use.airtime_s is not None], sum(use.voice_sent for use in uses)
+    lasted_s = trace.channel_uses[-1][0]
+    frames = sum(use.frames for use in uses)
+    airtimes_s = [use.airtime_s for use in uses if use.airtime_s is not None]
+    sent = sum(use.voice_sent for use in uses)
     return ChannelFigures(
         frames_per_s=frames / lasted_s if frames else None,
         bit_s=8.0 * sum(use.length_bytes for use in uses) / lasted_s if frames else None,

@@ -72,7 +72,8 @@ def measure_person(
     environment: Environment,
 ) -> PersonFigures:
     """The figures of the person of a trace (:meth:`MissionTrace.for_person`). ``touches`` may be those of all."""
-    name, known = trace.first_person, trace.are_persons_known
+    name = trace.first_person
+    known = trace.are_persons_known
     deployed_s = trace.decisions[0][0] if trace.decisions else None
     entered_s, left_s = (time_s if time_s < trace.duration_s else None for time_s in trace.persons[name].inside_s)
     held_s = [hold_up.lasted_s for hold_up in find_hold_ups(trace)]

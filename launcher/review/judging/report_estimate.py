@@ -80,9 +80,12 @@ def measure_estimates(
     """
     building = building if floor is None else floor.building
     trails = {trail.peer: trail for trail in trace.trails if trail.role == "tracked_agent"}
-    counts, judged, held = [], [], []
+    counts = []
+    judged = []
+    held = []
     for time_s, peer, whole in trace.estimates:
-        trail, estimate = trails[whole.agent], msgspec.structs.replace(whole, rings=())  # outlines take much memory
+        trail = trails[whole.agent]
+        estimate = msgspec.structs.replace(whole, rings=())  # outlines take much memory
         counts.append((time_s, peer, estimate))
         if truths := true_positions(trail, time_s, trace.control_hz):
             held.append((time_s, (peer, whole.agent), _holds_any(whole, truths, trail, trace.control_hz)))
@@ -125,12 +128,15 @@ def _with_storeys(
     figures: EstimateFigures, judged: Sequence[tuple[float, str, Estimate, tuple[Point, ...]]], building: Building
 ) -> EstimateFigures:
     """Add the figures on storeys, from (time, peer, estimate, :func:`true_positions`), sorted by time."""
-    right, sure, held = [], [], []
+    right = []
+    sure = []
+    held = []
     for time_s, peer, estimate, truths in judged:
         layers = [building.layer_of(truth) for truth in truths]
         flight = next(filter(None, map(building.flight_of, layers)), None)
         names = {building.storeys[one].name for one in (layers if flight is None else (flight.foot, flight.head))}
-        is_right, is_sure = not names.isdisjoint(estimate.storeys[:1]), len(estimate.storeys) == 1
+        is_right = not names.isdisjoint(estimate.storeys[:1])
+        is_sure = len(estimate.storeys) == 1
         if flight is None:
             sure.append(is_sure)
             right += [is_right] if truths else []
@@ -197,7 +203,8 @@ def _holds(rings: Sequence[Sequence[Point]], place: Point, tolerance_m: float) -
     nearest = begins + share[:, None] * along
     if float(np.hypot(*nearest.T).min()) <= tolerance_m:
         return True
-    (x0, y0), (x1, y1) = begins.T, ends.T
+    x0, y0 = begins.T
+    x1, y1 = ends.T
     crossing = (y0 <= 0.0) != (y1 <= 0.0)
     right = x0[crossing] - y0[crossing] * (x1 - x0)[crossing] / (y1 - y0)[crossing] > 0.0
     return bool(right.sum() % 2)

@@ -41,10 +41,12 @@ class PersonHoldUp(msgspec.Struct, frozen=True, kw_only=True):
 
 def list_hold_ups(trace: MissionTrace, plan: Environment) -> list[PersonHoldUp]:
     """The hold-ups of all persons, by time. Doors are those of the true floor, or else of the team's map ``plan``."""
-    floor, found = trace.true_floor or plan, []
+    floor = trace.true_floor or plan
+    found = []
     for name in trace.persons:
         for one in find_hold_ups(trace.for_person(name)):
-            room, places = room_at(plan.rooms, one.position), (one.position, *_robot_in_the_way(trace, name, one))
+            room = room_at(plan.rooms, one.position)
+            places = (one.position, *_robot_in_the_way(trace, name, one))
             hold_up = PersonHoldUp(
                 agent=name,
                 at_s=one.at_s,
@@ -65,7 +67,8 @@ def longest_of(hold_ups: Iterable[PersonHoldUp]) -> PersonHoldUp | None:
 
 def describe_person_hold_up(one: PersonHoldUp, naming: Naming = PERSONS) -> str:
     """Such as "the person waited 4.2 s from 31.0 s on, in a door at (5.0, 2.6) m"."""
-    (x, y), where = one.position, "a door" if one.in_door else one.room
+    x, y = one.position
+    where = "a door" if one.in_door else one.room
     return (
         f"{naming.call(one.agent)} waited {one.lasted_s:.1f} s from {one.at_s:.1f} s on, "
         f"{f'in {where} ' if where else ''}at ({x:.1f}, {y:.1f}) m{on_storey(one.storey)}"

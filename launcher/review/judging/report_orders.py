@@ -29,12 +29,14 @@ class GivenOrder(msgspec.Struct, frozen=True, kw_only=True):
 
 def list_orders(trace: MissionTrace) -> tuple[GivenOrder, ...]:
     """Each order once, by time."""
-    replies, orders = defaultdict[str, list[OrderReply]](list), dict[str, GivenOrder]()
+    replies = defaultdict[str, list[OrderReply]](list)
+    orders = dict[str, GivenOrder]()
     for reply in trace.order_replies:
         replies[reply.correlation].append(reply)
     for at_s, received in trace.received_orders:
         if (name := received.order.correlation) not in orders:
-            text, outcome = _tell_order(received.order, trace.space), _tell_outcome(replies[name])
+            text = _tell_order(received.order, trace.space)
+            outcome = _tell_outcome(replies[name])
             orders[name] = GivenOrder(at_s=at_s, operator=received.operator, text=text, outcome=outcome)
     return tuple(orders.values())
 

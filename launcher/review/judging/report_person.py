@@ -53,7 +53,8 @@ def measure_waiting(trace: MissionTrace) -> WaitingFigures | None:
     if not persons:
         return None
     seconds: dict[str | None, float] = defaultdict(float)
-    trails, retraced_s = {trail.peer: trail for trail in trace.trails}, 0.0
+    trails = {trail.peer: trail for trail in trace.trails}
+    retraced_s = 0.0
     for name, person in persons.items():
         ends_s = [*(time_s for time_s, _ in person.heeded[1:]), min(person.inside_s[1], trace.duration_s)]
         for (from_s, heeded), until_s in zip(person.heeded, ends_s, strict=True):
@@ -63,9 +64,12 @@ def measure_waiting(trace: MissionTrace) -> WaitingFigures | None:
     lost_s = sum((1.0 - pace) * seconds[what] for what, pace in PACES.items()) + retraced_s
     return WaitingFigures(
         waits=sum(heeded.what == "wait" for person in persons.values() for _, heeded in person.heeded),
-        waited_s=seconds["wait"], slowed_s=seconds["slow"], went_back_s=seconds["back"],
-        lost_s=lost_s, pace=max(1.0 - lost_s / walking_s, 0.0) if walking_s else 1.0,
-    )  # fmt: skip
+        waited_s=seconds["wait"],
+        slowed_s=seconds["slow"],
+        went_back_s=seconds["back"],
+        lost_s=lost_s,
+        pace=max(1.0 - lost_s / walking_s, 0.0) if walking_s else 1.0,
+    )
 
 
 def _walked_s(trail: Trail, from_s: float, until_s: float) -> float:
@@ -87,7 +91,8 @@ def list_messages(trace: MissionTrace) -> tuple[ArrivedMessage, ...]:
 
 def describe_waiting(missions: list[WaitingFigures], naming: Naming = PERSONS) -> str:
     """What the advice cost in some missions, on average."""
-    waits, lost_s = fmean(one.waits for one in missions), fmean(one.lost_s for one in missions)
+    waits = fmean(one.waits for one in missions)
+    lost_s = fmean(one.lost_s for one in missions)
     stops = counted(missions[0].waits, "time") if len(missions) == 1 else f"{waits:.1f} times a mission"
     pace = fmean(one.pace for one in missions)
     if (back_s := fmean(one.went_back_s for one in missions)) >= 0.05:

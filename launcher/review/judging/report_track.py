@@ -72,7 +72,8 @@ def measure_tracks(trace: MissionTrace, floor: Environment) -> TrackFigures | No
     """
     if not (told := [*_list_tracks(trace)]):
         return None
-    space, judged = trace.space, [(one.track, one.truth) for one in told if one.truth is not None]
+    space = trace.space
+    judged = [(one.track, one.truth) for one in told if one.truth is not None]
     pairs = [(track.position, truth) for track, truth in judged]
     errors_m = [space.distance_m(*pair) for pair in pairs]
     median_m, p95_m = np.percentile(errors_m, (50, 95)).tolist() if errors_m else (None, None)
@@ -103,19 +104,28 @@ def _list_tracks(trace: MissionTrace) -> Iterable[_Told]:
 
 
 def _judge_last(told: _Told, floor: Environment) -> LastTrack:
-    space, track, truth = floor.space, told.track, told.truth
+    space = floor.space
+    track = told.track
+    truth = told.truth
     room = track.likely[0] if track.likely and track.likely[0].name else None
     true_room = is_right = None
     if truth is not None:
         if space.is_on_stairs(truth):
-            true_room, storey = space.name_level(truth), ""
+            true_room = space.name_level(truth)
+            storey = ""
         else:
-            true_room, storey = found.name if (found := room_at(floor.rooms, truth)) else "", space.name_storey(truth)
+            true_room = found.name if (found := room_at(floor.rooms, truth)) else ""
+            storey = space.name_storey(truth)
         is_right = room is not None and (room.name, room.storey) == (true_room, storey)
     return LastTrack(
-        at_s=told.time_s, room=room, radius_m=track.radius_m, is_lost=track.is_lost, true_room=true_room,
-        is_right=is_right, error_m=None if truth is None else space.distance_m(track.position, truth),
-    )  # fmt: skip
+        at_s=told.time_s,
+        room=room,
+        radius_m=track.radius_m,
+        is_lost=track.is_lost,
+        true_room=true_room,
+        is_right=is_right,
+        error_m=None if truth is None else space.distance_m(track.position, truth),
+    )
 
 
 def _mean(values: Iterable[float | None]) -> float | None:

@@ -37,12 +37,20 @@ def settled_proposals(trace: MissionTrace) -> tuple[SettledProposal, ...]:
     """All proposals of a mission, by the time when they were settled."""
     return tuple(
         SettledProposal(
-            time_s=time_s, leader=leader, epoch=change.number[0], number=change.number[1], in_force=change.committed,
-            new=change.new, released=change.released, method=change.method, rounds=change.rounds,
-            duration_s=change.duration_s, reason=change.reason,
+            time_s=time_s,
+            leader=leader,
+            epoch=change.number[0],
+            number=change.number[1],
+            in_force=change.committed,
+            new=change.new,
+            released=change.released,
+            method=change.method,
+            rounds=change.rounds,
+            duration_s=change.duration_s,
+            reason=change.reason,
         )
         for time_s, leader, change in trace.trees
-    )  # fmt: skip
+    )
 
 
 def describe_trees(proposals: tuple[SettledProposal, ...]) -> str:

@@ -46,13 +46,16 @@ def find_reported_breaks(trace: MissionTrace) -> tuple[ReportedBreak, ...]:
 
 def _list_lapses(trace: MissionTrace) -> Iterator[tuple[ChainReport, float, float]]:
     """Each report of contact with the only person, when it ceased to count, and when the next one came."""
-    held, lost_s = None, 0.0
+    held = None
+    lost_s = 0.0
     for time_s, chain in trace.chains:
-        lost_s, is_outside = min(lost_s, time_s), any(one.state == "outside" for one in chain.persons)
+        lost_s = min(lost_s, time_s)
+        is_outside = any(one.state == "outside" for one in chain.persons)
         if chain.holds or is_outside:
             if held is not None:
                 yield held, lost_s, time_s
-            held, lost_s = None if is_outside else chain, time_s + LASTS_S
+            held = None if is_outside else chain
+            lost_s = time_s + LASTS_S
     if held is not None:
         yield held, lost_s, trace.duration_s
 
@@ -61,15 +64,20 @@ def _explain(trace: MissionTrace, held: ChainReport, from_s: float, until_s: flo
     seen = BreakEvidence(trace, from_s, until_s - from_s, None)
     seen = replace(seen, link=next(_list_broken(seen, held), None))
     return ReportedBreak(
-        at_s=from_s, lasted_s=seen.lasted_s, agent=trace.first_person, link=seen.link,
-        gone=tuple(one for one in seen.ends if one in seen.peers and seen.is_down(one)), diagnosis=diagnose(seen),
-    )  # fmt: skip
+        at_s=from_s,
+        lasted_s=seen.lasted_s,
+        agent=trace.first_person,
+        link=seen.link,
+        gone=tuple(one for one in seen.ends if one in seen.peers and seen.is_down(one)),
+        diagnosis=diagnose(seen),
+    )
 
 
 def _list_broken(seen: BreakEvidence, held: ChainReport) -> Iterator[NamedEdge]:
     """The links that had carried the contact, and then failed: first by their ends' records, then by the reports."""
     carried = [*pairwise(held.route)] or [one.ends for one in held.links if one.holds]
-    from_s, until_s = seen.at_s, seen.at_s + min(NOTICES_S, seen.lasted_s)
+    from_s = seen.at_s
+    until_s = seen.at_s + min(NOTICES_S, seen.lasted_s)
     for link in carried:
         if any(one.delivery < LIVE_SHARE for _, one in seen.readings(link, from_s - NOTICES_S, until_s)):
             yield link

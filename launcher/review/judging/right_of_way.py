@@ -71,7 +71,8 @@ def judge_touch(
         apart_s, at_s = (apart_s, middle_s) if touches else (middle_s, at_s)
     here = robot.position_at(at_s)
     towards = robot.space.offsets(here, place(at_s))
-    approach_m_s, longest_s = robot.nearing_m_s(row, towards), LONGEST_GAP / control_hz
+    approach_m_s = robot.nearing_m_s(row, towards)
+    longest_s = LONGEST_GAP / control_hz
 
     def classify() -> TouchKind:
         if not _is_recorded(robot, apart_s, at_s, longest_s):
@@ -104,7 +105,8 @@ def _beyond_m(robot: Trail, time_s: float, point: Point) -> float:
 
 def _is_recorded(robot: Trail, from_s: float, until_s: float, longest_s: float) -> bool:
     """Whether the records cover a span of mission time without a longer gap."""
-    first, last = np.searchsorted(robot.times_s, from_s, side="right") - 1, np.searchsorted(robot.times_s, until_s)
+    first = np.searchsorted(robot.times_s, from_s, side="right") - 1
+    last = np.searchsorted(robot.times_s, until_s)
     return bool(first >= 0 and np.all(np.diff(robot.times_s[first : last + 1]) <= longest_s))
 
 
@@ -114,11 +116,9 @@ def _was_moving(robot: Trail, row: int, towards: Floats, place: Callable[[float]
     The periods before and after show that. If the robot stood in one of them, it may have made its step at its greatest
     speed, and stood for the rest of this period. The passer-by must not have been able to walk into it meanwhile.
     """
-    (from_s, until_s), start, end = (
-        robot.times_s[row - 1 : row + 1].tolist(),
-        robot.position(row - 1),
-        robot.position(row),
-    )
+    from_s, until_s = robot.times_s[row - 1 : row + 1].tolist()
+    start = robot.position(row - 1)
+    end = robot.position(row)
     step_s = min(robot.space.from_above_m(start, end) / robot.speed_m_s, until_s - from_s)
     before_m_s, after_m_s = (robot.nearing_m_s(other, towards) for other in (row - 1, row + 1))
     had_set_off = before_m_s > STANDING_M_S or _beyond_m(robot, from_s, place(until_s - step_s)) >= touch_m

@@ -57,7 +57,8 @@ class ScannerView:
         if not 0.0 < (away_m := float(np.hypot(*arm))) <= self.reach_m:
             return 0.0
         lines = arm + np.outer(_ACROSS * radius_m / away_m, (-arm[1], arm[0]))
-        is_hidden, walls = np.zeros(len(lines), np.bool_), self.walls(time_s)
+        is_hidden = np.zeros(len(lines), np.bool_)
+        walls = self.walls(time_s)
         if self.field_deg < 360.0 and self.heading is not None and (heading_rad := self.heading(time_s)) is not None:
             is_hidden |= np.cos(np.arctan2(*lines.T[::-1]) - heading_rad) < np.cos(np.radians(0.5 * self.field_deg))
         for from_share, to_share, start in self._pieces(origin, centre):
@@ -77,14 +78,17 @@ class ScannerView:
         """For each layer on the line from a scanner to a body: between which shares, and the scanner's place in it."""
         if (building := self.building) is None or building.layer_of(origin) == building.layer_of(centre):
             return [(0.0, 1.0, origin)]
-        passed, point = layers_along(origin, centre, building), building.in_frame(origin)
+        passed = layers_along(origin, centre, building)
+        point = building.in_frame(origin)
         ends = [*(share for share, _ in passed[1:]), 1.0]
         return [(share, end, building.place(point, layer)) for (share, layer), end in zip(passed, ends, strict=True)]
 
 
 def _cross_walls(starts: Floats, ends: Floats, walls: Floats) -> Bools:
     """Which lines between some starts and ends, each (k, 2), meet any of some walls (w, 2, 2): (k,) bool."""
-    first, second, ends = walls[:, 0] - starts[:, None], walls[:, 1] - starts[:, None], (ends - starts)[:, None]
+    first = walls[:, 0] - starts[:, None]
+    second = walls[:, 1] - starts[:, None]
+    ends = (ends - starts)[:, None]
     along = second - first
     is_between = _cross(ends, first) * _cross(ends, second) <= 0.0
     is_beyond = _cross(along, -first) * _cross(along, ends - first) < 0.0

@@ -25,7 +25,8 @@ class SentBack(NamedTuple):
 def find_sent_back(trace: MissionTrace, name: str) -> SentBack | None:
     """The longest such time; None if it is short. What a device advises for lack of contact does not count."""
     person = trace.persons[name]
-    until_s, found = min(person.inside_s[1], trace.duration_s), []
+    until_s = min(person.inside_s[1], trace.duration_s)
+    found = []
     ends_s = [min(end_s, until_s) for _, end_s in pairwise([*(at_s for at_s, _ in person.advised), until_s])]
     spans = zip(person.advised, ends_s, strict=True)
     for is_back, same in groupby(spans, key=lambda span: span[0][1].what == "back" and not span[0][1].is_own):

@@ -123,18 +123,20 @@ def _lost_contact(
     trace: MissionTrace, name: str, figures: PersonFigures, breaks: list[ChainBreak]
 ) -> Iterator[Setback]:
     """By the truth where that is known, and else by the team's reports."""
-    person, until_s = trace.naming.call(name), min(trace.persons[name].inside_s[1], trace.duration_s)
-    is_made, lost_s, why = figures.chain_made_s is not None, None, ""
+    person = trace.naming.call(name)
+    until_s = min(trace.persons[name].inside_s[1], trace.duration_s)
+    is_made = figures.chain_made_s is not None
+    lost_s = None
+    why = ""
     if not trace.are_links_known:
         said = [(at_s, chain.for_person(name).holds) for at_s, chain in trace.chains if at_s <= until_s]
         held_s = max((at_s for at_s, holds in said if holds), default=None)
-        is_made, why = held_s is not None, ", by the team's reports"
+        is_made = held_s is not None
+        why = ", by the team's reports"
         lost_s = held_s if held_s is not None and held_s < until_s - GONE_S else None
     elif breaks and breaks[-1].at_s + breaks[-1].lasted_s >= until_s - 1.0 / trace.control_hz:
-        lost_s, why = (
-            breaks[-1].at_s if breaks[-1].lasted_s >= BRIEF_S else None,
-            f": {describe_cause(breaks[-1], trace.naming)}",
-        )
+        lost_s = breaks[-1].at_s if breaks[-1].lasted_s >= BRIEF_S else None
+        why = f": {describe_cause(breaks[-1], trace.naming)}"
     if not is_made:
         yield Setback(kind="contact_lost", who=name, text=f"{person} was never in contact{why}")
     elif lost_s is not None:
@@ -155,7 +157,8 @@ def _lost_peers(trace: MissionTrace) -> Iterator[Setback]:
     """The base station, the robots and the routers that are down, deaf or empty at the end."""
     mishaps = trace.leader_terms.mishaps
     for trail in (one for one in (*trace.trails, *trace.routers) if one.is_peer and one.role != "tracked_agent"):
-        name, last_s = trail.peer, float(trail.times_s[-1]) if len(trail.times_s) else None
+        name = trail.peer
+        last_s = float(trail.times_s[-1]) if len(trail.times_s) else None
         radio = [(at_s, one.over) for at_s, one in mishaps if one.kind == "radio" and one.who[0] == name]
         charges = [(at_s, one.charge) for at_s, peer, one in trace.charges if peer == name]
         if last_s is None:
@@ -164,11 +167,14 @@ def _lost_peers(trace: MissionTrace) -> Iterator[Setback]:
         if last_s < trace.duration_s - GONE_S:
             # A process that is killed loses its last records.
             kills_s = (at_s for at_s, one in mishaps if one.kind == "kill" and name in one.who and not one.over)
-            at_s, what = next((at_s for at_s in kills_s if at_s >= last_s), last_s), f"{name} went down"
+            at_s = next((at_s for at_s in kills_s if at_s >= last_s), last_s)
+            what = f"{name} went down"
         elif radio and not radio[-1][1]:
-            at_s, what = radio[-1][0], f"the radio of {name} died"
+            at_s = radio[-1][0]
+            what = f"the radio of {name} died"
         elif charges and charges[-1][1] <= 0.0:
-            at_s, what = next(at_s for at_s, charge in charges if charge <= 0.0), f"{name} ran empty"
+            at_s = next(at_s for at_s, charge in charges if charge <= 0.0)
+            what = f"{name} ran empty"
         else:
             continue
         yield Setback(kind="peer_lost", who=name, at_s=at_s, text=f"{what} at {at_s:.1f} s, and did not come back")
@@ -261,7 +267,8 @@ def _missed(name: str, figures: PersonFigures, naming: Naming) -> Iterator[Setba
 
 def _touched(touches: Sequence[BystanderContact]) -> Iterator[Setback]:
     if touches:
-        first, driving = touches[0], sum(one.robot_drove for one in touches)
+        first = touches[0]
+        driving = sum(one.robot_drove for one in touches)
         text = f"robots and bystanders touched {counted(len(touches), 'time')}, first at {first.at_s:.1f} s; "
         text += f"{counted(driving, 'time')} the robot drove towards them" if driving else "no robot drove towards them"
         yield Setback(kind="touch", who=first.robot, at_s=first.at_s, text=text)

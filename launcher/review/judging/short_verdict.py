@@ -33,7 +33,8 @@ def tell_short_verdict(missions: MeasuredMissions, most: int) -> list[tuple[str,
         headings.remove("Log")
     if not any(metrics.failures for metrics in every):
         headings.sort(key=lambda heading: heading == "Failures")
-    whole, lines = tell_verdict(missions), list[tuple[str, str]]()
+    whole = tell_verdict(missions)
+    lines = list[tuple[str, str]]()
     spare = most - len(dict(whole).keys() & _ALWAYS)
     for heading in (*headings, _LAST):
         texts = [text for other, text in whole if other == heading]

@@ -70,7 +70,8 @@ def _is_over_steps(robot: Trail, building: Building) -> Bools:
     """At which records a robot was on stairs, or in front of them with its disc over the first step: (n,) bool."""
     is_over = building.has_steps[building.layers_of(robot.positions)]
     for gate in (one for one in building.gates if building.has_steps[one.flight]):
-        arms, (u, v) = robot.positions - gate.at(gate.storey), gate.inward
+        arms = robot.positions - gate.at(gate.storey)
+        u, v = gate.inward
         inside_m = arms @ (u, v)
         is_over |= (-robot.radius_m < inside_m) & (inside_m <= OVERLAP_M) & (abs(arms @ (-v, u)) <= 0.5 * gate.width_m)
     return np.asarray(is_over)
@@ -86,7 +87,9 @@ def _shared_flights(
     layers = building.layers_of(robot.positions)
     persons = [(one, building.layers_of(one.positions)) for one in trace.trails if one.role == "tracked_agent"]
     for row in np.flatnonzero((np.diff(layers) != 0) & (layers[1:] >= len(building.storeys))) + 1:
-        at_s, flight, found = float(robot.times_s[row]), int(layers[row]), []
+        at_s = float(robot.times_s[row])
+        flight = int(layers[row])
+        found = []
         gate = min(building.gates_of[flight], key=lambda one: one.storey != layers[row - 1])
         if len(before := np.flatnonzero(layers[:row] == flight)):
             meanwhile = shapely.points(robot.positions[before[-1] + 1 : row])

@@ -25,7 +25,8 @@ def find_trampling(
     low = [row for row, one in enumerate(trails) if one.peer in persons and persons[one.peer].postures]
     robots = [row for row, one in enumerate(trails) if one.role == "robot"]
     for person, robot in product(low, robots):
-        body, touches = TrailingBody(persons[trails[person].peer].postures), np.zeros(len(times_s), np.bool_)
+        body = TrailingBody(persons[trails[person].peer].postures)
+        touches = np.zeros(len(times_s), np.bool_)
         for row in np.flatnonzero(there[1:, person] & there[1:, robot] & there[:-1, robot]) + 1:
             if points := body.follow(tuple(places[row, person]), times_s[row]):
                 before_m, now_m = (
@@ -35,5 +36,6 @@ def find_trampling(
                 nears = before_m - now_m > STANDING_M_S * (times_s[row] - times_s[row - 1])
                 touches[row] = nears and now_m < trails[person].radius_m
         if touches.any():
-            episodes, seconds = int((touches[1:] & ~touches[:-1]).sum()), float(np.diff(times_s)[touches[1:]].sum())
+            episodes = int((touches[1:] & ~touches[:-1]).sum())
+            seconds = float(np.diff(times_s)[touches[1:]].sum())
             yield Overlap(peers=(trails[person].peer, trails[robot].peer), episodes=episodes, seconds=seconds)

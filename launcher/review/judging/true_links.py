@@ -78,7 +78,8 @@ class TrueLinks:
         """
         places = self.floor.space.settle_all(places)
         i, j = np.triu_indices(len(places), 1)
-        p, q = places[i], places[j]
+        p = places[i]
+        q = places[j]
         if sees is None or not self.needs_sight:
             pairs = self.direct(p, q)
         else:
@@ -110,7 +111,8 @@ class TrueLinks:
         periods = np.searchsorted(self._floors.changes_s, times_s, side="right")
         worn = self.facing(self._headings(places, times_s)) if self._trace.scenery.traces_radio else self
         for period, first in zip(*np.unique(periods, return_index=True), strict=True):
-            links, present = worn.at(float(times_s[first])), there & (periods == period)[:, None]
+            links = worn.at(float(times_s[first]))
+            present = there & (periods == period)[:, None]
             for i, j in combinations(range(n), 2):
                 both = present[:, i] & present[:, j]
                 linked[both, i, j] = linked[both, j, i] = links.direct(places[both, i], places[both, j])
@@ -140,9 +142,11 @@ class TrueLinks:
         if testimony is None or not testimony.times_s or not self.needs_sight:
             return
         rows = np.interp(times_s, testimony.times_s, np.arange(len(testimony.times_s))).round().astype(int)
-        sights, longest_m = np.array(testimony.sights)[rows], self._trace.radio.max_link_m or math.inf
+        sights = np.array(testimony.sights)[rows]
+        longest_m = self._trace.radio.max_link_m or math.inf
         for i, j in combinations(range(len(self._trace.trails)), 2):
-            p, q = places[:, i], places[:, j]
+            p = places[:, i]
+            q = places[:, j]
             seen = sights[:, i, j] & there[:, i] & there[:, j] & (np.hypot(*(q - p).T) <= longest_m)
             linked[:, i, j] = linked[:, j, i] = self._carrying(seen, p, q)
 

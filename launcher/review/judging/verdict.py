@@ -44,7 +44,8 @@ MOST_CAUSES: Final = 3
 MOST_FAULTS: Final = 3
 """So many faults by role are told. ``--verbose`` has all."""
 
-MOST_SETBACKS, MOST_KINDS = 4, 4
+MOST_SETBACKS = 4
+MOST_KINDS = 4
 """So many setbacks, and kinds of warnings, have a line. ``--verbose`` has all."""
 
 MOST_NOTED: Final = 2
@@ -58,7 +59,8 @@ _UNKNOWN: Final = "unknown, because the team has recorded no report of it"
 
 def tell_verdict(missions: MeasuredMissions) -> list[tuple[str, str]]:
     """The lines, each a heading and a text. Maydays come first, then setbacks from the worst on, then contact."""
-    worst, rest = (_maydays, _setbacks), (_alarms, _storeys, _waiting, _person, _channel, _batteries, _faults, _leader)
+    worst = (_maydays, _setbacks)
+    rest = (_alarms, _storeys, _waiting, _person, _channel, _batteries, _faults, _leader)
     return [line for tell in (*worst, _contact, *rest, _log, _troubles, _located) for line in tell(missions)]
 
 
@@ -140,7 +142,8 @@ def _contact(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
 def _true_contact(missions: MeasuredMissions, shares: Mapping[int, float]) -> str:
     """The mean of each seed's true share. If the person had to be found in any mission, the words say so."""
     share, period = counted_shares(max(missions.values(), key=lambda metrics: metrics.since_found is not None))
-    mean, first = fmean(shares.values()), next(iter(missions.values()))
+    mean = fmean(shares.values())
+    first = next(iter(missions.values()))
     span = f"mean of {len(missions)} missions"
     if len(missions) == 1:
         span = f"{mean * share.seconds:.1f} of {share.seconds:.1f} s"
@@ -163,9 +166,11 @@ def _start(missions: MeasuredMissions) -> str:
     found_s = [metrics.found_s for metrics in missions.values() if metrics.found_s is not None]
     made_s = [metrics.chain_made_s for metrics in missions.values() if metrics.chain_made_s is not None]
     naming = _naming(missions)
-    nevers, who = (f"{naming.the} was never found", "contact was never made"), naming.the
+    nevers = (f"{naming.the} was never found", "contact was never made")
+    who = naming.the
     if _crew(missions):
-        nevers, who = ("not everybody was found", f"the {naming.noun}s were never all in contact"), "everybody"
+        nevers = ("not everybody was found", f"the {naming.noun}s were never all in contact")
+        who = "everybody"
     for times_s, never in zip((found_s, made_s), nevers, strict=True):
         if missed := len(missions) - len(times_s):
             return never if len(missions) == 1 else f"{never} in {missed} of {len(missions)} missions"
@@ -321,7 +326,8 @@ def _takeover(metrics: Metrics) -> str:
 def _log(missions: MeasuredMissions) -> Iterator[tuple[str, str]]:
     """How much the logs hold, and the kinds of warnings in the mission that has most, unless an incident says why."""
     every = missions.values()
-    warnings, errors = sum(metrics.warnings for metrics in every), sum(metrics.errors for metrics in every)
+    warnings = sum(metrics.warnings for metrics in every)
+    errors = sum(metrics.errors for metrics in every)
     yield "Log", f"{counted(warnings, 'warning')}, {counted(errors, 'error')}"
     seed = max(missions, key=lambda seed: missions[seed].warnings)
     whose = f"with seed {seed}, " * (len(missions) > 1)

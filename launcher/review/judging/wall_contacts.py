@@ -56,14 +56,17 @@ def find_wall_contacts(trace: MissionTrace, plan: Environment) -> tuple[WallCont
     """
     if trace.testimony is not None:
         return _reported_contacts(trace.testimony, WALL)
-    floor, robots = trace.true_floor, [trail for trail in trace.trails if trail.role == "robot"]
+    floor = trace.true_floor
+    robots = [trail for trail in trace.trails if trail.role == "robot"]
     if floor is None:
-        floor, robots = plan, [trail for trail in robots if not trail.has_driver]
+        floor = plan
+        robots = [trail for trail in robots if not trail.has_driver]
         if not (robots and trace.steered and trace.rules > FIRST_RULES):
             return None
     from planning.world.world import World  # loads compiled code, which other reviews do without
 
-    found, world = [], None
+    found = []
+    world = None
     for trail in (trail for trail in robots if len(trail.times_s)):
         world = world or World(floor, trail.position(0))
         inflated_m = 0.0 if trail.footprint else max(trail.radius_m - CLEARANCE_M, 0.0)
@@ -72,7 +75,8 @@ def find_wall_contacts(trace: MissionTrace, plan: Environment) -> tuple[WallCont
         except NothingLeft:
             continue  # the robot began inside a wall, which :mod:`launcher.review.trace.wall_entries` reports
         shapely.prepare(border)
-        centres, gaps_m = np.asarray(shapely.points(trail.positions)), np.full(len(trail.times_s), np.inf)
+        centres = np.asarray(shapely.points(trail.positions))
+        gaps_m = np.full(len(trail.times_s), np.inf)
         if trail.footprint:
             gaps_m = trail.gaps_m(border, shapely.dwithin(border, centres, trail.radius_m + CLEAR_M), CLEAR_M)
         else:
@@ -98,7 +102,8 @@ def find_thing_contacts(trace: MissionTrace) -> tuple[WallContact, ...] | None:
 
 def _gaps_m(thing: Thing, trail: Trail) -> Floats:
     """How far a robot was from being stopped by a thing, (n,) metres; infinite while the thing could not stop it."""
-    shape, (from_s, until_s) = shapely.Polygon(thing.outline), thing.span_s
+    shape = shapely.Polygon(thing.outline)
+    from_s, until_s = thing.span_s
     is_there = (from_s <= trail.times_s) & (trail.times_s < until_s)
     gaps_m = trail.gaps_m(shape, is_there, CLEAR_M) + (0.0 if trail.footprint else CLEARANCE_M)
     has_been_clear = np.logical_or.accumulate(is_there & (gaps_m >= AT_WALL_M))

@@ -43,8 +43,13 @@ class BreakCards:
     def __init__(
         self, run: MeasuredRun, colours: Mapping[str, str], links: MeasuredLinks, paths: Mapping[str, BelievedPath]
     ) -> None:
-        self._run, self._colours, self._links, self._paths = run, colours, links, paths
-        self._trace, self._metrics, self._naming = run.trace, run.metrics, run.metrics.naming
+        self._run = run
+        self._colours = colours
+        self._links = links
+        self._paths = paths
+        self._trace = run.trace
+        self._metrics = run.metrics
+        self._naming = run.metrics.naming
 
     def write(self, breaks: Sequence[ListedBreak]) -> Iterator[str]:
         """The section; nothing if contact is unknown."""
@@ -78,17 +83,21 @@ class BreakCards:
             yield STOREY_KEY
 
     def _card(self, number: int, listed: ListedBreak) -> str:
-        one, naming = listed.shown, self._naming
+        one = listed.shown
+        naming = self._naming
         if isinstance(one, MeasuredBreak):
             words = describe_reported_break(structs.replace(one, diagnosis=None), naming=naming)
-            place, notes = describe_place(one, naming), []
+            place = describe_place(one, naming)
+            notes = []
             if self._trace.persons[one.agent].is_known:
                 notes.append(describe_truth(self._metrics, listed.true))
         else:
             words = describe_break(structs.replace(one, believed=None, diagnosis=None), naming)
-            place, notes = "", [*self._remark_on(one)]
+            place = ""
+            notes = [*self._remark_on(one)]
         when, _, why = words.partition(": ")
-        label, findings = "", ""
+        label = ""
+        findings = ""
         if one.diagnosis is not None:
             *found, remedy = map(escape, describe_diagnosis(one.diagnosis, naming=naming))
             findings = f"<p>{' '.join(found)}</p><p><b>{remedy}</b></p>"

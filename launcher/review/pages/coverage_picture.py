@@ -45,12 +45,15 @@ def draw_coverage(trace: MissionTrace, floor: Environment, colours: Mapping[str,
     told = [(at_s, report) for at_s, report in trace.coverages if report.epoch]
     if not told:
         return
-    (at_s, report), corners = told[-1], np.reshape(floor.bounds, (2, 2))
+    at_s, report = told[-1]
+    corners = np.reshape(floor.bounds, (2, 2))
     sheets: Iterable[MapSheet] = (
         sheets_of(floor, corners, LONG_SIDE, math.inf) if floor.building else [MapSheet(floor, corners, LONG_SIDE)]
     )
-    known, believed = map_of(report.learned), trace.radio.known
-    covered, lossy = covered_floor(report, floor.polygon), lossy_floor(report.learned)
+    known = map_of(report.learned)
+    believed = trace.radio.known
+    covered = covered_floor(report, floor.polygon)
+    lossy = lossy_floor(report.learned)
     yield "<section class='map'><h2>Radio</h2>"
     yield f"<p>The team expected a wall to cost {believed.wall_db:.1f} dB."
     if known.readings > believed.readings:

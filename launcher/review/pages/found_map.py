@@ -78,7 +78,8 @@ class FoundMap:
         """Least x and y, and greatest x and y, of what is worth showing with some places (n, 2). Metres."""
         corners = np.concatenate([np.reshape(shapely.bounds(self._shown.corrected.ground), (2, 2)), places])
         ahead_m = 0.0 if shapely.is_empty(self._shown.unexplored) else AHEAD_M
-        (west, south), (east, north) = corners.min(axis=0) - ahead_m, corners.max(axis=0) + ahead_m
+        west, south = corners.min(axis=0) - ahead_m
+        east, north = corners.max(axis=0) + ahead_m
         return west, south, east, north
 
     def draw(self, sheet: MapSheet) -> str:
@@ -107,7 +108,8 @@ class FoundMap:
 
     def describe(self) -> str:
         """What the team has found, in one or two sentences."""
-        shown, marks = self._shown, self._marks
+        shown = self._shown
+        marks = self._marks
         revisions = counted(self._revisions, "revision")
         ground_m2 = shapely.area(shown.corrected.ground)
         if not has_plan(shown.plan):

@@ -47,15 +47,19 @@ class LabelLayout:
     """Places labels one by one, so that none covers an earlier one, or the boxes that are ``taken``."""
 
     def __init__(self, width: float, height: float, taken: Iterable[Box]) -> None:
-        self._width, self._height, self._taken = width, height, [*taken]
+        self._width = width
+        self._height = height
+        self._taken = [*taken]
 
     def place(self, text: str, letter: float, symbol: Box) -> Placed | None:
         """The nearest free place for a bold text whose letters have some height; None if there is none."""
-        across, up = 0.5 * BOLD * letter * text_length(text) + 1.0, 0.6 * letter
+        across = 0.5 * BOLD * letter * text_length(text) + 1.0
+        up = 0.6 * letter
         for lines in range(FARTHEST + 1):
             gap = 1.0 + lines * letter
             for right, down in SIDES:
-                x, y = symbol.x + right * (symbol.half_width + gap), symbol.y + down * (symbol.half_height + gap)
+                x = symbol.x + right * (symbol.half_width + gap)
+                y = symbol.y + down * (symbol.half_height + gap)
                 box = Box(min(max(x + right * across, across), self._width - across), y + down * up, across, up)
                 if up <= box.y <= self._height - up and not any(map(box.overlaps, self._taken)):
                     self._taken.append(box)

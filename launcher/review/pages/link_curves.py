@@ -37,10 +37,14 @@ class LinkCurves:
     """
 
     def __init__(self, trace: MissionTrace, links: MeasuredLinks, breaks: Sequence[ListedBreak]) -> None:
-        self._naming, self._links, self._duration_s = trace.naming, links.links, max(trace.duration_s, 1e-3)
-        self._sensitivity_dbm, self._has_hosts = trace.radio.sensitivity_dbm, trace.has_hosts
+        self._naming = trace.naming
+        self._links = links.links
+        self._duration_s = max(trace.duration_s, 1e-3)
+        self._sensitivity_dbm = trace.radio.sensitivity_dbm
+        self._has_hosts = trace.has_hosts
         signals_dbm = np.concatenate([[self._sensitivity_dbm], *(one.signals_dbm for one in links.links)])
-        self._low_dbm, self._high_dbm = np.nanmin(signals_dbm) - 5.0, np.nanmax(signals_dbm) + 5.0
+        self._low_dbm = np.nanmin(signals_dbm) - 5.0
+        self._high_dbm = np.nanmax(signals_dbm) + 5.0
         self._firsts = np.arange(0, len(links.times_s), max(math.ceil(len(links.times_s) / FINENESS), 1))
         """The first sample of each piece of time."""
         self._xs = 1000.0 * np.append(links.times_s[self._firsts], self._duration_s) / self._duration_s
@@ -104,7 +108,8 @@ class LinkCurves:
         """The points of each shown run of heights from 0 to 1, one for each piece. A closed run stands on the axis."""
         for first, after in np.flatnonzero(np.diff(is_shown, prepend=False, append=False)).reshape(-1, 2):
             changes = first + np.flatnonzero(np.diff(heights[first:after], prepend=np.inf))
-            xs, ys = np.repeat(self._xs[[*changes, after]], 2), np.repeat(100.0 - 100.0 * heights[changes], 2)
+            xs = np.repeat(self._xs[[*changes, after]], 2)
+            ys = np.repeat(100.0 - 100.0 * heights[changes], 2)
             points = [f"{x:.1f},{y:.0f}" for x, y in zip(xs, (100.0, *ys, 100.0), strict=True)]
             yield " ".join(points if is_closed else points[1:-1])
 

@@ -53,12 +53,17 @@ class MapSheet:
         bounds: tuple[float, float, float, float] | None = None,
     ) -> None:
         x0, y0, x1, y1 = bounds or environment.bounds
-        (west, south), (east, north) = np.min(places, axis=0) - around_m, np.max(places, axis=0) + around_m
-        self._west, self._north = max(west, x0 - EDGE_M), min(north, y1 + EDGE_M)
-        self._east, self._south = min(east, x1 + EDGE_M), max(south, y0 - EDGE_M)
-        across_m, up_m = self._east - self._west, self._north - self._south
+        west, south = np.min(places, axis=0) - around_m
+        east, north = np.max(places, axis=0) + around_m
+        self._west = max(west, x0 - EDGE_M)
+        self._north = min(north, y1 + EDGE_M)
+        self._east = min(east, x1 + EDGE_M)
+        self._south = max(south, y0 - EDGE_M)
+        across_m = self._east - self._west
+        up_m = self._north - self._south
         self._scale = long_side / max(across_m, up_m)
-        self.width, self.height = self._scale * across_m, self._scale * up_m
+        self.width = self._scale * across_m
+        self.height = self._scale * up_m
 
     def point(self, place: Sequence[float] | Floats) -> tuple[float, float]:
         """Where a place is in the picture."""
@@ -119,7 +124,8 @@ class MapSheet:
         except UnreadableMap:
             return ""
         west, south, east, north = environment.plan.bounds
-        (x0, y0), (x1, y1) = self.point((west, north)), self.point((east, south))
+        x0, y0 = self.point((west, north))
+        x1, y1 = self.point((east, south))
         return (
             f'<image class="plan" x="{x0:.1f}" y="{y0:.1f}" width="{x1 - x0:.1f}" height="{y1 - y0:.1f}" '
             f'preserveAspectRatio="none" href="data:image/webp;base64,{picture}"/>'
@@ -140,7 +146,8 @@ class MapSheet:
 
     def written(self, environment: Environment, letter: float = 12.0) -> list[Box]:
         """Where :meth:`names` and :meth:`stairs` write, for other labels to keep clear of."""
-        labels, half = self._room_labels(environment, letter), 0.5 * self._scale
+        labels = self._room_labels(environment, letter)
+        half = 0.5 * self._scale
         return [Box(*self.point(one.position), half * one.size_m[0], half * one.size_m[1]) for one in labels]
 
     def _room_labels(self, environment: Environment, letter: float) -> list[RoomLabel]:

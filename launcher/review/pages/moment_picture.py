@@ -130,7 +130,8 @@ def draw_peers(
 ) -> list[str]:
     """Draw everybody so that no disc covers another. One that gives way has a line to its place."""
     taken: list[Point] = []
-    lines, discs = [], []
+    lines = []
+    discs = []
     for name in sorted(places, key=lambda name: (name != "base", name not in persons)):
         x, y = sheet.point(places[name])
         at = _make_room(places[name], taken, sheet, environment)
@@ -147,7 +148,8 @@ def _make_room(place: Point, taken: Sequence[Point], sheet: MapSheet, environmen
     wish = sheet.point(place)
     turns = np.exp(2j * np.pi * np.arange(16) / 16)
     for step in (0j, *np.outer(np.arange(1, 25) * RADIUS / 2, turns).ravel().tolist()):
-        x, y = wish[0] + step.real, wish[1] + step.imag
+        x = wish[0] + step.real
+        y = wish[1] + step.imag
         if any(math.dist((x, y), other) < 2.0 * RADIUS for other in taken):
             continue
         is_shown = 0.0 <= x <= sheet.width and 0.0 <= y <= sheet.height
@@ -171,7 +173,8 @@ def draw_peer(name: str, at: Sequence[float], kind: str, colour: str = "", namin
     fill = f' style="fill:{colour}"' if colour else ""
     shape = f'<circle class="{kind}"{fill} cx="{at[0]:.1f}" cy="{at[1]:.1f}" r="{RADIUS}"/>'
     if "agent" in kind.split() and is_named(name):
-        corner, side = f'x="{at[0] - RADIUS:.1f}" y="{at[1] - RADIUS:.1f}"', 2.0 * RADIUS
+        corner = f'x="{at[0] - RADIUS:.1f}" y="{at[1] - RADIUS:.1f}"'
+        side = 2.0 * RADIUS
         shape = f'<rect class="{kind}"{fill} {corner} width="{side:g}" height="{side:g}" rx="2"/>'
     return (
         f'<g class="peer"><title>{escape(naming.call(name))}</title>{shape}'

@@ -42,7 +42,8 @@ BAND: Final = 58
 STRIP: Final = 8
 """Height of the timeline below the maps."""
 
-SYMBOL, LETTER = 12, 14
+SYMBOL = 12
+LETTER = 14
 """The radius of the largest symbol, and the height of a label's letters."""
 
 FRAME_MS: Final = 80
@@ -68,8 +69,14 @@ TRACK_LASTS_S: Final = 2.0
 ON_CHAIN_M: Final = 0.1
 """A robot that is so near to a joint of the chain is that joint."""
 
-_GREEN, _RED, _GREY, _BLUE, _PERSON, _INK = "#00775a", "#c0272d", "#5d6772", "#1f5fa8", "#a1217c", "#1d2329"
-_THING, _BELIEF = "#96642a", "#6547c2"
+_GREEN = "#00775a"
+_RED = "#c0272d"
+_GREY = "#5d6772"
+_BLUE = "#1f5fa8"
+_PERSON = "#a1217c"
+_INK = "#1d2329"
+_THING = "#96642a"
+_BELIEF = "#6547c2"
 
 _STYLE: Final = f"""
 text {{ font-family: 'DejaVu Sans'; fill: {_INK} }}
@@ -104,7 +111,8 @@ class MovingPicture:
     """
 
     def __init__(self, run: MeasuredRun) -> None:
-        self._run, self._trace = run, run.trace
+        self._run = run
+        self._trace = run.trace
         self._trails = [one for one in (*run.trace.routers, *run.trace.trails) if len(one.times_s)]
         if not run.trace.are_persons_known:
             raise ValueError(
@@ -117,7 +125,8 @@ class MovingPicture:
         if not self._moments:
             raise ValueError("the run has recorded no positions, so there is nothing to draw")
         self._tracks = {name: tracks_of(run.trace, name) for name in run.trace.persons}
-        floor, places = run.true_floor, np.concatenate([one.positions for one in self._trails])
+        floor = run.true_floor
+        places = np.concatenate([one.positions for one in self._trails])
         self._columns = 1 if floor.building is None else math.ceil(math.sqrt(len(floor.building.storeys)))
         side = WIDTH / self._columns
         self._sheets: Sequence[MapSheet] = (
@@ -210,7 +219,8 @@ class MovingPicture:
     # --- Shapes
 
     def _draw_sheet(self, sheet: MapSheet, moment: Moment) -> Iterator[str]:
-        labels, taken = [], [*self._written[sheet]]
+        labels = []
+        taken = [*self._written[sheet]]
         for thing in self._trace.scenery.things:
             if thing.span_s[0] <= moment.time_s < thing.span_s[1]:
                 yield f'<path class="thing" d="{sheet.outline(shapely.Polygon(thing.outline))}"/>'
@@ -227,7 +237,9 @@ class MovingPicture:
                 room = name_likeliest(track)
                 text = "track lost" if track.is_lost else f"believed: {room}" if room else "believed"
                 labels.append((text, _BELIEF, Box(*sheet.point(track.position), 5.0, 5.0)))
-        broken, symbols, chained = self._break_at(moment), [], [place for chain in moment.chains for place in chain]
+        broken = self._break_at(moment)
+        symbols = []
+        chained = [place for chain in moment.chains for place in chain]
         closers = broken.closed_by if broken is not None and describe_closers(broken) else ()
         for trail in sorted(self._trails, key=lambda one: one.role == "tracked_agent"):
             until = int(np.searchsorted(trail.times_s, moment.time_s, side="right"))
@@ -260,10 +272,12 @@ class MovingPicture:
 
     def _draw_strip(self, until_s: float) -> Iterator[str]:
         """The timeline up to a moment, in the colours of the band. It also has the breaks between two frames."""
-        per_s, half_s = WIDTH / self._trace.duration_s, 0.5 / self._trace.control_hz
+        per_s = WIDTH / self._trace.duration_s
+        half_s = 0.5 / self._trace.control_hz
         for colour, from_s, to_s in self._spells:
             if from_s <= until_s:
-                x, width = per_s * (from_s - half_s), max(per_s * (min(to_s, until_s) - from_s + 2 * half_s), 1.0)
+                x = per_s * (from_s - half_s)
+                width = max(per_s * (min(to_s, until_s) - from_s + 2 * half_s), 1.0)
                 yield f'<path d="M{x:.1f} {self._height}v-{STRIP}h{width:.1f}v{STRIP}z" fill="{colour}"/>'
 
     @cached_property
@@ -277,7 +291,8 @@ class MovingPicture:
         parts = []
         for number, (sheet, content) in enumerate(zip(self._sheets, contents, strict=True)):
             row, column = divmod(number, self._columns)
-            x, y = (column + 0.5) * WIDTH / self._columns - 0.5 * sheet.width, BAND + row * math.ceil(sheet.height)
+            x = (column + 0.5) * WIDTH / self._columns - 0.5 * sheet.width
+            y = BAND + row * math.ceil(sheet.height)
             parts.append(
                 f'<svg x="{x:.0f}" y="{y}" width="{sheet.width:.0f}" height="{sheet.height:.0f}">{content}</svg>'
             )

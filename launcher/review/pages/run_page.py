@@ -54,9 +54,14 @@ class RunPage:
     """
 
     def __init__(self, name: str, run: MeasuredRun, complete: bool, seed: int | None = None) -> None:
-        self._name, self._run, self._complete, self._seed = name, run, complete, seed
-        self._metrics, self._trace = run.metrics, run.trace
-        self._breaks, self._colours = list_breaks(run.metrics), colours_of(run.trace)
+        self._name = name
+        self._run = run
+        self._complete = complete
+        self._seed = seed
+        self._metrics = run.metrics
+        self._trace = run.trace
+        self._breaks = list_breaks(run.metrics)
+        self._colours = colours_of(run.trace)
         self._links = MeasuredLinks.of(run.trace)
         paths = {name: BelievedPath.of(run.trace.for_person(name)) for name in run.trace.persons}
         self._paths = {name: path for name, path in paths.items() if path is not None}
@@ -87,7 +92,8 @@ class RunPage:
     # --- What came of it
 
     def _summary(self) -> Iterator[str]:
-        mission, metrics = self._run.mission, self._metrics
+        mission = self._run.mission
+        metrics = self._metrics
         begun = datetime.fromtimestamp(mission.epoch_unix_s, UTC)
         routers = len({*mission.routers, *mission.router_traits}) + mission.nodes * metrics.robots
         counts = {"robot": metrics.robots, "router": routers}
@@ -154,7 +160,8 @@ class RunPage:
 
     def _contact_tiles(self) -> Iterator[tuple[str, str]]:
         """The measured contact, and beside it the true one, as far as either is known."""
-        metrics, measured = self._metrics, self._metrics.measured
+        metrics = self._metrics
+        measured = self._metrics.measured
         shares, period = counted_shares(metrics)
         who = f"all {metrics.naming.noun}s " if metrics.persons else ""
         basis = f" {name_truth(metrics.reported)}" * (measured is not None)

@@ -27,7 +27,9 @@ class StoreySheet(MapSheet):
 
     def __init__(self, floor: Environment, storey: int, places: Floats, long_side: float, around_m: float) -> None:
         assert floor.building is not None
-        self._building, self._space, self._storey = floor.building, floor.space, storey
+        self._building = floor.building
+        self._space = floor.space
+        self._storey = storey
         west, south, east, north = frame_bounds(floor, self._building)
         self._middle = self._building.place((0.5 * (west + east), 0.0), storey)
         bounds = *self._building.place((west, south), storey), *self._building.place((east, north), storey)
@@ -48,7 +50,8 @@ class StoreySheet(MapSheet):
             return ""
         is_shown = self._space.are_on_storey(places, self._storey, with_stairs=True)
         edges = np.flatnonzero(np.diff(is_shown, prepend=False, append=False)).reshape(-1, 2)
-        moved, way = self._space.project_all(places, self._middle), super().way
+        moved = self._space.project_all(places, self._middle)
+        way = super().way
         return "".join(way(moved[first:after]) for first, after in edges)
 
     def stairs(self, letter: float = 12.0) -> str:

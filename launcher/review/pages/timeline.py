@@ -53,7 +53,10 @@ class Timeline:
     def __init__(
         self, trace: MissionTrace, metrics: Metrics, colours: Mapping[str, str], breaks: Sequence[ListedBreak]
     ) -> None:
-        self._trace, self._metrics, self._colours, self._breaks = trace, metrics, colours, breaks
+        self._trace = trace
+        self._metrics = metrics
+        self._colours = colours
+        self._breaks = breaks
         self._duration_s = max(metrics.duration_s, 1e-3)
         self._box = partial(draw_box, self._duration_s)
 
@@ -92,7 +95,8 @@ class Timeline:
 
     def _contact(self, name: str) -> Iterator[str]:
         """A row for the contact that the team reported with a person, and one for the true contact."""
-        metrics, rows = self._metrics, []
+        metrics = self._metrics
+        rows = []
         if self._trace.chains:
             rows.append((name_evidence(metrics), self._reported(name)))
         truth = "true" if metrics.reported is None else "modelled"
@@ -156,9 +160,11 @@ class Timeline:
 
     def _storeys(self, name: str, estimates: Sequence[tuple[float, Estimate]]) -> Iterator[str]:
         """A row for the storeys and flights on which a person was, and one for the storeys that the team named."""
-        trail, person = next(one for one in self._trace.trails if one.peer == name), self._trace.persons[name]
+        trail = next(one for one in self._trace.trails if one.peer == name)
+        person = self._trace.persons[name]
         inside = person.is_inside(trail.times_s)
-        track, space = zip(trail.times_s[inside].tolist(), trail.positions[inside].tolist(), strict=True), trail.space
+        track = zip(trail.times_s[inside].tolist(), trail.positions[inside].tolist(), strict=True)
+        space = trail.space
         truly = [(at_s, space.name_level(position), not space.is_on_stairs(position)) for at_s, position in track]
         shown = [(at_s, " or ".join(one.storeys), len(one.storeys) == 1) for at_s, one in estimates]
         shown = shown or [(at_s, one.storey, not one.is_lost) for at_s, one in tracks_of(self._trace, name)]
@@ -196,7 +202,8 @@ class Timeline:
         """The area of the set in which each person was known to be, on a logarithmic scale."""
         powers = {name: np.log10([max(one.area_m2, 0.01) for _, one in own]) for name, own in regions.items()}
         every = np.concatenate([*powers.values()])
-        low, high = math.floor(every.min()), math.ceil(every.max() + 1e-9)
+        low = math.floor(every.min())
+        high = math.ceil(every.max() + 1e-9)
         curves = "".join(
             self._curve(name if is_named(name) else "", [at_s for at_s, _ in own], (powers[name] - low) / (high - low))
             for name, own in regions.items()
@@ -247,7 +254,8 @@ class Timeline:
                 for later_s, other in mishaps
                 if other.over and later_s >= at_s and (other.kind, other.who) == (mishap.kind, mishap.who)
             )
-            until_s, text = next(ends, at_s), f"{at_s:.1f} s: {mishap.text}"
+            until_s = next(ends, at_s)
+            text = f"{at_s:.1f} s: {mishap.text}"
             yield self._box("fault", at_s, until_s, text)
             clear_s = max(clear_s, until_s)
             next_s = begun[place + 1][0] if place + 1 < len(begun) else self._duration_s

@@ -66,7 +66,9 @@ class WaysPicture:
         found: FoundMap | None = None,
     ) -> None:
         self._found = found
-        self._trace, self._environment, self._colours = trace, environment, colours
+        self._trace = trace
+        self._environment = environment
+        self._colours = colours
         self._trails = [trail for trail in trace.trails if len(trail.times_s)]
         self._persons = {trail.peer: trail for trail in self._trails if trail.role == "tracked_agent"}
         tracks = {name: tracks_of(trace, name) for name in trace.persons}
@@ -149,13 +151,16 @@ class WaysPicture:
 
     def _locate(self, one: ListedBreak) -> Point | None:
         """Where the team took the person to be at a measured break. Without that, where they truly were, if known."""
-        name, at_s = one.shown.agent, one.shown.at_s
+        name = one.shown.agent
+        at_s = one.shown.at_s
         believed = self.believed[name].position_at(at_s) if one.is_measured and name in self.believed else None
         return believed or (self._persons[name].position_at(at_s) if name in self._persons else None)
 
     def _belief(self, sheet: MapSheet, name: str) -> Iterator[str]:
         """Where the team took a person to be. The line has a gap wherever the track was lost, old or corrected."""
-        path, track, colour = self.believed[name], self.tracks.get(name), self._colours[name]
+        path = self.believed[name]
+        track = self.tracks.get(name)
+        colour = self._colours[name]
         way = path.positions
         yield f'<path class="believed" style="--c:{colour}" d="{"".join(map(sheet.way, path.list_pieces()))}"/>'
         if track and sheet.has(way[-1]):

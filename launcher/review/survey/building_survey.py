@@ -77,13 +77,15 @@ def survey_building(mission: Mission, floor: Environment, trace: MissionTrace) -
         return Survey(None, "signals" if are_equipped else "sensors", None, _list_failed_sensors(trace))
     if not has_plan(floor):
         return Survey(None, "plan", sensitivity)
-    radio, located = replace(mission.radio, sensitivity_dbm=sensitivity.dbm), locate_peers(mission, floor, trace)
+    radio = replace(mission.radio, sensitivity_dbm=sensitivity.dbm)
+    located = locate_peers(mission, floor, trace)
     known = radio.learned or replace(radio.known, offset_doubt_db=OPEN_OFFSET_DB, wall_doubt_db=OPEN_WALL_DB)
-    earlier, legs = known.readings, [
+    earlier = known.readings
+    legs = [
         leg
         for person in trace.persons
         for leg in list_legs(person, histories, located, floor, radio.power_dbm, sensitivity.dbm)
-    ]  # fmt: skip
+    ]
     lack: Lack = "walls" if legs else "locating"
     if legs:
         fit = fit_legs(radio, floor, known, legs[:: 1 + (len(legs) - 1) // MOST_LEGS])
@@ -112,7 +114,8 @@ def _read_exact_links(
 ) -> Iterator[list[Reading]]:
     """The readings of the links between peers that know their positions, in the batches that a leader would fit."""
     positions: dict[str, Point] = {}
-    book, (low, high) = ReadingBook(radio, positions.get), np.reshape(floor.bounds, (2, 2))
+    book = ReadingBook(radio, positions.get)
+    low, high = np.reshape(floor.bounds, (2, 2))
     for time_s, peer, measured in trace.measured:
         positions.clear()
         for name, one in exact.items():

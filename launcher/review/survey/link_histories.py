@@ -46,7 +46,8 @@ def list_histories(trace: MissionTrace) -> list[LinkHistory]:
 
     A silence counts only while both ends work, so that a router that is switched off does not pass for a wall.
     """
-    rows, check = defaultdict[tuple[str, str], list[tuple[float, float, float]]](list), SignalCheck()
+    rows = defaultdict[tuple[str, str], list[tuple[float, float, float]]](list)
+    check = SignalCheck()
     for time_s, peer, measured in trace.measured:
         for link in measured.links:
             if link.delivery and link.signal_dbm:  # a radio may go on telling the last signal of a lost link
@@ -56,7 +57,8 @@ def list_histories(trace: MissionTrace) -> list[LinkHistory]:
                 rows[peer, link.to].append((time_s, math.nan, 0.0))
     histories = [LinkHistory(*ends, *np.array(table).T) for ends, table in rows.items()]
     believed = {one.peer for one in histories if one.is_heard.any()} - check.odd
-    trails, kept = {one.peer: one for one in (*trace.trails, *trace.routers)}, []
+    trails = {one.peer: one for one in (*trace.trails, *trace.routers)}
+    kept = []
     for one in histories:
         if one.peer in believed:
             works = [_find_working(end, trails.get(end), histories, one.times_s) for end in (one.peer, one.other)]

@@ -39,7 +39,8 @@ class Sensitivity(NamedTuple):
 
 def find_sensitivity(histories: Sequence[LinkHistory]) -> Sensitivity | None:
     """The sensitivity, or a bound on it; None if no link has held with a signal for some seconds."""
-    held_dbm, last_dbm = [], {}
+    held_dbm = []
+    last_dbm = {}
     for one in histories:
         if len(one.times_s) < STEADY:
             continue

@@ -58,11 +58,13 @@ def follow_steps(
 
     room = floor.inflated(person.radius_m, containing=person.start)
     follower = ParticleFilter(floor, spread(GeodesicMap(room)), person.speed_m_s, 1.0)
-    track, chance = follower.begin_at(person.start, START_M, 0.0), np.random.default_rng(0)
+    track = follower.begin_at(person.start, START_M, 0.0)
+    chance = np.random.default_rng(0)
     assert track.gait is not None
     # The filter carries each particle's trail through its resampling. Here it gets a position for every moment.
     gait = replace(track.gait, trailed_m=-math.inf)
-    waiting, column = deque[tuple[int, int]](), 0  # the seconds that are still to be drawn, each with its moment
+    waiting = deque[tuple[int, int]]()  # the seconds that are still to be drawn, each with its moment
+    column = 0
     for second, walked in _list_walks(person, steps):
         if walked is not None:
             if column == LONGEST_S:
@@ -71,7 +73,8 @@ def follow_steps(
             track = follower.advance(replace(track, time_s=second - 1.0, gait=gait), Moment(second, evidence), walked)
             assert track.gait is not None
             trails = np.concatenate([track.gait.trails[:, -LAG - LEG_S :], track.places[:, None]], axis=1)
-            gait, column = replace(track.gait, trails=trails), column + 1
+            gait = replace(track.gait, trails=trails)
+            column = column + 1
         waiting.append((second, column))
         while waiting[0][1] <= column - LAG - LEG_S:
             yield from _draw_leg(gait, waiting, column, chance)
@@ -83,7 +86,8 @@ def _draw_leg(
     gait: Gait, waiting: deque[tuple[int, int]], last: int, chance: np.random.Generator
 ) -> Iterator[tuple[float, Floats]]:
     """Take the seconds of the oldest leg from those that wait, with the positions of the same particles in each."""
-    trails, leg = gait.trails[chance.choice(len(gait.trails), SAMPLES, p=gait.weights)], waiting[0][0] // LEG_S
+    trails = gait.trails[chance.choice(len(gait.trails), SAMPLES, p=gait.weights)]
+    leg = waiting[0][0] // LEG_S
     while waiting and waiting[0][0] // LEG_S == leg:
         second, column = waiting.popleft()
         yield float(second), trails[:, column - last - 1].copy()
@@ -91,15 +95,21 @@ def _draw_leg(
 
 def _list_walks(person: Person, steps: Sequence[tuple[float, Steps]]) -> Iterator[tuple[int, Walked | None]]:
     """Each whole second with the steps that led up to it; None if the person has rested."""
-    log, incarnation, count, second, is_regripped = StepLog(person.north_rad), 0, 0, None, False
+    log = StepLog(person.north_rad)
+    incarnation = 0
+    count = 0
+    second = None
+    is_regripped = False
     for time_s, said in steps:
-        incarnation, count = incarnation + (said.count < count), said.count  # a new process counts anew
+        incarnation = incarnation + (said.count < count)  # a new process counts anew
+        count = said.count
         log.note(said, incarnation, time_s)
         if log.stepped_s is None:
             continue
         second = math.floor(log.since_s) if second is None else second
         while second + 1 <= log.until_s:
-            walked, second = log.walked(second, second + 1), second + 1
+            walked = log.walked(second, second + 1)
+            second = second + 1
             is_regripped |= walked.is_regripped
             if walked.path_m is not None and not np.ptp(walked.path_m, axis=0).any():
                 yield second, None

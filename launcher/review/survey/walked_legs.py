@@ -28,7 +28,8 @@ def list_legs(
     silent_dbm: float,
 ) -> Iterator[Leg]:
     """The legs of one person, by time. A link that is silent counts as weaker than ``silent_dbm``."""
-    own, chance = located[person], np.random.default_rng(0)
+    own = located[person]
+    chance = np.random.default_rng(0)
     low, high = np.reshape(floor.bounds, (2, 2))
     for _, seconds in sorted(_gather(person, histories, located).items()):
         rows = np.array([own_row for _, own_row, _ in seconds.values()])
@@ -47,14 +48,17 @@ def _gather(
     person: str, histories: Sequence[LinkHistory], located: Mapping[str, Whereabouts]
 ) -> dict[int, dict[tuple[str, int, bool], tuple[int, int, list[float]]]]:
     """Leg → other end, second and silence → the rows of that end's and the person's whereabouts, and the signals."""
-    legs, own = defaultdict[int, dict[tuple[str, int, bool], tuple[int, int, list[float]]]](dict), located[person]
+    legs = defaultdict[int, dict[tuple[str, int, bool], tuple[int, int, list[float]]]](dict)
+    own = located[person]
     for one in histories:
         other = one.other if one.peer == person else one.peer
         if person not in (one.peer, one.other) or other not in located:
             continue
-        (rows, is_known), (own_rows, is_placed) = located[other].find_rows(one.times_s), own.find_rows(one.times_s)
+        rows, is_known = located[other].find_rows(one.times_s)
+        own_rows, is_placed = own.find_rows(one.times_s)
         for report in np.flatnonzero(is_known & is_placed & one.is_settled):
-            second, signal_dbm = round(own.times_s[own_rows[report]]), float(one.signals_dbm[report])
+            second = round(own.times_s[own_rows[report]])
+            signal_dbm = float(one.signals_dbm[report])
             entry = int(rows[report]), int(own_rows[report]), list[float]()
             legs[second // LEG_S].setdefault((other, second, math.isnan(signal_dbm)), entry)[2].append(signal_dbm)
     return legs

@@ -78,7 +78,8 @@ def locate_peers(mission: Mission, floor: Environment, trace: MissionTrace) -> d
 
 
 def _locate_person(name: str, mission: Mission, floor: Environment, trace: MissionTrace) -> Whereabouts:
-    person, chance = brief(mission).team.persons[name], np.random.default_rng(0)
+    person = brief(mission).team.persons[name]
+    chance = np.random.default_rng(0)
     if person.announces:
         told = {
             time_s - one.age_s: one.center

@@ -97,10 +97,12 @@ def find_deadlocks(trace: MissionTrace, rooms: Sequence[Room] = ()) -> tuple[Dea
     """
     if not trace.steered:
         return None
-    names, hz = [*trace.steered], trace.control_hz
+    names = [*trace.steered]
+    hz = trace.control_hz
     times_s: Floats = np.arange(0.5, round(trace.duration_s * hz), dtype=np.float64) / hz
     reports = [_read_reports(trace, name, times_s) for name in names]
-    least, pause = round(DEADLOCK_S * hz), round(PAUSE_S * hz)
+    least = round(DEADLOCK_S * hz)
+    pause = round(PAUSE_S * hz)
     waits = _find_waits(reports, pause)
     caught = ~_find_held(reports, pause, round(BLIP_S * hz))
     while True:
@@ -117,7 +119,8 @@ def find_deadlocks(trace: MissionTrace, rooms: Sequence[Room] = ()) -> tuple[Dea
             continue
         ring = sorted(span for span in spans if in_ring[span.robot, span.first : span.end].any())
         members = dict.fromkeys(span.robot for span in ring)
-        first, end = min(span.first for span in ring), max(span.end for span in ring)
+        first = min(span.first for span in ring)
+        end = max(span.end for span in ring)
         x, y = reports[ring[0].robot].positions[ring[0].first].tolist()
         room = room_at(rooms, (x, y))
         deadlock = Deadlock(
@@ -135,7 +138,8 @@ def find_deadlocks(trace: MissionTrace, rooms: Sequence[Room] = ()) -> tuple[Dea
 
 def describe_deadlock(one: Deadlock) -> str:
     """One sentence with the robots, the place and the time."""
-    (x, y), room = one.position, f"in {one.room} " if one.room else ""
+    x, y = one.position
+    room = f"in {one.room} " if one.room else ""
     behind = f", and {_listed(one.queued)} waited behind them" if one.queued else ""
     return (
         f"{_listed(one.robots)} waited for each other {room}at ({x:.1f}, {y:.1f}) m{on_storey(one.storey)}, "
@@ -151,7 +155,9 @@ def _read_reports(trace: MissionTrace, robot: str, times_s: Floats) -> _Reports:
     """The reports of a robot at mission times (t,)."""
     numbers = {name: number for number, name in enumerate(trace.steered)}
     # The first entry stands for the time before the first record.
-    recorded_s, entries, positions = [-np.inf], [(_NOBODY, True, False)], [(0.0, 0.0)]
+    recorded_s = [-np.inf]
+    entries = [(_NOBODY, True, False)]
+    positions = [(0.0, 0.0)]
     for time_s, track in trace.steered[robot]:
         recorded_s.append(time_s)
         entries.append(_read_track(track, numbers))
@@ -212,7 +218,8 @@ def _find_waits(reports: Sequence[_Reports], pause: int) -> _Waits:
 def _find_held(reports: Sequence[_Reports], pause: int, blip: int) -> Bools:
     """When each robot is held, also through others: (n, t) bool."""
     held = np.zeros((len(reports), len(reports[0].named)), dtype=np.bool_)
-    rows, before = np.arange(held.shape[1]), None
+    rows = np.arange(held.shape[1])
+    before = None
     while before is None or not np.array_equal(held, before):
         before = held.copy()
         for robot, one in enumerate(reports):
@@ -239,10 +246,12 @@ def _lasting(flags: Bools, positions: Floats, least: int, space: Space) -> Bools
 
 def _find_rings(waits: _Waits, shape: tuple[int, ...]) -> tuple[Bools, Bools]:
     """When each robot is in a ring, and when it is in or behind one: both of the shape (n, t)."""
-    in_ring, caught = np.zeros(shape, dtype=np.bool_), np.zeros(shape, dtype=np.bool_)
+    in_ring = np.zeros(shape, dtype=np.bool_)
+    caught = np.zeros(shape, dtype=np.bool_)
     if not waits:
         return in_ring, caught
-    pairs, when = np.array([*waits]), np.array([*waits.values()])
+    pairs = np.array([*waits])
+    when = np.array([*waits.values()])
     changes = np.flatnonzero(np.diff(when, prepend=False, append=False).any(axis=0)).tolist()
     for first, end in pairwise(changes):
         reaches = np.zeros((shape[0], shape[0]), dtype=np.bool_)

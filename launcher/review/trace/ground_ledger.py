@@ -74,7 +74,9 @@ class GroundLedger:
     def __init__(
         self, robots: Mapping[str, tuple[float, float]], building: Building | None = None, *, in_parts: bool = False
     ) -> None:
-        self._building, self._space, self._in_parts = building, Space.of(building), in_parts
+        self._building = building
+        self._space = Space.of(building)
+        self._in_parts = in_parts
         self.breaches: dict[tuple[str, str], str] = {}
         """Robot and rule → a sentence on the first breach."""
         self._entries = {name: _Entry(*sizes) for name, sizes in robots.items()}
@@ -158,7 +160,8 @@ class GroundLedger:
 
     def _follow(self, entry: _Entry, position: Point) -> None:
         """Move a robot's ground with it, if it has crossed a gate."""
-        before, entry.position = entry.position, position
+        before = entry.position
+        entry.position = position
         if before is not None and not self._space.share_level(position, before):
             entry.kept = self._as_held(entry.kept, position)
             entry.unanswered = {number: self._as_held(one, position) for number, one in entry.unanswered.items()}
@@ -177,12 +180,15 @@ class GroundLedger:
 
     def _overlap(self, some: Iterable[Capsule], others: Iterable[Capsule], holders: tuple[Point, Point]) -> float:
         """The greatest depth by which one robot's ground reaches into another's, given their positions; 0 if none."""
-        building, project, deepest_m = self._building, self._space.project, 0.0
+        building = self._building
+        project = self._space.project
+        deepest_m = 0.0
         moved = self._moved if building is not None else lambda capsule, _: capsule
         spans = [(two, moved(two, holders[0]), math.dist(two[:2], two[2:4]) + two[4]) for two in others]
         for held in some:
             one = moved(held, holders[0])
-            start, span_m = one[:2], math.dist(one[:2], one[2:4]) + one[4]
+            start = one[:2]
+            span_m = math.dist(one[:2], one[2:4]) + one[4]
             for other, two, other_m in spans:
                 if math.dist(start, two[:2]) >= span_m + other_m:
                     continue
@@ -200,7 +206,8 @@ class GroundLedger:
 
     def _moved(self, capsule: Capsule, position: Point) -> Capsule:
         """A capsule on the level of a position."""
-        start, end = self._space.project(capsule[:2], position), self._space.project(capsule[2:4], position)
+        start = self._space.project(capsule[:2], position)
+        end = self._space.project(capsule[2:4], position)
         return *start, *end, capsule[4]
 
     def _note(self, robot: str, rule: str, text: str, now_s: float) -> None:
@@ -209,9 +216,12 @@ class GroundLedger:
 
 def _on_axis(position: Point, capsule: Capsule) -> Point:
     """The point of a capsule's axis that is nearest to a position."""
-    (x, y), (ax, ay, bx, by, _) = position, capsule
-    dx, dy = bx - ax, by - ay
-    along, squared = (x - ax) * dx + (y - ay) * dy, dx * dx + dy * dy
+    x, y = position
+    ax, ay, bx, by, _ = capsule
+    dx = bx - ax
+    dy = by - ay
+    along = (x - ax) * dx + (y - ay) * dy
+    squared = dx * dx + dy * dy
     if along <= 0.0:
         return ax, ay
     return (bx, by) if along >= squared else (ax + dx * along / squared, ay + dy * along / squared)
@@ -233,7 +243,8 @@ def _nearest_pairs(one: Capsule, two: Capsule) -> Iterator[tuple[Point, Point]]:
         yield end, _on_axis(end, two)
     for end in two[:2], two[2:4]:
         yield _on_axis(end, one), end
-    (first, second), (third, fourth) = _sides(one, two), _sides(two, one)
+    first, second = _sides(one, two)
+    third, fourth = _sides(two, one)
     if first * second < 0.0 and third * fourth < 0.0:
         share = first / (first - second)
         crossing = two[0] + share * (two[2] - two[0]), two[1] + share * (two[3] - two[1])

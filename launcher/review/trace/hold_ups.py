@@ -44,7 +44,8 @@ def _hold_ups_of(person: PersonTrace, end_s: float, space: Space) -> list[HoldUp
     for (from_s, record), until_s in zip(person.hindered, times_s[1:], strict=True):
         if not record.waits:
             continue
-        at_s, position = from_s, record.position
+        at_s = from_s
+        position = record.position
         if found:
             last = found[-1]
             if space.from_above_m(position, last.position) < HEADWAY_M and from_s < last.at_s + last.lasted_s + AGAIN_S:

@@ -56,8 +56,10 @@ def find_intervals(
                 yield _make_interval(peer, present, since_s, max(since_s, until_s))
                 present = None
             if present is None and term is not None:
-                present, since_s = term, time_s
-            incarnation, silent_from_s = record.incarnation, None
+                present = term
+                since_s = time_s
+            incarnation = record.incarnation
+            silent_from_s = None
         last_s = time_s
     if present is not None:
         yield _make_interval(peer, present, since_s, last_s)

@@ -91,34 +91,46 @@ def list_maydays(trace: MissionTrace, rooms: Sequence[Room]) -> tuple[MaydayCall
         answers = ((time_s, one) for time_s, peer, one in trace.maydays if peer == base and one.text in texts)
         return next((time_s for time_s, one in answers if one.agent in ("", caller)), None)
 
-    found, space = [], space_of(rooms)
+    found = []
+    space = space_of(rooms)
     for at_s, caller, text, reached_s in sorted(calls, key=lambda call: call[0]):
         if not is_answer(text):
             place = _locate(trace, caller, at_s, space.building)
-            disc, likely = place.disc, place.likely
+            disc = place.disc
+            likely = place.likely
             room = disc and room_at(rooms, disc.center)
             later_s = min((reached_s or at_s) + LATER_S, trace.duration_s)
             later = _locate(trace, caller, later_s, space.building)
             is_news = _first_place(later) not in (None, _first_place(place))
             found.append(
                 MaydayCall(
-                    caller=caller, at_s=at_s, text=text, center=space.in_frame(disc.center) if disc else None,
+                    caller=caller,
+                    at_s=at_s,
+                    text=text,
+                    center=space.in_frame(disc.center) if disc else None,
                     storey=space.name_level(disc.center) if disc else "",
-                    within_m=disc.radius_m if disc else None, room=room.name if room else None,
-                    track=_as_track(likely, space) if likely else None, where=place.text, arrived_s=reached_s,
-                    later_s=later_s if is_news else None, where_later=later.text if is_news else "",
+                    within_m=disc.radius_m if disc else None,
+                    room=room.name if room else None,
+                    track=_as_track(likely, space) if likely else None,
+                    where=place.text,
+                    arrived_s=reached_s,
+                    later_s=later_s if is_news else None,
+                    where_later=later.text if is_news else "",
                     acknowledged_s=answered_s(acknowledgement_of, caller, at_s),
                     ended_s=answered_s(ending_of, caller, at_s),
                 )
-            )  # fmt: skip
+            )
     return tuple(found)
 
 
 def _as_track(likely: LikelyDisc, space: Space) -> CallerTrack:
     return CallerTrack(
-        position=space.in_frame(likely.center), radius_m=likely.radius_m, storey=likely.storey, likely=likely.likely,
+        position=space.in_frame(likely.center),
+        radius_m=likely.radius_m,
+        storey=likely.storey,
+        likely=likely.likely,
         is_lost=likely.is_lost,
-    )  # fmt: skip
+    )
 
 
 def _first_place(place: PersonPlace) -> tuple[str, ...] | None:

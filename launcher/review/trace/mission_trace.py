@@ -132,10 +132,8 @@ class Trail:
         """
         if not 0 < row < len(self.times_s):
             return 0.0
-        step, times_s = (
-            self.space.offsets(self.positions[row - 1], self.positions[row]),
-            self.times_s[row - 1 : row + 1],
-        )
+        step = self.space.offsets(self.positions[row - 1], self.positions[row])
+        times_s = self.times_s[row - 1 : row + 1]
         if self.footprint:
             neared_m = -np.diff(self.beyond_m([arm + 0.5 * step, arm - 0.5 * step], times_s))[0]
         else:
@@ -440,15 +438,24 @@ def _router_trails(
             stands.setdefault(node.name, (time_s, node.position))
     for name, (since_s, place) in stands.items():
         if name not in peers:
-            times_s, positions, is_dropped = np.array([since_s]), np.array([place]), name not in mission.routers
+            times_s = np.array([since_s])
+            positions = np.array([place])
+            is_dropped = name not in mission.routers
             yield Trail(name, "router", 0.0, 0.0, times_s, positions, space=space, lies_on_floor=is_dropped)
     for name, traits in peers.items():
         times_s, positions, _ = _poses(kept.tracks[name])
         if len(times_s) or traits.position is not None:
             yield Trail(
-                name, "router", 0.0, 0.0, times_s, positions, space=space, is_recording_router=True,
+                name,
+                "router",
+                0.0,
+                0.0,
+                times_s,
+                positions,
+                space=space,
+                is_recording_router=True,
                 lies_on_floor=traits.position is None,
-            )  # fmt: skip
+            )
 
 
 def _radius_and_speed(mission: Mission, name: str) -> tuple[float, float]:

@@ -14,11 +14,14 @@ RIVALS_S: Final = 0.75
 
 def tracks_of(trace: MissionTrace, person: str) -> list[tuple[float, TrackReport]]:
     """The tracks of a person by mission time, seconds; none for a person without steps."""
-    tracks, last_s, epoch = [], -math.inf, 0
+    tracks = []
+    last_s = -math.inf
+    epoch = 0
     for time_s, estimate in trace.told_estimates:
         if estimate.agent == person and estimate.track and (estimate.epoch >= epoch or time_s > last_s + RIVALS_S):
             tracks.append((time_s, estimate.track))
-            last_s, epoch = time_s, estimate.epoch
+            last_s = time_s
+            epoch = estimate.epoch
     return tracks
 
 

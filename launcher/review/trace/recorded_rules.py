@@ -59,8 +59,10 @@ class RecordedRules:
         records: Sequence[tuple[float, str, AnyRecord]],
         clocks_s: float = 0.0,
     ) -> None:
-        self._slack_s, self._wall_slack_s = SLACK_S + clocks_s, WALL_SLACK_S + clocks_s
-        self._led, self._obeyed = led, obeyed
+        self._slack_s = SLACK_S + clocks_s
+        self._wall_slack_s = WALL_SLACK_S + clocks_s
+        self._led = led
+        self._obeyed = obeyed
         self._records: dict[type, list[tuple[float, str, Any]]] = defaultdict(list)
         self._times_s: dict[str, list[float]] = defaultdict(list)
         self._restarts_s: dict[str, list[float]] = defaultdict(list)
@@ -134,7 +136,8 @@ class RecordedRules:
         before: dict[str, Taken] = {}
         plans: dict[str, tuple[int, int, int]] = {}
         for time_s, peer, taken in self._all(Taken):
-            order, what = (taken.epoch, taken.sequence), f"{peer} accepted order {taken.epoch}.{taken.sequence}"
+            order = (taken.epoch, taken.sequence)
+            what = f"{peer} accepted order {taken.epoch}.{taken.sequence}"
             last = before.get(peer)
             if last is not None and order <= (last.epoch, last.sequence):
                 yield f"{what} at {time_s:.2f} s, after order {last.epoch}.{last.sequence}"

@@ -24,7 +24,8 @@ from protocol.messages import DrivingReport, Point
 if TYPE_CHECKING:
     from launcher.review.trace.mission_trace import MissionTrace
 
-HEADWAY_M, AGAIN_S = 0.3, 1.0
+HEADWAY_M = 0.3
+AGAIN_S = 1.0
 """Two waits for one teammate count as one, unless the robot got so far, or so much time passed between them."""
 
 LEAST_S: Final = 0.25
@@ -78,7 +79,8 @@ class _Period(NamedTuple):
 def measure_driving(trace: MissionTrace, rooms: Sequence[Room] = ()) -> DrivingFigures | None:
     """Sum up what all robots recorded; None if they drove in stages, or none ever had a task."""
     free_s = resting_s = 0.0
-    waiting_s, slowed_s = defaultdict[str, float](float), defaultdict[str, float](float)
+    waiting_s = defaultdict[str, float](float)
+    slowed_s = defaultdict[str, float](float)
     waits: list[list[_Period]] = []
     for robot in trace.steered:
         periods = [*_periods(trace, robot)]
@@ -191,7 +193,8 @@ def _waits_for_teammates(periods: Sequence[_Period], space: Space) -> list[list[
 
 def _as_wait(periods: Sequence[_Period], lasted_s: float, rooms: Sequence[Room]) -> RobotWait:
     middle = periods[len(periods) // 2]
-    room, space = room_at(rooms, middle.position), space_of(rooms)
+    room = room_at(rooms, middle.position)
+    space = space_of(rooms)
     return RobotWait(
         robot=middle.robot,
         at_s=periods[0].from_s,

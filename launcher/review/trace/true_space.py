@@ -56,7 +56,8 @@ def arms_between(ones: Floats, others: Floats, building: Building | None, within
         level = Space.of(building).offsets(ones, others)
         is_near = (building.layers_of(ones) != building.layers_of(others)) & (np.hypot(*level.T) <= within_m)
         for row in np.flatnonzero(is_near).tolist():
-            (x, y), (u, v) = ones[row].tolist(), others[row].tolist()
+            x, y = ones[row].tolist()
+            u, v = others[row].tolist()
             if can_meet((x, y), (u, v), building):
                 arms[row] = level[row]
     return arms
@@ -74,7 +75,8 @@ def layers_along(start: Point, end: Point, building: Building) -> list[tuple[flo
 
     The walk begins in the layer of ``start``. Both ends are metres in the plane.
     """
-    first, last = building.in_frame(start), building.in_frame(end)
+    first = building.in_frame(start)
+    last = building.in_frame(end)
     crossings = ((_crossing(gate, first, last), gate) for gate in building.gates)
     passed = [(0.0, building.layer_of(start))]
     for share, gate in sorted((share, gate) for share, gate in crossings if share is not None):
@@ -87,7 +89,8 @@ def layers_along(start: Point, end: Point, building: Building) -> list[tuple[flo
 
 def _locate(position: Point, near: Point, building: Building) -> Point:
     """The same point in the layer whose floor or steps are under it, for a body that has come from ``near``."""
-    layer, point = building.layer_of(position), building.in_frame(position)
+    layer = building.layer_of(position)
+    point = building.in_frame(position)
     if building.flight_of(layer) is not None:
         if _is_on_steps(point, layer, building):
             return position

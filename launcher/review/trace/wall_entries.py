@@ -55,7 +55,8 @@ def _steps(trail: Trail) -> NDArray[np.object_]:
 
 def _entered(thing: Thing, trail: Trail, steps: NDArray[np.object_]) -> Bools:
     """Which steps reach into a thing. One that has appeared on top of the robot counts once the robot has left it."""
-    shape, (from_s, until_s) = shapely.Polygon(thing.outline), thing.span_s
+    shape = shapely.Polygon(thing.outline)
+    from_s, until_s = thing.span_s
     is_there = (from_s <= trail.times_s) & (trail.times_s < until_s)
     is_in = is_there & shapely.intersects(shape, steps)
     if not is_in.any():

@@ -42,19 +42,23 @@ class ClockMatch:
 
     def learn(self, asked_s: float, heard_s: float, said_s: float, answered_s: float) -> None:
         """Take in an exchange: t₁, t₂, t₃ and t₄ of the module. One that took longer than all others costs nothing."""
-        least_s, most_s = said_s - answered_s, heard_s - asked_s
+        least_s = said_s - answered_s
+        most_s = heard_s - asked_s
         if least_s > most_s:
             return  # no clocks behave like that
         if self._span is not None:
             known = self._at(answered_s)
             # The question was there by t₄ at the latest, so the exchange is about some moment since t₁.
             slack_s = DRIFT * (answered_s - asked_s)
-            least_s, most_s = least_s - slack_s, most_s + slack_s
+            least_s = least_s - slack_s
+            most_s = most_s + slack_s
             if least_s > known[1] or most_s < known[0]:
                 self.restarts += 1
             else:
-                least_s, most_s = max(least_s, known[0]), min(most_s, known[1])
-        self._span, self._at_s = (least_s, most_s), answered_s
+                least_s = max(least_s, known[0])
+                most_s = min(most_s, known[1])
+        self._span = (least_s, most_s)
+        self._at_s = answered_s
         self._first_s = min(self._first_s, answered_s)
 
     def ahead_s(self, now_s: float) -> tuple[float, float]:

@@ -35,7 +35,8 @@ def equip_hosts(
         KeyFault: a peer has no key.
         OSError: its kernels or scripts cannot be written.
     """
-    floor, casting = preparation.environment, preparation.casting
+    floor = preparation.environment
+    casting = preparation.casting
     kinds: set[str] = set()
     for name, peers in write_host_folders(folder, file, mission, floor, casting.true_floor, casting.scenery).items():
         kinds.update(take_kernels(folder / name, parts_of_host(mission, floor, peers)))
@@ -51,7 +52,8 @@ def equip_hosts(
             tell(f"  To install only what a router needs, run there first: sh {name}/{SERVICES}/software.sh CLONE")
     if kinds:
         tell(f"The folders hold kernels for {' and '.join(sorted(kinds))}. A host of another kind compiles once.")
-    script, run = write_main_scripts(folder, mission, file), f"sightline run {shlex.quote(str(file))} --console"
+    script = write_main_scripts(folder, mission, file)
+    run = f"sightline run {shlex.quote(str(file))} --console"
     base, main = (address_of(place)[0] for place in (mission.entry("base").endpoint, mission.meeting))
     tell(f"The base station's address is {base}" + (", on this machine." if base == main else f", and yours {main}."))
     tell(f"Run here: sh {shlex.quote(str(script))}" if script else f"Run here: {run}")

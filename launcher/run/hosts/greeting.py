@@ -19,7 +19,8 @@ STEP_S: Final = 1.0
 def describe_guest(mission: Mission, guest: Guest) -> tuple[str, str]:
     """A host that has joined, and what to do if something is odd there; empty if nothing is."""
     names = " and ".join(peer.name for peer in guest.report.peers)
-    error_s, ahead_s = guest.report.clock_error_s, guest.wall_ahead_s
+    error_s = guest.report.clock_error_s
+    ahead_s = guest.wall_ahead_s
     known = "mission time is not known there yet"
     if error_s is not None:
         known = f"mission time is known there to within {1e3 * error_s:.1f} ms"

@@ -94,10 +94,17 @@ class GuestBook:
             incarnations = {peer.name: self._incarnations.get(peer.name, 0) for peer in report.peers}
             begins = structs.replace(begins, incarnations=incarnations)
         return structs.replace(
-            word, missing=tuple(self.missing(now_s)), begins=begins, over=self.over, lost=lost, paces=paces,
-            awaited=tuple(self.awaited(now_s)) if self.over else (), gauges=self.gauges, surveys=self.surveys,
+            word,
+            missing=tuple(self.missing(now_s)),
+            begins=begins,
+            over=self.over,
+            lost=lost,
+            paces=paces,
+            awaited=tuple(self.awaited(now_s)) if self.over else (),
+            gauges=self.gauges,
+            surveys=self.surveys,
             commands=tuple(sorted(commands, key=lambda command: command.number)),
-        )  # fmt: skip
+        )
 
     def missing(self, now_s: float) -> list[str]:
         """Peers whose host has not reported of late."""

@@ -195,7 +195,8 @@ def _take_plug_ins(mission: Mission, names: Sequence[str], folder: Path) -> Miss
     from agents.policies.loading import check_policy
 
     shutil.rmtree(folder, ignore_errors=True)
-    here, policy = str(folder.absolute()), mission.policy
+    here = str(folder.absolute())
+    policy = mission.policy
     for robot, choice in mission.drivers.items():
         if robot in names:
             load(choice, ())  # imports all that it needs

@@ -66,7 +66,8 @@ def compile_lacking(home: Path, parts: Sequence[str], announce: Callable[[str], 
     """
     if are_compiled(parts):
         return
-    kind, brought = host_kind(), _list_kinds(home / KERNELS)
+    kind = host_kind()
+    brought = _list_kinds(home / KERNELS)
     if kind in brought:
         announce(f"Some kernels in {home / KERNELS} are missing, damaged, or of another version of Sightline.")
     else:

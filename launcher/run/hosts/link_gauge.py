@@ -23,7 +23,9 @@ from protocol.relaying.frames import CONTENT_BYTES, WRAPPING_BYTES
 GAUGED_S: Final = 5.0
 """A measurement takes so long."""
 
-PERIOD_S, BURST_EVERY, BURST = 0.05, 40, 8
+PERIOD_S = 0.05
+BURST_EVERY = 40
+BURST = 8
 """Time between two short datagrams, the number of these in a round with one burst, and the length of a burst."""
 
 _HEAD: Final = struct.Struct(">BII")
@@ -39,10 +41,13 @@ class LinkGauge:
 
     def __init__(self, mission: Mission, name: str) -> None:
         endpoints = {entry.name: entry.endpoint for entry in mission.processes}
-        self._name, self._names, here = name, list(endpoints), address_of(endpoints[name])[0]
+        self._name = name
+        self._names = list(endpoints)
+        here = address_of(endpoints[name])[0]
         self._others = [other for other, endpoint in endpoints.items() if address_of(endpoint)[0] != here]
         self._heard: list[tuple[float, bytes]] = []
-        self._until_s, self._ends = time.monotonic() + GAUGED_S, threading.Event()
+        self._until_s = time.monotonic() + GAUGED_S
+        self._ends = threading.Event()
         self._datagrams = Datagrams(mission.team, name, endpoints, self._hear)
         self._thread = threading.Thread(target=self._send, name="gauge", daemon=True)
         self._thread.start()
@@ -71,7 +76,8 @@ class LinkGauge:
             self._heard.append((now_s, datagram[: _HEAD.size]))
 
     def _send(self) -> None:
-        own, numbers = self._names.index(self._name), {other: count() for other in self._others}
+        own = self._names.index(self._name)
+        numbers = {other: count() for other in self._others}
         for turn in count(1):
             if self._ends.wait(PERIOD_S * max(len(self._others) / 4, 1.0)):  # a large team would fill the channel
                 return

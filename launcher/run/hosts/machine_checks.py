@@ -29,7 +29,8 @@ def check_machine() -> Iterator[Finding]:
                 version(name)
             except PackageNotFoundError:
                 lacking.append(name)
-    zenoh, python = version("eclipse-zenoh"), platform.python_version()
+    zenoh = version("eclipse-zenoh")
+    python = platform.python_version()
     remedy = f"install {', '.join(lacking)}: run `pip install` for Sightline again" if lacking else ""
     yield Finding("versions", f"Sightline {version('sightline')}, zenoh {zenoh}, Python {python}", remedy)
     if are_compiled(["planning.mission", "estimation.mission"]):

@@ -93,7 +93,8 @@ class Meeting:
                 heard_s=heard_s, said_s=heard_s, refused=f"install the same version on all hosts ({problem})"
             )
             return msgspec.json.encode(word)
-        doubt, may = speaker.doubt, self._represented(speaker)
+        doubt = speaker.doubt
+        may = self._represented(speaker)
         if doubt:
             doubt += "; run `sightline prepare` again, and copy the new folder to that host"
         elif false := [peer.name for peer in report.peers if peer.name in self.book.peers and peer.name not in may]:

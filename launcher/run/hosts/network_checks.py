@@ -83,7 +83,8 @@ def check_network(
             meeting.wait_until(is_direct, min(SETTLE_S, until_s - time.monotonic()))
         yield from _judge(mission, meeting, sounding)
         with meeting.lock:
-            is_whole, apart = is_connected(), unheard()
+            is_whole = is_connected()
+            apart = unheard()
             meeting.book.gauges = is_whole
         if is_whole:
             yield from _gauge(mission, meeting, sounding, apart)

@@ -94,7 +94,9 @@ def _pieces(run: Path, file: Path) -> Iterator[Piece]:
 
 def _send_piece(ask: Callable[[bytes, float], bytes | None], piece: Piece) -> bool:
     """Try several times, and for long enough to find another route."""
-    said, tries, until_s = msgspec.msgpack.encode(piece), 1, time.monotonic() + LONGEST_WAIT_S
+    said = msgspec.msgpack.encode(piece)
+    tries = 1
+    until_s = time.monotonic() + LONGEST_WAIT_S
     while ask(said, LONGEST_WAIT_S) is None:
         if tries >= _TRIES and time.monotonic() > until_s:
             return False

@@ -46,7 +46,9 @@ def check_robots(
         wait_s: longest wait for the robots to appear.
         follows_clock: whether the team will follow a simulator's ``/clock``, so that any pace is right.
     """
-    hosts, robots, agents = scenario.network.hosts, [], []
+    hosts = scenario.network.hosts
+    robots = []
+    agents = []
     for name, choice in mission.drivers.items():
         if choice.driver not in (*ROS_2, *ROS_2_POSE) or name == BASE:
             continue
@@ -104,7 +106,8 @@ def _locate(
     scenario: Scenario, mission: Mission, plan: Environment, options: Ros2Options, robots: list[Ros2Options]
 ) -> dict[str, Any]:
     """The fields of a robot's setup that say where it is in the building, and in ROS."""
-    start, graph = mission.entry(options.name).start, (options.domain, options.zenoh_router)
+    start = mission.entry(options.name).start
+    graph = (options.domain, options.zenoh_router)
     layer = OwnLayer(None if scenario.map is None and plan.building is None else plan, start, climbs=False)
     return {
         "options": options,
@@ -154,7 +157,9 @@ def _judge_delay(robot: str, delay_s: float, latency_s: float) -> Finding:
 
 
 def _judge_timeout(options: Ros2Options, stopping: Stopping) -> Finding:
-    robot, stated_s, moved = options.name, options.command_timeout_s, f"{100.0 * stopping.moved_m:.1f} cm"
+    robot = options.name
+    stated_s = options.command_timeout_s
+    moved = f"{100.0 * stopping.moved_m:.1f} cm"
     shorten = f"set the timeouts of its base and of any velocity smoother to {stated_s:g} s"
     if stopping.after_s is None:
         fault = f"still drove {silence_s(options):g} s after the last command, {moved} from its start"

@@ -70,4 +70,5 @@ class RouteChoice:
             self._failed_s.pop(route[:1], None)
         elif self._is_untried_offer:
             self._failed_s[route[:1]] = now_s
-        self.works, self._is_untried_offer = answered, False
+        self.works = answered
+        self._is_untried_offer = False

@@ -46,15 +46,19 @@ class Sounding:
     def __init__(self, mission: Mission, names: Sequence[str]) -> None:
         others = [name for there in hosts_of(mission).values() for name in there if name not in names]
         self._pairs = [(name, other) for name in names for other in others]
-        self._mission, self._names, self._gauges = mission, names, list[LinkGauge]()
+        self._mission = mission
+        self._names = names
+        self._gauges = list[LinkGauge]()
         self._heard_s: dict[tuple[str, str], float] = {}
-        self._ends, self._asks = threading.Event(), threading.Event()
+        self._ends = threading.Event()
+        self._asks = threading.Event()
         self._asks.set()
         self._listeners: list[tuple[str, QuestionBus]] = []
         self._diallers: list[tuple[str, QuestionBus]] = []
         try:
             for name in names:
-                own, identity = mission.entry(name).endpoint, identity_of(mission, name, time.time)
+                own = mission.entry(name).endpoint
+                identity = identity_of(mission, name, time.time)
                 self._listeners.append((name, QuestionBus(own, [], identity)))
                 # Of two peers, the one whose endpoint comes first dials (protocol.buses.zenoh_settings).
                 if dialled := [place for other in others if (place := mission.entry(other).endpoint) > own]:

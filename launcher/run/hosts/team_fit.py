@@ -65,7 +65,9 @@ def judge_links(
     lossiest = worst(sorted(links, key=lambda link: -link.delivery))
     if slowest is None or lossiest is None:
         return
-    needs, lost, bit_s = needs_bit_s(len(hosts)), 1.0 - lossiest.delivery, slowest.bit_s
+    needs = needs_bit_s(len(hosts))
+    lost = 1.0 - lossiest.delivery
+    bit_s = slowest.bit_s
     if bit_s is None:
         text = f"too little arrives from {slowest.speaker} at {slowest.hearer} to tell the rate, or if the team fits"
         yield Finding("radio", f"{text}; that link loses {100.0 * (1.0 - slowest.delivery):.0f} %", careful=True)

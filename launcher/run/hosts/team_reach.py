@@ -16,7 +16,8 @@ def relays_to(mission: Mission, unheard: Collection[tuple[str, str]]) -> dict[st
         mission: the roster.
         unheard: pairs of peers of which the first gets no answer from the second. All other pairs hear each other.
     """
-    base, persons = mission.base_station.name, mission.person_traits.keys()
+    base = mission.base_station.name
+    persons = mission.person_traits.keys()
     broken = {frozenset(pair) for pair in unheard}
     relays: dict[str, tuple[str, ...]] = {base: ()}
     waiting = [base]

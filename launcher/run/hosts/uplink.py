@@ -53,7 +53,8 @@ class Uplink:
     """
 
     def __init__(self, mission: Mission, names: Sequence[str]) -> None:
-        self._team, self._name = mission.team, names[0]
+        self._team = mission.team
+        self._name = names[0]
         self._choice = RouteChoice(self._name)
         self._withdraw: Callable[[], None] | None = None
         identity = identity_of(mission, self._name, time.time)
@@ -78,7 +79,8 @@ class Uplink:
 
     def ask(self, key: str, question: bytes, within_s: float) -> bytes | None:
         """Ask the launcher of the run, and return its answer; None if no authentic one comes in time. Any thread."""
-        route, asked = self._choice.route, self._bus.sign(key, question)
+        route = self._choice.route
+        asked = self._bus.sign(key, question)
         answers = self._carry(Errand(question=asked, over=route, within_s=within_s))
         said = next(
             (one.content for one in answers if one.key == key and self._bus.is_answer(one, asked, LAUNCHER)), None

@@ -33,7 +33,8 @@ def on_network(file: Path, preparation: Preparation) -> Mission:
     Raises:
         ScenarioFault: a port is taken, a host has no route, or a link would not be protected.
     """
-    mission, network = preparation.mission, preparation.scenario.network
+    mission = preparation.mission
+    network = preparation.scenario.network
     if network.hosts:
         mission = spread(mission, network)
     else:
@@ -46,7 +47,8 @@ def on_network(file: Path, preparation: Preparation) -> Mission:
 
 def reserve_endpoints(file: Path, preparation: Preparation) -> list[str]:
     """Choose an endpoint for each peer. Raise ScenarioFault if a port is taken."""
-    count, base_port = len(preparation.mission.processes), preparation.scenario.network.base_port
+    count = len(preparation.mission.processes)
+    base_port = preparation.scenario.network.base_port
     if base_port is None:
         return free_endpoints(count)
     for port in range(base_port, base_port + count):

@@ -98,7 +98,8 @@ class Chaos:
         self._peers = [entry.name for entry in mission.processes]
         self._carried = mission.carriers.keys()
         self._nodes = mission.bodies[len(mission.roster) :]
-        self._processes, self._sleep = processes, sleep
+        self._processes = processes
+        self._sleep = sleep
         self._links = links
         self._bodies = bodies
         self._leader = leader
@@ -153,7 +154,8 @@ class Chaos:
 
     def withdraw(self) -> int:
         """Forget all that was postponed. Return the number of those orders."""
-        withdrawn, self._postponed = self._postponed, set()
+        withdrawn = self._postponed
+        self._postponed = set()
         return sum(task.cancel() for task in withdrawn)
 
     def begin(self, fault: LiveFault, role: str = "") -> str:
@@ -199,7 +201,8 @@ class Chaos:
         await self._sleep(max(fault.at_s - self._now(), 0.0))
         role = ""
         if isinstance(fault, PeerFault):
-            role, (name,) = true_role(fault.who, self._peers), await self._found((fault.who,), fault.person)
+            role = true_role(fault.who, self._peers)
+            (name,) = await self._found((fault.who,), fault.person)
             fault = structs.replace(fault, who=name)
         if problem := self.begin(fault, role):
             self._tell(fault, f"nothing done: {problem}")
@@ -223,7 +226,8 @@ class Chaos:
             self._tell(fault, f"over: {describe(fault)}", over=True)
 
     def _tell(self, fault: Fault, text: str, *, over: bool = False, role: str = "") -> None:
-        who, cut = tuple(_touched(fault, self._names)), cut_pairs(fault, self._names)
+        who = tuple(_touched(fault, self._names))
+        cut = cut_pairs(fault, self._names)
         self._note(Mishap(kind=fault.kind, who=who, over=over, text=text, cut=cut, role=role))
 
     def _write_pace(self, who: str) -> None:

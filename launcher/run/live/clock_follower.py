@@ -34,21 +34,26 @@ class ClockFollower:
     def __init__(self, real_s: float) -> None:
         self.now_s = self.pace = 0.0
         """Mission time, and its seconds in a real second."""
-        self._goal_s, self._said_s = 0.0, math.nan
+        self._goal_s = 0.0
+        self._said_s = math.nan
         """The mission time and the simulator's time of the latest message."""
-        self._highest_s, self._fell_s = math.nan, -math.inf
+        self._highest_s = math.nan
+        self._fell_s = -math.inf
         """The simulator's highest time since its last reset, and the real time at which it last fell back."""
         self._looked_s = self._stepped_s = real_s
-        self._jumped_s, self._waits = -math.inf, False
+        self._jumped_s = -math.inf
+        self._waits = False
 
     def look(self, said_s: float | None, real_s: float) -> str:
         """Advance, given the newest time on ``/clock`` or None. Returns news for the user, or nothing."""
         self.now_s = min(self.now_s + self.pace * (real_s - self._looked_s), self._goal_s)
-        self._looked_s, step_s = real_s, 0.0
+        self._looked_s = real_s
+        step_s = 0.0
         if said_s is not None:
             if math.isnan(self._said_s):
                 self._said_s = self._highest_s = said_s
-            step_s, self._said_s = said_s - self._said_s, said_s
+            step_s = said_s - self._said_s
+            self._said_s = said_s
         return self._step(step_s, real_s) if step_s else self._stand(real_s)
 
     def _count(self, real_s: float) -> float:
@@ -70,13 +75,15 @@ class ClockFollower:
             if step_s < 0.0:
                 return f"{TOPIC} jumped {-step_s:.1f} s back, but the mission goes on; after a reset, start a new run"
             return f"{TOPIC} jumped {step_s:.1f} s ahead, which mission time leaves out; publish it more often"
-        waited, self._waits = self._waits, False
+        waited = self._waits
+        self._waits = False
         return "the simulator runs, and the team follows it" if waited else ""
 
     def _stand(self, real_s: float) -> str:
         if self._waits or real_s <= self._stepped_s + (PAUSED_S if self._goal_s else ARRIVES_S):
             return ""
-        self._waits, self.pace = True, 0.0
+        self._waits = True
+        self.pace = 0.0
         if math.isnan(self._said_s):
             return f"nothing arrives on {TOPIC}, so the team waits; start or resume the simulator and its bridge"
         return f"the time on {TOPIC} stands still, so the team waits; resume the simulator, or stop with Ctrl-C"

@@ -45,9 +45,11 @@ class ClockProcess:
     def __init__(self, domain: Mapping[str, Any], folder: Path, puppeteer: Puppeteer) -> None:
         self.failure = ""
         """Why mission time will never pass again, as :meth:`news` has found; empty while the process lives."""
-        clock, self._log = SimulatorClock(folder / SIMULATOR_CLOCK, create=True), folder / CLOCK_LOG
+        clock = SimulatorClock(folder / SIMULATOR_CLOCK, create=True)
+        self._log = folder / CLOCK_LOG
         self._log.parent.mkdir(exist_ok=True)
-        launcher, (self._news, writing) = os.getpid(), os.pipe()
+        launcher = os.getpid()
+        self._news, writing = os.pipe()
         self._pid = os.fork()
         if self._pid == 0:
             try:
@@ -82,7 +84,8 @@ def _follow(
 ) -> None:
     """Write mission time, for ever."""
     node = _join(domain, tell)
-    times, follower = node.subscription(TOPIC, "rosgraph_msgs/Clock"), ClockFollower(time.monotonic())
+    times = node.subscription(TOPIC, "rosgraph_msgs/Clock")
+    follower = ClockFollower(time.monotonic())
     while True:
         said = times.take()
         news = follower.look(None if said is None else said.clock.sec + 1e-9 * said.clock.nanosec, time.monotonic())

@@ -26,7 +26,8 @@ class ContactDoubts:
 
     def __init__(self, name: str, *, hears_device: bool, naming: Naming = PERSONS) -> None:
         self._naming = naming
-        self._name, self._hears_device = name, hears_device
+        self._name = name
+        self._hears_device = hears_device
         self._advice: dict[bool, tuple[Advice, float]] = {}
         """Whether the device has published it, and not a leader → the latest advice, and when it runs out."""
 

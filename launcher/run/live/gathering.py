@@ -59,13 +59,16 @@ def gather(mission: Mission, environment: Environment, console: Console) -> Meet
 
 
 def _wait(mission: Mission, meeting: Meeting, sounding: Sounding, console: Console) -> None:
-    reception, told, whole_s = _Reception(mission, console), "", math.inf
+    reception = _Reception(mission, console)
+    told = ""
+    whole_s = math.inf
     knocks_s = since_start_s() + SILENT_S
     while True:
         now_s = since_start_s()
         with meeting.lock:
             book = meeting.book
-            missing, refused = book.missing(now_s), dict(book.refused)
+            missing = book.missing(now_s)
+            refused = dict(book.refused)
             guests = {name: guest for name in book.peers if (guest := book.guest(name, now_s)) is not None}
             unheard = [*book.unheard(now_s), *(pair for pair in sounding.unheard() if pair[1] in guests)]
         greeted = reception.greet(guests)
@@ -133,9 +136,13 @@ def begin(
     with meeting.lock:
         meeting.book.hampered = hampered
         meeting.book.begins = RunBegins(
-            folder=folder, run=mission.recording_id, epoch_unix_s=mission.epoch_unix_s, began_s=clock.began_s,
-            duration_s=mission.duration_s, incarnations={},
-        )  # fmt: skip
+            folder=folder,
+            run=mission.recording_id,
+            epoch_unix_s=mission.epoch_unix_s,
+            began_s=clock.began_s,
+            duration_s=mission.duration_s,
+            incarnations={},
+        )
 
 
 def dismiss(meeting: Meeting | None, run: Path) -> str:

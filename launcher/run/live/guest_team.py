@@ -77,9 +77,17 @@ class GuestTeam:
         now_s = MissionClock(self.folder, begins.epoch_unix_s).now_s
         self._journal = Journal(self._mission, self.folder, console, now_s, f"{OBSERVER}_{names[0]}")
         self._supervisor = Supervisor(
-            self._mission, self.folder, casting, self._journal.tell, self._journal.crashed, self._bodies.get,
-            self._journal.revived, first, forks, begins.folder,
-        )  # fmt: skip
+            self._mission,
+            self.folder,
+            casting,
+            self._journal.tell,
+            self._journal.crashed,
+            self._bodies.get,
+            self._journal.revived,
+            first,
+            forks,
+            begins.folder,
+        )
 
     def launch(self) -> None:
         """Start the processes. Needs the event loop."""
@@ -110,11 +118,14 @@ class GuestTeam:
         """The peers here, as they are now."""
         return tuple(
             PeerThere(
-                name=name, runs=peer.pid is not None, gone=self._supervisor.gone(name), incarnation=peer.incarnation,
+                name=name,
+                runs=peer.pid is not None,
+                gone=self._supervisor.gone(name),
+                incarnation=peer.incarnation,
                 place=self._bodies.get(name),
             )
             for name, peer in self._supervisor.peers.items()
-        )  # fmt: skip
+        )
 
     def is_overdue(self, late_s: float) -> bool:
         """Whether the run must have ended so long ago."""

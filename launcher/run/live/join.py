@@ -151,8 +151,10 @@ class _Guest:
         console: Console,
         beside: Beside,
     ) -> None:
-        self._home, self._accompany = home, beside
-        self._mission, self._casting = mission, casting
+        self._home = home
+        self._accompany = beside
+        self._mission = mission
+        self._casting = casting
         self._names = names
         self._console = console
         self._joined = secrets.token_hex(8)
@@ -163,7 +165,8 @@ class _Guest:
         self._sounding: Sounding | None = None
         self._surveyor = Surveyor(mission, floor, names)
         self._uplink: Uplink | None = None
-        self._meeting, self._reports = "", 0
+        self._meeting = ""
+        self._reports = 0
         self._answered_s = self._changed_s = -math.inf
         self._state: object = None
         """Of the peers here, as last reported."""
@@ -300,7 +303,8 @@ class _Guest:
         """
         assert self._uplink is not None
         route = self._uplink.find_route()
-        team, asked_s = self._team, since_start_s()
+        team = self._team
+        asked_s = since_start_s()
         self._reports += 1
         error_s = None
         if self._clock.is_settled(asked_s):
@@ -308,7 +312,8 @@ class _Guest:
         peers = team.peers() if team is not None else tuple(PeerThere(name=name) for name in self._names)
         state = [(one.runs, one.gone, one.incarnation) for one in peers], None if team is None else team.done
         if state != self._state:
-            self._state, self._changed_s = state, asked_s
+            self._state = state
+            self._changed_s = asked_s
         is_calm = team is not None and asked_s - self._answered_s < ANSWER_WITHIN_S < asked_s - self._changed_s
         report = HostReport(
             waits_s=CALM_S if may_wait and is_calm else 0.0,

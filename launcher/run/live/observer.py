@@ -192,11 +192,16 @@ class TeamView:
         self._contact.base = base = self.mission.base_station.name
         self._persons = {
             name: PersonView(
-                name, traits.speed_m_s, base=base, announces=traits.announces, building=self.building,
-                hears_device=not self.mission.is_relayed, naming=self.mission.naming,
+                name,
+                traits.speed_m_s,
+                base=base,
+                announces=traits.announces,
+                building=self.building,
+                hears_device=not self.mission.is_relayed,
+                naming=self.mission.naming,
             )
             for name, traits in self.mission.person_traits.items()
-        }  # fmt: skip
+        }
 
     def handle(self, event: BusEvent, now_s: float) -> None:
         """Take in one event of the bus."""
@@ -234,19 +239,27 @@ class TeamView:
         known.reports[subject] = order
         if order[0] > known.order[0]:
             known.locates_until_s = now_s + LOCATES_S
-        known.order, known.heard_at_s, known.spoke, known.token = max(order, known.order), now_s, True, True
+        known.order = max(order, known.order)
+        known.heard_at_s = now_s
+        known.spoke = True
+        known.token = True
         match envelope.body:
             case Heartbeat(mode=mode):
                 known.mode = mode
             case State(lost=True):
-                known.position, known.obeying, known.driving = None, False, None
+                known.position = None
+                known.obeying = False
+                known.driving = None
                 known.mode = "starting" if now_s < known.locates_until_s else "lost"
             case State(position=position, mode=mode, progress=progress, driving=driving):
-                known.position, known.mode, known.driving = position, mode, driving
+                known.position = position
+                known.mode = mode
+                known.driving = driving
                 known.locates_until_s = float("-inf")
                 known.obeying = progress is not None if driving is None else mode not in ("waiting", "holding")
             case Intent(position=position, mode=mode, goal=goal):
-                known.position, known.mode = position, mode
+                known.position = position
+                known.mode = mode
                 if envelope.sender in self._persons:
                     self._persons[envelope.sender].goal = goal
                     if self.mission.person_traits[envelope.sender].is_robot:
@@ -301,15 +314,26 @@ class TeamView:
         chain = told[0] if told is not None and now_s < told[1] + REPORT_LASTS_S else None
         alarms = self._alarms[0].alarms if self._alarms is not None and now_s < self._alarms[1] + REPORT_LASTS_S else ()
         return Status(
-            peers, self.goal, self.deployment, self.leader(now_s), persons[0].whereabouts,
-            self._contact.at(now_s, base_is_lost=is_lost, doubt=doubt), crew, relief, chain, self._calls, alarms,
-            persons[0].nearest, persons[0].likely,
-        )  # fmt: skip
+            peers,
+            self.goal,
+            self.deployment,
+            self.leader(now_s),
+            persons[0].whereabouts,
+            self._contact.at(now_s, base_is_lost=is_lost, doubt=doubt),
+            crew,
+            relief,
+            chain,
+            self._calls,
+            alarms,
+            persons[0].nearest,
+            persons[0].likely,
+        )
 
     def _note_leader(self, epoch: int, leader: str, now_s: float) -> None:
         """A leader has spoken. Leaders of earlier terms do not count."""
         if epoch >= self._latest_term[0]:
-            self._latest_term, self._led_at_s = (epoch, leader), now_s
+            self._latest_term = (epoch, leader)
+            self._led_at_s = now_s
 
     def _peer(self, name: str, now_s: float) -> PeerStatus:
         known = self._known[name]

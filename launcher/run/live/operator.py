@@ -125,7 +125,8 @@ def send_order(
         request = msgspec.convert(fields, OperatorOrder)
     except msgspec.ValidationError as problem:
         raise ScenarioFault(f"this is not a valid order: {problem}") from problem
-    tally, peers = OrderTally(0.0), [entry.name for entry in mission.roster]
+    tally = OrderTally(0.0)
+    peers = [entry.name for entry in mission.roster]
     with closing(_ask(mission, request, OrderReply, peers, clock, building)) as replies:
         for waited_s, reply in replies:
             if reply is not None:
@@ -162,7 +163,8 @@ def _ask(
     kinds = {f"{kind_of(request)}_reply"}
     bus = ZenohBus.open(mission.team, name, None, endpoints, inbox.put, operator=True, kinds=kinds, identity=identity)
     try:
-        begun_s, factor = time.monotonic(), mission.real_time_factor
+        begun_s = time.monotonic()
+        factor = mission.real_time_factor
         for sequence in count():
             # Programs with the same credentials share a name, and peers drop all but the latest incarnation of a name.
             # So each repetition is a new incarnation, and a random pause keeps two programs from sending in step.

@@ -37,7 +37,8 @@ class OrderTally:
     def __init__(self, now_s: float) -> None:
         self.reply: OrderReply | None = None
         """All replies as one; None before the first."""
-        self._begun_s, self._accepted_s = now_s, math.inf
+        self._begun_s = now_s
+        self._accepted_s = math.inf
         self._told: OrderReply | None = None
 
     def hear(self, reply: OrderReply, now_s: float) -> None:
@@ -47,9 +48,12 @@ class OrderTally:
         unconfirmed = {*before.unconfirmed, *reply.unconfirmed} - confirmed
         accepted = before.accepted or reply.accepted
         self.reply = OrderReply(
-            correlation=reply.correlation, accepted=accepted, reason="" if accepted else before.reason or reply.reason,
-            confirmed=_in_order(confirmed), unconfirmed=_in_order(unconfirmed),
-        )  # fmt: skip
+            correlation=reply.correlation,
+            accepted=accepted,
+            reason="" if accepted else before.reason or reply.reason,
+            confirmed=_in_order(confirmed),
+            unconfirmed=_in_order(unconfirmed),
+        )
         if accepted:
             self._accepted_s = min(self._accepted_s, now_s)
 
@@ -61,7 +65,8 @@ class OrderTally:
 
     def take_news(self, now_s: float) -> OrderReply | None:
         """The replies so far, if the operator has waited for a while, and further voters have confirmed."""
-        reply, told = self.reply, self._told
+        reply = self.reply
+        told = self._told
         if reply is None or now_s < self._begun_s + TELLS_S or (told is not None and told.confirmed == reply.confirmed):
             return None
         self._told = reply

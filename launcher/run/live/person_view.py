@@ -78,7 +78,8 @@ class ContactView:
         """Take in a report. Contact counts from when it is shown again: a new leader may have missed the break."""
         if not replaces(chain, self.chain, now_s) or self._is_second_voice(chain, now_s):
             return
-        said_s, before = max(0.0, now_s - chain.since_s), self._contact
+        said_s = max(0.0, now_s - chain.since_s)
+        before = self._contact
         self.chain = chain, now_s
         if before is None:
             self._contact = Contact(chain.holds, said_s)
@@ -140,7 +141,9 @@ class PersonView:
         self.goal: Point | None = None
         self.doubts = ContactDoubts(name, hears_device=hears_device, naming=naming)
         self._building = building
-        self._name, self._speed_m_s, self._announces = name, speed_m_s, announces
+        self._name = name
+        self._speed_m_s = speed_m_s
+        self._announces = announces
         self._contact = ContactView(base)
         self._estimate: tuple[EstimateReport, float] | None = None
 

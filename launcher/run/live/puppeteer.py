@@ -20,7 +20,9 @@ class Puppeteer:
     """Moves the :mod:`~agents.simulated.puppets` of the run in a folder."""
 
     def __init__(self, mission: Mission, truth: GroundTruth, folder: Path) -> None:
-        self._puppets, self._file, self._names = Puppets(mission, truth), folder / BODIES, mission.bodies
+        self._puppets = Puppets(mission, truth)
+        self._file = folder / BODIES
+        self._names = mission.bodies
         self._places: BodyPlaces | None = None
         self._publishers: dict[str, Publisher] = {}
         self._due_s = 0.0

@@ -72,7 +72,8 @@ def _follow(mission: Mission, truth: GroundTruth, folder: Path, table: LinkTable
     """Write the table as the bodies move, for ever."""
     bodies = BodyPlaces(folder / BODIES, mission.bodies)
     nodes = mission.bodies[len(mission.roster) :]
-    coverage, facing = truth.coverage(mission), truth.facing(mission)
+    coverage = truth.coverage(mission)
+    facing = truth.facing(mission)
     clock = MissionClock(folder, mission.epoch_unix_s, mission.real_time_factor)
     pairs = np.triu_indices(len(mission.roster), 1)
     lost = np.zeros((len(mission.roster),) * 2, dtype=np.int64)

@@ -56,8 +56,10 @@ class Replacements:
         return "" if self._processes.start(name, at) else f"{name} is already running"
 
     def _check_place(self, name: str, at: Point) -> None:
-        mission, building = self._mission, self._ground.environment.building
-        given, distance_m = f"{AT} {text_of(at, building)}", Space.of(building).distance_m
+        mission = self._mission
+        building = self._ground.environment.building
+        given = f"{AT} {text_of(at, building)}"
+        distance_m = Space.of(building).distance_m
         if name not in {robot.name for robot in mission.robots}:
             raise ScenarioFault(f"{given} is for robots, and {name} is not a robot; leave it out")
         radii_m = {person: traits.radius_m for person, traits in mission.person_traits.items()}

@@ -82,7 +82,8 @@ def _read_on_storey(words: Sequence[str], place: str, floor: Environment) -> lis
         raise ScenarioFault(f"{place}: '{word}' is not a position on a single floor; write it in metres as X,Y")
     storeys = [_find_storey(building, name) for name in names]
     if None in storeys:
-        name, known = names[storeys.index(None)], ", ".join(storey.name for storey in building.storeys)
+        name = names[storeys.index(None)]
+        known = ", ".join(storey.name for storey in building.storeys)
         raise ScenarioFault(f"{place}: the building has no storey '{printable(name[:40])}'; choose one of {known}")
     if len(set(storeys)) > 1:
         raise ScenarioFault(f"{place}: the positions are on {' and '.join(names)}; give one order for each storey")
@@ -114,7 +115,9 @@ def find_room(floor: Environment, name: str) -> Room:
     Raises:
         ScenarioFault: no room has the name, or several have it.
     """
-    (before, _, after), name, building = name.rpartition(","), plain_name(name), floor.building
+    before, _, after = name.rpartition(",")
+    name = plain_name(name)
+    building = floor.building
     found = _named(floor.rooms, name)
     if building is not None and not found and (storey := _find_storey(building, after.strip())) is not None:
         found = _named([room for room in floor.rooms if _storey_of(building, room) == storey], plain_name(before))

@@ -117,9 +117,11 @@ def run(
         load(kernel_parts(preparation.mission, preparation.environment))
     for warning in (*preparation.warnings, *warn_of_doors(preparation)):
         tell(f"Warning: {warning}", console, "yellow")
-    mission, network = on_network(file, preparation), preparation.scenario.network
+    mission = on_network(file, preparation)
+    network = preparation.scenario.network
     here = [entry.name for entry in mission.processes if entry.name not in elsewhere(mission)]
-    cores, has_storeys = usable_cores(), preparation.environment.building is not None
+    cores = usable_cores()
+    has_storeys = preparation.environment.building is not None
     factor = choose_factor(mission, cores * measure_speed(), real_time_factor, has_storeys=has_storeys)
     mission = structs.replace(mission, duration_s=duration_s or mission.duration_s, real_time_factor=factor)
     if factor < 1.0 and real_time_factor is None:
@@ -139,7 +141,8 @@ def run(
     folder = RunFolder.create(name, mission.team)
     meeting, forks = _gather(mission, preparation, folder, console) if network.hosts else (None, None)
     mission = structs.replace(mission, epoch_unix_s=time.time())
-    casting, simulator = preparation.casting, None
+    casting = preparation.casting
+    simulator = None
     if domain is not None:  # before others can find the run
         simulator = ClockProcess(domain, folder.path, Puppeteer(mission, casting.truth, folder.path))
     folder.write(file, mission, preparation.environment, casting.true_floor, casting.scenery, scenario_text)
@@ -160,9 +163,17 @@ def run(
     clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
     journal = Journal(mission, folder.path, console, clock.now_s)
     supervisor = Supervisor(
-        mission, folder.path, preparation.casting, journal.tell, journal.crashed, bodies.get, journal.revived,
-        dict.fromkeys(here, 0), forks, sleep=clock.sleep,
-    )  # fmt: skip
+        mission,
+        folder.path,
+        preparation.casting,
+        journal.tell,
+        journal.crashed,
+        bodies.get,
+        journal.revived,
+        dict.fromkeys(here, 0),
+        forks,
+        sleep=clock.sleep,
+    )
     if meeting is not None:
         meeting.take_parcels(folder.path)
         begin(meeting, mission, folder.path.name, clock, links, bodies)
@@ -274,7 +285,10 @@ async def _accompany(
     loop = asyncio.get_running_loop()
     for number in STOPPING:
         loop.add_signal_handler(number, stop.set)
-    mission, view, supervisor, mission_time = team.mission, team.view, team.supervisor, team.clock.now_s
+    mission = team.mission
+    view = team.view
+    supervisor = team.supervisor
+    mission_time = team.clock.now_s
     inbox: Inbox[None] = Inbox()
     bus: Bus | None = None
 

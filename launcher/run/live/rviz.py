@@ -42,7 +42,10 @@ class _LatchedMap:
     """Publishes the plan, and then each later revision. A large grid takes seconds, so another thread draws it."""
 
     def __init__(self, publisher: Publisher, plan: Environment, frame: str, storey: int = 0) -> None:
-        self._publisher, self._plan, self._frame, self._storey = publisher, plan, frame, storey
+        self._publisher = publisher
+        self._plan = plan
+        self._frame = frame
+        self._storey = storey
         self._latest = self._drawn = MapCorrections()
         self._drawer = ThreadPoolExecutor(1, "draws the map")
         self._drawing: Future[Any] | None = None
@@ -98,7 +101,8 @@ def show_in_rviz(
         raise ScenarioFault(f"this needs the module cyclonedds; {EXTRAS['cyclonedds']}") from problem
     except NoRosDomain as problem:
         raise ScenarioFault(str(problem)) from problem
-    building, shown = environment.building, []
+    building = environment.building
+    shown = []
     for storey in range(1 if building is None else len(building.storeys)):
         what, ending = ("the mission", "") if building is None else (building.name_layer(storey), f"/storey{storey}")
         grids = node.publisher(MAP + ending, "nav_msgs/OccupancyGrid", latched=True)
@@ -112,7 +116,8 @@ def show_in_rviz(
     status = MissionStatus(frame, [person.name for person in mission.persons], building, with_steps)
     outlets = {topic: node.publisher(topic, kind) for topic, kind in status.topics.items()}
     tell(f"Contact, positions and alarms are on {', '.join(outlets)}.")
-    now_s, stamps_ns = time.monotonic if clock is None else clock.now_s, read_stamps_ns(node, clock)
+    now_s = time.monotonic if clock is None else clock.now_s
+    stamps_ns = read_stamps_ns(node, clock)
     inbox: Inbox[None] = Inbox()
     name = f"rviz_{secrets.token_hex(4)}"
     bus = watch_team(mission, name, inbox.put, KINDS, identity)
@@ -144,7 +149,8 @@ def read_stamps_ns(node: Node, clock: MissionClock | None) -> Iterator[int]:
     """
     while clock is None or clock.simulator is None:
         yield time.time_ns() if clock is None else round(1e9 * clock.unix_s())
-    times, latest_ns = node.subscription(CLOCK, "rosgraph_msgs/Clock"), 0
+    times = node.subscription(CLOCK, "rosgraph_msgs/Clock")
+    latest_ns = 0
     while True:
         if (said := times.take()) is not None:
             latest_ns = said.clock.sec * 10**9 + said.clock.nanosec

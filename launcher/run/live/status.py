@@ -74,7 +74,8 @@ def draw(status: Status, mission: Mission, now_s: float, rooms: Sequence[Room] =
     """The team as a panel."""
     facts = list_facts(status, mission, now_s, rooms)
     hidden = [fact for fact in facts if fact.heading == "Attention"][MOST_TROUBLES:]
-    rows, above = Table.grid(padding=(0, 2)), ""
+    rows = Table.grid(padding=(0, 2))
+    above = ""
     rows.add_column(min_width=len("Attention"), no_wrap=True)
     for fact in facts:
         if fact not in hidden:

@@ -51,7 +51,8 @@ class Fact:
 
 def list_facts(status: Status, mission: Mission, now_s: float, rooms: Sequence[Room] = ()) -> list[Fact]:
     """All facts at a mission time, in the order of the panel."""
-    facts, peers = [], {peer.name: peer for peer in status.peers}
+    facts = []
+    peers = {peer.name: peer for peer in status.peers}
     for call in status.calls:
         alarm = alarm_of(call, now_s, mission.naming)
         text = alarm.text.removeprefix("MAYDAY ")
@@ -63,7 +64,8 @@ def list_facts(status: Status, mission: Mission, now_s: float, rooms: Sequence[R
     if (gap := status.chain and status.chain.gap) and (closing := describe_closing(gap)):
         gist = gap.closers, gap.closes_in_s is None, text
         facts.append(Fact(("gap", None), "Gap", closing, gist, "yellow"))
-    up, unheard = {peer.name for peer in status.peers if peer.up}, status.chain.unheard if status.chain else ()
+    up = {peer.name for peer in status.peers if peer.up}
+    unheard = status.chain.unheard if status.chain else ()
     if cut_off := [one.robot for one in unheard if one.is_cut_off and one.robot not in up]:
         facts.append(Fact(("beyond", None), "Gap", f"beyond the gap: {list_robots(cut_off)}", text, "yellow"))
     team = f"{status.up}/{len(status.peers)} up, {_leads(status, mission)}"
@@ -97,7 +99,8 @@ def _of_person(
         yield Fact(("where", name), name, "outside", "outside")
         return
     stops = [mission.naming.call(stop, article="") for stop in person.route]
-    text, style = " → ".join(stops), ""
+    text = " → ".join(stops)
+    style = ""
     if not stops and is_named(name):
         text, style = _tell_contact(person.contact)
     elif not stops:
@@ -114,14 +117,17 @@ def _where(
     """The text and the gist of a person's position, and of the goal that they announce."""
     if peer is not None and mission.person_traits[person.name].announces:
         is_old = not peer.up or peer.mode == "lost"
-        position, goal = peer.position, None if is_old else person.goal
+        position = peer.position
+        goal = None if is_old else person.goal
         text = "not heard yet" if position is None else "last heard: " * is_old + describe_place(position, rooms)
         goes = "drives" if person.name in mission.naming.robots else "walks"
         text += "" if goal is None else f"; {goes} to {describe_place(goal, rooms)}"
     elif person.likely is not None and person.likely.is_lost:
         return person.place.text, "lost"
     elif (mark := person.place.mark) is not None:
-        position, goal, text = mark.center, None, person.place.text
+        position = mark.center
+        goal = None
+        text = person.place.text
     elif not mission.ranging.kit:
         return person.place.text, person.nearest and person.nearest.name
     else:  # the first report of contact can arrive before the first estimate
@@ -136,7 +142,8 @@ def _where(
 
 def _leads(status: Status, mission: Mission) -> str:
     """Who leads or acts, or why nobody can. A leader that is down does not count, even if its lease still runs."""
-    voters, acting = mission.voters, None if status.chain is None else status.chain.acting
+    voters = mission.voters
+    acting = None if status.chain is None else status.chain.acting
     there = [peer.name for peer in status.peers if peer.up and peer.name in voters.voters]
     if status.deployment is None and acting is None:
         return "starting"
@@ -155,7 +162,8 @@ def _troubles(status: Status, now_s: float, rooms: Sequence[Room]) -> list[Fact]
     contacts = {person.name: person.contact for person in status.crew}
     for alarm in status.alarms:
         contact = contacts.get(alarm.who or "", status.contact)
-        holds, subject = contact and contact.holds, (alarm.cause, alarm.who)
+        holds = contact and contact.holds
+        subject = (alarm.cause, alarm.who)
         is_outdated = alarm.cause == "out_of_reach" and holds
         if alarm.cause == "chain_broken":
             is_outdated = contact is None or holds is not False or _is_of_earlier_break(alarm, now_s - contact.since_s)

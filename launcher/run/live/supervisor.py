@@ -295,7 +295,8 @@ class Supervisor:
                 return
             revived = peer.killed is not None or peer.given_up
             peer.incarnation += 1
-            peer.killed, peer.given_up = None, False
+            peer.killed = None
+            peer.given_up = False
             peer.pid = self.start_process(peer)
             peer.place = None
             if revived:

@@ -45,7 +45,9 @@ class TrueRoles:
     """
 
     def __init__(self, mission: Mission, casting: Casting, sees: Callable[[Point, Point], bool] | None = None) -> None:
-        self._mission, self._casting, self._sees = mission, casting, sees
+        self._mission = mission
+        self._casting = casting
+        self._sees = sees
         self._persons = brief(mission).team.persons
         self._robots = [robot.name for robot in mission.robots]
 
@@ -69,7 +71,8 @@ class TrueRoles:
 
     def _chain(self, person: str, state: TrueState) -> list[str]:
         """The chain from the base station to a person, as a report finds it; empty if there is none."""
-        base, running = self._mission.base_station.name, self._mission.router_traits
+        base = self._mission.base_station.name
+        running = self._mission.router_traits
         routers = {name: position for name, position in self._mission.routers.items() if name not in running}
         places = {**state.places, **routers}
         others = self._persons.keys() - {person}  # persons pass nothing on

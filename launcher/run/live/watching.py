@@ -55,7 +55,8 @@ class _Line:
 
     def __init__(self, join: Callable[[Sequence[str], Deliver], Bus], endpoint: str, deliver: Deliver) -> None:
         self.down_s: float | None = time.monotonic()
-        self._deliver, self._peer = deliver, ""
+        self._deliver = deliver
+        self._peer = ""
         self.bus = join([endpoint], self._note)
 
     def is_lost(self) -> bool:
@@ -68,7 +69,8 @@ class _Line:
 
     def _note(self, event: BusEvent) -> None:
         if isinstance(event, PeerAppeared | PeerVanished):
-            self._peer, self.down_s = event.peer, None if isinstance(event, PeerAppeared) else time.monotonic()
+            self._peer = event.peer
+            self.down_s = None if isinstance(event, PeerAppeared) else time.monotonic()
         self._deliver(event)
 
 
@@ -84,7 +86,8 @@ class OnePeerBus:
     def __init__(
         self, join: Callable[[Sequence[str], Deliver], Bus], endpoints: Sequence[str], deliver: Deliver
     ) -> None:
-        self._open, self._others = partial(_Line, join, deliver=deliver), endpoints[1:]
+        self._open = partial(_Line, join, deliver=deliver)
+        self._others = endpoints[1:]
         self._first = self._open(endpoints[0])
         self._stand_in: _Line | None = None
         self._ends = threading.Event()

@@ -63,14 +63,16 @@ def _from_device(
     noted = ""
     try:
         while now_s < begun_s + for_s:
-            ranges, talk = device.poll(now_s), device.conversation
+            ranges = device.poll(now_s)
+            talk = device.conversation
             is_refused = role is not None and talk is not None and talk.is_refused
             if is_refused or (talk is None and now_s == begun_s):
                 raise ScenarioFault(device.trouble(now_s))
             yield from ranges
             if role is not None and talk is not None and talk.is_set_up:
                 note(f"The kit has been sent the role of {role.peer}.")
-                role, ranged_s = None, now_s
+                role = None
+                ranged_s = now_s
             ranged_s, trouble = now_s if ranges else ranged_s, device.trouble(now_s)
             if not trouble and talk is not None and role is None and now_s > ranged_s + SILENT_S:
                 why = talk.failure and f" ({talk.failure})"
@@ -88,7 +90,9 @@ def _from_device(
 
 
 def _from_file(kit: type[Kit], file: Path, note: Callable[[str], None]) -> Iterator[KitRange]:
-    parser, has_range, failures = kit(), False, 0
+    parser = kit()
+    has_range = False
+    failures = 0
     for said in _said_in(parser, file):
         failures += isinstance(said, NoRange)
         if isinstance(said, KitRange):

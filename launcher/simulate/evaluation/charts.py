@@ -14,7 +14,9 @@ from launcher.simulate.evaluation.summary import Mean
 WIDTH: Final = 720
 """Of a chart, in units of its own; it shrinks with the page."""
 
-_LEFT, _RIGHT, _ROW = 150, 24, 30
+_LEFT = 150
+_RIGHT = 24
+_ROW = 30
 
 _LETTER: Final = 8
 """The width of a letter in a label, at most."""
@@ -79,7 +81,8 @@ def draw_missions(rows: Sequence[MissionRow]) -> str:
 def draw_curves(rows: Sequence[MissionRow]) -> str:
     """How many missions keep contact for at least a given share of the time."""
     least = np.floor(10.0 * min(0.9, *(min(row.shares) for row in rows))) / 10.0
-    top, bottom = 10, 210
+    top = 10
+    bottom = 210
     parts = [_open(bottom + 46, "Share of missions that keep contact for at least a given share of the time")]
     parts += _grid(least, top, bottom)
     for share in (0.0, 0.5, 1.0):
@@ -87,7 +90,8 @@ def draw_curves(rows: Sequence[MissionRow]) -> str:
         parts.append(f'<text x="{_LEFT - 8}" y="{y + 4:.1f}" text-anchor="end">{100 * share:.0f} %</text>')
     parts.append(f'<text x="{_LEFT - 58}" y="{(top + bottom) / 2 + 4:.1f}" text-anchor="end">missions</text>')
     for row in rows:
-        path, above = f"M{_LEFT} {top}", len(row.shares)
+        path = f"M{_LEFT} {top}"
+        above = len(row.shares)
         for share in sorted(row.shares):
             path += f"H{_x(share, least):.1f}"
             above -= 1
@@ -109,10 +113,14 @@ def draw_team_sizes(points: Sequence[SizePoint], reached: Sequence[float], aim: 
         aim: a share.
     """
     sizes = [point.robots for point in points]
-    first, last = max(0, min(len(reached) - 2, sizes[0] - 1)) if sizes else 0, max([len(reached), *sizes])
+    first = max(0, min(len(reached) - 2, sizes[0] - 1)) if sizes else 0
+    last = max([len(reached), *sizes])
     shares = [aim - 0.05, *(min(one.low, *one.missions) for one in points)] if points else [0.0]
     least = max(0.0, np.floor(10.0 * min(shares)) / 10.0)
-    left, right, top, bottom = 56, WIDTH - _RIGHT, 12, 250
+    left = 56
+    right = WIDTH - _RIGHT
+    top = 12
+    bottom = 250
     pitch = (right - left) / (last - first + 1)
 
     def x(robots: float) -> float:
@@ -164,7 +172,8 @@ def _x(share: float, least: float) -> float:
 def _grid(least: float, top: float, bottom: float) -> list[str]:
     """Lines, figures and title of the axis for the share of time."""
     step = 0.1 if least > 0.35 else 0.2
-    middle, title = (_LEFT + WIDTH - _RIGHT) / 2, "share of the time in contact"
+    middle = (_LEFT + WIDTH - _RIGHT) / 2
+    title = "share of the time in contact"
     parts = [f'<text x="{middle:.1f}" y="{bottom + 38}" text-anchor="middle">{title}</text>']
     for share in np.arange(1.0, least - 1e-9, -step):
         x = _x(share, least)

@@ -64,7 +64,8 @@ class FloorPicture:
 
     def draw(self, title: str, peers: Mapping[str, Point], marks: str = "") -> str:
         """The picture, with ``base`` and the persons at their positions, and then some SVG in the sheet's units."""
-        sheet, floor = self.sheet, self._environment
+        sheet = self.sheet
+        floor = self._environment
         discs = (draw_peer(name, sheet.point(at), "base" if name == "base" else "agent") for name, at in peers.items())
         return (
             f'<svg class="whole" viewBox="0 0 {sheet.width:.0f} {sheet.height + _BELOW:.0f}" role="img" '
@@ -91,7 +92,8 @@ class FloorPicture:
         most_m = 0.25 * sheet.width * unit_m
         decade_m = 10.0 ** math.floor(math.log10(most_m))
         length_m = max(step * decade_m for step in (1, 2, 5) if step == 1 or step * decade_m <= most_m)
-        y, length = sheet.height + 0.5 * _BELOW, length_m / unit_m
+        y = sheet.height + 0.5 * _BELOW
+        length = length_m / unit_m
         return (
             f'<path class="bar" d="M10 {y - 4:.1f}v4h{length:.1f}v-4"/>'
             f'<text x="{length + 16:.1f}" y="{y + 3:.1f}">{length_m:g} m</text>'
@@ -116,7 +118,8 @@ class FloorPart:
 
         A position on a flight is shown on the nearer storey, or with ``whole_flights`` on both.
         """
-        points, building = [(x, y) for x, y in np.reshape(positions, (-1, 2)).tolist()], self.building
+        points = [(x, y) for x, y in np.reshape(positions, (-1, 2)).tolist()]
+        building = self.building
         if building is None:
             return points
         return [
@@ -174,7 +177,8 @@ def _draw_joints(sheet: MapSheet, building: Building, storey: int) -> str:
 def describe_floor(environment: Environment) -> list[str]:
     """The size of a floor, what its reader doubts and has assumed, and where it is from, each without a full stop."""
     if (building := environment.building) is not None:
-        ramps, lifts = sum(one.is_ramp for one in building.flights), sum(one.kind == "lift" for one in building.lifts)
+        ramps = sum(one.is_ramp for one in building.flights)
+        lifts = sum(one.kind == "lift" for one in building.lifts)
         ways = [f"{counted(len(building.flights) - ramps, 'flight')} of stairs"]
         ways += [counted(count, name) for count, name in ((ramps, "ramp"), (lifts, "lift")) if count]
         ways += dict.fromkeys(f"{one.kind} that robots do not take" for one in building.lifts if one.kind != "lift")

@@ -86,7 +86,8 @@ class Floor:
 
     def describe_team(self) -> str:
         """Where its settings are from, k, its bodies and its radio, in a line."""
-        robots, body = self.scenario.robots, self.scenario.body
+        robots = self.scenario.robots
+        body = self.scenario.body
         text = (
             f"{self.name} ({self.kind}): k = {self.needed}; robots at up to {robots.speed_m_s:g} m/s, body {body}, "
             f"radius {robots.radius_m:g} m; radio model {self.scenario.radio.model}"
@@ -184,7 +185,8 @@ def read_floor(named: str) -> Floor:
                     f"{file}: {table}.simulated is false, but an evaluation needs a simulated person; remove it"
                 )
     else:
-        environment, kind = read_bare_map(named), BARE
+        environment = read_bare_map(named)
+        kind = BARE
         (base, start), _ = place_team(named, environment, Robots().radius_m, None, remote=True)
         file = Path(f"{find_map(named, Path()).stem}.toml")
         person = Agent(start=start, behaviour="tour", announces=False, speed_m_s=Robots().speed_m_s)

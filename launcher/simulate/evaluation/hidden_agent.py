@@ -32,7 +32,8 @@ def hide_agent(ready: Preparation, seed: int) -> tuple[Mission, float]:
     Returns:
         That, and the seconds that the farthest robot needs to there.
     """
-    mission, starts = ready.mission, dict[str, Point]()
+    mission = ready.mission
+    starts = dict[str, Point]()
     for number, agent in enumerate(mission.persons):
         walks = CompiledMap(
             ready.casting.truth.floor, radius_m=mission.agent_radius_m, containing=agent.start
@@ -67,7 +68,8 @@ def describe_searches(outcomes: Sequence[Outcome]) -> Iterator[str]:
 
 
 def _describe_search(times_s: Sequence[float], ratios: Sequence[float]) -> str:
-    missed, middle = ratios.count(math.inf), median(ratios)
+    missed = ratios.count(math.inf)
+    middle = median(ratios)
     never = f"never found in {missed} of {counted(len(ratios), 'mission')}"
     if missed == len(ratios):
         return f"{never}, so it takes at least {max(times_s):.0f} s"

@@ -52,11 +52,9 @@ class Hindsight:
     def __init__(
         self, graph: PlacementGraph, speed_m_s: float, max_link_m: float = np.inf, radio: RadioLinks | None = None
     ) -> None:
-        self.graph, self._speed_m_s, self._links = (
-            graph,
-            speed_m_s,
-            LinkModel(graph.environment, max_link_m, radio=radio),
-        )
+        self.graph = graph
+        self._speed_m_s = speed_m_s
+        self._links = LinkModel(graph.environment, max_link_m, radio=radio)
         hops = shortest_path(self._links.restrict(graph.visible, graph.positions, graph.positions), unweighted=True)
         most = int(hops[np.isfinite(hops)].max())
         self._within = [np.asarray(hops <= relays, dtype=np.float32) for relays in range(most + 1)]
@@ -79,7 +77,8 @@ class Hindsight:
         for begun in (places, self._waiting(places)):
             sights = _Sights(self.graph, self._links, begun)
             best = max(best, float(sights.joined().mean()))
-            worth, before = self._worth(sights), -1.0
+            worth = self._worth(sights)
+            before = -1.0
             for _ in range(MOST_ROUNDS):
                 if best == 1.0 or worth <= before:
                     break
@@ -121,7 +120,8 @@ class Hindsight:
         here = self.graph.geodesics.nearest(sights.places[0, robot])
         lags = self._steps(self.graph.distances_from(here))
         place = int(worth[np.minimum(lags, moments), everywhere].argmax())
-        way, now = np.empty((moments, 2)), 0
+        way = np.empty((moments, 2))
+        now = 0
         now = self._drive(way, now, here, place, int(lags[place]))
         while now < moments:
             other = int(goes[now, place])
@@ -165,7 +165,9 @@ class _Sights:
     """Who sees whom, and which placements, at each moment. Base station and agent come first."""
 
     def __init__(self, graph: PlacementGraph, links: LinkModel, places: Floats) -> None:
-        self._graph, self._links, self.places = graph, links, places.copy()
+        self._graph = graph
+        self._links = links
+        self.places = places.copy()
         moments, members = places.shape[:2]
         self._between = np.ones((moments, members, members), dtype=np.bool_)
         self._placements = np.zeros((moments, members, len(graph)), dtype=np.bool_)

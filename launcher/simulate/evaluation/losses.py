@@ -64,8 +64,10 @@ def tabulate_losses(outcomes: Sequence[Outcome]) -> Iterator[str]:
 
 
 def _figures(found: Sequence[Outcome]) -> str:
-    driven_m, walked_m = sum(one.driven_m for one in found), sum(one.walked_m for one in found)
-    parts_s, breaks = split_loss(found), [one for outcome in found for one in outcome.breaks]
+    driven_m = sum(one.driven_m for one in found)
+    walked_m = sum(one.walked_m for one in found)
+    parts_s = split_loss(found)
+    breaks = [one for outcome in found for one in outcome.breaks]
     last_s = sum(one.lasted_s for one in breaks if one.agent in one.link)
     short_m = [one.short_m for one in breaks if one.short_m is not None]
     of_breaks = (
@@ -107,7 +109,8 @@ def show_worst(
     yield "which the longest break began. A command repeats its mission, from the folder in which this report was "
     yield "made; <code>sightline review again.rrd</code> then opens the recording.</p><div class='cards'>"
     for one in sorted(worst, key=lambda one: one.chain)[:MOST_SHOWN]:
-        picture, text = "", _describe_start(one)
+        picture = ""
+        text = _describe_start(one)
         if one.moment is not None:
             longest = next(it for it in one.breaks if (it.at_s, it.agent) == (one.moment.at_s, one.moment.persons[0]))
             if one.map in environments:
@@ -133,8 +136,27 @@ def repeat_command(one: Outcome, named: str) -> str:
     """The command that repeats and records a mission, into a folder of its own: the report is to stay."""
     robots = AS_STATED if one.team == AS_STATED else str(one.robots)
     lasts = ["--duration", str(one.duration_s).removesuffix(".0")] * (SHORTEST_S <= one.duration_s <= LONGEST_S)
-    return shlex.join([
-        "sightline", "evaluate", named, "--policies", one.policy, "--estimators", one.estimator, "--robots", robots,
-        "--behaviours", one.behaviour, "--first-seed", str(one.seed), "--seeds", "1",
-        *lasts, "--output", "runs/again", "--record", "again.rrd",
-    ])  # fmt: skip
+    return shlex.join(
+        [
+            "sightline",
+            "evaluate",
+            named,
+            "--policies",
+            one.policy,
+            "--estimators",
+            one.estimator,
+            "--robots",
+            robots,
+            "--behaviours",
+            one.behaviour,
+            "--first-seed",
+            str(one.seed),
+            "--seeds",
+            "1",
+            *lasts,
+            "--output",
+            "runs/again",
+            "--record",
+            "again.rrd",
+        ]
+    )

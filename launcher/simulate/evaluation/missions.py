@@ -87,7 +87,8 @@ class Cell:
     @cached_property
     def hindsight(self) -> Hindsight | None:
         """None in a building: the search and the bound are for one floor."""
-        ready, roadmap = self.preparation, self.preparation.casting.roadmap
+        ready = self.preparation
+        roadmap = self.preparation.casting.roadmap
         if ready.environment.building is not None:
             return None
         if ready.casting.true_floor is not None:  # who knows everything knows the floor, too
@@ -211,7 +212,8 @@ class Cell:
         most = 1.0
         are_alike = all(mission.build_of(name).clear_radius_m == mission.clear_radius_m for name in mission.fleet)
         if are_alike and mission.radio.links == "sight":
-            floor, drives = self.preparation.true_floor, self.hindsight.graph.geodesics
+            floor = self.preparation.true_floor
+            drives = self.hindsight.graph.geodesics
             for name, person in trace.persons.items():
                 if person.is_inside(np.array([from_s, trace.duration_s])).all():
                     most = min(

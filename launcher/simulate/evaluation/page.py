@@ -75,15 +75,22 @@ class ReportPage:
     ) -> None:
         self._comparisons = comparisons
         self._starts = starts or {}
-        self._described, self._groups, self._named = teams, groups or {}, named or {}
-        self._all, self._environments, self._command = outcomes, environments, command
-        self._maps, self._walks = distinct(outcomes, "map"), distinct(outcomes, "behaviour")
-        self._policies, self._teams = distinct(outcomes, "method"), distinct(outcomes, "team")
+        self._described = teams
+        self._groups = groups or {}
+        self._named = named or {}
+        self._all = outcomes
+        self._environments = environments
+        self._command = command
+        self._maps = distinct(outcomes, "map")
+        self._walks = distinct(outcomes, "behaviour")
+        self._policies = distinct(outcomes, "method")
+        self._teams = distinct(outcomes, "team")
 
     def write(self) -> str:
         """The whole page."""
         seeds = sorted({outcome.seed for outcome in self._all})
-        missions, places = counted(len(self._all), "mission"), counted(len(self._maps), "map")
+        missions = counted(len(self._all), "mission")
+        places = counted(len(self._maps), "map")
         drawn = f"seeds {seeds[0]} to {seeds[-1]}" if len(seeds) > 1 else f"seed {seeds[0]}"
         lasting = " or ".join(f"{duration_s:g}" for duration_s in sorted({one.duration_s for one in self._all}))
         what = f"{missions} of {lasting} s on {places}, {drawn}"
@@ -242,10 +249,14 @@ class ReportPage:
             if found := self._of(behaviour=walk, method=policy, team=team):
                 hue = HUES[(place + size // 2 * len(self._policies)) % len(HUES)]  # a colour has two kinds of lines
                 yield MissionRow(
-                    f"{short_policy(policy)}, {team}", hue, size % 2 == 1, [one.chain for one in found],
+                    f"{short_policy(policy)}, {team}",
+                    hue,
+                    size % 2 == 1,
+                    [one.chain for one in found],
                     [f"{name_mission(one)}: {100.0 * one.chain:.1f} %" for one in found],
-                    mean_of(one.chain for one in found), known_way(self._of(behaviour=walk, team=team)).value,
-                )  # fmt: skip
+                    mean_of(one.chain for one in found),
+                    known_way(self._of(behaviour=walk, team=team)).value,
+                )
 
     def _differences(self, walk: str) -> Iterator[str]:
         """What another robot changes in the same missions."""

@@ -79,7 +79,9 @@ class Settings:
         """Sentences that say which settings come from the scenario, from options, and from Sightline."""
         sources: dict[str, list[str]] = {"From the scenario": [], "From the options": [], "Chosen by Sightline": []}
         stated, given, chosen = sources.values()
-        own, options, scenario = chosen if floor.is_bare else stated, self._options, floor.scenario
+        own = chosen if floor.is_bare else stated
+        options = self._options
+        scenario = floor.scenario
         if floor.is_bare:
             base = text_of(scenario.base.position, floor.ground.environment.building)
             chosen += ["these robots and this radio", f"the base station at {base}"]

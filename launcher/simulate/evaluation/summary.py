@@ -73,7 +73,8 @@ def known_way(outcomes: Sequence[Outcome]) -> Mean:
 
 def describe_optimum(outcomes: Sequence[Outcome]) -> str:
     """Between which percentages the best team lies that knows the way."""
-    least, most = known_way(outcomes).value, mean_of(one.at_most for one in outcomes).value
+    least = known_way(outcomes).value
+    most = mean_of(one.at_most for one in outcomes).value
     return " to ".join(dict.fromkeys(f"{100.0 * share:.1f}" for share in (least, max(least, most))))
 
 

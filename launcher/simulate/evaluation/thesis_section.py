@@ -36,7 +36,8 @@ def compare_with_thesis(outcomes: Sequence[Outcome], environments: Mapping[str, 
     ours = [one for one in outcomes if is_of_thesis(one.map, one.behaviour)]
     if not ours:
         return
-    policies, teams = distinct(ours, "method"), distinct(ours, "team")
+    policies = distinct(ours, "method")
+    teams = distinct(ours, "team")
     yield "<section><h2>Beside the thesis</h2><p>Share of the time in which a robot or the base sees the person. That "
     yield "hides broken chains, and is the measure of figures 72 to 75 of the thesis.</p><div class='wide'>"
     yield "<table><thead><tr><th>%</th><th>as printed</th>"
@@ -92,7 +93,8 @@ def draw_shift(environment: Environment, shift: Shift) -> str:
         *(_link(sheet, shift.places, link, "now") for link in shift.before),
     ]
     for name, goal in shift.goals.items():
-        (x, y), start = sheet.point(goal), sheet.point(shift.places[name])
+        x, y = sheet.point(goal)
+        start = sheet.point(shift.places[name])
         parts.append(f'<circle class="goal" cx="{x:.1f}" cy="{y:.1f}" r="4"/>')
         if math.dist(start, (x, y)) > 2.0 * RADIUS:  # a shorter arrow would be a blot under the robot's disc
             parts.append(f'<path class="goes" marker-end="url(#tip)" d="{sheet.line([shift.places[name], goal])}"/>')

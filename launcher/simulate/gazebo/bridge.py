@@ -32,11 +32,14 @@ class Bridge:
         settings = [*entries, *(sensor | {"gz_topic_name": f"/{robot}/contacts"} for robot in robots)]
         end = programs.start("bridge", *BRIDGE_END, json.dumps(settings), stdin=PIPE, stdout=PIPE)
         assert end.stdin is not None and end.stdout is not None
-        self._to_gazebo, self._from_gazebo, self._begun_line = end.stdin.fileno(), end.stdout.fileno(), b""
+        self._to_gazebo = end.stdin.fileno()
+        self._from_gazebo = end.stdout.fileno()
+        self._begun_line = b""
         self._publishers: dict[int, tuple[Publisher, str]] = {}
         self._receivers: dict[int, Receiver] = {}
         for number, entry in enumerate(entries):
-            topic, kind = entry["ros_topic_name"], entry["ros_type_name"].replace("/msg/", "/")
+            topic = entry["ros_topic_name"]
+            kind = entry["ros_type_name"].replace("/msg/", "/")
             if entry["direction"] == "GZ_TO_ROS":
                 self._publishers[number] = node.publisher(topic, kind), kind
             else:

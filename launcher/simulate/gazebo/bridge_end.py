@@ -78,9 +78,11 @@ def _send(number: int, convert: Callable[[Any], Fields], message: Any) -> None:
 def main() -> None:
     """Pass messages on until the input ends."""
     transport = import_module("gz.transport")
-    node, outlets = transport.Node(), {}
+    node = transport.Node()
+    outlets = {}
     for number, entry in enumerate(json.loads(sys.argv[1])):
-        name, options = entry["gz_type_name"].removeprefix("gz.msgs."), transport.SubscribeOptions()
+        name = entry["gz_type_name"].removeprefix("gz.msgs.")
+        options = transport.SubscribeOptions()
         kind = getattr(import_module(f"gz.msgs.{name.lower()}_pb2"), name)
         if name == "Clock":
             options.msgs_per_sec = CLOCK_HZ

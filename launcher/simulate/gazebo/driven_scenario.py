@@ -36,7 +36,8 @@ _BUILT_IN_BODY: Final = ("body", "slip", "pose_noise_m", "pose_jump_m")
 def with_drivers(given: Table, scenario: Scenario) -> tuple[Table, list[str]]:
     """The tables of a valid scenario with drivers for Gazebo, and the keys that had to go."""
     raw = deepcopy(given) | {"name": scenario.name}
-    robots, drivers = raw["robots"], drivers_of(scenario.robots, scenario.own)
+    robots = raw["robots"]
+    drivers = drivers_of(scenario.robots, scenario.own)
     removed = _remove(raw, "", "network") + _remove(raw.get("world", {}), "world.", "simulator", "options")
     for place, table in {"base": raw["base"], **_persons(raw)}.items():
         removed += _remove(table, f"{place}.", *_HARDWARE)

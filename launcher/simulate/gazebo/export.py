@@ -16,7 +16,8 @@ from launcher.simulate.gazebo.ros_files import BRIDGE, LAUNCH_TEXT, LAYOUT, WORL
 from launcher.simulate.gazebo.world import world_text
 from planning.environment import Environment
 
-SCENARIO, LAUNCH = "scenario.toml", "gazebo.launch.py"
+SCENARIO = "scenario.toml"
+LAUNCH = "gazebo.launch.py"
 
 
 def export(file: Path, folder: Path, announce: Callable[[str], None]) -> list[str]:
@@ -34,7 +35,8 @@ def export(file: Path, folder: Path, announce: Callable[[str], None]) -> list[st
         ready = prepare(file, announce, (parse_scenario(toml_text(raw), file), ground))
     except ScenarioFault as problem:
         raise ScenarioFault(f"with the robots of Gazebo, {problem}") from problem
-    mission, truth = ready.mission, ready.casting.truth
+    mission = ready.mission
+    truth = ready.casting.truth
     texts = {
         WORLD: world_text(mission, truth),
         BRIDGE: bridge_text(mission, Puppets(mission, truth).joints(0.0)),

@@ -15,21 +15,27 @@ from launcher.simulate.gazebo.sdf import element, pose
 from launcher.simulate.gazebo.walls import thing_shapes
 from protocol.messages import Point
 
-LEG_M, TRUNK_M, HEAD_M = 0.85, 0.6, 0.11
+LEG_M = 0.85
+TRUNK_M = 0.6
+HEAD_M = 0.11
 """The lengths of leg and trunk, and the radius of the head."""
 
 JOINT_M_S: Final = 10.0
 """The greatest speed of a joint."""
 
-JACKET, TROUSERS, HELMET = (0.95, 0.45, 0.1), (0.15, 0.17, 0.25), (0.95, 0.85, 0.2)
+JACKET = (0.95, 0.45, 0.1)
+TROUSERS = (0.15, 0.17, 0.25)
+HELMET = (0.95, 0.85, 0.2)
 
 
 def puppet_models(puppets: Puppets) -> Iterator[Element]:
     """A model for each puppet, as it is when the mission begins."""
     # With a bit of its own, a puppet collides with robots, but neither with walls nor with the next 14 puppets.
-    first, masks = puppets.joints(0.0), cycle(1 << bit for bit in range(1, 16))
+    first = puppets.joints(0.0)
+    masks = cycle(1 << bit for bit in range(1, 16))
     for name, disc in puppets.people.items():
-        person, mask = _Puppet(name, disc.start, first), next(masks)
+        person = _Puppet(name, disc.start, first)
+        mask = next(masks)
         body = _hull(disc.radius_m, mask) if name in puppets.robots else _trunk(disc.radius_m)
         trunk = person.slide(person.slide(person.slide("anchor", "x"), "y"), "z", body)
         leg = "leg", pose(z=0.5 * LEG_M), sdf.cylinder(LEG * disc.radius_m, LEG_M)
@@ -58,14 +64,17 @@ class _Puppet:
     """Builds one model, whose link ``anchor`` is fixed at its start. ``first`` has each topic's first position."""
 
     def __init__(self, name: str, start: Point, first: Mapping[str, float]) -> None:
-        self._name, self._first = name, first
+        self._name = name
+        self._first = first
         fixing = element("joint", "fixing", kind="fixed", parent="world", child="anchor")
         self.model = element("model", name, element("link", "anchor"), fixing, pose=pose(*start))
 
     def slide(self, parent: str, joint: str, shapes: Iterable[Element] = (), sign: int = 1) -> str:
         """Add a link that slides along the axis with which the joint's name ends. Return the link's name."""
-        own, topic = joint if sign > 0 else f"mirrored_{joint}", joint_topic(self._name, joint)
-        link, axis = f"{own}_link", tuple(sign * joint.endswith(one) for one in "xyz")
+        own = joint if sign > 0 else f"mirrored_{joint}"
+        topic = joint_topic(self._name, joint)
+        link = f"{own}_link"
+        axis = tuple(sign * joint.endswith(one) for one in "xyz")
         controller = sdf.system(
             "joint-position-controller",
             joint_name=own,

@@ -16,14 +16,17 @@ from agents.simulated.hull import Hull
 from launcher.simulate.gazebo import sdf
 from launcher.simulate.gazebo.sdf import LIDAR_HEIGHT_M, Colour, Value, element, pose
 
-WHEEL_M, SKID_M = 0.036, 0.02
+WHEEL_M = 0.036
+SKID_M = 0.02
 """Their radii."""
 
 HULL_M: Final = 0.28
 """The hull's height. Other lidars see the hull. Its own does not, because Gazebo draws no surface from inside."""
 
 ODOMETRY_HZ: Final = 25
-HULL, AGENT_HULL, DARK = (0.1, 0.4, 0.8), (0.95, 0.45, 0.1), (0.1, 0.1, 0.1)
+HULL = (0.1, 0.4, 0.8)
+AGENT_HULL = (0.95, 0.45, 0.1)
+DARK = (0.1, 0.1, 0.1)
 
 
 def wheeled_builds(mission: Mission) -> dict[str, RobotBuild]:
@@ -38,7 +41,8 @@ def wheeled_builds(mission: Mission) -> dict[str, RobotBuild]:
 
 def robot_model(mission: Mission, name: str, build: RobotBuild) -> Element:
     """The model at its start. Its topics are ``cmd_vel``, ``odom``, ``tf``, ``scan`` and ``contacts`` in ``/NAME``."""
-    limits, heading_deg = build.wheel_limits, mission.drivers[name].options.get("start_heading_deg", 0.0)
+    limits = build.wheel_limits
+    heading_deg = mission.drivers[name].options.get("start_heading_deg", 0.0)
     axle_m = limits.axle_m or 1.3 * Hull(build.robot_radius_m, build.footprint).inner_m
     drive = sdf.system(
         "diff-drive",
@@ -71,10 +75,13 @@ def robot_model(mission: Mission, name: str, build: RobotBuild) -> Element:
 
 def _body(name: str, build: RobotBuild, colour: Colour) -> Iterator[Element]:
     radius_m = build.robot_radius_m
-    middle, hull = pose(z=SKID_M + 0.5 * HULL_M), sdf.cylinder(radius_m, HULL_M)
-    front_m, rear_m = radius_m, -radius_m
+    middle = pose(z=SKID_M + 0.5 * HULL_M)
+    hull = sdf.cylinder(radius_m, HULL_M)
+    front_m = radius_m
+    rear_m = -radius_m
     if build.footprint:
-        (rear_m, right_m), (front_m, left_m) = np.min(build.footprint, axis=0), np.max(build.footprint, axis=0)
+        rear_m, right_m = np.min(build.footprint, axis=0)
+        front_m, left_m = np.max(build.footprint, axis=0)
         middle = pose(0.5 * (front_m + rear_m), 0.5 * (left_m + right_m), middle[2])
         hull = {"box": {"size": (front_m - rear_m, left_m - right_m, HULL_M)}}
     yield sdf.inertial(3.0, radius_m**2)

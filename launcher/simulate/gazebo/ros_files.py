@@ -16,7 +16,9 @@ from launcher.run.live.rviz import MAP, MARKERS
 from launcher.simulate.gazebo.robot_model import wheeled_builds
 from planning.environment import Environment
 
-WORLD, BRIDGE, LAYOUT = "world.sdf", "bridge.yaml", "sightline.rviz"
+WORLD = "world.sdf"
+BRIDGE = "bridge.yaml"
+LAYOUT = "sightline.rviz"
 
 LAUNCH_TEXT: Final = f'''\
 """Starts Gazebo, ros_gz_bridge and RViz with the files of this folder. With rviz:=false, RViz is left out."""

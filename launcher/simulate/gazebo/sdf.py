@@ -8,7 +8,8 @@ from xml.etree.ElementTree import Element
 Value: TypeAlias = str | float | tuple[float, ...] | dict[str, "Value"]
 Colour: TypeAlias = tuple[float, float, float]
 
-FIXED, EVERYTHING = 0x0001, 0xFFFF
+FIXED = 0x0001
+EVERYTHING = 0xFFFF
 """Two shapes collide if their masks share a bit. These are the masks of the building and of the robots."""
 
 LIDAR_HEIGHT_M: Final = 0.2

@@ -24,7 +24,8 @@ UNSEEN_M: Final = 0.25 * LIDAR_HEIGHT_M
 THICKNESSES_M: Final = (0.2, 0.1, 0.05, 0.02, 0.005)
 """A box gets the first of these with which it takes no free space, or else the last."""
 
-WALL, THING = (0.55, 0.57, 0.62), (0.65, 0.45, 0.25)
+WALL = (0.55, 0.57, 0.62)
+THING = (0.65, 0.45, 0.25)
 
 
 def wall_shapes(floor: Environment) -> Iterator[Element]:
@@ -62,6 +63,8 @@ def _boxes(
         step = cmath.rect(thick_m, yaw := cmath.phase(corner - start))
         end = corner + step if fits(start, corner + step, thick_m) else corner  # fills the notch behind a corner
         middle = 0.5 * (start + end - 1j * step)
-        own, centre, size = f"{name}{number}", (middle.real, middle.imag), (abs(end - start), thick_m)
+        own = f"{name}{number}"
+        centre = (middle.real, middle.imag)
+        size = (abs(end - start), thick_m)
         yield collision(own, pose(*centre, 0.5 * HEIGHT_M, yaw), {"box": {"size": (*size, HEIGHT_M)}}, mask)
         yield visual(own, pose(*centre, 0.5 * drawn_m, yaw), {"box": {"size": (*size, drawn_m)}}, colour)

@@ -18,7 +18,8 @@ from launcher.simulate.gazebo.walls import thing_shapes, wall_shapes
 from planning.environment import Environment
 
 STEP_S: Final = 0.004
-GROUND, BASE = (0.9, 0.89, 0.86), (0.1, 0.6, 0.3)
+GROUND = (0.9, 0.89, 0.86)
+BASE = (0.1, 0.6, 0.3)
 
 
 def world_text(mission: Mission, truth: GroundTruth) -> str:

@@ -39,9 +39,11 @@ class BodyRules:
     """
 
     def __init__(self, mission: Mission, team: SimulatedTeam, building: Building | None = None) -> None:
-        self._team, self._building = team, building
+        self._team = team
+        self._building = building
         self._robots = [team.peers[robot.name] for robot in mission.robots]
-        self._hulls, self._space = hulls_of(mission), Space.of(building)
+        self._hulls = hulls_of(mission)
+        self._space = Space.of(building)
         self._places: dict[str, Point] = {}
         self._headings_rad: dict[str, float] = {}
         """When that was looked at last."""
@@ -51,7 +53,9 @@ class BodyRules:
         places = {peer.name: peer.place for peer in self._robots}
         headings_rad = {peer.name: peer.heading_rad for peer in self._robots if self._hulls[peer.name].footprint}
         turned = {name for name, heading_rad in headings_rad.items() if heading_rad != self._headings_rad.get(name)}
-        before, self._places, self._headings_rad = self._places, places, headings_rad
+        before = self._places
+        self._places = places
+        self._headings_rad = headings_rad
         for name, place in places.items():
             if before.get(name) != place or name in turned:
                 self._judge(name, place)

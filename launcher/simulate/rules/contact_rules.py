@@ -24,7 +24,8 @@ from protocol.messages import Point
 HEALS_S: Final = 30.0
 LOOK_S: Final = 0.5
 
-SEARCH_S, LOST_M = 60.0, 4.0
+SEARCH_S = 60.0
+LOST_M = 4.0
 """The team gets so much more time to find a person who is so far from where any live member has last seen them."""
 
 HOLDS_S: Final = 4.0
@@ -36,8 +37,13 @@ ROOM_M: Final = 0.25
 NEVER_S: Final = 1e6
 
 
-def find_drive_s(floor: shapely.Polygon, ends: tuple[Point, Point], robots: Mapping[Point, float],
-                 dead: Sequence[Point], radius_m: float) -> float:  # fmt: skip
+def find_drive_s(
+    floor: shapely.Polygon,
+    ends: tuple[Point, Point],
+    robots: Mapping[Point, float],
+    dead: Sequence[Point],
+    radius_m: float,
+) -> float:
     """How long some robots need to form a chain by sight at corners; infinite if they are too few or shut in.
 
     It is one chain with the fewest robots, and not always the quickest.
@@ -94,19 +100,27 @@ class ContactRules:
     def __init__(self, mission: Mission, team: SimulatedTeam, floor: shapely.Polygon) -> None:
         self.healed_after_s = math.nan
         """From when the person stood and the faults were over, until contact returned; infinite if no chain is left."""
-        self._mission, self._team, self._floor = mission, team, floor
+        self._mission = mission
+        self._team = team
+        self._floor = floor
         self._ends = team.peers[mission.base_station.name], team.peers[mission.persons[0].name]
-        self._place, self._moved_s = self._ends[1].place, math.inf
-        self._broken_s, self._drive_s = 0.0, math.nan
+        self._place = self._ends[1].place
+        self._moved_s = math.inf
+        self._broken_s = 0.0
+        self._drive_s = math.nan
         self._seen_at: dict[str, Point] = {}
         """Voter → where the person was when it last had sight of them."""
         team.time.call_at(LOOK_S, self._look)
 
     def _look(self) -> None:
-        now_s, (base, person) = self._team.time.now_s, self._ends
+        now_s = self._team.time.now_s
+        base, person = self._ends
         self._team.time.call_at(now_s + LOOK_S, self._look)
         if person.place != self._place:
-            self._place, self._moved_s, self._drive_s, self.healed_after_s = person.place, now_s, math.nan, math.nan
+            self._place = person.place
+            self._moved_s = now_s
+            self._drive_s = math.nan
+            self.healed_after_s = math.nan
         voters = [base, *(self._team.peers[robot.name] for robot in self._mission.robots)]
         lines = shapely.linestrings([(one.place, person.place) for one in voters])
         self._seen_at |= {one.name: person.place for one in compress(voters, shapely.covers(self._floor, lines))}

@@ -39,7 +39,8 @@ class GroundRules:
         """No body moves for longer than its peer obeys, except in retreat."""
         for (_, rule), text in self._breaches.items():
             raise BrokenRule(rule, text)
-        robot, until_s = peer.part(SteeredRobot), peer.drives_until_s
+        robot = peer.part(SteeredRobot)
+        until_s = peer.drives_until_s
         if robot is None or robot.said is None or peer.allegiance is None or until_s <= peer.true_s:
             return
         if robot.said.mode == "retreating":

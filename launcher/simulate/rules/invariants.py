@@ -88,7 +88,8 @@ class Invariants:
     ) -> None:
         mission = mission.as_run()
         keeps_disks = not any(isinstance(fault, Kill) and fault.disk == "lost" for fault in faults.faults)
-        self._team, self._further_persons = team, len(mission.persons) - 1
+        self._team = team
+        self._further_persons = len(mission.persons) - 1
         orders = OrderRules(keeps_disks, has_auctions=mission.topology == "auction")
         self._rules: Sequence[Rules] = (OfficeRules(team.peers, keeps_disks), orders)
         if keeps_disks:
@@ -105,7 +106,8 @@ class Invariants:
         self._looks = [rules.look for rules in self._rules]
         self._found: BrokenRule | None = None
         for peer in team.peers.values():
-            peer.said, peer.watch = self._hear, self._look
+            peer.said = self._hear
+            peer.watch = self._look
         BodyRules(mission, team, building)
         team.time.call_at(COUNT_S, self._look_at_memory)
 
@@ -155,7 +157,8 @@ class OfficeRules:
     """
 
     def __init__(self, peers: Mapping[str, SimulatedPeer], keeps_disks: bool) -> None:
-        self._peers, self._keeps_disks = peers, keeps_disks
+        self._peers = peers
+        self._keeps_disks = keeps_disks
         self._known: dict[str, tuple[object, float, object, float]] = {}
         """What each peer's lease and obedience were when they were looked at last."""
         self._last: Term | None = None
@@ -169,7 +172,8 @@ class OfficeRules:
         own = peer.allegiance
         if own is None:
             return
-        election, obedience = own.election, own.election.obedience
+        election = own.election
+        obedience = own.election.obedience
         office, lease_s, last, until_s = self._known.get(peer.name, _NEVER)
         if (
             until_s == obedience.until_s
@@ -179,7 +183,8 @@ class OfficeRules:
         ):
             return
         self._known[peer.name] = election.term, election.lease_until_s, obedience.last, obedience.until_s
-        leads, obeyed = holds_lease(peer), _obeyed(peer)
+        leads = holds_lease(peer)
+        obeyed = _obeyed(peer)
         if leads and election.term != self._last:
             self._begin(election.term)
         for other in self._peers.values():

@@ -30,7 +30,8 @@ Look: TypeAlias = Callable[[Any], Iterable[Any]]
 def count_kept(root: object) -> int:
     """Number of things in the containers that an object keeps, each container once. O(what it keeps)."""
     ahead: list[Any] = [root]
-    count, seen = 0, set[int]()
+    count = 0
+    seen = set[int]()
     while ahead:
         thing = ahead.pop()
         if id(thing) in seen:

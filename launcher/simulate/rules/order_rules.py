@@ -77,7 +77,8 @@ class OrderRules:
     """
 
     def __init__(self, keeps_disks: bool, *, has_auctions: bool = True) -> None:
-        self._keeps_disks, self._holders = keeps_disks, dict(HOLDERS)
+        self._keeps_disks = keeps_disks
+        self._holders = dict(HOLDERS)
         if has_auctions:
             from agents.thesis.auction import Auctioneer
 
@@ -170,9 +171,11 @@ class MotionRules:
         """Remember what is ordered; hold what robots say of themselves against it, and against where they truly are."""
         body = envelope.body
         if isinstance(body, DeploymentOrder) and body.motion is not None:
-            epoch, motion = body.authority.epoch, body.motion
+            epoch = body.authority.epoch
+            motion = body.motion
             self._motions.setdefault((epoch, motion.plan, motion.revision), motion)
-            key, known = (epoch, motion.plan), (epoch, motion.plan, motion.revision)
+            key = (epoch, motion.plan)
+            known = (epoch, motion.plan, motion.revision)
             released = self._released.get(key, motion.first_stage - 1)
             self._settled.setdefault(known, released)
             if motion.released > self._settled[known]:
@@ -270,7 +273,8 @@ class MotionRules:
         motion: OrderedMotion,
     ) -> bool:
         """Whether a body is clear of all places where another one may be by what that has said."""
-        first, end = motion.first_stage, len(other.stages) - 1
+        first = motion.first_stage
+        end = len(other.stages) - 1
         begin = known.finished if known.retreat is None else known.retreat - 1
         last = self._released[known.epoch, known.plan] + 1 if known.retreat is None else known.retreat
         begin, last = (min(max(stage - first, 0), end) for stage in (begin, last))
@@ -282,7 +286,8 @@ class MotionRules:
         self, peer: SimulatedPeer, way: MemberWay, motion: OrderedMotion, progress: Progress, *, moves: bool
     ) -> None:
         """Whether the body is where its progress lets it be."""
-        stage, place = progress.finished - motion.first_stage, peer.place
+        stage = progress.finished - motion.first_stage
+        place = peer.place
         if not 0 <= stage <= end_stage(motion) - motion.first_stage:
             return  # a later message had the rest of it
         onset = way.waypoints[way.stages[stage]]
@@ -290,7 +295,8 @@ class MotionRules:
         off_m = max(OFF_M, margin_m)
         if math.dist(place, onset) <= off_m and not (moves and margin_m == 0.0):
             return
-        name, number = peer.name, progress.finished
+        name = peer.name
+        number = progress.finished
         if number == end_stage(motion) or _distance(place, piece(way, stage)) > off_m:
             raise BrokenRule(
                 "every robot is on its path", f"{name} is at ({place[0]:.1f}, {place[1]:.1f}), off stage {number}"
@@ -342,7 +348,8 @@ def _distance(place: tuple[float, float], path: tuple[tuple[float, float], ...])
     """Of a place from a path, metres."""
     least = math.dist(place, path[0])
     for (ax, ay), (bx, by) in pairwise(path):
-        dx, dy = bx - ax, by - ay
+        dx = bx - ax
+        dy = by - ay
         along = ((place[0] - ax) * dx + (place[1] - ay) * dy) / ((dx * dx + dy * dy) or 1.0)
         share = min(1.0, max(0.0, along))
         least = min(least, math.dist(place, (ax + share * dx, ay + share * dy)))

@@ -37,7 +37,9 @@ class PersonRules:
 
     def __init__(self, mission: Mission, team: SimulatedTeam, building: Building | None = None) -> None:
         self._space = Space.of(building)
-        self._mission, self._team, self._persons = mission, team, brief(mission).team.persons
+        self._mission = mission
+        self._team = team
+        self._persons = brief(mission).team.persons
         self._touch_m = {
             (robot.name, person): mission.build_of(robot.name).robot_radius_m + traits.radius_m - ROUNDING_M
             for robot, (person, traits) in product(mission.robots, mission.person_traits.items())
@@ -49,19 +51,23 @@ class PersonRules:
         team.time.call_at(LOOK_S, self._look)
 
     def _look(self) -> None:
-        mission, team, space = self._mission, self._team, self._space
+        mission = self._mission
+        team = self._team
+        space = self._space
         names = [
             *(robot.name for robot in mission.robots),
             *(name for name, person in self._persons.items() if is_inside(team, person)),
         ]
-        before, now = self._before, {name: team.peers[name].place for name in names}
+        before = self._before
+        now = {name: team.peers[name].place for name in names}
         headings_rad = {robot: team.peers[robot].heading_rad for robot in self._hulls}
         for (robot, person), touch_m in self._touch_m.items():
             if person not in now or person not in before:
                 continue
             if not touch(now[robot], now[person], touch_m, space.building):
                 continue
-            hull, pairs = self._hulls[robot], ((before, before), (now, before), (now, now))
+            hull = self._hulls[robot]
+            pairs = ((before, before), (now, before), (now, now))
             then_m, moved_m, now_m = hull.radius_m + hull.beyond_m(
                 [space.offsets(robots[robot], persons[person]) for robots, persons in pairs],
                 [self._headings_rad[robot], headings_rad[robot], headings_rad[robot]],
@@ -72,5 +78,6 @@ class PersonRules:
                 where = tell_position(now[robot], space, 2, "")
                 text = f"{robot} hit {person} at {where} with {nearing_m_s:.2f} m/s"
                 raise BrokenRule("no robot drives into a person", text)
-        self._before, self._headings_rad = now, headings_rad
+        self._before = now
+        self._headings_rad = headings_rad
         team.time.call_at(team.time.now_s + LOOK_S, self._look)

@@ -44,7 +44,8 @@ class RecoveryRules:
     ) -> None:
         self.led_after_s = self.planned_after_s = math.nan
         """How long it took since the last fault; not a number if that has not been seen."""
-        self._mission, self._team = mission, team
+        self._mission = mission
+        self._team = team
         self._begins_s = 1.0 / mission.control_hz
         """By then all processes have begun."""
         self._known_after_s = 0.0
@@ -61,7 +62,8 @@ class RecoveryRules:
         team.time.call_at(LOOK_S, self._look)
 
     def _look(self) -> None:
-        time, quiet_s = self._team.time, max(self._team.faults.quiet_since_s, self._begins_s)
+        time = self._team.time
+        quiet_s = max(self._team.faults.quiet_since_s, self._begins_s)
         if time.now_s > quiet_s:
             if math.isnan(self.led_after_s):
                 self._look_whether_led(time.now_s - quiet_s)

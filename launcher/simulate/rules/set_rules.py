@@ -55,7 +55,8 @@ class SetRules:
 
     def __init__(self, mission: Mission, team: SimulatedTeam, building: Building | None = None) -> None:
         self._space = Space.of(building)
-        self._team, self._persons = team, brief(mission).team.persons
+        self._team = team
+        self._persons = brief(mission).team.persons
         self._estimates: dict[str, tuple[object, dict[str, SharedEstimate]]] = {}
         """By peer: its present role, and the estimates in that."""
         self._newest_s: dict[tuple[str, str], float] = {}

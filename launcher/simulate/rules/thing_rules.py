@@ -29,7 +29,8 @@ class ThingRules:
     """
 
     def __init__(self, mission: Mission, team: SimulatedTeam, floor: ChangingFloor) -> None:
-        self._team, self._floor = team, floor
+        self._team = team
+        self._floor = floor
         self._hulls = hulls_of(mission)
         self._robots = [team.peers[robot.name] for robot in mission.robots]
         self._clear: set[tuple[str, int]] = set()
@@ -37,10 +38,13 @@ class ThingRules:
         team.time.call_at(LOOK_S, self._look)
 
     def _look(self) -> None:
-        now_s, before, self._clear = self._team.time.now_s, self._clear, set()
+        now_s = self._team.time.now_s
+        before = self._clear
+        self._clear = set()
         things = sorted(self._floor.present(now_s) & self._floor.present(now_s - NOTICE_S))
         for robot in self._robots:
-            (x, y), hull = robot.place, self._hulls[robot.name]
+            x, y = robot.place
+            hull = self._hulls[robot.name]
             for thing, gap_m in zip(
                 things, shapely.distance(self._floor.shapes[things], shapely.Point(x, y)), strict=True
             ):

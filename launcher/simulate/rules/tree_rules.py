@@ -108,7 +108,8 @@ class TreeRules:
 
     def _propose(self, leader: SimulatedPeer, proposal: TreeProposal) -> None:
         """A proposal is said, for the first time or again."""
-        number, tree = proposal.tree.number, proposal.tree
+        number = proposal.tree.number
+        tree = proposal.tree
         known = self._proposed.get(number)
         if known is None:
             known = self._proposed[number] = _Proposed(tree, self._voters - self._away(leader))
@@ -123,7 +124,8 @@ class TreeRules:
 
     def _away(self, leader: SimulatedPeer) -> frozenset[str]:
         """The base station, if it is not there as far as a leader knows, or has obeyed nobody since it started."""
-        known, reports = leader.allegiance, leader.part(LatestReports)
+        known = leader.allegiance
+        reports = leader.part(LatestReports)
         if known is None or leader.name == self._base:
             return frozenset()
         said = None if reports is None else reports.state(self._base)
@@ -132,8 +134,10 @@ class TreeRules:
 
     def _commit(self, tree: MemberTree) -> None:
         """A tree is said to be in force for the first time."""
-        number, epoch = tree.number, tree.number[0]
-        known, latest = self._proposed.get(number), self._latest.get(epoch)
+        number = tree.number
+        epoch = tree.number[0]
+        known = self._proposed.get(number)
+        latest = self._latest.get(epoch)
         if number in self._committed:
             raise BrokenRule("trees are numbered", f"two trees are number {number}")
         if latest is not None and number < latest.number:
@@ -154,7 +158,9 @@ class TreeRules:
 
     def _judge_decision(self, orders: DeploymentOrder) -> None:
         """Robots that steer themselves drive at once. But an order names another tree only when that is in force."""
-        links, before, self._named = _links(orders.edges), self._named.get(orders.authority.epoch), {}
+        links = _links(orders.edges)
+        before = self._named.get(orders.authority.epoch)
+        self._named = {}
         self._named[orders.authority.epoch] = links
         latest = self._latest.get(orders.authority.epoch)
         if before is not None and links != before and (latest is None or _links(latest.edges) != links):
@@ -162,7 +168,8 @@ class TreeRules:
 
     def _judge_release(self, orders: DeploymentOrder, motion: OrderedMotion) -> None:
         """Robots are let go on only by orders whose tree is in force, and not to one that is being negotiated."""
-        epoch, key = orders.authority.epoch, (orders.authority.epoch, motion.plan)
+        epoch = orders.authority.epoch
+        key = (orders.authority.epoch, motion.plan)
         is_first = (*key, motion.revision) not in self._ordered
         self._ordered.setdefault((*key, motion.revision), motion)
         _forget(self._ordered)

@@ -13,4 +13,5 @@ class BrokenRule(AssertionError):
 
     def __init__(self, rule: str, text: str) -> None:
         super().__init__(f"{rule}: {text}")
-        self.rule, self.text = rule, text
+        self.rule = rule
+        self.text = text

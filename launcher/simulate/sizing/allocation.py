@@ -53,7 +53,10 @@ class TourAllocation:
     """
 
     def __init__(self, guess: int, sizes: range, aim: float, fixed: Mapping[int, int] | None = None) -> None:
-        self._guess, self.sizes, self._aim, self._fixed = guess, sizes, aim, fixed
+        self._guess = guess
+        self.sizes = sizes
+        self._aim = aim
+        self._fixed = fixed
         self._least = sizes.start
         self._begun: Counter[int] = Counter()
         self._done: dict[tuple[int, int], TourResult] = {}
@@ -73,7 +76,8 @@ class TourAllocation:
         """Whether the search has seen the answer reach the aim, and knows that one robot fewer does not."""
         if self._fixed is not None or not (results := self.results):
             return False
-        named, teams = recommend(results, self._aim), {team.robots: team for team in sum_up(results)}
+        named = recommend(results, self._aim)
+        teams = {team.robots: team for team in sum_up(results)}
         if not suffices(named, self._aim) or named.tours < LEAST_TOURS:
             return False
         smaller = teams.get(named.robots - 1)
@@ -127,7 +131,9 @@ class TourAllocation:
 
     def _narrow_down(self, best: TeamContact, results: Sequence[TourResult]) -> dict[int, float]:
         """The weights once a team has reached the aim."""
-        aim, teams, robots = self._aim, {team.robots: team for team in sum_up(results)}, best.robots
+        aim = self._aim
+        teams = {team.robots: team for team in sum_up(results)}
+        robots = best.robots
         short = max((smaller for smaller in teams if smaller < robots), default=self.sizes.start - 1)
         if short < robots - 1:
             between = next((n for n in range(robots - 1, short, -1) if self._begun[n]), (short + robots) // 2)
@@ -141,8 +147,10 @@ class TourAllocation:
 
     def _go_up(self, best: TeamContact, results: Sequence[TourResult]) -> dict[int, float]:
         """The weights while no team has reached the aim."""
-        aim, teams = self._aim, {team.robots: team for team in sum_up(results)}
-        named, largest = recommend(results, aim), teams[max(teams)]
+        aim = self._aim
+        teams = {team.robots: team for team in sum_up(results)}
+        named = recommend(results, aim)
+        largest = teams[max(teams)]
         is_open = {robots: not _falls_short(team, aim) for robots, team in teams.items()}
         is_wide = named.high - named.low > NARROW and not named.stalled
         weights = {named.robots: FIRST} if is_open[named.robots] or is_wide else {}

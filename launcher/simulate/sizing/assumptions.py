@@ -26,7 +26,8 @@ def list_assumptions(opened: OpenedScenario, floor: Environment, *, may_move: bo
         floor: on which the missions take place.
         may_move: whether other positions of the base station are still to be tried.
     """
-    scenario, building = opened.scenario, floor.building
+    scenario = opened.scenario
+    building = floor.building
     base = f"The base station stands at {text_of(scenario.base.position, building)}"
     around = "The robots start around it."
     if building is not None and on_wheels(scenario):
@@ -108,7 +109,8 @@ def _persons(scenario: Scenario, building: Building | None) -> Iterator[str]:
 
 
 def _radio(scenario: Scenario, building: Building | None, *, is_bare: bool) -> Iterator[str]:
-    radio, ranging = scenario.radio, scenario.ranging
+    radio = scenario.radio
+    ranging = scenario.ranging
     wall_db = radio.wall_db if radio.learned is None else radio.learned.wall_db
     walls = {
         "ideal": "The team's own messages pass walls.",

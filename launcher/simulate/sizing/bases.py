@@ -54,7 +54,8 @@ class BaseSite:
     """
 
     def __init__(self, opened: OpenedScenario) -> None:
-        self.opened, self.reach = opened, ChainReach(opened)
+        self.opened = opened
+        self.reach = ChainReach(opened)
         self.rough = self.reach.answer_roughly()
         self.routes = TourRoutes(self.reach, opened.scenario)
         self.position: Point = opened.scenario.base.position
@@ -67,7 +68,8 @@ def move_base(opened: OpenedScenario, position: Point, *, suggested: bool = Fals
     Raises:
         ScenarioFault: there is no room for a team.
     """
-    scenario, ground = opened.scenario, opened.ground
+    scenario = opened.scenario
+    ground = opened.ground
     agent = scenario.agent
     if _can_move(opened) and position != scenario.base.position:
         ground.check_inside("the base station", position, scenario.margin_m, "the robots' margin")
@@ -84,7 +86,8 @@ def may_try_others(opened: OpenedScenario) -> bool:
 
 def find_sites(suggested: BaseSite) -> list[BaseSite]:
     """The suggested site and up to :data:`OTHERS` that are clear of doors, the most promising first."""
-    sites, refused = [suggested], 0
+    sites = [suggested]
+    refused = 0
     for position in _rank_positions(suggested.reach, suggested.position):
         if len(sites) > OTHERS or refused >= MOST_REFUSED:
             break
@@ -120,11 +123,13 @@ def _rank_positions(reach: ChainReach, base: Point) -> Iterator[Point]:
 
     In a building they lie on the storey of the base station, since that is where the team comes in.
     """
-    floor, spots = reach.floor, reach.spots[reach.robots != NO_CHAIN].round(2)
+    floor = reach.floor
+    spots = reach.spots[reach.robots != NO_CHAIN].round(2)
     spots = spots[storey_around(floor, base).contains(spots)]
     at_wall = shapely.dwithin(floor.polygon.boundary, shapely.points(spots), OFF_WALL_M)
     is_clear = ~(at_wall | are_in_the_way(floor, spots))
-    positions, goals = spots[is_clear][:MOST_RANKED], reach.spots[: 2 * MOST_RANKED]
+    positions = spots[is_clear][:MOST_RANKED]
+    goals = reach.spots[: 2 * MOST_RANKED]
     costs = [_chain_cost(reach.graph.relays_to(position, goals)) for position in positions]
     yield from ((x, y) for x, y in positions[np.argsort(costs, kind="stable")].tolist())
 

@@ -27,7 +27,8 @@ class TimeBudget:
     """
 
     def __init__(self, seconds: float, cores: int) -> None:
-        self.seconds, self.cores = seconds, cores
+        self.seconds = seconds
+        self.cores = cores
         self._costs: list[tuple[float, float]] = []
 
     def note(self, took_s: float, work: float) -> None:

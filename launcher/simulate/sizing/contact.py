@@ -50,7 +50,8 @@ def compare_sizes(results: Sequence[TourResult], larger: int, smaller: int) -> T
 
 def bound_loss(outages_s: Sequence[float]) -> tuple[float, float]:
     """The 95 % interval, in seconds, of the time that is lost on average in as much time as had these outages."""
-    lost_s, spread_s2 = sum(outages_s), sum(one**2 for one in outages_s)
+    lost_s = sum(outages_s)
+    spread_s2 = sum(one**2 for one in outages_s)
     unseen_s = max([UNSEEN_S, *outages_s])
     least_s = _gamma_quantile(lost_s, spread_s2, 0.025) if lost_s > 0.0 else 0.0
     return least_s, _gamma_quantile(lost_s + unseen_s, spread_s2 + unseen_s**2, 0.975)
@@ -80,8 +81,15 @@ def _sum_team(own: Sequence[TourResult], smaller: Sequence[TourResult]) -> TeamC
     breaks_s = [lost.lasted_s for one in own for lost in one.breaks]
     paces = [one.pace for one in own if one.pace is not None]
     return TeamContact(
-        robots=own[0].robots, tours=len(own), counted_s=counted_s, contact=contact,
-        low=max(0.0, 1.0 - most_s / counted_s), high=max(contact, 1.0 - least_s / counted_s),
-        breaks=len(breaks_s), longest_break_s=max(breaks_s, default=0.0), pace=fmean(paces) if paces else None,
-        stalled=sum(one.stalled for one in own), gain=compare_teams(own, smaller),
-    )  # fmt: skip
+        robots=own[0].robots,
+        tours=len(own),
+        counted_s=counted_s,
+        contact=contact,
+        low=max(0.0, 1.0 - most_s / counted_s),
+        high=max(contact, 1.0 - least_s / counted_s),
+        breaks=len(breaks_s),
+        longest_break_s=max(breaks_s, default=0.0),
+        pace=fmean(paces) if paces else None,
+        stalled=sum(one.stalled for one in own),
+        gain=compare_teams(own, smaller),
+    )

@@ -21,7 +21,8 @@ MOST_MIXED: Final = 3
 @lru_cache(maxsize=1)
 def find_mixes(reach: ChainReach, aim: float) -> tuple[TeamMix, ...]:
     """For 0, 1, 2 ... robots, the fewest routers that cover a share of the floor, if the last robot saves any."""
-    planner, mixes = reach.plan_routers(), list[TeamMix]()
+    planner = reach.plan_routers()
+    mixes = list[TeamMix]()
     for robots in range(MOST_MIXED + 1):
         plan = planner.reach_aim(robots, aim)
         if plan is not None and (not mixes or plan.routers < mixes[-1].routers):

@@ -13,7 +13,8 @@ from launcher.wording import counted
 
 def state_order(answer: SizeAnswer, naming: Naming = PERSONS) -> str:
     """The first sentence of a simulated answer."""
-    team, aim = next(one for one in answer.teams if one.robots == answer.robots), f"{100.0 * answer.aim:g} %"
+    team = next(one for one in answer.teams if one.robots == answer.robots)
+    aim = f"{100.0 * answer.aim:g} %"
     if team.stalled:
         return f"Order nothing yet: {naming.the} was held back for good."
     if not suffices(team, answer.aim):
@@ -22,7 +23,8 @@ def state_order(answer: SizeAnswer, naming: Naming = PERSONS) -> str:
         if team.high < answer.aim:
             return f"Order nothing yet: {missed}."
         return f"Order {counted(team.robots, 'robot')} for a start (unconfirmed): {missed}, but that may be chance."
-    text, spare = f"Order {counted(team.robots, 'robot')}{' (unconfirmed)' * (not answer.confirmed)}", answer.spare
+    text = f"Order {counted(team.robots, 'robot')}{' (unconfirmed)' * (not answer.confirmed)}"
+    spare = answer.spare
     if spare is not None and spare.survives is not False and (spare.contact is None or spare.contact >= answer.aim):
         text += f", or {'' if spare.survives else 'probably '}{spare.robots} if contact has to outlast the death of one"
     return f"{text}."

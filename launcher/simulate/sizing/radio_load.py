@@ -8,7 +8,8 @@ from typing import Final
 from launcher.simulate.sizing.answer import RadioLoad, TourResult
 from launcher.simulate.virtual_team.shared_channel import RATES, airtime_s
 
-VOICE_PER_S, VOICE_BYTES = 50, 150
+VOICE_PER_S = 50
+VOICE_BYTES = 150
 """Packets of the pages' voice, and the length of one on the air."""
 
 MOST_LOAD: Final = 0.5

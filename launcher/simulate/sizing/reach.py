@@ -55,7 +55,8 @@ class ChainReach:
     """
 
     def __init__(self, opened: OpenedScenario) -> None:
-        file, ground = opened.file, opened.ground
+        file = opened.file
+        ground = opened.ground
         scenario = structs.replace(opened.scenario, robots=structs.replace(opened.scenario.robots, count=1, starts=()))
         truth = read_true_floor(file, scenario)
         checked_starts(scenario, ground, truth)
@@ -68,7 +69,9 @@ class ChainReach:
         self._radius_m = max(person.radius_m for person in scenario.persons.values())
         self.walks = world.space(self._radius_m, scenario.agent.start).geodesics
         """The person's shortest paths."""
-        self._scenario, self._ground, building = opened.scenario, ground, self.floor.building
+        self._scenario = opened.scenario
+        self._ground = ground
+        building = self.floor.building
         if building is not None and ground.environment.building is None:
             raise ScenarioFault(f"{file}: world.map has storeys, and the team's map has none; give it as map instead")
         self.chains = find_chains(opened)
@@ -97,9 +100,12 @@ class ChainReach:
         reached = np.cumsum(np.bincount(self.robots[self.robots != NO_CHAIN], minlength=1)) / len(self.spots)
         chain = shortest_chain(reached.tolist(), PRACTICALLY_ALL)
         near_walls = self.walks.environment.polygon.buffer(self._radius_m, join_style="mitre")
-        robots, standing, storeys = self._persons * chain + min(AHEAD, chain), 0, 1
+        robots = self._persons * chain + min(AHEAD, chain)
+        standing = 0
+        storeys = 1
         if self.chains is not None and not self.chains.climbs:
-            standing, storeys = self.chains.most_needed, len(self.chains.needs)
+            standing = self.chains.most_needed
+            storeys = len(self.chains.needs)
             robots = (self._persons - 1) * standing + sum(self.chains.wanted.values())
         if self._scenario.radio.links == "radio":
             # A link lasts around the next corner and through a ceiling: nobody goes ahead, and storeys share robots.
@@ -122,11 +128,13 @@ class ChainReach:
 
     def describe_storeys(self, robots: int) -> tuple[StoreyFacts, ...] | UnsetType:
         """The storeys of a building with a team of so many robots; unset for a single floor."""
-        building, scenario = self.floor.building, self._scenario
+        building = self.floor.building
+        scenario = self._scenario
         if building is None or self.chains is None:
             return UNSET
         team = structs.replace(scenario, robots=structs.replace(scenario.robots, count=robots, starts=()))
-        wheeled, is_on = on_wheels(team), Space.of(building).are_on_storey
+        wheeled = on_wheels(team)
+        is_on = Space.of(building).are_on_storey
         try:
             starts = zip(team.by_robot, with_starts(team, self._ground, self.chains.wanted).robots.starts, strict=False)
             shared = [building.storey_of(start) for name, start in starts if name in wheeled]
@@ -134,12 +142,13 @@ class ChainReach:
             shared = share_robots(len(wheeled), self.chains.wanted)
         return tuple(
             StoreyFacts(
-                name=storey.name, toured=len(own := self.robots[is_on(self.spots, number)]) > 0,
+                name=storey.name,
+                toured=len(own := self.robots[is_on(self.spots, number)]) > 0,
                 reached=float(np.mean(own != NO_CHAIN)) if len(own) else 0.0,
                 robots=shared.count(number) if wheeled else None,
             )
             for number, storey in enumerate(building.storeys)
-        )  # fmt: skip
+        )
 
     def passed_by(self, paths: Iterable[Sequence[Point] | Floats]) -> Bools:
         """Which spots some paths cover, each (m, 2) metres: (n,) bool. A path may stay at one position."""

@@ -22,7 +22,8 @@ TOURS_TO_ANSWER: Final = 3
 def find_remedies(answer: SizeAnswer, scenario: Scenario) -> Iterator[Remedy]:
     """The remedies that fit an answer."""
     if answer.teams and not any(suffices(team, answer.aim) for team in answer.teams):
-        speed_m_s, persons = scenario.robots.speed_m_s, scenario.persons.values()
+        speed_m_s = scenario.robots.speed_m_s
+        persons = scenario.persons.values()
         if not all(person.heeds for person in persons):
             yield Remedy(kind="heeds")
         has_faster = any(kind.speed_m_s > speed_m_s for kind in KINDS.values())

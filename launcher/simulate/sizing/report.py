@@ -76,14 +76,17 @@ def _text(text: str) -> str:
 
 
 def _floor(search: SizeSearch) -> Iterator[str]:
-    answer, scenario, reach = search.answer, search.opened.scenario, search.reach
+    answer = search.answer
+    scenario = search.opened.scenario
+    reach = search.reach
     beyond = reach.spots[(reach.robots == NO_CHAIN) | (reach.robots > answer.robots)]
 
     def mark(part: FloorPart) -> str:
         dots = "".join("M{:.1f} {:.1f}h0".format(*part.sheet.point(spot)) for spot in part.own(beyond))
         return f'<path class="beyond" d="{dots}"/>{"".join(_marks(search, part))}'
 
-    whole, has_plan = name_whole(answer.rough), any(one.plan for one in reach.floor.drawn or [reach.floor])
+    whole = name_whole(answer.rough)
+    has_plan = any(one.plan for one in reach.floor.drawn or [reach.floor])
     yield f"<section><h2>The {whole}{' and its weak places' * bool(answer.weak_places)}</h2><figure>"
     yield draw_floor(reach.floor, f"The {whole} as it was read", starts_of(scenario), mark)
     yield "<figcaption>"
@@ -109,7 +112,8 @@ def _floor(search: SizeSearch) -> Iterator[str]:
 
 def _marks(search: SizeSearch, part: FloorPart) -> Iterator[str]:
     """The person's paths, each break, other positions of the base station, and the weak places with their numbers."""
-    answer, sheet = search.answer, part.sheet
+    answer = search.answer
+    sheet = part.sheet
     for tour in answer.tours:
         if tour.robots == answer.robots:
             paths = (own for path in tour.paths if (own := part.own(path, whole_flights=True)))
@@ -135,12 +139,15 @@ def _curve(search: SizeSearch) -> Iterator[str]:
     answer = search.answer
     points = [
         SizePoint(
-            team.robots, team.contact, team.low, team.high,
+            team.robots,
+            team.contact,
+            team.low,
+            team.high,
             [one.contact for one in answer.tours if one.robots == team.robots],
         )
         for team in answer.teams
         if not team.stalled
-    ]  # fmt: skip
+    ]
     yield "<section><h2>Contact and team size</h2><figure><div class='wide'>"
     yield draw_team_sizes(points, answer.rough.reached, answer.aim)
     yield "</div><figcaption>Grey steps: the share of the floor that a static chain of so many robots reaches."
@@ -203,9 +210,14 @@ def _describe_spare(spare: SpareTeam) -> str:
 def _cells(team: TeamContact) -> tuple[str, ...]:
     gain = "–" if team.gain is None else _gain(team.gain, f" over {team.gain.over}")
     return (
-        percent(team.contact), span_of(team), f"{team.tours}{f', {team.stalled} not finished' * bool(team.stalled)}",
-        f"{team.counted_s:.0f} s", str(team.breaks), f"{team.longest_break_s:.1f} s" if team.breaks else "–", gain,
-    )  # fmt: skip
+        percent(team.contact),
+        span_of(team),
+        f"{team.tours}{f', {team.stalled} not finished' * bool(team.stalled)}",
+        f"{team.counted_s:.0f} s",
+        str(team.breaks),
+        f"{team.longest_break_s:.1f} s" if team.breaks else "–",
+        gain,
+    )
 
 
 def _gain(gain: TeamGain, over: str = "") -> str:

@@ -50,10 +50,12 @@ def state_proposal(
     for row, (parent, place) in enumerate(zip(plan.parents, plan.members[1:].tolist(), strict=True), 1):
         x, y = space.in_frame(place)
         router = ProposedRouter(
-            name=f"{stem}{row}", position=(round(x, 2), round(y, 2)), storey=space.name_storey(place) or UNSET,
+            name=f"{stem}{row}",
+            position=(round(x, 2), round(y, 2)),
+            storey=space.name_storey(place) or UNSET,
             linked_to=f"{stem}{parent}" if parent else BASE,
             open_doors=tuple((round(u, 1), round(v, 1)) for u, v in map(space.in_frame, doors[row - 1])),
-        )  # fmt: skip
+        )
         routers.append(router)
     return RouterProposal(
         robots=plan.robots,

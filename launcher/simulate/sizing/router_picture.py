@@ -19,7 +19,8 @@ if TYPE_CHECKING:
     from planning.environment import Environment
     from protocol.messages import Point
 
-SURE, LIKELY = 0.9, 0.5
+SURE = 0.9
+LIKELY = 0.5
 """The chances of a link at which the colour changes."""
 
 _KINDS: Final = (
@@ -59,7 +60,8 @@ def _draw_storey(axes: Axes, plan: RouterPlan, floor: Environment, storey: int) 
     for kind, (label, colour, marker) in enumerate(_KINDS):
         if len(spots := plan.spots[(kinds == kind) & space.are_on_storey(plan.spots, storey)]):
             axes.plot(*space.all_in_frame(spots).T, marker, color=colour, markersize=4, label=label, zorder=2)
-    members, is_here = space.all_in_frame(plan.members), space.are_on_storey(plan.members, storey)
+    members = space.all_in_frame(plan.members)
+    is_here = space.are_on_storey(plan.members, storey)
     for ends in map(list, enumerate(plan.parents, 1)):
         if is_here[ends].any():
             style, label = ("-", "link") if is_here[ends].all() else (":", "link to another storey")

@@ -90,7 +90,9 @@ class RouterPlanner:
     """
 
     def __init__(self, scenario: Scenario, roadmap: Roadmap, spots: Floats) -> None:
-        self._scenario, self._roadmap, self._spots = scenario, roadmap, spots
+        self._scenario = scenario
+        self._roadmap = roadmap
+        self._spots = spots
         # The team plans among walls that are grown by the pose error, where two walls can merge into one.
         self._drawn = roadmap.briefing.radio.nominal_links(roadmap.world.free)
         paces = [scenario.robots.speed_m_s / one.speed_m_s for one in scenario.persons.values() if not one.heeds]
@@ -106,7 +108,8 @@ class RouterPlanner:
 
         It lacks each router that no planned links join to the base station without a robot.
         """
-        scenario, links = self._scenario, self._roadmap.links
+        scenario = self._scenario
+        links = self._roadmap.links
         members = np.array([scenario.base.position, *scenario.placed_routers.values()])
         inside = pulled_inside(links.sight, members)
         chances = find_link_chances(self._drawn, members, self._spots)
@@ -173,8 +176,11 @@ class RouterPlanner:
     @cached_property
     def _sites(self) -> Floats:
         """(s, 2): the base station, and then the positions at which a router may lie."""
-        scenario, roadmap = self._scenario, self._roadmap
-        world, base, persons = roadmap.world, scenario.base.position, scenario.persons.values()
+        scenario = self._scenario
+        roadmap = self._roadmap
+        world = roadmap.world
+        base = scenario.base.position
+        persons = scenario.persons.values()
         clear_m = max(scenario.clear_radius_m, *(one.radius_m for one in persons))
         sites = find_router_sites(world.drivable or world.free, clear_m, roadmap.team.envelope.margin_m)
         starts = [base, *scenario.robots.starts, *(one.start for one in persons)]
@@ -195,7 +201,9 @@ class RouterPlanner:
 
     def _count_relays(self, sites: Floats) -> Ints:
         """(sites, spots): the robots of a planned chain, which all set out from the base station; 0 without one."""
-        links, graph, base = self._roadmap.links, self._roadmap.graph, self._scenario.base.position
+        links = self._roadmap.links
+        graph = self._roadmap.graph
+        base = self._scenario.base.position
         posts = graph.positions
         if (building := links.sight.building) is not None:
             on_storey = links.sight.space.are_on_storey(posts, building.storey_of(base))

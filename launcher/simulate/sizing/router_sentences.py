@@ -76,7 +76,8 @@ def explain_proposal(
     has_sites: bool,
 ) -> Iterator[str]:
     """What the coverage rests on, and where the proposal differs from the routers ``asked`` and the ``aim`` in %."""
-    scenario, building = opened.scenario, opened.ground.environment.building
+    scenario = opened.scenario
+    building = opened.ground.environment.building
     if proposal.robots:
         alone = percent(proposal.coverage_without_robots)
         if proposal.coverage_without_robots >= aim / 100.0:

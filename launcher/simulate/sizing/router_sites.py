@@ -59,7 +59,9 @@ def find_router_sites(floor: Environment, clear_m: float, margin_m: float) -> Fl
     cramped = cramped[_leave_room(area, sites[cramped], inward[cramped], max(clear_m, 0.5 * PASSAGE_M))]
     cramped = cramped[~_see_any_nearby(floor, sites[cramped], sites[clear])]
     rows = np.concatenate([clear, cramped[np.argsort(-off_corners_m[cramped], kind="stable")]])
-    sites, inward = sites[rows], inward[rows]  # each square keeps its first
+    # Each square keeps its first.
+    sites = sites[rows]
+    inward = inward[rows]
     side_m = max(1.0, math.sqrt(floor.area / SQUARES))
     squares = np.column_stack([sites // side_m, inward @ (1.0, 0.5) > 0.0])
     return np.asarray(sites[np.unique(squares, axis=0, return_index=True)[1]].round(2))
@@ -88,14 +90,16 @@ def _walk_along(area: shapely.Geometry) -> tuple[Floats, Floats]:
 
     The time is linear in the corners and the positions. Shapely would walk from the start of a ring to each position.
     """
-    positions, ahead = [np.empty(0, np.complex128)], [np.empty(0, np.complex128)]
+    positions = [np.empty(0, np.complex128)]
+    ahead = [np.empty(0, np.complex128)]
     for ring in _rings_of(area):
         corners = shapely.get_coordinates(ring) @ (1.0, 1.0j)
         corners_m = np.concatenate([[0.0], np.abs(np.diff(corners)).cumsum()])
         along_m = np.arange(0.5 * STEP_M, corners_m[-1] - 0.01, STEP_M)
         positions.append(np.interp(along_m, corners_m, corners))
         ahead.append(np.interp(along_m + 0.01, corners_m, corners) - positions[-1])
-    points, steps = np.concatenate(positions), np.concatenate(ahead)
+    points = np.concatenate(positions)
+    steps = np.concatenate(ahead)
     return np.column_stack([points.real, points.imag]), np.column_stack([-steps.imag, steps.real]) / abs(steps)[:, None]
 
 

@@ -70,7 +70,8 @@ class TourRoutes:
 
     def follow(self, routes: Mapping[str, TourRoute]) -> dict[str, TourRoute]:
         """The routes to the goals of another scenario's tour, from the starts of this one."""
-        walks, followed = self._reach.walks, {}
+        walks = self._reach.walks
+        followed = {}
         for name, person in self._persons.items():
             goals = routes[name].goals
             legs = pairwise([walks.nearest(person.start), *map(np.array, goals)])
@@ -87,7 +88,9 @@ class TourRoutes:
         return length_m / speed_m_s + PAUSE_S * goals
 
     def _draw(self, person: Agent) -> TourRoute:
-        reach, goals, length_m = self._reach, list["Point"](), 0.0
+        reach = self._reach
+        goals = list["Point"]()
+        length_m = 0.0
         # A person who heeds the advice would wait for ever on the way to a spot that the chain does not reach.
         allowed = self._chained | (not (person.heeds and self._chained.any()))
         here = reach.walks.nearest(person.start)
@@ -96,7 +99,8 @@ class TourRoutes:
             path = reach.walks.path(here, goal)
             self._passed |= reach.passed_by([path])
             goals.append((float(goal[0]), float(goal[1])))
-            here, length_m = goal, length_m + measure_walk_m(reach.floor.space, person, path)
+            here = goal
+            length_m = length_m + measure_walk_m(reach.floor.space, person, path)
         return self._route(person, tuple(goals), length_m)
 
     def _choose(self, here: Floats, allowed: Bools) -> int:

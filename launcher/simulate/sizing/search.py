@@ -97,7 +97,8 @@ class SizeSearch:
             raise ScenarioFault(f"{opened.file} has no robots; add [robots], or ask `sightline place` about routers")
         self._teams = teams
         self._given = site = BaseSite(opened)
-        self.opened, self.reach = opened, site.reach
+        self.opened = opened
+        self.reach = site.reach
         self.answer = SizeAnswer(kind="rough", robots=site.rough.robots, aim=aim, rough=site.rough, base=site.position)
         self.answer = self._worded(self.answer)
         self._sites = [site]
@@ -109,7 +110,8 @@ class SizeSearch:
         """Those that are yet to begin; None until they are planned."""
         self._at_sites: dict[BaseSite, list[TourResult]] = {}
         """The tours by which sites are compared. All have the same team, and the routes of the first site."""
-        self._budget, self._begun_s = TimeBudget(0.0, 1), 0.0
+        self._budget = TimeBudget(0.0, 1)
+        self._begun_s = 0.0
         self._trouble = ""
 
     def run(
@@ -131,7 +133,8 @@ class SizeSearch:
         Raises:
             ScenarioFault: no team can start, or one that was asked for cannot.
         """
-        self._budget, self._begun_s = TimeBudget(seconds, machines.cores), time.monotonic()
+        self._budget = TimeBudget(seconds, machines.cores)
+        self._begun_s = time.monotonic()
         if seconds and self._teams is None and may_try_others(self.opened):
             self._sites = find_sites(self._given)
             self._search_at(self._sites[0])
@@ -145,18 +148,23 @@ class SizeSearch:
                 for tour, result, took_s in pool.wait(TELL_S):
                     self._take(tour, result, took_s)
                 self.answer = structs.replace(
-                    self.answer, progress=self._progress(pool), spent_s=round(self._spent_s, 1),
+                    self.answer,
+                    progress=self._progress(pool),
+                    spent_s=round(self._spent_s, 1),
                     tour_cost_s=self._tour_cost_s(pool),
-                )  # fmt: skip
+                )
                 tell(self.answer)
         is_open = bool(self._running or self.answer.unfinished or self._propose_team()) or self._is_short_of_teams()
         ended_by = "answer" if not is_open else "user" if is_cancelled() else "time"
         breaks = [lost for one in self.answer.tours if one.robots >= self.answer.robots for lost in one.breaks]
         rooms = self.reach.floor.rooms or self.opened.ground.environment.rooms
         answer = structs.replace(
-            self.answer, progress=1.0, finished=True, ended_by=ended_by,
+            self.answer,
+            progress=1.0,
+            finished=True,
+            ended_by=ended_by,
             weak_places=find_weak_places(breaks, self.reach.walks, rooms),
-        )  # fmt: skip
+        )
         self.answer = self._worded(answer)
         return self.answer
 
@@ -191,7 +199,9 @@ class SizeSearch:
 
     def _search_at(self, site: BaseSite) -> None:
         """Begin the search for the team anew."""
-        rough, aim, scenario = site.rough, self.answer.aim, site.opened.scenario
+        rough = site.rough
+        aim = self.answer.aim
+        scenario = site.opened.scenario
         # A smaller team cannot even stand so that it reaches the share of the floor that is asked for, or all the
         # goals of a person who waits for it.
         waits = any(person.heeds for person in scenario.persons.values())
@@ -200,7 +210,8 @@ class SizeSearch:
         guess = rough.persons * max(rough.chain, rough.standing or 0) + 1
         if scenario.radio.links == "radio":
             # Chains are planned with a reserve of signal, so one robot fewer may still keep contact.
-            guess, least = rough.persons * least, least if waits else max(1, least - 1)
+            guess = rough.persons * least
+            least = least if waits else max(1, least - 1)
         carried = sum(one.position is None for one in scenario.routers.values())
         least = max(1, -((carried - least) // (1 + scenario.robots.nodes)))  # only tours show what these are worth
         sizes = range(least, min(2 * rough.robots + MOST_SPARE, MOST_ROBOTS) + 1)
@@ -226,7 +237,8 @@ class SizeSearch:
 
     def _propose(self) -> _Tour | None:
         """The tour that is needed most, if it can be expected to end in time."""
-        tour, budget = self._propose_team(), self._budget
+        tour = self._propose_team()
+        budget = self._budget
         if tour is not None and self._spent_s + budget.expect_s(self._work(tour)) >= budget.seconds:
             tour = None
         # Sites are compared on the tours that the answer has made. Further ones are lost if another site is better.
@@ -241,8 +253,10 @@ class SizeSearch:
 
     def _propose_team(self) -> _Tour | None:
         """The next tour at the chosen site: of the search, or with a death."""
-        allocation, searches = self._allocation, self._allocation.propose()
-        results, aim = allocation.results, self.answer.aim
+        allocation = self._allocation
+        searches = self._allocation.propose()
+        results = allocation.results
+        aim = self.answer.aim
         if self._teams is None and results and suffices(named := recommend(results, aim), aim):
             dies = self._spares.propose(named.robots)
             if dies is not None and (searches is None or named.tours >= SETTLED_TOURS):
@@ -316,36 +330,55 @@ class SizeSearch:
 
     def _sum_up(self) -> SizeAnswer:
         """The answer of the tours so far. At a new site, the former answer stands until a team is judged there."""
-        results, site = self._allocation.results, self._site
+        results = self._allocation.results
+        site = self._site
         is_new = bool(self.answer.teams) and self.reach is not site.reach
         if not results or (is_new and max(team.tours for team in sum_up(results)) < LEAST_TOURS):
             return self.answer
         self.opened, self.reach = site.opened, site.reach
         named = recommend(results, self.answer.aim)
-        robots, spare = named.robots, self._spares.sum_up(named.robots) if suffices(named, self.answer.aim) else None
+        robots = named.robots
+        spare = self._spares.sum_up(named.robots) if suffices(named, self.answer.aim) else None
         own = [one for one in results if one.robots == robots]
         for one in own:
             if (site, robots, one.tour) not in self._passed:
                 self._passed[site, robots, one.tour] = site.reach.passed_by(one.paths)
         passed = np.any([self._passed[site, robots, one.tour] for one in own], axis=0)
         answer = structs.replace(
-            self.answer, kind="simulated", robots=robots, rough=site.rough, teams=sum_up(results),
-            covered=float(passed.mean()), tours=tuple(results), base=site.position,
-            confirmed=self._allocation.is_bracketed, spare=spare, radio=judge_load(own),
+            self.answer,
+            kind="simulated",
+            robots=robots,
+            rough=site.rough,
+            teams=sum_up(results),
+            covered=float(passed.mean()),
+            tours=tuple(results),
+            base=site.position,
+            confirmed=self._allocation.is_bracketed,
+            spare=spare,
+            radio=judge_load(own),
             places=tuple(map(self._describe_site, self._sites)) if len(self._sites) > 1 else (),
-        )  # fmt: skip
+        )
         return self._worded(answer)
 
     def _describe_site(self, site: BaseSite) -> BasePlace:
-        scenario, own = site.opened.scenario, self._at_sites.get(site, [])
-        is_chosen, is_compared = site is self._site, sum(map(bool, self._at_sites.values())) > 1
+        scenario = site.opened.scenario
+        own = self._at_sites.get(site, [])
+        is_chosen = site is self._site
+        is_compared = sum(map(bool, self._at_sites.values())) > 1
         space = site.reach.floor.space
-        (position, storey), (start, _) = locate(site.position, space), locate(scenario.agent.start, space)
+        position, storey = locate(site.position, space)
+        start, _ = locate(scenario.agent.start, space)
         return BasePlace(
-            position=position, start=start, storey=storey, suggested=site is self._given, chosen=is_chosen,
-            chain=site.rough.chain, in_swing=site.in_swing, team=sum_up(own)[0] if own and is_compared else None,
+            position=position,
+            start=start,
+            storey=storey,
+            suggested=site is self._given,
+            chosen=is_chosen,
+            chain=site.rough.chain,
+            in_swing=site.in_swing,
+            team=sum_up(own)[0] if own and is_compared else None,
             gain=None if is_chosen else compare_teams(self._at_sites.get(self._site, []), own),
-        )  # fmt: skip
+        )
 
     def _worded(self, answer: SizeAnswer) -> SizeAnswer:
         naming = self.opened.scenario.naming

@@ -69,7 +69,8 @@ def state_rough(rough: RoughAnswer) -> str:
 
 def explain_rough(rough: RoughAnswer, naming: Naming = PERSONS) -> Iterator[str]:
     """Where the rough answer comes from, and what no team can do on this floor."""
-    chain, reached = rough.chain, rough.reached
+    chain = rough.chain
+    reached = rough.reached
     moving = "a moving agent" if naming.robots else "a walking person"
     if rough.standing:
         each = f" Each of the {rough.persons} {naming.noun}s may need as many." * (rough.persons > 1)
@@ -232,8 +233,10 @@ def _find_easier(scenario: Scenario) -> list[str]:
 
 def _judge(answer: SizeAnswer, team: TeamContact) -> Iterator[str]:
     """How the team stands to the aim and to its neighbours."""
-    aim, teams = f"{100.0 * answer.aim:g} %", answer.teams
-    place, best = teams.index(team), find_best(teams, answer.aim)
+    aim = f"{100.0 * answer.aim:g} %"
+    teams = answer.teams
+    place = teams.index(team)
+    best = find_best(teams, answer.aim)
     if not suffices(best, answer.aim):
         yield from _judge_shortfall(answer, aim)
     elif team.low >= answer.aim:
@@ -249,7 +252,9 @@ def _judge(answer: SizeAnswer, team: TeamContact) -> Iterator[str]:
 
 def _judge_fewer(answer: SizeAnswer, team: TeamContact, smaller: TeamContact | None) -> Iterator[str]:
     """What fewer robots cost: by the tours of the next smaller team, or else by geometry."""
-    aim, fewer, best = f"{100.0 * answer.aim:g} %", team.robots - 1, find_best(answer.teams, answer.aim)
+    aim = f"{100.0 * answer.aim:g} %"
+    fewer = team.robots - 1
+    best = find_best(answer.teams, answer.aim)
     if smaller is not None and not smaller.stalled:
         why = f"the aim of {aim}" if smaller.high < answer.aim <= best.contact else f"with {best.robots}"
         verdict = f"which is clearly less than {why}"
@@ -268,7 +273,8 @@ def _judge_fewer(answer: SizeAnswer, team: TeamContact, smaller: TeamContact | N
 
 def _judge_shortfall(answer: SizeAnswer, aim: str) -> Iterator[str]:
     """What is known of larger teams if none has reached the aim, and what else would help."""
-    teams, largest = answer.teams, answer.teams[-1]
+    teams = answer.teams
+    largest = answer.teams[-1]
     is_open = any(one.high >= answer.aim and not one.stalled for one in teams)
     yield (
         f"No team of up to {counted(largest.robots, 'robot')} reached the aim of {aim} on its tours"

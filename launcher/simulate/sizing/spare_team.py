@@ -27,7 +27,8 @@ class SpareTrials:
     """
 
     def __init__(self, aim: float, most: int) -> None:
-        self._aim, self.most = aim, most
+        self._aim = aim
+        self.most = most
         self._begun: Counter[int] = Counter()
         self._done: dict[int, list[TourResult]] = {}
 

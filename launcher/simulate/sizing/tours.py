@@ -77,9 +77,13 @@ def prepare_team(opened: OpenedScenario, robots: int) -> Preparation:
         for name, one in scenario.persons.items()
     }
     scenario = structs.replace(
-        scenario, agent=next(iter(persons.values())), agents=persons if scenario.agents else {}, faults=(),
-        robots=structs.replace(scenario.robots, count=robots, starts=()), duration_s=None,
-    )  # fmt: skip
+        scenario,
+        agent=next(iter(persons.values())),
+        agents=persons if scenario.agents else {},
+        faults=(),
+        robots=structs.replace(scenario.robots, count=robots, starts=()),
+        duration_s=None,
+    )
     carriers = {None, *scenario.persons, *scenario.by_robot}  # a smaller team lacks some robots, and what they carry
     routers = {name: one for name, one in scenario.routers.items() if one.carried_by in carriers}
     scenario = structs.replace(scenario, routers=routers)
@@ -135,12 +139,18 @@ def run_tour(
                 break
         return team.time.now_s
 
-    dies_s, person = DIES_AFTER * max(route.seconds for route in routes.values()), next(iter(routes))
+    dies_s = DIES_AFTER * max(route.seconds for route in routes.values())
+    person = next(iter(routes))
     kills = [Kill(at_s=dies_s, who=victim, person=person if mission.crew else None)] if victim else []
     trace = simulate(
-        mission, ready.environment, duration_s=_longest_s(mission, routes), seed=mission.seed + tour,
-        casting=ready.casting, conduct=conduct, faults=Timetable(faults=tuple(kills)),
-    )  # fmt: skip
+        mission,
+        ready.environment,
+        duration_s=_longest_s(mission, routes),
+        seed=mission.seed + tour,
+        casting=ready.casting,
+        conduct=conduct,
+        faults=Timetable(faults=tuple(kills)),
+    )
     metrics = measure(trace, ready.environment)
     shares = metrics.since_first_deployment or metrics.whole_run
     if cut_at:
@@ -148,15 +158,19 @@ def run_tour(
         return UnfinishedTour(robots=metrics.robots, done=cut_at, counted_s=shares.seconds, contact=contact)
     waiting = [one.waiting for one in metrics.persons.values()] or [metrics.waiting]
     return TourResult(
-        robots=metrics.robots, tour=tour, counted_s=shares.seconds, contact=shares.chain_connected or 0.0,
+        robots=metrics.robots,
+        tour=tour,
+        counted_s=shares.seconds,
+        contact=shares.chain_connected or 0.0,
         breaks=tuple(_find_losses(trace, metrics)),
         paths=tuple(_simplify(one) for trail in _persons(trace).values() for one in trace.space.split(trail.positions)),
         goals_reached=min(walk.reached for walk in walks.values()),
         pace=min((one.pace for one in waiting if one is not None), default=None),
         stalled=any(mission.person_traits[name].heeds and not walk.has_ended for name, walk in walks.items()),
-        failures=metrics.failures, load=None if metrics.channel is None else metrics.channel.load,
+        failures=metrics.failures,
+        load=None if metrics.channel is None else metrics.channel.load,
         death=_find_death(metrics),
-    )  # fmt: skip
+    )
 
 
 def _find_death(metrics: Metrics) -> Death | None:
@@ -167,7 +181,8 @@ def _find_death(metrics: Metrics) -> Death | None:
     gap_s = 0.0
     for one in sorted(metrics.chain_breaks or (), key=lambda one: one.at_s):
         if one.at_s < ends_s + APART_S and (until_s := one.at_s + one.lasted_s) > ends_s:
-            gap_s, ends_s = gap_s + until_s - max(one.at_s, ends_s), until_s
+            gap_s = gap_s + until_s - max(one.at_s, ends_s)
+            ends_s = until_s
     is_healed = not gap_s or ends_s < metrics.duration_s - STEP_S
     return Death(at_s=round(at_s, 2), gap_s=round(gap_s, 2), is_healed=is_healed)
 
@@ -176,7 +191,10 @@ class _Walk:
     """How far a person has come along a route."""
 
     def __init__(self, route: TourRoute, space: Space) -> None:
-        self._route, self._space, self._walked_m, self.reached = route, space, 0.0, 0
+        self._route = route
+        self._space = space
+        self._walked_m = 0.0
+        self.reached = 0
         self._last: Point | None = None
 
     def note(self, position: Point | None) -> None:
@@ -219,9 +237,12 @@ def _persons(trace: MissionTrace) -> dict[str, Trail]:
 
 def _find_losses(trace: MissionTrace, metrics: Metrics) -> Iterator[LostContact]:
     """Each break since the first deployment, with the position of the person who lost contact."""
-    persons, from_s = _persons(trace), metrics.first_deployment_s or 0.0
+    persons = _persons(trace)
+    from_s = metrics.first_deployment_s or 0.0
     for one in metrics.chain_breaks or ():
-        at_s, until_s, trail = max(one.at_s, from_s), one.at_s + one.lasted_s, persons[one.agent]
+        at_s = max(one.at_s, from_s)
+        until_s = one.at_s + one.lasted_s
+        trail = persons[one.agent]
         if until_s > at_s:
             step, share = divmod(float(np.interp(at_s, trail.times_s, np.arange(len(trail.times_s)))), 1.0)
             ends = trail.positions[int(step) : int(step) + 2]

@@ -39,16 +39,21 @@ def find_weak_places(breaks: Sequence[LostContact], walks: GeodesicMap, rooms: S
         around_s = np.where(left, (near & left) @ lost_s, -1.0)
         middle = int(np.lexsort((lost_s, around_s.round(6)))[-1])
         position = breaks[middle].position
-        room, space = room_at(rooms, position), walks.environment.space
+        room = room_at(rooms, position)
+        space = walks.environment.space
         name = "" if room is None else room.name
         if space.is_on_stairs(position):
             name = space.name_level(position)
         position, storey = locate(position, space)
         places.append(
             WeakPlace(
-                number=len(places) + 1, position=position, storey=storey, room=name,
-                breaks=int(np.count_nonzero(near[middle] & left)), lost_s=round(float(around_s[middle]), 2),
+                number=len(places) + 1,
+                position=position,
+                storey=storey,
+                room=name,
+                breaks=int(np.count_nonzero(near[middle] & left)),
+                lost_s=round(float(around_s[middle]), 2),
             )
-        )  # fmt: skip
+        )
         left &= ~near[middle]
     return tuple(places)

@@ -42,7 +42,9 @@ def with_weak_walk(scenario: Scenario, reach: ChainReach, plan: RouterPlan) -> S
         reach: of its floor.
         plan: its team's coverage of the spots of ``reach``.
     """
-    person, goals, walk_s = scenario.agent, np.empty((0, 2)), 0.0
+    person = scenario.agent
+    goals = np.empty((0, 2))
+    walk_s = 0.0
     speed_m_s = person.speed_m_s
     if person.heeds and scenario.robot_count:
         speed_m_s = min(speed_m_s, scenario.robots.speed_m_s)
@@ -51,7 +53,8 @@ def with_weak_walk(scenario: Scenario, reach: ChainReach, plan: RouterPlan) -> S
         length_m = sum(measure_walk_m(reach.floor.space, person, path) for path in paths)
         seconds = length_m / speed_m_s + person.pause_s * len(ordered)
         if not len(goals) or seconds <= LONGEST_S:
-            goals, walk_s = ordered, seconds
+            goals = ordered
+            walk_s = seconds
     return structs.replace(
         scenario,
         agent=structs.replace(person, behaviour="script", goals=tuple((x, y) for x, y in goals.tolist())),
@@ -61,11 +64,13 @@ def with_weak_walk(scenario: Scenario, reach: ChainReach, plan: RouterPlan) -> S
 
 def _find_weakest(reach: ChainReach, plan: RouterPlan) -> list[Floats]:
     """The worst spots (2,) of different rooms, rounded to 1 cm, the worst first. Of equals, the farthest is worse."""
-    spots, rooms = plan.spots.round(2), reach.floor.rooms
+    spots = plan.spots.round(2)
+    rooms = reach.floor.rooms
     left = reach.walks.environment.contains(spots)
     if plan.robots:  # a scenario with robots is refused for a goal that no chain reaches
         left &= reach.robots != NO_CHAIN
-    weakest, taken = list["Floats"](), []
+    weakest = list["Floats"]()
+    taken = []
     for row in np.lexsort((-cdist(spots, plan.members).min(axis=1), plan.values)):
         if len(weakest) == MOST_GOALS:
             break
@@ -78,7 +83,8 @@ def _find_weakest(reach: ChainReach, plan: RouterPlan) -> list[Floats]:
 
 def _order(reach: ChainReach, here: Floats, goals: Floats) -> tuple[Floats, list[Floats]]:
     """Some goals (g, 2), each the nearest to the one before, and the path (m, 2) to each."""
-    ordered, paths = [], []
+    ordered = []
+    paths = []
     while len(goals):
         nearest = int(reach.walks.lengths(here, goals).argmin())
         paths.append(reach.walks.path(here, goals[nearest]))

@@ -96,7 +96,8 @@ def draw_annulus(axes: Axes, anchor: ArrayLike, inner: float, outer: float, colo
     from matplotlib.patches import Annulus, Circle
 
     x, y = np.asarray(anchor, dtype=float)
-    inner, outer = max(inner, 0.0), max(outer, 1e-9)
+    inner = max(inner, 0.0)
+    outer = max(outer, 1e-9)
     if inner > 0:
         axes.add_patch(Annulus((x, y), outer, outer - inner, facecolor=colour, alpha=0.16, linewidth=0))
     else:
@@ -171,7 +172,8 @@ def draw_trail(axes: Axes, places: Floats, colour: str, label: str) -> None:
 
 def dress_plane(axes: Axes, title: str, low: ArrayLike, high: ArrayLike) -> None:
     """Give both axes the same scale, and add a title; corners (2,) float, metres."""
-    (x0, y0), (x1, y1) = np.asarray(low, dtype=float), np.asarray(high, dtype=float)
+    x0, y0 = np.asarray(low, dtype=float)
+    x1, y1 = np.asarray(high, dtype=float)
     axes.set(xlim=(x0, x1), ylim=(y0, y1), aspect="equal")
     axes.set_title(title, fontsize=9, loc="left", parse_math=False)
     axes.set_xlabel("x [m]", fontsize=7, labelpad=1)
@@ -207,5 +209,6 @@ def legend_below(figure: Figure, columns: int) -> None:
     for axes in figure.axes:
         for handle, label in zip(*axes.get_legend_handles_labels(), strict=True):
             entries.setdefault(label, handle)
-    handles, labels = list(entries.values()), list(entries)
+    handles = list(entries.values())
+    labels = list(entries)
     figure.legend(handles, labels, loc="outside lower center", ncols=columns, frameon=False, fontsize=8)

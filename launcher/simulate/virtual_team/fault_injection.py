@@ -76,8 +76,12 @@ class FaultInjection:
         roles: TrueRoles,
         note: Callable[[Mishap], None],
     ) -> None:
-        self._time, self._network, self._peers = time, network, peers
-        self._leader, self._roles, self._note = leader, roles, note
+        self._time = time
+        self._network = network
+        self._peers = peers
+        self._leader = leader
+        self._roles = roles
+        self._note = note
         self._active: list[Fault] = []
         self._to_come = len(timetable.faults)
         """Number of faults that are not over. Those of :data:`LASTING` that last for good do not count once begun."""
@@ -119,7 +123,8 @@ class FaultInjection:
 
     def _begin(self, fault: Fault, role: str = "") -> None:
         if isinstance(fault, PeerFault):
-            role, name = role or true_role(fault.who, self._peers), self.find(fault.who, fault.person)
+            role = role or true_role(fault.who, self._peers)
+            name = self.find(fault.who, fault.person)
             if name is None:
                 self._time.call_at(self._time.now_s + LOOK_S, self._begin, fault)
                 return
@@ -178,7 +183,8 @@ class FaultInjection:
     def _set(self, fault: DeadRadio | Partition | LinkFault | Disk) -> None:
         """Apply a fault that has just begun or ended."""
         if isinstance(fault, Disk):
-            disk, faults = self._peers[fault.who].disk, self._on(Disk, fault.who)
+            disk = self._peers[fault.who].disk
+            faults = self._on(Disk, fault.who)
             disk.takes_s = faults[-1].takes_s if faults else WRITING_S
             disk.full = bool(faults) and faults[-1].full
             return

@@ -47,7 +47,8 @@ class GroundAudit:
         sizes = {name: (own.robot_radius_m, own.pose_error_m) for name, own in builds.items()}
         self._space = Space.of(building)
         self.ledger = GroundLedger(sizes, building, in_parts=brief(mission).drives_in_parts)
-        self._time, self._robots = time, {name: peers[name] for name in builds}
+        self._time = time
+        self._robots = {name: peers[name] for name in builds}
         self._pushed_after_s = {
             name: own.braking_s + own.wheel_limits.timeout_s for name, own in builds.items() if has_pushes
         }
@@ -63,7 +64,8 @@ class GroundAudit:
     def _hear(self, peer: SimulatedPeer, key: str, payload: bytes) -> None:
         if route(key)[0] not in KINDS or isinstance(message := read_shared(Received(key, payload)), str):
             return
-        body, now_s = message.envelope.body, self._time.now_s
+        body = message.envelope.body
+        now_s = self._time.now_s
         if isinstance(body, Grants | ActingGrants):
             self.ledger.hear_grants(body, {name: robot.place for name, robot in self._robots.items()}, now_s)
         elif isinstance(body, State) and body.ground is not None and peer.name in self._robots:
@@ -76,7 +78,8 @@ class GroundAudit:
         self._time.call_at(self._time.now_s + LOOK_S, self._look)
 
     def _see(self, robot: SimulatedPeer) -> None:
-        now_s, after_s = self._time.now_s, self._pushed_after_s.get(robot.name)
+        now_s = self._time.now_s
+        after_s = self._pushed_after_s.get(robot.name)
         has_jumped = self._space.from_above_m(robot.place, self._seen[robot.name]) > self._jumps_m[robot.name]
         self._seen[robot.name] = robot.place
         if has_jumped or (after_s is not None and now_s > robot.drives_until_s + after_s):

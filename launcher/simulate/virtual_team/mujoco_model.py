@@ -69,7 +69,8 @@ def mjcf(setup: SimulatorSetup, friction: float) -> str:
 
 
 def _thing(name: str, thing: Thing) -> str:
-    height_m, group = HIGH_M if thing.stops_sight else LOW_M, SOLID_GROUP if thing.stops_scans else CLEAR_GROUP
+    height_m = HIGH_M if thing.stops_sight else LOW_M
+    group = SOLID_GROUP if thing.stops_scans else CLEAR_GROUP
     return (
         f'<body name="{name}" mocap="true">{_boards(sides_of(shapely.Polygon(thing.outline)), height_m, group)}</body>'
     )
@@ -79,8 +80,10 @@ def _boards(walls: Floats, height_m: float, group: int) -> str:
     """A box on the right of each wall (w, 2, 2), where the solid is."""
     boxes = []
     for (x0, y0), (x1, y1) in walls.tolist():
-        angle, half_m = math.atan2(y1 - y0, x1 - x0), 0.5 * THICK_M
-        x, y = 0.5 * (x0 + x1) + half_m * math.sin(angle), 0.5 * (y0 + y1) - half_m * math.cos(angle)
+        angle = math.atan2(y1 - y0, x1 - x0)
+        half_m = 0.5 * THICK_M
+        x = 0.5 * (x0 + x1) + half_m * math.sin(angle)
+        y = 0.5 * (y0 + y1) - half_m * math.cos(angle)
         if length_m := math.hypot(x1 - x0, y1 - y0):
             boxes.append(
                 f'<geom type="box" size="{0.5 * length_m} {half_m} {0.5 * height_m}" pos="{x} {y} {0.5 * height_m}" '

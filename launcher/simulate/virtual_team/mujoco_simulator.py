@@ -49,7 +49,8 @@ class MujocoSimulator(Simulator):
     def __init__(self, setup: SimulatorSetup, friction: float = 0.8) -> None:
         if isinstance(friction, bool) or not isinstance(friction, int | float) or not 0.01 <= friction <= 2.0:
             raise ValueError(f"friction is {friction!r}, and not a number from 0.01 to 2")
-        self._setup, self._floor = setup, ChangingFloor(setup.floor, setup.things)
+        self._setup = setup
+        self._floor = ChangingFloor(setup.floor, setup.things)
         self._model = model = mujoco.MjModel.from_xml_string(mjcf(setup, friction))
         self._data = mujoco.MjData(model)
         self._bodies: dict[str, int] = {name: model.body(name).id for name in setup.robots}
@@ -88,19 +89,32 @@ class MujocoSimulator(Simulator):
 
     def pose(self, robot: str) -> Pose:
         """As :meth:`Simulator.pose`."""
-        (x, y), joint = self._setup.robots[robot].start, self._joints[robot]
+        x, y = self._setup.robots[robot].start
+        joint = self._joints[robot]
         u, v, _, heading_rad = self._data.qpos[joint : joint + 4].tolist()
         return Pose(x + u, y + v, heading_rad)
 
     def scan(self, robot: str, first_rad: float, count: int, reach_m: float) -> Floats:
         """As :meth:`Simulator.scan`."""
-        pose, angles = self.pose(robot), first_rad + np.arange(count) * math.tau / count
+        pose = self.pose(robot)
+        angles = first_rad + np.arange(count) * math.tau / count
         rays = np.column_stack([np.cos(angles), np.sin(angles), np.zeros(count)]).ravel()
-        geoms, ranges_m = np.empty(count, np.int32), np.empty(count)
+        geoms = np.empty(count, np.int32)
+        ranges_m = np.empty(count)
         mujoco.mj_multiRay(
-            self._model, self._data, np.array([pose.x_m, pose.y_m, SCANNER_M]), rays, _SCANNED, True,
-            self._bodies[robot], geoms, ranges_m, None, count, reach_m,
-        )  # fmt: skip
+            self._model,
+            self._data,
+            np.array([pose.x_m, pose.y_m, SCANNER_M]),
+            rays,
+            _SCANNED,
+            True,
+            self._bodies[robot],
+            geoms,
+            ranges_m,
+            None,
+            count,
+            reach_m,
+        )
         return np.where((ranges_m >= 0.0) & (ranges_m <= reach_m), ranges_m, np.inf)
 
     def sees(self, one: Point, other: Point) -> bool:
@@ -130,5 +144,6 @@ class MujocoSimulator(Simulator):
             self._data.mocap_pos[[self._things[index] for index in self._present], 2] = 0.0
 
     def _has_room(self, thing: int) -> bool:
-        shape, poses = self._floor.shapes[thing], ((self.pose(name), disc) for name, disc in self._setup.robots.items())
+        shape = self._floor.shapes[thing]
+        poses = ((self.pose(name), disc) for name, disc in self._setup.robots.items())
         return all(shape.distance(shapely.Point(pose.x_m, pose.y_m)) > disc.radius_m for pose, disc in poses)

@@ -24,7 +24,8 @@ LONGEST_WAIT_S: Final = 0.5
 TAG_BYTES: Final = 12
 """What a frame of a team with keys is longer than one with a checksum."""
 
-_CERTIFICATE_BYTES, _SIGNATURE_BYTES = 302, 64
+_CERTIFICATE_BYTES = 302
+_SIGNATURE_BYTES = 64
 
 
 def rate_mbit_s(margin_db: float) -> int:
@@ -34,8 +35,11 @@ def rate_mbit_s(margin_db: float) -> int:
 
 def airtime_s(length_bytes: int, rate: float) -> float:
     """For how long an IP packet of this length takes the channel, at a rate in Mbit/s."""
-    idle_us, preamble_us, turn_us = 34.0 + 67.5, 20.0, 16.0
-    frame_us, answer_us = (8.0 * (length_bytes + 36) + 22.0) / rate, 134.0 / min(rate, 24.0)
+    idle_us = 34.0 + 67.5
+    preamble_us = 20.0
+    turn_us = 16.0
+    frame_us = (8.0 * (length_bytes + 36) + 22.0) / rate
+    answer_us = 134.0 / min(rate, 24.0)
     return 1e-6 * (idle_us + 2.0 * preamble_us + frame_us + turn_us + answer_us)
 
 
@@ -72,7 +76,8 @@ class BlankSeals:
     """Seals that prove nothing, and are as long as real ones. A team on real radios always has keys."""
 
     def __init__(self, name: str, incarnation: int) -> None:
-        self._name, self._incarnation = name, incarnation
+        self._name = name
+        self._incarnation = incarnation
         certificate = name.encode().ljust(_CERTIFICATE_BYTES)
         self._seal = encode_seal(Seal(1 << 50, certificate, bytes(_SIGNATURE_BYTES)))
 

@@ -15,7 +15,8 @@ from protocol.keys import CARRY, Address
 LOOK_S = 0.05
 """Least time between two wake-ups. No bulk needs more."""
 
-VOICE_S, VOICE_BYTES = 0.02, 50
+VOICE_S = 0.02
+VOICE_BYTES = 50
 """The period and the length of the packets of voice: Opus at 20 kbit/s, as the person's page sends it."""
 
 
@@ -46,11 +47,17 @@ class SimulatedData:
         called: Callable[[str], None] = lambda _: None,
         relay: Callable[[str, Lane, bytes], None] | None = None,
     ) -> None:
-        self.kept, self._relay = kept, relay
+        self.kept = kept
+        self._relay = relay
         self.voice_sent = self.voice_arrived = 0
         """Packets since the owner has last set them to zero."""
-        self._time, self._carrier, self._team, self._bus = time, carrier, team, bus
-        self._runs, self._record, self._called = runs, record, called
+        self._time = time
+        self._carrier = carrier
+        self._team = team
+        self._bus = bus
+        self._runs = runs
+        self._record = record
+        self._called = called
         self._due_s = math.inf
         self._carry_out([])
 

@@ -46,7 +46,8 @@ class SimulatedClock:
     def change(self, rate: float, true_s: float, ahead_s: float | None = None) -> None:
         """Change the rate from now on. If ``ahead_s`` is given, also step to that many seconds ahead of true time."""
         self._shown_s = self.read(true_s) if ahead_s is None else true_s + ahead_s
-        self._true_s, self.rate = true_s, rate
+        self._true_s = true_s
+        self.rate = rate
 
 
 class SimulatedDisk:
@@ -95,7 +96,9 @@ class TrueBody:
     def __init__(self, body: PeerBody, time: VirtualTime, clock: SimulatedClock) -> None:
         self.until_s = -math.inf
         """True time at which it stops without further commands."""
-        self._body, self._time, self._clock = body, time, clock
+        self._body = body
+        self._time = time
+        self._clock = clock
 
     def advance(self, _now_s: float) -> None:
         """Move the body up to true time, whatever the mind's clock shows."""

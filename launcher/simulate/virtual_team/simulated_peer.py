@@ -104,8 +104,10 @@ class SimulatedPeer:
         """Is called with key and payload of each message before it is sent."""
         self.audit: Callable[[SimulatedPeer, str, bytes], None] | None = None
         """The same, for the simulation's own check of the ground."""
-        self._time, self._network = time, network
-        self._casting, self._mission = casting, mission
+        self._time = time
+        self._network = network
+        self._casting = casting
+        self._mission = mission
         self._record = record
         self._body: PeerBody | None = None
         self._pace = 1.0
@@ -183,9 +185,13 @@ class SimulatedPeer:
         )
         instructed = read_instructions(self.disk.content)
         role, body = self._casting.cast(
-            self.name, incarnation=self.incarnation, promise=promise, instructed=instructed, now_s=self.now_s,
+            self.name,
+            incarnation=self.incarnation,
+            promise=promise,
+            instructed=instructed,
+            now_s=self.now_s,
             body=self._body,
-        )  # fmt: skip
+        )
         self._body = body = self._body or body
         body.pace = self._pace
         self.role = role
@@ -227,7 +233,8 @@ class SimulatedPeer:
 
     def _join(self, role: Role) -> None:
         """Attach a new process to the network, with its relay and its carrier if the mission needs them."""
-        mission, incarnation = self._mission, self.incarnation
+        mission = self._mission
+        incarnation = self.incarnation
         has_data = (
             bool(mission.says)
             or mission.talks
@@ -236,19 +243,32 @@ class SimulatedPeer:
         kinds = {*heard_kinds(mission, role.hears), *([CARRY] if has_data else [])}
         self._bus = self._network.attach(self.name, self._take, kinds=kinds)
         self._relaying = relaying = pass_on(
-            mission, self.name, incarnation, self._bus, kinds=role.hears, deliver=self._hand_over, now=self._read_clock,
-            record=self._note, decode=unpack_shared, role=role,
+            mission,
+            self.name,
+            incarnation,
+            self._bus,
+            kinds=role.hears,
+            deliver=self._hand_over,
+            now=self._read_clock,
+            record=self._note,
+            decode=unpack_shared,
+            role=role,
             seals=BlankSeals(self.name, incarnation) if mission.radio.model == "path-loss" else None,
-        )  # fmt: skip
+        )
         if not has_data or (routes := self.part(DataRoutes)) is None:
             return
         kept = b"" if self._data is None else self._data.kept
         self._data = data = SimulatedData(
-            self._time, routes.carrier(incarnation, kept, None if relaying is None else relaying.reached), mission.team,
-            self._bus, lambda: self.runs and self.incarnation == incarnation, self._note, kept,
+            self._time,
+            routes.carrier(incarnation, kept, None if relaying is None else relaying.reached),
+            mission.team,
+            self._bus,
+            lambda: self.runs and self.incarnation == incarnation,
+            self._note,
+            kept,
             self._called if self.name == mission.base_station.name else lambda _: None,
             None if relaying is None else self._carry,
-        )  # fmt: skip
+        )
         if relaying is not None:
             relaying.take_data = lambda arrived: data.hear(*arrived)
         if (person := mission.person_traits.get(self.name)) is not None and person.talks and incarnation == 0:
@@ -263,7 +283,9 @@ class SimulatedPeer:
         """The packets of voice that it has sent and received since the last call."""
         if (data := self._data) is None:
             return 0, 0
-        counts, data.voice_sent, data.voice_arrived = (data.voice_sent, data.voice_arrived), 0, 0
+        counts = (data.voice_sent, data.voice_arrived)
+        data.voice_sent = 0
+        data.voice_arrived = 0
         return counts
 
     def _talk(self, from_s: float, until_s: float | None) -> None:
@@ -314,8 +336,10 @@ class SimulatedPeer:
 
     def resume(self) -> None:
         """Resume the process as SIGCONT does: it sends what it held back, then handles what has arrived."""
-        held, self._held = self._held, None
-        waiting, self.inbox = self.inbox, None
+        held = self._held
+        self._held = None
+        waiting = self.inbox
+        self.inbox = None
         for key, payload in held or ():
             self._send(key, payload)
         for event in waiting.wait(0.0) if waiting is not None else ():

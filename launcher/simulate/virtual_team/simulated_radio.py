@@ -45,8 +45,13 @@ class SimulatedRadio:
         channel: SharedChannel | None = None,
         persons: Iterable[str] = (),
     ) -> None:
-        self._floor, self._channel, self._facing = floor, channel, Facing(persons)
-        self._time, self._network, self._peers, self._coverage = time, network, peers, coverage
+        self._floor = floor
+        self._channel = channel
+        self._facing = Facing(persons)
+        self._time = time
+        self._network = network
+        self._peers = peers
+        self._coverage = coverage
         self._pairs = tuple(combinations(peers, 2))
         self._shares = [1.0] * len(self._pairs)
         self._rated_s = -RATES_S
@@ -54,7 +59,8 @@ class SimulatedRadio:
 
     def _look(self) -> None:
         """Set what has changed, and come back. O(n²) for n peers."""
-        now_s, places = self._time.now_s, {name: peer.place for name, peer in self._peers.items()}
+        now_s = self._time.now_s
+        places = {name: peer.place for name, peer in self._peers.items()}
         nodes = [at for peer in self._peers.values() for node, at in peer.nodes.items() if node not in self._peers]
         self._coverage = self._floor.cover(self._coverage.among(nodes), now_s).facing(self._facing.note(places))
         starts, ends = ([places[pair[side]] for pair in self._pairs] for side in (0, 1))

@@ -141,7 +141,9 @@ class SimulatedTeam:
             use = structs.replace(
                 use, frames=channel.frames, length_bytes=channel.length_bytes, airtime_s=channel.used_s
             )
-            channel.frames, channel.length_bytes, channel.used_s = 0, 0, 0.0
+            channel.frames = 0
+            channel.length_bytes = 0
+            channel.used_s = 0.0
         record(self.time.now_s, WORLD, use)
         self.time.call_at(self.time.now_s + COUNTED_S, self._count, record)
 

@@ -113,7 +113,8 @@ class ForkedMissions(Generic[KeyT, ResultT]):
             Exception: what a mission raised.
             ChildProcessError: the process of a mission was killed.
         """
-        ends_s, ended = time.monotonic() + seconds, list[tuple[KeyT, ResultT, float]]()
+        ends_s = time.monotonic() + seconds
+        ended = list[tuple[KeyT, ResultT, float]]()
         while self._running and not ended and (left_s := ends_s - time.monotonic()) > 0.0:
             ready = wait(list(self._running), left_s)
             for pipe, one in [(pipe, one) for pipe, one in self._running.items() if pipe in ready]:

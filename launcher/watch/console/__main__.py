@@ -15,7 +15,8 @@ from launcher.watch.console.live_team import Operator, join_run
 from launcher.watch.console.serving import serve_until_told
 
 if __name__ == "__main__":
-    this, folder = Companion("console"), RunFolder(Path(sys.argv[1]))
+    this = Companion("console")
+    folder = RunFolder(Path(sys.argv[1]))
     door = msgspec.json.decode(folder.console.read_bytes(), type=Door)
     with socket.socket(fileno=int(sys.argv[2])) as listener:
         team = join_run(folder, Operator(), leads=True)

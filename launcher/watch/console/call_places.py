@@ -26,13 +26,15 @@ class CallPlaces:
     def __init__(self, mission: Mission, keeps_s: float = math.inf) -> None:
         self.frame = CallsFrame(where={})
         """What pages have been told."""
-        self._mission, self._keeps_s = mission, keeps_s
+        self._mission = mission
+        self._keeps_s = keeps_s
         self._told = {name: deque[tuple[float, EstimateReport]]() for name in mission.person_traits}
 
     def hear(self, said: Iterable[Envelope]) -> None:
         """Take in the next messages."""
         for envelope in said:
-            estimate, time_s = envelope.body, envelope.sent_at_s - self._mission.epoch_unix_s
+            estimate = envelope.body
+            time_s = envelope.sent_at_s - self._mission.epoch_unix_s
             if (
                 isinstance(estimate, EstimateReport)
                 and (estimate.center or estimate.nearest or estimate.track)
@@ -51,7 +53,8 @@ class CallPlaces:
             person = line.agents[0] if line.agents else AGENT
             if (line.channel, line.state, line.ending) != (MAYDAY, "received", None) or person not in self._told:
                 continue
-            told, speed_m_s = self._told[person], self._mission.person_traits[person].speed_m_s
+            told = self._told[person]
+            speed_m_s = self._mission.person_traits[person].speed_m_s
             is_forgotten = bool(told) and line.at_s < told[0][0] and line.id in self.frame.where
             if is_forgotten:
                 where[line.id] = self.frame.where[line.id]

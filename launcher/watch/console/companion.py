@@ -83,11 +83,13 @@ def companion(
                 env={**os.environ, **(environment or {}), "OPENBLAS_NUM_THREADS": "1", LAUNCHER: str(os.getpid())},
             )
 
-    process, over = start(), threading.Event()
+    process = start()
+    over = threading.Event()
 
     def revive(tell: Callable[[int], None]) -> None:
         nonlocal process
-        pause_s, started_s = 0.0, time.monotonic()
+        pause_s = 0.0
+        started_s = time.monotonic()
         while not over.wait(REVIVES_S[0]):
             if (status := process.poll()) is not None:
                 tell(status)
@@ -96,7 +98,8 @@ def companion(
                     return
                 with contextlib.suppress(OSError):  # such as a lack of memory: it is tried again
                     process = start()
-                pause_s, started_s = min(max(2.0 * pause_s, REVIVES_S[0]), REVIVES_S[1]), time.monotonic()
+                pause_s = min(max(2.0 * pause_s, REVIVES_S[0]), REVIVES_S[1])
+                started_s = time.monotonic()
 
     watch = None if revived is None else threading.Thread(target=revive, args=(revived,), name=module, daemon=True)
     if watch is not None:

@@ -26,7 +26,8 @@ class ContactLog:
     def __init__(self, mission: Mission, keeps_s: float = math.inf) -> None:
         self.frames: list[ContactFrame] = []
         """In their order. There is none before the team's first report."""
-        self._view, self._keeps_s = TeamView(mission), keeps_s
+        self._view = TeamView(mission)
+        self._keeps_s = keeps_s
         self._linked: frozenset[str] = frozenset()
 
     def add(self, time_s: float, said: Iterable[Envelope], linked: frozenset[str]) -> list[ContactFrame]:

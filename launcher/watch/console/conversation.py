@@ -62,10 +62,15 @@ class Conversation:
             self._put_s[token] = -math.inf
             self._add(
                 TextLine(
-                    id=token, sender=self._sender, channel=channel, text=text, at_s=now_s, state="sending",
+                    id=token,
+                    sender=self._sender,
+                    channel=channel,
+                    text=text,
+                    at_s=now_s,
+                    state="sending",
                     agents=_named(agent),
                 )
-            )  # fmt: skip
+            )
 
     def hear(self, receipt: Receipt) -> None:
         """Note a refusal. The peer tells all other states with its texts."""
@@ -79,12 +84,14 @@ class Conversation:
 
     def learn(self, past: Sequence[PastText], now_s: float) -> list[TextLine]:
         """Take in the texts that the peer has just told. Return the lines that are to be put now."""
-        known, self._ids = self._ids, {}
+        known = self._ids
+        self._ids = {}
         for text in past:
             if text.channel not in SHOWN_CHANNELS:
                 continue
             key = text.sender, text.channel, text.at_s, text.agent
-            is_new, name = key not in known, known.get(key, f"{text.sender}/{text.channel}/{text.at_s!r}{text.agent}")
+            is_new = key not in known
+            name = known.get(key, f"{text.sender}/{text.channel}/{text.at_s!r}{text.agent}")
             if is_new and text.state != "received":
                 own = self._find_put(text.sender, text.channel, digest_of(text.text.encode()), text.agent)
                 if own is not None:
@@ -121,7 +128,8 @@ def _named(agent: str) -> tuple[str, ...]:
 
 def fold_answers(lines: Iterable[TextLine]) -> tuple[TextLine, ...]:
     """The lines without the answers to maydays; each mayday has the states of its answers instead."""
-    shown, answers = list[TextLine](), dict[tuple[str, tuple[str, ...]], TextState]()
+    shown = list[TextLine]()
+    answers = dict[tuple[str, tuple[str, ...]], TextState]()
     for line in lines:
         if line.channel == MAYDAY and is_answer(line.text) and line.state != "refused":  # the operator must see why
             answers[line.text, line.agents] = line.state

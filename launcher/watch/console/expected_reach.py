@@ -37,7 +37,8 @@ class Means(NamedTuple):
 
 def find_means(mission: Mission, latest: Collection[Envelope]) -> Means:
     """The robots that still serve and the learned radio, by the latest message of each speaker and kind."""
-    robots, silent = {robot.name for robot in mission.robots}, frozenset[str]()
+    robots = {robot.name for robot in mission.robots}
+    silent = frozenset[str]()
     if isinstance(report := _in_force(latest, AlarmReport), AlarmReport):
         robots -= {alarm.who for alarm in report.alarms if alarm.who and alarm.cause in OUT_OF_SERVICE}
         silent = frozenset(alarm.who for alarm in report.alarms if alarm.who and alarm.cause == "router_silent")
@@ -83,7 +84,8 @@ class ExpectedReach:
     def __init__(self, mission: Mission, load_plan: Callable[[], Environment]) -> None:
         self.frame = self._found = ReachFrame()
         """What pages have been told."""
-        self._mission, self._load_plan = mission, load_plan
+        self._mission = mission
+        self._load_plan = load_plan
         self._means: Means | None = None
         self._thread: threading.Thread | None = None
         self._rested_s = -math.inf
@@ -92,8 +94,10 @@ class ExpectedReach:
         """What is new for pages, given the latest message of each speaker and kind. It never waits."""
         if self._thread is not None and self._thread.is_alive():
             return []
-        told, self.frame = self.frame, self._found
-        last, means = self._means, find_means(self._mission, latest)
+        told = self.frame
+        self.frame = self._found
+        last = self._means
+        means = find_means(self._mission, latest)
         has_changed = last is None or (means.robots, means.silent) != (last.robots, last.silent)
         if has_changed or (means != last and time.monotonic() > self._rested_s):
             self._means = means

@@ -16,9 +16,22 @@ REPLIES: Final = frozenset({"order_reply", "goal_reply"})
 """Each of these counts. Of other kinds, a speaker's latest message replaces those before."""
 
 KINDS: Final = REPLIES | {
-    "heartbeat", "state", "intent", "deployment", "topology", "estimate", "chain", "alarm", "map", "advice",
-    "map_corrections", "battery", "relief", "coverage", "links",
-}  # fmt: skip
+    "heartbeat",
+    "state",
+    "intent",
+    "deployment",
+    "topology",
+    "estimate",
+    "chain",
+    "alarm",
+    "map",
+    "advice",
+    "map_corrections",
+    "battery",
+    "relief",
+    "coverage",
+    "links",
+}
 """Kinds of messages that pages draw from."""
 
 PAST_S: Final = 300
@@ -45,7 +58,8 @@ class Feed:
         """The highest revision of the map that anybody has published."""
         self.latest: Gathered = {}
         """The latest message of each speaker and kind, replies aside."""
-        self._names, self._kinds = frozenset(names), kinds
+        self._names = frozenset(names)
+        self._kinds = kinds
         self._new: Gathered = {}
 
     def hear(self, event: BusEvent) -> Envelope | None:
@@ -61,7 +75,8 @@ class Feed:
 
     def take(self) -> tuple[Envelope, ...]:
         """What has been said since the last call."""
-        new, self._new = tuple(self._new.values()), {}
+        new = tuple(self._new.values())
+        self._new = {}
         return new
 
     def _hear(self, key: str, payload: bytes) -> Envelope | None:

@@ -53,7 +53,8 @@ class LiveRecords:
     """
 
     def __init__(self, mission: Mission) -> None:
-        self._mission, self._persons = mission, mission.person_traits
+        self._mission = mission
+        self._persons = mission.person_traits
         self._radii_m = {entry.name: mission.build_of(entry.name).robot_radius_m for entry in mission.roster}
         self._radii_m |= {name: traits.radius_m for name, traits in self._persons.items()}
         self._places: dict[str, Point] = {}
@@ -68,7 +69,8 @@ class LiveRecords:
 
     def take(self, envelope: Envelope) -> Iterator[tuple[str, AnyRecord]]:
         """The records of a message, each with the peer under whose name it belongs."""
-        speaker, body = envelope.sender, envelope.body
+        speaker = envelope.sender
+        body = envelope.body
         match body:
             case State() | Intent():
                 yield speaker, self._track(speaker, body)
@@ -116,18 +118,24 @@ class LiveRecords:
         if isinstance(body, State) and body.progress is not None:
             self._finished[speaker] = body.progress.finished
         return Track(
-            role=role, position=body.position, velocity=body.velocity, mode=body.mode, path=body.path,
+            role=role,
+            position=body.position,
+            velocity=body.velocity,
+            mode=body.mode,
+            path=body.path,
             radius_m=self._radii_m[speaker],
             target=body.target if isinstance(body, State) else body.goal,
             heading_rad=body.heading_rad if isinstance(body, State) else None,
             driving=body.driving if isinstance(body, State) else None,
-        )  # fmt: skip
+        )
 
     def _order(self, order: DeploymentOrder) -> Iterator[AnyRecord]:
-        epoch, motion = order.authority.epoch, order.motion
+        epoch = order.authority.epoch
+        motion = order.motion
         if order.decision != self._decision:  # the next leader continues the count
             changed = {frozenset(edge) for edge in order.edges} != {frozenset(edge) for edge in self._edges}
-            self._decision, self._edges = order.decision, order.edges
+            self._decision = order.decision
+            self._edges = order.edges
             yield Decision(deployment=order, planning_s=0.0, topology_changed=changed)
         if motion is None or self._mission.motion == "steering":  # its paths are only what the leader expects
             return
@@ -135,14 +143,20 @@ class LiveRecords:
             self._motion = epoch, motion.plan, motion.revision
             yield Ordered(epoch=epoch, motion=motion)
         yield Advance(
-            epoch=epoch, plan=motion.plan, revision=motion.revision, released=motion.released,
+            epoch=epoch,
+            plan=motion.plan,
+            revision=motion.revision,
+            released=motion.released,
             finished=dict(self._finished),
-        )  # fmt: skip
+        )
 
     def _chain(self, chain: ChainReport) -> Connectivity:
         """The links that the leader speaks of; it says nothing about others."""
-        links = [(link, (self._places[link.ends[0]], self._places[link.ends[1]])) for link in chain.links
-                 if set(link.ends) <= self._places.keys()]  # fmt: skip
+        links = [
+            (link, (self._places[link.ends[0]], self._places[link.ends[1]]))
+            for link in chain.links
+            if set(link.ends) <= self._places.keys()
+        ]
         holding = [link.ends for link, _ in links if (link.sees if link.holds is None else link.holds)]
         holding += [ends for route in chain.routes for ends in pairwise(route) if set(ends) <= self._places.keys()]
         return Connectivity(
@@ -157,7 +171,18 @@ class LiveRecords:
 
 def _estimate(report: EstimateReport, center: Point) -> Estimate:
     return Estimate(
-        center=center, area_m2=report.area_m2, age_s=report.age_s or 0.0, rings=report.outline,
-        made=0, heard=0, held=0, folded=0, late=0, refused=0, compared_s=0.0, fingerprint=None, agent=report.agent,
+        center=center,
+        area_m2=report.area_m2,
+        age_s=report.age_s or 0.0,
+        rings=report.outline,
+        made=0,
+        heard=0,
+        held=0,
+        folded=0,
+        late=0,
+        refused=0,
+        compared_s=0.0,
+        fingerprint=None,
+        agent=report.agent,
         storeys=report.storeys,
-    )  # fmt: skip
+    )

@@ -101,23 +101,30 @@ class LiveTeam:
         saved = read_saved_map(map_file)
         self.has_keys = identity is not None
         """Whether the team hears only those whom it knows."""
-        self._mission, self._now_s, self._cause, self._plans = mission, now_s, cause, saved.plans
-        self._feed, self._past = Feed([entry.name for entry in mission.roster]), Past()
+        self._mission = mission
+        self._now_s = now_s
+        self._cause = cause
+        self._plans = saved.plans
+        self._feed = Feed([entry.name for entry in mission.roster])
+        self._past = Past()
         self._feed.map = saved.map
-        self._revisions, self._contacts = RevisionLog(PAST_S), ContactLog(mission, PAST_S)
+        self._revisions = RevisionLog(PAST_S)
+        self._contacts = ContactLog(mission, PAST_S)
         self._calls = CallPlaces(mission, PAST_S)
         self._reach = ExpectedReach(mission, partial(Environment.load, map_file))
         self._up = PeersUp(UNLINKED_S if mission.meeting else 0.0)
         self._is_watched = False
         """Whether a page has opened yet."""
-        self._told_map, self._told_up = False, frozenset[str]()
+        self._told_map = False
+        self._told_up = frozenset[str]()
         self._gone_s: float | None = None
         """Since when nobody has been up, if pages have not been told; None: somebody is, or they have."""
         name = f"console_{secrets.token_hex(4)}" if identity is None else identity.name
         self._inbox: Inbox[None] = Inbox()
         self._bus = watch_team(mission, name, self._inbox.put, KINDS, identity)
         self._factor = mission.real_time_factor
-        self._simulator, self._told_stands = None if clock is None else clock.simulator, False
+        self._simulator = None if clock is None else clock.simulator
+        self._told_stands = False
         self._requests = Requests(
             mission.team,
             name,
@@ -164,7 +171,9 @@ class LiveTeam:
                     self._requests.hear(envelope)
         self._requests.repeat(self._steady_s())
         self._answer_faults()
-        now_s, said, frames = self._now_s(), self._feed.take(), list[ConsoleFrame]()
+        now_s = self._now_s()
+        said = self._feed.take()
+        frames = list[ConsoleFrame]()
         self._past.keep(now_s, said)
         if self._feed.map is not None and not self._told_map:
             self._told_map = True
@@ -174,7 +183,8 @@ class LiveTeam:
         if (revision := self._revisions.add(now_s, self._feed.corrections)) is not None:
             frames.append(revision)
         if (up := self._up.at(now_s, self._feed.up)) != self._told_up:
-            self._gone_s, self._told_up = None if up else now_s, up
+            self._gone_s = None if up else now_s
+            self._told_up = up
             frames.append(PeersFrame(up=tuple(sorted(up))))
         if self._simulator is not None and (stands := self._simulator.pace == 0.0) != self._told_stands:
             self._told_stands = stands
@@ -259,7 +269,8 @@ def join_from_elsewhere(file: Path, operator: Operator) -> LiveTeam:
         mission = read_mission(file)
     except (OSError, msgspec.DecodeError) as problem:
         raise ScenarioFault(f"{file} is not a mission file of this version: {problem}") from problem
-    identity, map_file = operator.identity(mission, time.time), file.parent / mission.map_path
+    identity = operator.identity(mission, time.time)
+    map_file = file.parent / mission.map_path
     factor = mission.real_time_factor
     return LiveTeam(mission, lambda: factor * (time.time() - mission.epoch_unix_s), identity, None, map_file)
 

@@ -48,7 +48,8 @@ class _PolledConnection:
     def __init__(self) -> None:
         self._down: list[str] = []
         self._up: asyncio.Queue[str | bytes | None] = asyncio.Queue()
-        self._asked, self._filled = asyncio.Event(), asyncio.Event()
+        self._asked = asyncio.Event()
+        self._filled = asyncio.Event()
         self._number = 0
         self._expiry = asyncio.get_running_loop().call_later(GONE_S, self.close)
 
@@ -69,7 +70,8 @@ class _PolledConnection:
             await asyncio.wait_for(self._filled.wait(), HOLDS_S)
         self._asked.clear()
         self._filled.clear()
-        messages, self._down = self._down, []
+        messages = self._down
+        self._down = []
         return msgspec.json.encode(messages)
 
     def take_up(self, number: str, headers: Mapping[str, str]) -> bytes | None:
@@ -108,7 +110,8 @@ class Polls:
         """The JSON that answers a request whose name begins with :data:`PREFIX`; None: the connection is gone."""
         match name.removeprefix(PREFIX).split("/"):
             case ["open"]:
-                page, connection = secrets.token_hex(8), _PolledConnection()
+                page = secrets.token_hex(8)
+                connection = _PolledConnection()
                 talking = asyncio.ensure_future(self._accompany(connection))
                 self._open[page] = connection, talking
                 talking.add_done_callback(lambda _: self._open.pop(page))

@@ -70,16 +70,20 @@ class Player:
     def __init__(
         self, film: Film, clock: Callable[[], float] = time.monotonic, reach: ExpectedReach | None = None
     ) -> None:
-        self._film, self._clock, self._reach = film, clock, reach
+        self._film = film
+        self._clock = clock
+        self._reach = reach
         self._at_s = self._speed = 0.0
-        self._speed, self._paused = 1.0, False
+        self._speed = 1.0
+        self._paused = False
         self._wanted_s: float | None = None
         """Where a page wants to go, while the film has not come so far."""
         self._shown = 0
         """Moments that pages know."""
         self._revised = len(film.reel.revisions.frames)
         """Revisions of the map that pages know."""
-        self._contacts, self._judged = ContactLog(film.mission), 0
+        self._contacts = ContactLog(film.mission)
+        self._judged = 0
         """The changes of contact that pages know, and the number of moments that they are about."""
         self._calls = CallPlaces(film.mission)
         self._building = None if film.map.building is None else rebuild(film.map.building)
@@ -105,7 +109,8 @@ class Player:
     def look(self) -> list[ConsoleFrame]:
         """What is new since the last look."""
         now_s = self._clock()
-        passed_s, self._looked_s = now_s - self._looked_s, now_s
+        passed_s = now_s - self._looked_s
+        self._looked_s = now_s
         aim_s = self._at_s + (passed_s * self._speed if self._watched and not self._paused else 0.0)
         if self._wanted_s is not None:
             aim_s = self._wanted_s
@@ -116,7 +121,8 @@ class Player:
         if self._wanted_s is not None and self._at_s >= min(self._wanted_s, self._film.duration_s) - 1e-6:
             self._wanted_s = None
         count = reel.count(self._at_s)
-        revisions, self._revised = reel.revisions.frames[self._revised :], len(reel.revisions.frames)
+        revisions = reel.revisions.frames[self._revised :]
+        self._revised = len(reel.revisions.frames)
         changes = [*revisions, *self._follow_reel(), *self._calls.look(reel.texts(self._at_s), self._building)]
         if self._reach is not None:
             changes += self._reach.look(reel.latest(count))
@@ -171,7 +177,8 @@ class Player:
         """What has happened in the moments that pages do not know."""
         frames: list[ConsoleFrame] = []
         if count > self._shown:
-            said, last = self._film.reel.between(self._shown, count), self._film.reel.moments[count - 1]
+            said = self._film.reel.between(self._shown, count)
+            last = self._film.reel.moments[count - 1]
             if last.up != self._up:
                 frames.append(self._peers(last.up))
             frames.append(MessagesFrame(time_s=last.time_s, messages=said))

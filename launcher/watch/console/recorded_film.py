@@ -39,10 +39,13 @@ class RecordedFilm:
         else:
             mission = folder.read_mission()
             plan = Environment.load(folder.path / mission.map_path)
-            setting, self.reach = Setting.of(mission, plan), ExpectedReach(mission, lambda: plan)
+            setting = Setting.of(mission, plan)
+            self.reach = ExpectedReach(mission, lambda: plan)
             with recorded(folder) as recording:
                 self.reel = make_reel(stream_records(recording), mission)
-        self.mission, self.map, self.plans = setting.mission, setting.map, frames_of(setting.pictures)
+        self.mission = setting.mission
+        self.map = setting.map
+        self.plans = frames_of(setting.pictures)
         self.duration_s = self.reel.ends_s
 
     def go_on(self, time_s: float) -> None:

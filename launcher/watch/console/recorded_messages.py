@@ -72,8 +72,11 @@ def make_reel(records: Iterable[tuple[float, str, AnyRecord]], mission: Mission)
     known, ahead = tee(records)
     remade = _Remade(mission, complete=any(isinstance(record, Told) for _, _, record in ahead))
     del ahead  # or all records that it has not read would be kept for it
-    reel, names, seen_s = Reel(), {entry.name for entry in mission.roster}, dict[str, float]()
-    persons, number = mission.person_traits, 0
+    reel = Reel()
+    names = {entry.name for entry in mission.roster}
+    seen_s = dict[str, float]()
+    persons = mission.person_traits
+    number = 0
     for moment, group in groupby(known, key=lambda entry: int(entry[0] / MOMENT_S)):
         at_s = round((moment + 1) * MOMENT_S, 3)
         tracks: dict[str, Track] = {}
@@ -114,7 +117,8 @@ class _Remade:
     """
 
     def __init__(self, mission: Mission, *, complete: bool) -> None:
-        self._base, self._agent = mission.base_station.name, mission.tracked_agent.name
+        self._base = mission.base_station.name
+        self._agent = mission.tracked_agent.name
         self._complete = complete
         self._order: DeploymentOrder | None = None
         self._persons = mission.person_traits.keys()
@@ -131,11 +135,17 @@ class _Remade:
             case Told(body=body):
                 yield peer, body
             case Advised(what=what, text=text):
-                epoch, agent = 0 if record.is_own else self._epoch, peer if peer in self._persons else self._agent
+                epoch = 0 if record.is_own else self._epoch
+                agent = peer if peer in self._persons else self._agent
                 self._advice[agent] = Advice(
-                    epoch=epoch, what=what, valid_for_s=UNTIL_NEXT_S, text=text, agent=agent, source=record.source,
+                    epoch=epoch,
+                    what=what,
+                    valid_for_s=UNTIL_NEXT_S,
+                    text=text,
+                    agent=agent,
+                    source=record.source,
                     reason=record.reason,
-                )  # fmt: skip
+                )
                 yield peer, self._advice[agent]
             case Mishap(over=False) if record.kind in DEADLY:
                 for agent in self._advice.keys() & record.who:
@@ -154,7 +164,8 @@ class _Remade:
                 yield peer, _topology(peer, record)
             case TermChange(leads=leads):
                 if leads is not None:
-                    self._leader, self._epoch = peer, leads.epoch
+                    self._leader = peer
+                    self._epoch = leads.epoch
                 elif self._leader == peer:
                     self._leader = None
             case Connectivity() if not self._complete:
@@ -163,15 +174,20 @@ class _Remade:
                 yield (
                     peer,
                     EstimateReport(
-                        epoch=self._epoch, agent=self._agent, center=record.center, area_m2=record.area_m2,
-                        outline=record.rings, age_s=record.age_s,
+                        epoch=self._epoch,
+                        agent=self._agent,
+                        center=record.center,
+                        area_m2=record.area_m2,
+                        outline=record.rings,
+                        age_s=record.age_s,
                     ),
-                )  # fmt: skip
+                )
 
     def _chain(self, time_s: float, seen: Connectivity) -> ChainReport:
         if seen.chain_connected is not self._holds[0]:
             self._holds = seen.chain_connected, time_s
-        holds, since_s = self._holds[0], time_s - self._holds[1]
+        holds = self._holds[0]
+        since_s = time_s - self._holds[1]
         edges = () if self._order is None else self._order.edges
         sights = {frozenset(link) for link in seen.links}
         known = len(edges) == len(seen.tree_links)
@@ -180,18 +196,27 @@ class _Remade:
             for edge, places in zip(edges, seen.tree_links if known else [()] * len(edges), strict=True)
         )
         return ChainReport(
-            epoch=self._epoch, leader=self._leader, holds=holds, since_s=since_s, links=links,
+            epoch=self._epoch,
+            leader=self._leader,
+            holds=holds,
+            since_s=since_s,
+            links=links,
             text=describe_chain(holds, since_s, links, self._agent, None),
-        )  # fmt: skip
+        )
 
 
 def _report(track: Track, *, announces: bool) -> State | Intent | None:
     """What a peer said of its own body. An agent that announces nothing said nothing."""
     if track.role != "tracked_agent":
         return State(
-            position=track.position, velocity=track.velocity, mode=track.mode, target=track.target, path=track.path,
-            heading_rad=track.heading_rad, driving=track.driving,
-        )  # fmt: skip
+            position=track.position,
+            velocity=track.velocity,
+            mode=track.mode,
+            target=track.target,
+            path=track.path,
+            heading_rad=track.heading_rad,
+            driving=track.driving,
+        )
     if not announces:
         return None
     return Intent(position=track.position, velocity=track.velocity, mode=track.mode, goal=track.target, path=track.path)

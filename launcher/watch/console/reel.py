@@ -82,9 +82,14 @@ class Reel:
         """Add the next message that has arrived at an end of the chain; pages see it as the base station did."""
         if arrived.channel in SHOWN_CHANNELS:
             line = TextLine(
-                id=str(len(self._texts)), sender=arrived.sender, channel=arrived.channel, text=arrived.text,
-                at_s=time_s - arrived.took_s, state="received" if at_base else "delivered", agents=agents,
-            )  # fmt: skip
+                id=str(len(self._texts)),
+                sender=arrived.sender,
+                channel=arrived.channel,
+                text=arrived.text,
+                at_s=time_s - arrived.took_s,
+                state="received" if at_base else "delivered",
+                agents=agents,
+            )
             self._texts.append((time_s, line))
 
     def texts(self, time_s: float) -> tuple[TextLine, ...]:

@@ -70,10 +70,15 @@ class Requests:
         naming: Naming = PERSONS,
     ) -> None:
         self._naming = naming
-        self._team, self._operator, self._publish, self._unix_s = team, operator, publish, unix_s
+        self._team = team
+        self._operator = operator
+        self._publish = publish
+        self._unix_s = unix_s
         self.building: Building | None = None
         """In which the team is; None: on a single floor, or the map is not known yet."""
-        self._run, self._sequence, self._now_s = run, 0, 0.0
+        self._run = run
+        self._sequence = 0
+        self._now_s = 0.0
         self._open: dict[str, _Request] = {}
 
     def order(
@@ -89,9 +94,15 @@ class Requests:
     ) -> None:
         """Give the team an order. ``area`` is the polygon to close or open, metres, map frame."""
         body = OperatorOrder(
-            **structs.asdict(order), area=area, only_seen=only_seen, ends=ends, correlation=secrets.token_hex(8),
-            run=self._run, given_s=self._unix_s(), progress=True,
-        )  # fmt: skip
+            **structs.asdict(order),
+            area=area,
+            only_seen=only_seen,
+            ends=ends,
+            correlation=secrets.token_hex(8),
+            run=self._run,
+            given_s=self._unix_s(),
+            progress=True,
+        )
         place, layer = (None, "") if order.place is None else self._locate(order.place)
         done = describe_order(structs.replace(order, place=place)) + layer
         self._add(_Request(number, body, done, reply, now_s, now_s, OrderTally(now_s)))
@@ -127,7 +138,9 @@ class Requests:
 
     def _follow(self, request: _Request) -> None:
         """Tell the page who has confirmed so far, or what has come of a request whose time is over."""
-        tally, number, now_s = request.tally, request.id, max(self._now_s, request.begun_s)
+        tally = request.tally
+        number = request.id
+        now_s = max(self._now_s, request.begun_s)
         if tally is None or not isinstance(request.body, OperatorOrder):
             if now_s >= request.begun_s + GOAL_WITHIN_S:
                 text = f"{self._naming.the} has not answered within {GOAL_WITHIN_S:g} s: try again"
@@ -135,7 +148,8 @@ class Requests:
         elif tally.is_over(now_s):
             self._close(request, _conclude(number, request.body, tally.reply, request.done))
         elif (news := tally.take_news(now_s)) is not None:
-            who, text = describe_confirmations(news), "waiting for the rest of the team"
+            who = describe_confirmations(news)
+            text = "waiting for the rest of the team"
             request.reply(AnswerFrame(id=number, accepted=False, text=text, doubt="waiting", who=who))
 
     def _close(self, request: _Request, answer: AnswerFrame) -> None:
@@ -166,7 +180,8 @@ def _conclude(number: int, order: Instruction, reply: OrderReply | None, done: s
     """The last answer to a page's order."""
     if reply is None:
         return AnswerFrame(id=number, accepted=False, text=UNANSWERED, doubt="unknown")
-    outcome, who = outcome_of(order, reply), describe_confirmations(reply)
+    outcome = outcome_of(order, reply)
+    who = describe_confirmations(reply)
     if outcome == "partly":
         return AnswerFrame(id=number, accepted=False, text=describe_doubt(reply), doubt="partly", who=who)
     return AnswerFrame(id=number, accepted=outcome == "confirmed", text=reply.reason or done, who=who)

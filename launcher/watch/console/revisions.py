@@ -26,7 +26,8 @@ class RevisionLog:
         """Note the revision that is known at a mission time. Return its frame, unless it is not a later one."""
         if corrections.revision <= self._latest.revision:
             return None
-        patch, self._latest = patch_between(self._latest, corrections), corrections
+        patch = patch_between(self._latest, corrections)
+        self._latest = corrections
         frame = RevisionFrame(time_s=time_s, removed=patch.removed, added=patch.added)
         self.frames.append(frame)
         while len(self.frames) > 1 and self.frames[1].time_s < time_s - self._keeps_s:

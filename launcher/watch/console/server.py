@@ -129,8 +129,12 @@ class ConsoleServer:
         folders: Sequence[Path] = (PAGE,),
         take_motion: TakeMotion | None = None,
     ) -> None:
-        self._source, self._door, self._protection = source, door, protection
-        self._talk, self._folders, self._take_motion = talk, folders, take_motion
+        self._source = source
+        self._door = door
+        self._protection = protection
+        self._talk = talk
+        self._folders = folders
+        self._take_motion = take_motion
         self._shown: tuple[Source | Talk, ...] = (source,) if talk is None else (source, talk)
         self._worker = ThreadPoolExecutor(1, "console source")
         self._pages: list[OpenPage] = []
@@ -142,9 +146,14 @@ class ConsoleServer:
         polls = Polls(self._accompany)
         try:
             async with open_site(
-                self._door, listener, self._folders, self._accompany, most_bytes=MOST_BYTES,
-                protection=self._protection, polls=polls,
-            ):  # fmt: skip
+                self._door,
+                listener,
+                self._folders,
+                self._accompany,
+                most_bytes=MOST_BYTES,
+                protection=self._protection,
+                polls=polls,
+            ):
                 while not ended.is_set():
                     await self._look()
                     with contextlib.suppress(TimeoutError):

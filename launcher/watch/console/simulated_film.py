@@ -48,10 +48,14 @@ class SimulatedFilm:
     source: Literal["simulation", "recording"] = "simulation"
 
     def __init__(self, mission: Mission, environment: Environment, team: SimulatedTeam, duration_s: float) -> None:
-        self.mission, self.map, self.reel, self.duration_s = mission, describe_map(environment), Reel(), duration_s
+        self.mission = mission
+        self.map = describe_map(environment)
+        self.reel = Reel()
+        self.duration_s = duration_s
         self.plans = plan_frames(environment)
         self.orders: tuple[str, ...] = ("order", "goal", "fault") if mission.agent_simulated else ("order", "fault")
-        self._team, self._feed = team, Feed(list(team.peers))
+        self._team = team
+        self._feed = Feed(list(team.peers))
         bus = team.network.attach(NAME, self._hear, operator=True, kinds=KINDS)
         self._requests = Requests(
             mission.team, NAME, bus.publish, lambda: mission.epoch_unix_s + team.time.now_s, naming=mission.naming

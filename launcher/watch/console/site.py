@@ -96,6 +96,12 @@ def open_site(
     quiet.addHandler(logging.NullHandler())
     quiet.propagate = False
     return serve(
-        accompany, sock=listener, process_request=answer, compression=None, max_size=most_bytes, logger=quiet,
-        close_timeout=1.0, ssl=protection,
-    )  # fmt: skip
+        accompany,
+        sock=listener,
+        process_request=answer,
+        compression=None,
+        max_size=most_bytes,
+        logger=quiet,
+        close_timeout=1.0,
+        ssl=protection,
+    )

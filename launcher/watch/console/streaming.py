@@ -40,8 +40,11 @@ def stream(folder: RunFolder, port: int, is_enough: Callable[[], bool]) -> None:
     recorder = RerunRecorder(Served(port), team=mission.team, recording_id=f"{mission.recording_id}-live", peer="live")
     recorder.log_map(Environment.load(folder.path / mission.map_path))
     recorder.log_blueprint(mission, UNTOLD)
-    feed, records, inbox = Feed([entry.name for entry in mission.roster]), LiveRecords(mission), Inbox[None]()
-    name, identity = LAUNCHER if mission.keys else "live_viewer", identity_of(mission, LAUNCHER, clock.unix_s)
+    feed = Feed([entry.name for entry in mission.roster])
+    records = LiveRecords(mission)
+    inbox = Inbox[None]()
+    name = LAUNCHER if mission.keys else "live_viewer"
+    identity = identity_of(mission, LAUNCHER, clock.unix_s)
     bus = watch_team(mission, name, inbox.put, KINDS - {"map", "advice", "links"}, identity)
     drawn = feed.corrections
     try:
@@ -62,6 +65,7 @@ def stream(folder: RunFolder, port: int, is_enough: Callable[[], bool]) -> None:
 
 
 if __name__ == "__main__":
-    this, ended = Companion("live viewer"), threading.Event()
+    this = Companion("live viewer")
+    ended = threading.Event()
     signal.signal(signal.SIGTERM, lambda *_: ended.set())
     stream(RunFolder(Path(sys.argv[1])), int(sys.argv[2]), lambda: ended.is_set() or this.is_alone())

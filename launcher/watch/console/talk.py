@@ -45,7 +45,8 @@ class SpeakersTurn:
         """Whether a packet of this speaker passes now."""
         if speaker != self._speaker and now_s < self._until_s:
             return False
-        self._speaker, self._until_s = speaker, now_s + PAUSE_S
+        self._speaker = speaker
+        self._until_s = now_s + PAUSE_S
         return True
 
 
@@ -63,9 +64,12 @@ class Talk:
         self.play: Callable[[bytes], None] = lambda _: None
         """Is called from another thread with each packet of voice that arrives."""
         self._now_s = now_s
-        self._lock, self._changed, self._open = threading.Lock(), threading.Event(), True
+        self._lock = threading.Lock()
+        self._changed = threading.Event()
+        self._open = True
         self._conversation = Conversation(peer.name if identity is None else identity.name)
-        self._speaking, self._hearing = SpeakersTurn(), SpeakersTurn()
+        self._speaking = SpeakersTurn()
+        self._hearing = SpeakersTurn()
         self._capacities: dict[str, tuple[Capacity, float]] = {}
         """Person of a crew, or "" → the latest capacity, and when it came. Replaced whole, for other threads."""
         self._refusal = "", -math.inf
@@ -82,8 +86,10 @@ class Talk:
 
     def greeting(self) -> list[ConsoleFrame]:
         """What a page must know to begin with."""
-        now_s, (refusal, refusal_s) = self._now_s(), self._refusal
-        since_s, speaker = now_s - STANDS_S, self._hearing.speaker(now_s)
+        now_s = self._now_s()
+        refusal, refusal_s = self._refusal
+        since_s = now_s - STANDS_S
+        speaker = self._hearing.speaker(now_s)
         fresh = {agent: capacity for agent, (capacity, at_s) in self._capacities.items() if at_s > since_s}
         with self._lock:
             texts = TextsFrame(lines=self._conversation.lines, is_whole=self._conversation.has_learnt)
@@ -99,15 +105,18 @@ class Talk:
 
     def look(self) -> list[ConsoleFrame]:
         """What has changed since the last look."""
-        before, self._told = self._told, self.greeting()
+        before = self._told
+        self._told = self.greeting()
         return [frame for frame in self._told if frame not in before]
 
     def write(self, wish: Write | Acknowledge) -> None:
         """Send a page's text, or its answer to a mayday. It waits here while the peer is down."""
         if isinstance(wish, Write):
-            channel, text = str(wish.channel), wish.text
+            channel = str(wish.channel)
+            text = wish.text
         else:
-            channel, text = MAYDAY, (ending_of if wish.ends else acknowledgement_of)(wish.at_s)
+            channel = MAYDAY
+            text = (ending_of if wish.ends else acknowledgement_of)(wish.at_s)
         with self._lock:
             self._conversation.write(wish.token, channel, text, self._now_s(), wish.agent or "")
         self._changed.set()

@@ -15,6 +15,7 @@ from launcher.watch.console.door import Door
 from launcher.watch.device.phone_page import DOOR, serve_phone
 
 if __name__ == "__main__":
-    this, door = Companion("device"), msgspec.json.decode(os.environ[DOOR], type=Door)
+    this = Companion("device")
+    door = msgspec.json.decode(os.environ[DOOR], type=Door)
     with socket.socket(fileno=int(sys.argv[2])) as listener:
         serve_phone(RunFolder(Path(sys.argv[1])), sys.argv[3], door, listener, this.is_alone)

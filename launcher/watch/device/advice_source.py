@@ -49,17 +49,26 @@ class AdviceSource:
         self._building = building
         self._owner = OwnerFrame(mission=f"{mission.recording_id}/{name}", counts_steps=counts_by_phone(mission, name))
         person = mission.entry(name)
-        self._person, self._epoch_unix_s, self._now_s = person.name, mission.epoch_unix_s, now_s
+        self._person = person.name
+        self._epoch_unix_s = mission.epoch_unix_s
+        self._now_s = now_s
         self._factor = mission.real_time_factor  # the page counts by the wall clock
-        self._feed, self._told_s = Feed([person.name], {"advice"}), -math.inf
+        self._feed = Feed([person.name], {"advice"})
+        self._told_s = -math.inf
         self._reports = Feed([entry.name for entry in mission.roster], SIGNAL_KINDS)
         self._signal = OwnSignal(mission, name)
         self._told_signal = self._signal.frame(now_s())
         self._inbox: Inbox[None] = Inbox()
         self._bus = ZenohBus.open(
-            mission.team, f"device_{secrets.token_hex(4)}", None, [person.endpoint], self._inbox.put,
-            operator=True, kinds={"advice", *SIGNAL_KINDS}, identity=identity,
-        )  # fmt: skip
+            mission.team,
+            f"device_{secrets.token_hex(4)}",
+            None,
+            [person.endpoint],
+            self._inbox.put,
+            operator=True,
+            kinds={"advice", *SIGNAL_KINDS},
+            identity=identity,
+        )
         self.talk = Talk(mission.team, person, now_s, identity)
         """Joins pages to the person's peer, for texts and voice."""
 
@@ -86,7 +95,8 @@ class AdviceSource:
                 self._feed.hear(event)
                 if (report := self._reports.hear(event)) is not None:
                     self._signal.hear(report, self._now_s())
-        now_s, frames = self._now_s(), list[ConsoleFrame]()
+        now_s = self._now_s()
+        frames = list[ConsoleFrame]()
         if (signal := self._signal.frame(now_s)) != self._told_signal:
             self._told_signal = signal
             frames.append(signal)

@@ -25,9 +25,11 @@ class OwnSignal:
     """
 
     def __init__(self, mission: Mission, person: str) -> None:
-        self._person, self._base = person, mission.base_station.name
+        self._person = person
+        self._base = mission.base_station.name
         self._scale = SignalScale.of(mission.radio.sensitivity_dbm)
-        self._persons, self._carriers = frozenset(mission.person_traits), dict(mission.carriers)
+        self._persons = frozenset(mission.person_traits)
+        self._carriers = dict(mission.carriers)
         self._reports: dict[str, tuple[LinkReport, float]] = {}
 
     def hear(self, envelope: Envelope, now_s: float) -> None:

@@ -126,7 +126,8 @@ class PhoneDoor:
         return ()
 
     def _listen(self, port: int | None) -> tuple[Door, socket.socket]:
-        note, known = self.folder.device / f"{self.team}.{self.person}.{self.host}.json", None
+        note = self.folder.device / f"{self.team}.{self.person}.{self.host}.json"
+        known = None
         with contextlib.suppress(OSError, msgspec.DecodeError):
             known = msgspec.json.decode(note.read_bytes(), type=Door)
 

@@ -48,7 +48,8 @@ def page_served(
     log_name = "device" if place.person == AGENT else f"device_{place.person}"
 
     def warn(status: int) -> None:
-        log, whose = place.folder.path / "logs" / f"{log_name}.log", in_prose(place.person)
+        log = place.folder.path / "logs" / f"{log_name}.log"
+        whose = in_prose(place.person)
         tell(
             f"Warning: the page server of {whose} ended with status {status}, and starts again: see {log}",
             err,
@@ -59,11 +60,16 @@ def page_served(
     with (
         listener,
         companion(
-            "launcher.watch.device", place.folder, str(listener.fileno()), place.person,
+            "launcher.watch.device",
+            place.folder,
+            str(listener.fileno()),
+            place.person,
             descriptors=(listener.fileno(),),
-            log_name=log_name, environment={DOOR: msgspec.json.encode(door).decode()}, revived=warn,
+            log_name=log_name,
+            environment={DOOR: msgspec.json.encode(door).decode()},
+            revived=warn,
         ),
-    ):  # fmt: skip
+    ):
         yield
 
 
@@ -90,6 +96,13 @@ def serve_phone(
     building = None if floor is None or floor.building is None else describe_building(floor.building)
     source = AdviceSource(mission, person, clock.now_s, identity_of(mission, person, clock.unix_s), building)
     serve_until_told(
-        source, door, listener, protection=protection, enough=enough, farewell="Sightline has ended on your radio.",
-        talk=source.talk, folders=FOLDERS, take_motion=partial(hand_over, inlet_address(mission, person)),
-    )  # fmt: skip
+        source,
+        door,
+        listener,
+        protection=protection,
+        enough=enough,
+        farewell="Sightline has ended on your radio.",
+        talk=source.talk,
+        folders=FOLDERS,
+        take_motion=partial(hand_over, inlet_address(mission, person)),
+    )

@@ -39,8 +39,10 @@ _PATH_COLOUR: Final = 0xA1217C
 
 def to_degrees(anchor: GeographicAnchor, position: Point) -> tuple[float, float]:
     """Latitude and longitude of a position in the map frame. Within 1 km of the anchor it is right to 0.2 m."""
-    x, y = position[0] - anchor.position[0], position[1] - anchor.position[1]
-    cosine, sine = math.cos(math.radians(anchor.bearing_deg)), math.sin(math.radians(anchor.bearing_deg))
+    x = position[0] - anchor.position[0]
+    y = position[1] - anchor.position[1]
+    cosine = math.cos(math.radians(anchor.bearing_deg))
+    sine = math.sin(math.radians(anchor.bearing_deg))
     east_m, north_m = metres_per_radian(anchor.latitude_deg)
     longitude_deg = anchor.longitude_deg + math.degrees((x * cosine + y * sine) / east_m)
     return anchor.latitude_deg + math.degrees((y * cosine - x * sine) / north_m), (
@@ -99,9 +101,11 @@ def describe_status(
             if (mark := radio if radio in places else mission.base_station.name) in places:
                 verb = "is" if person.contact and person.contact.holds else "was"
                 labels[mark] += f"; {radio} {verb} nearest to {labels[person.name]}"
-    events, remarks = [], {person.name: person.place.text for person in status.persons if person.place.mark}
+    events = []
+    remarks = {person.name: person.place.text for person in status.persons if person.place.mark}
     for name, place in places.items():
-        kind, error_m = TYPES[mission.entry(name).role], errors_m.get(name, 0.0)
+        kind = TYPES[mission.entry(name).role]
+        error_m = errors_m.get(name, 0.0)
         events.append(
             _labelled(uid_of(mission, name), kind, labels[name], on_globe(anchor, place, building), error_m, unix_s)
         )
@@ -126,7 +130,8 @@ def describe_status(
     for person in status.persons:
         if (likely := person.likely) and not likely.is_lost and len(likely.path) > 1 and person.state != "outside":
             line = [on_globe(anchor, corner, building) for corner in likely.path]
-            uid, label = uid_of(mission, f"path.{person.name}"), f"{name_of(mission, person.name)}: likely path"
+            uid = uid_of(mission, f"path.{person.name}")
+            label = f"{name_of(mission, person.name)}: likely path"
             events.append(_line(_labelled(uid, "u-d-f", label, line[0], None, unix_s), line, _PATH_COLOUR))
     return [as_document(event) for event in events]
 
@@ -165,7 +170,8 @@ def make_event(uid: str, kind: str, point: GlobePoint, error_m: float | None, un
         unix_s: the present time.
         lasts_s: time until it goes stale.
     """
-    now, stale = time_text(unix_s), time_text(unix_s + lasts_s)
+    now = time_text(unix_s)
+    stale = time_text(unix_s + lasts_s)
     event = Element("event", version="2.0", uid=uid, type=kind, how="m-f", time=now, start=now, stale=stale)
     error = UNKNOWN if error_m is None else f"{math.ceil(10.0 * error_m) / 10.0:.1f}"  # rounded up, to stay a bound
     height = UNKNOWN if point.height_m is None else f"{point.height_m:.1f}"

@@ -72,9 +72,12 @@ class _HeardTeam:
     """A running team as events for TAK."""
 
     def __init__(self, folder: RunFolder, mission: Mission, anchor: GeographicAnchor) -> None:
-        self._mission, self._anchor, self._building = mission, anchor, floor_of(folder).building
+        self._mission = mission
+        self._anchor = anchor
+        self._building = floor_of(folder).building
         self._clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
-        self._view, self._inbox = TeamView(mission, building=self._building), Inbox[None]()
+        self._view = TeamView(mission, building=self._building)
+        self._inbox = Inbox[None]()
         identity = identity_of(mission, LAUNCHER, self._clock.unix_s)
         self._bus = watch_team(mission, f"tak_{secrets.token_hex(4)}", self._inbox.put, HEARD_KINDS, identity)
         self._talk = Talk(mission.team, mission.base_station, self._clock.now_s, identity)
@@ -94,7 +97,10 @@ class _HeardTeam:
 
     def events(self) -> list[bytes]:
         """What TAK must be told now."""
-        now_s, unix_s, lines, told = self._clock.now_s(), self._clock.wall_s(), self._talk.lines, self._talk_events
+        now_s = self._clock.now_s()
+        unix_s = self._clock.wall_s()
+        lines = self._talk.lines
+        told = self._talk_events
         status = self._view.status(now_s)
         marks = describe_status(status, self._mission, self._anchor, unix_s, told.calling(lines), self._building)
         return [*marks, *told.due(lines, lambda person: self._view.place(person, now_s), unix_s)]

@@ -43,7 +43,9 @@ class TalkEvents:
     """
 
     def __init__(self, mission: Mission, anchor: GeographicAnchor, building: Building | None = None) -> None:
-        self._mission, self._anchor, self._building = mission, anchor, building
+        self._mission = mission
+        self._anchor = anchor
+        self._building = building
         self._chatted: set[str] = set()
         self._cancels: dict[str, int] = {}
         """Caller → how often the end of their emergency has been sent."""
@@ -96,7 +98,8 @@ class TalkEvents:
         return event, event[-1]
 
     def _emergency(self, caller: str, call: TextLine, place: PersonPlace, unix_s: float) -> Element:
-        uid, name = uid_of(self._mission, caller), name_of(self._mission, caller)
+        uid = uid_of(self._mission, caller)
+        name = name_of(self._mission, caller)
         event, detail = self._event(f"{uid}-9-1-1", "b-a-o-tbl", place, unix_s)
         SubElement(detail, "link", uid=uid, type=TYPES["tracked_agent"], relation="p-p")
         is_unknown = place.mark is None
@@ -121,14 +124,22 @@ class TalkEvents:
             if line.id in self._chatted or line.state in ("sending", "refused"):
                 continue
             self._chatted.add(line.id)
-            author, is_own = self._author(line), line.state != "received"
-            uid, sent_unix_s = uid_of(self._mission, author), self._wall_s(line.at_s)
+            author = self._author(line)
+            is_own = line.state != "received"
+            uid = uid_of(self._mission, author)
+            sent_unix_s = self._wall_s(line.at_s)
             message = str(uuid.uuid5(uuid.NAMESPACE_OID, f"{uid}/{sent_unix_s!r}/{line.id}"))
             event, detail = self._event(f"GeoChat.{uid}.{ROOM}.{message}", "b-t-f", locate(author), unix_s)
             chat = SubElement(
-                detail, "__chat", {"parent": "RootContactGroup"}, groupOwner="false", messageId=message,
-                chatroom=ROOM, id=ROOM, senderCallsign=name_of(self._mission, author),
-            )  # fmt: skip
+                detail,
+                "__chat",
+                {"parent": "RootContactGroup"},
+                groupOwner="false",
+                messageId=message,
+                chatroom=ROOM,
+                id=ROOM,
+                senderCallsign=name_of(self._mission, author),
+            )
             SubElement(chat, "chatgrp", uid0=uid, uid1=ROOM, id=ROOM)
             kind = TYPES["base_station" if is_own else "tracked_agent"]
             SubElement(detail, "link", uid=uid, type=kind, relation="p-p")

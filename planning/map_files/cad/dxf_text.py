@@ -53,8 +53,10 @@ def _count_lines(content: bytes) -> Counter[str]:
     if drawn is None:
         return Counter()
     hidden = {
-        found[1] for body in _LAYER.findall(content, 0, drawn.start()) if _HIDDEN.search(body)
+        found[1]
+        for body in _LAYER.findall(content, 0, drawn.start())
+        if _HIDDEN.search(body)
         if (found := _NAME.search(body))
-    }  # fmt: skip
+    }
     lines = Counter(_LINE.findall(content, drawn.start()))
     return Counter({name.decode(errors="replace"): count for name, count in lines.items() if name not in hidden})

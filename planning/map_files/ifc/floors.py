@@ -32,7 +32,8 @@ _CRACK_M: Final = 0.01
 """Half the width of the gaps that rounding and finishes leave."""
 _NOOK_M: Final = 0.3
 """Half the width of a strip that is no room."""
-_MOSTLY, _HARDLY = 0.5, 0.02
+_MOSTLY = 0.5
+_HARDLY = 0.02
 """The shares of the rooms that slabs carry if the model shows them all, and if it shows none."""
 _CABINS_M2: Final = (1.2, 12.0)
 """A hole of this size in a slab is the shaft of a lift, if a door leads into it."""
@@ -44,9 +45,13 @@ class StoreyFloor:
     def __init__(
         self, level: ModelLevel, levels: Levels, structure: Structure, stairs: StairRuns, fittings: Fittings
     ) -> None:
-        self.level, self._levels, self._structure = level, levels, structure
-        self._runs, self._fittings = stairs, fittings
-        self._name, self._elevation_m = level.name, level.elevation_m
+        self.level = level
+        self._levels = levels
+        self._structure = structure
+        self._runs = stairs
+        self._fittings = fittings
+        self._name = level.name
+        self._elevation_m = level.elevation_m
 
     @cached_property
     def space(self) -> BaseGeometry:
@@ -236,7 +241,8 @@ def _holes_of(shape: BaseGeometry) -> list[shapely.Polygon]:
 
 
 def _box(mesh: Floats) -> shapely.Polygon:
-    (west, south), (east, north) = mesh[..., :2].min(axis=(0, 1)).tolist(), mesh[..., :2].max(axis=(0, 1)).tolist()
+    west, south = mesh[..., :2].min(axis=(0, 1)).tolist()
+    east, north = mesh[..., :2].max(axis=(0, 1)).tolist()
     return shapely.box(float(west), float(south), float(east), float(north))
 
 

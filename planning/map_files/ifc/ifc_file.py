@@ -65,7 +65,8 @@ def read_ifc(path: Path, level: str | None, containing: Floats | None) -> Enviro
 def _read_model(choices: Choices, containing: Floats | None, advance: Advance) -> Environment:
     from planning.map_files.ifc.model import Model
 
-    path, model = choices.path, Model(choices.path)
+    path = choices.path
+    model = Model(choices.path)
     structure = model.read_structure(between(advance, 0.15, 0.35))
     stairs = find_stairs(structure.stairs, structure.ramps)
     structure.slabs += [Element(it.mesh) for it in stairs if it.is_floor]
@@ -83,7 +84,8 @@ def _read_model(choices: Choices, containing: Floats | None, advance: Advance) -
         advance(0.55 + 0.35 * done / len(names))
     empty = [name for name in structure.storeys if name not in levels.found]
     if is_all(choices) and 0 < len(bare) < len(names):
-        empty, names = empty + bare, [name for name in names if name not in bare]
+        empty = empty + bare
+        names = [name for name in names if name not in bare]
     said = _tell_of_gaps(model, [] if choices.name in elevations_m else empty)
     if len(names) == 1:
         floor = with_parts_in_doubt(_bound(path, names[0], floors[names[0]], containing))

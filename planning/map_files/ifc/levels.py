@@ -26,7 +26,8 @@ HALL_M2: Final = 20.0
 _LEAST_ROOMS_M2: Final = 10.0
 """Less of rooms between two storeys make no level."""
 _LEAST_SLAB_M2: Final = 4.0
-_UNDER_M, _WITHIN_M = 0.6, 1.0
+_UNDER_M = 0.6
+_WITHIN_M = 1.0
 """The slab of a room lies at most so far under it, as screed is often not modelled, or so far up within it."""
 _FLAT_M: Final = 0.02
 
@@ -112,7 +113,8 @@ class Levels:
         return bool(self.at(deck.height_m)) or any(abs(room.slab_m - deck.height_m) <= _FLAT_M for room in rooms)
 
     def _stand(self, space: Element) -> Room:
-        shape, bottom_m = footprint(space.mesh), float(space.mesh[..., 2].min())
+        shape = footprint(space.mesh)
+        bottom_m = float(space.mesh[..., 2].min())
         near = [deck for deck in self.decks if -_UNDER_M <= deck.height_m - bottom_m <= _WITHIN_M]
         near = [deck for deck in near if deck.shape.intersects(shape)]
         for deck in sorted(near, key=lambda it: abs(it.height_m - bottom_m)):
@@ -149,7 +151,8 @@ class Levels:
         """A level beside the model's storeys, unless it would make the building too high to be read."""
         nearest = min(self._storeys, key=lambda name: abs(self._storeys[name].elevation_m - height_m))
         name = hint or nearest
-        storey, is_stated = self._storeys[name], name not in self.found
+        storey = self._storeys[name]
+        is_stated = name not in self.found
         if not is_stated and len(self.found) == MOST_STOREYS:
             return None
         up_m = round(height_m - storey.elevation_m, 2)

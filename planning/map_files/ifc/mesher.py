@@ -25,7 +25,8 @@ class Mesher:
     """
 
     def __init__(self, file: Any, *, cuts_openings: bool = True) -> None:
-        self._file, self._settings = file, ifcopenshell.geom.settings()
+        self._file = file
+        self._settings = ifcopenshell.geom.settings()
         self._settings.set("use-world-coords", True)
         self._settings.set("disable-opening-subtractions", not cuts_openings)
 

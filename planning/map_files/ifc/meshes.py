@@ -47,7 +47,8 @@ def find_decks(mesh: Floats, apart_m: float) -> list[Deck]:
     """The level tops of a mesh, from the lowest up. Tops that are less than ``apart_m`` above another are one."""
     faces = tops(mesh)
     heights_m = faces[..., 2].mean(axis=1)
-    faces, heights_m = faces[np.argsort(heights_m)], np.sort(heights_m)
+    faces = faces[np.argsort(heights_m)]
+    heights_m = np.sort(heights_m)
     starts: list[int] = []
     for index, height_m in enumerate(heights_m):
         if not starts or height_m - heights_m[starts[-1]] > apart_m:
@@ -79,7 +80,8 @@ def section(mesh: Floats, height_m: float) -> BaseGeometry:
     is_cut = is_above != np.roll(is_above, -1, axis=1)  # two sides of a triangle, or none
     if not is_cut.any():
         return _NOTHING
-    starts, ends = mesh[is_cut], np.roll(mesh, -1, axis=1)[is_cut]
+    starts = mesh[is_cut]
+    ends = np.roll(mesh, -1, axis=1)[is_cut]
     shares = (height_m - starts[:, 2]) / (ends[:, 2] - starts[:, 2])
     points = starts[:, :2] + shares[:, None] * (ends[:, :2] - starts[:, :2])
     lines = shapely.union_all(shapely.linestrings(points.reshape(-1, 2, 2)), grid_size=GRID_M)

@@ -115,7 +115,8 @@ class Model:
 
         Openings are not cut out of walls, as that is far quicker in a section than in space.
         """
-        uncut, hosts = Mesher(self._file, cuts_openings=False), self._all(*_SOLID)
+        uncut = Mesher(self._file, cuts_openings=False)
+        hosts = self._all(*_SOLID)
         solids = _bodies_of(it for it in hosts if not _is_within_wall(it))
         made = self._mesh(uncut, solids, between(advance, 0.0, 0.6), is_solid=True)
         openings = {it: [*_openings_of(it), *_openings_of(get_aggregate(it))] for it in made}

@@ -106,7 +106,8 @@ class StairRuns:
                 if index is None:
                     break
                 onward = waiting.pop(index)
-                mesh, treads = np.concatenate([mesh, onward.mesh]), [*treads, *landing, *onward.treads]
+                mesh = np.concatenate([mesh, onward.mesh])
+                treads = [*treads, *landing, *onward.treads]
                 is_ramp &= onward.is_ramp
             yield Stairs(mesh, treads, is_ramp)
 
@@ -129,36 +130,45 @@ class StairRuns:
             if following and -STEP_M <= up_m <= _FLUSH_M and _begins_anew(tread, following):
                 pieces.append([])
         pieces = [piece for piece in pieces if piece]
-        lows_m, highs_m = mesh[..., 2].min(axis=1), mesh[..., 2].max(axis=1)
+        lows_m = mesh[..., 2].min(axis=1)
+        highs_m = mesh[..., 2].max(axis=1)
         for piece in pieces:
-            low_m, high_m = piece[0].height_m, piece[-1].height_m
+            low_m = piece[0].height_m
+            high_m = piece[-1].height_m
             own = mesh if len(pieces) == 1 else mesh[(lows_m >= low_m - STEP_M) & (highs_m <= high_m + _FLUSH_M)]
             shape = shapely.union_all([footprint(own), *(it.shape for it in piece)])
             landings = [it.shape for it in self.landings if low_m - STEP_M <= it.height_m <= high_m + STEP_M]
             shape = shapely.difference(shape, shapely.union_all(landings))
-            stairway, shapes = self._trace(piece, shape), [it.shape for it in piece]
+            stairway = self._trace(piece, shape)
+            shapes = [it.shape for it in piece]
             ends = (shapes[0], shapes[-1]) if len(stairway.levels) == 2 else ()
             kind: LiftKind = "spiral stairs" if is_spiral(shapes) else "closed stairs"
             yield Run(shape, low_m, high_m, as_ramp(stairway) if is_ramp else stairway, ends, kind)
 
     def _make_escalator(self, mesh: Floats) -> Run:
         """Its truss reaches below its lower level, and its balustrade above its upper level."""
-        shape, low_m, high_m = footprint(mesh).convex_hull, float(mesh[..., 2].min()), float(mesh[..., 2].max())
-        foot, head = self._nearest(low_m + NEAR_STOREY_M), self._nearest(high_m - NEAR_STOREY_M)
+        shape = footprint(mesh).convex_hull
+        low_m = float(mesh[..., 2].min())
+        high_m = float(mesh[..., 2].max())
+        foot = self._nearest(low_m + NEAR_STOREY_M)
+        head = self._nearest(high_m - NEAR_STOREY_M)
         if foot is head:
             return self._leave_out(mesh, "they do not lead from one storey to another")
         stairway = Stairway(shape, (foot.name, head.name))
         return Run(shape, foot.elevation_m, head.elevation_m, stairway, (shape, shape), "escalator")
 
     def _trace(self, treads: Sequence[Deck], shape: BaseGeometry) -> Stairway:
-        foot, head = self._level_at(treads[0], _FLUSH_M), self._level_at(treads[-1], -_FLUSH_M)
+        foot = self._level_at(treads[0], _FLUSH_M)
+        head = self._level_at(treads[-1], -_FLUSH_M)
         if foot is None or head is None or foot.elevation_m >= head.elevation_m or len(treads) < 2:
             fault = "they do not lead from one storey to another"
             return Stairway(shape, ((foot or head or self._nearest(treads[0].height_m)).name,), fault=fault)
         return trace_stairs([it.shape for it in treads], (foot.name, head.name))
 
     def _leave_out(self, mesh: Floats, fault: str) -> Run:
-        shape, low_m, high_m = footprint(mesh), float(mesh[..., 2].min()), float(mesh[..., 2].max())
+        shape = footprint(mesh)
+        low_m = float(mesh[..., 2].min())
+        high_m = float(mesh[..., 2].max())
         return Run(shape, low_m, high_m, Stairway(shape, (self._nearest(low_m).name,), fault=fault))
 
     def _nearest(self, height_m: float) -> ModelLevel:

@@ -21,7 +21,8 @@ from planning.map_files.wall_lines import widen
 LANDING_DEPTH_M: Final = 0.7
 """A tread that is so deep is a landing, and treads whose middles lie so far apart belong to two flights."""
 
-_FLAT, _STEEPEST = 0.01, 1.2
+_FLAT = 0.01
+_STEEPEST = 1.2
 """The least and the greatest rise per metre of a slope."""
 _STRIP_M: Final = 0.3
 _LEAST_TREAD_M2: Final = 0.08
@@ -57,10 +58,13 @@ def slice_ramp(mesh: Floats) -> list[Deck]:
     normals = np.cross(mesh[:, 1] - mesh[:, 0], mesh[:, 2] - mesh[:, 0])
     slopes = np.hypot(normals[:, 0], normals[:, 1]) / np.maximum(normals[:, 2], 1e-12)
     is_top = (normals[:, 2] > 0.0) & (slopes <= _STEEPEST)
-    decks, is_sloped = find_treads(mesh[is_top & (slopes < _FLAT)]), is_top & (slopes >= _FLAT)
+    decks = find_treads(mesh[is_top & (slopes < _FLAT)])
+    is_sloped = is_top & (slopes >= _FLAT)
     if is_sloped.any():
-        faces, slope = mesh[is_sloped], np.average(slopes[is_sloped], weights=normals[is_sloped, 2])
-        low_m, high_m = faces[..., 2].min(), faces[..., 2].max()
+        faces = mesh[is_sloped]
+        slope = np.average(slopes[is_sloped], weights=normals[is_sloped, 2])
+        low_m = faces[..., 2].min()
+        high_m = faces[..., 2].max()
         heights_m = np.linspace(low_m, high_m, math.ceil((high_m - low_m) / (slope * _STRIP_M)) + 1).tolist()
         decks += [Deck(0.5 * (a + b), _without_rails(shadow(faces, a, b))) for a, b in pairwise(heights_m)]
     return sorted((it for it in decks if it.shape.area >= _LEAST_TREAD_M2), key=lambda it: it.height_m)
@@ -119,7 +123,8 @@ def _without_rails(shape: BaseGeometry) -> BaseGeometry:
 
 def _join(first: _End, last: _End, covered: BaseGeometry) -> Floats:
     """The line (n, 2) that goes on as both ends do."""
-    (start, inward, _), (end, back, _) = first, last
+    start, inward, _ = first
+    end, back, _ = last
     if inward @ back < -_PARALLEL:
         return np.array([start, end])
     if inward @ back > _PARALLEL:
@@ -150,5 +155,6 @@ def _make_end(inward: Floats, first: BaseGeometry, typical: BaseGeometry) -> _En
     """The end whose edge is that of the first tread, and whose sides are those of a typical one."""
     inward = inward / np.hypot(*inward)
     left = np.array([-inward[1], inward[0]])
-    across_m, edge_m = shapely.get_coordinates(typical) @ left, (shapely.get_coordinates(first) @ inward).min()
+    across_m = shapely.get_coordinates(typical) @ left
+    edge_m = (shapely.get_coordinates(first) @ inward).min()
     return _End(edge_m * inward + 0.5 * (across_m.min() + across_m.max()) * left, inward, float(np.ptp(across_m)))

@@ -52,8 +52,10 @@ def _lines_of(text: Any, unit_m: float) -> Iterator[Label]:
     from ezdxf import decode_dxf_unicode
 
     if text.dxftype() == "MTEXT":
-        point, height_m = text.dxf.insert, unit_m * text.dxf.char_height
+        point = text.dxf.insert
+        height_m = unit_m * text.dxf.char_height
     else:
-        point, height_m = text.ocs().to_wcs(text.get_placement()[1]), unit_m * text.dxf.height
+        point = text.ocs().to_wcs(text.get_placement()[1])
+        height_m = unit_m * text.dxf.height
     for line in decode_dxf_unicode(text.plain_text()).splitlines():
         yield Label(line, (unit_m * point.x, unit_m * point.y), height_m)

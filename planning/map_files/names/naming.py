@@ -48,7 +48,8 @@ def with_own_rooms(environment: Environment, given: Sequence[Room | Label]) -> E
         return environment
     positions = [it.position for it in given if isinstance(it, Label)]
     outlines = RoomOutlines(environment.polygon, apart=positions) if positions else None
-    rooms, notes = [], []
+    rooms = []
+    notes = []
     for it in given:
         if isinstance(it, Room):
             rooms.append(it)

@@ -29,7 +29,8 @@ def read_pdf_labels(plan: OriginalPlan) -> list[Label]:
     with pypdfium2.PdfDocument(plan.file) as document:
         page = document[(plan.page or 1) - 1]
         for text, (x, y), size in _find_lines(page.get_textpage()):
-            across, down = ctypes.c_int(), ctypes.c_int()
+            across = ctypes.c_int()
+            down = ctypes.c_int()
             pypdfium2.raw.FPDF_PageToDevice(page, 0, 0, _GRID, _GRID, 0, x, y, across, down)  # pages may be turned
             position = left + (right - left) * across.value / _GRID, top - (top - bottom) * down.value / _GRID
             labels.append(Label(text, position, size * (right - left) / page.get_width()))
@@ -49,7 +50,9 @@ def _find_lines(page: Any) -> Iterator[tuple[str, list[float], float]]:
             runs += [[]] if letter == "\n" else []
             continue
         x0, y0, x1, y1 = page.get_charbox(index, loose=True)
-        x, y, size = (x0 + x1) / 2, (y0 + y1) / 2, max(x1 - x0, y1 - y0)
+        x = (x0 + x1) / 2
+        y = (y0 + y1) / 2
+        size = max(x1 - x0, y1 - y0)
         if runs[-1] and math.dist((x, y), runs[-1][-1][1:3]) > _GAP * size:
             runs.append([])
         runs[-1].append((space + letter, x, y, size))

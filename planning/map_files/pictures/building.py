@@ -42,7 +42,8 @@ def without_frames(ink: Bools, cell_m: float) -> tuple[Bools, bool]:
     if (is_cut & is_kept).any() and not is_wall:
         rest = Layout(blots.cells(is_kept & ~is_cut), cell_m)
         if rest.rooms >= _LEAST_ROOMS and rest.area_m2 > 0.15 * ink.size * cell_m**2:
-            is_frame, is_kept = is_cut, is_kept & ~is_cut
+            is_frame = is_cut
+            is_kept = is_kept & ~is_cut
     for part in np.argsort(-blots.lengths * is_kept)[:_MOST_FRAMES].tolist():
         span = float((blots.spans[part] / sheet).min())
         if span < 0.7 or not is_kept[part]:
@@ -51,7 +52,8 @@ def without_frames(ink: Bools, cell_m: float) -> tuple[Bools, bool]:
         within = _framed(blots, part, is_kept, span, bool(np.mean(border == part) > 0.2), cell_m)
         if within is None:
             break
-        is_frame[part], sheet = True, within
+        is_frame[part] = True
+        sheet = within
     return ink & ~blots.cells(is_frame), bool(is_frame.any())
 
 
@@ -76,7 +78,8 @@ def _framed(blots: Blots, part: int, is_kept: Bools, span: float, is_table: bool
     if holes.areas[margin] < 0.35 * mask.size or not within.any():
         return None
     inner = Layout(within, cell_m)
-    footprint, reach = inner.inside(), round(0.5 / cell_m)
+    footprint = inner.inside()
+    reach = round(0.5 / cell_m)
     rim = footprint & grown(~footprint, reach)
     is_walled = (rim & grown(within, reach)).sum() > 0.7 * rim.sum()  # racks in a hall are not
     if not is_walled or inner.area_m2 < 0.1 * holes.areas[margin] * cell_m**2:

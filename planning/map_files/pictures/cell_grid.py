@@ -32,7 +32,8 @@ class SheetGrid:
     def within(self, box: tuple[slice, slice]) -> SheetGrid:
         """The grid of some rows and columns."""
         rows, columns = (range(side)[part] for side, part in zip(self.shape, box, strict=True))
-        left_m, top_m = self.left_m + columns.start * self.cell_m, self.top_m - rows.start * self.cell_m
+        left_m = self.left_m + columns.start * self.cell_m
+        top_m = self.top_m - rows.start * self.cell_m
         return SheetGrid((len(rows), len(columns)), self.cell_m, left_m, top_m)
 
     def outlines(self, cells: Bools) -> list[BaseGeometry]:

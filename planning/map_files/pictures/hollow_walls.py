@@ -52,7 +52,8 @@ def fill_walls(ink: Bools, cell_m: float, overprint: Bools | None = None) -> tup
     hatched = grown(opened(strips, round(_HATCHED_M / cell_m / 2)), width) & strips
     hatching, wiped = _wipe_hatching(ink, hatched, cell_m)
     is_hatching = paper.shares(wiped) > 0.5
-    is_strip, is_small = is_strip & ~is_hatching, is_small & ~is_hatching
+    is_strip = is_strip & ~is_hatching
+    is_small = is_small & ~is_hatching
     ink = ink & ~hatching
     solid = at_least(drawing, max(3, round(_SOLID_M / cell_m)))
     is_pane = np.zeros_like(is_strip)
@@ -69,10 +70,12 @@ def _wipe_hatching(ink: Bools, hatched: Bools, cell_m: float) -> tuple[Bools, Bo
 
     The other areas stay solid.
     """
-    lines, wiped = np.zeros_like(ink), np.zeros_like(ink)
+    lines = np.zeros_like(ink)
+    wiped = np.zeros_like(ink)
     if not hatched.any():
         return lines, wiped
-    areas, walls_width = Blots(hatched), pen_width(ink & ~hatched, cell_m, 0.75)
+    areas = Blots(hatched)
+    walls_width = pen_width(ink & ~hatched, cell_m, 0.75)
     for area in range(1, len(areas.areas)):
         box, mask = areas.around(area, round(THICKEST_M / cell_m))
         width = round(pen_width(ink[box] & mask, cell_m, 0.5)) + 1
@@ -104,7 +107,8 @@ def with_windows(walls: Bools, panes: Bools, inside: Bools, cell_m: float) -> Bo
         return walls
     reach = max(2, round(0.06 / cell_m))  # over the lines around a strip
     panes = grown(panes, reach)
-    blots, rooms = Blots(panes), Blots(~grown(~inside, round(0.3 / cell_m)) & ~walls & ~panes, diagonal=False)
+    blots = Blots(panes)
+    rooms = Blots(~grown(~inside, round(0.3 / cell_m)) & ~walls & ~panes, diagonal=False)
     is_room = rooms.areas * cell_m**2 > 1.0
     group = np.arange(len(rooms.areas))
     is_window = np.ones(len(blots.areas), dtype=np.bool_)

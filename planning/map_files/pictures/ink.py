@@ -91,11 +91,13 @@ def find_ink(colours: Bytes, cell_m: float) -> Ink:
 
 def _has_light_lines(colours: Bytes, cell_m: float) -> bool:
     """Whether the lines are lighter than their ground. Areas do not tell, as a solid core may fill half a sheet."""
-    greys, reach = colours.astype(np.int16), max(2, round(0.3 / cell_m))
+    greys = colours.astype(np.int16)
+    reach = max(2, round(0.3 / cell_m))
     lighter = darker = 0.0
     for lines in (greys[::8].sum(axis=2), greys[:, ::8].sum(axis=2).T):
         above = (lines - ndimage.median_filter(lines, size=(1, 4 * reach + 1))).astype(np.float32)
-        lighter, darker = lighter + np.square(above[above > 0]).sum(), darker + np.square(above[above < 0]).sum()
+        lighter = lighter + np.square(above[above > 0]).sum()
+        darker = darker + np.square(above[above < 0]).sum()
     return bool(lighter > 1.5 * darker)
 
 
@@ -128,6 +130,7 @@ def _without_colours(colours: Bytes) -> tuple[Bytes, Bools]:
     white = np.maximum(np.median(sample[brightness >= np.quantile(brightness, 0.95)], axis=0), 1.0)
     tables = np.minimum(np.arange(256) * 255 / white[:, None], 255).astype(np.uint8)
     red, green, blue = (table[colours[..., channel]] for channel, table in enumerate(tables))
-    most, least = np.maximum(np.maximum(red, green), blue), np.minimum(np.minimum(red, green), blue)
+    most = np.maximum(np.maximum(red, green), blue)
+    least = np.minimum(np.minimum(red, green), blue)
     is_colour = most - least > 255 * _GREY
     return np.where(is_colour, np.uint8(255), green), is_colour

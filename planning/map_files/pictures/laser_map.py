@@ -95,7 +95,8 @@ def measure_floor(cells: GridCells) -> BaseGeometry:
     """The convex hull of the largest piece of floor; in cells."""
     floor = _largest(cells.free)
     rows = np.flatnonzero(floor.any(axis=1))
-    firsts, ends = floor[rows].argmax(axis=1), floor.shape[1] - floor[rows, ::-1].argmax(axis=1)
+    firsts = floor[rows].argmax(axis=1)
+    ends = floor.shape[1] - floor[rows, ::-1].argmax(axis=1)
     corners = [np.column_stack([columns, rows + above]) for columns in (firsts, ends) for above in (0, 1)]
     return shapely.MultiPoint(np.vstack(corners)).convex_hull
 

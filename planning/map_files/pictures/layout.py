@@ -30,7 +30,8 @@ class Layout:
 
     def __init__(self, walls: Bools, cell_m: float) -> None:
         self._step = step = max(1, round(_CELL_M / cell_m))
-        self._shape, coarse_m = walls.shape, step * cell_m
+        self._shape = walls.shape
+        coarse_m = step * cell_m
         self._margin = margin = round(_GATE_M / 2 / coarse_m) + 2
         blocked = np.pad(coarse(walls, step), margin)
         clear_m = ndimage.distance_transform_edt(~blocked) * coarse_m
@@ -40,7 +41,8 @@ class Layout:
         self.area_m2 = float(np.count_nonzero(self._inside) * coarse_m**2)
         parts = Blots(self._inside & (clear_m > _SLIT_M / 2), diagonal=False)
         self.joined = float(parts.areas.max() / max(parts.areas.sum(), 1))
-        self._floor, self._coarse_m = parts.cells(parts.areas == parts.areas.max()), coarse_m
+        self._floor = parts.cells(parts.areas == parts.areas.max())
+        self._coarse_m = coarse_m
         cores = Blots(self._inside & (clear_m > _DOOR_M / 2), diagonal=False)
         is_room = cores.areas * coarse_m**2 > 0.5
         self._rooms = np.where(cores.cells(is_room), cores.labels, 0)

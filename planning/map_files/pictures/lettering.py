@@ -47,13 +47,17 @@ def large_print(blots: Blots, cell_m: float) -> Bools:
 
 def _in_words(blots: Blots, up: int, cell_m: float) -> Bools:
     """(n + 1,) bool: the blots that are letters whose height lies along an axis of the sheet."""
-    heights, widths = blots.spans[:, up], blots.spans[:, 1 - up]
+    heights = blots.spans[:, up]
+    widths = blots.spans[:, 1 - up]
     is_letter = (heights * cell_m > _LARGE_LETTERS_M[0]) & (heights * cell_m < _LARGE_LETTERS_M[1])
     is_letter &= widths < 3 * heights  # blurred letters run together
     parts = np.flatnonzero(is_letter)
     if len(parts) < 3:
         return np.zeros_like(is_letter)
-    height, width, top, left = heights[parts], widths[parts], blots.corners[parts, up], blots.corners[parts, 1 - up]
+    height = heights[parts]
+    width = widths[parts]
+    top = blots.corners[parts, up]
+    left = blots.corners[parts, 1 - up]
     foot = top + height
     gaps = np.minimum(0.5 * height, _WIDEST_GAP_M / cell_m)
     starts, ends = (np.column_stack([along, top + height / 2]) for along in (left, left + width))

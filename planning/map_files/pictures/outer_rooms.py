@@ -42,7 +42,8 @@ def find_outer_rooms(
     near = grid.count(_WINDOW_M)
     glazed = at_least(closed(lines & ~built, grid.count(0.17)), max(3, grid.count(0.08)))
     pockets = Blots(opened(~built & ~outside, grid.count(0.3)))
-    rooms, doubted = [], []
+    rooms = []
+    doubted = []
     for part in np.flatnonzero(pockets.areas * grid.cell_m**2 > _LEAST_M2).tolist():
         at, mask = pockets.around(part, 2 * near)
         border = grown(mask, 2) & ~grown(mask, 1)

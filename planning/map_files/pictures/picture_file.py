@@ -136,7 +136,8 @@ def _read_laser_map(
     choices: Choices, picture: Image.Image, pixel_m: float, scale: str, containing: Floats | None
 ) -> Environment:
     """The floor that the picture would give as an occupancy grid."""
-    grid, (cells, greys) = GridFile.of_image(choices.path, pixel_m), read_laser_cells(picture)
+    grid = GridFile.of_image(choices.path, pixel_m)
+    cells, greys = read_laser_cells(picture)
     if not cells.free.any():
         raise _no_white(choices)
     grid.assumptions += [

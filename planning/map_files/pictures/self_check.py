@@ -88,7 +88,8 @@ def _missed_walls(walls: PrintedWalls, on_floor: Bools) -> Bools:
     like = (like_walls(walls.drawn, walls.cells, grid.cell_m) | at_least(walls.drawn, heavy)) & clear
     near = closed(walls.lines, 1)
     lines = straight(near, walls.lines & clear, grid.count(_LEAST_WALL_M)) & on_floor
-    like, rim = straight(like, like, grid.count(_LEAST_WALL_M)), grid.count(0.1)
+    like = straight(like, like, grid.count(_LEAST_WALL_M))
+    rim = grid.count(0.1)
     like &= grown(like & ~grown(~on_floor, rim), rim + 1)  # not the rim of a wall, but up to the walls at its ends
     like |= _double_lines(walls, on_floor)
     return closed((like | _partitions(grid, lines, on_floor)) & on_floor, grid.count(0.15))  # a window is one doubt
@@ -99,7 +100,10 @@ def _double_lines(printed: PrintedWalls, on_floor: Bools) -> Bools:
 
     Such a pair was not filled if it is broken, or if one of its lines is faint or lies under a coloured one.
     """
-    walls, black, lines, cell_m = printed.cells, printed.ink.black, printed.lines & on_floor, printed.grid.cell_m
+    walls = printed.cells
+    black = printed.ink.black
+    lines = printed.lines & on_floor
+    cell_m = printed.grid.cell_m
     if np.count_nonzero(walls & printed.drawn & ~black) < 0.3 * np.count_nonzero(walls):
         return np.zeros_like(walls)
     free = lines & ~grown(walls, 1)
@@ -118,7 +122,8 @@ def _partitions(grid: SheetGrid, lines: Bools, on_floor: Bools) -> Bools:
     """Of some lines, those that begin at a wall and have the space of a room on both sides."""
     step = grid.count(0.1)
     step_m = step * grid.cell_m
-    blocked, drawn = coarse(~on_floor, step), coarse(lines, step)
+    blocked = coarse(~on_floor, step)
+    drawn = coarse(lines, step)
     clear_m = ndimage.distance_transform_edt(~blocked & ~drawn) * step_m
     rooms = Blots(clear_m > _ROOM_M / 2, diagonal=False)
     middles = rooms.cells(rooms.areas * step_m**2 > 1.0)
@@ -126,7 +131,8 @@ def _partitions(grid: SheetGrid, lines: Bools, on_floor: Bools) -> Bools:
         return np.zeros_like(lines)
     apart, nearest = ndimage.distance_transform_edt(~middles, return_indices=True)
     room = np.where(apart * step_m < _ROOM_M, rooms.labels[tuple(nearest)], 0)
-    most, least = ndimage.maximum_filter(room, 3), ndimage.minimum_filter(room, 3)
+    most = ndimage.maximum_filter(room, 3)
+    least = ndimage.minimum_filter(room, 3)
     parting = Blots((most != least) & (least > 0) & grown(drawn, 1) & ~blocked)
     is_wall = (parting.shares(grown(blocked, 3)) > 0.0) & (parting.lengths * step_m > 1.3 * _LEAST_WALL_M)
     found = grown(parting.cells(is_wall), 2)

@@ -49,13 +49,16 @@ def find_swung_doors(
         walls: (h, w).
         parts: of the floor, the largest first.
     """
-    tree, near = shapely.STRtree(parts), grown(lines, 1)
+    tree = shapely.STRtree(parts)
+    near = grown(lines, 1)
     doors: list[tuple[shapely.Polygon, float]] = []
-    lines, walls = np.ascontiguousarray(lines), np.ascontiguousarray(walls)
+    lines = np.ascontiguousarray(lines)
+    walls = np.ascontiguousarray(walls)
     for room in parts[1:]:
         for hinge, jamb, tip in _find_swings(grid, lines, near, walls, room):
             across = (tip - hinge) / np.hypot(*(tip - hinge))
-            first, last = hinge + 0.04 * (jamb - hinge), jamb - 0.04 * (jamb - hinge)
+            first = hinge + 0.04 * (jamb - hinge)
+            last = jamb - 0.04 * (jamb - hinge)
             doorway = shapely.MultiPoint([end + depth * across for end in (first, last) for depth in (-0.4, 0.3)])
             swing = shapely.MultiPoint(
                 [first, last, tip + 0.1 * (jamb - hinge), hinge + 0.8 * (jamb + tip - 2 * hinge)]
@@ -76,8 +79,10 @@ def _find_swings(
     hinges = shapely.get_coordinates(shapely.segmentize(rings, 0.05))
     hinges = hinges[grid.sample(near, hinges)][:_MOST_HINGES]
     turns = np.arange(_RAYS) * 2 * np.pi / _RAYS
-    rays, quarter = np.column_stack([np.cos(turns), np.sin(turns)]), _RAYS // 4
-    flat, found = grid.to_cells(hinges).astype(np.int64) @ (1, near.shape[1]), []
+    rays = np.column_stack([np.cos(turns), np.sin(turns)])
+    quarter = _RAYS // 4
+    flat = grid.to_cells(hinges).astype(np.int64) @ (1, near.shape[1])
+    found = []
 
     def around(cells: Bools, radius_m: float, hinge: Ints, ray: Ints) -> Bools:
         offsets = np.rint(radius_m * rays / grid.cell_m).astype(np.int64) @ (1, -near.shape[1])
@@ -88,7 +93,8 @@ def _find_swings(
         first, hinge = np.nonzero(np.logical_and.reduce([on_arc[ray : ray + _RAYS] for ray in range(1, quarter)]))
         for radius_m in (*(share * leaf_m for share in _WITHIN), leaf_m + 0.16):  # an arc has paper on both sides
             is_clear = around(lines, radius_m, hinge, first + np.arange(3, quarter - 2)[:, None]).sum(axis=0) <= 1
-            first, hinge = first[is_clear], hinge[is_clear]
+            first = first[is_clear]
+            hinge = hinge[is_clear]
         # The wall goes on beyond the jamb and behind the hinge, and not beyond the tip of the leaf.
         ends = np.stack([first, first + quarter])
         ahead = np.mean([around(walls, leaf_m + out_m, hinge, ends) for out_m in _AHEAD_M], axis=0)
@@ -96,7 +102,8 @@ def _find_swings(
         is_swing = (np.ptp(ahead, axis=0) > 0.5) & around(walls, _AHEAD_M[0], hinge, jambs + _RAYS // 2)
         is_swing &= np.all([around(near, share * leaf_m, hinge, tips) for share in _WITHIN], axis=0)
         for swing in np.flatnonzero(is_swing).tolist():
-            at, arc = hinges[hinge[swing]], rays[(first[swing] + np.arange(2, quarter - 1)) % _RAYS]
+            at = hinges[hinge[swing]]
+            arc = rays[(first[swing] + np.arange(2, quarter - 1)) % _RAYS]
             if (uneven_m := _unevenness(grid, lines, at, arc, leaf_m)) < 0.03 + 1.5 * grid.cell_m:
                 found.append((uneven_m, at, *(at + leaf_m * rays[end[swing] % _RAYS] for end in (jambs, tips))))
     taken: list[Floats] = []
@@ -120,7 +127,8 @@ def find_thin_doors(
     The arguments are those of :func:`find_swung_doors`; ``ink`` (h, w) is the black ink.
     """
     heavy = grown(at_least(walls, max(2, round(0.7 * pen_width(walls, grid.cell_m, 0.5)))), grid.count(0.2))
-    walled, shut = grown(walls, grid.count(0.2)), []
+    walled = grown(walls, grid.count(0.2))
+    shut = []
     for room in filter(is_room, parts[1:]):  # a terrace, a yard or the strip within a dimension line lacks walls
         outline = shapely.get_coordinates(shapely.segmentize(room.boundary, 0.05))
         if grid.sample(heavy, outline).mean() > _WALLED[0] and grid.sample(walled, outline).mean() > _WALLED[1]:
@@ -128,7 +136,8 @@ def find_thin_doors(
     doors: list[tuple[shapely.Polygon, float]] = []
     reached = list(parts[:1])
     while reached and shut:
-        beyond, reached = grid.cells(shapely.GeometryCollection(reached)), []
+        beyond = grid.cells(shapely.GeometryCollection(reached))
+        reached = []
         for room in list(shut):
             door, weight = _weakest_place(grid, ink, room, beyond)
             if isinstance(door, shapely.Polygon) and weight < _THIN:
@@ -153,7 +162,8 @@ def suggest_doors(
     doors: list[BaseGeometry | None] = [None] * len(rooms)
     reached = [floor]
     while reached:
-        beyond, reached = grid.cells(shapely.GeometryCollection(shapely.get_parts(reached).tolist())), []
+        beyond = grid.cells(shapely.GeometryCollection(shapely.get_parts(reached).tolist()))
+        reached = []
         for index, room in enumerate(rooms):
             if doors[index] is None and (door := _weakest_place(grid, ink, room, beyond)[0]) is not None:
                 doors[index] = door

@@ -83,7 +83,8 @@ def _shifts(mask: Bools, width: int, sign: int) -> Iterator[Bools]:
 
 def at_least(mask: Bools, width: int) -> Bools:
     """The strokes that are at least so wide: an opening by a disc, several times as fast as that of scipy."""
-    core, wide = np.ones_like(mask), np.zeros_like(mask)
+    core = np.ones_like(mask)
+    wide = np.zeros_like(mask)
     for shifted in _shifts(mask, width, 1):
         core &= shifted
     for shifted in _shifts(core, width, -1):
@@ -132,7 +133,8 @@ def straight(mask: Bools, among: Bools, length: int) -> Bools:
     """The cells on straight lines of a length that lie within a mask and have their middle ``among`` some cells."""
     half = length // 2
     padded = np.pad(mask, half)
-    flat, found = padded.ravel(), np.zeros(padded.size, dtype=np.bool_)
+    flat = padded.ravel()
+    found = np.zeros(padded.size, dtype=np.bool_)
     middles = np.flatnonzero(np.pad(among, half))
     steps = np.array(sorted(range(-half, half + 1), key=lambda step: -abs(step)))  # most lines fail at their ends
     for angle in np.arange(_DIRECTIONS) * np.pi / _DIRECTIONS:

@@ -28,7 +28,8 @@ def with_plain_colours(text: str) -> str:
         return value if value and value.count("var(") < 3 else found[0]
 
     for _ in range(_DEEPEST):
-        before, text = text, _LIGHT_DARK.sub(lambda found: found[1].strip(), _VARIABLE.sub(look_up, text))
+        before = text
+        text = _LIGHT_DARK.sub(lambda found: found[1].strip(), _VARIABLE.sub(look_up, text))
         if text == before:
             break
     return _WITH_ALPHA.sub(_with_commas, text)

@@ -96,7 +96,8 @@ def _find_labels(root: ElementTree.Element, to_map: Floats) -> Iterator[Label]:
         element, outer, size, at = waiting.pop()
         if _tag(element) in _UNDRAWN or _style(element, "display") == "none":
             continue
-        matrix, size = outer @ _transform(element.get("transform", "")), _length(_style(element, "font-size")) or size
+        matrix = outer @ _transform(element.get("transform", ""))
+        size = _length(_style(element, "font-size")) or size
         at = [(_numbers(element.get(axis, "")) or [before])[0] for axis, before in zip("xy", at, strict=True)]
         is_text = _tag(element) in ("text", "tspan")
         apart = [child for child in element if not is_text or {"x", "y"} & set(child.keys())]
@@ -122,7 +123,8 @@ def _transform(text: str) -> Floats:
             matrix = matrix @ _matrix(values[0], 0, 0, values[-1], 0, 0)
         elif name == "rotate":
             degrees, x, y = [*values, 0, 0, 0][:3]
-            cos, sin = math.cos(math.radians(degrees)), math.sin(math.radians(degrees))
+            cos = math.cos(math.radians(degrees))
+            sin = math.sin(math.radians(degrees))
             matrix = matrix @ _matrix(cos, sin, -sin, cos, x, y) @ _matrix(1, 0, 0, 1, -x, -y)
     return matrix
 

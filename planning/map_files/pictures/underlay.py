@@ -17,7 +17,9 @@ LONGEST_SIDE: Final = 2400
 
 _MOST_COPIED_BYTES: Final = 2_000_000
 
-_OCCUPIED, _UNEXPLORED, _FREE = 0, 205, 255
+_OCCUPIED = 0
+_UNEXPLORED = 205
+_FREE = 255
 """Greys of a grid, as ROS saves them."""
 
 
@@ -44,7 +46,8 @@ def _fit(plan: OriginalPlan) -> tuple[tuple[int, int], tuple[float, float]]:
     """The width and height of a drawn plan in pixels, and those of a pixel in metres."""
     west, south, east, north = plan.bounds
     pixel_m = max(east - west, north - south) / LONGEST_SIDE
-    width, height = max(1, round((east - west) / pixel_m)), max(1, round((north - south) / pixel_m))
+    width = max(1, round((east - west) / pixel_m))
+    height = max(1, round((north - south) / pixel_m))
     return (width, height), ((east - west) / width, (north - south) / height)
 
 
@@ -70,10 +73,12 @@ def _draw_grid(plan: OriginalPlan) -> Image.Image:
     grid = GridFile(plan.file)
     cells = read_cells(grid)
     greys = np.full(cells.free.shape, _OCCUPIED, np.uint8)
-    greys[cells.unexplored], greys[cells.free] = _UNEXPLORED, _FREE
+    greys[cells.unexplored] = _UNEXPLORED
+    greys[cells.free] = _FREE
     size, (wide_m, high_m) = _fit(plan)
     shrunk = max(1, int(wide_m / grid.resolution_m))  # else thin walls would fall between the samples
-    west, north = plan.bounds[0], plan.bounds[3]
+    west = plan.bounds[0]
+    north = plan.bounds[3]
     corner, right, below = (
         grid.to_lattice(point) / shrunk for point in ((west, north), (west + wide_m, north), (west, north - high_m))
     )

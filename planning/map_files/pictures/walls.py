@@ -93,7 +93,8 @@ def find_walls(
     others = []
     if colour is None and Blots(ink.of_main_colour & strokes).lengths.max() * cell_m > LARGE_M:
         coloured = _Drawing(ink.black | (ink.of_main_colour & strokes), cell_m, frame)
-        black, both = drawing.reading(2)[1], coloured.reading(2)[1]
+        black = drawing.reading(2)[1]
+        both = coloured.reading(2)[1]
         colour = both.area_m2 > 2 * black.area_m2 or (both.rooms > 2 * black.rooms and both.joined > _JOINED)
         drawing = coloured if colour else drawing
         word, layout = ("signs", black) if colour else ("walls", both)
@@ -102,7 +103,8 @@ def find_walls(
     walls, layout = drawing.reading(width)
     if not walls.any():
         return None
-    inside, whole = layout.inside(), drawing.reading(1)[1]
+    inside = layout.inside()
+    whole = drawing.reading(1)[1]
     is_emptied = layout.rooms <= 3 and Layout((ink.black | ink.coloured) & inside, cell_m).rooms > 3 * layout.rooms + 1
     other = Layout(drawing.large & ~grown(whole.inside(), round(0.5 / cell_m)), cell_m)
     drawing.reading(width + 2)  # to be offered
@@ -110,7 +112,10 @@ def find_walls(
         others.append((f"walls from {100 * tried * cell_m:.0f} cm", "walls", f"{tried * cell_m:.3g}", enclosed))
     top_m = len(walls) * cell_m
     box = _box_around(walls | inside, round(_MARGIN_M / cell_m))
-    walls, inside, ink, drawn = walls[box], inside[box], ink.within(box), drawing.filled[box]
+    walls = walls[box]
+    inside = inside[box]
+    ink = ink.within(box)
+    drawn = drawing.filled[box]
     walls = with_windows(walls, drawing.panes[box] & grown(inside, round(0.3 / cell_m)), inside, cell_m)
     walls = with_fills(walls, ink, inside, cell_m)
     return PrintedWalls(
@@ -211,7 +216,8 @@ class _Drawing:
         """Whether the strokes that go at a width are broad, and enclose or part rooms: no shut room is worth that."""
         if width == 1 or (width - 1) * self._cell_m < _FINE_M:
             return False
-        before, after = self.reading(width - 1)[1], self.reading(width)[1]
+        before = self.reading(width - 1)[1]
+        after = self.reading(width)[1]
         return after.merged_since(before) > _MERGED or after.area_m2 < 0.8 * before.area_m2
 
     def choose_width(self) -> int:

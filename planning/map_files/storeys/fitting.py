@@ -60,7 +60,8 @@ def _tell_of_stairs(site: Site, stairways: Sequence[tuple[Stairway, bool]]) -> l
     closed: list[_Place] = []
     for shown, is_kept in stairways:
         stairway = site.place_stairway(shown)
-        cabin, fault = stairway.closed, _find_fault(site, stairway)
+        cabin = stairway.closed
+        fault = _find_fault(site, stairway)
         if cabin is not None and cabin.kind != "closed stairs":
             if is_kept:  # no robot would take them, so nothing is in doubt
                 continue
@@ -98,9 +99,11 @@ def _add_flights(site: Site, stairways: Sequence[Stairway]) -> list[Stairway]:
             continue
         is_above = bool(well) and well[-1].levels[1] == stairway.levels[0]
         if not (is_above and shapely.intersects(well[-1].shape, stairway.shape)):
-            well, before = [], site.drawn
+            well = []
+            before = site.drawn
         if (fit := _add_flight(site, stairway)) is None:
-            so_far, site.drawn = site.drawn, before
+            so_far = site.drawn
+            site.drawn = before
             fit = _add_flight(site, stairway) if well else None
             if fit is None or not all(_add_flight(site, it) for it in well[::-1]):
                 site.drawn = so_far
@@ -113,7 +116,8 @@ def _add_flights(site: Site, stairways: Sequence[Stairway]) -> list[Stairway]:
 def _add_flight(site: Site, stairway: Stairway) -> Fit | None:
     foot, head = stairway.levels
     for fit in (it for it in stairway.fits if _stays_on_floor(site, it, stairway.levels)):
-        stairs, added = draw_flight(fit.flight, site.storey(foot).name, site.storey(head).name), fit.added
+        stairs = draw_flight(fit.flight, site.storey(foot).name, site.storey(head).name)
+        added = fit.added
         if site.take(replace(site.drawn, stairs=(*site.drawn.stairs, stairs)), {foot: added[0], head: added[1]}):
             return fit
     return None
@@ -154,7 +158,8 @@ def _is_closed_already(site: Site, cabin: Cabin) -> bool:
 
 def _add_closed(site: Site, cabin: Cabin) -> bool:
     """Add stairs that only persons take, without what the flights beside them need. Returns whether they fit."""
-    building, numbers = number_building(site.drawn), {site.numbers[level] for level in cabin.doorways}
+    building = number_building(site.drawn)
+    numbers = {site.numbers[level] for level in cabin.doorways}
     taken = [it.outline(2.0 * RAIL_M) for it in building.flights if numbers & {it.foot, it.head}]
     taken += [it.strip(0, -LANDING_M, 2.0 * RAIL_M, RAIL_M) for it in building.gates if it.storey in numbers]
     parts = shapely.get_parts(cabin.shape.difference(shapely.union_all(taken)))
@@ -166,7 +171,8 @@ def _add_cabin(site: Site, cabin: Cabin) -> list[str]:
     """Add a cabin with the levels whose floor its doorways reach. Returns these, or none if it does not fit."""
     stops = {}
     for level in (it for it in site.numbers if it in cabin.doorways):
-        floor, doorways = site.storey(level).floor.polygon, shapely.get_parts(cabin.doorways[level])
+        floor = site.storey(level).floor.polygon
+        doorways = shapely.get_parts(cabin.doorways[level])
         if reaching := [it for it in doorways if it.area and it.intersects(cabin.shape) and it.intersects(floor)]:
             stops[level] = reaching
     if len(stops) < 2:

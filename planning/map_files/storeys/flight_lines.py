@@ -61,7 +61,8 @@ def follow_line(
         return Stairway(shape, levels, fault="they end where they begin")
     guess = ""
     if width_m is None:
-        width_m, guess = FLIGHT_WIDTH_M, f"stairs that state no width are {FLIGHT_WIDTH_M:g} m wide"
+        width_m = FLIGHT_WIDTH_M
+        guess = f"stairs that state no width are {FLIGHT_WIDTH_M:g} m wide"
     legs = [shapely.LineString(leg) for leg in pairwise(path)]
     apart_m = (leg.distance(other) for number, leg in enumerate(legs) for other in legs[number + 2 :])
     width_m = min(width_m, MOST_WIDTH_M, *(it - BETWEEN_LEGS_M for it in apart_m))
@@ -87,7 +88,8 @@ def reach_floors(
     """
     fits = []
     for fit in stairway.fits:
-        flight, path = fit.flight, np.array(fit.flight.path)
+        flight = fit.flight
+        path = np.array(fit.flight.path)
         outward = path[[0, -1]] - path[[1, -2]]
         outward /= np.hypot(*outward.T)[:, None]
         steps = path[[0, -1]] - outward * np.array(fit.longer_m)[:, None]
@@ -138,11 +140,13 @@ def _find_level_stretches(path: shapely.LineString, landings: Sequence[shapely.G
 def _lengthen(path: Floats, width_m: float, level_m: Sequence[tuple[float, float]]) -> Iterator[Fit]:
     """The flights along a path (n, 2) with as much level floor at the ends as they need."""
     outward = path[[0, -1]] - path[[1, -2]]
-    legs_m, length_m = np.hypot(*outward.T), shapely.LineString(path).length
+    legs_m = np.hypot(*outward.T)
+    length_m = shapely.LineString(path).length
     needed_m = np.maximum(STRAIGHT_M + 0.5 * width_m + ROUNDING_M - legs_m, 0.0) * (len(path) > 2)
     lack_m = max(SHORTEST_M + ROUNDING_M - length_m - needed_m.sum(), 0.0)
     for share in _SHARES if lack_m else (0.0,):
-        longer, added_m = path.copy(), needed_m + lack_m * np.array([share, 1.0 - share])
+        longer = path.copy()
+        added_m = needed_m + lack_m * np.array([share, 1.0 - share])
         longer[[0, -1]] += outward * (added_m / legs_m)[:, None]
         before_m, after_m = added_m.tolist()
         stretches = (-before_m, 0.0), *level_m, (length_m, length_m + after_m)

@@ -62,7 +62,8 @@ def read_levels(
     ids = list_levels(file.features, file.level_names)
     if not ids or choices.name in ids or choices.name in ids.values():
         return None
-    numbers, called = _number_levels(file, ids), {id_: name for name, id_ in ids.items()}
+    numbers = _number_levels(file, ids)
+    called = {id_: name for name, id_ in ids.items()}
     choices = copy.copy(choices)
     choices.name = ",".join(it if it in ids else called.get(it.strip(), it) for it in str(choices.name).split(","))
     names = choose_levels(choices, ground_first(numbers) if len(numbers) == len(ids) else sorted(ids))

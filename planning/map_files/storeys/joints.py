@@ -189,7 +189,8 @@ def _turn_round(flight: Flight) -> Flight:
 
 def _lengthen(flight: Flight) -> Flight:
     """A flight with as much level floor at its ends as its gates need."""
-    ends, onward = np.array(flight.path)[[0, -1]], np.array(flight.path)[[1, -2]]
+    ends = np.array(flight.path)[[0, -1]]
+    onward = np.array(flight.path)[[1, -2]]
     legs_m = np.hypot(*(ends - onward).T)
     lack_m = np.maximum(STRAIGHT_M + 0.5 * flight.width_m - legs_m, 0.0) * (len(flight.path) > 2)
     lack_m += 0.5 * max(SHORTEST_M - flight.length_m - lack_m.sum(), 0.0)
@@ -197,18 +198,21 @@ def _lengthen(flight: Flight) -> Flight:
         return flight
     lack_m += ROUNDING_M * (lack_m > 0.0)
     first, last = map(tuple, np.round(ends + (ends - onward) * (lack_m / legs_m)[:, None], 3).tolist())
-    longer, before_m = replace(flight, path=(first, *flight.path[1:-1], last)), float(lack_m[0])
+    longer = replace(flight, path=(first, *flight.path[1:-1], last))
+    before_m = float(lack_m[0])
     level_m = (-before_m, 0.0), *flight.landings_m, (flight.length_m, flight.length_m + float(lack_m[1]))
     return replace(longer, landings_m=_merge([(a + before_m, b + before_m) for a, b in level_m], longer.length_m))
 
 
 def _is_tight(flight: Flight) -> bool:
     """Whether the runs of a flight would meet."""
-    legs, half_m = [shapely.LineString(leg) for leg in pairwise(flight.path)], 0.5 * flight.width_m
+    legs = [shapely.LineString(leg) for leg in pairwise(flight.path)]
+    half_m = 0.5 * flight.width_m
     pairs = ((leg, other) for number, leg in enumerate(legs) for other in legs[number + 2 :])
     if any(leg.distance(other) < flight.width_m + 2.0 * RAIL_M - 1e-9 for leg, other in pairs):
         return True
-    first_steps, last_steps = substring(legs[0], 0.0, OVERLAP_M / 2), substring(legs[-1], -OVERLAP_M / 2, math.inf)
+    first_steps = substring(legs[0], 0.0, OVERLAP_M / 2)
+    last_steps = substring(legs[-1], -OVERLAP_M / 2, math.inf)
     return len(legs) > 1 and any(  # after a sharp turn
         steps.buffer(half_m, cap_style="flat").distance(other) < half_m
         for steps, other in ((first_steps, legs[-1]), (last_steps, legs[0]))
@@ -216,7 +220,8 @@ def _is_tight(flight: Flight) -> bool:
 
 
 def _number_lift(place: str, lift: DrawnLift, storeys: Sequence[Storey]) -> Lift:
-    names, cabin = [one.name for one in storeys], shapely.Polygon(lift.outline)
+    names = [one.name for one in storeys]
+    cabin = shapely.Polygon(lift.outline)
     stops = tuple(dict.fromkeys(find_storey(f"{place}.storeys", name, names) for name in lift.storeys or names))
     if len(stops) < 2:
         raise BadBuilding(f"{place} stops at one storey only; name two or more in storeys")

@@ -102,7 +102,8 @@ def _find_far_levels(levels: Sequence[Level], stairways: Sequence[Stairway], cab
     if measure_width([part for level in levels for part in level.parts]) <= WIDEST_M:
         return []
     first, *others = (floor.polygon for floor in _choose_parts(levels, stairways, cabins, None))
-    kept, far = [first], []
+    kept = [first]
+    far = []
     for level, part in zip(levels[1:], others, strict=True):
         if shapely.intersects(kept, part).any() or measure_width([*kept, part]) <= WIDEST_M:
             kept.append(part)

@@ -77,7 +77,10 @@ class MappedWays:
         obstacles: Mapping[str, Sequence[shapely.Geometry]],
     ) -> None:
         self._obstacles = obstacles
-        self._called, self._elevations_m, self._spaces, self._wells = called, elevations_m, spaces, wells
+        self._called = called
+        self._elevations_m = elevations_m
+        self._spaces = spaces
+        self._wells = wells
         self._runs = [it for it in ways if it.feature.climb not in (None, Climb.LIFT) and len(it.line) > 1]
         self._levels_at: Counter[tuple[Position, str]] = Counter()
         self._footways: defaultdict[Position, list[Floats]] = defaultdict(list)
@@ -151,7 +154,8 @@ class MappedWays:
         return is_between and is_near and self._go_together(run, other)
 
     def _follow(self, way: MappedWay, levels: tuple[str, str]) -> Stairway:
-        feature, shape = way.feature, shapely.LineString(way.line)
+        feature = way.feature
+        shape = shapely.LineString(way.line)
         if feature.climb in (Climb.STAIRS, Climb.RAMP):
             lines = [way.line, way.line[::-1]] if feature.incline else self._find_directions(way, levels)
             found = [self._with_landings(follow_line(it, levels, feature.width_m, way.landings)) for it in lines]
@@ -180,8 +184,10 @@ class MappedWays:
         self, found: Sequence[Stairway], way: shapely.LineString, levels: tuple[str, str]
     ) -> list[Stairway]:
         """Those of some stairs that a landing joins to both floors. Mappers may draw none behind the last step."""
-        around, middle = way.buffer(2.0 * _DEEPEST_LANDING_M), way.interpolate(0.5, normalized=True)
-        floors, grounds = [self._spaces[level] for level in levels], []
+        around = way.buffer(2.0 * _DEEPEST_LANDING_M)
+        middle = way.interpolate(0.5, normalized=True)
+        floors = [self._spaces[level] for level in levels]
+        grounds = []
         for level in levels:  # the area in which the way lies is its own well
             near = [it for it in self._obstacles[level] if around.intersects(it) and not middle.covered_by(it)]
             grounds.append(shapely.difference(around, shapely.union_all(shapely.buffer(near, RAIL_M))))

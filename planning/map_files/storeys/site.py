@@ -45,7 +45,8 @@ class Site:
 
     def __init__(self, drawn: DrawnBuilding, readers: Mapping[str, Callable[[Floats], Environment]]) -> None:
         number_building(drawn)
-        self.drawn, self._readers = drawn, readers
+        self.drawn = drawn
+        self._readers = readers
         self._levels = {level: level for level in readers}
         """By key, in the order of the storeys."""
         self._doubts: defaultdict[str, list[PlanDoubt]] = defaultdict(list)
@@ -72,7 +73,8 @@ class Site:
         first, *said = (floor.assumptions for floor in floors.values())
         common = tuple(it for it in first if all(it in other for other in said))
         for level, shape in sorted(choose_wings(storeys, others, joints), key=lambda it: self.numbers[it.level]):
-            storey, known = self.storey(level), {*self._levels, *(it.name for it in self.drawn.storeys)}
+            storey = self.storey(level)
+            known = {*self._levels, *(it.name for it in self.drawn.storeys)}
             names = (f"{storey.name[: LONGEST_NAME - 8]} part {number}" for number in count(2))
             name = next(it for it in names if it not in known)
             floor = _with_parts(self._readers[level](point_in(shape)).with_assumptions(common), (), ())
@@ -84,7 +86,8 @@ class Site:
         """Give up the wings to which no stairs and no lift have been added."""
         joined = {end[2] for it in self.drawn.stairs for end in it.ends}.union(*(it.storeys for it in self.drawn.lifts))
         for key in (it for it in self.wings if it not in joined):
-            wing, level = self.storey(key), self._levels.pop(key)
+            wing = self.storey(key)
+            level = self._levels.pop(key)
             self.drawn = replace(self.drawn, storeys=tuple(it for it in self.drawn.storeys if it is not wing))
             self._share_out(level, [wing.floor.polygon, *wing.floor.cut_off, *self._parts_of(level)], wing.floor.doubts)
 
@@ -112,7 +115,8 @@ class Site:
         """Give each of some parts, and each doubt of a level, to its nearest storey. A doubt may lie on several."""
         floors = {self.numbers[key]: self.storey(key).floor for key in self.keys_of(level)}
         doubts = [*dict.fromkeys([*more, *(it for floor in floors.values() for it in floor.doubts)])]
-        shapes, storeys = [floor.polygon for floor in floors.values()], [*self.drawn.storeys]
+        shapes = [floor.polygon for floor in floors.values()]
+        storeys = [*self.drawn.storeys]
         to_parts, to_doubts = (
             [shapely.distance(shapes, it) for it in these] for these in (parts, [it.shape for it in doubts])
         )
@@ -179,7 +183,11 @@ def _extend(floor: Environment, shapes: Sequence[shapely.Geometry]) -> Environme
     others = [part for part in floor.cut_off if not part.intersects(added)]
     part = find_part(shapely.union_all([floor.polygon, *met, *shapes]), point_in(floor.polygon))
     wider = Environment(
-        part.outer, part.holes, floor.name, source=floor.source, assumptions=floor.assumptions,
+        part.outer,
+        part.holes,
+        floor.name,
+        source=floor.source,
+        assumptions=floor.assumptions,
         cut_off=(*others, *part.rest),
-    )  # fmt: skip
+    )
     return wider.with_rooms(floor.rooms).with_doubts(floor.doubts)

@@ -36,7 +36,8 @@ def stack(drawn: DrawnBuilding) -> BuildingFloor:
     Raises:
         BadBuilding: stairs end in a wall, a lift does not reach a floor, or as :func:`number_building`.
     """
-    building, said = number_building(drawn), list(drawn.assumptions)
+    building = number_building(drawn)
+    said = list(drawn.assumptions)
     first, *others = (storey.floor.assumptions for storey in drawn.storeys)
     common = [assumption for assumption in first if all(assumption in other for other in others)]
     said += common
@@ -82,7 +83,9 @@ def lay_storey(building: Building, number: int, drawn: Environment) -> tuple[Env
     Raises:
         BadBuilding: its stairs or its lifts do not fit its floor.
     """
-    gates, shift_m, name = building.gates_of[number], number * PITCH_M, building.storeys[number].name
+    gates = building.gates_of[number]
+    shift_m = number * PITCH_M
+    name = building.storeys[number].name
     heights_m = [storey.elevation_m for storey in building.storeys]
     own = [
         one

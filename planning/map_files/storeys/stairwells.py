@@ -67,7 +67,8 @@ class _End:
         return x, y
 
     def box(self, from_m: float, to_m: float, wider_m: float = 0.0) -> shapely.Polygon:
-        low, high = -wider_m, self.width_m + wider_m
+        low = -wider_m
+        high = self.width_m + wider_m
         return shapely.Polygon([self.at(from_m, low), self.at(to_m, low), self.at(to_m, high), self.at(from_m, high)])
 
     def reach_m(self, well: BaseGeometry) -> float:
@@ -102,7 +103,8 @@ def find_stairways(
         if len(stack) == 1 and climb is not Climb.RAMP:  # that is floor
             yield Stairway(stack[0].shape, (stack[0].level,), fault="no other level has stairs there")
         for lower, upper in pairwise(stack):
-            levels, whole = (lower.level, upper.level), shapely.union(lower.shape, upper.shape)
+            levels = (lower.level, upper.level)
+            whole = shapely.union(lower.shape, upper.shape)
             is_round = climb is Climb.STAIRS and whole.area > _ROUND * shapely.minimum_bounding_circle(whole).area
             kind = Climb.SPIRAL if is_round else climb
             stairway = _find_flights(lower, upper, kind)
@@ -114,7 +116,8 @@ def find_stairways(
 
 
 def _find_flights(lower: Shaft, upper: Shaft, climb: Climb) -> Stairway:
-    common, whole = shapely.intersection(lower.shape, upper.shape), shapely.union(lower.shape, upper.shape)
+    common = shapely.intersection(lower.shape, upper.shape)
+    whole = shapely.union(lower.shape, upper.shape)
     levels = lower.level, upper.level
     if climb in (Climb.ESCALATOR, Climb.SPIRAL):
         return Stairway(common, levels)
@@ -134,7 +137,8 @@ def _find_flights(lower: Shaft, upper: Shaft, climb: Climb) -> Stairway:
 
 def _fill(well: BaseGeometry, lower: Shaft, upper: Shaft) -> list[Fit] | None:
     """The flights that fill a well like a box or an L; None if both levels enter it at both ends."""
-    ends, room = _find_ends(well), well.buffer(WALL_M)
+    ends = _find_ends(well)
+    room = well.buffer(WALL_M)
     fits = (
         [*_bent(ends, well.area, lower, upper)] if well.area < _RECTANGLE * ends[0].length_m * ends[0].width_m else []
     )
@@ -158,8 +162,10 @@ def _find_ends(well: shapely.Geometry) -> list[_End]:
     corners = shapely.get_coordinates(shapely.orient_polygons(shapely.oriented_envelope(well)))[:4]
     ends = []
     for index, corner in enumerate(corners):
-        along, across = corners[(index + 1) % 4] - corner, corners[index - 1] - corner
-        length_m, width_m = float(np.hypot(*along)), float(np.hypot(*across))
+        along = corners[(index + 1) % 4] - corner
+        across = corners[index - 1] - corner
+        length_m = float(np.hypot(*along))
+        width_m = float(np.hypot(*across))
         ends.append(_End(corner, along / length_m, across / width_m, length_m, width_m))
     return ends if ends[0].length_m >= ends[0].width_m else [*ends[1:], ends[0]]
 
@@ -199,12 +205,14 @@ def _bent(ends: Sequence[_End], area_m2: float, lower: Shaft, upper: Shaft) -> l
     """The flight through a well like an L, if just one direction leads from an entrance to an entrance."""
     fits = []
     for end in ends:
-        length_m, width_m = end.length_m, end.width_m
+        length_m = end.length_m
+        width_m = end.width_m
         leg_m = 0.5 * (length_m + width_m - math.sqrt(max((length_m + width_m) ** 2 - 4 * area_m2, 0.0)))
         path = end.at(length_m, 0.5 * leg_m), end.at(0.5 * leg_m, 0.5 * leg_m), end.at(0.5 * leg_m, width_m)
         if LEAST_WIDTH_M <= leg_m - 2 * SIDE_M <= MOST_WIDTH_M:
             for flight in (make_flight(way, leg_m - 2 * SIDE_M) for way in (path, path[::-1])):
-                below, above = _in_front(flight, 0, lower), _in_front(flight, -1, upper)
+                below = _in_front(flight, 0, lower)
+                above = _in_front(flight, -1, upper)
                 if below and above and lower.shape.buffer(WALL_M).covers(flight.outline()):
                     fits.append(Fit(flight, (below, above)))
     return fits if len(fits) == 1 else []

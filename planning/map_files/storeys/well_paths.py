@@ -27,7 +27,8 @@ SIDE_M: Final = 0.1
 """Between a flight and the outline of its well."""
 
 _WIDTHS_M: Final = (1.2, 0.9, 0.7)
-_SHORTEST_M, _USUAL_M = 3.0, 5.0
+_SHORTEST_M = 3.0
+_USUAL_M = 5.0
 """A storey is hardly climbed within less, and seldom within less than the second."""
 _MOST_TURNS: Final = 3
 _MOST_LINES: Final = 10
@@ -60,7 +61,9 @@ class _Search:
     """The search for flights of one width. The well's frame is the building's, turned by some degrees."""
 
     def __init__(self, well: shapely.Polygon, angle_deg: float, width_m: float) -> None:
-        self._well, self._angle_deg, self._width_m = well, angle_deg, width_m
+        self._well = well
+        self._angle_deg = angle_deg
+        self._width_m = width_m
         self._half_m = 0.5 * width_m + SIDE_M
         self._core = rotate(well, -angle_deg, (0, 0)).buffer(-self._half_m, join_style="mitre").simplify(_ASKEW_M)
         room = self._core.buffer(_ASKEW_M + SIDE_M / 2, join_style="mitre")

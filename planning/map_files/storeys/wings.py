@@ -41,7 +41,8 @@ def choose_wings(
         return {it for group in groups if part in group for it in group if it != part}
 
     def leads_on(part: FloorPart) -> bool:
-        passed, ahead = {part}, [part]
+        passed = {part}
+        ahead = [part]
         for it in ahead:
             ahead += (onward := find_neighbours(it).difference(passed, taken))
             passed |= onward

@@ -94,7 +94,8 @@ def test_an_endless_loop_is_ended(monkeypatch):
 
 
 def test_the_ellipsoid_filter_holds_a_walker_in_a_small_region():
-    ellipsoid, chance = estimator("ellipsoid"), np.random.default_rng(0)
+    ellipsoid = estimator("ellipsoid")
+    chance = np.random.default_rng(0)
     assert ellipsoid.update([], 0.0) is None
     for time_s in np.arange(0.25, 8.0, 0.25):
         person = 3.0 + 0.9 * time_s, 2.0

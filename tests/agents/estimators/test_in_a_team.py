@@ -49,7 +49,8 @@ def of_kind(messages, kind):
 def test_policy_and_advice_go_by_the_answer_and_the_published_region_does_not(run, monkeypatch):
     monkeypatch.setattr(plug_ins.Chasing, "told", [])
     monkeypatch.setattr(plug_ins.Stubborn, "ranges", [])
-    advised, choose_advice = [], advisor.choose_advice
+    advised = []
+    choose_advice = advisor.choose_advice
     monkeypatch.setattr(advisor, "choose_advice", lambda now: advised.append(now.request) or choose_advice(now))
     figures, messages = run("Stubborn", 3.0, f'planning = {{ policy = "{plug_ins.__name__}:Chasing" }}')
 

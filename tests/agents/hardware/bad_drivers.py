@@ -18,8 +18,15 @@ class BadDriver:
     def __init__(self, name: str, what: str = "", from_s: float = 0.0, until_s: float = math.inf) -> None:
         if what == "__init__":
             raise OSError("no\nsuch port")
-        self.name, self.what, self.from_s, self.until_s = name, what, from_s, until_s
-        self.now_s, self.place, self.way, self.speed_m_s, self.valid_s = 0.0, (0.0, 0.0), [], 0.0, 0.0
+        self.name = name
+        self.what = what
+        self.from_s = from_s
+        self.until_s = until_s
+        self.now_s = 0.0
+        self.place = (0.0, 0.0)
+        self.way = []
+        self.speed_m_s = 0.0
+        self.valid_s = 0.0
         self.told: list[str] = []
 
     def bad(self, *whats: str) -> bool:

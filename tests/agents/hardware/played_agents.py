@@ -23,12 +23,22 @@ class Rover:
     """
 
     def __init__(
-        self, _name: str, way: Sequence[Point] = (), speed_m_s: float = 1.0, heeds: bool = False, fault: str = "",
+        self,
+        _name: str,
+        way: Sequence[Point] = (),
+        speed_m_s: float = 1.0,
+        heeds: bool = False,
+        fault: str = "",
         faulty_s: Sequence[float] = (3.0, 6.0),
-    ) -> None:  # fmt: skip
-        self._way, self._speed_m_s, self._heeds = [(x, y) for x, y in way], speed_m_s, heeds
-        self._fault, self._faulty_s = fault, faulty_s
-        self._now_s, self._driven_m, self._pace = math.inf, 0.0, 1.0
+    ) -> None:
+        self._way = [(x, y) for x, y in way]
+        self._speed_m_s = speed_m_s
+        self._heeds = heeds
+        self._fault = fault
+        self._faulty_s = faulty_s
+        self._now_s = math.inf
+        self._driven_m = 0.0
+        self._pace = 1.0
 
     def begin(self, x_m: float, y_m: float) -> None:
         self._way.insert(0, (x_m, y_m))

@@ -30,7 +30,8 @@ def test_a_radio_that_fails_takes_nothing_along_and_is_named_once() -> None:
     mission = make_mission((1.0, 1.0), (2.0, 1.0), [(1.0, 2.0)])
     radio = BaseRadio(brief(mission), "base", Radio)
     radio.live_virtually()
-    heard, said = {}, []
+    heard = {}
+    said = []
     for second in range(8):
         radio.advance(float(second))
         heard[second] = len(radio.ranges())

@@ -40,7 +40,8 @@ def test_a_charge_outlives_its_process(tmp_path):
 
 def says(*answers):
     """A checked driver that gives these answers, and then none."""
-    driver, left = BadDriver("robot1"), list(answers)
+    driver = BadDriver("robot1")
+    left = list(answers)
     driver.battery = lambda: left.pop(0) if left else None
     body = CheckedDriver(brief(make_mission((1.0, 1.0), (2.0, 1.0), [(1.0, 2.0)])), "robot1", lambda: driver)
     body.live_virtually()

@@ -35,7 +35,8 @@ def build(driver, start=(1.0, 4.0), plan=HALL):
 
 def watch(checked, until_s):
     """Time → what the peer announces, and time → its alarms; ten times a second."""
-    intents, alarms = {}, {}
+    intents = {}
+    alarms = {}
     for step in range(round(10 * until_s)):
         checked.advance(step / 10)
         intents[step / 10], alarms[step / 10] = checked.intent(), checked.failed_sensors()
@@ -88,7 +89,8 @@ def test_an_announced_position_is_within_the_teams_bound_whatever_its_age(age_s)
             lag_s = age_s if isinstance(age_s, float) and age_s > 0.0 else 0.0
             return Pose(true_x_m - lag_s - 0.1, 4.0, age_s=age_s)
 
-    checked, bound_m = build(Lagging()), briefing_of().team.persons["agent"].pose_error_m
+    checked = build(Lagging())
+    bound_m = briefing_of().team.persons["agent"].pose_error_m
     for step in range(10):
         true_x_m = 1.0 + step / 10
         checked.advance(step / 10)
@@ -121,7 +123,9 @@ def test_a_bad_path_costs_only_the_route() -> None:
 
 
 def test_in_a_building_the_robot_climbs_and_gets_advice_in_its_own_frame() -> None:
-    rover, told, storeys = Rover("agent", [(8.0, 1.0), (8.0, 7.5), (4.0, 7.5)]), [], []
+    rover = Rover("agent", [(8.0, 1.0), (8.0, 7.5), (4.0, 7.5)])
+    told = []
+    storeys = []
     rover.advise, rover.set_storey = told.append, lambda *names: storeys.append(names)
     checked = build(rover, (6.0, 1.0), house_floor())
     checked.advised = lambda: Advice(epoch=1, what="back", way=((1017.0, 7.5), (1013.0, 7.5)), valid_for_s=1.0, text="")
@@ -136,8 +140,10 @@ def test_in_a_building_the_robot_climbs_and_gets_advice_in_its_own_frame() -> No
 
 
 def test_without_a_pose_the_peer_only_shows_that_it_is_alive() -> None:
-    briefing, checked = briefing_of(), build(Rover("agent", fault="stops", faulty_s=(1.0, 9.0)))
-    reporter, kinds = PoseReporter(briefing.team.persons["agent"], briefing.rates, checked.intent, 0.0), {}
+    briefing = briefing_of()
+    checked = build(Rover("agent", fault="stops", faulty_s=(1.0, 9.0)))
+    reporter = PoseReporter(briefing.team.persons["agent"], briefing.rates, checked.intent, 0.0)
+    kinds = {}
     for step in range(30):
         checked.advance(step / 10)
         for one in reporter.handle(Woken(checked.place), step / 10):

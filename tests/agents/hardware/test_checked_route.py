@@ -23,7 +23,9 @@ def test_a_dense_path_becomes_its_corners_ahead() -> None:
 
 
 def test_a_path_there_and_back_is_followed_in_its_order() -> None:
-    route, way, noise = CheckedRoute(0.1), [(0.0, 0.0), (6.0, 0.0), (0.0, 0.05)], np.random.default_rng(0)
+    route = CheckedRoute(0.1)
+    way = [(0.0, 0.0), (6.0, 0.0), (0.0, 0.05)]
+    noise = np.random.default_rng(0)
     for x in np.arange(0.0, 5.7, 0.1):
         assert route.check(way, (x, noise.uniform(-0.1, 0.1))) == ((6.0, 0.0), (0.0, 0.05))
     ahead = [route.check(way, (x, noise.uniform(-0.1, 0.1))) for x in np.arange(6.0, 0.5, -0.1)]

@@ -18,7 +18,8 @@ SPEED_M_S = 1.4
 
 def draw_way(chance: Random, turn_rad: float) -> list[Point]:
     """Twelve pieces of a few centimetres to two metres."""
-    way, heading = [(0.0, 0.0)], 0.0
+    way = [(0.0, 0.0)]
+    heading = 0.0
     for _ in range(12):
         heading += chance.uniform(-turn_rad, turn_rad)
         length_m = chance.choice([0.1, 0.5, 2.0])
@@ -29,7 +30,8 @@ def draw_way(chance: Random, turn_rad: float) -> list[Point]:
 
 def drive(body: DifferentialDriver, way: list[Point], *, until_s: float = 60.0) -> list[Point]:
     """Let a body follow a way as a robot's mind does, ten times a second; return its true places, tick by tick."""
-    places, at = [body.place], 0
+    places = [body.place]
+    at = 0
     body.advance(0.0)
     for step in range(round(until_s / TICK_S)):
         if step % 5 == 0:
@@ -94,7 +96,8 @@ def test_it_obeys_late() -> None:
 
 
 def test_its_way_does_not_depend_on_how_often_it_is_looked_at() -> None:
-    often, rarely = DifferentialDriver((0.0, 0.0), SPEED_M_S), DifferentialDriver((0.0, 0.0), SPEED_M_S)
+    often = DifferentialDriver((0.0, 0.0), SPEED_M_S)
+    rarely = DifferentialDriver((0.0, 0.0), SPEED_M_S)
     for body in (often, rarely):
         body.advance(0.0)
         body.follow([(1.0, 1.0), (3.0, 0.0)], SPEED_M_S, 2.0)

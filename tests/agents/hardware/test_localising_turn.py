@@ -24,13 +24,19 @@ class Unsure(BadDriver):
 
     def __init__(self, name: str, error_m: float = 1.0, gain_m_s: float = 0.3) -> None:
         super().__init__(name)
-        self.error_m, self.gain_m_s, self.turns_s, self.turned_s = error_m, gain_m_s, 0.0, 0.0
-        self.refusal, self.charging, self.nearest_m = "", False, None
+        self.error_m = error_m
+        self.gain_m_s = gain_m_s
+        self.turns_s = 0.0
+        self.turned_s = 0.0
+        self.refusal = ""
+        self.charging = False
+        self.nearest_m = None
         self.built.append(self)
 
     def advance(self, now_s: float) -> None:
         turned_s = max(0.0, min(now_s, self.turns_s) - self.now_s)
-        self.turned_s, self.error_m = self.turned_s + turned_s, max(0.0, self.error_m - self.gain_m_s * turned_s)
+        self.turned_s = self.turned_s + turned_s
+        self.error_m = max(0.0, self.error_m - self.gain_m_s * turned_s)
         super().advance(now_s)
 
     def pose(self) -> Pose:
@@ -41,7 +47,8 @@ class Unsure(BadDriver):
         super().drive(*order)
 
     def stop(self) -> None:
-        self.way, self.turns_s = [], 0.0
+        self.way = []
+        self.turns_s = 0.0
 
     def turn_to_localise(self, valid_for_s: float) -> str:
         self.turns_s = 0.0 if self.refusal else self.now_s + valid_for_s
@@ -59,7 +66,9 @@ class Peer:
 
     def __init__(self, scanner: bool = False, **state: object) -> None:
         mission = make_mission((1.0, 1.0), (2.0, 1.0), [(1.0, 2.0)], pose_error_m=0.25, scanner=scanner)
-        self.driver, self.now_s, self.log = Unsure("robot1"), 0.0, ""
+        self.driver = Unsure("robot1")
+        self.now_s = 0.0
+        self.log = ""
         vars(self.driver).update(state)
         self.body = CheckedDriver(brief(mission), "robot1", lambda: self.driver)
         self.body.live_virtually()
@@ -89,7 +98,8 @@ def test_a_robot_gives_up_until_it_gets_a_new_initial_pose() -> None:
     peer.run(3 * TURNS_S)
     assert peer.driver.turned_s == pytest.approx(TURNS_S)
     assert "has left an error of 0.40 m; give its localiser the pose anew" in peer.log
-    peer.driver.error_m, peer.driver.gain_m_s = 1.5, 0.5
+    peer.driver.error_m = 1.5
+    peer.driver.gain_m_s = 0.5
     peer.run(4.0)
     assert not peer.body.lost
 
@@ -152,7 +162,8 @@ def test_an_uncertain_first_pose_is_no_fault_while_the_first_scan_is_due(scan_co
     peer.run(0.3)
     assert peer.body.lost
     if scan_comes:
-        peer.driver.nearest_m, peer.driver.error_m = 2.0, 0.07
+        peer.driver.nearest_m = 2.0
+        peer.driver.error_m = 0.07
     peer.run(2.0)
     assert ("counts as lost" in peer.log) == peer.body.lost == (not scan_comes)
 

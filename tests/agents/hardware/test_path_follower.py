@@ -34,7 +34,8 @@ class NoRoad:
 
 def travel(follower: PathFollower, start: Point) -> tuple[list[Point], float]:
     """Drive leg by leg as the roles do; where it was at each turn, and how long all took."""
-    places, time_s = [start], 0.0
+    places = [start]
+    time_s = 0.0
     while (leg := follower.steer(places[-1])) != STANDING:
         x, y = places[-1]
         places.append((x + leg.velocity[0] * leg.lasts_s, y + leg.velocity[1] * leg.lasts_s))

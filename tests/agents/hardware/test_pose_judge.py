@@ -44,7 +44,10 @@ class Peer:
             return self.driver
 
         mission = make_mission((0.5, 0.5), (1.0, 0.5), [start], pose_error_m=allowed_m, scanner=True)
-        self.body, self.now_s, self.said, self.scans = CheckedDriver(brief(mission), "robot1", build, plan), 0.0, "", []
+        self.body = CheckedDriver(brief(mission), "robot1", build, plan)
+        self.now_s = 0.0
+        self.said = ""
+        self.scans = []
         self.body.live_virtually()
         self.worst_m = 0.0
         """The greatest true error while the robot did not count as lost."""
@@ -178,8 +181,11 @@ def test_thick_walls_neither_drag_a_pose_along_a_corridor_nor_hold_it(kind):
 
 def changed_tiles(for_s, timing):
     """Of a robot that turns at its full rate, drives, and does both, in an exact map."""
-    peer, chance, tiles = Peer(ROOM, (2.0, 1.8)), np.random.default_rng(1), set()
-    peer.robot.lidar.TIMING, walls = timing, np.array(ROOM.walls)
+    peer = Peer(ROOM, (2.0, 1.8))
+    chance = np.random.default_rng(1)
+    tiles = set()
+    peer.robot.lidar.TIMING = timing
+    walls = np.array(ROOM.walls)
     while peer.now_s < for_s:
         peer.run(chance.uniform(0.5, 2.6), 0.0, chance.choice([-2.56, 2.56]))
         peer.run(1.0, 0.205, chance.uniform(-1.5, 1.5))
@@ -208,7 +214,8 @@ def test_scans_that_are_taken_as_their_messages_say_do_not_fit(monkeypatch):
 
 
 def judged(plan, true_floor, place, pose):
-    judge, angles_rad = PoseJudge(plan, 0.3), np.radians(np.arange(360.0))
+    judge = PoseJudge(plan, 0.3)
+    angles_rad = np.radians(np.arange(360.0))
     scan = Scanned((pose.x_m, pose.y_m), angles_rad, cast_rays(place, 0.0, 360, 8.0, true_floor.walls, ()))
     return [judge.judge(pose, scan, 0.2 * step)[0] for step in range(5)][-1]
 
@@ -232,9 +239,11 @@ def test_without_a_plan_the_covariance_counts():
 @pytest.mark.parametrize("seed", range(3))
 def test_odd_scans_raise_nothing_and_warn_of_nothing(seed):
     """Of any size and field of view, with any share of failed rays, from inside walls and far from them."""
-    chance, judge = np.random.default_rng(seed), PoseJudge(OFFICES, 0.3)
+    chance = np.random.default_rng(seed)
+    judge = PoseJudge(OFFICES, 0.3)
     for step in range(40):
-        count, (x, y) = chance.choice([1, 2, 19, 20, 90, 2000]), chance.uniform(-3, 12, 2) * chance.choice([1, 1, 50])
+        count = chance.choice([1, 2, 19, 20, 90, 2000])
+        x, y = chance.uniform(-3, 12, 2) * chance.choice([1, 1, 50])
         ranges_m = chance.choice([1e-9, 0.5, 3.0, 90.0]) * chance.uniform(chance.choice([0.0, 1.0]), 1.0, count)
         ranges_m[chance.random(count) < chance.choice([0.0, 0.5, 1.0])] = chance.choice([math.nan, math.inf])
         scan = Scanned((x, y), np.linspace(0.0, chance.choice([0.0, 4.7, -6.28]), count), ranges_m)
@@ -245,7 +254,9 @@ def test_odd_scans_raise_nothing_and_warn_of_nothing(seed):
 
 
 def test_a_scanner_that_sees_three_quarters_of_a_turn_holds_the_pose():
-    ranges_m, angles_rad = cast_rays((2.0, 2.0), 0.0, 2000, 8.0, ROOM.walls, ()), np.arange(2000) * math.tau / 2000
-    scan, pose = Scanned((2.2, 1.9), angles_rad[:1500], ranges_m[:1500]), Pose(2.2, 1.9, 0.0, 1.2, (0.0, 0.0, 0.0))
+    ranges_m = cast_rays((2.0, 2.0), 0.0, 2000, 8.0, ROOM.walls, ())
+    angles_rad = np.arange(2000) * math.tau / 2000
+    scan = Scanned((2.2, 1.9), angles_rad[:1500], ranges_m[:1500])
+    pose = Pose(2.2, 1.9, 0.0, 1.2, (0.0, 0.0, 0.0))
     believed, _ = PoseJudge(ROOM, 0.3).judge(pose, scan, 0.0)
     assert math.dist((believed.x_m, believed.y_m), (2.0, 2.0)) <= believed.error_m <= 0.1

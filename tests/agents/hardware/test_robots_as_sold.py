@@ -67,7 +67,9 @@ def measure_peaks(speeds, turnings, step_s, axle_m):
 
 @every_robot
 def test_a_built_in_body_that_is_told_too_much_does_what_its_data_sheet_says(keys):
-    (sheet, latency_s, _), body, poses = SHEETS[keys], body_of(keys), []
+    sheet, latency_s, _ = SHEETS[keys]
+    body = body_of(keys)
+    poses = []
     for tick in range(450):
         body.advance(tick * TICK_S)
         body.turn_wheels(9.0, (0.0, 0.9, 9.0)[tick // 150], 1.0)
@@ -86,7 +88,8 @@ def test_the_guard_and_the_rollouts_count_on_that_body(keys):
     assert body.usual_s == latency_s and (field_deg == 360 or body.dynamics.reverse_m_s == 0.0)
 
     aims = np.array([(heading, speed, -heading, speed, 1.2) for heading in np.linspace(0.0, 3.0, 16)])
-    free, still = (np.full((3, 3), 9.0), -50.0, -50.0, 50.0), BodyState(0.0, 0.0, 0.0, 0.0, 0.0)
+    free = (np.full((3, 3), 9.0), -50.0, -50.0, 50.0)
+    still = BodyState(0.0, 0.0, 0.0, 0.0, 0.0)
     tracks, told, _ = roll_out(
         still,
         body.dynamics,
@@ -145,7 +148,9 @@ def test_a_built_in_body_whose_peer_dies_drives_until_its_timeout(dies, kept_s):
 
 @every_robot
 def test_the_scanner_has_its_rate_its_reach_and_its_field(keys):
-    (rate_hz, reach_m, field_deg), body, scans = SHEETS[keys][2], body_of(keys), []
+    rate_hz, reach_m, field_deg = SHEETS[keys][2]
+    body = body_of(keys)
+    scans = []
     for period in range(100):
         body.advance(0.1 * period)
         scans += filter(None, [body.scan()])
@@ -157,7 +162,8 @@ def test_the_scanner_has_its_rate_its_reach_and_its_field(keys):
 
 def test_a_short_sighted_robot_drives_just_so_fast_that_it_stands_before_a_passer_by_arrives():
     body = steered_body(mission_of('profile = "jackal"\nscan_reach_m = 3.5\nscan_hz = 5'), BUILT_IN_LIMITS)
-    driven_m, walked_m = body.stopping_m(body.top_m_s) + 0.4 * body.top_m_s, 1.5 * (body.stands_after_s + 0.4)
+    driven_m = body.stopping_m(body.top_m_s) + 0.4 * body.top_m_s
+    walked_m = 1.5 * (body.stands_after_s + 0.4)
     assert body.top_m_s < 2.0 and driven_m + walked_m + body.clear_m == pytest.approx(3.5)
 
 
@@ -186,7 +192,8 @@ def test_a_limit_that_cannot_hold_is_refused(keys, said):
 @pytest.mark.long
 def test_a_turtlebot_in_mujoco_turns_no_faster_than_its_profile(tmp_path, monkeypatch):
     pytest.importorskip("mujoco")
-    headings, moved = [], SimulatorBody.moved
+    headings = []
+    moved = SimulatorBody.moved
 
     def note(body, place, heading_rad, *rest, **more):
         headings.append(heading_rad)

@@ -61,7 +61,8 @@ def test_both_legs_of_a_person_nearby_echo():
 
 
 def test_legs_pass_each_other_at_each_step_and_stand_side_by_side():
-    legs, along_m = Legs(), np.minimum(0.1 * np.arange(90), 6.3)
+    legs = Legs()
+    along_m = np.minimum(0.1 * np.arange(90), 6.3)
     discs = np.array([legs.follow((x, 0.0), 0.2, 0.1 * tick) for tick, x in enumerate(along_m)])
     ahead_m = discs[:, 0, 0] - along_m
     assert np.count_nonzero(np.diff(ahead_m[1:] > 0.0)) == 10

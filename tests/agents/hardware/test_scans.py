@@ -25,7 +25,8 @@ CART = Environment(OUTER, [[(7, 0.05), (7.6, 0.05), (7.6, 1.45), (7, 1.45)]], na
 def test_each_ray_ends_at_the_first_wall_within_reach(monkeypatch):
     monkeypatch.setattr(simulated_scanner, "NOISE_M", 0.0)
     monkeypatch.setattr(simulated_scanner, "FAILS", 0.0)
-    place, pose = (3.0, 1.7), (3.1, 1.6)
+    place = (3.0, 1.7)
+    pose = (3.1, 1.6)
     hits = SimulatedScanner(CART, "seed").scan(place, lambda: pose, 0.0).hits - pose + place
     assert shapely.distance(CART.polygon.boundary, shapely.points(hits)).max() < 1e-9
     assert CART.line_of_sight(np.array(place), place + 0.999 * (hits - place)).all()
@@ -35,7 +36,8 @@ def test_each_ray_ends_at_the_first_wall_within_reach(monkeypatch):
 
 @pytest.mark.parametrize("turning_rad_s", [0.0, 3.0, -3.0])
 def test_the_simulated_scanner_sweeps_while_the_robot_moves_and_some_rays_fail(turning_rad_s):
-    scanner, scans = SimulatedScanner(CART, "seed"), []
+    scanner = SimulatedScanner(CART, "seed")
+    scans = []
     for now_s in 0.1 * np.arange(21):
         place = 1.0 + 1.5 * now_s, 1.0
         scans += filter(None, [scanner.scan(place, lambda at=place: at, now_s, turning_rad_s * now_s)])
@@ -57,8 +59,10 @@ def test_each_ray_of_a_sweep_begins_at_its_own_pose():
 
 @pytest.mark.parametrize(("reading", "stays"), [(math.nan, True), (0.0, True), (-1.0, True), (math.inf, False)])
 def test_failed_rays_clear_nothing(reading, stays):
-    walls, cart = np.array(Environment(OUTER, []).walls), shapely.box(6.9, 0.2, 7.1, 1.4)
-    grid, none = ScanGrid(Expectation(walls, walls, *[np.empty((0, 2, 2))] * 3)), np.empty((0, 3))
+    walls = np.array(Environment(OUTER, []).walls)
+    cart = shapely.box(6.9, 0.2, 7.1, 1.4)
+    grid = ScanGrid(Expectation(walls, walls, *[np.empty((0, 2, 2))] * 3))
+    none = np.empty((0, 3))
     ranges_m = cast_rays((5.0, 1.0), 0.0, 360, 8.0, CART.walls, none)
     seen = checked_scan(Scan(Pose(5.0, 1.0, 0.0), 0.0, math.tau / 360, ranges_m), (5.0, 1.0))
     ranges_m[np.isfinite(ranges_m)] = np.where(
@@ -100,7 +104,8 @@ def test_a_scan_that_cannot_be_is_named(answer, says):
 
 
 def test_waiting_adds_to_the_age_of_a_scan_and_only_steady_lateness_is_reported():
-    latest, scan = LatestScan(), checked_scan(Scan(Pose(1.0, 2.0, 0.0), 0.0, 0.1, [1.0] * 40, age_s=0.5), (1.0, 2.0))
+    latest = LatestScan()
+    scan = checked_scan(Scan(Pose(1.0, 2.0, 0.0), 0.0, 0.1, [1.0] * 40, age_s=0.5), (1.0, 2.0))
     said = [latest.put(scan, 7.0, 7.2) for _ in range(10)]
     assert not any(said[:-1])
     assert "its scans are 0.7 s old" in said[-1]
@@ -124,7 +129,8 @@ def test_a_ray_that_reads_the_reach_has_no_echo():
 
 def test_neither_masked_rays_nor_many_narrow_runs_pass_for_openings():
     ranges_m = np.where(np.arange(360) % 20 < 6, 0.0, 2.0)
-    ranges_m[100:150], ranges_m[200:250] = math.inf, math.nan
+    ranges_m[100:150] = math.inf
+    ranges_m[200:250] = math.nan
     scan = checked_scan(Scan(Pose(1.0, 2.0, 0.0), 0.0, math.tau / 360, ranges_m, hides_failures=True), (1.0, 2.0))
     assert np.degrees(scan.blanks_rad) == pytest.approx(np.arange(101, 149))
 

@@ -29,15 +29,21 @@ class Climber:
     """Walks along its way, and scans the walls of the storey that it was told."""
 
     def __init__(self) -> None:
-        self.way, self.told, self.now_s, self.speed_m_s, self.said_off_m = [], [], 0.0, 0.0, 0.0
+        self.way = []
+        self.told = []
+        self.now_s = 0.0
+        self.speed_m_s = 0.0
+        self.said_off_m = 0.0
 
     def begin(self, x_m, y_m):
         self.at = np.array([x_m, y_m])
 
     def advance(self, now_s):
-        left_m, self.now_s = self.speed_m_s * (now_s - self.now_s), now_s
+        left_m = self.speed_m_s * (now_s - self.now_s)
+        self.now_s = now_s
         while self.way and left_m >= (away_m := math.dist(self.at, self.way[0])):
-            self.at, left_m = np.array(self.way.pop(0)), left_m - away_m
+            self.at = np.array(self.way.pop(0))
+            left_m = left_m - away_m
         if self.way:
             self.at = self.at + (self.way[0] - self.at) * left_m / away_m
 
@@ -45,7 +51,9 @@ class Climber:
         return Pose(self.at[0], self.at[1] + self.said_off_m, 0.0)
 
     def drive(self, way, speed_m_s, _valid_for_s):
-        self.way, self.given, self.speed_m_s = list(way), list(way), speed_m_s
+        self.way = list(way)
+        self.given = list(way)
+        self.speed_m_s = speed_m_s
 
     def stop(self):
         self.way = []
@@ -179,7 +187,8 @@ def test_the_drivers_of_a_real_person_and_of_the_base_station_publish_the_pressu
     for name, reading in readings.items():
         role, body = casting.cast(name)
         body.live_virtually()
-        (barometer,), said = (part for part in role.parts if isinstance(part, Barometer)), []
+        (barometer,) = (part for part in role.parts if isinstance(part, Barometer))
+        said = []
         for now_s in (0.0, 0.5, 1.0):
             body.advance(now_s)
             said += barometer.handle(Woken(body.pose()), now_s)

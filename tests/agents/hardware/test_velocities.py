@@ -15,7 +15,9 @@ LIMITS = WheelLimits(1.0, 1.5, 4.0)
 
 class WithoutWheels(Driver):
     def __init__(self, limits, heading_rad=0.0):
-        self.limits, self.said, self.told = limits, Pose(1.0, 2.0, heading_rad), []
+        self.limits = limits
+        self.said = Pose(1.0, 2.0, heading_rad)
+        self.told = []
 
     def pose(self):
         return self.said

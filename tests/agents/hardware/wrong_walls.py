@@ -11,7 +11,8 @@ from agents.hardware.scanned import Scanned
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
 
-OFF_M, STEP_M = 0.15, 0.1
+OFF_M = 0.15
+STEP_M = 0.1
 
 
 def floor_of(shape):
@@ -45,10 +46,13 @@ DRIVES = {
 
 def drive(place, kind, seed):
     """The true error and the claimed bound (2, n) at each step. The localiser is right, and odometry drifts by 1 %."""
-    chance, (shape, corners) = np.random.default_rng(seed), DRIVES[place]
-    judge, walls = PoseJudge(floor_of(MAPS[kind](shape, chance)), 0.3), floor_of(shape).walls
+    chance = np.random.default_rng(seed)
+    shape, corners = DRIVES[place]
+    judge = PoseJudge(floor_of(MAPS[kind](shape, chance)), 0.3)
+    walls = floor_of(shape).walls
     reach_m, view_deg = [(12.0, 360), (5.6, 240), (3.5, 360)][seed % 3]
-    track, scale = np.array(shapely.LineString(corners).segmentize(STEP_M).coords), chance.choice([0.99, 1.01])
+    track = np.array(shapely.LineString(corners).segmentize(STEP_M).coords)
+    scale = chance.choice([0.99, 1.01])
     errors_m = []
     for step, ((x, y), (dx, dy)) in enumerate(zip(track.tolist(), np.gradient(track, axis=0), strict=True)):
         heading_rad = math.atan2(dy, dx)

@@ -54,8 +54,11 @@ def plan(relay: Point = (2.0, 2.0), spare: Point = (3.0, 3.0), edges: Any = CHAI
             Placement(robot="robot1", position=relay, cell=4),
             Placement(robot="robot2", position=spare, spare=True),
         ),
-        edges=edges, cost=2.0, relays_needed=1, why=ChainReason(agent=relay),
-    )  # fmt: skip
+        edges=edges,
+        cost=2.0,
+        relays_needed=1,
+        why=ChainReason(agent=relay),
+    )
 
 
 class Agreed:
@@ -141,7 +144,8 @@ class Team(Life):
     def __init__(self, mission: Mission, corner: Environment, tree: Any = None) -> None:
         tree = Agreed() if tree is None else tree
         mission = structs.replace(mission, motion="stages")
-        self.mission, self.corner = mission, corner
+        self.mission = mission
+        self.corner = corner
         self.tree = tree
         self.oracle = Oracle()
         self.speaking: dict[str, Point] = {"agent": (8.0, 2.0), "robot1": (1.0, 2.0), "robot2": (1.0, 3.0)}
@@ -156,7 +160,8 @@ class Team(Life):
         self.allegiance.term = Term(epoch=1, leader="base", incarnation=0)
         collection = LatestReports(self.allegiance, "agent")
         body = BaseStation(mission, corner, self.orders, collection, 0.0)
-        told, world = brief(mission), World(corner, START)
+        told = brief(mission)
+        world = World(corner, START)
         trackers = {"agent": AnnouncedTracker("agent", collection, mission.redundancy)}
         crew = CrewTracker(told.team.persons, trackers, Attendance(told.team.persons, {}, {}, tuple))
         leadership = Leadership(
@@ -179,10 +184,13 @@ class Team(Life):
     def speak(self) -> None:
         for peer, place in list(self.speaking.items()):
             body: AnyBody = State(
-                position=place, velocity=(0.0, 0.0), mode="moving",
+                position=place,
+                velocity=(0.0, 0.0),
+                mode="moving",
                 obeying=self.before if peer in self.mute else self.obeying,
-                progress=self.progress.get(peer), refusing=self.refusing.get(peer, ""),
-            )  # fmt: skip
+                progress=self.progress.get(peer),
+                refusing=self.refusing.get(peer, ""),
+            )
             if peer == "agent":
                 path = () if self.goal is None else (place, self.goal)
                 body = Intent(position=place, velocity=(0.0, 0.0), mode="moving", goal=self.goal, path=path)
@@ -193,7 +201,8 @@ class Team(Life):
     def obey(self, deployment: DeploymentOrder) -> None:
         if not self.mute:
             self.before = deployment.authority
-        self.obeying, motion = deployment.authority, deployment.motion
+        self.obeying = deployment.authority
+        motion = deployment.motion
         if motion is None:
             self.progress.clear()
             return
@@ -203,9 +212,11 @@ class Team(Life):
             end = max(motion.released + 1 - motion.first_stage, 0)
             self.speaking[way.member] = way.waypoints[way.stages[end]]
             self.progress[way.member] = Progress(
-                epoch=deployment.authority.epoch, plan=motion.plan, revision=motion.revision,
+                epoch=deployment.authority.epoch,
+                plan=motion.plan,
+                revision=motion.revision,
                 finished=motion.released + 1,
-            )  # fmt: skip
+            )
 
     def go_on(self, seconds: float) -> None:
         """Let time pass; everybody speaks ten times a second, and jobs end when they should."""

@@ -25,7 +25,8 @@ from tests.agents.leading.led_team import CHAIN, START, Refused, Team, plan
 
 def test_first_deployment_goes_out_as_soon_as_everybody_is_heard(team: Team) -> None:
     team.go_on(0.3)
-    hold, first = team.all_said(DeploymentOrder)[0], team.deployments[0]
+    hold = team.all_said(DeploymentOrder)[0]
+    first = team.deployments[0]
     assert hold[1].motion is None
     assert hold[0] == 0.0
     assert first[0] == pytest.approx(PACE_S)  # everybody has said by then that it stands

@@ -34,7 +34,8 @@ def test_between_two_plans_everybody_holds(team: Team) -> None:
 
 def test_a_robot_that_refuses_ends_the_plan_and_nothing_of_it_is_released(team: Team) -> None:
     team.go_on(1.0)
-    team.deaf, team.refusing = {"robot2"}, {"robot2": "it is too far"}
+    team.deaf = {"robot2"}
+    team.refusing = {"robot2": "it is too far"}
     team.oracle.answer = plan(spare=(4.0, 4.0))
     before = team.motions[-1]
     team.go_on(0.5)
@@ -44,7 +45,8 @@ def test_a_robot_that_refuses_ends_the_plan_and_nothing_of_it_is_released(team: 
     refused = [motion for motion in team.motions if motion.revision == 1]
     assert refused
     assert {motion.released for motion in refused} == {before.released}
-    team.deaf, team.refusing = set(), {}
+    team.deaf = set()
+    team.refusing = {}
     team.go_on(1.0)
     assert team.motions[-1].plan == 1
     assert team.speaking["robot2"] == (4.0, 4.0)
@@ -124,7 +126,8 @@ def test_everybody_holds_if_one_that_is_heard_again_drives_to_where_the_plan_doe
     """It may go back alone until it has heard that somebody leads."""
     team.allegiance.gone.add("robot2")
     team.go_on(3.0)
-    team.mute, team.before = {"robot2"}, None
+    team.mute = {"robot2"}
+    team.before = None
     team.allegiance.gone.remove("robot2")
     team.go_on(0.3)
     assert team.all_said(DeploymentOrder)[-1][1].motion is not None

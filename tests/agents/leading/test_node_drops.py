@@ -27,7 +27,8 @@ MISSION = make_mission((1.0, 1.0), (6.0, 2.0), [(2.0, 2.0)])
     ],
 )
 def test_planners_count_on_a_router_that_is_nearer_to_a_wall_than_the_pose_error(position, planned, counts):
-    briefing, world = brief(MISSION), Casting(MISSION, ROOM).roadmap.world
+    briefing = brief(MISSION)
+    world = Casting(MISSION, ROOM).roadmap.world
     briefing = replace(briefing, radio=replace(briefing.radio, margin_m=0.2))
     requests = SimpleNamespace(world=world, carried=CarriedRouters(briefing.team))
     drops = NodeDrops(briefing, requests, SimpleNamespace(nodes=(Router(name="spare", position=position),)))

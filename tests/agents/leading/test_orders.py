@@ -19,9 +19,12 @@ EARLIER = (
 
 PLAN = Plan(
     placements=(Placement(robot="robot1", position=(7.0, 3.0), cell=118),),
-    edges=(("base", "robot1"), ("robot1", "agent")), cost=1.8, total_cost_m=11.4, relays_needed=1,
+    edges=(("base", "robot1"), ("robot1", "agent")),
+    cost=1.8,
+    total_cost_m=11.4,
+    relays_needed=1,
     why=ChainReason(agent=(9.0, 3.5)),
-)  # fmt: skip
+)
 
 
 def test_an_earlier_recording_of_a_decision_is_read() -> None:

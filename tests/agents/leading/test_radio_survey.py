@@ -19,10 +19,13 @@ from protocol.messages import MeasuredLink
 from tests.missions import make_mission
 from tests.places import ROOT
 
-BASE, RELAY = (1.3, 19.0), (2.8, 6.3)
+BASE = (1.3, 19.0)
+RELAY = (2.8, 6.3)
 """In the demo after its repair. The line between them grazes a door frame."""
 
-WEST_CORRIDOR, SOUTH_CORRIDOR, EAST_HALL = (1.3, 12.0), (14.0, 6.5), (24.0, 6.5)
+WEST_CORRIDOR = (1.3, 12.0)
+SOUTH_CORRIDOR = (14.0, 6.5)
+EAST_HALL = (24.0, 6.5)
 
 
 @pytest.mark.parametrize(("delivery", "reaches_east"), [(1.0, True), (0.0, False)])

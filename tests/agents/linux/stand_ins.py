@@ -14,11 +14,26 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from types import SimpleNamespace
 
-FAMILY, CONTROL, ERROR, DONE, MULTI = 0x1A, 0x10, 2, 3, 2
-GET_INTERFACE, NEW_INTERFACE, NEW_STATION = 5, 7, 19
-IFINDEX, IFNAME, IFTYPE, MAC, STA_INFO = 3, 4, 5, 6, 21
-INACTIVE_TIME, PLINK_STATE, SIGNAL, SIGNAL_AVG = 1, 6, 7, 13
-AD_HOC, CLIENT, MONITOR = 1, 2, 6
+FAMILY = 0x1A
+CONTROL = 0x10
+ERROR = 2
+DONE = 3
+MULTI = 2
+GET_INTERFACE = 5
+NEW_INTERFACE = 7
+NEW_STATION = 19
+IFINDEX = 3
+IFNAME = 4
+IFTYPE = 5
+MAC = 6
+STA_INFO = 21
+INACTIVE_TIME = 1
+PLINK_STATE = 6
+SIGNAL = 7
+SIGNAL_AVG = 13
+AD_HOC = 1
+CLIENT = 2
+MONITOR = 6
 
 
 def attribute(number: int, value: bytes) -> bytes:
@@ -66,7 +81,8 @@ class Kernel:
     def _connect(self, *_: object, **__: object) -> socket.socket:
         near, far = socket.socketpair(socket.AF_UNIX, socket.SOCK_DGRAM)
         made = _Netlink(socket.AF_UNIX, socket.SOCK_DGRAM, fileno=near.detach())
-        made.kernel, made.far = self, far
+        made.kernel = self
+        made.far = far
         return made
 
     def answer(self, request: bytes) -> bytes:

@@ -39,7 +39,8 @@ def test_an_impossible_reading_spoils_only_itself(devices, clock, absurd):
 
 
 def test_a_barometer_that_freezes_or_goes_is_reported_and_may_return_under_another_number(devices, clock):
-    folder, sensor = iio_device(devices, 0, "bmp280", in_pressure_input=100.5), IioBarometer("base")
+    folder = iio_device(devices, 0, "bmp280", in_pressure_input=100.5)
+    sensor = IioBarometer("base")
     assert look(sensor, clock) == look(sensor, clock, 5.0) == 100_500.0 and "repeats one pressure" in sensor.trouble()
     shutil.rmtree(folder)
     assert look(sensor, clock) is look(sensor, clock) is None and "there is no barometer" in sensor.trouble()

@@ -18,7 +18,8 @@ def batctl(tmp_path):
 
 
 def test_a_neighbour_that_the_kernel_only_remembers_is_none_and_a_bad_row_spoils_only_itself(batctl, clock):
-    mesh, told = BatmanNeighbours("robot1", batctl=str(batctl.program)), []
+    mesh = BatmanNeighbours("robot1", batctl=str(batctl.program))
+    told = []
     for clock.now_s in 0.0, 0.9, 1.8, 2.7:
         rows = {"neigh_address": A, "last_seen_msecs": 90_000}, {"neigh_address": B, "last_seen_msecs": -1}, None
         batctl.hear({A: clock.now_s % 1.0, B: 40.0 + clock.now_s}, *rows)
@@ -53,7 +54,9 @@ def test_each_fault_has_a_remedy(batctl, file, content, options, said):
 
 @pytest.mark.parametrize("share", [1.0, 0.8, 0.5])
 def test_the_delivery_is_the_share_of_announcements_that_arrive(share):
-    chance, announcements, told = Random(1), Announcements(1.0), []
+    chance = Random(1)
+    announcements = Announcements(1.0)
+    told = []
     heard_s = [second + chance.uniform(-0.02, 0.02) for second in range(-9, 400) if chance.random() < share]
     for now_s in (0.45 * number for number in range(880)):
         shares = announcements.note({A: now_s - max(at_s for at_s in heard_s if at_s <= now_s)}, now_s)

@@ -39,7 +39,8 @@ class Mesh:
     """Three peers in a row on a mesh that routes: all hear each other, but the two ends have no link."""
 
     def __init__(self, folder: Path, kernel, clock, lines):
-        self.kernel, self.clock = kernel, clock
+        self.kernel = kernel
+        self.clock = clock
         self.batctls = {peer: Batctl(folder / peer, address) for peer, address in MACS.items()}
         tables = {"base": "[base]\nposition = [5.0, 10.0]", "robot1": "[robots.robot1]", "robot2": "[robots.robot2]"}
         own = (
@@ -124,7 +125,8 @@ def test_a_line_at_the_person_and_one_at_the_base_station_are_all_that_the_press
 
 def test_doctor_learns_the_address_of_a_card(kernel):
     kernel.interfaces, kernel.stations = [interface(3, "wlan0", MACS["base"])], {3: [station(MACS["robot1"], -61)]}
-    sensor, tally = checked_sensor.CheckedSensor("wifi", lambda: WifiSignals("base")), Tally(5.0, -1.0)
+    sensor = checked_sensor.CheckedSensor("wifi", lambda: WifiSignals("base"))
+    tally = Tally(5.0, -1.0)
     sensor.ask()
     tally.add(sensor.take(60.0))
     assert (tally.survey().addresses, [*tally.survey().signals_dbm]) == ((MACS["base"],), [MACS["robot1"]])
@@ -153,7 +155,8 @@ def knows_all(books):
 
 
 def test_addresses_spread_despite_losses_are_then_told_once_a_minute_and_reach_a_restarted_peer_at_once():
-    peers, chance = [f"robot{number}" for number in range(1, 8)], np.random.default_rng(0)
+    peers = [f"robot{number}" for number in range(1, 8)]
+    chance = np.random.default_rng(0)
     books = {name: make_book(name, peers) for name in peers[:-1]}  # the last one never comes
     for one, other in permutations(books, 2):
         books[one].handle(PeerAppeared(other), 0.0)

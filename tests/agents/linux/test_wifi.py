@@ -10,7 +10,8 @@ OWN, A, B, C = (f"02:00:00:00:00:0{last}" for last in "1abc")
 
 @pytest.fixture
 def card(kernel):
-    kernel.interfaces, kernel.stations = [interface(3, "wlan0", OWN)], {3: []}
+    kernel.interfaces = [interface(3, "wlan0", OWN)]
+    kernel.stations = {3: []}
     return WifiSignals("robot1")
 
 

@@ -35,12 +35,17 @@ def walks(*goals, after_s=1.0):
 
 class MappedTeam:
     def __init__(self, plan, base, person, robots, *things, truth=None, bystanders=0, loss=0.0, **settings):
-        self.plan, self.records, self.replies = plan, [], {}
+        self.plan = plan
+        self.records = []
+        self.replies = {}
         self.mission = make_mission(base, person, robots, **{"scanner": True, "motion": "steering", **settings})
-        self.scenery, self.truth = Scenery(things=things, bystanders=bystanders), truth
+        self.scenery = Scenery(things=things, bystanders=bystanders)
+        self.truth = truth
         casting = Casting(self.mission, plan, true_floor=truth, scenery=self.scenery)
         self.team = SimulatedTeam(self.mission, casting, lambda *record: self.records.append(record), loss=loss)
-        self.peers, self._bus, self._sequence = self.team.peers, None, 0
+        self.peers = self.team.peers
+        self._bus = None
+        self._sequence = 0
 
     def until(self, time_s):
         self.team.time.run_until(time_s)

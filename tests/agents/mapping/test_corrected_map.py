@@ -16,7 +16,8 @@ from planning.world.start_floor import start_floor
 from tests.agents.mapping.mapped_team import RING, WHEELS, MappedTeam, box, walks
 from tests.further import further
 
-BASE, BEHIND_THE_CORE = (1.0, 1.0), (11.0, 3.0)
+BASE = (1.0, 1.0)
+BEHIND_THE_CORE = (11.0, 3.0)
 DOOR = 6.0, 0.0, 6.06, 2.0
 """Across the short way there."""
 
@@ -86,7 +87,8 @@ def test_teammates_the_person_and_passers_by_leave_no_ghosts():
 def test_all_voters_get_the_same_map_through_loss_a_restart_and_a_change_of_leader():
     things = box(*DOOR), box(4.0, 0.1, 4.4, 0.6, from_s=6.0)
     team = in_ring(*things, person=(1.0, 3.5), loss=0.15).until(4.0)
-    leader, before = team.team.leader(), team.shape("obstacle")
+    leader = team.team.leader()
+    before = team.shape("obstacle")
     team.peers[leader].kill()
     team.until(9.0).peers[leader].start()
     team.until(16.0)  # it has to follow the leader first, and the map is then sent once a second, with losses
@@ -155,9 +157,16 @@ WITH_A_DOOR = Environment(
 
 def through_the_wall(robots=((0.5, 1.4), (0.5, 2.8)), **settings):
     return MappedTeam(
-        TWO_ROOMS, (0.5, 2.1), (2.5, 2.1), robots, truth=WITH_A_DOOR, announces=False,
-        behaviour=walks((7.0, 2.1), after_s=2.0), robot_speed_m_s=0.01, **settings,
-    )  # fmt: skip
+        TWO_ROOMS,
+        (0.5, 2.1),
+        (2.5, 2.1),
+        robots,
+        truth=WITH_A_DOOR,
+        announces=False,
+        behaviour=walks((7.0, 2.1), after_s=2.0),
+        robot_speed_m_s=0.01,
+        **settings,
+    )
 
 
 PASSES_WALLS = RangingModel(through_walls=True, simulated=SimulatedFaults(through_walls=True))
@@ -174,7 +183,8 @@ def test_ranges_that_contradict_a_wall_raise_an_alarm_and_the_set_holds_the_pers
     passed_s = 2.0 + (4.2 - 2.5) / 1.0
     assert passed_s - 0.3 < team.logged("contradict a wall of the plan near (4.")[0] < passed_s + 2.0
     trace = team.trace
-    person, late = trace.trails[1], [(at_s, one) for at_s, _, one in trace.estimates if at_s > passed_s + 2.0]
+    person = trace.trails[1]
+    late = [(at_s, one) for at_s, _, one in trace.estimates if at_s > passed_s + 2.0]
     for at_s, estimate in late:
         truly = shapely.Point(np.interp(at_s, person.times_s, person.positions[:, 0]), 2.1)
         assert any(shapely.Polygon(ring).dwithin(truly, 0.03) for ring in estimate.rings), at_s
@@ -202,11 +212,20 @@ def test_furniture_does_not_shrink_where_the_person_may_be():
 def test_a_team_without_a_plan_follows_the_person_round_two_corners(announces):
     robots = [(1.0, 2.0), (2.0, 0.6), (2.0, 1.4)]
     team = MappedTeam(
-        start_floor([BASE, *robots], 0.33), BASE, (4.0, 1.0), robots, truth=RING, announces=announces, heeds=True,
-        behaviour=walks((11.0, 3.5), (8.5, 6.0)), radio=RadioModel(model="sight"),
-        ranging=RangingModel(needs_sight=True), **WHEELS,
-    ).until(38.0)  # fmt: skip
-    figures, floor = team.figures, team.tables().floor.floor
+        start_floor([BASE, *robots], 0.33),
+        BASE,
+        (4.0, 1.0),
+        robots,
+        truth=RING,
+        announces=announces,
+        heeds=True,
+        behaviour=walks((11.0, 3.5), (8.5, 6.0)),
+        radio=RadioModel(model="sight"),
+        ranging=RangingModel(needs_sight=True),
+        **WHEELS,
+    ).until(38.0)
+    figures = team.figures
+    floor = team.tables().floor.floor
     assert math.dist(team.peers["agent"].place, (8.5, 6.0)) < 0.1
     assert figures.whole_run.chain_connected > 0.9 and not figures.failures and not figures.wall_contacts
     assert RING.polygon.buffer(0.1).contains(floor) and floor.area > 0.75 * RING.area
@@ -216,9 +235,14 @@ def test_a_team_without_a_plan_follows_the_person_round_two_corners(announces):
 def test_a_policy_may_send_robots_to_a_person_in_unexplored_space():
     robots = [(1.0, 2.0), (2.0, 0.6)]
     team = MappedTeam(
-        start_floor([BASE, *robots], 0.33), BASE, (9.5, 1.0), robots, truth=RING, policy=PolicyChoice(policy="convoy"),
+        start_floor([BASE, *robots], 0.33),
+        BASE,
+        (9.5, 1.0),
+        robots,
+        truth=RING,
+        policy=PolicyChoice(policy="convoy"),
         **WHEELS,
-    ).until(6.0)  # fmt: skip
+    ).until(6.0)
     assert max(team.peers[robot].place[0] for robot in ("robot1", "robot2")) > 5.0
 
 

@@ -21,7 +21,8 @@ HALL = Environment([(0, 0), (9, 0), (9, 8), (0, 8)])
 @pytest.mark.parametrize("x", [4.0, 7.5], ids=["followed", "too far to be followed"])
 def test_the_resting_foot_of_a_slow_walker_is_no_thing(x, monkeypatch):
     team = MappedTeam(HALL, (0.5, 3.0), (0.5, 5.0), [(2.0, 4.0)], truth=HALL, robot_speed_m_s=0.01)
-    honest, seen = DiscDriver.scan, []
+    honest = DiscDriver.scan
+    seen = []
 
     def with_walker(body):
         """Each foot rests for 0.8 s, while the other swings a metre."""
@@ -46,7 +47,8 @@ def test_a_leg_in_full_stride_is_on_the_person_and_a_cupboard_as_near_is_not():
 
 @pytest.mark.parametrize(("now_s", "is_spared"), [(1.0, True), (KIT_STARTS_S + 1.0, False)])
 def test_legs_stay_out_of_the_map_while_the_ranging_kit_starts(now_s, is_spared):
-    told, source = brief(MISSION), SimpleNamespace(where=lambda _: None)
+    told = brief(MISSION)
+    source = SimpleNamespace(where=lambda _: None)
     located = LocatedPerson(told.team.first_person, source, lambda: None, wears_tag=True)
     bodies = KnownBodies(told.team, told.rates, told.radio, "robot1", None, [located])
     hits = np.vstack([np.linspace((2.0, -0.2), (2.0, 0.2), 5), np.linspace((-0.5, 2.0), (0.5, 2.0), 20)])

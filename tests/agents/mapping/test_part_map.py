@@ -32,7 +32,9 @@ class MappingVoter(Voter):
     def __init__(self, name):
         super().__init__(name)
         self.atlas = SimpleNamespace(plan=SimpleNamespace(world=SimpleNamespace(free=ROOM)))
-        self.revised, self.added, self.part_map = PLAN, (), PartMap(self, self.direction)
+        self.revised = PLAN
+        self.added = ()
+        self.part_map = PartMap(self, self.direction)
 
     def add(self, areas):
         self.added = areas
@@ -98,7 +100,8 @@ def test_an_obstacle_that_the_revision_has_is_not_added_again():
 
 
 def test_a_member_takes_only_obstacles_from_the_one_that_acts():
-    member, outline = MappingVoter("robot2"), tuple(CRATE.exterior.coords[:-1])
+    member = MappingVoter("robot2")
+    outline = tuple(CRATE.exterior.coords[:-1])
     areas = tuple(MapArea(kind=kind, outline=outline) for kind in ("obstacle", "thin", "floor", "closed"))
     member.take(heard("robot1", ActingTasks(sequence=1, members=VOTERS, areas=areas)), 0.1)
     assert member.added == areas[:2]

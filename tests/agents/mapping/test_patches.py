@@ -18,7 +18,8 @@ def area(x, kind="obstacle", **more):
 
 @pytest.mark.parametrize("seed", range(20))
 def test_a_patch_leads_to_the_same_areas_in_the_same_order(seed):
-    chance, areas = random.Random(seed), [area(x) for x in range(8)]
+    chance = random.Random(seed)
+    areas = [area(x) for x in range(8)]
     before, after = (
         MapCorrections(revision=(1, number), areas=tuple(chance.sample(areas, chance.randrange(8))))
         for number in (1, 2)
@@ -40,7 +41,9 @@ def test_a_tile_comes_back_whole_and_a_damaged_one_not_at_all():
 
 
 def test_a_blockage_stops_sight_when_a_dead_link_passes_it_and_runs_out():
-    passed, other, seen = area(2.0, "blocked", since_s=5.0), area(9.0, "blocked", since_s=50.0), area(2.5)
+    passed = area(2.0, "blocked", since_s=5.0)
+    other = area(9.0, "blocked", since_s=50.0)
+    seen = area(2.5)
     news = age_blockages([passed, other, seen], [((0.0, 0.2), (4.0, 0.2))], 60.0)
     assert (news.removed, news.added) == ((passed,), [area(2.0, since_s=5.0)])
     assert age_blockages([*news.added, other, seen], [], 6.0 + LASTS_S).removed == tuple(news.added)

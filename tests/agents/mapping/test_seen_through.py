@@ -63,7 +63,9 @@ def test_a_wall_that_is_displaced_a_little_is_no_question_and_keeps_the_wheels_o
 
 
 def test_an_answer_leaves_closed_areas_and_unseen_walls_as_they_are():
-    plan, pillar, closed = hall_with(2, 2, 8, 6), shapely.box(3, 3, 4, 4), area("closed", 6, 3, 7, 4)
+    plan = hall_with(2, 2, 8, 6)
+    pillar = shapely.box(3, 3, 4, 4)
+    closed = area("closed", 6, 3, 7, 4)
     found = area_of("floor", shapely.box(1.8, 1.8, 8.2, 6.2) - pillar)
     (question,) = questions(plan, found, closed)
     opened = opened_by_answer(plan, [found, closed], shape_of(question))
@@ -110,9 +112,15 @@ ORDERED = (3.0, 0.6), (6.0, 0.6), (6.0, 4.3), (3.0, 4.3)
 def before_the_stairwell(*things, plan=BLOCKED, **settings):
     """The stairwell lies across the robots' path to the person, and leaves only gaps that are too narrow for them."""
     return MappedTeam(
-        plan, (0.5, 2.5), (9.0, 2.5), [(1.5, 2.0), (1.5, 3.0)], *things, truth=HALL,
-        behaviour=walks((11.0, 6.0), (7.0, 6.0)), **{**WHEELS, "robot_radius_m": 0.25, **settings},
-    )  # fmt: skip
+        plan,
+        (0.5, 2.5),
+        (9.0, 2.5),
+        [(1.5, 2.0), (1.5, 3.0)],
+        *things,
+        truth=HALL,
+        behaviour=walks((11.0, 6.0), (7.0, 6.0)),
+        **{**WHEELS, "robot_radius_m": 0.25, **settings},
+    )
 
 
 def farthest_m(team):
@@ -143,9 +151,14 @@ def test_robots_drive_through_once_an_operator_opens_it_whoever_leads(only_seen)
 @pytest.mark.long
 def test_the_team_plans_on_while_the_person_walks_where_wheels_may_not():
     team = MappedTeam(
-        BLOCKED, (0.5, 2.5), (2.4, 2.5), [(1.5, 1.0), (1.5, 4.0)], truth=HALL,
-        behaviour=walks((9.0, 2.5), after_s=2.0), **{**WHEELS, "robot_radius_m": 0.25},
-    ).until(9.0)  # fmt: skip
+        BLOCKED,
+        (0.5, 2.5),
+        (2.4, 2.5),
+        [(1.5, 1.0), (1.5, 4.0)],
+        truth=HALL,
+        behaviour=walks((9.0, 2.5), after_s=2.0),
+        **{**WHEELS, "robot_radius_m": 0.25},
+    ).until(9.0)
     assert team.peers["agent"].place[0] > 8.0 and farthest_m(team) < 3.0
     assert (
         not team.figures.failures and not team.logged("failed certification") and not team.logged("blocks the motion")

@@ -40,10 +40,15 @@ class SplitTeam:
     def __init__(self, keys=None, robots=ROBOTS, **settings):
         self.mission = make_mission((1.5, 11.0), (1.5, 8.0), robots, seed=1, **settings)
         casting = KeyedCasting(self.mission, CORNER)
-        casting.keys, self.logs = keys, []
+        casting.keys = keys
+        self.logs = []
         self.team = SimulatedTeam(self.mission, casting, self._record)
-        self.peers, self.time = self.team.peers, self.team.time
-        self.replies, self.reports, self.chain, self._sequence = [], [], None, 0
+        self.peers = self.team.peers
+        self.time = self.team.time
+        self.replies = []
+        self.reports = []
+        self.chain = None
+        self._sequence = 0
         self._bus = self.team.network.attach("ada", self._hear, operator=True, kinds={"order_reply", "chain", "ledger"})
         self._identity = None if keys is None else Identity(keys, "ada", (), lambda: self.unix_s)
 
@@ -103,7 +108,8 @@ class SplitTeam:
             order = structs.replace(
                 order, run=order.run or self.mission.recording_id, given_s=self.unix_s, progress=True
             )
-        tally, until_s = OrderTally(self.time.now_s), self.time.now_s + for_s
+        tally = OrderTally(self.time.now_s)
+        until_s = self.time.now_s + for_s
         while self.time.now_s < until_s and not tally.is_over(self.time.now_s):
             self.send(order).run(0.25)
             for reply in (reply for reply in self.replies if reply.correlation == order.correlation):

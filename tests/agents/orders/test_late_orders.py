@@ -33,7 +33,8 @@ def standing(team):
     ids=["one envelope", "new envelopes", "no clock", "absurd clock", "clock ahead"],
 )
 def test_a_go_on_that_arrived_before_a_hold_does_not_end_it_whatever_its_clock_says(given_s, sent_at_s):
-    team, go_on = lone_base(), OperatorOrder(what="go_on", correlation="early", given_s=given_s)
+    team = lone_base()
+    go_on = OperatorOrder(what="go_on", correlation="early", given_s=given_s)
     team.send(go_on, sent_at_s).run(0.05).order("hold", for_s=0.2)
     assert "would end the order 'hold'" in repeat(team, go_on, sent_at_s)
     assert team.held() == ["base"]

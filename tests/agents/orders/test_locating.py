@@ -47,11 +47,13 @@ class Operated:
     def __init__(self, folder: Path, scenario: str) -> None:
         (file := folder / "walk.toml").write_text(scenario)
         ready = prepare(file, lambda _: None)
-        self.mission, self.building = structs.replace(ready.mission, epoch_unix_s=9e8), ready.environment.building
+        self.mission = structs.replace(ready.mission, epoch_unix_s=9e8)
+        self.building = ready.environment.building
         self.team = SimulatedTeam(self.mission, Casting(self.mission, ready.environment), lambda *_: None)
         self.latest: dict[type, AnyBody] = {}
         kinds = ("estimate", "alarm", "chain", "order_reply")
-        self._bus, self._sequence = self.team.network.attach("visitor", self._hear, operator=True, kinds=kinds), 0
+        self._bus = self.team.network.attach("visitor", self._hear, operator=True, kinds=kinds)
+        self._sequence = 0
 
     def _hear(self, event: BusEvent) -> None:
         if isinstance(event, Received):
@@ -116,7 +118,8 @@ def test_a_lost_track_raises_an_alarm_and_goes_on_from_where_the_operator_says(t
 def test_the_order_names_a_storey_and_is_refused_off_the_floor_or_when_it_is_old(tmp_path):
     scene = Operated(tmp_path, UPSTAIRS.replace("start_after_s = 3", "start_after_s = 20"))
     scene.run(1.5)
-    upstairs, now_s = scene.building.place((12.0, 5.5), 1), scene.mission.epoch_unix_s + 1.5
+    upstairs = scene.building.place((12.0, 5.5), 1)
+    now_s = scene.mission.epoch_unix_s + 1.5
     for place in ((-3.0, 5.5), scene.building.place((12.0, 500.0), 1), (1e5, 5.5)):
         assert "inside a wall or off the map" in scene.locate(place=place).reason
     assert "s old by its operator's clock" in scene.locate(place=upstairs, given_s=now_s - 200.0).reason
@@ -132,7 +135,8 @@ def test_a_wrong_position_leaves_the_region_alone_and_reaches_each_voter(tmp_pat
     scene.run(2.0)
     assert scene.locate(place=(22.0, 14.6)).accepted
     scene.run(1.0)
-    estimate, reply = scene.latest[EstimateReport], scene.latest[OrderReply]
+    estimate = scene.latest[EstimateReport]
+    reply = scene.latest[OrderReply]
     assert math.dist(estimate.center, (4.0, 14.6)) <= estimate.within_m < 10.0
     assert reply.confirmed == ("base", "robot1", "robot2")
 
@@ -158,7 +162,8 @@ def test_the_order_needs_a_person_with_steps(mission, fields, says):
 
 
 def test_only_the_latest_position_of_each_person_counts_and_none_stands():
-    hold, ledger = Instruction(what="hold"), Ledger()
+    hold = Instruction(what="hold")
+    ledger = Ledger()
     for number, (agent, x) in enumerate((("anna", 1.0), ("ben", 2.0), ("anna", 3.0))):
         ledger = with_instruction(ledger, Instruction(what="locate", agent=agent, place=(x, 0.0)), str(number))
     ledger = with_instruction(ledger, hold, "hold")

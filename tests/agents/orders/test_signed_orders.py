@@ -22,7 +22,8 @@ RUN = f"team-{BEGAN_S:.6f}"
 
 def signed(keys, at_s=5.0, signer="ada", what="go_on", **fields):
     """An entry for an order that was signed at a mission time."""
-    order, unix_s = OperatorOrder(what=what, correlation="a", **fields), BEGAN_S + at_s
+    order = OperatorOrder(what=what, correlation="a", **fields)
+    unix_s = BEGAN_S + at_s
     payload = encode(Envelope(sender="ada", incarnation=0, sequence=0, sent_at_s=0.0, body=order))
     proof = OrderProof(
         operator="ada", payload=payload, seal=Identity(keys.path, signer, (), lambda: unix_s).seal(KEY, payload)
@@ -35,7 +36,8 @@ def counts(keys, entry):
 
 
 def test_an_entry_counts_only_as_its_operator_has_signed_it_for_this_run(keys):
-    true, naming = signed(keys), signed(keys, ends=("b",), run=RUN)
+    true = signed(keys)
+    naming = signed(keys, ends=("b",), run=RUN)
     assert counts(keys, true) and counts(keys, naming)
     false = {
         "unsigned": structs.replace(true, proof=None),
@@ -60,7 +62,8 @@ def test_a_member_may_give_only_what_the_team_gives_by_itself(keys):
 
 def test_what_an_operator_has_ordered_before_being_revoked_stays(keys):
     witness = Identity(keys.path, "base", ())._verifier
-    before, after = signed(keys, at_s=5.0), signed(keys, at_s=7.0)
+    before = signed(keys, at_s=5.0)
+    after = signed(keys, at_s=7.0)
     witness.revoked = {"ada": round(1e9 * (BEGAN_S + 6.0))}
     notary = Notary("team", RUN, BEGAN_S, witness.witness)
     assert [notary.vouches_for(entry, 100.0) for entry in (before, after)] == [True, False]

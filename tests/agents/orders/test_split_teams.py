@@ -159,7 +159,8 @@ def test_the_instructions_in_a_file_of_schema_1_stand_and_can_be_ended():
     instructed = Instructed(authority=Authority(epoch=1, leader="base", sequence=7), instructions=standing)
     for voter in VOTERS[:2]:
         promise = encode_promise(Term(epoch=1, leader="base", incarnation=0), team="team", voter=voter, incarnation=0)
-        team.peers[voter].disk.content, team.peers[voter].incarnation = add_instructions(promise, instructed), 0
+        team.peers[voter].disk.content = add_instructions(promise, instructed)
+        team.peers[voter].incarnation = 0
     assert team.peers["base"].disk.content.startswith(b'{"schema":1,')
     assert {team.run(0.4).orders(voter).instructions for voter in VOTERS[:3]} == {standing}
     assert team.order("go_on", for_s=3.0).accepted

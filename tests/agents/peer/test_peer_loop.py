@@ -9,7 +9,10 @@ class Host:
     """A shell, its clock and its recorder. Each wake-up makes a record, and takes ``takes_s`` of a period of 0.1 s."""
 
     def __init__(self, takes_s):
-        self.takes_s, self.now_s, self.wake_at_s, self.done = takes_s, 0.0, 0.0, []
+        self.takes_s = takes_s
+        self.now_s = 0.0
+        self.wake_at_s = 0.0
+        self.done = []
         self.records = LaterRecords(self, "robot1")
         self.loop = PeerLoop(self, None, Inbox(), self.records, lambda: self.now_s, self.wake)
 

@@ -159,7 +159,8 @@ def test_signals_neighbours_and_pressure_arrive_by_name_or_address(answers: dict
 
 def test_a_sensor_that_hangs_or_complains_is_reported_and_its_readings_lapse(answers: dict[str, Any]) -> None:
     answers |= {"signals": {"base": -60}, "trouble": "the cable is out; plug it in"}
-    sensors, released = opened("robot1"), threading.Event()
+    sensors = opened("robot1")
+    released = threading.Event()
     assert "sensor radio of robot1: the cable is out; plug it in" in said(sensors.add_to(HERE, (), 0.0))
     answers |= {"signals": released.wait, "waits_s": 0.0}
     assert sensors.add_to(HERE, (), 0.1).woken.signals_dbm == {"base": -60.0}

@@ -104,7 +104,8 @@ def test_a_sensor_takes_the_phones_place(answers: dict[str, Any]) -> None:  # no
     ],
 )
 def test_wrong_readings_of_a_sensor_are_named(answers: dict[str, Any], answer: Any, words: str) -> None:  # noqa: F811
-    sensors, answers["motion"] = opened("agent", BY_PHONE + IMU), answer
+    sensors = opened("agent", BY_PHONE + IMU)
+    answers["motion"] = answer
     assert words in said(sensors.add_to(HERE, (), 0.0))
     assert not sensors.steps.take()
 

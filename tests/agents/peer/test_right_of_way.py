@@ -18,7 +18,8 @@ from agents.peer.right_of_way import RightOfWay
 def test_a_computation_stands_still_during_urgent_work_and_goes_on_after_it(monkeypatch):
     monkeypatch.setattr(right_of_way, "LONGEST_PAUSE_S", 1e3)
     monkeypatch.setattr(right_of_way, "BLOCKED_S", 1e3)
-    way, steps = RightOfWay(), 0
+    way = RightOfWay()
+    steps = 0
 
     def work():
         gained = []
@@ -43,7 +44,8 @@ def test_tables_wait_for_long_urgent_work_for_as_long_as_that_gets_on(monkeypatc
     monkeypatch.setattr(right_of_way, "LONGEST_PAUSE_S", 1e3)
     nanoseconds = count()  # a clock that never stands still, however busy this host is
     monkeypatch.setattr(time, "clock_gettime_ns", lambda _: next(nanoseconds))
-    way, steps = RightOfWay(), 0
+    way = RightOfWay()
+    steps = 0
 
     def work():
         while not steps:
@@ -68,7 +70,9 @@ def test_tables_wait_for_long_urgent_work_for_as_long_as_that_gets_on(monkeypatc
 
 def test_urgent_work_gets_a_lock_that_the_paused_computation_holds(monkeypatch):
     monkeypatch.setattr(right_of_way, "LONGEST_PAUSE_S", 1e3)
-    way, lock, asks = RightOfWay(), threading.Lock(), threading.Event()
+    way = RightOfWay()
+    lock = threading.Lock()
+    asks = threading.Event()
 
     def work():
         with way:
@@ -82,7 +86,8 @@ def test_urgent_work_gets_a_lock_that_the_paused_computation_holds(monkeypatch):
 
 
 def test_nothing_is_paused_where_it_may_hold_a_shared_lock(monkeypatch, tmp_path):
-    way, pauses = RightOfWay(), []
+    way = RightOfWay()
+    pauses = []
     monkeypatch.setattr(way, "_read_working", lambda: pauses.append(True))
 
     def interrupt(*_):

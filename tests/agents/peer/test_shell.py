@@ -71,27 +71,42 @@ class Stage:
     hears: tuple[str, ...] | None = None
 
     def __init__(self, truth: Point | None = None, driver: DiscDriver | None = None) -> None:
-        self.role, self.wire = Puppet(), Wire()
+        self.role = Puppet()
+        self.wire = Wire()
         self.now_s = 0.0
         self.records: list[AnyRecord] = []
         self.jobs: list[Compute] = []
         self.promises: list[Persist] = []
         self.driver = driver or DiscDriver((0.0, 0.0), 1.0)
         self.shell = PeerShell(
-            self.role, self.driver, self.wire, name="robot1", team="team", incarnation=3,
-            peers=["base", "agent", "robot1"], now=lambda: self.now_s, wall_clock=lambda: 1000.0 + self.now_s,
-            record=lambda _, record: self.records.append(record), execute=self.jobs.append,
-            persist=self.promises.append, truth=None if truth is None else lambda: truth, hears=lambda: self.hears,
-        )  # fmt: skip
+            self.role,
+            self.driver,
+            self.wire,
+            name="robot1",
+            team="team",
+            incarnation=3,
+            peers=["base", "agent", "robot1"],
+            now=lambda: self.now_s,
+            wall_clock=lambda: 1000.0 + self.now_s,
+            record=lambda _, record: self.records.append(record),
+            execute=self.jobs.append,
+            persist=self.promises.append,
+            truth=None if truth is None else lambda: truth,
+            hears=lambda: self.hears,
+        )
 
     @property
     def heard(self) -> list[Envelope]:
         return [event.envelope for event in self.role.events if isinstance(event, Heard)]
 
     def take(
-        self, sequence: int, key: str = "team/v1/base/heartbeat", sender: str = "base", incarnation: int = 0,
+        self,
+        sequence: int,
+        key: str = "team/v1/base/heartbeat",
+        sender: str = "base",
+        incarnation: int = 0,
         body: AnyBody = HEARTBEAT,
-    ) -> None:  # fmt: skip
+    ) -> None:
         envelope = Envelope(sender=sender, incarnation=incarnation, sequence=sequence, sent_at_s=0.0, body=body)
         self.shell.take(Received(key, encode(envelope)))
 
@@ -245,7 +260,8 @@ def test_a_simulated_body_is_recorded_and_ranged_where_it_truly_is() -> None:
 class Faulty(DiscDriver):
     """A body that does not know where it is."""
 
-    lost, heading_rad = True, 1.5
+    lost = True
+    heading_rad = 1.5
 
     def follow(self, way: Sequence[Point], speed_m_s: float, for_s: float) -> None: ...
 

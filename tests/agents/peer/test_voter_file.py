@@ -38,7 +38,8 @@ def test_what_is_written_is_read_by_the_next_process(tmp_path: Path) -> None:
 def test_is_on_disk_before_it_is_said(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The file is synchronised under another name, renamed, then the folder is."""
     calls: list[str] = []
-    sync, rename = os.fsync, Path.rename
+    sync = os.fsync
+    rename = Path.rename
 
     def synchronise(descriptor: int) -> None:
         calls.append("fsync")

@@ -31,7 +31,8 @@ from tests.plan_requests import make_request
 from tests.yardstick.decisions import count_goal_jumps
 
 CORNER = Environment([(0, 0), (24, 0), (24, 25), (21, 25), (21, 3), (0, 3)])
-BASE, GOAL = (1.0, 1.5), (22.5, 24.0)
+BASE = (1.0, 1.5)
+GOAL = (22.5, 24.0)
 
 
 @pytest.fixture(scope="module")
@@ -52,9 +53,12 @@ def test_a_slow_robot_goes_ahead_to_the_corner_and_stays_there(team):
 
 def test_a_slow_robot_does_not_turn_round_whenever_the_person_seems_to():
     floor = Environment([(0, 0), (40, 0), (40, 20), (37, 20), (37, 3), (3, 3), (3, 20), (0, 20)])
-    base, radio = (20.0, 0.6), RadioModel(model="path-loss", links="radio", wall_db=30.0)
+    base = (20.0, 0.6)
+    radio = RadioModel(model="path-loss", links="radio", wall_db=30.0)
     team = Casting(make_mission(base, (20.0, 2.4), [(21.0, 1.5)], radio=radio, robot_speed_m_s=0.3), floor)
-    planner, before, obeyed = team.team_planner(), {}, []
+    planner = team.team_planner()
+    before = {}
+    obeyed = []
     for time_s in range(30):
         walk = [(20.0, 2.4), (38.5 if time_s // 3 % 2 else 1.5, 19.0)]
         result = planner.plan(make_request(team, stand(base, robot1=(21.0, 1.5)), walk, time_s=time_s, **before))
@@ -64,7 +68,8 @@ def test_a_slow_robot_does_not_turn_round_whenever_the_person_seems_to():
 
 
 def test_posts_that_robots_have_swapped_in_a_corridor_stay_swapped(team):
-    first, second = (10.0, 1.5), (21.0, 1.5)
+    first = (10.0, 1.5)
+    second = (21.0, 1.5)
     request = make_request(team, stand(BASE, robot1=(3.0, 1.5)), [GOAL])
     result = team.team_planner().plan(request)
     memory = replace(result.memory, of_posts=replace(result.memory.of_posts, posts={"a": first, "b": second}))
@@ -79,10 +84,8 @@ def test_a_robot_keeps_the_way_back_of_a_person_who_has_just_lost_contact(team):
         return find_demand(team.roadmap.destinations, person, before, now_s, is_linked=is_linked)
 
     linked = find(None, 0.0, GOAL, True)
-    request, task = (
-        make_request(team, stand(BASE, robot1=(21.3, 1.5)), [GOAL]),
-        assign("robot1", Transition.POLICY_PLANS, (5.0, 1.5)),
-    )
+    request = make_request(team, stand(BASE, robot1=(21.3, 1.5)), [GOAL])
+    task = assign("robot1", Transition.POLICY_PLANS, (5.0, 1.5))
     (soon,), (late,) = (
         hold_on_leash(team.roadmap, request, [task], (), *find(linked, now_s, (3.0, 1.5), False).kept)
         for now_s in (2.0, 15.0)
@@ -92,7 +95,8 @@ def test_a_robot_keeps_the_way_back_of_a_person_who_has_just_lost_contact(team):
 
 @pytest.mark.parametrize(("failed_at", "goes_on"), [((21.5, 4.0), True), (None, False)])
 def test_a_person_whom_a_failed_link_has_sent_back_still_wants_to_go_on(team, failed_at, goes_on):
-    spots, demand = team.roadmap.destinations, None
+    spots = team.roadmap.destinations
+    demand = None
     walk = [(x_m, 2.5) for x_m in (10.0, 14.0, 18.0)] + [(21.5, 4.0)] + [(17.5, 2.5)] * 5
     for now_s, position in enumerate(walk):
         person = Target(name="agent", track=SimpleNamespace(places=np.array([position])))
@@ -102,7 +106,8 @@ def test_a_person_whom_a_failed_link_has_sent_back_still_wants_to_go_on(team, fa
 
 @pytest.mark.parametrize(("goal", "is_held"), [((22.5, 1.5), False), ((22.5, 20.0), True)])
 def test_a_robot_on_a_failing_link_may_drive_only_to_a_good_one(team, goal, is_held):
-    ends, task = (BASE, (22.5, 8.0)), assign("robot1", Transition.POLICY_PLANS, goal)
+    ends = (BASE, (22.5, 8.0))
+    task = assign("robot1", Transition.POLICY_PLANS, goal)
     margins = Margins("base", {frozenset(("base", "robot1")): 1.0}, readings=(Reading(ends, ends, 1.0),))
     request = replace(make_request(team, stand(BASE, robot1=ends[1]), [GOAL]), margins=margins)
     assert (hold_on_leash(team.roadmap, request, [task], ["robot1"]) != (task,)) == is_held

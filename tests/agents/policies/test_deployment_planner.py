@@ -132,9 +132,14 @@ def test_an_agent_in_sight_of_the_base_needs_no_relay(planner: DeploymentPlanner
     plan = planner.plan(announce([(4.5, 10.5)]), {}, None)
     assert plan.serves
     assert plan == Plan(
-        placements=(), edges=(("home", "visitor"),), cost=0.0, total_cost_m=0.0, lower_bound_m=0.0, relays_needed=0,
+        placements=(),
+        edges=(("home", "visitor"),),
+        cost=0.0,
+        total_cost_m=0.0,
+        lower_bound_m=0.0,
+        relays_needed=0,
         why=ChainReason(agent=(4.5, 10.5)),
-    )  # fmt: skip
+    )
     robots = _team(_places(office, 3, 1))
     plan = planner.plan(announce([(4.5, 10.5)]), robots, None)
     assert all(placement.spare for placement in plan.placements)
@@ -269,7 +274,8 @@ def test_the_chain_mostly_holds_while_the_agent_walks(
     planner: DeploymentPlanner, office: Environment, spares: int
 ) -> None:
     """Point robots as quick as the agent, which walks through the floor; plans every 0.4 s."""
-    step_s, period = 0.1, 4
+    step_s = 0.1
+    period = 4
     geodesics = GeodesicMap(office.inflated(RADIUS_M, containing=BASE))
     agent: Point = (4.5, 10.5)
     robots = _team([BASE] * (planner.most_relays_needed() + spares))
@@ -301,7 +307,9 @@ def _rest(way: Any, walked_m: float) -> list[Point]:
 
 
 def test_a_link_that_radio_hardly_carries_gives_way_to_good_ones() -> None:
-    hall, base, agent = Environment([(0, 0), (60, 0), (60, 4), (0, 4)]), (2.0, 2.0), announce([(55.0, 2.0)])
+    hall = Environment([(0, 0), (60, 0), (60, 4), (0, 4)])
+    base = (2.0, 2.0)
+    agent = announce([(55.0, 2.0)])
     robots = _team([(4.0, 1.0), (4.0, 2.0), (4.0, 3.0)])
     weak_radio = RadioModel(power_dbm=-4.0)
     usual, strong, weak = (

@@ -19,14 +19,17 @@ ROOMS = Environment(
     [[(6, 2), (6.4, 2), (6.4, 6), (6, 6)]],
 )
 """Two rooms, and two doors of 1 m between them."""
-WEST, EAST, RADIUS_M = (4.0, 1.5), (8.0, 1.5), 0.2
+WEST = (4.0, 1.5)
+EAST = (8.0, 1.5)
+RADIUS_M = 0.2
 
 
 def dead(x, y):
     return x, y, x, y, 0.25
 
 
-SOUTH_DOOR, NORTH_DOOR = dead(6.2, 1.5), dead(6.2, 6.5)
+SOUTH_DOOR = dead(6.2, 1.5)
+NORTH_DOOR = dead(6.2, 6.5)
 
 
 @cache
@@ -38,7 +41,8 @@ def kind():
 def shortest_m(blocked, start, ends):
     bodies = [shapely.LineString([one[:2], one[2:4]]).buffer(one[4] + RADIUS_M, quad_segs=3) for one in blocked]
     left = kind().graph.free.polygon.simplify(0.02) - shapely.union_all(bodies)
-    floor, corners = left.buffer(1e-6, join_style="mitre"), {start, *map(tuple, shapely.get_coordinates(left).tolist())}
+    floor = left.buffer(1e-6, join_style="mitre")
+    corners = {start, *map(tuple, shapely.get_coordinates(left).tolist())}
     shapely.prepare(floor)
 
     def straight(pairs):
@@ -69,7 +73,8 @@ def test_robots_that_close_no_passage_make_no_detour(blocked):
     ids=["one door", "both doors", "a long ground", "two that close only together"],
 )
 def test_lengths_are_those_of_the_shortest_paths_and_infinite_where_none_leads(blocked):
-    detours, placements = find_detours(kind(), blocked), kind().graph.positions
+    detours = find_detours(kind(), blocked)
+    placements = kind().graph.positions
     ends = np.random.default_rng(0).uniform((0.0, 0.0), (12.0, 8.0), (20, 2))
     for start in (WEST, EAST):
         expected_m = shortest_m(blocked, start, np.vstack([ends, placements[::3]]))

@@ -27,7 +27,10 @@ from tests.plan_requests import make_request
 
 SHAPE = shapely.union_all([shapely.box(0, 0, 10, 2), shapely.box(4.6, 1, 5.4, 3), shapely.box(1, 2.2, 9, 6)])
 FLOOR = Environment(SHAPE.exterior.coords[:-1])
-BASE, PERSON, IN_DOOR, RADIUS_M = (1.0, 1.0), (8.5, 4.5), (5.0, 2.0), 0.25
+BASE = (1.0, 1.0)
+PERSON = (8.5, 4.5)
+IN_DOOR = (5.0, 2.0)
+RADIUS_M = 0.25
 BY_RADIO = RadioModel(model="path-loss", links="radio", wall_db=60.0)
 
 
@@ -53,7 +56,9 @@ def test_chains_still_reach_every_room_of_the_office():
 
 @pytest.mark.parametrize("settings", [{}, {"radio": BY_RADIO, "robot_speed_m_s": 0.3}], ids=["fast", "slow"])
 def test_a_relay_leaves_the_door_although_it_has_both_links_there(settings):
-    team, places, result = team_of(**settings), {"robot1": IN_DOOR, "robot2": (3.0, 1.0)}, None
+    team = team_of(**settings)
+    places = {"robot1": IN_DOOR, "robot2": (3.0, 1.0)}
+    result = None
     for step in range(4):
         before = {} if result is None else {"previous": result.plan, "memory": result.memory}
         request = make_request(team, stand(BASE, **places), [PERSON], time_s=2.0 * step, **before)
@@ -70,7 +75,8 @@ def test_a_relay_leaves_the_door_although_it_has_both_links_there(settings):
 def test_a_robot_that_may_not_drive_beyond_the_door_waits_in_front_of_it(start):
     team = team_of(radio=BY_RADIO, robot_speed_m_s=0.3)
     request = make_request(team, stand(BASE, robot1=start), [PERSON])
-    here, broken = (BASE, start), (BASE, (5.0, 4.6 - start[1]))  # the belief changes halfway, just beyond the door
+    here = (BASE, start)
+    broken = (BASE, (5.0, 4.6 - start[1]))  # the belief changes halfway, just beyond the door
     request = replace(request, margins=Margins(readings=(Reading(here, here, 40.0), Reading(broken, broken, -20.0))))
     goal = hold_on_leash(team.roadmap, request, [assign("robot1", Transition.POLICY_PLANS, (5.0, 5.0))], ["robot1"])[
         0
@@ -79,7 +85,8 @@ def test_a_robot_that_may_not_drive_beyond_the_door_waits_in_front_of_it(start):
 
 
 def test_a_gap_is_closed_without_a_robot_in_the_door():
-    team, robots = team_of(), {"robot1": IN_DOOR, "robot2": (3.0, 1.0)}
+    team = team_of()
+    robots = {"robot1": IN_DOOR, "robot2": (3.0, 1.0)}
     request = make_request(team, stand(BASE, **robots), [PERSON])
     chain = GapStops(team.roadmap, request, [BASE, *robots.values()], [PERSON]).chain([BASE], [PERSON], robots, {})
     assert chain.is_whole and not any(map(bars, chain.posts.values()))
@@ -87,7 +94,9 @@ def test_a_gap_is_closed_without_a_robot_in_the_door():
 
 @pytest.mark.parametrize(("behind_m", "is_barred"), [(0.3, True), (0.9, False)])
 def test_the_gap_beside_a_box_is_a_door_if_no_other_way_leads_past(behind_m, is_barred):
-    corridor, box, in_gap = shapely.box(0, 0, 10, 1.6 + behind_m), shapely.box(4.5, 0.8, 5.5, 1.6), (5.0, 0.4)
+    corridor = shapely.box(0, 0, 10, 1.6 + behind_m)
+    box = shapely.box(4.5, 0.8, 5.5, 1.6)
+    in_gap = (5.0, 0.4)
     walkable = (corridor - box - shapely.Point(in_gap).buffer(RADIUS_M)).buffer(-0.25)
     mouths = DoorMouths(Environment(corridor.exterior.coords[:-1], [box.exterior.coords[:-1]]), RADIUS_M, 0.1)
     assert mouths.contain(np.array([in_gap]))[0] == (len(shapely.get_parts(walkable)) > 1) == is_barred
@@ -95,7 +104,9 @@ def test_the_gap_beside_a_box_is_a_door_if_no_other_way_leads_past(behind_m, is_
 
 @pytest.mark.parametrize("goal", [(5.0, 1.6), (5.0, 3.5)])
 def test_a_robot_before_the_door_takes_over_a_goal_unless_it_would_park_in_the_door(goal):
-    roadmap, ahead, behind = team_of().roadmap, (5.0, 1.1), (5.0, 0.4)
+    roadmap = team_of().roadmap
+    ahead = (5.0, 1.1)
+    behind = (5.0, 0.4)
     moves = [
         SimpleNamespace(kind=roadmap.fleet["robot1"], apart_m=0.6, goals=np.array(goals), chosen=len(goals) - 1)
         for goals in ([ahead], [behind, goal])

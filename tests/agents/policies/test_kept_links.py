@@ -44,7 +44,8 @@ def test_the_front_robot_gets_as_far_as_its_relay_reaches(relay_m, front_m):
     ("dip_db", "steps", "passes"), [(5.0, 1, True), (5.0, 2, True), (5.0, 3, False), (1.0, 1, False)]
 )
 def test_a_robot_drives_through_a_short_shadow_unless_its_link_fails_there(dip_db, steps, passes):
-    team, step_m = cast(1, speed_m_s=2.0), find_step_m(2.0)
+    team = cast(1, speed_m_s=2.0)
+    step_m = find_step_m(2.0)
     margins_db = {5.0 + step_m * step: dip_db if 3 <= step < 3 + steps else 20.0 for step in range(14)}
     request = with_readings(make_request(team, stand(BASE, robot1=(5.0, 1.5)), WALK), margins_db)
     task = assign("robot1", WHY, (10.0, 1.5))
@@ -53,13 +54,16 @@ def test_a_robot_drives_through_a_short_shadow_unless_its_link_fails_there(dip_d
 
 
 def test_the_leash_lets_robots_finish_the_drives_that_the_test_permits():
-    team, random, permitted = cast(speed_m_s=2.0), np.random.default_rng(0), 0
+    team = cast(speed_m_s=2.0)
+    random = np.random.default_rng(0)
+    permitted = 0
     for _ in range(12):
         places = {"robot1": (8.0, 1.5), "robot2": (3.0, 1.5)}
         goals = {"robot1": (22.5, random.uniform(4.0, 24.0)), "robot2": (random.uniform(14.0, 23.0), 1.5)}
         if find_break(team.roadmap, make_request(team, stand(BASE, **places), WALK), goals) is not None:
             continue
-        tasks, permitted = [assign(name, WHY, goal) for name, goal in goals.items()], permitted + 1
+        tasks = [assign(name, WHY, goal) for name, goal in goals.items()]
+        permitted = permitted + 1
         for _ in range(60):
             for task in hold_on_leash(team.roadmap, make_request(team, stand(BASE, **places), WALK), tasks, goals):
                 path = team.roadmap.graph.geodesics.path(places[task.robot], task.goal)
@@ -71,7 +75,8 @@ def test_the_leash_lets_robots_finish_the_drives_that_the_test_permits():
 
 @pytest.mark.parametrize(("speed_m_s", "source"), [(0.3, "posts"), (2.0, "policy")])
 def test_no_planner_sends_a_robot_through_a_place_where_its_link_is_known_to_be_weak(speed_m_s, source):
-    team, goals_m = cast(1, speed_m_s=speed_m_s), []
+    team = cast(1, speed_m_s=speed_m_s)
+    goals_m = []
     request = make_request(team, stand(BASE, robot1=(5.0, 1.5)), [(12.0, 1.5), *WALK[1:]])
     for weak_db in (40.0, 4.0):
         margins_db = {5.0: 40.0, 5.5: 40.0} | dict.fromkeys((6.5, 7.0, 7.5, 8.0), weak_db) | {9.0: 40.0}
@@ -83,7 +88,9 @@ def test_no_planner_sends_a_robot_through_a_place_where_its_link_is_known_to_be_
 
 def test_a_gap_is_closed_from_the_side_to_which_the_leash_lets_the_closer_drive():
     floor = Environment([(0, 0), (40, 0), (40, 20), (37, 20), (37, 3), (3, 3), (3, 20), (0, 20)])
-    base, robot, ends = (20.0, 1.5), (22.0, 1.5), [(1.5, 19.0), (38.5, 19.0)]
+    base = (20.0, 1.5)
+    robot = (22.0, 1.5)
+    ends = [(1.5, 19.0), (38.5, 19.0)]
     team = Casting(make_mission(base, (20.0, 2.4), [robot], radio=RADIO, robot_speed_m_s=2.0), floor)
     for weak_db, end in ((40.0, ends[1]), (GONE_DB, ends[0])):
         request = with_readings(make_request(team, stand(base, robot1=robot), ends[:1]), {26.0: weak_db}, base)
@@ -92,7 +99,8 @@ def test_a_gap_is_closed_from_the_side_to_which_the_leash_lets_the_closer_drive(
 
 
 def test_of_two_relays_that_could_each_be_spared_only_one_leaves():
-    team, places = cast(3, speed_m_s=0.5), {"robot1": (6.0, 1.0), "robot2": (6.0, 2.0), "robot3": (11.0, 1.5)}
+    team = cast(3, speed_m_s=0.5)
+    places = {"robot1": (6.0, 1.0), "robot2": (6.0, 2.0), "robot3": (11.0, 1.5)}
     request = make_request(team, stand(BASE, **places), WALK)
     request = replace(request, links=replace(request.links, radio=None, max_length_m=6.0))
     tasks = [assign("robot1", WHY, (2.0, 1.0)), assign("robot2", WHY, (2.0, 2.0))]

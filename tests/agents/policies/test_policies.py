@@ -71,7 +71,9 @@ def test_a_built_in_policy_makes_a_chain_wherever_the_agent_is(policy: type) -> 
 
 
 def test_the_thesis_plans_once_for_each_goal_and_changes_one_link() -> None:
-    policy, notes, trees = ThesisPolicy(site()), {}, []
+    policy = ThesisPolicy(site())
+    notes = {}
+    trees = []
     for goal in ((7.0, 8.0), (15.5, 18.5), (20.0, 7.5)):
         way = site().geodesics.path((4.5, 10.5), goal)
         first = policy.plan(Situation(announce(way), ROBOTS, notes=notes))

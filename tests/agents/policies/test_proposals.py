@@ -123,11 +123,13 @@ def test_no_chain_of_the_named_kind_costs_less_than_the_bound(search: Search) ->
     whole = partial = cheaper = 0
     for seed in range(6):
         here, there, *starts = _places(6, 70 + seed)
-        way, robots = graph.geodesics.path(here, there), _team(starts)
+        way = graph.geodesics.path(here, there)
+        robots = _team(starts)
         drive = np.array([graph.distances_from(place) for place in robots.values()])
         for proposal in filter(lambda found: found.relays, proposer.chains(announce(way), robots, [])):
             assert proposal.why is not None and proposal.why.ahead_m in {*COSTS.previews_m, length(way)}
-            preview, throughout = proposal.why.ahead_m, proposal.why.whole
+            preview = proposal.why.ahead_m
+            throughout = proposal.why.whole
             pieces = walk(way, np.linspace(0.0, preview, 1 + math.ceil(preview / COSTS.piece_m)))
             sees = graph.sees_all(pieces if throughout else pieces[-1:])
             weights = COSTS.metres_per_weight * graph.link_weights(pieces[-1])
@@ -232,7 +234,8 @@ def test_a_tree_that_cannot_serve_is_replaced_by_a_new_chain() -> None:
 
 
 def test_points_need_no_more_robots_than_cells_and_sometimes_fewer() -> None:
-    points, cells = _planner("points", "chain"), _planner("cells", "chain")
+    points = _planner("points", "chain")
+    cells = _planner("cells", "chain")
     needed = [(points.relays_needed(place), cells.relays_needed(place)) for place in _places(40, 5)]
     assert all(fewer <= more for fewer, more in needed)
     assert any(fewer < more for fewer, more in needed)

@@ -47,7 +47,10 @@ def test_a_pursuer_tells_an_agent_from_its_mirror_image() -> None:
 def test_a_place_is_near_and_in_nobodys_way(seed: int) -> None:
     random = np.random.default_rng(seed)
     places: list[Point] = [(float(x), float(y)) for x, y in random.uniform((1, 1), (19, 11), (10, 2))]
-    agent, chain, taken, robot = about(places[0]), places[1:4], places[4:9], places[9]
+    agent = about(places[0])
+    chain = places[1:4]
+    taken = places[4:9]
+    robot = places[9]
     place = RANGING_PLACES.choose(agent, chain, robot, None, taken)
     assert place is not None
     assert FREE.environment.contains([place])[0]

@@ -35,7 +35,8 @@ def test_unknown_words_give_a_mode_that_claims_nothing(source, mode):
 
 
 def test_a_mode_lasts_through_plans_and_through_transitions_that_lead_to_it():
-    before, said = (), []
+    before = ()
+    said = []
     for now_s, why in enumerate(["NO_SPARE_ESCORT", "NO_SPARE_ESCORT", "POSTS_KEPT", "LINK_AT_RISK"], 1):
         planned = date_modes([assign("robot1", Transition[why], GOAL)], before, now_s)
         said += [one.partition(":")[0] for one in describe_changes(planned, before, now_s)]

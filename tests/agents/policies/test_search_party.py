@@ -29,7 +29,8 @@ ROOMS = Environment(
 )
 """Four rooms above a corridor."""
 
-SPEED_M_S, APART_M = 1.0, 0.5
+SPEED_M_S = 1.0
+APART_M = 0.5
 
 
 @pytest.fixture(scope="module")
@@ -91,7 +92,8 @@ def test_where_radio_ends_at_walls_robots_look_from_where_the_chain_or_each_othe
     graph: PlacementGraph, ways: ReachableWays
 ) -> None:
     joined = SearchParty(ROOMS, graph, ways.hides, apart_m=APART_M, speed_m_s=SPEED_M_S, joined=True)
-    chain, robots = [(1.0, 0.7), (9.0, 0.7)], {"a": (8.0, 1.0), "b": (10.0, 1.0)}
+    chain = [(1.0, 0.7), (9.0, 0.7)]
+    robots = {"a": (8.0, 1.0), "b": (10.0, 1.0)}
     for seed in range(5):
         chances = np.random.default_rng(seed).random(len(ways.hides))
         goals = [*joined.places(chances, robots, {}, chain=chain).values()]
@@ -112,9 +114,11 @@ def search_for(ways: ReachableWays, party: SearchParty, agents: Floats) -> list[
     """When two robots that begin in a corner find each of these agents: one search, as none of them moves."""
     robots = {"a": (1.0, 1.0), "b": (1.6, 1.0)}
     goals: dict[str, tuple[float, float]] = {}
-    known, found_s = ways.look(None, None, np.array(list(robots.values())), 0.0), [math.inf] * len(agents)
+    known = ways.look(None, None, np.array(list(robots.values())), 0.0)
+    found_s = [math.inf] * len(agents)
     for step in range(200):
-        now_s, eyes = 0.5 * step, np.array(list(robots.values()))
+        now_s = 0.5 * step
+        eyes = np.array(list(robots.values()))
         for number, agent in enumerate(agents):
             if found_s[number] == math.inf and any(ROOMS.line_of_sight(eye, agent) for eye in eyes):
                 found_s[number] = now_s
@@ -154,10 +158,8 @@ def chain_over(before, position, router=None):
 
 @pytest.mark.parametrize("settings", [{}, WHOLE_DEPLOYMENTS])
 def test_relays_stay_at_first_while_the_others_look(settings):
-    team, onset = (
-        cast(announces=False, **settings),
-        stand(BASE, robot1=(15.0, 1.0), robot2=(2.0, 2.0), robot3=(2.0, 3.0)),
-    )
+    team = cast(announces=False, **settings)
+    onset = stand(BASE, robot1=(15.0, 1.0), robot2=(2.0, 2.0), robot3=(2.0, 3.0))
     first = plan(team, onset)
     chain = chain_over(first.plan, (15.0, 1.0))
     found = plan(team, onset, previous=chain, time_s=1.0, memory=first.memory).plan
@@ -169,10 +171,8 @@ def test_relays_stay_at_first_while_the_others_look(settings):
 
 @pytest.mark.parametrize("settings", [{}, WHOLE_DEPLOYMENTS])
 def test_relays_stay_linked_over_routers_while_the_others_look(settings):
-    team, onset = (
-        cast(announces=False, **settings),
-        stand(BASE, robot1=(10.0, 9.0), robot2=(2.0, 2.0), robot3=(2.0, 3.0)),
-    )
+    team = cast(announces=False, **settings)
+    onset = stand(BASE, robot1=(10.0, 9.0), robot2=(2.0, 2.0), robot3=(2.0, 3.0))
     router = Router(name="router1", position=(11.5, 2.0))
     links = {"routers": ((router.name, router.position),)}
     first = plan(team, onset, links=links)

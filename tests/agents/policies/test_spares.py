@@ -32,9 +32,7 @@ def make_waiting(
     refuges = np.array([(x, y) for x in np.arange(west + 0.5, east) for y in np.arange(south + 0.5, north)])
     refuges = refuges[geodesics.environment.contains(refuges)]
     ranging_places = RangingPlaces(environment, geodesics, apart_m=0.5, agent_speed_m_s=1.0, bound_m=0.2, joined=joined)
-    return Waiting(
-        geodesics, ranging_places, RADIUS_M, refuges, most_relays=most_relays, speed_ratio=speed_ratio
-    )  # fmt: skip
+    return Waiting(geodesics, ranging_places, RADIUS_M, refuges, most_relays=most_relays, speed_ratio=speed_ratio)
 
 
 @pytest.fixture
@@ -83,7 +81,8 @@ def test_one_goes_along_with_an_agent_that_announces_nothing(corner: Environment
 
 def test_where_radio_ends_at_walls_spares_wait_in_sight_of_the_chain(corner: Environment) -> None:
     """The chain is round the corner. Who is left behind it hears nobody."""
-    chain, agent = [(9.5, 0.5), (7.0, 2.5)], replace(at((8.5, 1.5)), announced=False)
+    chain = [(9.5, 0.5), (7.0, 2.5)]
+    agent = replace(at((8.5, 1.5)), announced=False)
     spares = {"ahead": (8.0, 1.0), "behind": (2.0, 9.5)}
 
     def unheard(*, joined: bool) -> set[str]:
@@ -131,7 +130,8 @@ def test_all_places_are_apart(waiting: Waiting, corner: Environment, seed: int) 
     drawn = chance.uniform(0.0, 10.0, (200, 2))
     places: list[Point] = [(x, y) for x, y in drawn[free.contains(drawn)].tolist()]
     agent, *rest = places
-    relays, obstacles = [(2.0, 9.0), (4.0, 4.0), *rest[: seed % 2]], rest[2:4]
+    relays = [(2.0, 9.0), (4.0, 4.0), *rest[: seed % 2]]
+    obstacles = rest[2:4]
     spares = {f"robot{number}": relays[number % len(relays)] for number in range(5)}
     before = {name: rest[4 + number // 2] for number, name in enumerate(spares)} if seed % 3 else {}
     found = waiting.places(at(agent), relays, spares, before, obstacles)

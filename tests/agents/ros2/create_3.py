@@ -10,7 +10,11 @@ from agents.ros2.bumpers import HAZARDS
 from agents.ros2.messages import message
 from tests.agents.ros2.virtual_turtlebot import TURTLEBOT, VirtualTurtleBot
 
-RADIUS_M, AXLE_M, WHEEL_M_S, WHEEL_M_S2, BACK_M = 0.17, 0.233, 0.306, 0.9, 0.15
+RADIUS_M = 0.17
+AXLE_M = 0.233
+WHEEL_M_S = 0.306
+WHEEL_M_S2 = 0.9
+BACK_M = 0.15
 
 
 class Create3(TURTLEBOT.Base):
@@ -18,9 +22,14 @@ class Create3(TURTLEBOT.Base):
 
     def __init__(self, node, at, cliff):
         super().__init__(node, "", at, stamped=True)
-        self.refused_s, self.scaled_s, self.reflexes = 0.0, 0.0, 0
-        self._cliff, self._hazards = cliff, node.publisher("/hazard_detection", HAZARDS)
-        self._wheels_m_s, self._room_m, self._backs_until_s = np.zeros(2), 0.0, -math.inf
+        self.refused_s = 0.0
+        self.scaled_s = 0.0
+        self.reflexes = 0
+        self._cliff = cliff
+        self._hazards = node.publisher("/hazard_detection", HAZARDS)
+        self._wheels_m_s = np.zeros(2)
+        self._room_m = 0.0
+        self._backs_until_s = -math.inf
 
     def drive(self, speed_m_s, turning_rad_s, for_s):
         sensors = [self.at + cmath.rect(RADIUS_M, self.heading_rad + aside) for aside in (-1.1, -0.3, 0.3, 1.1)]
@@ -30,12 +39,16 @@ class Create3(TURTLEBOT.Base):
             self.reflexes += self.now_s >= self._backs_until_s
             self._backs_until_s = self.now_s + 0.3
         if self.now_s < self._backs_until_s:
-            speed_m_s, turning_rad_s = -0.14, 0.0
+            speed_m_s = -0.14
+            turning_rad_s = 0.0
         elif speed_m_s < 0.0 and self._room_m <= 0.0:
-            speed_m_s, turning_rad_s, self.refused_s = 0.0, 0.0, self.refused_s + for_s
+            speed_m_s = 0.0
+            turning_rad_s = 0.0
+            self.refused_s = self.refused_s + for_s
         goals_m_s = speed_m_s + 0.5 * AXLE_M * turning_rad_s * np.array([-1.0, 1.0])
         if (fastest_m_s := np.abs(goals_m_s).max()) > WHEEL_M_S + 1e-9:
-            goals_m_s, self.scaled_s = goals_m_s * WHEEL_M_S / fastest_m_s, self.scaled_s + for_s
+            goals_m_s = goals_m_s * WHEEL_M_S / fastest_m_s
+            self.scaled_s = self.scaled_s + for_s
         self._wheels_m_s += np.clip(goals_m_s - self._wheels_m_s, -for_s * WHEEL_M_S2, for_s * WHEEL_M_S2)
         left_m_s, right_m_s = self._wheels_m_s.tolist()
         self._room_m = min(self._room_m + for_s * 0.5 * (left_m_s + right_m_s), BACK_M)

@@ -105,9 +105,15 @@ class Base(FakeNode):
 
     def __init__(self, timeout_s: float = math.inf, meanwhile: Callable[[Base], Any] = lambda _: None) -> None:
         super().__init__(TWIST)
-        self.timeout_s, self.meanwhile = timeout_s, meanwhile
-        self.now_s, self.x_m, self.odometry_s, self.happens_s = 100.0, 0.0, 0.0, math.inf
-        self.share, self.drift_m_s, self.delay_s = 1.0, 0.0, 0.0
+        self.timeout_s = timeout_s
+        self.meanwhile = meanwhile
+        self.now_s = 100.0
+        self.x_m = 0.0
+        self.odometry_s = 0.0
+        self.happens_s = math.inf
+        self.share = 1.0
+        self.drift_m_s = 0.0
+        self.delay_s = 0.0
         self._track = deque([(self.now_s, self.x_m)])
         self.commands = [(0.0, 0.0)]
 

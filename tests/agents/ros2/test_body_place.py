@@ -53,11 +53,15 @@ def test_rare_and_late_poses_correct_the_odometry() -> None:
     place = BodyPlace("map", "/odom", "/amcl_pose")
     place.hear_odometry(said(0.0, 0.0, 0.0, frame="odom", stamp_s=-1.0), 0.0)
     place.hear_localisation(said(9.0, 9.0, 0.0, stamp_s=-5.0), 0.0)  # the robot may have driven since
-    x, y, heading, late = 0.0, 0.0, 0.0, []
+    x = 0.0
+    y = 0.0
+    heading = 0.0
+    late = []
     for step in range(200):
         now_s = 0.05 * step
         heading += chance.uniform(-0.3, 0.3)
-        x, y = x + 0.04 * math.cos(heading), y + 0.04 * math.sin(heading)
+        x = x + 0.04 * math.cos(heading)
+        y = y + 0.04 * math.sin(heading)
         true_x = began.x_m + math.cos(began.heading_rad) * x - math.sin(began.heading_rad) * y
         true_y = began.y_m + math.sin(began.heading_rad) * x + math.cos(began.heading_rad) * y
         place.hear_odometry(said(x, y, heading, frame="odom", stamp_s=now_s), now_s)

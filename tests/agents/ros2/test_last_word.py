@@ -27,16 +27,20 @@ class Bench:
 
     def __init__(self, **options):
         self.driver = VirtualTurtleBot("robot1", ROOM, hazards="hazard_detection", **options)
-        self.now_s, self.nodes = 0.0, []
+        self.now_s = 0.0
+        self.nodes = []
         self.driver.begin(2.0, 3.0)
-        self.domain, self.base = self.driver.domain, self.driver.robot.base
-        self.base._timeout_s, self.driver.robot.lidar.publish = math.inf, lambda: None
+        self.domain = self.driver.domain
+        self.base = self.driver.robot.base
+        self.base._timeout_s = math.inf
+        self.driver.robot.lidar.publish = lambda: None
         self.to_base = self.domain.publisher("/cmd_vel", TWIST_STAMPED)
         self.run(2.0)
 
     def run(self, for_s, speed_m_s=0.0):
         """Command a speed as a peer does. Returns the mean speed of the base, and whether it was ever taken over."""
-        began, was_taken = self.base.at, False
+        began = self.base.at
+        was_taken = False
         for step in range(round(for_s / 0.05)):
             if step % 2 == 0:
                 self.driver.set_velocity(speed_m_s, 0.0, 0.13) if speed_m_s else self.driver.stop()
@@ -52,7 +56,8 @@ class Bench:
 
     def add_monitor(self, share):
         """Passes each command on, a tenth of a second late, and slowed to a share."""
-        commands, late = self.domain.subscription("/cmd_vel_smoothed", TWIST_STAMPED, depth=10), deque([[], []])
+        commands = self.domain.subscription("/cmd_vel_smoothed", TWIST_STAMPED, depth=10)
+        late = deque([[], []])
 
         def pass_on():
             late.append(list(iter(commands.take, None)))
@@ -115,7 +120,8 @@ def test_a_collision_monitor_slows_and_stops_the_robot_and_is_never_bypassed(ben
 def test_the_zeros_of_a_watchdog_take_nothing_over(bench, is_monitored):
     if is_monitored:
         bench.add_monitor(lambda: 1.0)
-    commands, heard_s = bench.domain.subscription("/cmd_vel", TWIST_STAMPED), [0.0]
+    commands = bench.domain.subscription("/cmd_vel", TWIST_STAMPED)
+    heard_s = [0.0]
 
     def watch():
         if commands.take() is not None:
@@ -147,7 +153,8 @@ def test_what_the_base_feels_once_keeps_it_from_driving_on_for_a_second(bench, t
 
 
 def test_hazards_travel_as_another_library_has_them():
-    store, name = get_typestore(Stores.ROS2_JAZZY), "irobot_create_msgs/msg/HazardDetection"
+    store = get_typestore(Stores.ROS2_JAZZY)
+    name = "irobot_create_msgs/msg/HazardDetection"
     store.register(get_types_from_msg("uint8 BUMP=1\nstd_msgs/Header header\nuint8 type", name))
     store.register(get_types_from_msg("std_msgs/Header header\nHazardDetection[] detections", f"{name}Vector"))
     report = message(HAZARDS, detections=[{"header": {"frame_id": "bump_left"}, "type": 1}, {"type": 2}])
@@ -160,7 +167,8 @@ def test_hazards_travel_as_another_library_has_them():
 def test_a_command_lasts_by_the_simulators_time_but_a_robot_stops_when_that_stands_still(bench, tmp_path):
     clock = SimulatorClock(tmp_path / "clock", create=True)
     bench.driver.follow_simulator(clock)
-    commands, speeds_m_s = bench.domain.subscription("/cmd_vel", TWIST_STAMPED), []
+    commands = bench.domain.subscription("/cmd_vel", TWIST_STAMPED)
+    speeds_m_s = []
     clock.set(bench.now_s, 0.5)
     bench.driver.set_velocity(0.1, 0.0, 0.2)
     for passed_s, pace in ((0.1, 0.5), (0.1, 0.0), (0.15, 0.5), (0.25, 0.5)):
@@ -173,7 +181,8 @@ def test_a_command_lasts_by_the_simulators_time_but_a_robot_stops_when_that_stan
 @pytest.mark.parametrize("valid_for_s", [0.13, 0.5])
 @pytest.mark.parametrize("bench", [0.5, 0.2], indirect=True)
 def test_whenever_the_driver_dies_the_base_keeps_a_velocity_no_longer_than_the_guard_allows(bench, valid_for_s):
-    commands, timeout_s = bench.domain.subscription("/cmd_vel", TWIST_STAMPED), bench.driver.wheel_limits().timeout_s
+    commands = bench.domain.subscription("/cmd_vel", TWIST_STAMPED)
+    timeout_s = bench.driver.wheel_limits().timeout_s
     bench.driver.set_velocity(0.2, 0.0, valid_for_s)
     ends_s = []
     for tick in range(20):

@@ -24,7 +24,8 @@ def test_cells_are_what_the_map_has_there(most: int, monkeypatch: pytest.MonkeyP
     unwalled = Environment([*OUTER[:2], (8.5, 7.5), (1.0, 7.0)], [HOLE, THIN])
     environment = Environment(OUTER, [HOLE, THIN], unwalled=unwalled)
     grid = map_grid.map_grid(environment, "map")
-    info, cell_m = grid.info, grid.info.resolution
+    info = grid.info
+    cell_m = grid.info.resolution
     assert info.width * info.height <= 1.3 * most
     data = np.array(grid.data).reshape(info.height, info.width)
     rows, columns = np.indices(data.shape)
@@ -33,7 +34,8 @@ def test_cells_are_what_the_map_has_there(most: int, monkeypatch: pytest.MonkeyP
     )
     borders = shapely.union(environment.polygon.boundary, unwalled.polygon.boundary)
     clear = shapely.distance(borders, centers) > 1.5 * cell_m
-    free, known = shapely.covers(environment.polygon, centers), shapely.covers(shapely.Polygon(OUTER), centers)
+    free = shapely.covers(environment.polygon, centers)
+    known = shapely.covers(shapely.Polygon(OUTER), centers)
     assert clear.mean() > 0.5
     assert (data[clear & free] == map_grid.FREE).all()
     assert (data[clear & known & ~free] == map_grid.WALL).all()
@@ -47,16 +49,21 @@ def test_cells_are_what_the_map_has_there(most: int, monkeypatch: pytest.MonkeyP
 def test_cells_are_what_a_revision_has_there() -> None:
     """A hall, whose right half is unexplored. Each rectangle below says what the grid must have in it."""
     box = shapely.box
-    plan = Environment(box(0, 0, 6, 4).exterior.coords, [HOLE_IN_HALL], unwalled=Environment(
-        box(0, 0, 12, 4).exterior.coords, [HOLE_IN_HALL]
-    ))  # fmt: skip
-    found, opened = box(5.9, 0, 8, 4), box(1.9, 1.5, 3.1, 2.5)
+    plan = Environment(
+        box(0, 0, 6, 4).exterior.coords,
+        [HOLE_IN_HALL],
+        unwalled=Environment(box(0, 0, 12, 4).exterior.coords, [HOLE_IN_HALL]),
+    )
+    found = box(5.9, 0, 8, 4)
+    opened = box(1.9, 1.5, 3.1, 2.5)
     stops = {"obstacle": box(7, 1, 7.5, 2), "closed": box(4, 0, 4.5, 4), "blocked": box(0.5, 0.5, 1, 1)}
-    leg, doubted = box(5.01, 3.01, 5.02, 3.02), box(2, 2.6, 3, 3)
+    leg = box(5.01, 3.01, 5.02, 3.02)
+    doubted = box(2, 2.6, 3, 3)
     shapes = {"floor": found, "opened": opened, "thin": leg, "doubted": doubted, **stops}
     grid = map_grid.map_grid(plan, "map", [area_of(kind, shape) for kind, shape in shapes.items()])
     assert grid.info == map_grid.map_grid(plan, "map").info, "Nav2 would resize its costmap"
-    cell_m, origin = grid.info.resolution, grid.info.origin.position
+    cell_m = grid.info.resolution
+    origin = grid.info.origin.position
     data = np.array(grid.data).reshape(grid.info.height, grid.info.width)
     rows, columns = np.indices(data.shape)
     centers = shapely.points(origin.x + cell_m * (columns + 0.5), origin.y + cell_m * (rows + 0.5))

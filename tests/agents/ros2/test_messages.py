@@ -32,7 +32,8 @@ def shared_with(ros: Any) -> list[str]:
 
 def draw(ros: Any, name: str, chance: Random) -> Any:
     """A message of rosbags with values of all sizes."""
-    package, short = name.split("/")[0], name.split("/")[-1]
+    package = name.split("/")[0]
+    short = name.split("/")[-1]
     full = f"{package}/msg/{short}"
     values = []
     for _, (node, kind) in ros.fielddefs[full][1]:

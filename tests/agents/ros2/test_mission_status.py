@@ -38,7 +38,8 @@ def test_what_a_team_has_reported_lapses_when_it_falls_silent():
     stuck = Alarm(cause="robot_stuck", who="robot1", text="robot1 is stuck.", remedy="Free it.", since_s=1.0)
     estimate = EstimateReport(epoch=1, agent="agent", center=(3.0, 4.0), within_m=1.5, age_s=0.1)
     said = published(status, 0.0, chain(True), estimate, AlarmReport(epoch=1, alarms=(stuck,)))
-    person, alarms = said["/sightline/person"], said["/diagnostics"].status[-1]
+    person = said["/sightline/person"]
+    alarms = said["/diagnostics"].status[-1]
     assert (person.header.stamp.sec, person.pose.pose.position.y, person.pose.covariance[7]) == (7, 4.0, 2.25)
     assert (alarms.level, alarms.values[0].key) == (alarms.ERROR, "robot_stuck robot1")
     said = published(status, 3.0)
@@ -63,7 +64,8 @@ def test_a_track_has_a_topic_of_its_own_because_it_guarantees_nothing():
     assert "/sightline/track" not in MissionStatus("map", ["agent"]).topics
     status = MissionStatus("map", ["agent"], with_steps=["agent"])
     said = published(status, 0.0, KITLESS)
-    pose, position = said["/sightline/track"].pose, said["/diagnostics"].status[1]
+    pose = said["/sightline/track"].pose
+    position = said["/diagnostics"].status[1]
     assert "/sightline/person" not in said
     assert (pose.pose.position.x, position.level, position.message) == (8.0, position.OK, KITLESS.text)
     within_radius = 1.0 - math.exp(-0.5 * 2.0**2 / pose.covariance[0])  # Rayleigh's distribution

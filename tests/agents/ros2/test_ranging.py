@@ -137,15 +137,18 @@ def test_a_range_without_a_stamp_is_new_only_if_it_has_changed() -> None:
 
 def test_the_index_of_an_array_is_a_tag() -> None:
     option = {"topic": "uwb", "type": "a/B", "definition": "std_msgs/Header header\nuint8[4] cm", "field": "cm"}
-    radio, kind = Radio({**option, "unit": "cm", "tags": {"2": "anna"}}), read_definition("a/B", option["definition"])
+    radio = Radio({**option, "unit": "cm", "tags": {"2": "anna"}})
+    kind = read_definition("a/B", option["definition"])
     said = cdr.encode(kind, message(kind, header={"stamp": {"sec": 5}}, cm=[10, 20, 200, 0]))
     assert radio.ranges(5.0, said) == {"anna": 2.0}
 
 
 def test_the_bound_holds_the_distance_along_the_floor_for_a_tag_at_any_height() -> None:
-    radio, chance = Radio({"topic": "range", "to": "anna", "height_m": {"anna": 1.2}}), Random(1)
+    radio = Radio({"topic": "range", "to": "anna", "height_m": {"anna": 1.2}})
+    chance = Random(1)
     for now_s in range(1, 200):
-        true_m, rise_m = 0.65 + 4.0 * chance.random() ** 2, chance.choice((-0.3, 0.4, 1.2))
+        true_m = 0.65 + 4.0 * chance.random() ** 2
+        rise_m = chance.choice((-0.3, 0.4, 1.2))
         (one,) = radio.take(now_s, ranged(now_s, math.hypot(true_m, rise_m) + chance.uniform(-0.199, 0.199)))
         assert abs(one.range_m - true_m) <= one.bound_m <= 1.2 + 0.2
 

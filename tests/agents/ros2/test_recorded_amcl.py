@@ -17,7 +17,8 @@ from planning.environment.ray_cast import cast_rays
 from tests.agents.ros2.stand_ins import EXAMPLE, Domain
 from tests.places import SHARED
 
-RECORDING, DEPOT = SHARED / "data" / "nav2_turtlebot.mcap", SHARED / "maps" / "grids" / "nav2_depot.yaml"
+RECORDING = SHARED / "data" / "nav2_turtlebot.mcap"
+DEPOT = SHARED / "maps" / "grids" / "nav2_depot.yaml"
 
 pytestmark = [pytest.mark.long, pytest.mark.skipif(not RECORDING.exists(), reason=f"{RECORDING} is missing")]
 
@@ -39,7 +40,8 @@ def recorded():
 def test_the_stand_in_reports_the_spread_of_the_recording_on_the_same_drive(recorded):
     domain = Domain()
     base = EXAMPLE.Base(domain, "", 0j)
-    amcl, poses = EXAMPLE.Amcl(domain, "", base, 0.17), domain.subscription("/amcl_pose", EXAMPLE.POSE, depth=1000)
+    amcl = EXAMPLE.Amcl(domain, "", base, 0.17)
+    poses = domain.subscription("/amcl_pose", EXAMPLE.POSE, depth=1000)
     for time_s, topic, _, said in recorded:
         if topic == "/odom":
             x, y, heading_rad = place_of(said)
@@ -61,16 +63,21 @@ def test_the_recorded_robot_drives_by_its_scans_and_never_by_its_covariance(reco
     ]
     times_s, *frames = np.array(corrections).T
     frames = ndimage.gaussian_filter1d(frames, 3.0 * len(times_s) / np.ptp(times_s), mode="nearest")
-    depot, domain, errors_m, scanned_s = Environment.load(DEPOT), Domain(), [], 0.0
+    depot = Environment.load(DEPOT)
+    domain = Domain()
+    errors_m = []
+    scanned_s = 0.0
     locator = Locator(domain, Ros2Options("robot1", namespace="", zenoh_router="tcp/127.0.0.1:7447"))
-    judge, angles_rad = PoseJudge(depot, 0.3), np.radians(np.arange(360.0))
+    judge = PoseJudge(depot, 0.3)
+    angles_rad = np.radians(np.arange(360.0))
     publishers = {topic: domain.publisher(topic, kind, latched=True) for _, topic, kind, _ in recorded[::-1]}
     for time_s, topic, _, said in recorded:
         publishers[topic].write(said)
         locator.listen(time_s)
         if time_s < scanned_s + 0.2 or not locator.place.has_pose:
             continue
-        scanned_s, pose = time_s, locator.place.pose(time_s, math.inf)
+        scanned_s = time_s
+        pose = locator.place.pose(time_s, math.inf)
         x, y, heading_rad = composed([np.interp(time_s, times_s, column) for column in frames], pose.odometry)
         ranges_m = cast_rays((x, y), heading_rad, 360, 12.0, depot.walls, ())
         judged = judge.judge(pose, Scanned((pose.x_m, pose.y_m), pose.heading_rad + angles_rad, ranges_m), time_s)[0]

@@ -69,7 +69,8 @@ def test_a_robot_that_is_not_ready_is_not_moved(run: Callable[..., Stopping], na
 @pytest.mark.parametrize("drift_m_s", [0.0, 0.005])
 def test_a_base_that_never_moves_is_not_said_to_stop(run: Callable[..., Stopping], drift_m_s: float) -> None:
     base = Base()
-    base.share, base.drift_m_s = 0.0, drift_m_s
+    base.share = 0.0
+    base.drift_m_s = drift_m_s
     with pytest.raises(Inconclusive, match=r"did not move.*on legs may not step"):
         run(base)
 
@@ -91,7 +92,8 @@ def test_zeros_follow_whatever_fails(run: Callable[..., Stopping], meanwhile: An
 
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGQUIT, signal.SIGTSTP])
 def test_a_signal_takes_effect_after_the_zeros(run: Callable[..., Stopping], number: int) -> None:
-    base, silences_s = Base(meanwhile=lambda _: signal.raise_signal(number)), []
+    base = Base(meanwhile=lambda _: signal.raise_signal(number))
+    silences_s = []
     before = signal.signal(number, lambda *_: silences_s.append(base.silence_s()))
     try:
         with pytest.raises(Inconclusive, match="interrupted"):

@@ -16,7 +16,8 @@ from tests.small_building import HOUSE, house_floor
 
 
 def cell_at(grid, x, y):
-    origin, cell_m = grid.info.origin.position, grid.info.resolution
+    origin = grid.info.origin.position
+    cell_m = grid.info.resolution
     return grid.data[int((y - origin.y) / cell_m) * grid.info.width + int((x - origin.x) / cell_m)]
 
 

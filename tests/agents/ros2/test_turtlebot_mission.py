@@ -39,7 +39,8 @@ def test_a_turtlebot_with_a_localiser_like_amcl_keeps_the_chain_into_the_next_ro
     prepared = prepare(file, lambda _: None)
     with virtual_time() as robots:
         trace = simulate(prepared.mission, prepared.environment, seed=1, duration_s=40.0, casting=prepared.casting)
-    figures, (robot,) = measure(trace, prepared.environment), robots
+    figures = measure(trace, prepared.environment)
+    (robot,) = robots
     way = np.array([place for _, place in robot.track])
     assert np.abs(np.diff(way)).sum() > 2.0
     assert shapely.distance(prepared.environment.polygon.boundary, shapely.points(way.real, way.imag)).min() > 0.105

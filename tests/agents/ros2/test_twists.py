@@ -23,7 +23,8 @@ def test_the_subscribers_decide_the_type(types: set[str]) -> None:
         twist = said if kind == TWIST else said.twist
         assert (twist.linear.x, twist.angular.z) == (0.2, 0.1)
     assert not twists.unheard()
-    node.types, node.published = set(), []
+    node.types = set()
+    node.published = []
     twists.publish(0.0, 0.0)
     assert {kind for _, kind, _ in node.published} == types, "a gap in the graph must not hold back a stop"
 

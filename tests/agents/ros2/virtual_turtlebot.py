@@ -41,9 +41,12 @@ class VirtualTurtleBot(Ros2Driver):
 
     def __init__(self, name, floor, **own):
         _own.now_s, _own.node = 0.0, Domain()
-        self.domain, profile = _own.node, PROFILES[self.PROFILE]
+        self.domain = _own.node
+        profile = PROFILES[self.PROFILE]
         self.floor = Environment.load(floor) if isinstance(floor, str) else floor
-        self.robot, self.track, self._lived_s = None, [], -math.inf
+        self.robot = None
+        self.track = []
+        self._lived_s = -math.inf
         options = {"namespace": "", "zenoh_router": "tcp/127.0.0.1:7447"}
         options |= {"acceleration_m_s2": profile.deceleration_m_s2, "reverses": profile.reverses}
         super().__init__(name, **{**profile.ros2, **options, **own})

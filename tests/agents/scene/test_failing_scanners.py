@@ -24,7 +24,8 @@ def scan_of(floor=ROOM, heading_rad=0.0, front_deg=0, reads_m=math.nan, discs=()
 
 
 def watch(scans, floor=ROOM, **traits):
-    view, walls = make_view(**traits), np.column_stack([floor.walls.reshape(-1, 4), np.zeros(4)])
+    view = make_view(**traits)
+    walls = np.column_stack([floor.walls.reshape(-1, 4), np.zeros(4)])
     for step, scan in enumerate(scans, 1 - len(scans)):
         feed(view, scan, 0.2 * step, walls)
     return view
@@ -96,7 +97,8 @@ def test_a_robot_crawls_where_a_walker_may_step_out_of_failed_rays(floor, middle
 
 
 def test_a_robot_crawls_at_once_if_a_wide_sector_fails_over_a_hiding_place():
-    cupboard, heading_rad = [(1.2, 1.2, 0.35)], math.radians(50)
+    cupboard = [(1.2, 1.2, 0.35)]
+    heading_rad = math.radians(50)
     seen = [scan_of(ROOM, heading_rad, discs=cupboard)] * 8
     assert fastest_m_s(watch(seen)) == 1.5
     assert fastest_m_s(watch([*seen, scan_of(ROOM, heading_rad, 40, discs=cupboard)])) < 1.5
@@ -146,7 +148,8 @@ def test_two_legs_are_one_walker(floor):
 
 @pytest.mark.parametrize(("field_deg", "expected_m_s"), [(88, 0.0), (160, 0.0), (182, 1.5), (270, 1.5)])
 def test_a_robot_drives_only_if_its_scanner_sees_its_whole_front(field_deg, expected_m_s):
-    whole, rays = scan_of(), slice(180 - field_deg // 2, 180 + field_deg // 2)
+    whole = scan_of()
+    rays = slice(180 - field_deg // 2, 180 + field_deg // 2)
     scan = Scanned(whole.origin, whole.angles_rad[rays], whole.ranges_m[rays])
     assert fastest_m_s(watch([scan], has_driver=True)) == expected_m_s
 

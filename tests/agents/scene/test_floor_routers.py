@@ -18,9 +18,21 @@ from protocol.messages import Router
 from tests.missions import make_mission
 
 FLOOR = Environment(
-    [(0, 0), (12, 0), (12, 1.6), (6.4, 1.6), (6.4, 1.8), (9, 1.8), (9, 6), (3, 6), (3, 1.8), (5.6, 1.8), (5.6, 1.6),
-     (0, 1.6)]
-)  # fmt: skip
+    [
+        (0, 0),
+        (12, 0),
+        (12, 1.6),
+        (6.4, 1.6),
+        (6.4, 1.8),
+        (9, 1.8),
+        (9, 6),
+        (3, 6),
+        (3, 1.8),
+        (5.6, 1.8),
+        (5.6, 1.6),
+        (0, 1.6),
+    ]
+)
 """A corridor, and a room behind a door of 0.8 m."""
 
 TOLD = brief(make_mission((0.5, 0.8), (2.0, 0.8), [(1.2, 0.8)]))

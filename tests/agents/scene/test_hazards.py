@@ -65,11 +65,13 @@ def test_a_person_who_walks_at_a_robot_is_no_nearer_than_its_hazards(tmp_path, b
 
 def test_a_robot_that_has_seen_the_person_leave_from_afar_does_not_creep_up_to_the_corner(tmp_path):
     ready = prepare(write_manoeuvre("corner", 2.0, 0.0, tmp_path), lambda _: None)
-    mission, radios = ready.mission, LearnedBounds(0.1)
+    mission = ready.mission
+    radios = LearnedBounds(0.1)
     own = [TimedRange("robot1.0", k, 0.25 * k, (0.0, 0.0), 4.0 + 1.3 * 0.25 * k, 0.1) for k in range(3)]
     estimate = estimate_with(own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
     room = Environment([(-1, -1), (6, -1), (6, 6), (4, 6), (4, 1), (-1, 1)])
-    finder, behind = hazard_finder(mission, estimate), shapely.box(4.0, 1.0, 6.0, 6.0)
+    finder = hazard_finder(mission, estimate)
+    behind = shapely.box(4.0, 1.0, 6.0, 6.0)
     estimate.newest_s = 0.5
     estimate.where = lambda _: (SimpleNamespace(shape=behind, is_near=lambda _, at: at[0] > 2.0), 0.5)
     assert hazards_of(finder, room, (0.0, 0.0), mission, 0.5) == ()
@@ -81,7 +83,8 @@ def test_a_robot_that_has_seen_the_person_leave_from_afar_does_not_creep_up_to_t
 def test_a_worn_tag_that_reads_as_long_as_it_can_is_no_nearer_than_the_hazards(tmp_path, tag, too_long_m):
     file = write_manoeuvre("corner", 2.0, 0.0, tmp_path)
     file.write_text(f'{file.read_text()}[ranging]\ntag = "{tag}"\n')
-    mission, room = prepare(file, lambda _: None).mission, OPEN
+    mission = prepare(file, lambda _: None).mission
+    room = OPEN
     radios = AgentSight(room, room, ranging=mission.ranging).stated
     own = [TimedRange("robot1.0", k, 0.25 * k, (0.0, 0.0), 0.8 + too_long_m, 0.35) for k in range(3)]
     estimate = estimate_with(own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
@@ -95,7 +98,8 @@ def test_a_worn_tag_that_reads_as_long_as_it_can_is_no_nearer_than_the_hazards(t
 @pytest.mark.parametrize("person", [(8.65, 6.3), (7.2, 6.4), (8.0, 7.2)])
 @pytest.mark.parametrize(("robot", "layer"), [((8.15, 5.98), 2), ((8.0, 5.6), 2), ((8.15, 6.02), 1)])
 def test_a_person_on_the_landing_is_a_hazard_on_both_sides_of_the_last_step(announces, person, robot, layer):
-    place, position = HOUSE.place(person, 1), HOUSE.place(robot, layer)
+    place = HOUSE.place(person, 1)
+    position = HOUSE.place(robot, layer)
     if announces:
         source = Mock(AnnouncedPlace, latest=(place, 0.0), receding=lambda *_: None)
     else:
@@ -111,8 +115,10 @@ def test_a_person_on_the_landing_is_a_hazard_on_both_sides_of_the_last_step(anno
 @pytest.mark.parametrize("age_s", [2.0, 10.0, 25.0])
 def test_robots_creep_only_where_an_unheard_agent_can_have_got_to(age_s):
     mission = structs.replace(MISSION, radio=RadioModel(model="sight"))
-    hall, source = Environment([(0, 0), (60, 0), (60, 4), (0, 4)]), Mock(AnnouncedPlace, latest=((1.0, 2.0), 0.0))
-    finder, body = hazard_finder(mission, source), steered_body(mission)
+    hall = Environment([(0, 0), (60, 0), (60, 4), (0, 4)])
+    source = Mock(AnnouncedPlace, latest=((1.0, 2.0), 0.0))
+    finder = hazard_finder(mission, source)
+    body = steered_body(mission)
     walks_m = mission.agent_speed_m_s * (age_s + body.stands_after_s)
     touches_m = walks_m + body.stopping_m(body.top_m_s) + mission.agent_radius_m + mission.robot_radius_m
     assert hazards_of(finder, hall, (1.0 + touches_m, 2.0), mission, age_s)[0].creep_m_s
@@ -136,17 +142,20 @@ def test_no_robot_creeps_at_an_agent_whose_pose_has_stopped_in_plain_sight(place
 )
 def test_a_robot_crawls_at_the_corner_where_an_agent_may_come_back(place, age_s, least_m_s, most_m_s):
     mission = structs.replace(MISSION, radio=RadioModel(model="sight"), agent_is_robot=True)
-    room, position = Environment([(-1, -1), (6, -1), (6, 12), (4, 12), (4, 1), (-1, 1)]), (3.3, 0.42)
+    room = Environment([(-1, -1), (6, -1), (6, 12), (4, 12), (4, 1), (-1, 1)])
+    position = (3.3, 0.42)
     finder = hazard_finder(mission, Mock(AnnouncedPlace, latest=(place, 0.0), receding=lambda *_: None))
     near = Vicinity(SimpleNamespace(possible=room, corners=list_corners(room)), position)
-    hazards, speeds_m_s = finder.find(near, BODY, age_s).hazards, np.arange(0.1, 1.55, 0.1).tolist()
+    hazards = finder.find(near, BODY, age_s).hazards
+    speeds_m_s = np.arange(0.1, 1.55, 0.1).tolist()
     kept = (one for one in speeds_m_s if not permitted(scene_of(one, position, persons=hazards), one)[2])
     assert least_m_s - 1e-9 <= max(kept) <= most_m_s + 1e-9
 
 
 def test_a_robot_that_rushes_past_a_corner_minds_a_hidden_person_on_the_straight_line():
     tee = Environment([(0, 0), (8, 0), (8, 1.6), (4.8, 1.6), (4.8, 5), (3.5, 5), (3.5, 1.6), (0, 1.6)])
-    source, position = Mock(AnnouncedPlace, latest=((4.3, 2.4), 0.0), receding=lambda *_: None), (5.3, 1.25)
+    source = Mock(AnnouncedPlace, latest=((4.3, 2.4), 0.0), receding=lambda *_: None)
+    position = (5.3, 1.25)
     (hazard,) = hazards_of(hazard_finder(MISSION, source), tee, position, MISSION, 0.0)
     for place in (4.3, 1.25), (4.6, 1.0):
         left_m = (np.hypot(*(hazard.places - place).T) - hazard.touch_m).min()
@@ -168,11 +177,13 @@ def test_a_robot_that_rushes_past_a_corner_minds_a_hidden_person_on_the_straight
 def test_a_robot_crawls_where_a_lost_person_lingers_and_hurries_after_one_who_walks_on(
     north_m, north_m_s, lost_s, has_scans, least_m_s, most_m_s
 ):
-    room, told = Environment([(-1, -1), (6, -1), (6, 12), (4, 12), (4, 1), (-1, 1)]), brief(MISSION)
+    room = Environment([(-1, -1), (6, -1), (6, 12), (4, 12), (4, 1), (-1, 1)])
+    told = brief(MISSION)
     estimate = estimate_with(own_ranges=(), newest_s=0.0, own_range=lambda: None)
     estimate.where = lambda _: (SimpleNamespace(shape=shapely.box(4, 1, 6, 12), is_near=lambda *_: True), lost_s)
     track = ParticleTrack(lost_s, np.tile((5.0, north_m), (400, 1)), np.tile((0.0, north_m_s), (400, 1)))
-    robot, person = told.team.robots["robot1"], told.team.first_person
+    robot = told.team.robots["robot1"]
+    person = told.team.first_person
     finder = RangedHazards(robot, person, told.ranging, estimate, None, track=lambda: track)
     scans = SimpleNamespace(latest=SimpleNamespace(time_s=lost_s), movers=[])
     near = Vicinity(SimpleNamespace(possible=room, corners=list_corners(room)), (3.3, 0.42))
@@ -194,7 +205,8 @@ def test_a_robot_crawls_where_a_lost_person_lingers_and_hurries_after_one_who_wa
     ],
 )
 def test_a_robot_at_full_speed_brakes_where_the_tag_fell_silent(has_scanner, looks_s, before_m, brakes):
-    room, told = Environment([(-1, -1), (6, -1), (6, 12), (4, 12), (4, 1), (-1, 1)]), brief(MISSION)
+    room = Environment([(-1, -1), (6, -1), (6, 12), (4, 12), (4, 1), (-1, 1)])
+    told = brief(MISSION)
     estimate = estimate_with(last_anchor=(2.0, 0.0), own_ranges=())
     estimate.where = lambda _: (SimpleNamespace(shape=shapely.box(4.2, 1.8, 5.0, 2.6), is_near=lambda *_: True), 0.5)
     robot = structs.replace(told.team.robots["robot1"], scanner=has_scanner)
@@ -218,15 +230,18 @@ def test_a_robot_at_full_speed_brakes_where_the_tag_fell_silent(has_scanner, loo
     ],
 )
 def test_lost_echoes_slow_a_robot_only_where_it_expects_a_lost_tag(track_m, lost_s, discs, is_slowed):
-    room, told = Environment([(-2, -3), (16, -3), (16, 3), (-2, 3)]), brief(MISSION)
+    room = Environment([(-2, -3), (16, -3), (16, 3), (-2, 3)])
+    told = brief(MISSION)
     estimate = estimate_with(own_ranges=(), newest_s=0.0, own_range=lambda: None, sees=lambda _: False)
     estimate.is_out_of_sight.return_value = True
     estimate.where = lambda _: (WalkedRegion(lambda: room.polygon), lost_s)
     track = ParticleTrack(lost_s, np.tile((track_m, 0.0), (400, 1)), np.zeros((400, 2)))
-    robot, ranging = told.team.robots["robot1"], structs.replace(told.ranging, tag="helmet")
+    robot = told.team.robots["robot1"]
+    ranging = structs.replace(told.ranging, tag="helmet")
     finder = RangedHazards(robot, told.team.first_person, ranging, estimate, None, track=lambda: track)
     finder._scanned._is_visible = True
-    view, ranges_m = make_view(), cast_rays((0.0, 0.0), 0.0, 360, 8.0, room.walls, discs)
+    view = make_view()
+    ranges_m = cast_rays((0.0, 0.0), 0.0, 360, 8.0, room.walls, discs)
     ranges_m[20:45] = math.nan
     walls = np.column_stack([room.walls.reshape(-1, 4), np.zeros(4)])
     feed(view, Scanned((0.0, 0.0), np.radians(np.arange(360.0)), ranges_m), lost_s, walls)
@@ -240,7 +255,8 @@ def test_lost_echoes_slow_a_robot_only_where_it_expects_a_lost_tag(track_m, lost
 def test_a_robot_crawls_past_a_corner_behind_which_it_ranges_a_tag_whatever_ranges_and_track_suggest(
     ranges_m, has_scans
 ):
-    room, told = Environment([(-1, -1), (6, -1), (6, 12), (4, 12), (4, 1), (-1, 1)]), brief(MISSION)
+    room = Environment([(-1, -1), (6, -1), (6, 12), (4, 12), (4, 1), (-1, 1)])
+    told = brief(MISSION)
     ranging = structs.replace(told.ranging, tag="body")
     radios = AgentSight(room, room, ranging=ranging).stated
     own = [TimedRange("robot1.0", k, 0.25 * k, (2.9 + 0.2 * k, 0.42), one, 0.35) for k, one in enumerate(ranges_m)]
@@ -256,7 +272,8 @@ def test_a_robot_crawls_past_a_corner_behind_which_it_ranges_a_tag_whatever_rang
     hazards = finder.find(near, BODY, 0.5, scans if has_scans else None).hazards
     assert [permitted(scene_of(one, near.position, persons=hazards), one)[2] for one in (0.2, 0.5)] == ["", "person"]
 
-    finder.may_lie, finder.has_called = lambda _: True, lambda: True
+    finder.may_lie = lambda _: True
+    finder.has_called = lambda: True
     hazards = finder.find(near, BODY, 0.5, scans if has_scans else None).hazards
     is_stopped = permitted(scene_of(0.0, near.position, persons=hazards), 0.2)[0] == 0.0
     assert is_stopped != has_scans, "a caller's legs may lie round the corner, and only a scanner would show them"
@@ -264,7 +281,8 @@ def test_a_robot_crawls_past_a_corner_behind_which_it_ranges_a_tag_whatever_rang
 
 @pytest.mark.parametrize("jump_m", [0.0, 0.12, 0.25])
 def test_a_jump_of_the_pose_does_not_take_a_robot_past_a_person_who_may_be_on_any_side(jump_m):
-    radios, own = LearnedBounds(1.2), [TimedRange("robot1.0", 0, 0.0, (0.0, 0.0), 0.6, 1.2)]
+    radios = LearnedBounds(1.2)
+    own = [TimedRange("robot1.0", 0, 0.0, (0.0, 0.0), 0.6, 1.2)]
     estimate = estimate_with(own_ranges=own, radios=radios, receding=lambda *_: None)
     estimate.where = lambda _: (WalkedRegion(lambda: shapely.Point(0, 0).buffer(1.8)), 0.0)
     hazards = hazards_of(hazard_finder(MISSION, estimate), OPEN, (jump_m, 0.0), MISSION, 0.1)
@@ -272,13 +290,13 @@ def test_a_jump_of_the_pose_does_not_take_a_robot_past_a_person_who_may_be_on_an
 
 
 def test_the_walk_to_a_corner_goes_round_walls_and_is_never_overstated():
-    floor, chance = Environment.load(maps.path("office")), np.random.default_rng(0)
-    near, paths = Vicinity(SimpleNamespace(possible=floor, corners=list_corners(floor)), (0.0, 0.0)), GeodesicMap(floor)
-    places, corners, longer = (
-        chance.uniform(floor.bounds[:2], floor.bounds[2:], (60, 2)),
-        near.floor.corners[:, 1].copy(),
-        0,
-    )
+    floor = Environment.load(maps.path("office"))
+    chance = np.random.default_rng(0)
+    near = Vicinity(SimpleNamespace(possible=floor, corners=list_corners(floor)), (0.0, 0.0))
+    paths = GeodesicMap(floor)
+    places = chance.uniform(floor.bounds[:2], floor.bounds[2:], (60, 2))
+    corners = near.floor.corners[:, 1].copy()
+    longer = 0
     for place in places[floor.contains(places)]:
         walks_m = near.walks_m(corners, place[None], 6.0)
         assert (walks_m <= paths.lengths(place, corners) + 1e-6).all()
@@ -288,7 +306,9 @@ def test_the_walk_to_a_corner_goes_round_walls_and_is_never_overstated():
 
 def test_a_robot_drives_away_from_a_person_in_the_sector_that_its_scanner_leaves_out():
     """One robot's ranges leave a ring around it. The scan shows that the part in front is empty."""
-    room, told, view = Environment([(-4, -4), (4, -4), (4, 4), (-4, 4)]), brief(MISSION), make_view()
+    room = Environment([(-4, -4), (4, -4), (4, 4), (-4, 4)])
+    told = brief(MISSION)
+    view = make_view()
     ring = shapely.Point(0.0, 0.0).buffer(0.8) - shapely.Point(0.0, 0.0).buffer(0.5)
     own = SimpleNamespace(time_s=0.0, anchor=(0.0, 0.0), range_m=0.65)
     estimate = estimate_with(own_ranges=(own,), receding=lambda *_: None)
@@ -322,7 +342,8 @@ def test_ranges_through_a_wall_do_not_show_that_nobody_has_come_round_its_corner
 
 def is_slowed_by_lost_echoes(left_wall, ranges_m, now_s, discs, fails=True):
     """Whether a tag slows a robot whose rays fail ahead on its left. Blind corners, which it may creep past, aside."""
-    room, told = Environment([(-2, -3), (16, -3), *left_wall]), brief(MISSION)
+    room = Environment([(-2, -3), (16, -3), *left_wall])
+    told = brief(MISSION)
     ranging = structs.replace(told.ranging, tag="helmet")
     own = [TimedRange("robot1.0", k, 0.25 * k, (0.0, 0.0), one, 0.35) for k, one in enumerate(ranges_m)]
     estimate = estimate_with(own_ranges=own, own_range=lambda: own[-1], receding=lambda *_: None, newest_s=0.25)
@@ -330,7 +351,8 @@ def is_slowed_by_lost_echoes(left_wall, ranges_m, now_s, discs, fails=True):
     estimate.where = lambda _: (WalkedRegion(lambda: room.polygon), now_s)
     finder = RangedHazards(told.team.robots["robot1"], told.team.first_person, ranging, estimate, None)
     finder._scanned._is_visible = True
-    view, rays_m = make_view(), cast_rays((0.0, 0.0), 0.0, 360, 8.0, room.walls, discs)
+    view = make_view()
+    rays_m = cast_rays((0.0, 0.0), 0.0, 360, 8.0, room.walls, discs)
     if fails:
         rays_m[20:45] = math.nan
     walls = np.column_stack([room.walls.reshape(-1, 4), np.zeros(len(room.walls))])

@@ -22,8 +22,12 @@ from tests.small_building import HOUSE
 
 def stop_hard(body, brake_m_s2, seed, *, pushed_m=0.0):
     """Drive along x at full speed on a floor with this grip, and stop. Returns the watch and the motions."""
-    watch, noise = MotionWatch(body), Localisation(str(seed), noise_m=0.02, jump_m=0.0, bound_m=0.06)
-    x_m, speed_m_s, told, motions = 0.0, 0.0, [0.0] * 11, []
+    watch = MotionWatch(body)
+    noise = Localisation(str(seed), noise_m=0.02, jump_m=0.0, bound_m=0.06)
+    x_m = 0.0
+    speed_m_s = 0.0
+    told = [0.0] * 11
+    motions = []
     for tick in range(600):
         if tick % 10 == 0:
             motions.append(watch.see(noise.pose((x_m + pushed_m * (tick > 480), 0.0), 0.01 * tick), 0.0, 0.01 * tick))
@@ -54,13 +58,16 @@ def test_a_push_after_a_stop_is_motion_but_says_nothing_of_the_brakes():
 @pytest.mark.parametrize("jump_m", [0.0, 0.2])
 def test_a_sound_body_is_never_taken_for_one_that_slides(slip, jump_m):
     mission = structs.replace(MISSION, pose_error_m=0.06 + jump_m)
-    body, chance = steered_body(mission, BUILT_IN_LIMITS), np.random.default_rng(1)
+    body = steered_body(mission, BUILT_IN_LIMITS)
+    chance = np.random.default_rng(1)
     noise = Localisation("pose", noise_m=0.02, jump_m=jump_m, bound_m=body.pose_error_m)
-    driver, watch = DifferentialDriver((0.0, 0.0), 1.5, None, noise, slip=slip), MotionWatch(body)
+    driver = DifferentialDriver((0.0, 0.0), 1.5, None, noise, slip=slip)
+    watch = MotionWatch(body)
     for period in range(3000):
         driver.advance(now_s := 0.1 * period)
         if period % 12 == 0:
-            wished, turning = chance.choice([-0.6, 0.0, 0.0, 1.5, 1.5], 1), chance.choice([0.0, 0.0, 2.0], 1)
+            wished = chance.choice([-0.6, 0.0, 0.0, 1.5, 1.5], 1)
+            turning = chance.choice([0.0, 0.0, 2.0], 1)
         told_m_s = track_velocities(body, watch.see(driver.pose(), driver.heading_rad, now_s), wished, turning).told_m_s
         watch.log.tell(told_m_s[0, 0], turning[0], body.lasts_s, now_s)
         driver.turn_wheels(told_m_s[0, 0], turning[0], body.lasts_s)
@@ -87,7 +94,8 @@ def test_a_body_that_is_held_back_keeps_the_braking_distance_of_its_commands():
 
 def test_a_peer_that_misses_some_periods_during_a_stop_does_not_blame_the_brakes():
     body = steered_body(structs.replace(MISSION, pose_error_m=0.0), BUILT_IN_LIMITS)
-    driver, watch = DifferentialDriver((0.0, 0.0), 1.5), MotionWatch(body)
+    driver = DifferentialDriver((0.0, 0.0), 1.5)
+    watch = MotionWatch(body)
     for period in (*range(15), *range(22, 30)):
         driver.advance(now_s := 0.1 * period)
         watch.see(driver.pose(), driver.heading_rad, now_s)

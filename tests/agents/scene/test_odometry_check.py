@@ -22,7 +22,11 @@ def drive(for_s, delay_s=lambda _: 0.0, share=lambda _: 1.0, is_lost=lambda _: F
 
     Returns the watch, and for each period the true position, the allowed speed and the named delay.
     """
-    watch, told, speed_m_s, track_m, rows = MotionWatch(BODY), deque([0.0] * 10), 0.0, [0.0], []
+    watch = MotionWatch(BODY)
+    told = deque([0.0] * 10)
+    speed_m_s = 0.0
+    track_m = [0.0]
+    rows = []
     for period in range(round(10 * for_s)):
         now_s = 0.1 * period
         position = track_m[max(len(track_m) - 1 - round(100 * delay_s(now_s)), 0)], 0.0
@@ -72,7 +76,10 @@ def inch(shorter_s, delay_s=lambda _: 0.0):
 
     Returns its true positions, a hundred a second, for 6 s or until the check stops it.
     """
-    watch, told, speed_m_s, track_m = MotionWatch(BODY), deque([0.0] * 10), 0.0, [0.0]
+    watch = MotionWatch(BODY)
+    told = deque([0.0] * 10)
+    speed_m_s = 0.0
+    track_m = [0.0]
     for period in range(60):
         now_s = 0.1 * period
         position = track_m[max(len(track_m) - 1 - round(100 * delay_s(now_s)), 0)], 0.0

@@ -29,7 +29,8 @@ def follow(walker, seed=0, *, speed_m_s=1.0, until_s=6.0, team=NO_CAPSULES):
     def cast(origin, first_rad, now_s):
         return cast_rays(origin, first_rad, RAYS, REACH_M, ROOM.walls, [(*walker(now_s), 0.2)] if walker else ())
 
-    scanner, watch = SimulatedScanner(ROOM, str(seed), cast), make_view(pose_error_m=0.06)
+    scanner = SimulatedScanner(ROOM, str(seed), cast)
+    watch = make_view(pose_error_m=0.06)
     noise = Localisation(str(seed), noise_m=0.02, jump_m=0.0, bound_m=0.06)
     for now_s in np.arange(0.0, until_s, 0.1).tolist():
         place = speed_m_s * now_s, 0.0
@@ -80,9 +81,11 @@ def test_somebody_who_has_only_just_set_off_is_not_forgotten_at_the_place_of_a_h
 
 
 def test_a_walker_who_has_brushed_mapped_furniture_leaves_no_track_on_it():
-    shelf, each = np.column_stack([np.linspace(1.0, 3.0, 60), np.ones(60)]), np.ones(60, np.bool_)
+    shelf = np.column_stack([np.linspace(1.0, 3.0, 60), np.ones(60)])
+    each = np.ones(60, np.bool_)
     walker = Mover(shelf[:3] - (0.0, 0.1), (0.0, 0.9), (1.0, 0.9), 0.0, 1.0, deque([(1.0, (1.0, 0.9))]), True)
-    movers, nobody = [walker], TeamBodies(NO_CAPSULES, np.zeros(0))
+    movers = [walker]
+    nobody = TeamBodies(NO_CAPSULES, np.zeros(0))
     for time_s in np.arange(1.1, 1.8, 0.1):
         cells = SimpleNamespace(was_empty=~each, is_fixed=each, hit_s=time_s * each)
         movers = passers_by.follow(movers, (0.0, 0.0), shelf, cells, each, nobody, time_s)

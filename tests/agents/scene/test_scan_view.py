@@ -37,10 +37,8 @@ def view():
 
 def show(view, now_s, discs, team=ALONE, gap_rad=0.0):
     """A scan from the origin, which leaves out a sector around the x axis."""
-    ranges_m, angles_rad = (
-        cast_rays((0.0, 0.0), -math.pi, 360, 8.0, ROOM.walls, discs),
-        np.radians(np.arange(-180, 180)),
-    )
+    ranges_m = cast_rays((0.0, 0.0), -math.pi, 360, 8.0, ROOM.walls, discs)
+    angles_rad = np.radians(np.arange(-180, 180))
     rays = np.abs(angles_rad) >= 0.5 * gap_rad
     scan = Scanned((0.0, 0.0), angles_rad[rays], ranges_m[rays])
     mapped = np.abs(scan.hits).max(axis=1) > 3.9
@@ -76,8 +74,10 @@ def test_a_thin_thing_in_the_gap_of_a_sweep_is_remembered_until_rays_pass_it(vie
 def test_hits_and_passers_by_follow_a_robot_across_a_gate(view):
     for step in range(4):
         show(view, 0.2 * step, [(1.0, 0.2 * step, 0.2)])
-    (mover,), hits = view.passers_by((), 0.6), view.read(WALLS, BODY).hits
-    (x, y), velocity = mover.centre, mover.velocity
+    (mover,) = view.passers_by((), 0.6)
+    hits = view.read(WALLS, BODY).hits
+    x, y = mover.centre
+    velocity = mover.velocity
     view.follow_into((PITCH_M, 0.0))
     assert len(hits) and view.read(WALLS, BODY).hits == pytest.approx(hits + PITCH_M * np.array([1, 0, 1, 0, 0]))
     assert (*mover.centre, *mover.velocity) == pytest.approx((x + PITCH_M, y, *velocity))
@@ -88,9 +88,12 @@ def test_a_robot_is_slowed_while_it_can_still_stop_for_a_passer_by_however_slowl
     body = replace(BODY, late_s=0.3, dynamics=BODY.dynamics._replace(top_m_s=top_m_s, brake_m_s2=brake_m_s2))
     stands_s = body.late_s + top_m_s / brake_m_s2
     needed_m = top_m_s * (body.late_s + 0.5 * top_m_s / brake_m_s2) + 1.5 * stands_s + body.radius_m + 0.2
-    hall, angles_rad = Environment([(-9, -9), (12, -9), (12, 9), (-9, 9)]), np.radians(np.arange(-180, 180))
+    hall = Environment([(-9, -9), (12, -9), (12, 9), (-9, 9)])
+    angles_rad = np.radians(np.arange(-180, 180))
     for step in range(60):
-        now_s, apart_m, reading = 0.1 * step, 10.0 - 0.15 * step, view.read(NO_CAPSULES, body)
+        now_s = 0.1 * step
+        apart_m = 10.0 - 0.15 * step
+        reading = view.read(NO_CAPSULES, body)
         scan = Scanned(
             (0.0, 0.0), angles_rad, cast_rays((0.0, 0.0), -math.pi, 360, 20.0, hall.walls, [(apart_m, 0, 0.2)])
         )
@@ -105,7 +108,8 @@ def test_a_robot_is_slowed_while_it_can_still_stop_for_a_passer_by_however_slowl
 def test_a_robot_retreats_from_a_person_who_walks_at_it_and_stands_for_one_who_overtakes_it(view, aside_m, retreats):
     for step in range(6):
         show(view, 0.2 * step, [(1.75 - 0.2 * step, aside_m, 0.2)])
-    (mover,), person = view.movers, replace(brief(MISSION).team.first_person, speed_m_s=1.3)
+    (mover,) = view.movers
+    person = replace(brief(MISSION).team.first_person, speed_m_s=1.3)
     seen, _ = ScannedPerson(person, None, has_tag=False).hazards_of(mover, view, (0.0, 0.0), 1.0)
     assert (permitted(scene_of(-0.6, persons=[seen]), -0.6)[0] == -0.6) == retreats
 
@@ -137,7 +141,8 @@ def test_only_an_echo_of_the_size_of_legs_gets_room_for_a_body(view, discs, may_
     ],
 )
 def test_a_step_since_the_scan_counts_unless_it_is_noise(noise_m, told_m_s, age_s, step_m, counts, mounted_m):
-    view, log = make_view(scanner=True, pose_error_m=0.3, pose_noise_m=noise_m), CommandLog(BODY)
+    view = make_view(scanner=True, pose_error_m=0.3, pose_noise_m=noise_m)
+    log = CommandLog(BODY)
     rays_rad = np.radians(np.arange(-180, 180))
     scan = Scanned((mounted_m, 0.0), rays_rad, np.full(360, 3.0), bearings_rad=rays_rad, centre_at=(-mounted_m, 0.0))
     feed(view, scan, 0.0)

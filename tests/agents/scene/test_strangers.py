@@ -24,17 +24,21 @@ from tests.hostile.floors import floor_named
 FLOOR = Environment([(-3, -2), (12, -2), (12, 2), (2, 2), (2, 8), (0.5, 8), (0.5, 2), (-3, 2)])
 """A hall with a side passage. The robot stands at the origin."""
 WALLS = np.column_stack([FLOOR.walls.reshape(-1, 4), np.zeros(len(FLOOR.walls))])
-HERE, RAYS, RADIUS_M = (0.0, 0.0), 360, 0.2
+HERE = (0.0, 0.0)
+RAYS = 360
+RADIUS_M = 0.2
 LANE = (3.0, -1.0, 3.0, 1.0, 0.25)
 
 
 class Observer:
     """A robot with one teammate, which has last held ``lane``."""
 
-    possible, corners = FLOOR, list_corners(FLOOR)
+    possible = FLOOR
+    corners = list_corners(FLOOR)
 
     def __init__(self, lane=LANE):
-        self.watch, self.now_s = make_view(pose_error_m=0.0), 0.0
+        self.watch = make_view(pose_error_m=0.0)
+        self.now_s = 0.0
         self.strangers = Strangers({"robot2": BRIEFING.team.robots["robot2"]}, {"robot2": (-2.0, 0.0)}, self.watch)
         if lane is not None:
             self.hear("base", lane)
@@ -101,7 +105,9 @@ def test_it_stays_one_for_half_a_second_after_either_has_joined_the_book_of_the_
 
 
 def test_robots_of_two_parts_stay_wary_until_they_share_a_book(monkeypatch):
-    team, seen, drive = SplitTeam(scanner=True).run(3.0), set(), DriverSeat.drive
+    team = SplitTeam(scanner=True).run(3.0)
+    seen = set()
+    drive = DriverSeat.drive
     team.split("robot3", "robot4").run(3.0).heal()
 
     def overheard(seat, *arguments, part, **more):
@@ -118,7 +124,8 @@ def test_the_last_ground_is_an_obstacle_until_the_teammate_is_heard_again():
     robot = Observer()
     robot.hear("base")  # it has lost its pose, and keeps what it had
     robot.wait(0.1, unheard={"robot2"})
-    ground, axis = robot.strangers.ground, shapely.LineString([LANE[:2], LANE[2:4]])
+    ground = robot.strangers.ground
+    axis = shapely.LineString([LANE[:2], LANE[2:4]])
     assert covered(ground).covers(axis.buffer(RADIUS_M - 0.02)) and axis.buffer(LANE[4]).covers(covered(ground))
     assert covered(robot.guard(is_wary=False).hits).covers(axis.buffer(RADIUS_M + BODY.radius_m - 0.02))
     robot.wait(60.0, unheard={"robot2"})
@@ -163,7 +170,8 @@ def test_a_body_that_may_still_be_walking_is_not_taken_for_the_teammate():
 
 
 def test_to_a_wary_robot_a_thin_thing_may_be_the_middle_of_a_teammate():
-    robot, mast = Observer(), (-1.5, 1.0)
+    robot = Observer()
+    mast = (-1.5, 1.0)
     robot.scan((*mast, 0.05), (-1.5, -1.0, 0.3), for_s=0.2)
     (disc,) = robot.guard().hits
     assert math.dist(disc[:2], mast) < 0.06 and disc[4] == pytest.approx(RADIUS_M + BODY.radius_m)
@@ -173,7 +181,8 @@ def test_to_a_wary_robot_a_thin_thing_may_be_the_middle_of_a_teammate():
 
 
 def test_a_wary_robot_expects_another_where_a_corner_begins_to_hide_its_path():
-    robot, path = Observer(), np.array([(-1.0, 1.7), (0.8, 1.7), (0.8, 7.0)])
+    robot = Observer()
+    path = np.array([(-1.0, 1.7), (0.8, 1.7), (0.8, 7.0)])
     robot.scan(for_s=0.2)
     (hazard,) = robot.guard(path=path).passers_by
     ((x, y),) = hazard.places

@@ -37,7 +37,8 @@ class Stroll:
     hears = frozenset[str]()
 
     def __init__(self, seed: str, speed_m_s: float, now_s: float) -> None:
-        self._chance, self._speed_m_s = Random(seed), speed_m_s
+        self._chance = Random(seed)
+        self._speed_m_s = speed_m_s
         self._turns = Rhythm(0.5, now_s)
 
     @property
@@ -54,7 +55,8 @@ class LightCasting:
     """Casts peers that only range and stroll."""
 
     def __init__(self, mission: Mission) -> None:
-        self._mission, self.environment = mission, CORNER
+        self._mission = mission
+        self.environment = CORNER
         self.sight = AgentSight(CORNER, CORNER.inflated(AGENT_RADIUS_M))
         self.truth = SimpleNamespace(physics=lambda _: None)
 
@@ -71,7 +73,8 @@ class LightCasting:
         now_s: float = 0.0,
         body: DiscDriver | None = None,
     ) -> tuple[Role, DiscDriver]:
-        mission, entry = self._mission, self._mission.entry(name)
+        mission = self._mission
+        entry = self._mission.entry(name)
         seed = f"{mission.seed}/{name}/{incarnation}"
         if name == "agent":
             body = DiscDriver(entry.start, mission.agent_speed_m_s, self.sight.room)
@@ -121,7 +124,8 @@ class EstimateTeam:
         self.estimates: list[tuple[float, str, Estimate]] = []
         self.escapes: list[str] = []
         self.checks = 0
-        self._check_s, self._checked = check_s, dict.fromkeys(VOTERS, 0.0)
+        self._check_s = check_s
+        self._checked = dict.fromkeys(VOTERS, 0.0)
         self.team = SimulatedTeam(
             self.mission,
             self.casting,  # type: ignore[arg-type]

@@ -12,7 +12,8 @@ ANYWHERE = Reach([(0.0, 0.0), (0.0, 3.5), (3.5, 3.5)], has_stairs=True)
 
 def follow(start_m, heights_m):
     """Both elevations after each height. The set knows the storey at the start, and covers the stairs from then on."""
-    offset, found = BarometerOffset([0.0, 3.5]), []
+    offset = BarometerOffset([0.0, 3.5])
+    found = []
     readings = [(start_m, Reach([(start_m, start_m)]))] * 10 + [(height_m, ANYWHERE) for height_m in heights_m]
     for number, (height_m, reach) in enumerate(readings):
         offset.note(height_m + OFFSET_M, reach, number * PERIOD_S)

@@ -38,7 +38,8 @@ def watch_walk(positions, rings, *, seed=0, begins_s=0.0, fault=lambda _name, _n
 
 def judge_visit(rings, **how):
     """For each reading on a storey, whether the team is sure of it; and all reports. It must never be ruled out."""
-    sure, faults = [], []
+    sure = []
+    faults = []
     for position, (watch, now_s) in zip(VISIT, watch_walk(VISIT, rings, **how), strict=True):
         faults += watch.faults(now_s)
         if (layer := HOUSE.layer_of(position)) < 2:

@@ -32,17 +32,21 @@ def test_the_gap_has_the_radios_bound_but_no_pose_error(needs_sight, least_m):
 @pytest.mark.parametrize("walks_m_s", [0.0, 1.0])
 def test_neither_an_outlier_nor_a_late_answer_lets_a_robot_drive_into_the_agent(outlier_m, round_trip_s, walks_m_s):
     """They come straight at each other, and all ranges read long."""
-    hall, mission = Environment([(0, 0), (20, 0), (20, 20), (0, 20)]), make_mission(0, needs_sight=True)
+    hall = Environment([(0, 0), (20, 0), (20, 20), (0, 20)])
+    mission = make_mission(0, needs_sight=True)
     mission = structs.replace(mission, pose_error_m=0.15, robot_speed_m_s=1.4, agent_speed_m_s=1.0)
     sight = AgentSight(hall, hall.inflated(AGENT_RADIUS_M), 0.15, mission.ranging, 1.0)
     for start_m in (5.0, 5.15, 5.3, 5.45):
-        estimate, x, agent_x, speed_m_s, asked = SharedEstimate(mission, "base", 0, sight), 2.0, start_m, 0.0, []
-        rule, wrong_m = (
-            RightOfWay(steered_body(mission), brief(mission).rates, floor_of(hall), hazard_finder(mission, estimate)),
-            outlier_m,
-        )
+        estimate = SharedEstimate(mission, "base", 0, sight)
+        x = 2.0
+        agent_x = start_m
+        speed_m_s = 0.0
+        asked = []
+        rule = RightOfWay(steered_body(mission), brief(mission).rates, floor_of(hall), hazard_finder(mission, estimate))
+        wrong_m = outlier_m
         for step in range(80):
-            now_s, is_near = 0.05 * step, agent_x - x < 1.3
+            now_s = 0.05 * step
+            is_near = agent_x - x < 1.3
             if step % 5 == 0:
                 asked.append((now_s, (x, 10.0), agent_x - x + 0.1 + wrong_m * is_near))
                 wrong_m *= not is_near

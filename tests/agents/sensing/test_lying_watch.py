@@ -21,7 +21,8 @@ SCANNING = structs.replace(BLIND, scanner=True)
 class Watched:
     def __init__(self, robot=SCANNING, person=PERSON):
         self.now_s = self.x_m = 0.0
-        self.watch, self.said = LyingWatch(person, robot, lambda _: (self.x_m, 0.0)), []
+        self.watch = LyingWatch(person, robot, lambda _: (self.x_m, 0.0))
+        self.said = []
 
     def live(self, for_s, speed_m_s=0.0, slant_m=None):
         """Whether the person may be lying at the end."""
@@ -71,7 +72,8 @@ def test_a_caller_may_lie_whenever_they_stop_until_they_have_walked_long_after_t
 
 
 def test_a_report_counts_unless_the_person_has_walked_since_or_is_another():
-    one, report = Watched(), LyingReport(agent="agent", why="low_tag", since_s=0.0)
+    one = Watched()
+    report = LyingReport(agent="agent", why="low_tag", since_s=0.0)
     one.hear(structs.replace(report, agent="anna"))
     assert not one.live(1.0)
     one.hear(report)

@@ -41,7 +41,8 @@ def test_one_range_in_a_hall_leaves_a_ring_that_reaches_farther_inwards(tag):
 
 @pytest.mark.parametrize(("tag", "range_m"), [("helmet", 4.0), ("body", 4.0), ("helmet", 7.5)])
 def test_one_range_keeps_exactly_the_positions_that_could_have_given_it(tag, range_m):
-    state, anchor = begin(ROOMS, tag), np.array((4.0, 5.0))
+    state = begin(ROOMS, tag)
+    anchor = np.array((4.0, 5.0))
     state.measure(anchor, range_m, SHORT_M)
     points = np.random.default_rng(0).uniform(0.0, 10.0, (4000, 2))
     points = points[ROOMS.inflated(0.21).contains(points)]
@@ -53,7 +54,9 @@ def test_one_range_keeps_exactly_the_positions_that_could_have_given_it(tag, ran
 
 
 def test_the_room_behind_the_wall_stays_out_until_the_person_can_have_walked_there():
-    state, person, ghost = begin(ROOMS), (4.0, 6.0), (5.6, 6.0)
+    state = begin(ROOMS)
+    person = (4.0, 6.0)
+    ghost = (5.6, 6.0)
     for anchor in ((3.5, 6.0), (4.0, 5.5)):
         state.measure(anchor, 0.5, SHORT_M)
     for _ in range(8):
@@ -67,8 +70,11 @@ def test_the_room_behind_the_wall_stays_out_until_the_person_can_have_walked_the
 @pytest.mark.parametrize("tag", LONG_M)
 @pytest.mark.parametrize("seed", range(3))
 def test_a_walk_at_top_speed_with_the_worst_errors_stays_inside(tag, seed):
-    chance, state, room = Random(seed), begin(ROOMS, tag), ROOMS.inflated(0.2)
-    person, heading = (4.0, 0.7), 0.0
+    chance = Random(seed)
+    state = begin(ROOMS, tag)
+    room = ROOMS.inflated(0.2)
+    person = (4.0, 0.7)
+    heading = 0.0
     for _ in range(60):
         heading += chance.gauss(0.0, 0.4)
         while not room.line_of_sight(
@@ -112,7 +118,8 @@ def test_a_range_that_is_too_short_begins_the_set_again_at_once():
 
 
 def test_a_region_survives_the_wire_and_a_false_one_is_refused():
-    state, room = begin(ROOMS), ROOMS.inflated(0.2)
+    state = begin(ROOMS)
+    room = ROOMS.inflated(0.2)
     state.measure((2.5, 4.0), 3.0, SHORT_M)
     said = msgspec.json.decode(msgspec.json.encode(region_to_wire(state.held)), type=OneSidedRegion)
     assert shapely.equals_exact(region_of(said, room).shape, state.region, 0.0)

@@ -65,7 +65,8 @@ def test_checks_are_ranges_to_those_that_stand_in_sight() -> None:
     mission = make_mission(1)
     checks = checks_on(mission, CORNER, state_of)
     place = (8.0, 1.0)  # sees the base station, and not round the corner
-    radio, members = Transponder(mission, CORNER, "robot1"), [checks.next_member() for _ in range(20)]
+    radio = Transponder(mission, CORNER, "robot1")
+    members = [checks.next_member() for _ in range(20)]
     measured = [checks.judge(other, place, radio.read_m("robot1", place, there)) for other, there in members]
     found, silent = ([check for check in measured if check.answered is answered] for answered in (True, False))
     assert {round(check.distance_m, 9) for check in found} == {7.0} and not any(check.hidden for check in found)
@@ -100,7 +101,9 @@ def test_ranges_through_unexplored_space_are_no_checks_and_the_radio_answers_thr
 def test_a_false_set_behind_a_wall_does_not_prove_that_ranges_pass_it() -> None:
     """As far from who ranges the agent as the agent is itself, which the filter of the common error has in sight."""
     sight = AgentSight(CORNER, CORNER.inflated(0.2), ranging=RangingModel(bound_m=0.3), speed_m_s=1.0)
-    agent, beside, anchor = (1.5, 1.0), (4.5, 7.0), (9.0, 1.0)
+    agent = (1.5, 1.0)
+    beside = (4.5, 7.0)
+    anchor = (9.0, 1.0)
     false = TightSet()
     for x, y in ((1.0, 7.0), (4.0, 9.0), (3.0, 5.0)):
         false.measure((x, y), math.dist((x, y), beside), 0.1)
@@ -115,7 +118,8 @@ def test_a_false_set_behind_a_wall_does_not_prove_that_ranges_pass_it() -> None:
 @pytest.mark.parametrize("seed", [1, 2])
 def test_robots_that_pass_the_mirror_image_of_the_agent_learn_no_bias_of_an_honest_tag(seed: int) -> None:
     """Two robots with uncertain poses follow the agent side by side, and then fall into line for a door."""
-    hall, chance = Environment([(-9, -9), (19, -9), (19, 19), (-9, 19)]), np.random.default_rng(seed)
+    hall = Environment([(-9, -9), (19, -9), (19, 19), (-9, 19)])
+    chance = np.random.default_rng(seed)
     tracks = {  # x and y, every 4 s
         "robot1.0": ([2.0, 2.3, 2.4, 2.4, 2.4, 2.8, 3.5, 4.3, 4.5], [2.0, 1.8, 1.6, 1.5, 1.5, 1.5, 1.6, 1.6, 1.6]),
         "robot2.0": ([2.0, 2.4, 2.8, 3.0, 3.4, 3.9, 4.4, 4.9, 5.5], [3.2, 3.3, 3.4, 3.5, 3.3, 3.1, 2.7, 2.4, 2.0]),
@@ -125,7 +129,8 @@ def test_robots_that_pass_the_mirror_image_of_the_agent_learn_no_bias_of_an_hone
         time_s = 0.1 * number
         anchor = complex(*(np.interp(time_s / 4.0, range(9), axis) for axis in track))
         agent = np.interp(time_s, [10.0, 18.8, 25.0, 31.4], [4 + 2j, 6.2 + 2j, 6.9 + 3.4j, 8.5 + 3.4j])
-        range_m, checks = abs(agent - anchor) + chance.uniform(-0.1, 0.1), (Check(1.0, 1.0),) * (number < 2)
+        range_m = abs(agent - anchor) + chance.uniform(-0.1, 0.1)
+        checks = (Check(1.0, 1.0),) * (number < 2)
         held.predict(0.04)
         held.take(TimedRange(peer, number, time_s, (anchor.real, anchor.imag), range_m, 0.27, checks), 0.57)
         assert held.radios.correction == Correction(), time_s

@@ -70,13 +70,15 @@ def test_one_late_wake_up_is_no_shortage_and_two_are_one_that_passes():
 
 
 def test_a_peer_on_a_slow_host_takes_few_ranges_stays_up_to_date_and_its_set_holds_the_person():
-    peer, steps = Peer(), 0
+    peer = Peer()
+    steps = 0
     for period in range(30):
         peer.hear(ANCHORS, period)
         now_s = PERIOD_S * period + 0.01
         peer.batches.woke(now_s - 2 * LATE_S, now_s)
         while peer.batches.next_s < PERIOD_S * (period + 1):
-            now_s, steps = max(now_s, peer.batches.next_s), steps + 1
+            now_s = max(now_s, peer.batches.next_s)
+            steps = steps + 1
             peer.batches.take(now_s)
         region, time_s = peer.batches.where(now_s)
         assert region.shape.intersects(shapely.Point(person(time_s)))
@@ -90,7 +92,8 @@ def test_a_hurried_set_holds_the_one_that_follows_the_walls():
     peer.hear(ANCHORS, 0)
     peer.work()
     for time_s in (0.5, 2.0, 6.0):
-        careful, hurried = peer.batches.state_at(time_s), peer.batches.state_at(time_s)
+        careful = peer.batches.state_at(time_s)
+        hurried = peer.batches.state_at(time_s)
         hurried.hurry()
         corners = [(x + time_s * dx, y + time_s * dy) for x, y in [person(0.0)] for dx, dy in ((0.6, 0.8), (1, 0))]
         reachable = [shapely.Point(one) for one in corners if careful.region.contains(shapely.Point(one))]
@@ -124,7 +127,8 @@ def test_spare_ranges_leave_the_set_of_a_log_without_them_however_it_is_folded()
 
 
 def test_of_many_that_stand_two_have_their_turn_in_each_period_unless_they_move_or_radios_are_in_doubt():
-    turns, settled = {name: RangeTurns(name, PERIOD_S, 0.05) for name in ANCHORS}, LearnedBounds(0.2, counted=WINDOW)
+    turns = {name: RangeTurns(name, PERIOD_S, 0.05) for name in ANCHORS}
+    settled = LearnedBounds(0.2, counted=WINDOW)
 
     def counting(period, radios=settled, off_m=0.0):
         anchors = {name: (x + off_m, y) for name, (x, y) in ANCHORS.items()}

@@ -87,7 +87,8 @@ def test_each_asker_is_answered_its_last_question_and_strangers_are_not() -> Non
 
 def test_noise_is_spread_and_of_the_seed() -> None:
     def ranges() -> list[float]:
-        radio, found = Transponder(MISSION, CORNER), []
+        radio = Transponder(MISSION, CORNER)
+        found = []
         for number in range(300):
             list(radio.handle(heard(RangeRequest(position=(1.0, 1.0), correlation=str(number)), "robot1"), 1.0))
             found += [reply.range_m for reply in said(list(radio.handle(Woken((4.0, 1.0)), 1.0)))]  # type: ignore[union-attr]
@@ -103,11 +104,16 @@ def test_noise_is_spread_and_of_the_seed() -> None:
 def test_a_simulated_radio_has_the_faults_of_the_mission() -> None:
     """In the mean over many answers; through walls it is heard only if the mission says so."""
     faults = SimulatedFaults(
-        bias_m={"robot1": 0.5, "agent": 0.2}, scale={"robot1": 1.1}, through_walls=True, wall_m=0.4, outliers=0.25,
+        bias_m={"robot1": 0.5, "agent": 0.2},
+        scale={"robot1": 1.1},
+        through_walls=True,
+        wall_m=0.4,
+        outliers=0.25,
         outlier_m=2.0,
-    )  # fmt: skip
+    )
     mission = structs.replace(MISSION, ranging=structs.replace(MISSION.ranging, simulated=faults))
-    radio, place = Transponder(mission, CORNER), (8.0, 1.0)
+    radio = Transponder(mission, CORNER)
+    place = (8.0, 1.0)
     for asker, spot, expected in (
         ("robot1", (2.0, 1.0), 1.1 * 6.0 + 0.5 + 0.2 + 0.25 * 2.0),
         ("robot2", (2.0, 1.0), 6.0 + 0.2 + 0.25 * 2.0),
@@ -177,7 +183,8 @@ def test_answers_that_are_late_doubled_or_for_others_are_left_out() -> None:
 
 def test_open_questions_are_bounded_and_asked_at_the_rate() -> None:
     part, _ = asker()
-    requests, now_s = [], 0.0
+    requests = []
+    now_s = 0.0
     while now_s < 10.0:
         requests += said(list(part.handle(Woken((2.0, 4.0)), now_s)))
         assert part.next_s > now_s
@@ -222,10 +229,19 @@ def test_what_a_radio_of_the_body_measures_is_shared_too() -> None:
         def close(self) -> None: ...
 
     shell = PeerShell(
-        Mind([part]), Radio((2.0, 4.0), 1.0), Bus(), name="robot1", team="team", incarnation=0,
-        peers=[entry.name for entry in MISSION.roster], now=lambda: 1.0, wall_clock=lambda: 1.0,
-        record=lambda _, record: pytest.fail(f"{record}"), execute=pytest.fail, persist=pytest.fail,
-    )  # fmt: skip
+        Mind([part]),
+        Radio((2.0, 4.0), 1.0),
+        Bus(),
+        name="robot1",
+        team="team",
+        incarnation=0,
+        peers=[entry.name for entry in MISSION.roster],
+        now=lambda: 1.0,
+        wall_clock=lambda: 1.0,
+        record=lambda _, record: pytest.fail(f"{record}"),
+        execute=pytest.fail,
+        persist=pytest.fail,
+    )
     shell.start()
     shell.wake()
     (record,) = estimate.ranges.log
@@ -252,7 +268,8 @@ def test_nobody_asks_a_person_without_a_program_nor_from_an_unknown_place() -> N
 
 
 def test_after_a_late_answer_the_radio_of_a_live_run_reads_the_true_world_for_a_while() -> None:
-    (part, estimate), now_s = asker(), 5.0
+    part, estimate = asker()
+    now_s = 5.0
     truth = GroundTruth(World(CORNER, (2.0, 4.0))).on(Stage(lambda: now_s, lambda _: (4.0, 4.0)))
     reader = truth.radio(MISSION, "robot1", brief(MISSION).team.first_person, part)[-1]
 
@@ -261,7 +278,8 @@ def test_after_a_late_answer_the_radio_of_a_live_run_reads_the_true_world_for_a_
         return any(isinstance(body, RangeRequest) for body in said(list(part.handle(Woken((2.0, 4.0)), now_s))))
 
     assert asks()
-    part.answered_late_s, now_s = 5.5, 6.0
+    part.answered_late_s = 5.5
+    now_s = 6.0
     assert not asks()
     assert [one.range_m for one in estimate.own_ranges] == [pytest.approx(2.0, abs=0.2)]
     now_s = 5.5 + SLOW_S

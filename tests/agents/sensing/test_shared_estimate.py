@@ -144,7 +144,8 @@ def test_the_larger_part_keeps_its_base_when_a_long_partition_heals() -> None:
     ]
     team = EstimateTeam(4, *cuts, rate_hz=2.0, check_s=2.0)
     team.run_until(1.0 + apart_s)
-    alone, together = team.estimate("robot2").ranges, team.estimate("base").ranges
+    alone = team.estimate("robot2").ranges
+    together = team.estimate("base").ranges
     assert alone.folded and together.folded > alone.folded
     team.run_until(4.0 + apart_s)
     team.silence_the_agent()
@@ -222,11 +223,17 @@ def test_sources_are_bounded_whatever_a_base_says() -> None:
 
 def a_base(**changes: object) -> RangeBase:
     said = RangeBase(
-        time_s=4.0, owner="robot1", start=0, number=9, heard=(HeardRanges(owner="robot1", start=0, below=10),),
-        fingerprint=7, origin=(2.0, 4.0),
+        time_s=4.0,
+        owner="robot1",
+        start=0,
+        number=9,
+        heard=(HeardRanges(owner="robot1", start=0, below=10),),
+        fingerprint=7,
+        origin=(2.0, 4.0),
         pieces=(ConvexPiece(corners=((1.0, 1.0), (3.0, 1.0), (3.0, 3.0), (1.0, 3.0)), checked_m=1.0),),
-        rings=(), rejections=0,
-    )  # fmt: skip
+        rings=(),
+        rejections=0,
+    )
     return structs.replace(said, **changes)
 
 
@@ -298,11 +305,19 @@ def test_a_new_range_is_said_at_once_with_those_before_it() -> None:
 @pytest.mark.parametrize(("is_relayed", "counts"), [(True, [1, 1, 1, 3]), (False, [1, 2, 3, 3])])
 def test_a_range_is_sent_once_only_while_links_repeat_it_and_the_team_is_calm(is_relayed, counts) -> None:
     mission = make_mission(1)
-    team, sight = brief(mission).team, LightCasting(mission).sight
+    team = brief(mission).team
+    sight = LightCasting(mission).sight
     estimate = shared_estimate.SharedEstimate(
-        team, team.first_person, mission.ranging, "base", 0, lambda: sight, seed=0, is_calm=lambda now_s: now_s < 3.5,
+        team,
+        team.first_person,
+        mission.ranging,
+        "base",
+        0,
+        lambda: sight,
+        seed=0,
+        is_calm=lambda now_s: now_s < 3.5,
         is_relayed=is_relayed,
-    )  # fmt: skip
+    )
     said = [one.body.ranges for at_s in (1.0, 2.0, 3.0, 4.0) for one in estimate.measured((1.0, 1.0), 5.83, 0.2, at_s)]
     assert [len(ranges) for ranges in said] == counts
     assert [ranges[-1].number for ranges in said] == [0, 1, 2, 3]

@@ -61,16 +61,20 @@ def test_an_agent_that_walks_and_is_ranged_now_and_then_is_always_inside(seed: i
 @pytest.mark.parametrize("seed", range(4))
 def test_an_agent_is_inside_although_nobody_knows_exactly_where_he_measures(seed: int) -> None:
     """Peers beside door posts and corners take themselves to be where they would see something else."""
-    rng, error_m = np.random.default_rng(seed), 0.15
+    rng = np.random.default_rng(seed)
+    error_m = 0.15
     sight = AgentSight(OFFICE, ROOM, error_m)
     way = WALKS.path(*free_points(rng, 2))
     lengths = np.append(0.0, np.cumsum(np.hypot(*np.diff(way, axis=0).T)))
-    anchors, held, hidden = free_points(rng, 40), SightedSet(sight), 0
+    anchors = free_points(rng, 40)
+    held = SightedSet(sight)
+    hidden = 0
     for walked_m in np.arange(0.0, lengths[-1], 0.25).tolist():
         agent = np.array([np.interp(walked_m, lengths, way[:, axis]) for axis in (0, 1)])
         held.predict(0.25)
         for anchor in anchors[OFFICE.line_of_sight(agent, anchors)][:3]:
-            angle, away_m = rng.uniform(0.0, 2.0 * np.pi), error_m * np.sqrt(rng.random())
+            angle = rng.uniform(0.0, 2.0 * np.pi)
+            away_m = error_m * np.sqrt(rng.random())
             said = anchor + away_m * np.array([np.cos(angle), np.sin(angle)])
             held.measure(said, float(np.hypot(*(anchor - agent))) + rng.uniform(-0.1, 0.1), 0.1 + error_m)
             hidden += not OFFICE.line_of_sight(said, agent)
@@ -82,7 +86,8 @@ def test_an_agent_is_inside_although_nobody_knows_exactly_where_he_measures(seed
 def test_what_is_reached_on_ways_is_no_less_and_hardly_more() -> None:
     """Against geodesics to a grid of points; straight across walls would be far more."""
     rng = np.random.default_rng(4)
-    ground, start = WalkableGround(ROOM), free_points(rng, 1)[0]
+    ground = WalkableGround(ROOM)
+    start = free_points(rng, 1)[0]
     region: shapely.Geometry = shapely.Point(start)
     for _ in range(10):
         region = ground.walked(region, 0.5)
@@ -97,7 +102,8 @@ def test_what_is_reached_on_ways_is_no_less_and_hardly_more() -> None:
 def test_the_mirror_image_behind_a_wall_goes_with_the_range() -> None:
     walled = Environment([(0, 0), (12, 0), (12, 4.9), (0.5, 4.9), (0.5, 5.1), (12, 5.1), (12, 10), (0, 10)])
     sight = AgentSight(walled, walled.inflated(0.1))
-    held, agent = SightedSet(sight), (9.0, 4.0)
+    held = SightedSet(sight)
+    agent = (9.0, 4.0)
     for anchor in ((3.0, 4.7), (5.0, 4.7), (7.0, 4.7)):
         held.measure(anchor, math.dist(anchor, agent), 0.05)
     assert held.region is not None

@@ -61,7 +61,8 @@ def test_in_the_open_the_radio_has_failed(simulated: bool) -> None:
 )
 def test_the_silence_of_a_witness_is_not_that_of_the_person(reported_s, is_heard, failed) -> None:
     _, radio = ranged_at((6.0, 2.0))
-    radio._reported_s, radio._is_heard = lambda _: reported_s, lambda _: is_heard
+    radio._reported_s = lambda _: reported_s
+    radio._is_heard = lambda _: is_heard
     assert radio.has_failed(BASE, 3.6), "its next report may yet come"
     assert radio.has_failed(BASE, 4.5) == failed
 
@@ -98,7 +99,8 @@ def test_a_little_hidden_ground_explains_the_silence_however_large_the_set() -> 
 
 @pytest.mark.parametrize(("turns", "layer"), [(True, LOWER_FLIGHT), (True, GROUND), (False, 2)])
 def test_barometers_explain_a_silence_only_on_turning_stairs_and_while_they_show_the_far_end(turns, layer) -> None:
-    anchor, told = (7.5, 1.7), brief(make_mission(0, tag="helmet"))
+    anchor = (7.5, 1.7)
+    told = brief(make_mission(0, tag="helmet"))
     estimate = SimpleNamespace(
         newest_s=0.0,
         seen_by=lambda _: {"robot1"},
@@ -109,9 +111,16 @@ def test_barometers_explain_a_silence_only_on_turning_stairs_and_while_they_show
     # By time: half way up, at the top, without a barometer, and back at the bottom.
     heights_m = {3.0: (0.5, 2.9), 9.0: (2.3, 4.7), 12.0: (-math.inf, math.inf), 20.0: (-1.2, 1.2)}
     radio = SilentRadio(
-        told.ranging, told.radio, "robot1", lambda: None, estimate, lambda _: None,
-        building=tower().building if turns else HOUSE, heights_m=heights_m.get,
-    )  # fmt: skip
+        told.ranging,
+        told.radio,
+        "robot1",
+        lambda: None,
+        estimate,
+        lambda _: None,
+        building=tower().building if turns else HOUSE,
+        heights_m=heights_m.get,
+    )
     assert [radio.has_failed(anchor, now_s) for now_s in heights_m] == [True, layer != LOWER_FLIGHT, True, True]
-    radio._is_swayed, radio._judged = lambda: True, None
+    radio._is_swayed = lambda: True
+    radio._judged = None
     assert all(radio.has_failed(anchor, now_s) for now_s in heights_m), "steps may have put the person on those stairs"

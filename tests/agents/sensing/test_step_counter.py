@@ -10,7 +10,8 @@ from tests.phone_walks import STEPS_HZ, made_up_walk, step_times_s
 
 def walk(sends, lasts_s=20.0):
     """The last message of a person who walks east. ``sends`` gives name and clock of a page that sends at a time."""
-    counter, sent_s = StepCounter(), {}
+    counter = StepCounter()
+    sent_s = {}
     reporter = StepReporter("agent", lambda *_: counter.take(), 0.0, LATE_S, waits=True)
     for tick in range(1, round(4 * lasts_s) + 1):
         now_s = tick / 4
@@ -67,7 +68,8 @@ def test_the_path_begins_with_the_first_reading_however_late(opens_s):
 
 
 def test_a_batch_that_comes_again_or_from_the_future_adds_nothing():
-    counter, readings = StepCounter(), made_up_walk(0.0, 5.0)
+    counter = StepCounter()
+    readings = made_up_walk(0.0, 5.0)
     counter.feed("a", 5.0, readings, 5.0)
     assert sum(len(one.steps) for one in counter.take()) == len(step_times_s(readings)) > 0
     counter.feed("a", 6.0, readings + made_up_walk(7.0, 9.0), 6.0)

@@ -13,13 +13,16 @@ from planning.plane import all_beside
 from tests.further import further
 from tests.planning.buildings.houses import draw, house
 
-STEP_M, BOUND_M = 0.45, 0.2
+STEP_M = 0.45
+BOUND_M = 0.2
 
 
 def follow(ranging, seed, *, lift):
     """The true position and the set at each step of a walk from the ground up to the second storey."""
-    floor, chance = house(seed, lift=lift), np.random.default_rng(seed)
-    building, room = floor.building, floor.inflated(0.15)
+    floor = house(seed, lift=lift)
+    chance = np.random.default_rng(seed)
+    building = floor.building
+    room = floor.inflated(0.15)
     held = AgentSight(floor, room, ranging=ranging, speed_m_s=1.3).begin()
     path = GeodesicMap(floor.inflated(0.2)).path((11.5, 1.0), building.place((4.5, 5.0), 2))
     places = walk(path, np.arange(0.0, length(path), STEP_M))
@@ -67,15 +70,18 @@ def test_a_set_grows_up_a_flight_and_not_through_a_ceiling():
 
 
 def test_the_first_range_of_a_radio_that_ends_at_walls_holds_whatever_it_sees_across_a_gate():
-    floor, chance = house(), np.random.default_rng(0)
-    building, room = floor.building, floor.inflated(0.15)
+    floor = house()
+    chance = np.random.default_rng(0)
+    building = floor.building
+    room = floor.inflated(0.15)
     sight = AgentSight(floor, room, ranging=Ranging(bound_m=0.05, needs_sight=True))
     near_gates = [
         gate.at(gate.flight, inside_m, chance.uniform(-0.4, 0.4))
         for gate in building.gates
         for inside_m in (0.02, 0.5, 1.5)
     ]
-    places, pairs = draw(room, 600), 0
+    places = draw(room, 600)
+    pairs = 0
     for near in near_gates:
         seen = places[floor.sees(near, places) & (building.layers_of(places) != building.layer_of(near))]
         bearings = np.arctan2(*(all_beside(seen, near) - near).T)
@@ -92,7 +98,8 @@ def test_the_first_range_of_a_radio_that_ends_at_walls_holds_whatever_it_sees_ac
 @pytest.mark.parametrize("seed", [0, 1])
 def test_a_distance_in_space_keeps_the_person_on_any_storey_or_flight(seed, antenna_m, tag_m):
     floor = house(seed)
-    building, room = floor.building, floor.inflated(0.15)
+    building = floor.building
+    room = floor.inflated(0.15)
     sight = AgentSight(floor, room, ranging=Ranging(rise_m=max(antenna_m, 1.7 - antenna_m)), speed_m_s=1.3)
     gate = building.gates[0]
     pairs = [(building.place((4.5, 5.0), one), building.place((4.5, 5.0), 1 - one)) for one in (0, 1)]

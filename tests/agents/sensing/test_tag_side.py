@@ -40,7 +40,8 @@ def test_the_tag_obeys_the_latest_leader_and_no_stranger():
 
 @pytest.mark.parametrize("answering", [{"robot6"}, {"robot2", "robot5"}, {*TOLD.team.radios}])
 def test_without_a_leader_the_tag_tries_every_radio_and_keeps_those_that_answer(answering):
-    side, tried = TagSide(TOLD.team, TOLD.ranging, "agent", None), set()
+    side = TagSide(TOLD.team, TOLD.ranging, "agent", None)
+    tried = set()
     for step in range(24):
         assert len({*side.radios}) == 4
         tried |= {*side.radios}
@@ -59,7 +60,8 @@ def told_range(ranger, time_s, now_s, range_m=3.0, sender="agent", radio="robot1
 
 def driving_ranger():
     """A robot that has driven along the x axis at 1 m/s until 1 s, and what takes its ranges."""
-    estimate, robot = Mock(), structs.replace(TOLD.team.robots["robot1"], range_bound_m=0.35)
+    estimate = Mock()
+    robot = structs.replace(TOLD.team.robots["robot1"], range_bound_m=0.35)
     ranger = ToldRanger(robot, TOLD.team.first_person, TOLD.ranging, "robot1", estimate, 1.0)
     for step in range(11):
         assert not ranger.handle(Woken((0.1 * step, 0.0)), 0.1 * step), "it never asks"
@@ -69,7 +71,8 @@ def driving_ranger():
 @pytest.mark.parametrize("clock_s", [-0.049, 0.0, 0.049])
 @pytest.mark.parametrize("late_s", [0.0, 0.2])
 def test_a_told_range_bounds_the_distance_although_both_have_moved_and_clocks_differ(clock_s, late_s):
-    (ranger, measured), now_s = driving_ranger(), 1.08
+    ranger, measured = driving_ranger()
+    now_s = 1.08
     true_s = now_s - late_s  # the person walks ahead of the robot, 3 m away
     told_range(ranger, true_s + clock_s, now_s, 3.0 - 0.35)
     anchor, range_m, bound_m, *_ = measured.call_args.args
@@ -89,7 +92,8 @@ def test_ranges_that_are_old_or_of_others_are_ignored_and_all_while_the_robot_is
 
 
 def test_the_driver_hears_each_choice_once_and_must_name_the_radios():
-    driver, chosen = Mock(["ranges", "range_only"]), [("base", "robot1")]
+    driver = Mock(["ranges", "range_only"])
+    chosen = [("base", "robot1")]
     driver.ranges.return_value = [Ranged((0.0, 0.0), 3.0, 0.1, "robot1"), Ranged((0.0, 0.0), 2.0, 0.1)]
     driver.range_only.side_effect = [OSError("busy"), None, None]
     tag = TagRadio(TOLD, "agent", lambda: driver, lambda: chosen[-1])
@@ -109,7 +113,8 @@ def test_the_driver_hears_each_choice_once_and_must_name_the_radios():
 
 
 def test_the_choice_of_radios_is_nearly_the_best_of_all_choices():
-    chance, shares = np.random.default_rng(0), []
+    chance = np.random.default_rng(0)
+    shares = []
     for _ in range(40):
         positions = {f"robot{number}": tuple(chance.uniform(-8.0, 8.0, 2)) for number in range(7)}
         weights = {name: chance.choice([0.2, 1.0]) for name in positions}

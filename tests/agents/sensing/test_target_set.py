@@ -8,7 +8,8 @@ from agents.sensing.target_set import describe
 
 
 def test_slivers_behind_a_wall_are_drawn_but_no_samples() -> None:
-    room, sliver = shapely.box(0, 0, 3, 1), shapely.box(0, 1.2, 3, 1.25)
+    room = shapely.box(0, 0, 3, 1)
+    sliver = shapely.box(0, 1.2, 3, 1.25)
     target = describe(shapely.union(room, sliver))
     assert shapely.intersects_xy(room, *zip(*target.samples, strict=True)).all()
     assert shapely.intersects_xy(room, *target.center)

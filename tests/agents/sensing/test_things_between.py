@@ -34,11 +34,13 @@ def located(person):
 
 @pytest.mark.parametrize("is_located", [False, True])
 def test_no_range_through_a_thing_excludes_the_person(is_located):
-    chance, hidden = np.random.default_rng(0), 0
+    chance = np.random.default_rng(0)
+    hidden = 0
     for anchor, person in chance.uniform((2.0, 1.0), (9.0, 7.0), (120, 2, 2)).tolist():
         if shapely.intersects(CUPBOARD[0], shapely.LineString([anchor, person])):
             hidden += 1
-            state, range_m = located(person) if is_located else SIGHT.begin(), math.dist(anchor, person) + 1.5
+            state = located(person) if is_located else SIGHT.begin()
+            range_m = math.dist(anchor, person) + 1.5
             clear_m = find_clear_m(CUPBOARD, tuple(anchor), 0.0, range_m - 1.05, state.where, 0.0)
             state.measure(anchor, range_m, TAG.bound_m, clear_m)
             assert shapely.intersects_xy(state.region, *person)
@@ -65,9 +67,15 @@ def test_the_message_of_a_range_names_the_distance_only_if_there_is_a_thing(clea
 def test_a_team_keeps_a_person_behind_a_cupboard_in_equal_sets():
     reads_long = RangingModel(bound_m=0.35, tag="helmet", simulated=SimulatedFaults(through_walls=True, wall_m=1.5))
     team = MappedTeam(
-        HALL, (2.0, 4.0), (7.0, 4.0), [(3.0, 3.0), (3.0, 5.0)], box(4.4, 2.0, 5.0, 6.0),
-        announces=False, ranging=reads_long, robot_speed_m_s=0.1,
-    ).until(8.0)  # fmt: skip
+        HALL,
+        (2.0, 4.0),
+        (7.0, 4.0),
+        [(3.0, 3.0), (3.0, 5.0)],
+        box(4.4, 2.0, 5.0, 6.0),
+        announces=False,
+        ranging=reads_long,
+        robot_speed_m_s=0.1,
+    ).until(8.0)
     figures = team.figures.estimate
     assert (figures.outside_until_s or 0.0) < 3.0, "the scanners need a moment to find the cupboard"
     assert figures.equal == 1.0
@@ -76,7 +84,8 @@ def test_a_team_keeps_a_person_behind_a_cupboard_in_equal_sets():
 @pytest.mark.parametrize(("tag", "outlier_m"), [("helmet", 1.5), ("helmet", 4.0), ("body", 2.5), ("body", 4.0)])
 def test_one_range_that_jumps_does_not_push_the_set_into_the_next_room(tag, outlier_m):
     rooms = Environment([(0, 0), (20, 0), (20, 8), (0, 8)], [[(0.1, 2), (19.9, 2), (19.9, 2.2), (0.1, 2.2)]])
-    ranging, team = Ranging(bound_m=0.35, tag=tag), brief(MISSION).team
+    ranging = Ranging(bound_m=0.35, tag=tag)
+    team = brief(MISSION).team
     sight = AgentSight(rooms, rooms.inflated(0.02), ranging=ranging)
     estimate = SharedEstimate(team, team.first_person, ranging, "robot1", 0, lambda: sight, seed=0)
     for step in range(12):

@@ -12,10 +12,12 @@ ROOMS = Environment([(0.0, 0.0), (10.0, 0.0), (10.0, 6.0), (5.2, 6.0), (5.2, 2.0
 
 
 def test_a_region_that_is_not_worked_out_gives_the_same_answers() -> None:
-    rng, exact = np.random.default_rng(5), 0
+    rng = np.random.default_rng(5)
+    exact = 0
     for _ in range(40):
         held = SightedSet(AgentSight(ROOMS, ROOMS.inflated(0.2)))
-        agent, anchors = rng.uniform((3.5, 0.5), (4.7, 2.5)), rng.uniform((0.5, 0.5), (4.5, 5.5), (3, 2))
+        agent = rng.uniform((3.5, 0.5), (4.7, 2.5))
+        anchors = rng.uniform((0.5, 0.5), (4.5, 5.5), (3, 2))
         for anchor in anchors:
             held.measure(anchor, float(np.hypot(*(agent - anchor))), 0.1)
         held.predict(rng.uniform(0.0, 1.4))

@@ -24,10 +24,14 @@ HIDDEN = partial(hidden_ground, ROOMS, ROOMS, 0.0)
 @pytest.mark.long
 @pytest.mark.parametrize("seed", range(4))
 def test_the_agent_is_inside_although_walls_make_ranges_longer(seed: int) -> None:
-    rng, late_m, bound_m = np.random.default_rng(seed), 0.4, 0.2
+    rng = np.random.default_rng(seed)
+    late_m = 0.4
+    bound_m = 0.2
     lost = 0
     for _ in range(40):
-        agent, held, plain = rng.uniform((8.5, 0.5), (15.5, 7.5)), TightSet(), TightSet()
+        agent = rng.uniform((8.5, 0.5), (15.5, 7.5))
+        held = TightSet()
+        plain = TightSet()
         anchors = rng.uniform((0.5, 0.5), (15.5, 7.5), (12, 2))
         for anchor in anchors[ROOMS.contains(anchors)]:
             hidden = not ROOMS.line_of_sight(anchor, agent)
@@ -41,7 +45,8 @@ def test_the_agent_is_inside_although_walls_make_ranges_longer(seed: int) -> Non
 
 
 def test_where_everything_is_in_sight_nothing_is_lost() -> None:
-    read, late = Reading(5.0, (0.2, 0.2)), Reading(5.0, (0.7, 0.2))
+    read = Reading(5.0, (0.2, 0.2))
+    late = Reading(5.0, (0.7, 0.2))
     before = TightSet()
     for anchor in ((1.0, 1.0), (1.0, 7.0)):
         before.measure(anchor, math.dist(anchor, (5.0, 4.0)), 1.0)
@@ -51,7 +56,8 @@ def test_where_everything_is_in_sight_nothing_is_lost() -> None:
 
 
 def test_of_a_piece_on_both_sides_of_a_wall_only_the_hidden_side_is_kept() -> None:
-    anchor, before = (6.0, 1.0), TightSet()
+    anchor = (6.0, 1.0)
+    before = TightSet()
     before.measure((8.1, 1.0), 0.0, 1.5)
     after = cut(before, ROOMS, anchor, Reading(3.0, (0.2, 0.2)), Reading(3.0, (1.5, 0.2)), HIDDEN)
     assert after.contains((9.0, 1.0)), "at this distance"

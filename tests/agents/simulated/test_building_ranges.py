@@ -11,10 +11,12 @@ from agents.simulated.building_ranges import BuildingRanges
 
 def draw(tag, walls, distance_m, bearing_rad=0.0, links=1500):
     """The error of one range on each of many links, NaN without an answer. The person walks along the x axis."""
-    chance, errors_m = Random(1), []
+    chance = Random(1)
+    errors_m = []
     ranges = BuildingRanges(7, tag, Random(2))
     for _ in range(links):
-        x, y = chance.uniform(0.0, 400.0), chance.uniform(0.0, 400.0)
+        x = chance.uniform(0.0, 400.0)
+        y = chance.uniform(0.0, 400.0)
         ranges.follow((x - 0.5, y))
         ranges.follow((x, y))
         anchor = x + distance_m * math.cos(bearing_rad), y + distance_m * math.sin(bearing_rad)

@@ -46,15 +46,19 @@ def hits_on(floor, origin, body):
     ],
 )
 def test_a_body_beyond_a_gate_is_scanned_and_in_view_alike(origin, body, is_seen):
-    origin, body = HOUSE.place(*origin), HOUSE.place(*body)
+    origin = HOUSE.place(*origin)
+    body = HOUSE.place(*body)
     assert bool(hits_on(FLOOR, origin, body)) == is_seen
     assert ScannerView(lambda _: FLOOR.walls, (), HOUSE).shows(origin, body, 0.2, 0.0) == is_seen
 
 
 @pytest.mark.parametrize("floor", [FLOOR, tower()], ids=["straight", "turning"])
 def test_whoever_the_review_finds_in_view_across_a_gate_is_hit_by_rays(floor):
-    building, chance, seen = floor.building, np.random.default_rng(0), Counter()
-    view, room = ScannerView(lambda _: floor.walls, (), building), floor.inflated(0.2)
+    building = floor.building
+    chance = np.random.default_rng(0)
+    seen = Counter()
+    view = ScannerView(lambda _: floor.walls, (), building)
+    room = floor.inflated(0.2)
     for gate in building.gates * 150:
         ends = [gate.at(gate.storey, *chance.uniform((-2.0, -2.0), (0.0, 2.0)))]
         ends.append(gate.at(gate.flight, *chance.uniform((0.0, -0.3), (2.5, 0.3))))
@@ -70,7 +74,8 @@ def test_a_ray_goes_on_to_the_true_wall_beyond_a_gate():
 
 
 def test_a_sweep_across_a_gate_lies_in_one_layer():
-    scanner, places = SimulatedScanner(FLOOR, "seed"), [HOUSE.place((8.0, 5.95), 2)] * 2 + [HOUSE.place((8.0, 6.05), 1)]
+    scanner = SimulatedScanner(FLOOR, "seed")
+    places = [HOUSE.place((8.0, 5.95), 2)] * 2 + [HOUSE.place((8.0, 6.05), 1)]
     *_, scan = (scanner.scan(place, lambda at=place: at, 0.1 * step) for step, place in enumerate(places))
     assert math.dist(scan.origin, places[-1]) < 0.1 and np.ptp(scan.origins, axis=0).max() < 0.11
 

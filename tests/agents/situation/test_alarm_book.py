@@ -10,7 +10,9 @@ SILENT = Concern("robot_silent", "robot1 is not heard", "look for it", "robot1",
 
 def raised_and_ended(times_s: list[float], until_s: float) -> tuple[list[float], list[float]]:
     """When an alarm is raised and ends whose concern is there at some times, on a grid of half a second."""
-    book, raised, ended = AlarmBook(), [], []
+    book = AlarmBook()
+    raised = []
+    ended = []
     for step in range(int(2 * until_s)):
         now_s = 0.5 * step
         new, over = book.note([BROKEN] if now_s in times_s else [], now_s)
@@ -34,7 +36,8 @@ def test_a_trouble_that_comes_and_goes_is_one_alarm() -> None:
 
 
 def test_an_alarm_says_while_its_trouble_is_absent() -> None:
-    book, abated = AlarmBook(), []
+    book = AlarmBook()
+    abated = []
     for now_s, concerns in enumerate(([SILENT], [], [SILENT])):
         book.note(concerns, now_s)
         abated += [alarm.abated for alarm in book.lasting(now_s)]
@@ -46,8 +49,9 @@ def test_what_is_over_is_told_for_a_while_with_how_long_it_lasted() -> None:
     for now_s in span(0.0, 6.0):
         book.note([SILENT, BROKEN], now_s)
     assert [(alarm.cause, alarm.who, alarm.since_s) for alarm in book.lasting(6.0)] == [
-        ("robot_silent", "robot1", 6.0), ("chain_broken", None, 6.0),
-    ]  # fmt: skip
+        ("robot_silent", "robot1", 6.0),
+        ("chain_broken", None, 6.0),
+    ]
     for now_s in span(6.5, 9.0):
         book.note([SILENT], now_s)
     assert [alarm.cause for alarm in book.lasting(9.0)] == ["robot_silent"]
@@ -58,7 +62,8 @@ def test_what_is_over_is_told_for_a_while_with_how_long_it_lasted() -> None:
 
 def shown_after(*beginnings: tuple[float, Concern]) -> list[set[str]]:
     """For each second, the causes that a user sees of concerns that begin at some times and last."""
-    book, shown = AlarmBook(), []
+    book = AlarmBook()
+    shown = []
     for now_s in range(20):
         book.note([concern for began_s, concern in beginnings if began_s <= now_s], now_s)
         shown.append({one.cause for one in book.lasting(now_s) if not one.follows_from})
@@ -67,7 +72,8 @@ def shown_after(*beginnings: tuple[float, Concern]) -> list[set[str]]:
 
 
 def test_a_dead_relay_is_one_alarm_that_comes_as_soon_as_that_of_the_break_would() -> None:
-    dead, unheard = Concern("robot_silent", "", "", "robot1"), Concern("agent_unheard", "", "")
+    dead = Concern("robot_silent", "", "", "robot1")
+    unheard = Concern("agent_unheard", "", "")
     shown = shown_after((0, BROKEN), (1, dead), (1, Concern("team_split", "", "")), (5, unheard))
     assert shown == [set()] * 2 + [{"robot_silent"}] * 18
 

@@ -13,8 +13,12 @@ from protocol.messages import ChainReport, Point
 from tests.split_team import DIES_S, split_mission
 
 LINKS = LinkModel(Environment([(0, 0), (12, 0), (12, 12), (9, 12), (9, 3), (3, 3), (3, 12), (0, 12)], name="turns"))
-BASE, FIRST, SECOND, PERSON = (1.5, 11.0), (1.5, 1.5), (10.5, 1.5), (10.5, 11.0)
-HEARD, UNHEARD = LinkFinding(True, "heard"), LinkFinding(False, "heard")
+BASE = (1.5, 11.0)
+FIRST = (1.5, 1.5)
+SECOND = (10.5, 1.5)
+PERSON = (10.5, 11.0)
+HEARD = LinkFinding(True, "heard")
+UNHEARD = LinkFinding(False, "heard")
 
 
 def connect(places: dict[str, Point], preferred=(), **measured: LinkFinding):

@@ -42,7 +42,8 @@ def test_a_dead_link_is_named_and_parts_the_chain() -> None:
 
 def test_a_person_whom_steps_locate_lacks_only_ranges_and_is_sent_to_the_radio_near_their_track() -> None:
     heard = {"base": frozenset({"robot1"}), "robot1": frozenset({"base", "agent"})}
-    last, likely = AgentRegion((2.0, 1.0), 20.0), LikelyDisc(AGENT, 2.0)
+    last = AgentRegion((2.0, 1.0), 20.0)
+    likely = LikelyDisc(AGENT, 2.0)
     (unranged,) = chain_concerns(watch(heard, PLACES), None, "agent", last, PLACES, "", likely=likely)
     assert unranged.text == "no range to agent for 20 s; by their steps, they are probably within 2.0 m of (17.0, 1.0)"
     broken = watch({**heard, "robot1": frozenset({"base"})}, PLACES)
@@ -65,10 +66,15 @@ def test_an_agent_in_sight_whom_the_last_relay_does_not_hear_is_not_in_contact()
 def test_a_plan_that_ends_short_of_the_person_is_an_alarm_only_while_there_is_no_contact() -> None:
     """The thesis' policy plans its chain to the person's goal, so its plan may have no link to the person."""
     plan = DeploymentOrder(
-        authority=Authority(epoch=1, leader="base", sequence=1), warrant=Warrant(lease_s=0.8, marks=()), decision=1,
-        placements=(Placement(robot="robot1", position=PLACES["robot1"]),), edges=EDGES[:1], cost=1.0,
-        relays_needed=1, reason="",
-    )  # fmt: skip
+        authority=Authority(epoch=1, leader="base", sequence=1),
+        warrant=Warrant(lease_s=0.8, marks=()),
+        decision=1,
+        placements=(Placement(robot="robot1", position=PLACES["robot1"]),),
+        edges=EDGES[:1],
+        cost=1.0,
+        relays_needed=1,
+        reason="",
+    )
 
     def causes(heard_by_robot: set[str]) -> set[str]:
         chain = watch({"base": frozenset({"robot1"}), "robot1": frozenset(heard_by_robot)}, PLACES)

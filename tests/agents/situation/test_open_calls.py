@@ -29,7 +29,8 @@ class Watched:
 
     def __init__(self, *faults):
         self.team = SimulatedTeam(MISSION, Casting(MISSION, HALL), lambda *_: None, faults=Timetable(faults=faults))
-        self.view, self.latest = TeamView(MISSION), {}
+        self.view = TeamView(MISSION)
+        self.latest = {}
         self.team.network.attach("program", self.hear, operator=True, kinds={"alarm", "mayday"})
         self.team.network.attach(
             "terminal", lambda event: self.view.handle(event, self.team.time.now_s), operator=True, kinds=HEARD_KINDS

@@ -99,7 +99,8 @@ def test_long_names_are_cut_and_every_figure_stays(length):
 
 def test_a_broken_chain_names_the_likely_room_before_the_last_region():
     links = [ChainLink(ends=("base", "agent"), sees=False, since_s=3.0)]
-    last, likely = AgentRegion((7.0, 5.0), 40.0, 8.0, RANGED.outline), likely_around(TRACK, 0.0, 3.2)
+    last = AgentRegion((7.0, 5.0), 40.0, 8.0, RANGED.outline)
+    likely = likely_around(TRACK, 0.0, 3.2)
     assert describe_chain(False, 3.0, links, "agent", last, rooms=ROOMS, likely=likely) == (
         "broken between base and the person for 3.0 s; "
         "3.2 s ago, the person was probably in Lab or Office, within 2.0 m of (8.0, 5.0); "

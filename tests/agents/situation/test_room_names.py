@@ -46,7 +46,8 @@ def test_a_region_is_told_with_its_bound_and_all_rooms_that_it_touches() -> None
         rings = tuple(tuple(ring.coords[:-1]) for ring in shapely.get_rings(shapely.get_parts(shape)))
         return describe_region(AgentRegion((3.0, 5.0), 0.0, shape.area, rings), named_floor(*names).rooms)
 
-    here, names = shapely.box(2.7, 4.6, 3.3, 5.4), ("Office", "Lab", "Corridor")
+    here = shapely.box(2.7, 4.6, 3.3, 5.4)
+    names = ("Office", "Lab", "Corridor")
     assert told(here, *names) == "in Office, within 0.5 m of (3.0, 5.0)"
     pieces = here | shapely.box(9.0, 5.0, 11.0, 6.0)
     assert told(pieces, *names) == "in Lab or Office, within 8.1 m of (3.0, 5.0)"

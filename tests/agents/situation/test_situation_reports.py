@@ -85,9 +85,15 @@ def causes(report: AlarmReport) -> set[tuple[str, str | None]]:
 @pytest.mark.parametrize("announces", [*further(True), False])
 def test_one_robot_cannot_follow_around_two_corners_and_all_is_told_as_it_is(announces: bool) -> None:
     mission = make_mission(
-        BASE, (1.5, 9.0), [(0.7, 11.0)], agent_speed_m_s=2.0, seed=1, announces=announces,
-        behaviour=Scripted(goals=(AROUND,), start_after_s=1.0), motion="steering",
-    )  # fmt: skip
+        BASE,
+        (1.5, 9.0),
+        [(0.7, 11.0)],
+        agent_speed_m_s=2.0,
+        seed=1,
+        announces=announces,
+        behaviour=Scripted(goals=(AROUND,), start_after_s=1.0),
+        motion="steering",
+    )
     listener = listen(mission, 10.6)
     reports = listener.all_said(ChainReport)
     truth = Counter((chain.holds is True, holds) for _, _, chain, holds in reports)
@@ -153,9 +159,13 @@ def test_who_stands_in_the_way_of_a_team_that_is_to_meet_elsewhere_is_told() -> 
     """The corridor is too narrow for robot and agent, and the relay is needed round the corner."""
     corner = Environment([(0, 0), (6.8, 0), (6.8, 4), (6, 4), (6, 0.8), (0, 0.8)], name="corner")
     mission = make_mission(
-        (0.5, 0.4), (2.9, 0.4), [(1.3, 0.4), (2.0, 0.4)], seed=1,
-        behaviour=Scripted(goals=((6.4, 0.4),), start_after_s=100.0), motion="steering",
-    )  # fmt: skip
+        (0.5, 0.4),
+        (2.9, 0.4),
+        [(1.3, 0.4), (2.0, 0.4)],
+        seed=1,
+        behaviour=Scripted(goals=((6.4, 0.4),), start_after_s=100.0),
+        motion="steering",
+    )
     team = SimulatedTeam(mission, Casting(mission, corner), lambda *_: None)
     told: list[AlarmReport] = []
 
@@ -181,11 +191,18 @@ def test_who_stands_in_the_way_of_a_team_that_is_to_meet_elsewhere_is_told() -> 
 @pytest.mark.long
 def test_alarms_name_the_hold_that_keeps_robots_back_and_the_region_bounds_the_distance() -> None:
     mission = make_mission(
-        BASE, (1.5, 9.0), [(0.7, 11.0)], agent_speed_m_s=2.0, seed=1, announces=False,
-        behaviour=Scripted(goals=(AROUND,), start_after_s=2.0), motion="steering",
-    )  # fmt: skip
+        BASE,
+        (1.5, 9.0),
+        [(0.7, 11.0)],
+        agent_speed_m_s=2.0,
+        seed=1,
+        announces=False,
+        behaviour=Scripted(goals=(AROUND,), start_after_s=2.0),
+        motion="steering",
+    )
     team = SimulatedTeam(mission, Casting(mission, TURNS), lambda *_: None)
-    listener, view = Listener(team), TeamView(mission)
+    listener = Listener(team)
+    view = TeamView(mission)
     bus = team.network.attach("visitor", listener.hear, operator=True)
     team.network.attach("terminal", lambda event: view.handle(event, team.time.now_s), operator=True)
     team.time.run_until(1.9)
@@ -265,12 +282,19 @@ def test_the_acting_leader_of_the_base_stations_part_speaks_alone_and_raises_wha
     """If the base station comes back to a robot that has led, it follows that robot."""
     starts = [(1.5, 5.0), (2.3, 11.0), (0.7, 9.9), (2.3, 9.9)]
     mission = make_mission(
-        BASE, (1.5, 8.0), starts, seed=1, scanner=True, battery_s=5.0, agent_speed_m_s=2.0,
+        BASE,
+        (1.5, 8.0),
+        starts,
+        seed=1,
+        scanner=True,
+        battery_s=5.0,
+        agent_speed_m_s=2.0,
         behaviour=Scripted(goals=((6.0, 1.5),), start_after_s=6.0),
-    )  # fmt: skip
+    )
     faults = [Stuck(who="robot1", at_s=0.0), *(Kill(who=f"robot{number}", at_s=5.0) for number in (2, 3, 4))]
     listener = listen(mission, 24.0, faults + [Kill(who="base", at_s=1.0, for_s=5.0)] * base_returns)
-    acting, chains = "robot1" if base_returns else "base", listener.all_said(ChainReport)
+    acting = "robot1" if base_returns else "base"
+    chains = listener.all_said(ChainReport)
     assert {(who, one.leader, one.acting) for at_s, who, one, _ in chains if at_s > 12.0} == {(acting, None, acting)}
     raised = {subject for _, _, report, _ in listener.all_said(AlarmReport) for subject in causes(report)}
     assert raised >= {("nobody_leads", None), ("robot_stuck", "robot1"), ("battery_empty", "robot1")}

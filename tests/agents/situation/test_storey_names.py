@@ -28,9 +28,13 @@ def test_a_place_has_its_true_coordinates_and_its_storey_or_flight() -> None:
 
 def test_a_disc_over_two_storeys_is_as_wide_as_seen_from_above_and_names_both() -> None:
     estimate = EstimateReport(
-        epoch=1, agent="agent", center=(1011.0, 3.0), outline=(square(2, 3, 1), square(2, 3, 0)), rooms=("Lab", ""),
+        epoch=1,
+        agent="agent",
+        center=(1011.0, 3.0),
+        outline=(square(2, 3, 1), square(2, 3, 0)),
+        rooms=("Lab", ""),
         storeys=("first", "ground"),
-    )  # fmt: skip
+    )
     words = "on storey first or ground, in Lab or an unnamed area, within 0.5 m of (2.0, 3.0)"
     assert describe_disc(disc_around(estimate, 1.0, 0.0)) == words
     assert describe_disc(disc_around(estimate, 1.0, 3.0)).startswith("last on storey first or ground, in or near Lab")

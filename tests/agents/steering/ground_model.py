@@ -20,12 +20,23 @@ from planning.guard.body import Dynamics
 from protocol.election.roster import Roster
 from protocol.messages import Authority, Grants, Term
 
-PERIOD_S, GROUND_M, ROUNDING_M = 0.1, 0.25, 0.01
+PERIOD_S = 0.1
+GROUND_M = 0.25
+ROUNDING_M = 0.01
 BODY = SteeredBody(
-    takes="steps", dynamics=Dynamics(1.5, 0.0, math.inf, math.inf, 3.0, 10.0, PERIOD_S), late_s=0.0, lasts_s=0.15,
-    radius_m=0.2, pose_error_m=0.0, clear_m=GROUND_M, wall_m=GROUND_M, door_m=GROUND_M, ground_m=GROUND_M,
-    usual_s=0.0, tracking_m=0.0,
-)  # fmt: skip
+    takes="steps",
+    dynamics=Dynamics(1.5, 0.0, math.inf, math.inf, 3.0, 10.0, PERIOD_S),
+    late_s=0.0,
+    lasts_s=0.15,
+    radius_m=0.2,
+    pose_error_m=0.0,
+    clear_m=GROUND_M,
+    wall_m=GROUND_M,
+    door_m=GROUND_M,
+    ground_m=GROUND_M,
+    usual_s=0.0,
+    tracking_m=0.0,
+)
 
 
 def axes(capsules):
@@ -34,7 +45,8 @@ def axes(capsules):
 
 def overlap_m(some, others):
     """How deep two grounds (n, 5) reach into each other; below 0 if they are apart."""
-    some, others = np.reshape(some, (-1, 5)), np.reshape(others, (-1, 5))
+    some = np.reshape(some, (-1, 5))
+    others = np.reshape(others, (-1, 5))
     gaps_m = shapely.distance(axes(some)[:, None], axes(others)) - some[:, 4:] - others[:, 4]
     return -gaps_m.min(initial=math.inf)
 
@@ -49,14 +61,21 @@ class GroundModel:
     """A base station and two to four robots in a small room."""
 
     def __init__(self, seed):
-        self.chance, self.now_s, self.driven_m = Random(seed), 0.0, 0.0
+        self.chance = Random(seed)
+        self.now_s = 0.0
+        self.driven_m = 0.0
         self.places = {f"robot{n}": (1.2 * n, 1.0 + n % 2) for n in range(1, 3 + seed % 3)}
         self.roster = Roster(("base", *self.places), breaks_ties=seed % 2 == 0)
         self.needs = {name: GroundNeed(place, GROUND_M, 1.5, PERIOD_S) for name, place in self.places.items()}
-        self.goals, self.cut_off, self.loss = dict(self.places), set(), 0.0
-        self.followed, self.incarnations = dict.fromkeys(self.roster.voters), dict.fromkeys(self.roster.voters, 0)
+        self.goals = dict(self.places)
+        self.cut_off = set()
+        self.loss = 0.0
+        self.followed = dict.fromkeys(self.roster.voters)
+        self.incarnations = dict.fromkeys(self.roster.voters, 0)
         self.held = {name: self._start(name) for name in self.roster.voters}
-        self.under_way, self.taken_s, self.epoch = [], {}, 0
+        self.under_way = []
+        self.taken_s = {}
+        self.epoch = 0
         self.pushed = set()
         """The robots that have not been on granted ground since a push."""
         self.ways_out = set()
@@ -68,7 +87,8 @@ class GroundModel:
         return HeldGround(name, incarnation, lambda: self.followed[name], is_restarted=incarnation > 0)
 
     def _elect(self, leader):
-        self.epoch, self.answered = self.epoch + 1, set()
+        self.epoch = self.epoch + 1
+        self.answered = set()
         self.term = Term(epoch=self.epoch, leader=leader, incarnation=self.incarnations[leader])
         authority = Authority(epoch=self.epoch, leader=leader, sequence=0)
         self.book = GroundBook(authority, self.needs, self.roster, self.now_s)
@@ -88,7 +108,8 @@ class GroundModel:
         self._judge(grants)
 
     def _go_wrong(self):
-        chance, voter = self.chance, self.chance.choice(self.roster.voters)
+        chance = self.chance
+        voter = self.chance.choice(self.roster.voters)
         if chance.random() < 0.08:
             self.cut_off = set(chance.sample(self.roster.voters, chance.choice((0, 0, 1, 1, 2))))
             self.loss = chance.choice((0.0, 0.0, 0.3))
@@ -105,10 +126,13 @@ class GroundModel:
             self.pushed.add(voter)
 
     def _drive(self, robot):
-        chance, held, place = self.chance, self.held[robot], self.places[robot]
+        chance = self.chance
+        held = self.held[robot]
+        place = self.places[robot]
         if len(held.usable):
             capsule = held.usable[chance.randrange(len(held.usable))]
-            angle, off_m = chance.uniform(0.0, math.tau), max(capsule[4] - GROUND_M - 1e-6, 0.0) * chance.randint(0, 1)
+            angle = chance.uniform(0.0, math.tau)
+            off_m = max(capsule[4] - GROUND_M - 1e-6, 0.0) * chance.randint(0, 1)
             jump = capsule[2:4] + off_m * np.array([math.cos(angle), math.sin(angle)])
             self.driven_m, place = self.driven_m + math.dist(place, jump), tuple(jump.tolist())
             self.places[robot] = place

@@ -51,7 +51,8 @@ class PurePursuit(NamedTuple):
         if not body._way or now_s >= body._until_s:
             body._way = ()
             return REST
-        here, turn = complex(*body._known), cmath.exp(-1j * body.heading_rad)
+        here = complex(*body._known)
+        turn = cmath.exp(-1j * body.heading_rad)
         return self.steer([(complex(*point) - here) * turn for point in body._way], body._wheels, body._fastest_m_s)
 
     def steer(self, path: Sequence[complex], wheels: Wheels, limit_m_s: float) -> Wheels:

@@ -13,8 +13,13 @@ class LateBody(Driver):
     """Obeys each command after ``late_s``."""
 
     def __init__(self, _name, late_s=0.1):
-        self.late_s, self.commands, self.now_s = late_s, deque(), 0.0
-        self.at, self.command, self.until_s, self.speed_m_s = 0j, None, 0.0, 0.0
+        self.late_s = late_s
+        self.commands = deque()
+        self.now_s = 0.0
+        self.at = 0j
+        self.command = None
+        self.until_s = 0.0
+        self.speed_m_s = 0.0
 
     def begin(self, x_m, y_m):
         self.at = complex(x_m, y_m)
@@ -29,7 +34,8 @@ class LateBody(Driver):
         while self.now_s + STEP_S <= now_s:
             while self.commands and self.commands[0][0] <= self.now_s:
                 _, command, valid_for_s = self.commands.popleft()
-                self.command, self.until_s = command or self.command, self.now_s + valid_for_s
+                self.command = command or self.command
+                self.until_s = self.now_s + valid_for_s
             if self.command is not None:
                 self.step(self.now_s < self.until_s)
             self.now_s += STEP_S
@@ -53,7 +59,8 @@ class Omni(LateBody):
         self.speed_m_s = approach(self.speed_m_s, speed_m_s * obeys, 3.0)
         left_m = STEP_S * self.speed_m_s
         while way and abs(way[0] - self.at) <= left_m:
-            left_m, self.at = left_m - abs(way[0] - self.at), way.pop(0)
+            left_m = left_m - abs(way[0] - self.at)
+            self.at = way.pop(0)
         if way:
             self.at += cmath.rect(left_m, cmath.phase(way[0] - self.at))
 

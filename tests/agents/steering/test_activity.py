@@ -21,8 +21,10 @@ from agents.steering.pilot import Manoeuvre
 from planning.guard.body import Body, Dynamics
 from tests.planning.guard.scenes import hazard_at
 
-FORTH, STAND = Drive((1.0, 0.0), 0.15, wheels=(1.0, 0.0)), Drive((0.0, 0.0), 0.15)
-TURN, ALONG = Drive((0.0, 0.0), 0.15, wheels=(0.0, 1.5)), Drive((1.0, 0.0), 0.2, ((9.0, 0.0),))
+FORTH = Drive((1.0, 0.0), 0.15, wheels=(1.0, 0.0))
+STAND = Drive((0.0, 0.0), 0.15)
+TURN = Drive((0.0, 0.0), 0.15, wheels=(0.0, 1.5))
+ALONG = Drive((1.0, 0.0), 0.2, ((9.0, 0.0),))
 ON_ITS_WAY = Manoeuvre(left_m=5.0)
 
 BODIES = {"built-in": (1.5, WheelLimits())} | {
@@ -38,16 +40,24 @@ BODIES = {"built-in": (1.5, WheelLimits())} | {
 
 def body_of(top_m_s=1.0, limits=BODIES["built-in"][1], takes="velocities"):
     dynamics = Dynamics(
-        top_m_s, 0.4 * top_m_s * limits.reverses, limits.gain_m_s2, limits.gain_m_s2, limits.turning_rad_s,
-        limits.turn_gain_rad_s2, 0.1, limits.wheel_m_s or math.inf, limits.axle_m or 0.0,
-    )  # fmt: skip
+        top_m_s,
+        0.4 * top_m_s * limits.reverses,
+        limits.gain_m_s2,
+        limits.gain_m_s2,
+        limits.turning_rad_s,
+        limits.turn_gain_rad_s2,
+        0.1,
+        limits.wheel_m_s or math.inf,
+        limits.axle_m or 0.0,
+    )
     room = {"radius_m": 0.2, "pose_error_m": 0.05, "wall_m": 0.3, "ground_m": 0.3}
     return Body(takes=takes, dynamics=dynamics, late_s=0.3, usual_s=0.15, lasts_s=0.13, **room)
 
 
 def activities(command, pose, limit="", pose_error_m=0.05, cause=None):
     """One for each tenth of twelve seconds."""
-    watch, found = ActivityWatch(body_of(takes="paths" if command.way else "velocities"), pose_error_m), []
+    watch = ActivityWatch(body_of(takes="paths" if command.way else "velocities"), pose_error_m)
+    found = []
     for tenth in range(120):
         x_m, heading_rad = pose(0.1 * tenth)
         watch.note(
@@ -94,7 +104,8 @@ def test_a_robot_that_gives_way_to_a_passer_by_is_not_stuck():
 
 
 def test_a_robot_that_sets_off_after_dithering_is_not_stuck_for_obeying_late():
-    watch, creep = ActivityWatch(body_of(), 0.05), Drive((0.03, 0.0), 0.15, wheels=(0.03, 0.0))
+    watch = ActivityWatch(body_of(), 0.05)
+    creep = Drive((0.03, 0.0), 0.15, wheels=(0.03, 0.0))
     for tenth in range(80):
         command = Command(creep if tenth < 50 else FORTH)
         watch.note((0.1 * max(tenth - 55, 0), 0.0), 0.0, (20.0, 0.0), command, ON_ITS_WAY, None, 0.1 * tenth)
@@ -103,13 +114,16 @@ def test_a_robot_that_sets_off_after_dithering_is_not_stuck_for_obeying_late():
 
 def stuck_at_s(name, seed, jams_s=math.inf):
     """Drives a body at random for a minute. It slips, has a noisy pose, and obeys sooner or later than stated."""
-    chance, (top_m_s, limits) = Random(seed), BODIES[name]
-    error_m, changes = chance.choice([0.02, 0.1, 0.2]), chance.choice([0.1, 0.4, 1.0])
+    chance = Random(seed)
+    top_m_s, limits = BODIES[name]
+    error_m = chance.choice([0.02, 0.1, 0.2])
+    changes = chance.choice([0.1, 0.4, 1.0])
     pace = chance.choice([0.0, 0.2, 1.0]) if jams_s == math.inf else 1.0
     poses = Localisation(str(seed), noise_m=0.1 * error_m, jump_m=0.5 * error_m, bound_m=error_m)
     late = replace(limits, latency_s=chance.uniform(0.02, 0.3))
     driver = DifferentialDriver((0.0, 0.0), top_m_s, None, poses, slip=0.1, seed=str(seed), limits=late)
-    watch, wheels = ActivityWatch(body_of(top_m_s, limits), error_m), (0.0, 0.0)
+    watch = ActivityWatch(body_of(top_m_s, limits), error_m)
+    wheels = (0.0, 0.0)
     for now_s in (0.1 * tenth for tenth in range(600)):
         driver.pace = float(now_s < jams_s)
         driver.advance(now_s)
@@ -138,7 +152,8 @@ def test_a_body_that_jams_is_stuck(name):
 
 def stalls(limits, manoeuvre=ON_ITS_WAY, holder=None, speed_m_s=0.0):
     """Whether a robot is stalled in each tenth of 20 s, in which these limits bind in turn."""
-    watch, found = ActivityWatch(body_of(), 0.05), []
+    watch = ActivityWatch(body_of(), 0.05)
+    found = []
     for tenth, limit in zip(range(200), cycle(limits)):
         command = Command(STAND, limit=limit)
         watch.note((0.1 * tenth * speed_m_s, 0.0), 0.0, None, command, manoeuvre, holder, 0.1 * tenth)

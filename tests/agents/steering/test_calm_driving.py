@@ -18,9 +18,15 @@ def test_a_turn_keeps_the_angular_acceleration_and_does_not_overshoot(robot):
     dynamics = Dynamics(robot.speed_m_s, 0.0, 1.0, 1.0, robot.turning_rad_s, robot.turning_rad_s2, 0.1)
     aims = np.array([(heading, 0.0, heading, 0.0, 1.0) for heading in (0.2, 0.8, 1.5, 2.5)])
     tracks, commands, _ = roll_out(
-        BodyState(0.0, 0.0, 0.0, 0.0, 0.0), dynamics, aims, np.zeros((1, 2)), np.ones(1),
-        (np.ones((4, 4)), -2.0, -2.0, 1.0), Room(Box.around((), 0.2), Margin(0.3)), np.empty((0, STEPS, 8)),
-    )  # fmt: skip
+        BodyState(0.0, 0.0, 0.0, 0.0, 0.0),
+        dynamics,
+        aims,
+        np.zeros((1, 2)),
+        np.ones(1),
+        (np.ones((4, 4)), -2.0, -2.0, 1.0),
+        Room(Box.around((), 0.2), Margin(0.3)),
+        np.empty((0, STEPS, 8)),
+    )
     assert commands[:, 1].max() == pytest.approx(0.1 * robot.turning_rad_s2)
     assert (tracks[:, :, 2].max(axis=1) < aims[:, 0] + 0.01).all()
     assert (tracks[:, -1, 2] > 0.9 * aims[:, 0]).all()

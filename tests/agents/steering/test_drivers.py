@@ -40,7 +40,9 @@ def run(folder, monkeypatch, keys):
     TWO_ROOMS.save(folder / "rooms.json")
     (folder / "rooms.toml").write_text(SCENARIO + keys)
     monkeypatch.syspath_prepend(ROOT / "examples")
-    ready, told, drive = prepare(folder / "rooms.toml", lambda _: None), defaultdict(list), DriverSeat.drive
+    ready = prepare(folder / "rooms.toml", lambda _: None)
+    told = defaultdict(list)
+    drive = DriverSeat.drive
 
     def overheard(seat, *arguments, **more):
         told[seat].append((arguments[-1], *(answer := drive(seat, *arguments, **more))))
@@ -68,7 +70,10 @@ def run(folder, monkeypatch, keys):
 )
 def test_a_driver_gets_paths_on_held_ground_and_keeps_them_for_a_while(tmp_path, monkeypatch, keys):
     for commands in run(tmp_path, monkeypatch, keys):
-        node, ticks, starts, stands = FakeNode(), 0, 0, True
+        node = FakeNode()
+        ticks = 0
+        starts = 0
+        stands = True
         nav2 = WayCommands(node, "/way", "map")
         for _, command, state in commands:
             if not command.way:
@@ -79,7 +84,9 @@ def test_a_driver_gets_paths_on_held_ground_and_keeps_them_for_a_while(tmp_path,
             assert shapely.union_all(holds).covers(shapely.LineString([state.position, *command.way]).buffer(0.17))
             assert shapely.union_all(holds).covers(shapely.MultiPoint(command.way).buffer(0.26))
             nav2.tick(Pose(*state.position), (state.position, *command.way), float(np.hypot(*command.velocity)))
-            ticks, starts, stands = ticks + 1, starts + stands, False
+            ticks = ticks + 1
+            starts = starts + stands
+            stands = False
         goals = {id(path) for _, _, path in node.published if path.poses}
         assert len(goals) <= starts + (ticks - starts) / 4, "one goal to set off, and then at most one in four periods"
 

@@ -91,7 +91,8 @@ def test_a_robot_turns_round_for_a_person_who_has_passed_it_and_comes_back():
 
 def test_only_the_robots_in_the_way_of_a_teammate_follow_it_and_none_repeats_what_it_has_heard():
     leaving = [mate(at(4.0), DOWN)]
-    below, clearing = decide(FlightClearing(), at(3.0), {}, mates=leaving), FlightClearing()
+    below = decide(FlightClearing(), at(3.0), {}, mates=leaving)
+    clearing = FlightClearing()
     assert (below.gate, below.who, below.said) == (FOOT, "agent", None)
     assert decide(FlightClearing(), at(5.0), {}, mates=leaving) is None
     assert decide(clearing, at(1.5), {}, mates=leaving) and decide(clearing, at(1.5), {}, 1.5) is None

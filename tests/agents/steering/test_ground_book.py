@@ -72,7 +72,8 @@ def test_the_model_finds_a_step_of_the_argument_left_out(mutate, monkeypatch):
 
 @pytest.mark.parametrize("gap_m", [0.03, 0.0, -0.1])
 def test_a_way_out_has_leeway_and_reaches_no_deeper_than_the_robot(gap_m):
-    taken, none = np.array([(-1.0, -0.5 - gap_m, 1.0, -0.5 - gap_m, 0.25)]), np.empty((0, 5))
+    taken = np.array([(-1.0, -0.5 - gap_m, 1.0, -0.5 - gap_m, 0.25)])
+    none = np.empty((0, 5))
     granted = grant_claim(np.array([(0.0, 0.0), (0.3, 0.02)]), GROUND_M, taken, none)
     assert overlap_m(granted, taken) <= max(-gap_m, 0.0) + 1e-9
     assert granted[0, 4] >= GROUND_M + 0.035
@@ -95,7 +96,8 @@ class Team:
     """A base station that leads, and two robots of which the first claims :data:`EAST`."""
 
     def __init__(self):
-        self.now_s, self.term = 0.0, Term(epoch=0, leader="base", incarnation=0)
+        self.now_s = 0.0
+        self.term = Term(epoch=0, leader="base", incarnation=0)
         self.held = {name: HeldGround(name, 0, lambda: self.term) for name in ("base", *STARTS)}
         self.elect()
 
@@ -111,7 +113,8 @@ class Team:
             self.now_s += 0.1
             self.book.hear("base", 0, self.held["base"].acknowledge(), self.now_s)
             for robot in robots:
-                held, claim = self.held[robot], EAST if robot == "robot1" else None
+                held = self.held[robot]
+                claim = EAST if robot == "robot1" else None
                 held.let_go(np.array([STARTS[robot]]), BODY, self.now_s, claims=claim is not None)
                 report = held.report(None if robot in lost else STARTS[robot], BODY, claim, self.now_s)
                 self.book.hear(robot, 0, report, self.now_s)

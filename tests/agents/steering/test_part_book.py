@@ -43,16 +43,23 @@ def reach_m(holdings):
 
 def drive_about(seed):
     """How far robots get that jump to the end of their ground. Messages are lost and late, and books are replaced."""
-    chance, places, goals, driven_m, under_way = Random(seed), dict(STARTS), dict(STARTS), 0.0, []
+    chance = Random(seed)
+    places = dict(STARTS)
+    goals = dict(STARTS)
+    driven_m = 0.0
+    under_way = []
     held = {name: HeldGround(name, 0, lambda: TERM, drives_in_parts=True) for name in STARTS}
     for step in range(150):
-        now_s, is_new = PERIOD_S * step, step % 50 == 0
+        now_s = PERIOD_S * step
+        is_new = step % 50 == 0
         if is_new:
-            book, under_way = PartBook("base", NEEDS, now_s), []
+            book = PartBook("base", NEEDS, now_s)
+            under_way = []
         for name, own in held.items():
             if len(own.usable) and chance.random() < 0.7:
                 jump = own.usable[chance.randrange(len(own.usable)), 2:4]
-                driven_m, places[name] = driven_m + math.dist(places[name], jump), tuple(jump.tolist())
+                driven_m = driven_m + math.dist(places[name], jump)
+                places[name] = tuple(jump.tolist())
                 own.commit(jump[None], BODY, now_s)
             if chance.random() < 0.1 or math.dist(places[name], goals[name]) < 0.3:
                 goals[name] = chance.uniform(0.0, 3.0), chance.uniform(0.0, 2.0)
@@ -86,7 +93,8 @@ def test_a_book_begins_with_the_reports_and_reserves_nothing_for_robots_that_it_
     book = PartBook("base", NEEDS, 10.0)
     assert book.grant([*STARTS], 10.0) == ()
     assert reach_m(claim_east(book, 10.1)) == pytest.approx(2.0), "through the start of the second"
-    book, ground = PartBook("base", NEEDS, 20.0), (1.2, -1.0, 1.2, 1.0, GROUND_M)
+    book = PartBook("base", NEEDS, 20.0)
+    ground = (1.2, -1.0, 1.2, 1.0, GROUND_M)
     book.hear("robot2", 0, GroundReport(holds=(ground,)), 20.0)
     assert book.is_wanted, "the robot has yet to hear of this book"
     book.grant([*STARTS], 20.0)
@@ -130,7 +138,8 @@ def test_an_answer_to_an_earlier_book_of_the_same_keeper_earns_no_ground():
 
 @pytest.mark.parametrize("order", [["robot1", "robot2"], ["robot2", "robot1"], ["robot2"]])
 def test_of_two_claims_to_one_place_the_first_in_the_order_gets_it(order):
-    book, middle = PartBook("base", NEEDS, 0.0), (0.75, 0.0)
+    book = PartBook("base", NEEDS, 0.0)
+    middle = (0.75, 0.0)
     book.grant([], 0.0)
     for name in ("base", "robot1", "robot2"):
         start = STARTS.get(name, middle)

@@ -37,7 +37,8 @@ def test_a_circle_is_driven_at_the_greatest_turning_rate():
 
 
 def test_a_driver_that_has_strayed_gets_less_speed_and_no_corner():
-    handed, corner = HandedPath(BODY, ONE_FLOOR), np.array([(0.0, 0.0), (2.0, 0.0), (4.0, 0.0), (4.0, 2.0)])
+    handed = HandedPath(BODY, ONE_FLOOR)
+    corner = np.array([(0.0, 0.0), (2.0, 0.0), (4.0, 0.0), (4.0, 2.0)])
     told, before_m_s = handed.entrust(corner, BODY)
     assert len(told) == 4 and before_m_s == BODY.top_m_s
     shown(handed.strays, STRAYING_M)

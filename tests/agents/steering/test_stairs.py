@@ -35,7 +35,8 @@ def test_a_robot_heads_beyond_the_gate_or_waits_in_front_of_it():
     free, barred = (localise(path, routes, Stairs(HOUSE, 0, one)) for one in ({}, {FLIGHT: "agent"}))
     assert (*free.points[-1], free.rest_m, free.waits_for) == (8.0, pytest.approx(2.7), pytest.approx(4.3), None)
     assert (*barred.points[-1], barred.waits_for) == (8.0, pytest.approx(0.7), "agent")
-    on_wheels, routes = Stairs(HOUSE, 0, {}), GeodesicMap(house_floor().inflated(0.25).without_flights())
+    on_wheels = Stairs(HOUSE, 0, {})
+    routes = GeodesicMap(house_floor().inflated(0.25).without_flights())
     assert nearest_goal(routes, on_wheels, (2.0, 1.0), HOUSE.place((8.0, 4.0), FLIGHT)) == pytest.approx((8.0, 0.7))
     assert nearest_goal(routes, on_wheels, (2.0, 1.0), HOUSE.place((3.0, 4.0), 1)) == (3.0, 4.0)
 
@@ -61,7 +62,8 @@ def test_no_ground_is_granted_that_a_robot_holds_on_the_other_side_of_the_gate(b
 
 def test_two_robots_from_two_flights_are_not_granted_the_same_landing():
     tower = stack(DrawnBuilding("tower", STOREYS, STRAIGHT, ())).building
-    starts, reached = {"up": tower.place((5, 5.9), 3), "down": tower.place((5, 7.3), 4)}, {}
+    starts = {"up": tower.place((5, 5.9), 3), "down": tower.place((5, 7.3), 4)}
+    reached = {}
     needs = {name: GroundNeed(start, 0.31, 1.5, 0.1) for name, start in starts.items()}
     book = GroundBook(Authority(epoch=1, leader="up", sequence=0), needs, Roster(voters=(*starts,)), 0.0, tower)
     for number in range(4):
@@ -84,7 +86,9 @@ def test_a_silent_person_on_the_next_flight_bars_this_one_as_soon_as_one_on_the_
 
 
 def test_a_person_ahead_of_the_robots_is_told_to_wait_at_the_far_end_of_the_flight():
-    person, below, above = HOUSE.place((8.0, 4.0), FLIGHT), (8.0, 0.7), HOUSE.place((8.0, 7.3), 1)
+    person = HOUSE.place((8.0, 4.0), FLIGHT)
+    below = (8.0, 0.7)
+    above = HOUSE.place((8.0, 7.3), 1)
     advise = partial(advise_at_stairs, HOUSE, are_linked=house_floor().sees)
     up = advise(person, (0.0, 0.6), [below], 0.5)
     assert (up.text, up.place) == ("Wait at the top, about 10 s.", HOUSE.place((8.0, 7.5), 1))
@@ -106,7 +110,8 @@ def test_nobody_is_sent_round_the_turn_of_a_flight_and_out_of_contact():
     assert advise(lambda *_: True).text.startswith("Wait at the top")
 
 
-ANY_HEIGHT, ON_STEPS = (-np.inf, np.inf), shapely.Point(HOUSE.place((8.0, 3.5), FLIGHT)).buffer(0.3)
+ANY_HEIGHT = (-np.inf, np.inf)
+ON_STEPS = shapely.Point(HOUSE.place((8.0, 3.5), FLIGHT)).buffer(0.3)
 
 
 @pytest.mark.parametrize(

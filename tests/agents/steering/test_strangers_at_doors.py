@@ -39,7 +39,8 @@ agent = {{ start = [0.5, 1.7], behaviour = "script", goals = [[0.6, 1.7]], annou
 scanner = true
 starts = {starts}
 {robots}""")
-    ready, faults = prepare(file, lambda _: None), Timetable(faults=(DeadRadio(who="robot1", at_s=1.5),))
+    ready = prepare(file, lambda _: None)
+    faults = Timetable(faults=(DeadRadio(who="robot1", at_s=1.5),))
     trace = simulate(ready.mission, ready.environment, casting=ready.casting, duration_s=duration_s, faults=faults)
     assert not measure(trace, ready.environment).failures
     return trace

@@ -18,7 +18,8 @@ TIMES_S = STEP_S * np.arange(STEPS)
 
 def rollouts_along_x(aside_m, **snapshot):
     tracks = np.zeros((len(aside_m), STEPS + 1, 5))
-    tracks[:, :, 0], tracks[:, :, 1] = np.linspace(-1.0, 1.0, STEPS + 1), np.array(aside_m)[:, None]
+    tracks[:, :, 0] = np.linspace(-1.0, 1.0, STEPS + 1)
+    tracks[:, :, 1] = np.array(aside_m)[:, None]
     return SimpleNamespace(snapshot=SimpleNamespace(**snapshot), tracks=tracks, body=BODY)
 
 
@@ -32,7 +33,8 @@ def walking(start, velocity, top_m_s=1.3):
 
 def passing(aside_m, hazard, **forecasts):
     """The costs of rollouts along the x axis, so far beside a hazard at the origin."""
-    floor, scene = SimpleNamespace(corners=np.zeros((1, 3, 2))), scene_of(persons=[hazard])
+    floor = SimpleNamespace(corners=np.zeros((1, 3, 2)))
+    scene = scene_of(persons=[hazard])
     return near_blind_corner(rollouts_along_x(aside_m, floor=floor, scene=scene, forecasts=forecasts, clearing=None))
 
 
@@ -73,7 +75,8 @@ def test_a_robot_stays_out_of_a_door_at_which_the_person_stands_but_follows_them
         rollouts = rollouts_along_x([0.0, 0.0], floor=floor, forecasts=person, position=(1.25, 5.5))
         rollouts.tracks[:, :, :2] = np.array([(1.25, 5.6), (2.2, 4.6)])[:, None]
         route = np.linspace((1.25, 5.5), (1.25, goal_y), 20)
-        rollouts.course, rollouts.enough_m = SimpleNamespace(path=route, route=route), np.zeros(3)
+        rollouts.course = SimpleNamespace(path=route, route=route)
+        rollouts.enough_m = np.zeros(3)
         return in_doorway(rollouts)
 
     in_lane, aside = costs((0.0, 0.0))
@@ -99,7 +102,8 @@ def test_an_escort_does_not_park_at_the_mouth_of_a_door_but_may_drive_through():
     def costs(enough_m):
         rollouts = at_door([(1.25, 5.6), (1.25, 5.0)], task=SimpleNamespace(escorts="agent"))
         route = np.linspace((1.25, 5.6), (1.25, 9.0), 40)
-        rollouts.course, rollouts.enough_m = SimpleNamespace(path=route, route=route), np.full(3, enough_m)
+        rollouts.course = SimpleNamespace(path=route, route=route)
+        rollouts.enough_m = np.full(3, enough_m)
         return parked_in_door(rollouts)
 
     at_mouth, before = costs(3.4)

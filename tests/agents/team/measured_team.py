@@ -12,11 +12,12 @@ SENSITIVITY_DBM = -82.0
 
 class MeasuredTeam:
     def __init__(self, team):
-        self.now_s, self.places, self.unheard, self._reports = 0.0, {}, (), []
-        links, silences = (
-            SimpleNamespace(reported=lambda _: self._reports),
-            SimpleNamespace(names=lambda _: self.unheard),
-        )
+        self.now_s = 0.0
+        self.places = {}
+        self.unheard = ()
+        self._reports = []
+        links = SimpleNamespace(reported=lambda _: self._reports)
+        silences = SimpleNamespace(names=lambda _: self.unheard)
         self._watch = MarginWatch(team, SENSITIVITY_DBM, links, silences, self.places.get)
 
     def measure(self, for_s, links_db, unheard=(), **places):

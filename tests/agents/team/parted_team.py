@@ -32,7 +32,9 @@ class Voter:
     """A direction, and what it asks of the election and of the standing orders."""
 
     def __init__(self, name, now_s=0.0, *, incarnation=0, drives_in_parts=True):
-        self.name, self.incarnation, self.is_restarted = name, incarnation, incarnation > 0
+        self.name = name
+        self.incarnation = incarnation
+        self.is_restarted = incarnation > 0
         self.term = self.followed = self.order = None
         self.obeyed_until_s = -math.inf
         self.silences = Silences(BRIEFING, name, None, now_s)
@@ -48,7 +50,8 @@ class Voter:
         return self.order if now_s < self.obeyed_until_s else None
 
     def obey(self, term, until_s):
-        self.followed, self.obeyed_until_s = term, until_s
+        self.followed = term
+        self.obeyed_until_s = until_s
         self.order = SimpleNamespace(tasks=tasks_of(term.leader), gap=None)
 
     def handle(self, event, now_s):
@@ -70,10 +73,15 @@ class PartedTeam:
     """Every voter is woken each 0.1 s, and speaks each 0.4 s. A leader's order holds for 0.8 s."""
 
     def __init__(self, seed=0, *, drives_in_parts=True):
-        self.chance, self.steps, self.loss, self.echoes = Random(seed), 0, 0.0, 0
+        self.chance = Random(seed)
+        self.steps = 0
+        self.loss = 0.0
+        self.echoes = 0
         self.voters = {name: Voter(name, drives_in_parts=drives_in_parts) for name in VOTERS}
-        self.links, self.said = {*permutations(VOTERS, 2)}, []
-        self._phases, self._giving = {name: self.chance.randrange(4) for name in VOTERS}, set()
+        self.links = {*permutations(VOTERS, 2)}
+        self.said = []
+        self._phases = {name: self.chance.randrange(4) for name in VOTERS}
+        self._giving = set()
 
     @property
     def now_s(self):

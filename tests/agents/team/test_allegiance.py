@@ -98,12 +98,23 @@ class World:
         return Warrant(lease_s=lease_s, marks=(LastHeard(peer=self.part.name, mark=self.mark()),))
 
     def order(
-        self, sequence: int, warrant: Warrant, leader: str = "base", epoch: int = 1, sender: str = "base",
-    ) -> None:  # fmt: skip
+        self,
+        sequence: int,
+        warrant: Warrant,
+        leader: str = "base",
+        epoch: int = 1,
+        sender: str = "base",
+    ) -> None:
         body = DeploymentOrder(
-            authority=Authority(epoch=epoch, leader=leader, sequence=sequence), warrant=warrant, decision=1,
-            placements=(), edges=(), cost=0.0, relays_needed=0, reason="test",
-        )  # fmt: skip
+            authority=Authority(epoch=epoch, leader=leader, sequence=sequence),
+            warrant=warrant,
+            decision=1,
+            placements=(),
+            edges=(),
+            cost=0.0,
+            relays_needed=0,
+            reason="test",
+        )
         self.hear(sender, body)
 
 
@@ -262,7 +273,8 @@ def test_who_comes_goes_and_is_started_again_is_logged() -> None:
 
 
 def test_a_process_that_is_started_again_rests_and_the_first_one_does_not() -> None:
-    first, again = World(), World(incarnation=1, promise=BASE)
+    first = World()
+    again = World(incarnation=1, promise=BASE)
     for world in (first, again):
         world.hear("base", VoteRequest(epoch=2, correlation="0.1"))
     assert [len(world.kept) for world in (first, again)] == [1, 0]
@@ -271,7 +283,8 @@ def test_a_process_that_is_started_again_rests_and_the_first_one_does_not() -> N
 def test_what_operators_have_ordered_is_written_once_beside_the_promise_and_again_if_the_disk_was_full() -> None:
     world = World()
     world.follow()
-    hold, before = Instruction(what="hold"), len(world.kept)
+    hold = Instruction(what="hold")
+    before = len(world.kept)
     world.disk_fault = "no space left on device"
     world.orders.book.give(hold, 0.0)
     for _ in range(2):

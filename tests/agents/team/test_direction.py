@@ -10,7 +10,8 @@ from agents.role import Woken
 from protocol.messages import ActingTasks, Authority, GroundReport, State, Term
 from tests.agents.team.parted_team import BEAT, VOTERS, PartedTeam, Voter, heard, tasks_of
 
-NEAR, FAR = VOTERS[:2], VOTERS[2:]
+NEAR = VOTERS[:2]
+FAR = VOTERS[2:]
 WOKEN = Woken((0.0, 0.0))
 
 
@@ -49,7 +50,8 @@ def test_nobody_acts_or_follows_one_who_does_in_a_team_that_does_not_drive_in_pa
 
 @pytest.mark.parametrize("seed", range(20))
 def test_after_any_history_each_part_has_one_that_acts_and_all_follow_it(seed):
-    team, chance = PartedTeam(seed), Random(seed)
+    team = PartedTeam(seed)
+    chance = Random(seed)
     team.run(4.0)
     for epoch in range(1, 5):
         team.links = {link for link in permutations(VOTERS, 2) if chance.random() < 0.6}
@@ -59,7 +61,8 @@ def test_after_any_history_each_part_has_one_that_acts_and_all_follow_it(seed):
             team.voters[name] = Voter(name, team.now_s, incarnation=epoch)
         team.run(chance.uniform(0.2, 4.0))
     radio = nx.relabel_nodes(nx.gnp_random_graph(len(VOTERS), 0.3, seed), dict(enumerate(VOTERS)))
-    parts, team.loss = [*nx.connected_components(radio)], 0.0
+    parts = [*nx.connected_components(radio)]
+    team.loss = 0.0
     team.split(*parts)  # messages are relayed
     team.elect(None)
     team.run(7.0)
@@ -73,7 +76,8 @@ def test_after_any_history_each_part_has_one_that_acts_and_all_follow_it(seed):
 
 @pytest.mark.parametrize("seed", range(20))
 def test_links_that_carry_one_way_leave_nobody_waiting(seed):
-    team, chance = settled(VOTERS, seed=seed), Random(seed)
+    team = settled(VOTERS, seed=seed)
+    chance = Random(seed)
     team.links = {link for link in permutations(VOTERS, 2) if chance.random() < 0.5}
     assert all(None not in sources.values() for _, sources in team.run(10.0))
     for name, source in team.sources.items():
@@ -104,7 +108,8 @@ def test_a_leader_that_loses_its_lease_goes_on_without_a_gap(leader):
 
 def test_one_that_acts_yields_to_a_leader_at_once_and_releases_its_members():
     team = settled(NEAR, FAR)
-    actor, member = team.voters["robot2"], team.voters["robot3"]
+    actor = team.voters["robot2"]
+    member = team.voters["robot3"]
     actor.obey(Term(epoch=1, leader="robot1", incarnation=0), team.now_s + 0.8)
     (last,) = actor.handle(WOKEN, team.now_s)
     assert (actor.direction.acts, actor.source(team.now_s), last.members) == (False, "robot1", ())
@@ -177,7 +182,8 @@ def test_only_a_later_message_or_one_of_a_later_process_renews_tasks():
 @pytest.mark.parametrize("seed", range(3))
 def test_copies_of_old_messages_change_nothing(seed):
     def history(echoes):
-        team, steps = PartedTeam(seed), []
+        team = PartedTeam(seed)
+        steps = []
         team.echoes = echoes
         for parts in ([VOTERS], [NEAR, FAR], [VOTERS[::2], VOTERS[1::2]], [VOTERS]):
             team.split(*parts)
@@ -211,7 +217,8 @@ def test_a_member_of_a_part_knows_that_it_is_heard_until_its_radio_sends_nothing
 @pytest.mark.parametrize(("keeper", "is_heard"), [("robot2", True), ("robot4", False)])
 def test_one_that_acts_is_heard_only_while_a_member_answers_its_grants(keeper, is_heard):
     team = settled(NEAR, FAR)
-    actor, ground = team.voters["robot2"], GroundReport(heard=Authority(epoch=0, leader=keeper, sequence=1))
+    actor = team.voters["robot2"]
+    ground = GroundReport(heard=Authority(epoch=0, leader=keeper, sequence=1))
     state = State(position=(4.0, 1.0), velocity=(0.0, 0.0), mode="holding", ground=ground)
     actor.handle(heard("robot3", state), team.now_s)
     assert actor.direction.is_heard(team.now_s) == is_heard

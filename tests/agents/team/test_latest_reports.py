@@ -19,7 +19,9 @@ class Attendance:
     """Says who is there."""
 
     def __init__(self, *there: str) -> None:
-        self.there, self.name, self.followed = set(there), "base", None
+        self.there = set(there)
+        self.name = "base"
+        self.followed = None
 
     def is_there(self, peer: str, _incarnation: int) -> bool:
         return peer in self.there
@@ -113,7 +115,8 @@ def tell(reports, passed_on, now_s):
 
 
 def test_a_leader_that_never_heard_the_person_learns_their_way_from_a_robot():
-    (robot, attendance), (leader, _) = voter("agent"), voter()
+    robot, attendance = voter("agent")
+    leader, _ = voter()
     hear(robot, "agent", WALKS, 10.0)
     assert robot.pass_on(11.0) is UNSET, "the person speaks for themselves"
     attendance.there.clear()
@@ -124,7 +127,8 @@ def test_a_leader_that_never_heard_the_person_learns_their_way_from_a_robot():
 
 
 def test_a_new_leader_learns_where_a_staged_robot_was_lost_and_which_way_it_came():
-    (robot, attendance), (leader, _) = voter(), voter()
+    robot, attendance = voter()
+    leader, _ = voter()
     hear(leader, *ON_ITS_WAY[0], 0.0)
     for sequence, said in enumerate(ON_ITS_WAY):
         hear(robot, *said, float(sequence), sequence)
@@ -147,7 +151,8 @@ def test_a_new_leader_learns_where_a_staged_robot_was_lost_and_which_way_it_came
     ],
 )
 def test_only_a_later_report_of_a_silent_peer_is_taken(own, there, staged, is_taken):
-    (robot, attendance), (leader, _) = voter(), voter(*there, staged=staged)
+    robot, attendance = voter()
+    leader, _ = voter(*there, staged=staged)
     attendance.followed = Term(epoch=2, leader="base", incarnation=0)
     hear(robot, "robot1", state((5.0, 3.0)), 0.0, 5)
     hear(leader, "robot1", state((1.0, 0.0)), 0.0, own[1], own[0])
@@ -160,10 +165,14 @@ def test_the_intent_of_a_robot_agent_ends_with_its_poses_although_its_peer_stays
     reports = LatestReports(attendance, "agent", robot_agents=["agent"])
     intent = Intent(position=CORNERS[0], velocity=(0.5, 0.0), mode="moving", path=CORNERS)
     envelope = Envelope(sender="agent", incarnation=0, sequence=0, sent_at_s=0.0, body=intent)
-    said, woken = Heard(Address("team", "agent", "intent"), envelope), Woken((9.0, 9.0))
+    said = Heard(Address("team", "agent", "intent"), envelope)
+    woken = Woken((9.0, 9.0))
     for event, now_s, expected in (
-        (woken, 0.0, None), (said, 0.0, intent), (woken, UNHEARD_S, intent), (woken, 2.0, None),
-    ):  # fmt: skip
+        (woken, 0.0, None),
+        (said, 0.0, intent),
+        (woken, UNHEARD_S, intent),
+        (woken, 2.0, None),
+    ):
         reports.handle(event, now_s)
         assert reports.intent() == expected
     assert reports.agent_way(2.0) == ((1.0, 0.0), *CORNERS[1:]), "it is supposed to have driven on"

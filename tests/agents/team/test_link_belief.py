@@ -16,7 +16,8 @@ from planning.radio.coverage import Coverage
 from planning.radio.radio_model import RadioModel
 
 CORNER = Environment([(0, 0), (40, 0), (40, 25), (37, 25), (37, 3), (0, 3)])
-RADIO, BASE = RadioModel(model="path-loss", links="radio", wall_db=18.0), (1.0, 1.5)
+RADIO = RadioModel(model="path-loss", links="radio", wall_db=18.0)
+BASE = (1.0, 1.5)
 LINKS = LinkModel(CORNER, radio=RadioLinks(RADIO, RADIO.known, PLANNED))
 
 
@@ -39,7 +40,9 @@ def test_a_report_from_before_a_corner_does_not_hide_the_wall():
 
 
 def test_the_next_metres_are_predicted_better_than_by_the_model():
-    here, ahead, errors_db = (15.0, 1.5), (16.5, 1.5), []
+    here = (15.0, 1.5)
+    ahead = (16.5, 1.5)
+    errors_db = []
     for seed in range(40):
         truth = Coverage(replace(RADIO, shadowing_db=7.0), CORNER, seed)
         here_db, ahead_db = RADIO.budget_db - truth.losses_db(np.array([BASE, BASE]), np.array([here, ahead]))
@@ -51,7 +54,8 @@ def test_the_next_metres_are_predicted_better_than_by_the_model():
 
 def test_the_nearest_links_are_those_of_brute_force():
     starts, ends, points, others = (np.random.default_rng(n).uniform(0, 30, (n, 2)) for n in (9, 10, 20, 30))
-    starts_m, ends_m = cdist(starts, points), cdist(ends[:9], others)
+    starts_m = cdist(starts, points)
+    ends_m = cdist(ends[:9], others)
     all_m = np.hypot(starts_m[:, :, None], ends_m[:, None])
     rows, away_m = find_nearest_links(starts_m, ends_m, 12.0)
     assert (rows == np.where(all_m.min(axis=0) < 12.0, all_m.argmin(axis=0), -1)).all()
@@ -66,6 +70,7 @@ def test_no_route_leads_over_a_person():
 
 @pytest.mark.parametrize(("margin_db", "is_kept"), [(-np.inf, False), (10.0, True)])
 def test_a_planners_table_loses_only_the_links_at_a_failure(margin_db, is_kept):
-    ends, stops = (BASE, (15.0, 1.5)), np.array([BASE, (15.5, 1.5), (12.0, 1.5)])
+    ends = (BASE, (15.0, 1.5))
+    stops = np.array([BASE, (15.5, 1.5), (12.0, 1.5)])
     belief = LinkBelief(LINKS, CORNER, Margins(readings=(Reading(ends, ends, margin_db),)))
     assert belief.drop_failed(LINKS.matrix(stops), stops).tolist() == [[1, is_kept, 1], [is_kept, 1, 1], [1, 1, 1]]

@@ -33,7 +33,8 @@ def test_a_second_break_counts_at_one_place_if_no_robot_has_come_nearer(robot_m,
 def test_an_estimate_that_wanders_within_its_error_does_not_hide_a_second_break(error_m, breaks):
     failure = None
     for now_s in (0.25 * step for step in range(64)):
-        margin_db, person = -math.inf if now_s % 10.0 < 3.0 else math.inf, (9.0 if now_s < 5.0 else 24.0, 0.0)
+        margin_db = -math.inf if now_s % 10.0 < 3.0 else math.inf
+        person = (9.0 if now_s < 5.0 else 24.0, 0.0)
         failure = follow_failure(failure, margin_db, person, ((0.0, 0.0),), ONE_FLOOR, now_s, error_m=error_m)
     assert len(failure.breaks_s) == breaks
 
@@ -46,6 +47,7 @@ def test_only_a_link_to_a_member_with_a_route_counts():
 
 @pytest.mark.parametrize(("lost", "unheard"), [("robot1 agent", ()), ("base robot1", ("robot1",))])
 def test_the_death_of_a_relay_is_not_held_against_the_persons_place(lost, unheard):
-    team, links_db = MeasuredTeam(BRIEFING.team), {"base robot1": 20.0, "robot1 agent": 20.0, "base agent": -30.0}
+    team = MeasuredTeam(BRIEFING.team)
+    links_db = {"base robot1": 20.0, "robot1 agent": 20.0, "base agent": -30.0}
     team.measure(5.0, links_db, robot1=(5.0, 0.0))
     assert ("agent" in team.measure(1.0, links_db | {lost: -30.0}, unheard).failures) == (not unheard)

@@ -16,7 +16,8 @@ PILLARS = Environment(
     [[(2, 2), (4, 2), (4, 5), (2, 5)], [(6, 7), (9, 7), (9, 9), (6, 9)], [(7, 2), (8, 2), (8, 4), (7, 4)]],
     name="pillars",
 )
-ROOM, WIDE = PILLARS.inflated(0.2), PILLARS.inflated(0.25)
+ROOM = PILLARS.inflated(0.2)
+WIDE = PILLARS.inflated(0.25)
 STAGES = 6
 SEEDS = 16
 
@@ -33,7 +34,8 @@ def random_motion(seed: int, first_stage: int = 0) -> OrderedMotion:
 
     ways = [MemberWay(member="base", radius_m=0.0, speed_m_s=0.0, waypoints=((1.0, 1.0),), stages=(0,) * (STAGES + 1))]
     for name in ("robot1", "robot2"):
-        waypoints, marks = [free_place()], [0]
+        waypoints = [free_place()]
+        marks = [0]
         while len(marks) <= STAGES:
             after = free_place()
             near = np.array(waypoints[-1]) + 0.35 * (np.array(after) - np.array(waypoints[-1]))
@@ -137,7 +139,9 @@ def test_a_relay_is_linked_with_the_agent_if_it_sees_some_place_where_that_may_b
     )
     motion = OrderedMotion(plan=1, revision=2, first_stage=3, released=2, ways=(way,), connection="none")
     link_of_agent = ("robot1", "agent")
-    hidden, open_, both = ((5.0, 3.0),), ((1.0, 11.0),), ((5.0, 3.0), (1.0, 11.0))
+    hidden = ((5.0, 3.0),)
+    open_ = ((1.0, 11.0),)
+    both = ((5.0, 3.0), (1.0, 11.0))
     for may_be, stage in ((hidden, 5), (open_, 3), (both, 3), ((), None), (((7.5, 10.0),), None), (None, 3)):
         assert stages_in_sight(Scene(PILLARS, motion, {}, "agent", may_be), [link_of_agent]) == [stage]
 

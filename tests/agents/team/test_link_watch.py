@@ -5,7 +5,8 @@ from __future__ import annotations
 from agents.team.link_watch import MOST, PATIENCE_S, STOOD_M, TRIED_AGAIN_S, LinkWatch
 from protocol.messages import Point
 
-BASE, AHEAD = (1.0, 1.0), (9.0, 1.0)
+BASE = (1.0, 1.0)
+AHEAD = (9.0, 1.0)
 
 
 class Ears:

@@ -69,7 +69,8 @@ def test_a_base_station_that_is_gone_has_some_time_to_come_back() -> None:
 
 
 def test_robots_that_lose_the_base_station_doubt_the_router_that_serves_the_person() -> None:
-    looks, edges = Looks(base={"agent"}), (("base", "router1"), ("router1", "agent"))
+    looks = Looks(base={"agent"})
+    edges = (("base", "router1"), ("router1", "agent"))
     assert not looks.look(1.0, edges=edges)
     without = {name: place for name, place in PLACES.items() if name != "base"}
     assert not looks.look(PATIENCE_S, without, edges=edges)

@@ -33,7 +33,8 @@ def wake(mind: Mind, sensors: PeerSensors, times_s):
 def test_a_router_reports_a_card_that_keeps_failing_but_no_single_error(answers):  # noqa: F811
     mission = mission_of(SCENARIO + ROUTER)
     sensors = PeerSensors(mission, "hall", mission.sensors["hall"])
-    mind, said = compose_router(mission, "hall", sensors, 0.0)[0], []
+    mind = compose_router(mission, "hall", sensors, 0.0)[0]
+    said = []
     for signals, times_s in ((unplugged, [0]), ({}, range(1, 5)), (unplugged, range(5, 12)), ({}, range(12, 30))):
         answers["signals"] = signals
         said += wake(mind, sensors, times_s)

@@ -18,7 +18,9 @@ from tests.agents.team.parted_team import BEAT, heard
 from tests.missions import make_mission
 
 FLOOR = Environment([(0, 0), (20, 0), (20, 12), (17, 12), (17, 3), (0, 3)])
-WEST, CORNER, NORTH = (1.0, 1.5), (18.5, 1.5), (18.5, 10.0)
+WEST = (1.0, 1.5)
+CORNER = (18.5, 1.5)
+NORTH = (18.5, 10.0)
 SETTINGS = {"scanner": True, "radio": RadioModel(model="sight")}
 
 
@@ -34,7 +36,8 @@ class Listener:
 
     def __init__(self, last, **settings):
         mission = make_mission(WEST, (3.0, 1.0), [WEST, (2.0, 1.0), WEST], **SETTINGS | settings)
-        self.links, self.steps = LinkModel(FLOOR), 0
+        self.links = LinkModel(FLOOR)
+        self.steps = 0
         self.silences = Silences(brief(mission), "robot1", lambda: self.links, 0.0)
         self.silences.handle(heard("robot2", last), 0.0)
 
@@ -58,8 +61,11 @@ class Listener:
 
 @pytest.mark.parametrize(("rates", "silent_s"), [({}, 0.9), ({"control_hz": 1.0, "heartbeat_hz": 0.5}, 1.6)])
 def test_a_voter_is_unheard_while_its_last_word_is_too_old(rates, silent_s):
-    silences, chance = Listener(BEAT, **rates).silences, Random(0)
-    spoke_s, now_s, counts = dict.fromkeys(["base", "robot2", "robot3"], 0.0), 0.0, set()
+    silences = Listener(BEAT, **rates).silences
+    chance = Random(0)
+    spoke_s = dict.fromkeys(["base", "robot2", "robot3"], 0.0)
+    now_s = 0.0
+    counts = set()
     for _ in range(300):
         now_s += chance.uniform(0.0, silent_s)
         silences.handle(heard(name := chance.choice([*spoke_s, "agent"]), BEAT), now_s)
@@ -76,14 +82,18 @@ def test_a_voter_that_has_never_been_heard_is_taken_to_be_at_its_start():
 
 
 def test_a_robot_is_missed_exactly_if_a_member_that_speaks_sees_its_post():
-    chance, outcomes = Random(0), set()
+    chance = Random(0)
+    outcomes = set()
 
     def anywhere():
-        along, across = chance.uniform(0.3, 11.7), chance.uniform(0.3, 2.7)
+        along = chance.uniform(0.3, 11.7)
+        across = chance.uniform(0.3, 2.7)
         return (along, across) if chance.random() < 0.5 else (17.0 + across, along)
 
     for _ in range(40):
-        post, own, member = anywhere(), anywhere(), anywhere()
+        post = anywhere()
+        own = anywhere()
+        member = anywhere()
         seers = [one for one in (own, member) if FLOOR.polygon.covers(shapely.LineString([one, post]))]
         missed = Listener(state(post)).stand(own, 2.0, robot3=state(member)).missed_from
         assert {*missed} <= {*seers} and bool(missed) == bool(seers)
@@ -170,7 +180,8 @@ def test_where_every_peer_hears_every_other_a_silent_robot_is_missed_at_once():
 
 
 def test_members_that_repeat_different_sightings_make_no_news_and_the_latest_change_counts():
-    silences, news = Listener(state(CORNER)).silences, []
+    silences = Listener(state(CORNER)).silences
+    news = []
     seen = {"base": CORNER, "robot3": (18.5, 2.2)}
     for step in range(12):
         seen |= {"robot3": None} if step == 6 else {}

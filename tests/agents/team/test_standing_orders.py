@@ -9,18 +9,34 @@ from protocol.messages import Authority, DeploymentOrder, MemberWay, OrderedMoti
 
 
 def order(epoch: int, plan: int, revision: int, sequence: int) -> DeploymentOrder:
-    way = MemberWay(member="robot2", waypoints=((0.0, 0.0), (1.0 + plan, 0.0)), stages=(0, 1), radius_m=0.2,
-                    speed_m_s=1.0, scheduled=True)  # fmt: skip
+    way = MemberWay(
+        member="robot2",
+        waypoints=((0.0, 0.0), (1.0 + plan, 0.0)),
+        stages=(0, 1),
+        radius_m=0.2,
+        speed_m_s=1.0,
+        scheduled=True,
+    )
     motion = OrderedMotion(plan=plan, revision=revision, first_stage=0, released=0, ways=(way,), connection="none")
     authority = Authority(epoch=epoch, leader="robot2", sequence=sequence)
-    return DeploymentOrder(authority=authority, warrant=Warrant(lease_s=0.8, marks=()), decision=1, placements=(),
-                           edges=(), cost=0.0, relays_needed=0, reason="", motion=motion)  # fmt: skip
+    return DeploymentOrder(
+        authority=authority,
+        warrant=Warrant(lease_s=0.8, marks=()),
+        decision=1,
+        placements=(),
+        edges=(),
+        cost=0.0,
+        relays_needed=0,
+        reason="",
+        motion=motion,
+    )
 
 
 def test_who_comes_back_learns_where_others_were_sent_though_the_order_has_run_out() -> None:
     refusals = iter(["", "stale", "of an earlier epoch", "stale"])
-    allegiance = SimpleNamespace(name="robot1", incarnation=0, take=lambda *_: next(refusals),
-                                 given_after_s=lambda _: 0.0, instructed=None)  # fmt: skip
+    allegiance = SimpleNamespace(
+        name="robot1", incarnation=0, take=lambda *_: next(refusals), given_after_s=lambda _: 0.0, instructed=None
+    )
     orders = StandingOrders(allegiance)
     for given in (order(6, 0, 1, 10), order(6, 1, 0, 40), order(5, 9, 9, 90), order(6, 0, 2, 30)):
         orders.give(given, 1.0)

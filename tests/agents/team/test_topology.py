@@ -94,11 +94,15 @@ class Team:
         self.others = {name: LatestReports(known, "agent") for name, known in self.allegiances.items()}
         self.parts = {
             name: TeamTree(
-                mission, CORNER, self.allegiances[name], self.orders[name], self.others[name],
+                mission,
+                CORNER,
+                self.allegiances[name],
+                self.orders[name],
+                self.others[name],
                 self.body if name == "robot1" else None,
             )
             for name in self.allegiances
-        }  # fmt: skip
+        }
         self.allegiances["base"].term = Term(epoch=EPOCH, leader="base", incarnation=0)
         intent = Intent(position=agent, velocity=(0.0, 0.0), mode="waiting")
         for name in self.parts:
@@ -163,12 +167,16 @@ def motion(*stops: Point) -> OrderedMotion:
     """The robot goes from stop to stop, one a stage; the base station stands."""
     stages = len(stops) - 1
     return OrderedMotion(
-        plan=0, revision=0, first_stage=0, released=-1, connection="none",
+        plan=0,
+        revision=0,
+        first_stage=0,
+        released=-1,
+        connection="none",
         ways=(
             MemberWay(member="base", radius_m=0.0, speed_m_s=0.0, waypoints=((1.0, 1.0),), stages=(0,) * (stages + 1)),
             MemberWay(member="robot1", radius_m=0.2, speed_m_s=1.0, waypoints=stops, stages=tuple(range(stages + 1))),
         ),
-    )  # fmt: skip
+    )
 
 
 NO_TREE = Topology(
@@ -279,7 +287,8 @@ def test_why_a_tree_is_not_proposed_is_said_once() -> None:
 
 def test_the_leader_is_woken_when_it_has_collected_what_was_in_force() -> None:
     team = Team(agent=(2.0, 1.0))
-    part, robot = team.leader, team.allegiances["robot1"]
+    part = team.leader
+    robot = team.allegiances["robot1"]
     team.deaf = {"robot1"}
     team.allegiances["base"].term = Term(epoch=EPOCH + 1, leader="base", incarnation=0)
     team.carry_out("base", part.handle(Woken((0.0, 0.0)), 1.0), 1.0)
@@ -295,7 +304,8 @@ def test_words_that_are_not_in_force_are_not_heard() -> None:
     team.carry_out("base", team.leader.propose(NEAR, None, "optimum", "it is near", 0.2), 0.2)
     team.order(None, 0.2)
     team.pass_time(0.2, 0.3)
-    robot, late = team.parts["robot1"], team.words[0]
+    robot = team.parts["robot1"]
+    late = team.words[0]
     assert late.committed is None and team.links("robot1") == NEAR
     robot.handle(heard("base", late), 0.4)
     assert team.links("robot1") == NEAR and robot.held.proposal is None
@@ -317,7 +327,8 @@ def test_a_tree_that_is_none_is_not_taken_and_that_is_said_once() -> None:
 @pytest.mark.parametrize(("there", "obeys"), [(True, True), (True, False), (False, True)])
 def test_the_base_stations_end_is_asked_if_it_is_there_and_can_answer(there: bool, obeys: bool) -> None:
     team = Team(agent=(9.0, 4.0))
-    robot, base = team.allegiances["robot1"], team.allegiances["base"]
+    robot = team.allegiances["robot1"]
+    base = team.allegiances["base"]
     base.term, robot.term = None, Term(epoch=EPOCH + 1, leader="robot1", incarnation=0)
     if not there:
         robot.gone = {"base"}

@@ -29,7 +29,8 @@ def corridor_with_rooms():
     """A corridor of 30 m that turns north, with three rooms above it. Their doors are 0.9 m wide."""
     outer = [(0, 0), (30, 0), (30, 22), (28, 22), (28, 2)]
     for east in (21, 14, 7):
-        door, west = east - 1.5, east - 6.8
+        door = east - 1.5
+        west = east - 6.8
         outer += [(door, 2), (door, 2.2), (east, 2.2), (east, 8), (west, 8), (west, 2.2), (door - 0.9, 2.2)]
         outer.append((door - 0.9, 2))
     return Environment([*outer, (0, 2)])
@@ -45,9 +46,16 @@ def filter_on(floor):
 
 def person_at(start, north_rad=None):
     return Person(
-        name="agent", is_named=False, start=start, radius_m=0.2, speed_m_s=1.5, announces=False, simulated=True,
-        has_steps=True, north_rad=north_rad,
-    )  # fmt: skip
+        name="agent",
+        is_named=False,
+        start=start,
+        radius_m=0.2,
+        speed_m_s=1.5,
+        announces=False,
+        simulated=True,
+        has_steps=True,
+        north_rad=north_rad,
+    )
 
 
 class ExactPhone:
@@ -55,14 +63,20 @@ class ExactPhone:
 
     def __init__(self, held_rad=lambda _: 0.0, is_dark=lambda _: False, regrips_s=math.inf, *, has_compass=False):
         self._has_compass = has_compass
-        self._held_rad, self._is_dark, self._regrips_s = held_rad, is_dark, regrips_s
-        self._stepped, self._read_s = None, 0.0
+        self._held_rad = held_rad
+        self._is_dark = is_dark
+        self._regrips_s = regrips_s
+        self._stepped = None
+        self._read_s = 0.0
 
     def read(self, position, now_s):
-        since_s, self._read_s, steps = self._read_s, now_s, ()
+        since_s = self._read_s
+        self._read_s = now_s
+        steps = ()
         x, y = self._stepped = self._stepped or position
         if math.dist(position, (x, y)) >= 0.649:
-            heading_rad, self._stepped = math.atan2(position[1] - y, position[0] - x), position
+            heading_rad = math.atan2(position[1] - y, position[0] - x)
+            self._stepped = position
             is_regripped = now_s >= self._regrips_s
             self._regrips_s = math.inf if is_regripped else self._regrips_s
             points_rad = heading_rad + self._held_rad(now_s)
@@ -74,9 +88,14 @@ class SteppedWalk:
     """``arrives`` says whether messages pass at a time, and ``evidence`` what is measured of the true position."""
 
     def __init__(self, path, phone=None, floor=FLOOR, arrives=lambda _: True, evidence=lambda *_: (), start=None):
-        self.path, self.floor, self._arrives, self._evidence = np.array(path, dtype=float), floor, arrives, evidence
+        self.path = np.array(path, dtype=float)
+        self.floor = floor
+        self._arrives = arrives
+        self._evidence = evidence
         self.reporter = StepReporter("agent", (phone or ExactPhone()).read, 0.0)
-        self.voter, self.sent, self._ticks = LateSteps(person_at(start or tuple(path[0]))), [], 0
+        self.voter = LateSteps(person_at(start or tuple(path[0])))
+        self.sent = []
+        self._ticks = 0
 
     def truth(self, time_s):
         return tuple(walk(self.path, [SPEED_M_S * time_s])[0].tolist())
@@ -96,7 +115,8 @@ class SteppedWalk:
     def _track(self, now_s):
         moment = Moment(now_s, self._evidence(self.truth(now_s), now_s))
         self.present = self.voter.advance(filter_on(self.floor), moment, None)
-        age_s, stepped_s = max(now_s - self.voter.read_s, 0.0), self.voter.log.stepped_s
+        age_s = max(now_s - self.voter.read_s, 0.0)
+        stepped_s = self.voter.log.stepped_s
         place = find_likely_place(self.present, self.voter.settled, self.floor.space, age_s, stepped_s)
         self.report = report_track(place, self.floor.rooms)
         if self._arrives(now_s):

@@ -21,7 +21,8 @@ from tests.agents.orders.test_locating import Operated, darken_phone
 from tests.agents.tracking.stepped_walk import FLOOR, ExactPhone, SteppedWalk, filter_on, person_at
 from tests.test_steps import ROBOTS
 
-START, IN_A_ROOM = (1.0, 1.0), (18.0, 5.0)
+START = (1.0, 1.0)
+IN_A_ROOM = (18.0, 5.0)
 
 
 def region_around(position, time_s, radius_m=0.8):

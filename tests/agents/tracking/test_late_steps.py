@@ -100,7 +100,8 @@ def test_ranges_bring_a_track_back_from_the_wrong_room():
 
 def test_a_voter_keeps_only_the_latest_moments_while_steps_stay_away(monkeypatch):
     monkeypatch.setattr("agents.tracking.late_steps.KEPT_S", 3.0)
-    walk, kept = SteppedWalk(INTO_A_ROOM, arrives=lambda now_s: now_s < 1.0), []
+    walk = SteppedWalk(INTO_A_ROOM, arrives=lambda now_s: now_s < 1.0)
+    kept = []
     for end_s in (5.0, 9.0):
         walk.until(end_s)
         kept.append(count_kept(walk.voter._moments))
@@ -120,7 +121,8 @@ def test_an_operator_puts_the_person_in_the_right_room():
 def test_a_new_leader_goes_on_from_the_published_track():
     walk = SteppedWalk(ROUND_THE_CORNER)
     walk.until(24.0)
-    published, walk.voter = walk.report, LateSteps(person_at((1.0, 1.0)))
+    published = walk.report
+    walk.voter = LateSteps(person_at((1.0, 1.0)))
     walk.voter.note_published(published, 24.0)
     assert walk.until(28.0) < 2.0
     assert walk.report.stride == pytest.approx(published.stride, abs=0.05)
@@ -136,7 +138,8 @@ def test_a_base_station_that_restarts_alone_says_that_the_person_is_lost():
 
 
 def test_a_device_that_lies_neither_fills_the_memory_nor_flies():
-    log, chance = StepLog(), Random(0)
+    log = StepLog()
+    chance = Random(0)
     for now_s in range(1, 400):
         marks = [StepMark(now_s + chance.uniform(-1.0, 1e3) ** 3 * 1e-9 - 1.0, chance.uniform(-1e7, 1e7), 0.0)] * 16
         marks += [StepMark(chance.uniform(-1e7, 1e7), 0.0, 0.0)] * 16

@@ -20,16 +20,20 @@ from protocol.messages import Envelope, Intent
 from tests.agents.tracking.stepped_walk import FLOOR, filter_on
 from tests.missions import make_mission
 
-BASE, LAST, ERROR_M = (1.0, 1.0), (28.5, 1.0), 0.3
+BASE = (1.0, 1.0)
+LAST = (28.5, 1.0)
+ERROR_M = 0.3
 ROUTE = (LAST, (29.0, 1.5), (29.0, 20.0))
 
 
 def hear(path=(), velocity=(1.0, 0.0)):
     """A voter's tracker and source after one report at time 0. The robot counts as present for a second."""
     mission = make_mission(BASE, LAST, [], agent_is_robot=True, agent_pose_error_m=ERROR_M)
-    team, clock = brief(mission).team, SimpleNamespace(now_s=0.0)
+    team = brief(mission).team
+    clock = SimpleNamespace(now_s=0.0)
     reports = LatestReports(SimpleNamespace(name="base", is_there=lambda *_: clock.now_s < 1.0), "agent")
-    source, tables = AnnouncedPlace("agent", 0.0, ERROR_M), SimpleNamespace(particle_filter=lambda _: filter_on(FLOOR))
+    source = AnnouncedPlace("agent", 0.0, ERROR_M)
+    tables = SimpleNamespace(particle_filter=lambda _: filter_on(FLOOR))
     tracker = ReportedTracker(team, team.first_person, "base", reports, source, lambda: tables, 1)
     (job,) = tracker.handle(Woken(BASE), 0.0)
     tracker.handle(JobDone(job.job, result=filter_on(FLOOR), duration_s=0.0), 0.0)

@@ -80,7 +80,8 @@ def errors_of_a_search(search: SearchMaps, seed: int) -> Floats:
     agent = np.array([3.0, 9.0])
     goals = chance.uniform((0.5, 0.5), (19.5, 11.5), (200, 2))
     goals = goals[GEODESICS.environment.contains(goals)]
-    known, errors_m = search.begin(agent[None], 0.0), []
+    known = search.begin(agent[None], 0.0)
+    errors_m = []
     way = GEODESICS.path(agent, goals[0])
     for step in range(1, 80):
         now_s = 0.5 * step
@@ -124,7 +125,8 @@ def test_whoever_has_never_answered_is_looked_for_after_a_moment() -> None:
 
 
 def test_nothing_is_empty_because_somebody_without_a_radio_hears_nothing() -> None:
-    ways, nobody = ReachableWays(GEODESICS, SPEED_M_S, ROOMS, (10.0, 2.0)), np.empty((0, 2))
+    ways = ReachableWays(GEODESICS, SPEED_M_S, ROOMS, (10.0, 2.0))
+    nobody = np.empty((0, 2))
     known = ways.look(None, None, nobody, 0.0)
     for now_s in (1.0, 2.0):
         known = ways.look(None, known, nobody, now_s)
@@ -137,12 +139,10 @@ def test_who_ranges_the_agent_and_who_does_not_says_where_it_is() -> None:
     ways = ReachableWays(GEODESICS, SPEED_M_S, ROOMS, (10.0, 2.0))
     samples = ((4.0, 4.6), (5.0, 4.6), (6.0, 4.6), (5.0, 5.6), (5.0, 6.2))
     target = TargetSet(2.0, samples[3], samples, (), 2.0, 2.0)
-    below, above, apart, nobody = (
-        np.array([(10.0, 2.0)]),
-        np.array([(3.0, 9.0)]),
-        np.array([(17.0, 9.0)]),
-        np.empty((0, 2)),
-    )
+    below = np.array([(10.0, 2.0)])
+    above = np.array([(3.0, 9.0)])
+    apart = np.array([(17.0, 9.0)])
+    nobody = np.empty((0, 2))
     for seeing, silent in ((below, above), (below, nobody), (nobody, above)):
         found = ways.likely(target, seeing, silent)
         assert found.samples == samples[:3]

@@ -15,11 +15,15 @@ ROOM = FLOOR.inflated(0.2)
 
 def walk_north(x_m, metres):
     """The particles and their summed log-likelihood, from the corridor. A door's middle is at x = 12.05."""
-    places, none = np.tile((x_m, 1.0), (NUMBER, 1)), np.zeros(NUMBER)
+    places = np.tile((x_m, 1.0), (NUMBER, 1))
+    none = np.zeros(NUMBER)
     gait = Gait(none, np.ones(NUMBER), np.zeros((NUMBER, 2)), none, places[:, None])
-    motion, chance, fits = SteppedMotion(ROOM), np.random.default_rng(0), []
+    motion = SteppedMotion(ROOM)
+    chance = np.random.default_rng(0)
+    fits = []
     for _ in range(round(metres / 0.5)):
-        track, step = ParticleTrack(0.0, places, np.zeros((NUMBER, 2))), Walked(np.array([(0.0, 0.0), (0.0, 0.5)]))
+        track = ParticleTrack(0.0, places, np.zeros((NUMBER, 2)))
+        step = Walked(np.array([(0.0, 0.0), (0.0, 0.5)]))
         tracks, _, fit, gait = motion.move(track, gait, step, 0.4, chance)
         places = tracks[:, -1]
         fits.append(fit)

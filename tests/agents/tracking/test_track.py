@@ -26,8 +26,11 @@ WAY = np.array([(18.0, 1.0), (27.5, 2.5), (28.5, 19.0)])
 
 def follow(seconds, seed, outliers=0.0, floor=CORNER, way=WAY, anchors=ANCHORS):
     """The guess after somebody has walked the way at 1 m/s. The feasible set tells nothing."""
-    chance, course, anywhere = np.random.default_rng(seed), None, describe(floor.polygon)
-    follower, ranges = ParticleFilter(floor, spread(GeodesicMap(floor.inflated(0.2))), 1.0, 0.25), []
+    chance = np.random.default_rng(seed)
+    course = None
+    anywhere = describe(floor.polygon)
+    follower = ParticleFilter(floor, spread(GeodesicMap(floor.inflated(0.2))), 1.0, 0.25)
+    ranges = []
     for now_s in np.arange(0.5, seconds + 0.1, 0.5):
         for time_s in (now_s - 0.35, now_s - 0.1):
             place = walk(way, [time_s])[0]
@@ -58,7 +61,8 @@ def test_who_falls_silent_at_a_corner_has_gone_round_it():
 
 def test_a_worn_tag_that_answers_nobody_is_not_beside_the_radios():
     follower = ParticleFilter(CORNER, spread(GeodesicMap(CORNER.inflated(0.2))), 1.0, 0.25, "helmet")
-    course, anywhere = ParticleTrack(0.0, np.full((400, 2), (12.0, 1.5)), np.zeros((400, 2))), describe(CORNER.polygon)
+    course = ParticleTrack(0.0, np.full((400, 2), (12.0, 1.5)), np.zeros((400, 2)))
+    anywhere = describe(CORNER.polygon)
     for now_s in np.arange(0.5, 15.0, 0.5):
         course = follower.follow(course, replace(anywhere, time_s=now_s), LatestRanges(()), np.array(ANCHORS))
     assert np.mean(np.abs(course.places[:, 0] - 12.0) > 6.0) > 0.9
@@ -68,7 +72,8 @@ def test_a_far_tag_that_keeps_answering_is_in_sight():
     """The range is exact for half of the particles, and too long by the usual bias of a wall for the others."""
     follower = ParticleFilter(CORNER, spread(GeodesicMap(CORNER.inflated(0.2))), 0.01, 0.5, "helmet")
     places = np.repeat([(29.0, 1.5), (27.5, 8.5)], 200, axis=0)
-    course, anywhere = ParticleTrack(0.0, places, np.zeros((400, 2))), describe(CORNER.polygon)
+    course = ParticleTrack(0.0, places, np.zeros((400, 2)))
+    anywhere = describe(CORNER.polygon)
     for now_s in np.arange(0.5, 4.0, 0.5):
         heard = LatestRanges((ReadRange("robot1", now_s, (1.0, 1.5), 28.0, 0.35),))
         course = follower.follow(course, replace(anywhere, time_s=now_s, newest_s=now_s), heard, np.empty((0, 2)))
@@ -99,8 +104,9 @@ def test_one_radio_that_drives_on_settles_where_a_lost_tag_is(speed_m_s, stays_l
     assert course.was_lost == stays_lost
 
 
-DOOR = Environment([(0, 0), (20, 0), (20, 2), (11, 2), (11, 2.15), (14, 2.15), (14, 8), (4, 8), (4, 2.15), (10, 2.15),
-                    (10, 2), (0, 2)])  # fmt: skip
+DOOR = Environment(
+    [(0, 0), (20, 0), (20, 2), (11, 2), (11, 2.15), (14, 2.15), (14, 8), (4, 8), (4, 2.15), (10, 2.15), (10, 2), (0, 2)]
+)
 """A room above a corridor."""
 
 
@@ -109,7 +115,8 @@ def test_who_leaves_a_room_is_followed_round_either_door_post(goal):
     way = GeodesicMap(DOOR.inflated(0.2)).path((5.0, 5.5), goal)
     anchors = (5.0, 7.0), (7.0, 3.0), (10.0, 4.0)
     for seed in range(3):
-        course, side = follow(7.5, seed, 0.0, DOOR, way, anchors), np.sign(goal[0] - 10.5)
+        course = follow(7.5, seed, 0.0, DOOR, way, anchors)
+        side = np.sign(goal[0] - 10.5)
         assert np.mean(side * (course.places[:, 0] - 10.5) > 0.0) > 0.9, "a second after the door, it knows the side"
         assert side * course.velocities[:, 0].mean() > 0.5
 
@@ -158,14 +165,16 @@ TO_AND_FRO = [(20.0, 1.5), (26.0, 1.5)] * 20
 @pytest.mark.parametrize("seconds", [5, 30, 50, 60, 100])
 @pytest.mark.parametrize("bound_m_s", [1.0, 2.0])
 def test_who_walks_to_far_goals_does_not_stroll_when_it_turns_or_rests(seconds, bound_m_s):
-    way, walked_m = ACROSS + ACROSS[::-1] + ACROSS, np.arange(0.0, seconds, 0.5)
+    way = ACROSS + ACROSS[::-1] + ACROSS
+    walked_m = np.arange(0.0, seconds, 0.5)
     for rested in (0, 600):
         course = tracked(way, np.pad(walked_m, (0, rested), "edge"))
         assert share_of_errands(course, GeodesicMap(CORNER), bound_m_s) == FORECAST.errands
 
 
 def test_who_strolls_is_expected_nearby_until_it_sets_out():
-    course, forecaster = tracked(TO_AND_FRO, np.arange(0.0, 200.0, 0.5)), Forecaster(spread(GeodesicMap(CORNER)), 1.0)
+    course = tracked(TO_AND_FRO, np.arange(0.0, 200.0, 0.5))
+    forecaster = Forecaster(spread(GeodesicMap(CORNER)), 1.0)
     known, unknown = (forecaster.of_track(one, np.array([12.0])) for one in (course, replace(course, footprints=())))
     assert known.chances @ (known.rested_s[:, 0] == 0.0) < 0.7 * unknown.chances @ (unknown.rested_s[:, 0] == 0.0)
     assert len(course.footprints) < 25

@@ -42,7 +42,8 @@ def role(kit: str, peer: str = "agent") -> Role:
 
 def running(kit: str) -> Firmware:
     """A tag that has been set up."""
-    firmware, kind = FIRMWARE[kit](role(kit)), KITS[kit]
+    firmware = FIRMWARE[kit](role(kit))
+    kind = KITS[kit]
     firmware.receive(kind.greeting)
     for step in (*kind.set_up(role(kit), stands_alone=True), *kind.start(role(kit))):
         assert b"err" not in firmware.receive(step.command).lower()
@@ -60,8 +61,10 @@ def parsed(kit: str, *pieces: bytes) -> list[tuple[str, float]]:
 
 @pytest.mark.parametrize("kit", KITS)
 def test_a_report_that_breaks_off_anywhere_gives_no_wrong_range_and_spares_the_next(kit: str) -> None:
-    broken, whole = report(kit, 12.34, 23.45, 34.56), report(kit, 1.11, 2.22, 3.33)
-    possible, wanted = parsed(kit, broken), parsed(kit, whole)
+    broken = report(kit, 12.34, 23.45, 34.56)
+    whole = report(kit, 1.11, 2.22, 3.33)
+    possible = parsed(kit, broken)
+    wanted = parsed(kit, whole)
     assert wanted == [*zip(role(kit).anchors.values(), (1.11, 2.22, 3.33), strict=True)]
     assert parsed(kit, *(bytes([byte]) for byte in whole)) == wanted
     for cut, end in itertools.product(range(len(broken)), (b"", b"\r\n")):
@@ -87,7 +90,10 @@ def test_a_mauwb_slot_counts_only_with_its_bit_of_the_mask() -> None:
 def test_a_kit_from_the_factory_is_set_up_and_ranges_again_after_a_gap(kit: str, peer: str) -> None:
     own = role(kit, peer)
     far = next(iter((own.anchors if own.is_tag else own.tags).values()))
-    firmware, talk, ranged_s, sent = FIRMWARE[kit](own), Conversation(KITS[kit](), own, 0.0), [], b""
+    firmware = FIRMWARE[kit](own)
+    talk = Conversation(KITS[kit](), own, 0.0)
+    ranged_s = []
+    sent = b""
     for now_s in (tick / 10 for tick in range(400)):
         firmware.round += round(0.1 / firmware.period_s)
         sent += (command := talk.command(now_s))
@@ -120,7 +126,9 @@ def test_a_silent_foreign_or_refusing_kit_is_named_with_a_remedy(data: bytes, se
 @pytest.mark.parametrize("back_s", [16.0, 17.0, 18.0, 19.0, 20.0, 50.0])
 def test_a_dwm1001_reports_as_soon_as_an_anchor_is_back(back_s: float, reboots: bool) -> None:
     own = role("dwm1001")
-    firmware, talk, ranged_s = FIRMWARE["dwm1001"](own), Conversation(KITS["dwm1001"](), own, 0.0), []
+    firmware = FIRMWARE["dwm1001"](own)
+    talk = Conversation(KITS["dwm1001"](), own, 0.0)
+    ranged_s = []
     for now_s in (tick / 10 for tick in range(600)):
         firmware = FIRMWARE["dwm1001"](own) if reboots and now_s == 11.0 else firmware
         data = firmware.receive(talk.command(now_s)) + firmware.report({} if 10 <= now_s < back_s else {"0CA8": 3.0})
@@ -207,7 +215,9 @@ def eventually(look: Callable[[], Any]) -> Any:
 @pytest.mark.usefixtures("hurried")
 @pytest.mark.parametrize(("kit", "peer"), ENDS)
 def test_a_sensor_names_the_far_end_and_survives_a_pulled_cable(kit: str, peer: str, tmp_path: Path) -> None:
-    own, plugged, chance = role(kit, peer), [True], Random(0)
+    own = role(kit, peer)
+    plugged = [True]
+    chance = Random(0)
     far, address = [*(own.anchors if own.is_tag else own.tags).items()][-1]
     stand_in = StandIn(
         tmp_path / "kit", lambda: FIRMWARE[kit](own), lambda: {address: chance.uniform(3, 3.1)}, lambda: plugged[0]

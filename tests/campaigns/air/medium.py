@@ -17,7 +17,8 @@ from pathlib import Path
 JUDGE = "10.78.0.1"
 """The address of the caller."""
 
-OUT_OF_RANGE_DB, IN_RANGE_DB = 200, 60
+OUT_OF_RANGE_DB = 200
+IN_RANGE_DB = 60
 
 NS3_PARTS = ("core", "network", "wifi", "mobility", "propagation")
 
@@ -41,7 +42,8 @@ def lacking(*, needs_ns3: bool) -> str:
 
 def build_channel(folder: Path) -> Path:
     """Compile the program that runs ns-3."""
-    source, program = Path(__file__).with_name("channel.cc"), folder / "channel"
+    source = Path(__file__).with_name("channel.cc")
+    program = folder / "channel"
     libraries = [f"-lns3-{part}" for part in NS3_PARTS]
     subprocess.run(["g++", "-std=c++17", "-O1", str(source), "-o", str(program), *libraries], check=True)
     return program
@@ -126,7 +128,8 @@ class Medium:
         for holder in self._holders:
             line = next(one for one in Path(f"/proc/{holder.pid}/net/dev").read_text().splitlines() if "wlan" in one)
             with_heads, count = map(int, line.partition(":")[2].split()[8:10])
-            packets, length_bytes = packets + count, length_bytes + with_heads - 14 * count
+            packets = packets + count
+            length_bytes = length_bytes + with_heads - 14 * count
         return packets, length_bytes
 
     def close(self) -> None:

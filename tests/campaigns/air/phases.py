@@ -55,9 +55,12 @@ def go_through(phase: Phase, medium: Medium, team: Team) -> Passed:
     if phase.is_routed:
         medium.route_along_chain()
     medium.lose(losses)
-    team.talks, team.sends_bulk = phase.talks, phase.sends_bulk
+    team.talks = phase.talks
+    team.sends_bulk = phase.sends_bulk
     time.sleep(SETTLES_S)
-    passed, before, cpu_s = Passed(time.time()), medium.sent(), team.peers_cpu_s()
+    passed = Passed(time.time())
+    before = medium.sent()
+    cpu_s = team.peers_cpu_s()
     middle = len(team.names) // 2
     for fade_s in phase.fades_s:
         time.sleep(BEFORE_FADE_S)
@@ -86,8 +89,11 @@ def read_all(team: Team) -> list:
 
 def figures_of(passed: Passed, medium: Medium, team: Team, records: list) -> dict[str, object]:
     """Shares are from 0 to 1. A figure that does not apply is left out."""
-    from_s, until_s, epoch_s = passed.from_s, passed.until_s, team.mission["epoch_unix_s"]
-    lasted_s, moments_s = until_s - from_s, np.arange(from_s, until_s, 0.05)
+    from_s = passed.from_s
+    until_s = passed.until_s
+    epoch_s = team.mission["epoch_unix_s"]
+    lasted_s = until_s - from_s
+    moments_s = np.arange(from_s, until_s, 0.05)
     obeyed = find_leader_terms(records).obeyed
     is_led = [
         any(one.from_s <= at_s - epoch_s < one.until_s for one in obeyed if one.peer == robot)
@@ -130,5 +136,6 @@ def figures_of(passed: Passed, medium: Medium, team: Team, records: list) -> dic
     if pictures := sum(from_s <= at_s < until_s for _, at_s in team.heard["pictures"]):
         figures["bulk_mbit_s"] = 8e-6 * BULK_BYTES * pictures / lasted_s
     if seconds := [one for one in medium.seconds if from_s <= one[0] < until_s]:
-        figures["ns3_sending"], figures["ns3_lag_s"] = np.mean(seconds, axis=0)[1], np.median(seconds, axis=0)[2]
+        figures["ns3_sending"] = np.mean(seconds, axis=0)[1]
+        figures["ns3_lag_s"] = np.median(seconds, axis=0)[2]
     return figures

@@ -26,10 +26,13 @@ from protocol.credentials.identity import Identity
 from tests.campaigns.air.medium import Medium, address_of
 from tests.figures.live_runs import SIGHTLINE
 
-VOICE_S, VOICE_BYTES, TEXT_EVERY = 0.02, 50, 50
+VOICE_S = 0.02
+VOICE_BYTES = 50
+TEXT_EVERY = 50
 BULK_BYTES = 200_000
 
-VOICE_LASTS_S, TEXTS_WITHIN_S = 2.0, 60.0
+VOICE_LASTS_S = 2.0
+TEXTS_WITHIN_S = 60.0
 """How long the end of a trial waits for the last voice and records, and at most for the last text."""
 
 SCENARIO = """\
@@ -75,7 +78,9 @@ class Team:
     """The team, from the moment at which its hosts wait for a run. Close it whatever happens."""
 
     def __init__(self, medium: Medium, robots: int, folder: Path) -> None:
-        self.names, self.folder, self._medium = names_of(robots), folder, medium
+        self.names = names_of(robots)
+        self.folder = folder
+        self._medium = medium
         self.talks = self.sends_bulk = False
         self.said: dict[str, list[float]] = {"voice": [], "text": []}
         self.heard: dict[str, list[tuple[float, float]]] = {"voice": [], "text": [], "pictures": []}
@@ -83,7 +88,8 @@ class Team:
         self.contact: list[tuple[float, bool]] = []
         """When each report on the chain reached a program at the base station, and whether it said that it holds."""
         self._processes: list[subprocess.Popen[bytes]] = []
-        self._programs, self._ends = ExitStack(), threading.Event()
+        self._programs = ExitStack()
+        self._ends = threading.Event()
         hosts = "".join(f'{name} = "{address_of(host)}"\n' for host, name in enumerate(self.names) if host)
         network = f'[network]\nkeys = "keys"\naddress = "{address_of(0)}"\n[network.hosts]\n{hosts}'
         (folder / "team.toml").write_text(scenario_of(robots) + network, encoding="utf-8")
@@ -101,13 +107,15 @@ class Team:
 
     def run(self) -> None:
         """Begin the run, and return once the team has reported contact."""
-        launcher, until_s = self._start(0, "run", "team.toml", "--name", "air"), time.time() + 240.0
+        launcher = self._start(0, "run", "team.toml", "--name", "air")
+        until_s = time.time() + 240.0
         while "Processes: " not in (printed := (self.folder / "base.txt").read_text()):
             assert launcher.poll() is None, printed
             assert time.time() < until_s, printed
             time.sleep(0.1)
         self.mission = json.loads((self.folder / "runs/air/mission.json").read_text())
-        team, endpoints = self.mission["team"], {one["name"]: one["endpoint"] for one in self.mission["roster"]}
+        team = self.mission["team"]
+        endpoints = {one["name"]: one["endpoint"] for one in self.mission["roster"]}
         identity = Identity(self.folder / "keys", "launcher", ())
         watcher = self._programs.enter_context(open_session(None, [endpoints["base"]], identity))
         watcher.declare_subscriber(f"{team}/v1/*/chain", self._note_chain)
@@ -161,9 +169,13 @@ class Team:
     def _start(self, host: int, *command: str) -> subprocess.Popen[bytes]:
         with (self.folder / f"{self.names[host]}.txt").open("wb") as printed:
             process = subprocess.Popen(
-                self._medium.on(host, *SIGHTLINE, *command), cwd=self.folder, stdin=subprocess.DEVNULL, stdout=printed,
-                stderr=subprocess.STDOUT, start_new_session=True,
-            )  # fmt: skip
+                self._medium.on(host, *SIGHTLINE, *command),
+                cwd=self.folder,
+                stdin=subprocess.DEVNULL,
+                stdout=printed,
+                stderr=subprocess.STDOUT,
+                start_new_session=True,
+            )
         self._processes.append(process)
         return process
 

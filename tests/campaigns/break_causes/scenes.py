@@ -37,23 +37,33 @@ class Scene:
 
 def _team(walk: Walk, routers: tuple[int, ...], **person: object) -> Tables:
     """The team believes in other walls than the true ones. Few persons count steps, which triples the cost."""
-    radio, random = walk.radio, np.random.default_rng([walk.seed, 1])
+    radio = walk.radio
+    random = np.random.default_rng([walk.seed, 1])
     return {
         "": {"map": walk.map_name, "seed": walk.seed, "duration_s": walk.time_s(len(walk.points)) + 14.0},
         "base": {"position": walk.points[0].tolist()},
         "agent": {
-            "start": walk.points[START_ROW].tolist(), "behaviour": "script", "goals": [walk.points[-1].tolist()],
-            "start_after_s": STARTS_S, "pause_s": 600.0, "speed_m_s": walk.speed_m_s, "announces": False,
-            "steps": walk.seed % 20 in (1, 2, 3), **person,
+            "start": walk.points[START_ROW].tolist(),
+            "behaviour": "script",
+            "goals": [walk.points[-1].tolist()],
+            "start_after_s": STARTS_S,
+            "pause_s": 600.0,
+            "speed_m_s": walk.speed_m_s,
+            "announces": False,
+            "steps": walk.seed % 20 in (1, 2, 3),
+            **person,
         },
         **{f"routers.router{row}": {"position": walk.points[row].tolist()} for row in routers},
         "radio": {
-            "model": "path-loss", "links": "radio", "power_dbm": radio.power_dbm, "shadowing_db": radio.shadowing_db,
+            "model": "path-loss",
+            "links": "radio",
+            "power_dbm": radio.power_dbm,
+            "shadowing_db": radio.shadowing_db,
             "wall_db": radio.wall_db + float(random.integers(-3, 3)),
         },
         "world.radio": {"wall_db": radio.wall_db},
         "ranging": {"kit": False},
-    }  # fmt: skip
+    }
 
 
 def _robots(walk: Walk, **robots: object) -> Tables:
@@ -85,7 +95,8 @@ def router_off(walk: Walk, random: Generator) -> Scene:
 
 def router_off_early(walk: Walk, _: Generator) -> Scene:
     """The last router fails while the person does not need it yet."""
-    team, who = _team(walk, walk.routers), f"router{walk.routers[-1]}"
+    team = _team(walk, walk.routers)
+    who = f"router{walk.routers[-1]}"
     fault = {"kind": "kill", "who": who, "at_s": STARTS_S, "noticed_after_s": 10.0}
     return Scene("router_silent", {**team, "[faults]": fault}, who, control=team)
 
@@ -145,11 +156,13 @@ def _wall_with_door(walk: Walk, row: int) -> list[list[Floats]]:
 
 def unknown_wall(walk: Walk, random: Generator) -> Scene:
     """The person passes the open door in a concrete wall that the plan lacks. It hides most of the rest of the path."""
-    router, team = walk.routers[-1], _team(walk, walk.routers)
+    router = walk.routers[-1]
+    team = _team(walk, walk.routers)
     lines = shapely.linestrings([(walk.points[router], one) for one in walk.points[router + 1 :]])
     walls = (_wall_with_door(walk, row) for row in range(min(router + 1, len(walk.points) - 2), len(walk.points) - 1))
     halves = max(walls, key=lambda found: sum(shapely.intersects(lines, shapely.Polygon(one)).sum() for one in found))
-    loss_db, headings = float(random.integers(25, 41)), ("[world.things]", "[ world.things ]")
+    loss_db = float(random.integers(25, 41))
+    headings = ("[world.things]", "[ world.things ]")
     things = {heading: {"outline": one, "loss_db": loss_db} for heading, one in zip(headings, halves, strict=False)}
     return Scene("obstacle", team | things, control=team)
 

@@ -82,9 +82,13 @@ def run_scenario(text: str, from_s: float) -> Walked:
         return team.time.now_s
 
     trace = simulate(
-        ready.mission, ready.environment, recorder=recorder, casting=ready.casting, conduct=conduct,
+        ready.mission,
+        ready.environment,
+        recorder=recorder,
+        casting=ready.casting,
+        conduct=conduct,
         faults=Timetable(faults=ready.scenario.faults),
-    )  # fmt: skip
+    )
     real = structs.replace(ready.mission, agent_simulated=False, agent_device=True, heeds=False, seed=0)
     return Walked(real, recorder.records, trace.duration_s)
 

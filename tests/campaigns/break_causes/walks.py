@@ -66,7 +66,8 @@ def _load(map_name: str) -> tuple[Environment, GeodesicMap]:
 @cache
 def draw_walk(seed: int, most_routers: int) -> Walk:
     """A walk of 20 to 34 m. The radios are weak, so that so short a walk needs relays."""
-    random, map_name = np.random.default_rng(seed), MAPS[seed % len(MAPS)]
+    random = np.random.default_rng(seed)
+    map_name = MAPS[seed % len(MAPS)]
     floor, paths = _load(map_name)
     while True:
         ends = random.uniform(floor.bounds[:2], floor.bounds[2:], (2, 2)).round(1)
@@ -77,9 +78,12 @@ def draw_walk(seed: int, most_routers: int) -> Walk:
         if not 20.0 <= polyline.length(path) <= 34.0:
             continue
         radio = RadioModel(
-            model="path-loss", links="radio", power_dbm=float(random.integers(-4, 9)),
-            wall_db=float(random.integers(7, 16)), shadowing_db=float(random.integers(2, 6)),
-        )  # fmt: skip
+            model="path-loss",
+            links="radio",
+            power_dbm=float(random.integers(-4, 9)),
+            wall_db=float(random.integers(7, 16)),
+            shadowing_db=float(random.integers(2, 6)),
+        )
         points = polyline.walk(path, np.arange(0.0, polyline.length(path), STEP_M)).round(2)
         truth = Coverage(radio, floor, seed)
         routers = _cover(truth, points, random.uniform(10.0, 18.0))

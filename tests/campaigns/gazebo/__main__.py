@@ -57,13 +57,16 @@ def export_with_seed(file, agent, seed, folder):
 
 def measure_runs(given):
     file = find_scenario(given.scenario)
-    ready, home = prepare(file, print), Path("runs", f"gazebo-{file.stem}-{time.strftime('%Y%m%d-%H%M%S')}")
+    ready = prepare(file, print)
+    home = Path("runs", f"gazebo-{file.stem}-{time.strftime('%Y%m%d-%H%M%S')}")
     if ready.mission.drivers or not all(one.robots.scanner for one in ready.scenario.by_robot.values()):
         raise ScenarioFault(f"{file}: the comparison needs built-in robots with scanner = true")
     agent = ready.scenario.agent
     if ready.scenario.agents and is_navigated(agent):
         raise ScenarioFault(f"{file}: the stand-in for Nav2 drives no member of a crew; describe the robot as [agent]")
-    duration_s, rows, failures = given.duration or ready.mission.duration_s or 60.0, [], []
+    duration_s = given.duration or ready.mission.duration_s or 60.0
+    rows = []
+    failures = []
     print(f"Logs, tracks, commands and pictures go into {home}.", flush=True)
     for number, seed in enumerate(range(ready.mission.seed, ready.mission.seed + given.runs), 1):
         export_with_seed(file, agent, seed, folder := home.absolute() / f"seed{seed}")
@@ -73,11 +76,18 @@ def measure_runs(given):
             print(f"Run {number} broke off: {problem}", flush=True)
             failures += seeded(f"run {number}", seed, ["it broke off"])
             continue
-        found, built_in = judge(folder, agent), simulate_prepared(ready, seed, duration_s=duration_s).whole_run
-        rows.append((
-            str(number), percent(found.contact), percent(built_in.chain_connected), str(len(found.touches)),
-            f"{found.least_driven_m:.1f}", f"{found.reversals_per_minute:.1f}",
-        ))  # fmt: skip
+        found = judge(folder, agent)
+        built_in = simulate_prepared(ready, seed, duration_s=duration_s).whole_run
+        rows.append(
+            (
+                str(number),
+                percent(found.contact),
+                percent(built_in.chain_connected),
+                str(len(found.touches)),
+                f"{found.least_driven_m:.1f}",
+                f"{found.reversals_per_minute:.1f}",
+            )
+        )
         failures += (failed := seeded(f"run {number}", seed, [*found.touches, *found.failures]))
         pace = f"pace {found.pace:.2f}, longest pause {found.longest_pause_s:.1f} s"
         print(" | ".join(rows[-1]), pace, *found.locks, *found.alarms, *failed, sep="\n  ", flush=True)

@@ -64,12 +64,14 @@ def find_touches(rows):
 
 def judge(folder, agent):
     """The findings of the trial in a folder. It draws ``tracks.png`` there. ``agent`` is of the original scenario."""
-    rows, run = read_truth(folder), review_run(RunFolder(folder / RUN))
+    rows = read_truth(folder)
+    run = review_run(RunFolder(folder / RUN))
     robots = [robot.name for robot in run.mission.robots]
     wheeled = robots + [run.mission.tracked_agent.name] * is_navigated(agent)
     trails = [_as_seen(one, rows["pose", one.peer]) if one.peer in wheeled else one for one in run.trace.trails]
     metrics = measure(replace(run.trace, trails=tuple(trails)), run.environment)
-    locks, failures = [], []
+    locks = []
+    failures = []
     if is_navigated(agent):
         locks, failures = judge_locks(read_locks(folder), rows["pose", wheeled[-1]])
         failures += find_stragglers(agent.goals[:3][-1], [one for one in trails if one.peer in wheeled])

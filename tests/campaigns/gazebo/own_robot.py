@@ -18,7 +18,9 @@ PASSES_M = 1.2
 STOPS_S = 2.0
 """The base's timeout of 0.5 s, and the time to brake."""
 
-STANDS_M, DRIVES_M_S, HOLDS_S = 0.01, 0.2, 1.0
+STANDS_M = 0.01
+DRIVES_M_S = 0.2
+HOLDS_S = 1.0
 
 LEAST_CONTACT = 0.9
 
@@ -47,9 +49,11 @@ def read_locks(folder):
 def judge_locks(locks, poses):
     """A line for each lock that stopped the robot, and the failures. ``poses`` has rows of the witness."""
     _, times_s, x, y, _, speeds_m_s, _ = np.array(poses).T
-    lines, failures = [], []
+    lines = []
+    failures = []
     for begins_s, ends_s in locks:
-        first, settled = np.searchsorted(times_s, begins_s), (times_s >= begins_s + STOPS_S) & (times_s <= ends_s)
+        first = np.searchsorted(times_s, begins_s)
+        settled = (times_s >= begins_s + STOPS_S) & (times_s <= ends_s)
         if not settled.any():
             continue
         if (moved_m := math.hypot(np.ptp(x[settled]), np.ptp(y[settled]))) > STANDS_M:

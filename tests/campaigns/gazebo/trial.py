@@ -23,7 +23,9 @@ from launcher.simulate.gazebo.sdf import element
 from tests.campaigns.gazebo.own_robot import STATES, is_navigated
 
 OUTSIDE = Path(__file__).with_name("outside")
-TRUTH, TIMES, RUN = "truth.jsonl", "mission_time.txt", "runs/mission"
+TRUTH = "truth.jsonl"
+TIMES = "mission_time.txt"
+RUN = "runs/mission"
 PAUSE_S = 10.0
 PITCH_RAD = math.radians(55.0)
 
@@ -31,10 +33,12 @@ PITCH_RAD = math.radians(55.0)
 def run_trial(folder, ready, duration_s, pace, pause_at_s):
     """Run the exported scenario in a folder. ``ready`` is the preparation of the original."""
     _stage(folder / WORLD, pace)
-    agent, name = ready.scenario.agent, ready.mission.tracked_agent.name
+    agent = ready.scenario.agent
+    name = ready.mission.tracked_agent.name
     robots = [robot.name for robot in ready.mission.robots] + [name] * is_navigated(agent)
     with Programs(folder) as programs:
-        start, wait = programs.start, programs.wait
+        start = programs.start
+        wait = programs.wait
 
         def has_noted(kind):
             text = (folder / TRUTH).read_text(encoding="utf-8")
@@ -52,7 +56,8 @@ def run_trial(folder, ready, duration_s, pace, pause_at_s):
         options = "--name", Path(RUN).name, "--duration", str(duration_s)
         start("sightline", Path(sys.executable).with_name("sightline"), "run", SCENARIO, *options)
         wait("the mission's start", (folder / RUN / "mission.json").exists)
-        clock, times = SimulatorClock(folder / RUN / SIMULATOR_CLOCK), [(time.monotonic(), 0.0)]
+        clock = SimulatorClock(folder / RUN / SIMULATOR_CLOCK)
+        times = [(time.monotonic(), 0.0)]
         while times[-1][1] < duration_s:
             wait("the next step of mission time", lambda: clock.now_s() > times[-1][1])
             times.append((time.monotonic(), clock.now_s()))
@@ -93,8 +98,10 @@ def _photograph(programs, folder, mission):
     """Let Gazebo render the team where it stands."""
     with closing(BodyPlaces(folder / RUN / BODIES, mission.bodies)) as bodies:
         places = np.array([bodies.get(entry.name) or entry.start for entry in mission.roster])
-    (x, y), (wide_m, deep_m) = 0.5 * (places.min(axis=0) + places.max(axis=0)), np.ptp(places, axis=0) + 4.0
-    away_m, raw = max(1.4 * wide_m, 2.0 * deep_m), folder / "gazebo.ppm"
+    x, y = 0.5 * (places.min(axis=0) + places.max(axis=0))
+    wide_m, deep_m = np.ptp(places, axis=0) + 4.0
+    away_m = max(1.4 * wide_m, 2.0 * deep_m)
+    raw = folder / "gazebo.ppm"
     at = x, y - away_m * math.cos(PITCH_RAD), away_m * math.sin(PITCH_RAD)
     _ask(programs, "photograph", str(raw), *at)
     with Image.open(raw) as picture:

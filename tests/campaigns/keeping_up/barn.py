@@ -22,8 +22,11 @@ from tests.figures.table import MissingInput, Table, conclude
 from tests.places import SHARED
 
 WORLDS = SHARED / "data" / "barn" / "worlds.json"
-START, GOAL = (-2.25, 3.0), (-2.25, 13.0)
-ARRIVED_M, LONGEST_S, STUCK_S = 1.0, 100.0, 15.0
+START = (-2.25, 3.0)
+GOAL = (-2.25, 13.0)
+ARRIVED_M = 1.0
+LONGEST_S = 100.0
+STUCK_S = 15.0
 
 
 def make_floor(posts: list) -> shapely.Polygon:
@@ -35,7 +38,8 @@ def make_floor(posts: list) -> shapely.Polygon:
 
 def cross(name: str, world: dict) -> Passage:
     """The passage from setting off to the goal. It takes for ever if the robot does not get there."""
-    floor, Errand.goal = make_floor(world["posts"]), GOAL
+    floor = make_floor(world["posts"])
+    Errand.goal = GOAL
     rings = {"outer": floor.exterior.coords[:-1], "holes": [one.coords[:-1] for one in floor.interiors]}
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "floor.json").write_text(json.dumps(rings))
@@ -52,14 +56,17 @@ planning = {{ policy = "{Errand.__module__}:Errand" }}
 
     def conduct(team, _ends_s):
         now_s = began_s = gained_s = 0.0
-        track, least_m, bumps = [START], math.inf, set()
+        track = [START]
+        least_m = math.inf
+        bumps = set()
         while least_m > ARRIVED_M and now_s < min(began_s + LONGEST_S, gained_s + STUCK_S):
             team.time.run_until(now_s := now_s + 0.1)
             track.append(team.peers["robot1"].place)
             bumps |= watch_bumps(team)
             began_s = now_s if math.dist(track[-1], START) < 0.1 else began_s
             if (left_m := math.dist(track[-1], GOAL)) < max(least_m - 0.1, ARRIVED_M):
-                least_m, gained_s = left_m, now_s
+                least_m = left_m
+                gained_s = now_s
         breaches = (*team.breaches.values(), *bumps)
         took_s = math.inf if breaches or least_m > ARRIVED_M else now_s - began_s
         passages.append(Passage(f"world {name}", floor, np.array(track), took_s, world["path_m"] / 2.0, 0, breaches))

@@ -28,19 +28,25 @@ from tests.figures.table import Table, conclude, judged, percent, seeded
 FLOORS = ("large21_as_it_is", "large23", "jackals_floor12_as_it_is", "jackals_narrow31")
 SCENARIOS = [Path(__file__).parents[2] / "yardstick" / "scenarios" / f"{name}.toml" for name in FLOORS]
 
-NEAR_M, LAGS_M = 6.0, 4.0
+NEAR_M = 6.0
+LAGS_M = 4.0
 """A robot has kept up within the first distance along the shortest path, and should hurry beyond the second."""
 
-LEAST_SHARE, FARTHEST_M = 0.55, 15.0
+LEAST_SHARE = 0.55
+FARTHEST_M = 15.0
 """The campaign passes if the robot keeps up for this share of all time, and is never farther behind than this."""
 
-BEGINS_S, STEP_S = 3.0, 0.1
+BEGINS_S = 3.0
+STEP_S = 0.1
 """The samples begin when the team has a leader, and have this spacing."""
 
 TITLES = (
-    "floor", f"time within {NEAR_M:g} m, %", "median distance, m", "greatest distance, m",
+    "floor",
+    f"time within {NEAR_M:g} m, %",
+    "median distance, m",
+    "greatest distance, m",
     "seconds lost, by cause",
-)  # fmt: skip
+)
 
 
 class Chase(NamedTuple):
@@ -69,9 +75,11 @@ def run_chase(file: Path, duration_s: float, added_seed: int = 0) -> Chase:
         world=structs.replace(scenario.world, radio=structs.replace(scenario.world.radio, wall_db=0.5)),
     )
     ready = prepare(file, lambda _: None, (scenario, ground))
-    floor, paths = ready.environment, GeodesicMap(ready.environment)
+    floor = ready.environment
+    paths = GeodesicMap(ready.environment)
     trace = simulate(ready.mission, floor, duration_s=duration_s, casting=ready.casting)
-    times_s, trails = np.arange(BEGINS_S, trace.duration_s, STEP_S), {one.peer: one for one in trace.trails}
+    times_s = np.arange(BEGINS_S, trace.duration_s, STEP_S)
+    trails = {one.peer: one for one in trace.trails}
     person, robot = (trails[name].positions_at(times_s) for name in ("agent", "robot1"))
     behind_m = np.array([paths.length(*map(paths.nearest, pair)) for pair in zip(person, robot, strict=True)])
     reported_s, limits = zip(*((at_s, one.driving.limit) for at_s, one in trace.steered["robot1"]), strict=True)
@@ -82,7 +90,8 @@ def run_chase(file: Path, duration_s: float, added_seed: int = 0) -> Chase:
 
 
 def _sum_up(name: str, chases: Sequence[Chase]) -> tuple[str, ...]:
-    behind_m, lost_s = np.concatenate([one.behind_m for one in chases]), Counter()
+    behind_m = np.concatenate([one.behind_m for one in chases])
+    lost_s = Counter()
     for one in chases:
         lost_s.update({cause: one.lost_s[one.causes == cause].sum() for cause in set(one.causes)})
     causes = ", ".join(f"{cause} {sum_s:.0f}" for cause, sum_s in lost_s.most_common() if sum_s > 0.5)
@@ -115,7 +124,9 @@ def measure_chases(
     scenarios: Sequence[Path], duration_s: float, seeds: Sequence[int], pictures: Path | None = None
 ) -> Table:
     """A row for each scenario, and one for all. Each seed is added to the scenario's own."""
-    rows, failures, chases = [], [], []
+    rows = []
+    failures = []
+    chases = []
     for file in scenarios:
         for seed in seeds:
             chases.append(chase := run_chase(file, duration_s, seed))

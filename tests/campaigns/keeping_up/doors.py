@@ -39,8 +39,10 @@ from tests.figures.table import Table, conclude, judged, seeded
 PASSAGES = 5
 """Through each door."""
 
-ARRIVED_M, GIVEN_UP_S = 0.3, 60.0
-CORRIDOR_M, ROOM_M = 2.0, 3.0
+ARRIVED_M = 0.3
+GIVEN_UP_S = 60.0
+CORRIDOR_M = 2.0
+ROOM_M = 3.0
 CELL_M = 0.05
 
 TITLES = (
@@ -89,10 +91,12 @@ def pass_door(profile: str, seed: int, rough_m: float | None = None, reach_m: fl
     ``reach_m`` is that of an added lidar. The free drive keeps the profile's speed, because a Go2 holds each command
     for a second, and so crawls through a narrow door with any lidar.
     """
-    chance, robot = Random(seed), PROFILES[profile]
+    chance = Random(seed)
+    robot = PROFILES[profile]
     lidar = f", scan_reach_m = {reach_m}" if reach_m else ""
     least_m = max(2.0 * (Box.around(robot.footprint, robot.radius_m).side_m + DOOR_MARGIN_M), 0.48)
-    width_m, wall_m = least_m + 0.01 + 0.49 * chance.random() ** 2, chance.uniform(0.1, 0.3)
+    width_m = least_m + 0.01 + 0.49 * chance.random() ** 2
+    wall_m = chance.uniform(0.1, 0.3)
     width_m = rough_m or width_m
     boxes = (-12, -CORRIDOR_M, 3, 0), (-width_m / 2, -1, width_m / 2, 1), (-2.5, wall_m, 2.5, wall_m + ROOM_M)
     floor = shapely.simplify(shapely.union_all([shapely.box(*box) for box in boxes]), 0.0)
@@ -100,10 +104,14 @@ def pass_door(profile: str, seed: int, rough_m: float | None = None, reach_m: fl
         (chance.uniform(-1.5, 1.5), wall_m + chance.uniform(0.7, 1.6) if row % 2 else -chance.uniform(0.7, 1.3))
         for row in range(PASSAGES + 1)
     )
-    plan, noise_m, radio = "floor.json", 0.0, ""
+    plan = "floor.json"
+    noise_m = 0.0
+    radio = ""
     if rough_m:
         floor -= shapely.box(width_m / 2, 0.0, width_m / 2 + 0.04, wall_m + width_m)
-        plan, noise_m, goals = "grid.yaml", 0.02, [(x, y + width_m * (y > 0.0)) for x, y in goals]
+        plan = "grid.yaml"
+        noise_m = 0.02
+        goals = [(x, y + width_m * (y > 0.0)) for x, y in goals]
         radio = ", wall_db = 0.5"  # or the leash would hold the robot before a goal so deep in the room
     Errand.goal = start
     with tempfile.TemporaryDirectory() as folder:
@@ -136,7 +144,8 @@ planning = {{ policy = "{__name__}:Errand" }}
                 team.time.run_until(now_s := now_s + 0.1)
                 track.append(body.place)
                 bumps |= watch_bumps(team)
-            title, breaches = f"{profile} {seed}/{row}, {width_m:.2f} m", (*team.breaches.values(), *bumps)
+            title = f"{profile} {seed}/{row}, {width_m:.2f} m"
+            breaches = (*team.breaches.values(), *bumps)
             passages.append(
                 Passage(title, floor, np.array(track), now_s - begun_s, free_s, count_reversals(commands), breaches)
             )
@@ -191,7 +200,9 @@ def draw_slowest(passages: list[Passage], file: Path) -> None:
 def measure_doors(cases: Sequence[Doors], picture: Path | None = None) -> Table:
     """Pass all doors. After a passage that is given up, the others of that door count as not completed."""
     warm_up(print)
-    rows, failures, everything = [], [], []
+    rows = []
+    failures = []
+    everything = []
     for case in cases:
         passages = []
         doors = run_seeds(partial(pass_door, case.profile, rough_m=case.rough_m, reach_m=case.reach_m), case.seeds)
@@ -211,12 +222,16 @@ def measure_doors(cases: Sequence[Doors], picture: Path | None = None) -> Table:
 def _sum_up(case: Doors, passages: list[Passage]) -> tuple[str, ...]:
     took_s, free_s, reversals = np.array([(one.took_s, one.free_s, one.reversals) for one in passages]).T
     return (
-        PROFILES[case.profile].model, f"rough, {case.rough_m:g} m" if case.rough_m else "plain",
-        str(PASSAGES * len(case.seeds)), str(np.sum(took_s.round(1) < GIVEN_UP_S)), f"{np.median(took_s):.1f}",
-        f"{np.median(took_s / free_s):.1f}", f"{max(took_s / free_s):.1f}",
+        PROFILES[case.profile].model,
+        f"rough, {case.rough_m:g} m" if case.rough_m else "plain",
+        str(PASSAGES * len(case.seeds)),
+        str(np.sum(took_s.round(1) < GIVEN_UP_S)),
+        f"{np.median(took_s):.1f}",
+        f"{np.median(took_s / free_s):.1f}",
+        f"{max(took_s / free_s):.1f}",
         f"{60.0 * reversals.sum() / took_s.sum():.1f}",
         judged("none is slow", met=not any(one.is_slow for one in passages)),
-    )  # fmt: skip
+    )
 
 
 def main(arguments: list[str]) -> int:

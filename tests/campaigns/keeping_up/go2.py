@@ -32,7 +32,8 @@ TITLES: Final = (
 
 def follow_walker(reach_m: float | None) -> tuple[float, float, tuple[str, ...]]:
     """One Go2's mean speed in the second half of a straight walk, its last distance to the person, and the failures."""
-    walk, duration_s = ((6.0, 6.1), (6.0 + WALK_M, 6.1)), round(3.0 + WALK_M / WALKS_M_S, 1)
+    walk = ((6.0, 6.1), (6.0 + WALK_M, 6.1))
+    duration_s = round(3.0 + WALK_M / WALKS_M_S, 1)
     scene = DoorScene("walk", 0, "go2", 1.0, walk, 60.0, duration_s, "starts = [[4.0, 6.1]]", reach_m=reach_m)
     trace, failures = play(scene)
     person, robot = (next(one for one in trace.trails if one.peer == name) for name in ("agent", "robot1"))
@@ -43,11 +44,13 @@ def follow_walker(reach_m: float | None) -> tuple[float, float, tuple[str, ...]]
 
 def measure_lidars(doors: range, meetings: range) -> Table:
     """One row for each lidar, with a seed for each rough door and each meeting."""
-    rows, failures = [], []
+    rows = []
+    failures = []
     for lidar, reach_m in LIDARS.items():
         speed_m_s, behind_m, failed = follow_walker(reach_m)
         failures += seeded(f"{lidar}, walk", 0, failed)
-        took_s, held_s = [], []
+        took_s = []
+        held_s = []
         for seed in doors:
             passages = pass_door("go2", seed, ROUGH_M, reach_m)
             took_s += [one.took_s for one in passages]
@@ -57,10 +60,17 @@ def measure_lidars(doors: range, meetings: range) -> Table:
             held_s.append(longest_hold_up_s(trace))
             failures += seeded(f"{lidar}, meeting", seed, failed)
         completed = sum(round(one, 1) < GIVEN_UP_S for one in took_s)
-        rows.append((
-            lidar, f"{speed_m_s:.1f}", f"{behind_m:.1f}", f"{completed} of {PASSAGES * len(doors)}",
-            f"{np.median(took_s):.1f}", f"{np.count_nonzero(held_s)} of {len(held_s)}", f"{max(held_s):.1f}",
-        ))  # fmt: skip
+        rows.append(
+            (
+                lidar,
+                f"{speed_m_s:.1f}",
+                f"{behind_m:.1f}",
+                f"{completed} of {PASSAGES * len(doors)}",
+                f"{np.median(took_s):.1f}",
+                f"{np.count_nonzero(held_s)} of {len(held_s)}",
+                f"{max(held_s):.1f}",
+            )
+        )
         print(*rows[-1], sep=" | ", flush=True)
     return Table(TITLES, rows, failures=failures)
 

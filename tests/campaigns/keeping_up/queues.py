@@ -46,7 +46,9 @@ OUT_Y_M: Final = 5.4
 OUT_S: Final = (6.0, 9.0)
 """The aim: in the median, the first and the second robot are out so long after the person."""
 
-USUAL_S, USUAL, LONGEST_S = 3.0, 0.95, 6.0
+USUAL_S = 3.0
+USUAL = 0.95
+LONGEST_S = 6.0
 """The aim: this share of the hold-ups lasts the first time at most, and all the second. Slow robots get twice that."""
 
 QUEUE_TITLES = (
@@ -92,8 +94,11 @@ def stage_queue(door_m: float, seed: int) -> DoorScene:
 def draw_meeting(profile: str, seed: int, reach_m: float | None = None) -> DoorScene:
     """With an even seed, the person turns back. The scene ends when they should be in the room."""
     chance = Random(seed)
-    door_m, far, inside = chance.choice((0.8, 0.9, 1.0)), (chance.uniform(6.0, 12.0), 6.1), (1.0, 4.0)
-    x, y = 3.5 + 0.5 * door_m, chance.uniform(3.4, 4.2) - (0.0 if seed % 2 or is_slow(profile, reach_m) else 1.0)
+    door_m = chance.choice((0.8, 0.9, 1.0))
+    far = (chance.uniform(6.0, 12.0), 6.1)
+    inside = (1.0, 4.0)
+    x = 3.5 + 0.5 * door_m
+    y = chance.uniform(3.4, 4.2) - (0.0 if seed % 2 or is_slow(profile, reach_m) else 1.0)
     walk = (far, inside) if seed % 2 else ((x, y + 1.3), far, inside)
     walks_s = (len(walk) - 1) * (far[0] - 2.0) / WALKS_M_S
     duration_s = round(walks_s + 4.0)
@@ -168,7 +173,8 @@ def draw_tracks(scene: DoorScene, trace: MissionTrace, folder: Path) -> None:
 def _run(scene: DoorScene, pictures: Path | None) -> tuple[list[float], float, list[str]]:
     """Play and print one scene. Returns the times out of the door, the hold-up, and the mission's failures."""
     trace, failures = play(scene)
-    out_s, held_s = measure_out_s(trace), longest_hold_up_s(trace)
+    out_s = measure_out_s(trace)
+    held_s = longest_hold_up_s(trace)
     if pictures is not None:
         draw_tracks(scene, trace, pictures)
     print(f"{scene.name:15} out after {np.round(out_s, 1)} s, held up for {held_s:.1f} s", *failures, flush=True)
@@ -177,10 +183,12 @@ def _run(scene: DoorScene, pictures: Path | None) -> tuple[list[float], float, l
 
 def measure_queues(seeds: range, pictures: Path | None = None) -> Table:
     """How long after the person three Jackals are out of each door."""
-    rows, failures = [], []
+    rows = []
+    failures = []
     for door_m in (0.8, 0.9):
         out_s, _, failed = zip(*(_run(stage_queue(door_m, seed), pictures) for seed in seeds), strict=True)
-        usual_s, worst_s = np.median(out_s, axis=0), np.max(out_s, axis=0)
+        usual_s = np.median(out_s, axis=0)
+        worst_s = np.max(out_s, axis=0)
         times_s = usual_s[0], worst_s[0], usual_s[1], worst_s[1], usual_s[2]
         cells = (f"{one:.1f}" if math.isfinite(one) else "still inside" for one in times_s)
         aim = judged(f"{OUT_S[0]:g} and {OUT_S[1]:g} s", met=bool((usual_s[:2] <= OUT_S).all()))
@@ -191,7 +199,8 @@ def measure_queues(seeds: range, pictures: Path | None = None) -> Table:
 
 def measure_hold_ups(profiles: Sequence[str], seeds: range, pictures: Path | None = None) -> Table:
     """How often and how long the robots of each profile hold the person up."""
-    rows, failures = [], []
+    rows = []
+    failures = []
     for profile in profiles:
         _, held_s, failed = zip(*(_run(draw_meeting(profile, seed), pictures) for seed in seeds), strict=True)
         usual_s, longest_s = np.multiply((USUAL_S, LONGEST_S), 1 + is_slow(profile))

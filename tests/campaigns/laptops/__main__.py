@@ -30,7 +30,8 @@ def conclude(outcome: Outcome) -> list[str]:
     measured = outcome.metrics.measured
     if measured is None or measured.began_s is None:
         return ["the review has no measured contact"]
-    share, phone = true_share(outcome.truth, measured), "a recorded" if RECORDED.exists() else "a made-up"
+    share = true_share(outcome.truth, measured)
+    phone = "a recorded" if RECORDED.exists() else "a made-up"
     print(f"In truth, with {phone} phone, there was contact for {100.0 * share:.1f} % of that time, but not")
     print(*(f"    {one}" for one in list_breaks(outcome.truth)), sep="\n")
     mistakes = [*find_mistakes(outcome.truth, measured)]

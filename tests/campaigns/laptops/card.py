@@ -6,7 +6,8 @@ The file ``~/card.json`` has the adapter's MAC ``address``, and ``signals``: MAC
 import json
 from pathlib import Path
 
-MESH, ESTABLISHED = 7, 4
+MESH = 7
+ESTABLISHED = 4
 
 
 class _Attributes(dict):

@@ -38,7 +38,8 @@ class TrueBreak(NamedTuple):
     cause: str
 
     def __str__(self) -> str:
-        (x, y), why = self.person, "the router is off" if self.cause == "router" else "out of reach"
+        x, y = self.person
+        why = "the router is off" if self.cause == "router" else "out of reach"
         return f"from {self.from_s:.1f} to {self.until_s:.1f} s, at ({x:.1f}, {y:.1f}) m: {why}"
 
 

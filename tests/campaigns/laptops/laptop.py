@@ -66,7 +66,9 @@ class Laptop:
     """
 
     def __init__(self, medium: Medium, host: int, home: Path, environment: Path) -> None:
-        self.host, self.home, self._medium = host, home, medium
+        self.host = host
+        self.home = home
+        self._medium = medium
         self._process: subprocess.Popen[bytes] | None = None
         stand_ins = home / "stand_ins"
         (stand_ins / "pyroute2" / "netlink").mkdir(parents=True)
@@ -90,9 +92,14 @@ class Laptop:
         with (self.home / "terminal.txt").open("ab", buffering=0) as terminal:
             terminal.write(f"$ {command}\n".encode())
             self._process = subprocess.Popen(
-                self._medium.on(self.host, "sh", "-c", f"exec {command}"), cwd=self.home, env=self._variables,
-                stdin=subprocess.DEVNULL, stdout=terminal, stderr=terminal, start_new_session=True,
-            )  # fmt: skip
+                self._medium.on(self.host, "sh", "-c", f"exec {command}"),
+                cwd=self.home,
+                env=self._variables,
+                stdin=subprocess.DEVNULL,
+                stdout=terminal,
+                stderr=terminal,
+                start_new_session=True,
+            )
 
     def call(self, command: str) -> str:
         """Type a command, and wait until it has succeeded. Returns what it has printed."""

@@ -34,11 +34,14 @@ class Phone:
         for command in (f"address add {ip_address(host) + 49}/24 dev phone", "link set phone up"):
             subprocess.run(["ip", *command.split()], check=True)
         unknown = ssl.create_default_context()
-        unknown.check_hostname, unknown.verify_mode = False, ssl.CERT_NONE
+        unknown.check_hostname = False
+        unknown.verify_mode = ssl.CERT_NONE
         self._page = connect(f"wss://{host}{rest}feed", ssl=unknown, proxy=None, open_timeout=60.0).__enter__()
         fingerprint = hashlib.sha256(self._page.socket.getpeercert(binary_form=True)).hexdigest()
         assert fingerprint in re.sub(r"[ :]", "", printed).lower(), "the page has another certificate"
-        self._rows, self._sent, self._ids = rows, 0, count(1)
+        self._rows = rows
+        self._sent = 0
+        self._ids = count(1)
         self._batch: tuple[int, int] | None = None
         """The id of the batch that is under way, and its number of readings."""
         self.texts: list[dict] = []

@@ -38,7 +38,9 @@ TRUE_RADIO = RadioModel(model="path-loss", links="radio", wall_db=10.0)
 NOISE_DB = 1.5
 """The standard deviation of a card's reading."""
 
-OFF_S, BOOT_S, TICK_S = 20.0, 25.0, 0.25
+OFF_S = 20.0
+BOOT_S = 25.0
+TICK_S = 0.25
 """How long the router is off, how long the person then waits for it, and how often the links change."""
 
 OPENS_S = 180.0
@@ -77,7 +79,8 @@ class Air:
     """The true radio between the laptops."""
 
     def __init__(self, floor: Environment, base: Point, router: Point) -> None:
-        self._coverage, self._standing = Coverage(TRUE_RADIO, floor, seed=1), [base, router]
+        self._coverage = Coverage(TRUE_RADIO, floor, seed=1)
+        self._standing = [base, router]
         self._chance = np.random.default_rng(1)
 
     def links(self, person: Point) -> tuple[list[float], list[float]]:
@@ -96,7 +99,8 @@ class Air:
 
 def plan_walk(start: Point, air: Air, *, is_recorded: bool) -> tuple[Walk, Times]:
     """The walk, and the times of its events."""
-    walk, lap = Walk(start), make_lap(is_recorded=is_recorded)
+    walk = Walk(start)
+    lap = make_lap(is_recorded=is_recorded)
     needs_db = [air.need_of_router_db(position) for position in lap[::RATE_HZ, 8:]]
     lasting_db = np.lib.stride_tricks.sliding_window_view(needs_db, 7).min(axis=1)  # not in a narrow shadow
     assert lasting_db.max() > 0.0, "the walk never needs the router"
@@ -158,7 +162,8 @@ def run_trial(folder: Path, environments: list[Path], *, is_recorded: bool) -> O
         (folder / "truth.json").write_text(json.dumps([one._asdict() for one in truth]))
         base.press_ctrl_c()
         assert [laptop.wait() for laptop in laptops] == [130, 0, 0], base.printed()
-        review, figures = base.call("sightline review"), base.call("sightline review --json 2>review.log")
+        review = base.call("sightline review")
+        figures = base.call("sightline review --json 2>review.log")
         metrics = msgspec.json.decode(figures, type=Metrics)
         office = room_at(floor.rooms, IN_OFFICE).name
         leaks = _find_leaks(phone, person, [base, router])
@@ -221,7 +226,9 @@ class _Radios:
     """Makes the medium and the cards follow the person."""
 
     def __init__(self, medium: Medium, laptops: list[Laptop], air: Air) -> None:
-        self._medium, self._laptops, self._air = medium, laptops, air
+        self._medium = medium
+        self._laptops = laptops
+        self._air = air
         self._adapters = [laptop.adapter() for laptop in laptops]
 
     def set(self, person: Point, *, router_is_on: bool) -> list[float]:

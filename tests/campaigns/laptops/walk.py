@@ -20,7 +20,9 @@ RECORDED = FLOOR / "06b17902_motion.csv"
 ORIGIN = np.array([177.0, -3.0])
 """Of the picture of the floor, in the frame of that walk. All positions here are in the picture's frame."""
 
-SHEET_M, PIXEL_M, WALL_M = (35.0, 63.0), 0.05, 0.25
+SHEET_M = (35.0, 63.0)
+PIXEL_M = 0.05
+WALL_M = 0.25
 
 BASE = (23.0, 52.0)
 """Near the beginning of that walk."""
@@ -34,9 +36,12 @@ CORNERS = [(23.0, 55.0), (23.0, 15.0), (7.0, 15.0), (7.0, 55.0), (23.0, 55.0)]
 OFFICE = shapely.box(27.3, 51.0, 33.0, 59.0) | shapely.box(24.5, 54.4, 27.5, 55.6)
 """A room beside both walks, with its door."""
 
-BEFORE_OFFICE, IN_OFFICE = (23.0, 55.0), (30.5, 55.0)
+BEFORE_OFFICE = (23.0, 55.0)
+IN_OFFICE = (30.5, 55.0)
 
-RATE_HZ, STEP_M, TURN_S = 50, 0.7, 1.5
+RATE_HZ = 50
+STEP_M = 0.7
+TURN_S = 1.5
 
 
 def draw_floor(file: Path, *, is_recorded: bool) -> None:

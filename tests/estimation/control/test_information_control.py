@@ -71,7 +71,8 @@ def test_the_thesis_law_is_the_gradient_of_eq_17(target, heading, distance):
 
 
 def test_the_thesis_law_does_not_depend_on_where_the_map_begins():
-    target, anchors = np.array([3.0, 4.0]), np.array([(20.0, 3.0), (18.0, 9.0), (-7.0, 13.0)])
+    target = np.array([3.0, 4.0])
+    anchors = np.array([(20.0, 3.0), (18.0, 9.0), (-7.0, 13.0)])
     here = information_gradient(measured(target, anchors), (10.0, -5.0), LIMITS)
     shift = np.array([500_000.0, -300_000.0])
     there = information_gradient(measured(target + shift, anchors + shift), np.add(shift, (10.0, -5.0)), LIMITS)
@@ -119,7 +120,8 @@ def all_laws(ellipsoid, tight, gaussian, position, limits):
 @settings(max_examples=25)
 @given(places, places, st.integers(1, 5))
 def test_every_law_is_a_pure_function_to_a_unit_vector(target, position, ranges):
-    ellipsoid, tight = RangeFilter(), TightSet()
+    ellipsoid = RangeFilter()
+    tight = TightSet()
     gaussian = InformationFilter.from_guess(np.add(target, (0.5, -0.2)), np.diag([2.0, 1.0]))
     for anchor in np.add(target, [(20, 3), (18, 9), (-7, 13), (2, -11), (5, 5)])[:ranges]:
         r = float(np.hypot(*(anchor - target)))
@@ -193,7 +195,8 @@ def test_predicted_shares_are_what_measuring_leaves():
     rng = np.random.default_rng(5)
     points = rng.uniform(-5, 5, (40, 2))
     path = np.array([[8.0, 1.0], [8.0, 3.0], [7.0, 4.0]])
-    bound, counted = 0.8, []
+    bound = 0.8
+    counted = []
     distances = np.hypot(*(points[:, None] - path).transpose(2, 0, 1))
     for i in range(40):
         noise = rng.uniform(-bound, bound, (2000, 1, 3))

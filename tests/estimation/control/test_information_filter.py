@@ -21,8 +21,11 @@ def kalman_update(x, P, anchor, z, deviation):
 def test_one_range_is_the_kalman_filters_update():
     rng = np.random.default_rng(1)
     for _ in range(50):
-        x, A = rng.uniform(-10, 10, 2), rng.normal(size=(2, 2))
-        P, anchor, z = A @ A.T + 0.1 * np.eye(2), rng.uniform(-20, 20, 2), rng.uniform(1, 30)
+        x = rng.uniform(-10, 10, 2)
+        A = rng.normal(size=(2, 2))
+        P = A @ A.T + 0.1 * np.eye(2)
+        anchor = rng.uniform(-20, 20, 2)
+        z = rng.uniform(1, 30)
         filter_ = InformationFilter.from_guess(x, P).measure([anchor], [z], 0.4)
         mean, covariance = kalman_update(x, P, anchor, z, 0.4)
         np.testing.assert_allclose(filter_.mean, mean, rtol=1e-8, atol=1e-8)
@@ -31,14 +34,18 @@ def test_one_range_is_the_kalman_filters_update():
 
 def test_ranges_add_in_any_order():
     start = InformationFilter.from_guess((1, 2), np.eye(2))
-    anchors, ranges = np.array([(5.0, 0), (0, 7), (-3, 1)]), np.array([4.0, 6, 5])
-    one, other = start.measure(anchors, ranges, 0.5), start.measure(anchors[::-1], ranges[::-1], 0.5)
+    anchors = np.array([(5.0, 0), (0, 7), (-3, 1)])
+    ranges = np.array([4.0, 6, 5])
+    one = start.measure(anchors, ranges, 0.5)
+    other = start.measure(anchors[::-1], ranges[::-1], 0.5)
     np.testing.assert_allclose(one.mean, other.mean)
     np.testing.assert_allclose(one.matrix, other.matrix)
 
 
 def test_prediction_is_the_kalman_filters():
-    F, Q, P = np.array([[1.0, 0.2], [0, 0.9]]), np.diag([0.3, 0.1]), np.array([[2.0, 0.4], [0.4, 1]])
+    F = np.array([[1.0, 0.2], [0, 0.9]])
+    Q = np.diag([0.3, 0.1])
+    P = np.array([[2.0, 0.4], [0.4, 1]])
     filter_ = InformationFilter.from_guess((3, -1), P).predict(Q, F)
     np.testing.assert_allclose(filter_.mean, F @ (3, -1))
     np.testing.assert_allclose(filter_.covariance, F @ P @ F.T + Q)
@@ -46,7 +53,8 @@ def test_prediction_is_the_kalman_filters():
 
 def test_it_finds_a_target_from_a_good_guess_and_loses_it_from_a_bad_one():
     rng = np.random.default_rng(3)
-    target, errors = np.array([4.0, 9.0]), {}
+    target = np.array([4.0, 9.0])
+    errors = {}
     for name, guess in {"good": (5, 8), "mirror": (4, -9)}.items():
         filter_ = InformationFilter.from_guess(guess, 25 * np.eye(2))
         for x in np.linspace(0, 10, 20):
@@ -58,7 +66,8 @@ def test_it_finds_a_target_from_a_good_guess_and_loses_it_from_a_bad_one():
 
 
 def test_the_law_is_the_gradient_of_the_information_rate():
-    P, x = np.array([[5.0, 1.0], [1.0, 2.0]]), np.array([1.0, 1.0])
+    P = np.array([[5.0, 1.0], [1.0, 2.0]])
+    x = np.array([1.0, 1.0])
     filter_ = InformationFilter.from_guess(x, P)
 
     def rate(a):

@@ -28,7 +28,8 @@ def angles_from(sensor: np.ndarray, points: np.ndarray, bearing: float) -> np.nd
 def test_the_half_planes_are_the_wedge(seed: int, bearing: float, bound: float) -> None:
     rng = np.random.default_rng(seed)
     embedding = BearingEmbedding(nodes=2)
-    sensor, points = rng.normal(scale=10, size=2), rng.normal(scale=10, size=(80, 2, 2))
+    sensor = rng.normal(scale=10, size=2)
+    points = rng.normal(scale=10, size=(80, 2, 2))
     right, left = embedding.wedge_from_sensor(1, sensor, bearing, bound)
     states = points.reshape(80, 4)
     inside = right.contains(states) & left.contains(states)
@@ -43,7 +44,8 @@ def test_the_half_planes_are_the_wedge(seed: int, bearing: float, bound: float) 
 def test_strips_contain_the_wedge_within_reach(seed: int, bearing: float, bound: float, reach: float) -> None:
     rng = np.random.default_rng(seed)
     sensor = rng.normal(scale=10, size=2)
-    angles, distances = bearing + rng.uniform(-bound, bound, 60), reach * rng.random(60)
+    angles = bearing + rng.uniform(-bound, bound, 60)
+    distances = reach * rng.random(60)
     points = sensor + distances[:, None] * np.column_stack([np.cos(angles), np.sin(angles)])
     for strip in BearingEmbedding().strips_within(0, sensor, bearing, bound, reach):
         assert strip.contains(points).all()
@@ -54,7 +56,8 @@ def test_strips_contain_the_wedge_within_reach(seed: int, bearing: float, bound:
 def test_a_target_is_located_by_bearings_alone(seed: int) -> None:
     rng = np.random.default_rng(seed)
     embedding = BearingEmbedding()
-    truth, bound = rng.uniform(-5, 5, 2), math.radians(3)
+    truth = rng.uniform(-5, 5, 2)
+    bound = math.radians(3)
     state = Ellipsoid.whole_space(2)
     for step in range(30):
         sensor = rng.uniform(-15, 15, 2)

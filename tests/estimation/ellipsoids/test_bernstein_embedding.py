@@ -60,7 +60,9 @@ def test_the_remainder_is_rigorous_and_not_idle(seed: int, dimension: int, degre
     rng = np.random.default_rng(seed)
     lower, upper = random_box(rng, dimension)
     embedding = BernsteinEmbedding(lower, upper, degree)
-    a, k, phase = rng.uniform(0.5, 5), rng.normal(scale=0.8, size=dimension), rng.uniform(0, 7)
+    a = rng.uniform(0.5, 5)
+    k = rng.normal(scale=0.8, size=dimension)
+    phase = rng.uniform(0, 7)
 
     def wave(points: np.ndarray) -> np.ndarray:
         return a * np.sin(points @ k + phase)
@@ -107,14 +109,16 @@ def test_a_target_is_located_by_differences_of_ranges(seed: int) -> None:
     |∂ᵢᵢ|x − a|| ≤ 1 / |x − a|, and every beacon is at least 3 m outside the box.
     """
     rng = np.random.default_rng(seed)
-    lower, upper = np.array([-2.0, -2.0]), np.array([2.0, 2.0])
+    lower = np.array([-2.0, -2.0])
+    upper = np.array([2.0, 2.0])
     embedding = BernsteinEmbedding(lower, upper, 3)
     truth = rng.uniform(lower, upper)
     lifted = embedding.lift(truth)
     state = embedding.start()
     for axis in range(2):
         state = cut(state, Strip(np.eye(embedding.size)[axis], lower[axis], upper[axis])).ellipsoid or state
-    before, bound = state.project(2).volume, 0.03
+    before = state.project(2).volume
+    bound = 0.03
     beacons = np.array([[5, 5], [-5, 5], [-5, -5], [5, -5], [0, 6], [6, 0], [-6, 1], [1, -6]], dtype=float)
     for first in range(len(beacons)):
         for second in range(first):

@@ -95,7 +95,8 @@ def test_support_and_box_are_reached_and_not_passed(seed: int) -> None:
 def test_image_is_exact_for_every_matrix(seed: int, rows: int, singular: bool) -> None:
     rng = np.random.default_rng(seed)
     ellipsoid = random_kind(rng)
-    A, b = rng.normal(size=(rows, ellipsoid.dimension)), rng.normal(size=rows)
+    A = rng.normal(size=(rows, ellipsoid.dimension))
+    b = rng.normal(size=rows)
     if singular:
         A[-1] = A[0]
     image = ellipsoid.image(A, b)
@@ -116,7 +117,8 @@ def test_image_by_an_invertible_matrix_is_the_corrected_formula() -> None:
     rng = np.random.default_rng(1)
     for _ in range(20):
         ellipsoid = random_ellipsoid(rng, 3, free=int(rng.integers(0, 3)))
-        A, b = rng.normal(size=(3, 3)), rng.normal(size=3)
+        A = rng.normal(size=(3, 3))
+        b = rng.normal(size=3)
         image = ellipsoid.image(A, b)
         inverse = np.linalg.inv(A)
         E = inverse.T @ ellipsoid.inverse_shape @ inverse
@@ -135,13 +137,16 @@ def test_preimage_is_exact_for_every_matrix(seed: int, columns: int) -> None:
     preimage = ellipsoid.preimage(H, d)
     assert isinstance(preimage, Ellipsoid)
     points = np.concatenate([sample(preimage, 30, rng), rng.normal(size=(30, columns))])
-    inside, outside = preimage.contains(points, 1e-7), ~preimage.contains(points, -1e-7)
+    inside = preimage.contains(points, 1e-7)
+    outside = ~preimage.contains(points, -1e-7)
     assert ellipsoid.contains(points[inside] @ H.T + d, 1e-6).all()
     assert not ellipsoid.contains(points[outside] @ H.T + d, -1e-6).any()
 
 
 def test_preimage_of_an_interval_is_the_strip_of_the_thesis() -> None:
-    h, z, bound = np.array([1.0, -2.0, 0.5]), 3.0, 0.25
+    h = np.array([1.0, -2.0, 0.5])
+    z = 3.0
+    bound = 0.25
     interval = Ellipsoid.from_inverse_shape([z], [[bound**-2]])
     preimage = interval.preimage(h[None, :])
     assert isinstance(preimage, Ellipsoid)
@@ -186,8 +191,10 @@ def test_slice_is_equation_6() -> None:
     rng = np.random.default_rng(2)
     for _ in range(40):
         ellipsoid = random_ellipsoid(rng, 4, free=int(rng.integers(0, 2)), away=0.3)
-        E, x0 = ellipsoid.inverse_shape, ellipsoid.center
-        Y, y0 = rng.normal(size=(4, 2)), rng.normal(size=4)
+        E = ellipsoid.inverse_shape
+        x0 = ellipsoid.center
+        Y = rng.normal(size=(4, 2))
+        y0 = rng.normal(size=4)
         F = Y.T @ E @ Y
         eta = np.linalg.pinv(F) @ Y.T @ E @ (x0 - y0)
         k = 1 - (x0 - y0) @ E @ (x0 - y0) + eta @ F @ eta
@@ -240,7 +247,8 @@ def test_projection_is_equations_7_and_8() -> None:
         schur = E[:2, :2] - E[:2, 2:] @ np.linalg.inv(E[2:, 2:]) @ E[:2, 2:].T
         assert first.inverse_shape == pytest.approx(schur, rel=1e-6, abs=1e-8 * np.abs(E).max())
         basis = np.linalg.qr(rng.normal(size=(4, 4)))[0]
-        Y, Z = basis[:, :2], basis[:, 2:]
+        Y = basis[:, :2]
+        Z = basis[:, 2:]
         EY = Y.T @ E @ Y - Y.T @ E @ Z @ np.linalg.inv(Z.T @ E @ Z) @ Z.T @ E @ Y
         assert ellipsoid.project_onto(Y).inverse_shape == pytest.approx(EY, rel=1e-6, abs=1e-8 * np.abs(E).max())
 

@@ -112,7 +112,9 @@ def test_random_normal_forms_against_a_grid(scale: float, p: float, q: float) ->
 
 def test_an_exact_annulus() -> None:
     """c = (0, 0, h), L = diag(a, a, b): the set is a ring with radii in closed form."""
-    a, b, h = 3.0, 0.4, 4.0
+    a = 3.0
+    b = 0.4
+    h = 4.0
     feasible = FeasibleSet((100.0, -50.0), (0.0, 0.0, h), np.diag([a, a, b]))
     # τ/a² + (τ − h)²/b² = 1.
     tau = np.roots([1 / b**2, 1 / a**2 - 2 * h / b**2, h**2 / b**2 - 1])

@@ -17,7 +17,10 @@ SEEDS = st.integers(0, 100_000)
 
 def equation_5(first: Ellipsoid, second: Ellipsoid, weight: float) -> tuple[float, np.ndarray, np.ndarray]:
     """k, x₀ and X as printed, for regular X."""
-    E1, E2, x1, x2 = first.inverse_shape, second.inverse_shape, first.center, second.center
+    E1 = first.inverse_shape
+    E2 = second.inverse_shape
+    x1 = first.center
+    x2 = second.center
     X = weight * E1 + (1 - weight) * E2
     inverse = np.linalg.inv(X)
     k = 1 - weight * (1 - weight) * (x2 - x1) @ E2 @ inverse @ E1 @ (x2 - x1)
@@ -65,7 +68,8 @@ def test_fusion_contains_every_common_point(seed: int, free: tuple[int, int], tr
 def test_given_weight_is_equation_5(seed: int, weight: float) -> None:
     rng = np.random.default_rng(seed)
     n = int(rng.integers(1, 6))
-    first, second = random_ellipsoid(rng, n, away=0.5), random_ellipsoid(rng, n, away=0.5)
+    first = random_ellipsoid(rng, n, away=0.5)
+    second = random_ellipsoid(rng, n, away=0.5)
     k, x0, X = equation_5(first, second, weight)
     fused = fuse(first, second, weight)
     if k < 0:
@@ -103,7 +107,8 @@ def test_emptiness_is_decided_exactly(seed: int, gap: float) -> None:
     """Two ellipsoids that touch in one point p from either side, then moved apart or together along the normal."""
     rng = np.random.default_rng(seed)
     n = int(rng.integers(1, 6))
-    first, second = random_ellipsoid(rng, n), random_ellipsoid(rng, n)
+    first = random_ellipsoid(rng, n)
+    second = random_ellipsoid(rng, n)
     p = sample(first, 2, rng)[0]
     outward = first.inverse_shape @ (p - first.center)
     outward /= np.linalg.norm(outward)
@@ -158,7 +163,8 @@ def test_crossing_strips_get_equal_shares() -> None:
 def test_chosen_weight_does_not_depend_on_coordinates(seed: int, free: tuple[int, int]) -> None:
     rng = np.random.default_rng(seed)
     first, second, _ = overlapping(rng, free=free)
-    A, b = rng.normal(size=(first.dimension,) * 2) + 2 * np.eye(first.dimension), rng.normal(size=first.dimension)
+    A = rng.normal(size=(first.dimension,) * 2) + 2 * np.eye(first.dimension)
+    b = rng.normal(size=first.dimension)
     if np.linalg.cond(A) < 100:
         weights = choose_weight(first, second), choose_weight(first.image(A, b), second.image(A, b))
         assert weights[0] == pytest.approx(weights[1], abs=1e-5)
@@ -167,7 +173,8 @@ def test_chosen_weight_does_not_depend_on_coordinates(seed: int, free: tuple[int
 
 
 def test_parallel_strips() -> None:
-    wide, narrow = Ellipsoid.strip([1, 2, 0], 0.0, 4.0), Ellipsoid.strip([1, 2, 0], 1.0, 1.0)
+    wide = Ellipsoid.strip([1, 2, 0], 0.0, 4.0)
+    narrow = Ellipsoid.strip([1, 2, 0], 1.0, 1.0)
     fused = fuse(wide, narrow)
     assert isinstance(fused, Ellipsoid)
     assert fused.semi_axes == pytest.approx(narrow.semi_axes, rel=1e-8)
@@ -179,7 +186,8 @@ def test_parallel_strips() -> None:
 def test_far_from_the_origin() -> None:
     """500 km away and a millimetre wide: the first centre is the origin of the computation."""
     c = np.array([5e5, -5e5, 1.0])
-    first, second = Ellipsoid.ball(c, 1e-3), Ellipsoid.ball(c + np.array([1e-3, 0, 0]), 1e-3)
+    first = Ellipsoid.ball(c, 1e-3)
+    second = Ellipsoid.ball(c + np.array([1e-3, 0, 0]), 1e-3)
     fused = fuse(first, second)
     assert isinstance(fused, Ellipsoid)
     near = fuse(Ellipsoid.ball([0, 0, 0], 1e-3), Ellipsoid.ball(second.center - c, 1e-3))

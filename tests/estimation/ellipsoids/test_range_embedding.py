@@ -85,7 +85,8 @@ def test_two_nodes_are_located_by_anchors_and_each_other(seed: int) -> None:
             z = np.linalg.norm(truth[0] - truth[1]) + rng.uniform(-bound, bound)
             strip = embedding.strip_between(0, 1, z - bound, z + bound)
         else:
-            node, anchor = int(rng.integers(2)), rng.uniform(-12, 12, 2)
+            node = int(rng.integers(2))
+            anchor = rng.uniform(-12, 12, 2)
             z = np.linalg.norm(truth[node] - anchor) + rng.uniform(-bound, bound)
             strip = embedding.strip_to_anchor(node, anchor, z - bound, z + bound)
         result = cut(state, strip)

@@ -63,7 +63,8 @@ def test_the_first_ellipsoid_touches_both_edges_of_the_annulus_and_is_minimal(r0
 
     # Independent: axis-symmetric ellipsoids around both edges, by their centre's height.
     def log_volume(log_rise: float) -> float:
-        t0, t1 = r0**2, r1**2
+        t0 = r0**2
+        t1 = r1**2
         height = (t0 + t1) / 2 + math.exp(log_rise)
         # τ/a² + (τ − height)²/b² = 1 at both edges τ = r²: two linear equations in 1/a², 1/b².
         x = np.linalg.solve([[t0, (t0 - height) ** 2], [t1, (t1 - height) ** 2]], [1.0, 1.0])
@@ -102,8 +103,10 @@ def test_the_multiplier_keeps_the_paraboloid_and_is_the_best_one() -> None:
             continue
         assert (on_paraboloid(points[inside] - tight[:2], tight) <= 1.0 + 1e-9).all(), seed
         inverse = np.linalg.inv(state[5:].reshape(3, 3))
-        E, c = inverse.T @ inverse, state[2:5]
-        P, half_s = np.diag([1.0, 1.0, 0.0]), np.array([0.0, 0.0, 0.5])
+        E = inverse.T @ inverse
+        c = state[2:5]
+        P = np.diag([1.0, 1.0, 0.0])
+        half_s = np.array([0.0, 0.0, 0.5])
 
         def volume(mu: float, E: np.ndarray = E, c: np.ndarray = c) -> float:
             # (x − c)ᵀE(x − c) + μ(xᵀPx − s) ≤ 1, completed to a square.
@@ -205,7 +208,8 @@ def test_bad_measurements_are_refused(anchor: tuple[float, ...], range_m: float,
 
 def test_a_snapshot_goes_on_exactly() -> None:
     run = Run(seed=11, ranges=20, target_step_m=0.1, far_m=500e3)
-    f, g = RangeFilter(), RangeFilter()
+    f = RangeFilter()
+    g = RangeFilter()
     for k, step in enumerate(run.steps()):
         for each in (f, g) if k >= 10 else (f,):
             each.predict(step.moved_m)

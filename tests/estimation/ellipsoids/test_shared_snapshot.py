@@ -15,15 +15,18 @@ from estimation.ellipsoids.shared_snapshot import NotASnapshot, TimedSnapshot, f
 def test_snapshots_contain_the_target_in_any_order_of_fusion():
     rng = np.random.default_rng(7)
     for _ in range(25):
-        target, speed = rng.uniform(-9, 9, 2), 0.7
+        target = rng.uniform(-9, 9, 2)
+        speed = 0.7
         path = target + np.cumsum(np.vstack([np.zeros(2), rng.uniform(-0.49, 0.49, (9, 2))]), axis=0)
         snapshots = []
         for peer in range(4):
-            filter_, last = RangeFilter(), None
+            filter_ = RangeFilter()
+            last = None
             for t in sorted(rng.choice(10, 6, replace=False)):
                 if last is not None:
                     filter_.predict(speed * (t - last))
-                last, anchor = t, rng.uniform(-12, 12, 2)
+                last = t
+                anchor = rng.uniform(-12, 12, 2)
                 filter_.measure(anchor, max(0, np.hypot(*(path[t] - anchor)) + rng.choice([-0.4, 0.4])), 0.4)
             # The sender's clock is off by up to 0.2 s.
             snapshots.append(TimedSnapshot(float(last) + rng.uniform(-0.2, 0.2) * (peer > 0), filter_.snapshot()))
@@ -38,11 +41,13 @@ def test_snapshots_contain_the_target_in_any_order_of_fusion():
 
 
 def test_snapshots_that_contradict_each_other_are_told():
-    one, other = RangeFilter(), RangeFilter()
+    one = RangeFilter()
+    other = RangeFilter()
     for anchor in ((0, 0), (8, 0), (0, 8)):
         one.measure(anchor, np.hypot(*np.subtract(anchor, (3, 4))), 0.2)
         other.measure(anchor, np.hypot(*np.subtract(anchor, (-6, 1))), 0.2)
-    a, b = TimedSnapshot(0.0, one.snapshot()), TimedSnapshot(0.0, other.snapshot())
+    a = TimedSnapshot(0.0, one.snapshot())
+    b = TimedSnapshot(0.0, other.snapshot())
     assert isinstance(fuse_snapshots(a, b), EmptyIntersection)
     assert not isinstance(fuse_snapshots(a, b, speed_m_s=2.0, clock_bound_s=10.0), EmptyIntersection)
     with pytest.raises(NotASnapshot, match="finite"):

@@ -28,7 +28,8 @@ def ranges_to(target: np.ndarray, path: np.ndarray, rng: np.random.Generator) ->
 @pytest.mark.parametrize("seed", range(8))
 def test_weights_and_sets_are_those_of_the_general_fusion(seed: int) -> None:
     rng = np.random.default_rng(seed)
-    target, path = rng.uniform(-3, 3, 2), walk(rng, 25)
+    target = rng.uniform(-3, 3, 2)
+    path = walk(rng, 25)
     baseline = ThesisRangeFilter()
     state = Ellipsoid.whole_space(3)
     for anchor, z in zip(path, ranges_to(target, path, rng), strict=True):
@@ -62,7 +63,8 @@ def test_the_first_strips_share_alike() -> None:
 def test_the_target_is_kept_near_the_origin() -> None:
     for seed in range(60):
         rng = np.random.default_rng(seed)
-        target, path = rng.uniform(-3, 3, 2), walk(rng, 40)
+        target = rng.uniform(-3, 3, 2)
+        path = walk(rng, 40)
         baseline = ThesisRangeFilter()
         for anchor, z in zip(path, ranges_to(target, path, rng), strict=True):
             baseline.measure(anchor, z, BOUND_M)
@@ -79,10 +81,13 @@ def test_a_range_shorter_than_its_bound_does_not_lose_the_target() -> None:
 @pytest.mark.long
 def test_the_corrupt_range_of_figure_13() -> None:
     """k < 0 where the exact test proves the sets apart; |E| dips below zero; small weights; a set again in the end."""
-    dips, small, recovered = 0, 0, 0
+    dips = 0
+    small = 0
+    recovered = 0
     for seed in range(40):
         rng = np.random.default_rng(seed)
-        target, path = rng.uniform(-3, 3, 2), walk(rng, 75)
+        target = rng.uniform(-3, 3, 2)
+        path = walk(rng, 75)
         ranges = ranges_to(target, path, rng)
         ranges[34] += 3.0
         baseline = ThesisRangeFilter()
@@ -112,7 +117,8 @@ def test_far_from_the_origin_rounding_loses_the_target() -> None:
     for seed in range(30):
         rng = np.random.default_rng(seed)
         origin = np.array([5e5, 0.0])
-        target, path = origin + rng.uniform(-3, 3, 2), origin + walk(rng, 30)
+        target = origin + rng.uniform(-3, 3, 2)
+        path = origin + walk(rng, 30)
         baseline = ThesisRangeFilter()
         for anchor, z in zip(path, ranges_to(target, path, rng), strict=True):
             baseline.measure(anchor, z, BOUND_M)

@@ -12,7 +12,8 @@ from estimation.measurements.common_error import CERTAIN, CommonError, Remainder
 
 AROUND = np.array([(0.0, 0.0), (10.0, 0.0), (5.0, 9.0)])
 ON_ONE_SIDE = np.array([(0.0, 0.0), (1.0, 0.0), (0.5, 1.0)])
-OWN_M, DEVIATION_M = 0.1, 0.2
+OWN_M = 0.1
+DEVIATION_M = 0.2
 
 
 def known(scale: float) -> CommonError:
@@ -27,13 +28,17 @@ def test_the_target_is_in_a_part_and_parts_narrow_a_single_set(places: np.ndarra
     """Whatever the common error is that the covariance allows, at a tenth of its standard deviations for the share."""
     rng = np.random.default_rng(seed)
     common = known(0.01)
-    offset_m, scale = CERTAIN * DEVIATION_M * rng.uniform(-0.9, 0.9), rng.normal(0.0, 0.01)
+    offset_m = CERTAIN * DEVIATION_M * rng.uniform(-0.9, 0.9)
+    scale = rng.normal(0.0, 0.01)
     bound_m = OWN_M + CERTAIN * float(np.hypot(DEVIATION_M, 0.01 * 12.0))
-    single, slices, target = TightSet(), None, np.array([4.0, 4.0])
+    single = TightSet()
+    slices = None
+    target = np.array([4.0, 4.0])
     for number in range(60):
         turn = number / 10.0
         moved = np.array([4.0 + 1.5 * np.cos(turn), 4.0 + 1.5 * np.sin(turn)])
-        step_m, target = float(np.hypot(*(moved - target))) if number else 0.0, moved
+        step_m = float(np.hypot(*(moved - target))) if number else 0.0
+        target = moved
         anchor = places[number % 3]
         away_m = float(np.hypot(*(target - anchor)))
         range_m = away_m * (1.0 + scale) + offset_m + rng.uniform(-OWN_M, OWN_M)

@@ -17,7 +17,8 @@ def exact_area(rings: list[Ring], near: Floats) -> float:
     """Of the intersection, by Green's theorem over the arcs of all circles that bound it. Take a place near to it."""
     centers = np.array([center for center, _, _ in rings]) - near
     bounds = np.array([[inner, outer] for _, inner, outer in rings])
-    radii, other = bounds.ravel(), np.repeat(centers, 2, axis=0)
+    radii = bounds.ravel()
+    other = np.repeat(centers, 2, axis=0)
     total = 0.0
     for i, center in enumerate(centers):
         for r, sign in zip(bounds[i], (-1.0, 1.0), strict=True):
@@ -28,7 +29,8 @@ def exact_area(rings: list[Ring], near: Floats) -> float:
             with np.errstate(divide="ignore", invalid="ignore"):
                 cosine = (apart + (r - radii) * (r + radii) / apart) / (2.0 * r)
             meets = np.abs(cosine) < 1.0
-            turn, half = np.arctan2(y, x)[meets], np.arccos(cosine[meets])
+            turn = np.arctan2(y, x)[meets]
+            half = np.arccos(cosine[meets])
             angles = np.concatenate([turn - half, turn + half]) % (2.0 * np.pi)
             angles = np.unique(np.concatenate([angles, np.linspace(0.0, 2.0 * np.pi, 9)]))
             middle = 0.5 * (angles[:-1] + angles[1:])
@@ -49,7 +51,8 @@ def exact_area(rings: list[Ring], near: Floats) -> float:
 def places(kind: str, rng: np.random.Generator, target: Floats, n: int) -> Floats:
     """(n, 2) where the ranges are measured."""
     turn = rng.uniform(0.0, 2.0 * np.pi)
-    along, across = np.array([np.cos(turn), np.sin(turn)]), np.array([-np.sin(turn), np.cos(turn)])
+    along = np.array([np.cos(turn), np.sin(turn)])
+    across = np.array([-np.sin(turn), np.cos(turn)])
     if kind == "wandering":
         return target + rng.uniform(-20, 20, 2) + np.cumsum(rng.normal(0.0, 0.8, (n, 2)), axis=0)
     if kind == "around":
@@ -94,10 +97,12 @@ def test_the_exact_area_is_that_of_finely_drawn_rings() -> None:
     for kind in ("wandering", "around", "at the target"):
         target = rng.uniform(-10, 10, 2)
         anchors = places(kind, rng, target, 4)
-        rings, drawn = [], []
+        rings = []
+        drawn = []
         for anchor in anchors:
             r = float(np.hypot(*(anchor - target)))
-            inner, outer = max(0.0, r - 0.7), r + 0.4
+            inner = max(0.0, r - 0.7)
+            outer = r + 0.4
             rings.append((anchor, inner, outer))
             hole = shapely.Point(anchor).buffer(inner, quad_segs=2000)
             drawn.append(shapely.Point(anchor).buffer(outer, quad_segs=2000).difference(hole))
@@ -115,7 +120,8 @@ def test_at_most_a_tenth_too_large(kind: str) -> None:
         anchors = places(kind, rng, target, 40)
         # Of every eight runs four have errors at their bounds: all circles nearly meet at the target.
         errors = rng.choice([-1.0, 1.0], 40) if seed % 8 < 4 else rng.uniform(-1.0, 1.0, 40)
-        held, rings = TightSet(), []
+        held = TightSet()
+        rings = []
         for k, (anchor, error) in enumerate(zip(anchors, epsilon * errors, strict=True), start=1):
             z = max(0.0, float(np.hypot(*(anchor - target))) + error)
             held.measure(anchor, z, epsilon)
@@ -142,7 +148,8 @@ def test_of_a_moving_target_too(step_m: float) -> None:
         target = rng.uniform(-5, 5, 2)
         robots = target + rng.uniform(-20, 20, (1 + seed % 3, 2))
         heading, walk = rng.uniform(0.0, 2.0 * np.pi, (2, len(robots)))
-        held, drawn = TightSet(), shapely.Point(target).buffer(1e3)
+        held = TightSet()
+        drawn = shapely.Point(target).buffer(1e3)
         for k in range(1, 31):
             i = k % len(robots)
             heading[i] += rng.normal(0.0, 0.3)

@@ -17,7 +17,8 @@ Floats = np.typing.NDArray[np.float64]
 
 def intersection_area(annuli: list[tuple[Floats, float, float]], bounds: tuple[float, ...], n: int = 300) -> float:
     """Of annuli (centre, inner, outer), on a fine grid over the bounds."""
-    x, y = np.linspace(bounds[0], bounds[2], n), np.linspace(bounds[1], bounds[3], n)
+    x = np.linspace(bounds[0], bounds[2], n)
+    y = np.linspace(bounds[1], bounds[3], n)
     X, Y = np.meshgrid(x, y)
     inside = np.ones_like(X, dtype=bool)
     for (ax, ay), inner, outer in annuli:
@@ -70,7 +71,8 @@ def test_area_against_a_fine_grid() -> None:
 def test_one_range_is_a_ring(range_m: float, bound_m: float) -> None:
     f = TightSet()
     f.measure((3.0, 4.0), range_m, bound_m)
-    inner, outer = max(0.0, range_m - bound_m), range_m + bound_m
+    inner = max(0.0, range_m - bound_m)
+    outer = range_m + bound_m
     turns = np.linspace(0.0, 2.0 * np.pi, 400)
     around = np.column_stack([np.cos(turns), np.sin(turns)])
     for radius in (inner, outer):
@@ -99,9 +101,13 @@ def padded(P: Floats) -> Floats:
 def test_polygon_kernels_against_shapely() -> None:
     rng = np.random.default_rng(2)
     for seed in range(300):
-        P, Q = random_polygon(rng, int(rng.integers(3, 12))), random_polygon(rng, int(rng.integers(3, 12)))
-        p, q, out = padded(P), padded(Q), np.zeros((4 * convex_pieces.SCRATCH, 2))
-        one, two = shapely.Polygon(P), shapely.Polygon(Q)
+        P = random_polygon(rng, int(rng.integers(3, 12)))
+        Q = random_polygon(rng, int(rng.integers(3, 12)))
+        p = padded(P)
+        q = padded(Q)
+        out = np.zeros((4 * convex_pieces.SCRATCH, 2))
+        one = shapely.Polygon(P)
+        two = shapely.Polygon(Q)
         assert convex_polygon.area(p, len(P)) == pytest.approx(one.area, rel=1e-9), seed
         n = convex_polygon.hull(p, len(P), q, len(Q), out)
         assert shapely.Polygon(out[:n]).symmetric_difference(one.union(two).convex_hull).area < 1e-9, seed
@@ -136,11 +142,14 @@ def test_parting_loses_nothing() -> None:
         P = random_polygon(rng, 6)
         # Two halves that grow by the same disc, as pieces of a set do.
         turn = rng.uniform(0.0, 2.0 * np.pi)
-        nx, ny = np.cos(turn), np.sin(turn)
+        nx = np.cos(turn)
+        ny = np.sin(turn)
         limit = float(P.mean(axis=0) @ (nx, ny))
-        halves, sizes = [], []
+        halves = []
+        sizes = []
         for sign in (1.0, -1.0):
-            half, grown = np.zeros((convex_pieces.SCRATCH, 2)), np.zeros((convex_pieces.SCRATCH, 2))
+            half = np.zeros((convex_pieces.SCRATCH, 2))
+            grown = np.zeros((convex_pieces.SCRATCH, 2))
             n = convex_polygon.clip(padded(P), len(P), sign * nx, sign * ny, sign * limit, half)
             sizes.append(convex_polygon.grow(half, n, 0.2, grown))
             halves.append(grown)
@@ -180,7 +189,8 @@ def test_moments_against_shapely_and_sampling() -> None:
     union = shapely.union_all([shapely.Polygon(p) for p in f.polygons])
     assert f.area_m2 == pytest.approx(union.area, rel=1e-3)
     assert f.centroid == pytest.approx(np.array(union.centroid.coords[0]), abs=1e-2)
-    low, high = np.array(union.bounds[:2]), np.array(union.bounds[2:])
+    low = np.array(union.bounds[:2])
+    high = np.array(union.bounds[2:])
     points = low + np.random.default_rng(0).random((200_000, 2)) * (high - low)
     inside = points[f.contains(points)]
     scale = np.abs(np.cov(inside.T)).max()
@@ -193,7 +203,8 @@ def test_moments_against_shapely_and_sampling() -> None:
 def test_moments_of_a_small_set_far_from_its_first_range() -> None:
     """The target has walked 500 km since: about the frame's origin, second moments come in steps of 2⁻¹⁴ m²."""
     far = np.array([3e5, 4e5])
-    walked, fresh = TightSet(), TightSet()
+    walked = TightSet()
+    fresh = TightSet()
     walked.measure((0.0, 0.0), 5.0, 0.1)
     walked.predict(6e5)
     for held in (walked, fresh):
@@ -246,13 +257,15 @@ def test_two_parts_of_a_set_are_joined_in_few_pieces_and_lose_nothing(seed):
         before.measure(anchor, float(np.hypot(*anchor)), 0.4)
         before.predict(0.1)
     anchor = rng.uniform(-6.0, 6.0, 2)
-    near, far = deepcopy(before), deepcopy(before)
+    near = deepcopy(before)
+    far = deepcopy(before)
     distance = float(np.hypot(*(anchor - before.centroid)))
     near.measure(anchor, distance - 0.5, 0.5)
     far.measure(anchor, distance + 0.5, 0.5)
     parts = len(near.polygons) + len(far.polygons)
     places = rng.uniform(-3.0, 3.0, (4000, 2))
-    in_either, area_m2 = near.contains(places) | far.contains(places), near.area_m2 + far.area_m2
+    in_either = near.contains(places) | far.contains(places)
+    area_m2 = near.area_m2 + far.area_m2
     near.include(far)
     assert in_either.any()
     assert near.contains(places)[in_either].all()

@@ -58,7 +58,8 @@ def test_only_the_pieces_kept_are_left() -> None:
 
 def test_what_is_no_set_is_refused() -> None:
     held = feed(TightSet(), run(4, 5))
-    snapshot, before = held.snapshot(), held.area_m2
+    snapshot = held.snapshot()
+    before = held.area_m2
     square = ((0.0, 0.0), (1.0, 0.0), (1.0, 1.0), (0.0, 1.0))
     crossing = (square[0], square[2], square[1], square[3])
     for corners in (square[::-1], crossing, square[:2], square * 5):

@@ -25,7 +25,8 @@ class World:
 
     def __init__(self, seed, speed=0.0, clock_bound=0.0, corrupt=0.0):
         self.rng = np.random.default_rng(seed)
-        self.speed, self.corrupt = speed, corrupt
+        self.speed = speed
+        self.corrupt = corrupt
         self.clocks = dict(zip(PEERS, self.rng.uniform(0, clock_bound, len(PEERS)), strict=True))
         self.target = self.rng.uniform(-10, 10, 2)
         self.places = {peer: self.rng.uniform(-15, 15, 2) for peer in PEERS}
@@ -57,7 +58,8 @@ def gossip(seed, begin, *, speed=0.0, clock_bound=0.0, corrupt=0.0, seconds=12.0
             if world.rng.random() >= 0.3:
                 on_the_way[receiver].append((now + world.rng.uniform(0.01, 0.6), next(order), kind, body))
 
-    now, steps = 0.0, round((seconds + quiet) / 0.1)
+    now = 0.0
+    steps = round((seconds + quiet) / 0.1)
     for number in range(steps):
         now = 0.1 * number
         world.step(0.1 if now < seconds else 0.0)

@@ -91,7 +91,8 @@ def test_a_known_scale_leaves_the_offset():
 
 def test_the_risk_is_the_share_of_next_ranges_outside():
     rng = np.random.default_rng(21)
-    outside, risk = [], 0.0
+    outside = []
+    risk = 0.0
     for _ in range(1500):
         d, z = ranges_of(rng, 40, 1.0, 0.0, 1.0)
         found = calibrate(d[:-1], z[:-1], scale=1.0)

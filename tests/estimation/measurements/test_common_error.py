@@ -125,7 +125,8 @@ def test_a_target_that_is_elsewhere_is_lost() -> None:
 
 def test_who_followed_the_mirror_image_keeps_the_common_error() -> None:
     """Ranges from places in line are the same from there, so they tell the same of the radio."""
-    misled, middle = follow(IN_LINE, 0.35, 0.0, 5, side=-1.0), Middle(5.0, 4.0, 0.5, 0.0, 0.5)
+    misled = follow(IN_LINE, 0.35, 0.0, 5, side=-1.0)
+    middle = Middle(5.0, 4.0, 0.5, 0.0, 0.5)
     assert misled.mean[1] < -1.0 and misled.is_lost(middle)
     common = CommonError.begin(20.0, middle, Correction(), 0.3, SPEED_M_S, lost=misled)
     anew = CommonError.begin(20.0, middle, Correction(), 0.3, SPEED_M_S)
@@ -142,7 +143,8 @@ def test_wide_sets_are_no_beginning() -> None:
 
 def test_the_filter_tells_where_the_target_is_and_when_it_is_lost() -> None:
     common = follow(AROUND, 0.0, 0.0, 5)
-    place, corners = common.mean[:2], common.outline(common.time_s, SPEED_M_S)
+    place = common.mean[:2]
+    corners = common.outline(common.time_s, SPEED_M_S)
     away = corners - place
     distances = np.einsum("ni,ij,nj->n", away, np.linalg.inv(common.covariance[:2, :2]), away)
     np.testing.assert_allclose(np.sqrt(distances), 3.0)
@@ -162,7 +164,8 @@ def test_errors_that_last_do_not_pass_for_an_offset() -> None:
     deviations = []
     for seed in range(6):
         rng = np.random.default_rng(seed)
-        lasting, common = rng.normal(0.0, 0.1, 4), None
+        lasting = rng.normal(0.0, 0.1, 4)
+        common = None
         for number in range(1200):
             time_s = number / 30.0
             place = np.array([4.0 + 0.7 * time_s, 3.0 * np.sin(time_s / 6.0)])

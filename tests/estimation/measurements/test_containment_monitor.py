@@ -13,7 +13,8 @@ def watch(seed, ranges, true_bound, bound, corrupt=0.0):
     """A static target on a line of candidates, the intersection of intervals as the set; ranges until the alarm."""
     rng = np.random.default_rng(seed)
     grid = np.stack(np.meshgrid(np.linspace(-4, 4, 161), np.linspace(-4, 4, 161)), axis=-1).reshape(-1, 2)
-    held, rejected = grid, 0
+    held = grid
+    rejected = 0
     monitor = ContainmentMonitor()
     for count in range(1, ranges + 1):
         anchor = rng.uniform(-15, 15, 2)
@@ -52,7 +53,8 @@ def test_the_chance_is_the_binomial_tail():
     monitor = ContainmentMonitor(corrupt_share=0.05, window=50)
     for number in range(80):
         verdict = monitor.observe(10.0 if number % 7 else 13.0, 1.0, 9.5, 10.5)
-        n, k = verdict.ranges, verdict.contradictions
+        n = verdict.ranges
+        k = verdict.contradictions
         assert verdict.chance == pytest.approx(binom.sf(k - 1, n, 0.05), rel=1e-9)
     assert verdict.ranges == 50
 
@@ -75,7 +77,8 @@ def test_a_monitor_that_cannot_be():
 
 @pytest.mark.parametrize("place", range(4))
 def test_what_is_not_finite_is_no_agreement(place):
-    monitor, told = ContainmentMonitor(), [5.0, 0.1, 4.8, 5.2]
+    monitor = ContainmentMonitor()
+    told = [5.0, 0.1, 4.8, 5.2]
     told[place] = float("nan")
     with pytest.raises(NotMonitored, match="finite"):
         monitor.observe(*told)

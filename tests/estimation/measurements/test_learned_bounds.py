@@ -40,7 +40,8 @@ def test_a_bound_that_holds_stays_as_it_is(bound_m: float, seed: int) -> None:
 def test_a_broken_bound_is_replaced_by_one_that_holds(bias_m: float, noise_m: float, seed: int) -> None:
     """Two seconds of checks; then hardly any range of that radio is outside, and other radios are read as before."""
     rng = np.random.default_rng(seed)
-    low, high = bias_m - noise_m, bias_m + noise_m
+    low = bias_m - noise_m
+    high = bias_m + noise_m
     known = LearnedBounds(0.2).checked("robot1", checks_of(rng, 32, low, high))
     errors = rng.uniform(low, high, 1000)
     read_m, (below, above) = known.read("robot1", 10.0, (0.2, 0.2))
@@ -99,8 +100,11 @@ class Log:
 
     def follow(self, learning: bool, bound_m: float) -> tuple[float, float]:
         """Share of time outside from 10 s after the first range on, and the median area, m²."""
-        untold, fixed, last_s = LearningSet(bound_m, self.speed_m_s), TightSet(), float(self.times[0])
-        inside, areas = [], []
+        untold = LearningSet(bound_m, self.speed_m_s)
+        fixed = TightSet()
+        last_s = float(self.times[0])
+        inside = []
+        areas = []
         for t, name, anchor, z, place in zip(
             self.times.tolist(), self.names, self.anchors, self.ranges.tolist(), self.truth, strict=True
         ):
@@ -127,7 +131,8 @@ def test_real_radios_that_nobody_has_calibrated(name: str, speed_m_s: float, sec
     """Half of one set's ranges, and nearly all of the other's, are off by more than 0.2 m."""
     beacons, path, ranges = read(name)
     ranges = [one for one in ranges if one[0] <= ranges[0][0] + seconds]
-    times, z = np.array([t for t, _, _ in ranges]), np.array([z for _, _, z in ranges])
+    times = np.array([t for t, _, _ in ranges])
+    z = np.array([z for _, _, z in ranges])
     anchors = np.array([beacons[beacon] for _, beacon, _ in ranges])
     names = [str(beacon) for _, beacon, _ in ranges]
     log = Log(times, names, anchors, z, positions(path, times), speed_m_s)
@@ -231,7 +236,8 @@ def test_a_wrong_range_that_agrees_with_the_set_does_not_narrow_it(outlier_m: fl
 def test_the_common_error_is_sought_anew_once_a_radio_is_corrected() -> None:
     """What all have in common was mixed up with what a radio reads wrong. So is a correction that came of it."""
     rng = np.random.default_rng(4)
-    middle, placed = Middle(5.0, 0.0, 0.1, 0.0, 0.1), AnchoredRange(0.0, 0.0, 0.0, 5.0)
+    middle = Middle(5.0, 0.0, 0.1, 0.0, 0.1)
+    placed = AnchoredRange(0.0, 0.0, 0.0, 5.0)
     known = LearnedBounds(0.3, 1.0).checked("robot1", checks_of(rng, 16, -0.1, 0.1))
     known = known.ranged("robot1", placed, False, middle=middle)
     assert known.common is not None

@@ -16,15 +16,19 @@ SPEED_M_S = 0.6
 def follow(anchors: np.ndarray, lasting_m: float, seed: int) -> tuple[OwnErrors, float]:
     """A minute of ranges whose errors last for 4 s; also the error that 99 % of them keep, metres."""
     rng = np.random.default_rng(seed)
-    common, own, errors = None, OwnErrors(SPEED_M_S), []
+    common = None
+    own = OwnErrors(SPEED_M_S)
+    errors = []
     lasting = np.zeros(len(anchors))
     for number in range(1200):
-        t, at = number / 20.0, number % len(anchors)
+        t = number / 20.0
+        at = number % len(anchors)
         if number % 80 == 0:
             lasting = rng.uniform(-lasting_m, lasting_m, len(anchors))
         place = np.array([5.0 + 3.0 * np.cos(t / 9.0), 4.0 + 3.0 * np.sin(t / 7.0)])
         errors.append(float(lasting[at] + rng.uniform(-0.05, 0.05)))
-        z, anchor = float(np.hypot(*(place - anchors[at]))) + 0.4 + errors[-1], (anchors[at][0], anchors[at][1])
+        z = float(np.hypot(*(place - anchors[at]))) + 0.4 + errors[-1]
+        anchor = (anchors[at][0], anchors[at][1])
         if common is None:
             common = CommonError.begin(t, Middle(*place, 0.2, 0.0, 0.2), Correction(), 0.2, SPEED_M_S)
         else:

@@ -59,7 +59,9 @@ def test_after_quiet_peers_agree_and_are_as_tight_as_one_that_hears_all(speed, c
         for now, world, peers in gossiping:  # noqa: B007
             together |= {record.key: record for peer in peers.values() for record in peer.log}
         assert len(together) == 4 * 16
-        central, before, widening = TightSet(), None, speed * clock_bound
+        central = TightSet()
+        before = None
+        widening = speed * clock_bound
         for (time, *_), record in sorted(together.items()):
             central.predict(0.0 if before is None else speed * (time - before))
             central.measure(record.anchor, record.range_m, record.bound_m + widening)
@@ -101,7 +103,8 @@ def test_equal_logs_give_equal_sets_rejections_included(begin):
 
 
 def test_who_follows_in_small_steps_gets_the_same_set_and_is_told_when_there_is_no_more():
-    world, made = World(5), []
+    world = World(5)
+    made = []
     for number in range(40):
         peer = PEERS[number % 4]
         world.step(0.1)

@@ -66,7 +66,8 @@ def test_a_person_who_stands_and_turns_makes_no_step():
 
 
 def test_steps_are_confirmed_soon_and_batches_change_nothing():
-    detector, spans = StepDetector(), []
+    detector = StepDetector()
+    spans = []
     for reading in READINGS:
         for span in detector.feed([reading]):
             spans.append(span)

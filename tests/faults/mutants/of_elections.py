@@ -83,7 +83,8 @@ def votes_at_once_after_a_restart(patch: Patch) -> None:
 @mutant
 def counts_the_lease_from_the_reply(patch: Patch) -> None:
     """A leader's lease begins when the votes arrive."""
-    handle, now = Election.handle, [0.0]
+    handle = Election.handle
+    now = [0.0]
 
     def handle_at(self: Any, event: Any, now_s: float) -> Any:
         now[0] = now_s
@@ -171,7 +172,8 @@ def remembers_everything(patch: Patch) -> None:
 @mutant
 def gives_orders_after_its_lease(patch: Patch) -> None:
     """Stays in office when its lease has ended, and gives its last warrant again."""
-    warrant, last = Election.warrant, dict[Any, Any]()
+    warrant = Election.warrant
+    last = dict[Any, Any]()
 
     def warrant_again(self: Any, now_s: float) -> Warrant | None:
         last[self] = warrant(self, now_s) or last.get(self)

@@ -75,7 +75,8 @@ def takes_any_word_on_the_tree(patch: Patch) -> None:
 @mutant
 def takes_words_on_the_tree_as_they_come(patch: Patch) -> None:
     """Takes them in the order in which they arrive."""
-    take, is_news = Obedience.take, PeerShell._is_news
+    take = Obedience.take
+    is_news = PeerShell._is_news
 
     def take_in_any_order(
         self: Any, kind: str, authority: Authority, term: Term, warrant: Warrant, now_s: float
@@ -86,9 +87,10 @@ def takes_words_on_the_tree_as_they_come(patch: Patch) -> None:
 
     patch.setattr(Obedience, "take", take_in_any_order)
     patch.setattr(
-        PeerShell, "_is_news",
+        PeerShell,
+        "_is_news",
         lambda self, address, envelope: is_news(self, address, envelope) or address.kind == "topology",
-    )  # fmt: skip
+    )
 
 
 @mutant

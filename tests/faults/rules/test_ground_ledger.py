@@ -8,7 +8,8 @@ from launcher.review.trace.ground_ledger import GroundLedger
 from protocol.messages import Authority, Grants, GroundReport, Holding
 
 STARTS = {"robot1": (0.0, 0.0), "robot2": (2.0, 2.0)}
-EAST, SOUTH = (0.0, 0.0, 4.0, 0.0, 0.3), (2.0, 2.0, 2.0, -2.0, 0.3)
+EAST = (0.0, 0.0, 4.0, 0.0, 0.3)
+SOUTH = (2.0, 2.0, 2.0, -2.0, 0.3)
 """Two grants that cross."""
 
 
@@ -72,7 +73,8 @@ def test_the_ground_of_a_freed_robot_may_be_granted(ledger):
 
 
 def test_a_way_out_may_be_granted_again_after_the_robot_has_set_off_on_it():
-    ledger, way_out = GroundLedger(dict.fromkeys(STARTS, (0.2, 0.0))), (0.0, 0.0, -1.0, 0.0, 0.25)
+    ledger = GroundLedger(dict.fromkeys(STARTS, (0.2, 0.0)))
+    way_out = (0.0, 0.0, -1.0, 0.0, 0.25)
     report(ledger, 0)
     for sequence, (x, radius_m) in enumerate([(0.0, 0.25), (-0.1, 0.25), (-0.1, 0.4)], 1):
         assert not ledger.breaches

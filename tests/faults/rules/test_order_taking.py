@@ -66,7 +66,8 @@ class Play:
 
     def __init__(self, *, keeps_disks: bool = True) -> None:
         self.rules = OrderRules(keeps_disks)
-        self.base, self.robot = Peer("base", leads_until_s=1.0), Peer("robot1")
+        self.base = Peer("base", leads_until_s=1.0)
+        self.robot = Peer("robot1")
 
     def give(self, kind: str, sequence: int, at_s: float = 0.0, epoch: int = 1) -> Any:
         body = word(kind, epoch, sequence)
@@ -76,12 +77,14 @@ class Play:
         return body
 
     def take(self, kind: str, body: Any, at_s: float) -> None:
-        self.robot.true_s, self.robot.latest[kind] = at_s, body
+        self.robot.true_s = at_s
+        self.robot.latest[kind] = body
         self.rules.look(cast(Any, self.robot))
 
 
 def word(kind: str, epoch: int, sequence: int) -> DeploymentOrder | Topology | Auction:
-    authority, warrant = Authority(epoch=epoch, leader="base", sequence=sequence), Warrant(lease_s=9.0, marks=())
+    authority = Authority(epoch=epoch, leader="base", sequence=sequence)
+    warrant = Warrant(lease_s=9.0, marks=())
     match kind:
         case "topology":
             return Topology(authority=authority, warrant=warrant)
@@ -92,9 +95,15 @@ def word(kind: str, epoch: int, sequence: int) -> DeploymentOrder | Topology | A
             )
     orders = first_order("base")
     return DeploymentOrder(
-        authority=authority, warrant=warrant, decision=orders.decision, placements=(), edges=(), cost=0.0,
-        relays_needed=0, reason="",
-    )  # fmt: skip
+        authority=authority,
+        warrant=warrant,
+        decision=orders.decision,
+        placements=(),
+        edges=(),
+        cost=0.0,
+        relays_needed=0,
+        reason="",
+    )
 
 
 @pytest.fixture(params=sorted(KINDS))
@@ -104,7 +113,8 @@ def kind(request: pytest.FixtureRequest) -> str:
 
 def test_what_is_given_in_a_lease_is_taken_in_its_order_while_that_runs(kind: str) -> None:
     play = Play()
-    first, second = play.give(kind, 1), play.give(kind, 2, at_s=0.5)
+    first = play.give(kind, 1)
+    second = play.give(kind, 2, at_s=0.5)
     play.take(kind, first, 0.9)
     play.take(kind, first, 5.0)  # nothing new
     play.take(kind, second, 1.0)
@@ -140,7 +150,8 @@ def test_a_later_round_does_not_make_an_earlier_order_fresh(kind: str) -> None:
 @pytest.mark.parametrize(("epoch", "sequence"), [(1, 1), (0, 5)])
 def test_no_older_order_is_taken_after_a_newer_one(kind: str, epoch: int, sequence: int) -> None:
     play = Play()
-    old, new = play.give(kind, sequence, epoch=epoch), play.give(kind, 2)
+    old = play.give(kind, sequence, epoch=epoch)
+    new = play.give(kind, 2)
     play.take(kind, new, 0.1)
     with pytest.raises(BrokenRule, match=rf"robot1 accepts {kind} \({epoch}, {sequence}\) after \(1, 2\)") as broken:
         play.take(kind, old, 0.2)
@@ -164,6 +175,7 @@ def test_what_nobody_has_given_is_not_taken(kind: str) -> None:
 
 def test_where_disks_are_lost_only_the_lease_counts(kind: str) -> None:
     play = Play(keeps_disks=False)
-    old, new = play.give(kind, 1), play.give(kind, 2)
+    old = play.give(kind, 1)
+    new = play.give(kind, 2)
     play.take(kind, new, 0.1)
     play.take(kind, old, 0.2)

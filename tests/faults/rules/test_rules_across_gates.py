@@ -92,7 +92,8 @@ def test_ground_that_leaves_a_flight_meets_all_of_the_landing_but_nothing_behind
 @pytest.mark.parametrize(("kind", "other"), [(BodyRules, "robot2"), (PersonRules, "agent")])
 @pytest.mark.parametrize("layer", [FLIGHT, FIRST])
 def test_bodies_meet_across_a_gate_only(kind, other, layer):
-    looks, mission = [], make_mission((1.0, 1.0), (9.0, 7.0), [(3.6, 2.0), (9.0, 5.0)])
+    looks = []
+    mission = make_mission((1.0, 1.0), (9.0, 7.0), [(3.6, 2.0), (9.0, 5.0)])
     peers = {
         entry.name: SimpleNamespace(name=entry.name, place=entry.start, heading_rad=0.0) for entry in mission.roster
     }

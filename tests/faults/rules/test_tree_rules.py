@@ -95,20 +95,31 @@ class Play:
 
     def look(self, name: str, committed: MemberTree | None, incarnation: int = 0) -> None:
         peer = self.peers[name]
-        peer.committed, peer.incarnation = committed, incarnation
+        peer.committed = committed
+        peer.incarnation = incarnation
         self.rules.look(cast(Any, peer))
 
     def release(self, stage: int, edges: tuple[NamedEdge, ...], revision: int = 0) -> None:
         """Order a motion of which stages up to this one may be begun."""
         way = MemberWay(
-            member="robot1", radius_m=0.1, speed_m_s=1.0, stages=(0, 1, 2, 3, 4),
+            member="robot1",
+            radius_m=0.1,
+            speed_m_s=1.0,
+            stages=(0, 1, 2, 3, 4),
             waypoints=tuple((float(place), 0.0) for place in range(5)),
-        )  # fmt: skip
+        )
         motion = OrderedMotion(plan=0, revision=revision, first_stage=0, released=stage, ways=(way,), connection="none")
         orders = DeploymentOrder(
-            authority=Authority(epoch=1, leader="base", sequence=stage + 2), warrant=WARRANT, decision=1,
-            placements=(), edges=edges, cost=0.0, relays_needed=0, reason="", motion=motion,
-        )  # fmt: skip
+            authority=Authority(epoch=1, leader="base", sequence=stage + 2),
+            warrant=WARRANT,
+            decision=1,
+            placements=(),
+            edges=edges,
+            cost=0.0,
+            relays_needed=0,
+            reason="",
+            motion=motion,
+        )
         self.say("base", orders)
 
 
@@ -159,7 +170,8 @@ def test_the_links_of_an_earlier_term_are_confirmed_anew() -> None:
 @pytest.mark.parametrize(("base", "obeys"), [(Presence.GONE, True), (Presence.PRESENT, False)])
 def test_only_a_base_station_that_cannot_answer_need_not_confirm(base: Presence, obeys: bool) -> None:
     play = Play()
-    play.peers["robot1"].base, play.peers["robot1"].base_obeys = base, obeys
+    play.peers["robot1"].base = base
+    play.peers["robot1"].base_obeys = obeys
     play.word(None, propose(tree(0), CHAIN), by="robot1")
     play.confirm((1, 0), CHAIN, but="base")
     play.word(tree(0), by="robot1")
@@ -178,7 +190,8 @@ def test_trees_span_their_members(edges: tuple[NamedEdge, ...]) -> None:
 
 
 def test_no_two_trees_have_the_same_number() -> None:
-    proposed_twice, in_force_twice = Play(), Play()
+    proposed_twice = Play()
+    in_force_twice = Play()
     proposed_twice.word(None, propose(tree(0), CHAIN))
     in_force_twice.put_in_force(tree(0), CHAIN)
     for play, proposal in ((proposed_twice, propose(tree(0, STAR), STAR)), (in_force_twice, None)):

@@ -173,7 +173,9 @@ def test_one_answer_settles_each_doubt_and_the_open_ones_are_saved(tmp_path: Pat
     draft = opened(tmp_path / "plan.png#resolution=0.025")
     numbers = {doubt.kind: doubt.number for doubt in view_draft(draft, with_team=False).doubts}
     assert numbers.keys() == {"door", "line", "stairs"}
-    room, across_line, on_stairs = [(13, 14)], [(12.5, 5), (12.5, 8)], [(19.5, 7.5)]
+    room = [(13, 14)]
+    across_line = [(12.5, 5), (12.5, 8)]
+    on_stairs = [(19.5, 7.5)]
     assert not floor_of(draft).contains(room)[0]
     draft = edit_draft(draft, SettleDoubts(numbers=(numbers["door"],), answer="floor"))
     assert floor_of(draft).inflated(0.3).contains(room)[0]

@@ -267,7 +267,8 @@ def test_two_pictures_become_a_building_by_clicks(page: Page, tmp_path: Path) ->
         shows("#remarks", "each storey has its own")
         assert page.locator("img").count() == 0
     ready = prepare(tmp_path / "lower.toml", lambda _: None)
-    building, (lower, upper) = ready.environment.building, ready.environment.drawn
+    building = ready.environment.building
+    lower, upper = ready.environment.drawn
     assert [(one.name, one.elevation_m) for one in building.storeys] == [("ground", 0.0), (MARKUP, 4.2)]
     assert [*building.flights[0].path[0], *building.flights[0].path[1]] == pytest.approx([11, 5.2, 11, 7.8], abs=0.2)
     assert upper.bounds == pytest.approx(lower.bounds, abs=0.25)

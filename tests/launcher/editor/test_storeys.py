@@ -193,12 +193,14 @@ def test_a_building_has_at_most_ten_storeys(apart: BuildingDraft, tmp_path: Path
 @pytest.mark.parametrize("climbs", [False, True])
 def test_a_saved_building_is_sound_and_opens_again(laid: BuildingDraft, tmp_path: Path, climbs: bool) -> None:
     bent = AddStairs(storeys=(0, 1), path=((4.0, 1.0), (8.0, 1.0), (8.0, 3.5)), width_m=1.0)
-    name, base = NameStorey(name='the "loft"', elevation_m=3.0), PlaceSomebody(who="base", position=(21.5, 12.0))
+    name = NameStorey(name='the "loft"', elevation_m=3.0)
+    base = PlaceSomebody(who="base", position=(21.5, 12.0))
     draft = edited(laid, bent, name, base, ChooseRobots(count=5, climbs=climbs, radio="2.4ghz"))
     for file, content in make_building_files(draft, "house").items():
         (tmp_path / file).write_bytes(content)
     ready = prepare(tmp_path / "house.toml", lambda _: None)
-    building, robots = ready.environment.building, ready.mission.robots
+    building = ready.environment.building
+    robots = ready.mission.robots
     assert building.in_frame(ready.scenario.base.position) == pytest.approx((2.0, 4.5))
     assert building.storey_of(ready.scenario.base.position) == 1
     assert building.flights[0].path == bent.path
@@ -230,7 +232,8 @@ def test_the_search_may_move_a_base_station_until_the_user_takes_one(laid: Build
 
     below = edited(upstairs, ShowStorey(number=0))
     taken = saved(edited(below, TakeAnswer(count=3, base=(10.0, 4.0), start=(7.0, 4.5))))
-    building, scenario = taken.ground.environment.building, taken.scenario
+    building = taken.ground.environment.building
+    scenario = taken.scenario
     assert scenario.base.position == pytest.approx(building.place((10.0, 4.0), 1))
     assert scenario.agent.start == pytest.approx(building.place((7.0, 4.5), 1))
     assert scenario.robot_count == 3 and not may_try_others(taken)

@@ -20,9 +20,12 @@ ROOM = Environment([(0, 0), (12, 0), (12, 8), (0, 8)], [[(4, 2), (6, 2), (6, 6),
 ONE = TimedPath([(1, 1), (8, 1), (8, 1), (8, 7)], [0, 7, 11, 17])
 OTHER = TimedPath([(11, 7), (8, 4), (8, 0.5)], [0, 4.25, 7.75])
 TEAM = Schedule(
-    ["base", "robot 1", "robot 2"], [TimedPath.standing((2, 7)), ONE, OTHER], [0, 0.3, 0.3], 1.0,
+    ["base", "robot 1", "robot 2"],
+    [TimedPath.standing((2, 7)), ONE, OTHER],
+    [0, 0.3, 0.3],
+    1.0,
     [[0, 0, 0, 0, 0], [0, 1, 1, 2, 3], [0, 0, 1, 2, 2]],
-)  # fmt: skip
+)
 MARKERS = {"base": "B", "robot 1": "1", "robot 2": "2"}
 
 
@@ -39,7 +42,8 @@ def hexadecimal(colour: str) -> tuple[int, ...]:
 
 
 def test_regions_of_collision_hold_what_collides() -> None:
-    (x, p), (y, q) = samples(ONE, 150), samples(OTHER, 90)
+    x, p = samples(ONE, 150)
+    y, q = samples(OTHER, 90)
     near = np.hypot(*(p[:, None] - q).transpose(2, 0, 1)) < 0.6
     assert 0 < near.sum() < near.size / 4
     paths = (leave_out_stops(path.waypoints) for path in (ONE, OTHER))
@@ -50,7 +54,8 @@ def test_regions_of_collision_hold_what_collides() -> None:
 
 
 def test_strips_without_sight_are_where_there_is_none() -> None:
-    (x, p), (y, q) = samples(ONE, 60), samples(OTHER, 40)
+    x, p = samples(ONE, 60)
+    y, q = samples(OTHER, 40)
     strips = hidden_strips(ROOM, *(leave_out_stops(path.waypoints) for path in (ONE, OTHER)))
     hidden = shapely.unary_union([shapely.Polygon(strip) for strip in strips])
     seen = np.array([[ROOM.line_of_sight(tuple(a), tuple(b)) for b in q] for a in p])
@@ -76,7 +81,8 @@ def test_the_region_of_progress_is_all_boxes_of_two_stages(free: tuple[str, ...]
 
 
 def test_a_motion_shows_paths_links_and_the_order_below(tmp_path: Path) -> None:
-    before, after = [((2.0, 7.0), (1.0, 1.0))], [((2.0, 7.0), (8.0, 7.0))]
+    before = [((2.0, 7.0), (1.0, 1.0))]
+    after = [((2.0, 7.0), (8.0, 7.0))]
     draw_motion(ROOM, None, TEAM, MARKERS, after, tmp_path / "motion.png", "2 robots", links_before=before)
     with Image.open(tmp_path / "motion.png") as image:
         pixels = np.asarray(image.convert("RGB"))

@@ -34,7 +34,8 @@ def test_a_map_shows_floor_and_solid_in_the_right_places_to_scale(tmp_path: Path
     with Image.open(tmp_path / "map.png") as image:
         pixels = np.asarray(image.convert("RGB"))
     wall = np.argwhere((pixels == hexadecimal(floor_drawing.WALL)).all(axis=2))
-    (top, left), (bottom, right) = wall.min(axis=0), wall.max(axis=0)
+    top, left = wall.min(axis=0)
+    bottom, right = wall.max(axis=0)
     dots_per_m = (right - left) / 12
     assert (bottom - top) / 8 == pytest.approx(dots_per_m, rel=0.01)
 

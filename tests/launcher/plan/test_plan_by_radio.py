@@ -27,7 +27,8 @@ def test_the_chain_is_shorter_than_by_sight_and_each_link_carries(radio):
     by_sight, by_radio = (json.loads(plan(*PLACES, "--json", *more).stdout) for more in ((), ("--radio", radio)))
     assert (by_sight["links_by"], by_radio["links_by"]) == ("sight", "radio")
     assert by_radio["relays_needed"] < by_sight["relays_needed"]
-    office, (p, q) = Environment.load(maps.path("office")), np.transpose(by_radio["links"], (1, 0, 2))
+    office = Environment.load(maps.path("office"))
+    p, q = np.transpose(by_radio["links"], (1, 0, 2))
     assert not office.line_of_sight(p, q).all()
     assert Coverage(radio_model(RADIOS[radio].table), office).shares(p, q).min() > PLANNED_SHARE
 

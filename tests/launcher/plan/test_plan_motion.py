@@ -45,7 +45,8 @@ def test_the_schedule_in_json_is_a_certified_one_to_the_deployment() -> None:
     result = sightline(*TEAM, "--speed", "1.5", "--json")
     assert result.exit_code == 0, result.output
     facts = json.loads(result.stdout)
-    motion, schedule = facts["motion"], schedule_of(facts)
+    motion = facts["motion"]
+    schedule = schedule_of(facts)
     assert motion["certified"]
     assert motion["violations"] == []
     assert schedule.members[:3] == ("base", "agent", "robot 1")

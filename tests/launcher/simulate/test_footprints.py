@@ -55,7 +55,8 @@ def test_a_body_turns_on_the_spot_until_a_corner_meets_the_wall():
 
 @pytest.mark.parametrize(("turned_rad", "hits"), [(0.0, 0), (0.9, 1)])
 def test_a_person_at_the_flank_is_hit_only_if_the_robot_turns(turned_rad, hits):
-    times_s, places = np.linspace(0.0, 1.0, 11), np.tile([(0.0, 0.0), (0.0, 0.6)], (11, 1, 1))
+    times_s = np.linspace(0.0, 1.0, 11)
+    places = np.tile([(0.0, 0.0), (0.0, 0.6)], (11, 1, 1))
     shape = {"headings_rad": turned_rad * times_s, "footprint": HULL.footprint}
     trails = (
         Trail("robot1", "robot", 0.5, 1.0, times_s, places[:, 0], **shape),
@@ -67,8 +68,10 @@ def test_a_person_at_the_flank_is_hit_only_if_the_robot_turns(turned_rad, hits):
 
 @pytest.mark.parametrize(("turned_rad", "overlaps"), [(0.0, 0), (0.9, 1)])
 def test_two_robots_side_by_side_overlap_only_if_they_turn(turned_rad, overlaps, monkeypatch):
-    times_s, places = np.linspace(0.0, 1.0, 11), np.tile([(0.0, 0.0), (0.0, 0.85)], (11, 1, 1))
-    shape, names = {"headings_rad": turned_rad * times_s, "footprint": HULL.footprint}, ("robot1", "robot2")
+    times_s = np.linspace(0.0, 1.0, 11)
+    places = np.tile([(0.0, 0.0), (0.0, 0.85)], (11, 1, 1))
+    shape = {"headings_rad": turned_rad * times_s, "footprint": HULL.footprint}
+    names = ("robot1", "robot2")
     trails = tuple(Trail(name, "robot", 0.5, 1.0, times_s, places[:, row], **shape) for row, name in enumerate(names))
     assert len([*find_overlaps(trails, places, np.ones((11, 2), bool), times_s, np.full(11, 0.1))]) == overlaps
 

@@ -65,9 +65,11 @@ def numbers(element, path):
 
 def cut_at_lidar(world, model, kind):
     """What the boxes of a model cover at the height of the lidars."""
-    height_m, shapes = numbers(world, ".//sensor[@name='lidar']/pose")[2], []
+    height_m = numbers(world, ".//sensor[@name='lidar']/pose")[2]
+    shapes = []
     for box in world.findall(f"model[@name='{model}']/link/{kind}"):
-        (x, y, z, _, _, yaw), (long, wide, high) = numbers(box, "pose"), numbers(box, "geometry/box/size")
+        x, y, z, _, _, yaw = numbers(box, "pose")
+        long, wide, high = numbers(box, "geometry/box/size")
         if abs(height_m - z) < high / 2:
             shape = shapely.box(x - long / 2, y - wide / 2, x + long / 2, y + wide / 2)
             shapes.append(affinity.rotate(shape, yaw, use_radians=True))
@@ -76,7 +78,8 @@ def cut_at_lidar(world, model, kind):
 
 @pytest.mark.parametrize("kind", ["collision", "visual"])
 def test_walls_line_the_floor_and_its_holes_and_take_none_of_it(out, kind):
-    floor, walls = shapely.Polygon(FLOOR["outer"], FLOOR["holes"]), cut_at_lidar(out.world, "Floor", kind)
+    floor = shapely.Polygon(FLOOR["outer"], FLOOR["holes"])
+    walls = cut_at_lidar(out.world, "Floor", kind)
     assert walls.buffer(1e-6).covers(floor.boundary)
     assert walls.intersection(floor).area < 1e-6
     assert cut_at_lidar(out.world, "thing1", kind).bounds == pytest.approx((1, 4, 2, 5))
@@ -118,7 +121,8 @@ def test_the_launch_file_and_the_layout_name_what_exists(out):
 
 
 def test_a_run_moves_the_person_and_the_things_by_the_bridged_topics(out, tmp_path):
-    mission, said = out.ready.mission, {}
+    mission = out.ready.mission
+    said = {}
     node = SimpleNamespace(publisher=lambda topic, _: SimpleNamespace(write=lambda one: said.update({topic: one.data})))
     puppeteer = Puppeteer(mission, out.ready.casting.truth, tmp_path)
     puppeteer.publish(node, 0.0)

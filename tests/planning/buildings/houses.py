@@ -17,7 +17,8 @@ LIFT = DrawnLift(outline=((6.0, -1.5), (7.5, -1.5), (7.5, 0.3), (6.0, 0.3)))
 
 @cache
 def house(seed=0, *, lift=False):
-    chance, storeys = np.random.default_rng(seed), []
+    chance = np.random.default_rng(seed)
+    storeys = []
     for number, name in enumerate(("ground", "first", "second")):
         corners = [(5.5 + 2.0 * column, 1.5 + 4.0 * row) for column in range(3) for row in range(2)]
         sizes = chance.uniform((0.3, 0.3), (1.0, 3.0), (len(corners), 2))

@@ -17,7 +17,8 @@ from planning.mapping.steps_in_scans import find_floor_hits
 from planning.paths.geodesic import GeodesicMap
 from planning.unfolding import Unfolding
 
-HALL, FLIGHT = Environment([(0, 0), (12, 0), (12, 10), (0, 10)]), 2
+HALL = Environment([(0, 0), (12, 0), (12, 10), (0, 10)])
+FLIGHT = 2
 DOG_LEG = DrawnStairs(ends=((5, 3, "a"), (6.4, 3, "b")), turns=((5, 6.3), (6.4, 6.3)), landings=True)
 WINDERS = DrawnStairs(ends=((5, 3, "a"), (6.3, 3, "b")), turns=((5, 3.8), (6.3, 3.8)), width_m=1.0)
 THREE_STEPS = DrawnStairs(ends=((5, 3.6, "b"), (5, 3, "a")))
@@ -53,7 +54,8 @@ def test_three_steps_rise_where_they_are_drawn_and_cost_a_link_no_whole_floor():
 @pytest.mark.parametrize("stairs", [DOG_LEG, WINDERS, THREE_STEPS, RAMP, OPEN_WELL])
 def test_a_flight_is_passed_stored_and_sent_as_it_is_and_links_have_its_heights(stairs):
     floor = build((stairs,), 1.2 if stairs.ramp else 3.0)
-    building, free = floor.building, floor.inflated(0.3)
+    building = floor.building
+    free = floor.inflated(0.3)
     assert stack(unstack(floor)).building == rebuild(describe_building(building)) == building
     assert GeodesicMap(free).joins((1, 1), building.place((1, 1), 1))
     assert GeodesicMap(free.without_flights()).joins((1, 1), building.place((1, 1), 1)) == stairs.ramp
@@ -77,7 +79,9 @@ def test_landings_that_are_not_on_a_flight_are_refused(landings, said):
 
 
 def test_a_level_scanner_sees_the_step_at_its_height_and_a_tilted_one_the_floor_behind():
-    building, north, south = build((DOG_LEG,)).building, np.array([0.5 * math.pi]), np.array([-0.5 * math.pi])
+    building = build((DOG_LEG,)).building
+    north = np.array([0.5 * math.pi])
+    south = np.array([-0.5 * math.pi])
     run_m = SCANNER_M * 2.7 / 1.5
     assert cast_on_floor(building, (5, 2), north) == pytest.approx([1.0 + run_m])
     assert cast_on_floor(building, building.place((6.4, 6.3), FLIGHT), south) == pytest.approx([0.6 + run_m])
@@ -88,17 +92,21 @@ def test_a_level_scanner_sees_the_step_at_its_height_and_a_tilted_one_the_floor_
 
 def is_floor_in_scan(floor, origin, ranges_m, scans=2):
     """In the last of some equal scans."""
-    walls, bodies = np.column_stack([floor.walls.reshape(-1, 4), np.zeros(len(floor.walls))]), np.empty((0, 2))
+    walls = np.column_stack([floor.walls.reshape(-1, 4), np.zeros(len(floor.walls))])
+    bodies = np.empty((0, 2))
     for _ in range(scans):
-        around, starts = Unfolding(floor.building, origin), np.full((RAYS, 2), origin)
+        around = Unfolding(floor.building, origin)
+        starts = np.full((RAYS, 2), origin)
         is_floor, bodies = find_floor_hits(around, starts, ANGLES_RAD, ranges_m, walls, bodies)
     return is_floor
 
 
 @pytest.mark.parametrize(("stairs", "rise_m"), [(DOG_LEG, 3.0), (WINDERS, 2.0), (THREE_STEPS, 0.5), (RAMP, 0.5)])
 def test_no_step_is_left_as_an_obstacle_on_the_way_over_a_flight(stairs, rise_m):
-    floor, seen = build((stairs,), rise_m), 0
-    building, flight = floor.building, floor.building.flights[0]
+    floor = build((stairs,), rise_m)
+    seen = 0
+    building = floor.building
+    flight = floor.building.flights[0]
     on_flight = (building.place(flight.course_at(at_m)[0], FLIGHT) for at_m in np.arange(0.1, flight.length_m, 0.3))
     for origin in (*(building.gates[0].at(0, -away_m) for away_m in (0.2, 0.6, 1.3)), *on_flight):
         ranges_m = find_ranges(origin, 0.0, floor.walls, (), building)
@@ -125,7 +133,8 @@ def test_a_body_on_the_steps_is_no_floor(aside_m):
 
 @pytest.mark.parametrize("y", [4.2, 4.6, 4.9, 5.1])
 def test_the_first_step_after_a_corner_is_floor_for_a_robot_that_sees_it_from_its_end(y):
-    ends, turns = ((3, 3, "a"), (6.9, 3, "b")), ((3, 6.25), (6.9, 6.25))
+    ends = ((3, 3, "a"), (6.9, 3, "b"))
+    turns = ((3, 6.25), (6.9, 6.25))
     floor = build((DrawnStairs(ends=ends, turns=turns, width_m=1.5, landings=((0.0, 2.87),)),))
     origin = floor.building.place((3.3, y), FLIGHT)
     ranges_m = find_ranges(origin, 0.0, floor.walls, (), floor.building)

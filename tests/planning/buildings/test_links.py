@@ -18,11 +18,10 @@ RADIO = RadioModel(model="path-loss", links="radio")
 
 
 def test_the_landings_of_a_straight_flight_see_each_other_where_the_line_passes_both_gates():
-    floor, chance = house(), np.random.default_rng(0)
-    below, above = (
-        chance.uniform((11.5, 0.0), (14.5, 2.95), (2000, 2)),
-        chance.uniform((11.5, 8.05), (14.5, 11.0), (2000, 2)),
-    )
+    floor = house()
+    chance = np.random.default_rng(0)
+    below = chance.uniform((11.5, 0.0), (14.5, 2.95), (2000, 2))
+    above = chance.uniform((11.5, 8.05), (14.5, 11.0), (2000, 2))
     lines = shapely.linestrings(np.stack([below, above], axis=1))
     passes = np.all([shapely.intersects(lines, shapely.LineString([(12.4, y), (13.6, y)])) for y in (3.0, 8.0)], axis=0)
     is_near = (np.hypot(*(below - (13.0, 3.0)).T) <= 2.5) & (np.hypot(*(above - (13.0, 8.0)).T) <= 2.5)
@@ -44,7 +43,8 @@ def test_nobody_sees_round_the_turn_of_a_flight_or_through_a_floor():
 @pytest.mark.parametrize("radio", [None, RadioLinks(RADIO, RADIO.known, PLANNED)])
 def test_all_ways_to_ask_for_a_link_agree_in_both_directions(radio):
     floor = house()
-    links, places = LinkModel(floor, max_length_m=9.0, radio=radio), draw(floor, 80)
+    links = LinkModel(floor, max_length_m=9.0, radio=radio)
+    places = draw(floor, 80)
     linked = links.matrix(places)
     layers = floor.building.layers_of(places)
     assert (linked & (layers[:, None] != layers)).any()
@@ -57,12 +57,12 @@ def test_all_ways_to_ask_for_a_link_agree_in_both_directions(radio):
 
 def test_the_loss_is_that_of_the_distance_in_space_and_of_each_floor():
     floor = house()
-    place, coverage = floor.building.place, Coverage(RADIO, floor)
-    starts, ends = (
-        [(2.0, 2.0), (2.0, 2.0), (13.0, 2.0)],
-        [place((4.0, 2.0), 1), place((2.0, 2.0), 2), place((13.0, 9.0), 1)],
-    )
-    lengths_m, floors = [math.hypot(2.0, 3.5), 7.0, math.hypot(7.0, 3.5)], [1, 2, 0]
+    place = floor.building.place
+    coverage = Coverage(RADIO, floor)
+    starts = [(2.0, 2.0), (2.0, 2.0), (13.0, 2.0)]
+    ends = [place((4.0, 2.0), 1), place((2.0, 2.0), 2), place((13.0, 9.0), 1)]
+    lengths_m = [math.hypot(2.0, 3.5), 7.0, math.hypot(7.0, 3.5)]
+    floors = [1, 2, 0]
     expected_db = 40.05 + 20.0 * np.log10(lengths_m) + 16.0 * np.array(floors)
     assert coverage.losses_db(starts, ends) == pytest.approx(expected_db)
 
@@ -77,7 +77,8 @@ def test_a_router_on_the_stairs_joins_two_storeys_that_do_not_see_each_other():
 
 
 def test_the_team_learns_what_a_floor_costs_apart_from_what_a_wall_costs():
-    floor, true = house(), RadioModel(model="path-loss", floor_db=24.0, wall_db=4.0, shadowing_db=2.0)
+    floor = house()
+    true = RadioModel(model="path-loss", floor_db=24.0, wall_db=4.0, shadowing_db=2.0)
     places = draw(floor, 160)
     losses_db = Coverage(true, floor, seed=1).losses_db(places[::2], places[1::2])
     readings = [

@@ -20,7 +20,8 @@ def by_brute_force(floor, places):
     for lift in building.lifts:
         ends += [(*(building.place(lift.middle, one) for one in pair), 20.0) for pair in combinations(lift.storeys, 2)]
     nodes = np.vstack([places, floor.reflex_vertices, [end for *both, _ in ends for end in both]])
-    graph, first = nx.Graph(), len(places) + len(floor.reflex_vertices)
+    graph = nx.Graph()
+    first = len(places) + len(floor.reflex_vertices)
     for i, j in np.argwhere(np.triu(floor.visibility_matrix(nodes), 1)).tolist():
         graph.add_edge(i, j, weight=math.dist(nodes[i], nodes[j]))
     graph.add_weighted_edges_from((first + 2 * k, first + 2 * k + 1, toll) for k, (*_, toll) in enumerate(ends))
@@ -31,8 +32,10 @@ def by_brute_force(floor, places):
 @pytest.mark.parametrize(("seed", "lift"), [(0, False), (1, True)])
 def test_every_way_to_ask_gives_the_shortest_length(seed, lift):
     floor = house(seed, lift=lift)
-    places, paths = draw(floor, 25, seed), GeodesicMap(floor)
-    shortest, table = by_brute_force(floor, places), GeodesicTable(paths, places)
+    places = draw(floor, 25, seed)
+    paths = GeodesicMap(floor)
+    shortest = by_brute_force(floor, places)
+    table = GeodesicTable(paths, places)
     assert len({*floor.building.layers_of(places).tolist()}) == 5
     assert np.array([[paths.length(p, q) for q in places] for p in places]) == pytest.approx(shortest, abs=1e-6)
     assert table.between == pytest.approx(shortest, abs=1e-6)
@@ -42,8 +45,10 @@ def test_every_way_to_ask_gives_the_shortest_length(seed, lift):
 
 def test_a_walk_along_a_path_stays_on_the_floor_and_has_no_gap_as_seen_from_above():
     free = house().inflated(0.25)
-    paths, building = GeodesicMap(free), free.building
-    start, end = (2.0, 2.0), building.place((14.0, 10.0), 2)
+    paths = GeodesicMap(free)
+    building = free.building
+    start = (2.0, 2.0)
+    end = building.place((14.0, 10.0), 2)
     path = paths.path(start, end)
     assert len(find_jumps(path)) == 4
     assert length(path) == pytest.approx(paths.length(start, end))
@@ -88,7 +93,8 @@ def test_steps_and_means_across_a_gate():
 
 
 def test_whoever_crosses_a_gate_changes_the_layer_and_nobody_else():
-    building, on_flight = house().building, 13.0 + 3 * PITCH_M
+    building = house().building
+    on_flight = 13.0 + 3 * PITCH_M
     before = np.array([(13.0, 3.1), (13.0, 2.9), (12.0, 3.1), (on_flight, 2.9), (on_flight, 8.1), (on_flight, 5.0)])
     after = [building.settle((x, y)) for x, y in before.tolist()]
     assert building.layers_of(after).tolist() == [3, 0, 0, 0, 1, 3]

@@ -20,14 +20,17 @@ TURNING = (DrawnStairs(ends=((3, 2, "a"), (4.6, 2, "b")), turns=((3, 5), (4.6, 5
 
 @pytest.mark.parametrize("stairs", [STRAIGHT, TURNING], ids=["a short landing", "a flight that turns"])
 def test_no_walk_is_shorter_than_the_unfolding_says(stairs):
-    floor, chance = stack(DrawnBuilding("tower", STOREYS, stairs, ())), np.random.default_rng(0)
-    building, paths = floor.building, GeodesicMap(floor)
+    floor = stack(DrawnBuilding("tower", STOREYS, stairs, ()))
+    chance = np.random.default_rng(0)
+    building = floor.building
+    paths = GeodesicMap(floor)
     places = np.array(
         [building.place(at, chance.integers(building.layers)) for at in chance.uniform((2, 0), (7, 13), (600, 2))]
     )
     places = building.settle_all(places[floor.contains(places)])
     for start in map(tuple, places[:25].tolist()):
-        walks_m, true_m = Unfolding(building, start).walks_m(places), paths.lengths(start, places)
+        walks_m = Unfolding(building, start).walks_m(places)
+        true_m = paths.lengths(start, places)
         assert (walks_m <= true_m + 1e-6).all()
         is_above = np.abs(building.elevations_m(places) - building.elevations_m([start])) > 3.0
         is_above &= building.layers_of(places) != building.layer_of(start)

@@ -49,7 +49,8 @@ def find_bitangent(walls: list[Segment], u: Point, v: Point) -> Segment | None:
         walls, at(u, along, Fraction(1, 2))
     ):
         return None
-    back, ahead = run(walls, u, subtract(u, v)), run(walls, v, along)
+    back = run(walls, u, subtract(u, v))
+    ahead = run(walls, v, along)
     if back == u or ahead == v:
         return None
     for end in (back, ahead):
@@ -72,7 +73,8 @@ def find_hits(walls: list[Segment], start: Point, along: Point) -> list[Fraction
     """Parameters at which a line meets walls; of a wall along the line, both ends."""
     hits = []
     for a, b in walls:
-        wall, offset = subtract(b, a), subtract(a, start)
+        wall = subtract(b, a)
+        offset = subtract(a, start)
         sine = cross(along, wall)
         if sine != 0:
             if 0 <= cross(offset, along) / sine <= 1:
@@ -99,10 +101,13 @@ def arrange_exactly(segments: list[Segment]) -> tuple[set[Point], set[frozenset[
     """Vertices and edges of the arrangement of segments."""
     on_segment: list[set[Point]] = [{p, q} for p, q in segments]
     for (i, (a, b)), (j, (c, d)) in combinations(enumerate(segments), 2):
-        u, v, offset = subtract(b, a), subtract(d, c), subtract(c, a)
+        u = subtract(b, a)
+        v = subtract(d, c)
+        offset = subtract(c, a)
         sine = cross(u, v)
         if sine != 0:
-            s, t = cross(offset, v) / sine, cross(offset, u) / sine
+            s = cross(offset, v) / sine
+            t = cross(offset, u) / sine
             if 0 <= s <= 1 and 0 <= t <= 1:
                 on_segment[i].add(at(a, u, s))
                 on_segment[j].add(at(a, u, s))

@@ -42,7 +42,8 @@ def test_lines_stay_in_free_space_and_end_at_walls(seed: int) -> None:
         expected = environment.vertices[lines.end_vertex[at_vertex, k]]
         np.testing.assert_allclose(ends[at_vertex], expected, atol=environment.tolerance_m)
         wall = environment.walls[lines.end_wall[~at_vertex, k]]
-        span, offset = wall[:, 1] - wall[:, 0], ends[~at_vertex] - wall[:, 0]
+        span = wall[:, 1] - wall[:, 0]
+        offset = ends[~at_vertex] - wall[:, 0]
         across = (span[:, 0] * offset[:, 1] - span[:, 1] * offset[:, 0]) / np.hypot(*span.T)
         np.testing.assert_allclose(across, 0.0, atol=1e-12)
 

@@ -16,7 +16,8 @@ def test_random_points_lie_in_the_cell_that_is_named(name: str, kind: CellKind) 
     environment = Environment.load(maps.path(name))
     cells = decompose(environment, kind)
     rng = np.random.default_rng(7)
-    low, high = environment.bounds[:2], environment.bounds[2:]
+    low = environment.bounds[:2]
+    high = environment.bounds[2:]
     points = rng.uniform(np.subtract(low, 1.0), np.add(high, 1.0), (5000, 2))
     found = cells.locate(points)
     assert found.dtype == np.int64
@@ -53,7 +54,8 @@ def test_centroids_lie_in_their_cells_wherever_the_map_is(seed: int) -> None:
 def test_points_beyond_the_tolerance_are_outside() -> None:
     room = Environment([(0, 0), (10, 0), (10, 10), (0, 10)], [[(4, 4), (6, 4), (6, 6), (4, 6)]])
     cells = decompose(room)
-    near, far = 0.5 * room.tolerance_m, 4.0 * room.tolerance_m
+    near = 0.5 * room.tolerance_m
+    far = 4.0 * room.tolerance_m
     assert (cells.locate([(-near, 5), (10 + near, 3), (2, -near), (4 + near, 5)]) >= 0).all()
     assert (cells.locate([(-far, 5), (10 + far, 3), (2, -far), (4 + far, 5), (5, 5)]) == -1).all()
 

@@ -145,7 +145,8 @@ def test_moved_and_scaled_maps_have_the_same_cells(
     """Far from the origin too, as long as the tolerance is a thousand-millionth of the map and not coarser."""
     environment = environment_of(seed)
     moved = move(environment, scale, angle, x * scale, y * scale)
-    cells, moved_cells = decompose(environment, kind), decompose(moved, kind)
+    cells = decompose(environment, kind)
+    moved_cells = decompose(moved, kind)
     assert moved_cells.counts == cells.counts
     assert math.isclose(moved_cells.areas.sum(), scale * scale * cells.areas.sum(), rel_tol=1e-9)
     np.testing.assert_allclose(
@@ -192,7 +193,8 @@ def test_rays_of_facing_door_jambs_count_once() -> None:
 def test_a_bitangent_adds_its_piece_and_two_extensions() -> None:
     """Two teeth of unequal height on one wall: one line over both tips, from wall to wall."""
     teeth = Environment([(0, 0), (2, 0), (3, 2), (4, 0), (6, 0), (7, 3), (8, 0), (10, 0), (10, 9), (0, 9)])
-    plain, aspect = decompose(teeth), decompose(teeth, "aspect")
+    plain = decompose(teeth)
+    aspect = decompose(teeth, "aspect")
     assert aspect.counts["La"] == 3
     assert aspect.counts["I"] > plain.counts["I"]
     on_line = np.abs(aspect.corners @ (1.0, -4.0) + 5.0) < 1e-9  # x − 4 y + 5 = 0

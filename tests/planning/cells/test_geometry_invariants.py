@@ -129,11 +129,13 @@ def test_thousands_of_cells_tile_hard_polygons() -> None:
 
 def turns(cells: Cells) -> Floats:
     """At each corner the sine of the turn to the left, in the frame of the geometry."""
-    corners, starts = cells.unit_corners, cells.starts
+    corners = cells.unit_corners
+    starts = cells.starts
     after = np.arange(1, len(corners) + 1)
     after[starts[1:] - 1] = starts[:-1]
     before = np.argsort(after)
-    back, ahead = corners - corners[before], corners[after] - corners
+    back = corners - corners[before]
+    ahead = corners[after] - corners
     cross: Floats = back[:, 0] * ahead[:, 1] - back[:, 1] * ahead[:, 0]
     return cross
 
@@ -158,7 +160,8 @@ def test_location_agrees_with_shapely_on_the_maps(name: str, kind: CellKind) -> 
     cells = decompose(environment, kind)
     rng = np.random.default_rng(8)
     check_location(cells, free_points(environment, 500, rng))
-    low, high = np.subtract(environment.bounds[:2], 1.0), np.add(environment.bounds[2:], 1.0)
+    low = np.subtract(environment.bounds[:2], 1.0)
+    high = np.add(environment.bounds[2:], 1.0)
     anywhere = rng.uniform(low, high, (2000, 2))
     np.testing.assert_array_equal(cells.locate(anywhere) >= 0, shapely.intersects_xy(environment.polygon, anywhere))
 
@@ -182,7 +185,8 @@ Point = tuple[int, int]
 
 def enters_hull(hull: list[Point], a: Point, b: Point) -> bool:
     """Whether the segment from a to b meets the open interior of a counter-clockwise convex polygon. Exact."""
-    low, high = Fraction(0), Fraction(1)
+    low = Fraction(0)
+    high = Fraction(1)
     for (px, py), (qx, qy) in zip(hull, [*hull[1:], hull[0]], strict=True):
         at_a = (qx - px) * (a[1] - py) - (qy - py) * (a[0] - px)
         at_b = (qx - px) * (b[1] - py) - (qy - py) * (b[0] - px)

@@ -38,7 +38,8 @@ def hulls_are_free(cells: Cells, i: Ints, j: Ints, shrinkage: float) -> NDArray[
 
 def check_pairs(cells: Cells, seen: csr_array, i: Ints, j: Ints) -> None:
     """Equal to shapely's answer where that is the same for a little more and a little less shrinkage."""
-    more, less = hulls_are_free(cells, i, j, 1e-5), hulls_are_free(cells, i, j, 1e-7)
+    more = hulls_are_free(cells, i, j, 1e-5)
+    less = hulls_are_free(cells, i, j, 1e-7)
     sure = more == less
     assert sure.mean() > 0.99
     np.testing.assert_array_equal(seen.toarray()[i, j][sure], more[sure])
@@ -66,7 +67,8 @@ def test_equals_hulls_on_the_maps(name: str, kind: CellKind) -> None:
     if n < 100:
         i, j = np.triu_indices(n, 1)
     else:
-        some, visible = rng.integers(0, n, (2, 800)), np.stack(seen.nonzero())
+        some = rng.integers(0, n, (2, 800))
+        visible = np.stack(seen.nonzero())
         i, j = np.concatenate([some, visible[:, rng.integers(0, visible.shape[1], 400)]], axis=1)
     check_pairs(cells, seen, i, j)
 
@@ -147,7 +149,8 @@ def test_cells_along_one_wall_see_each_other() -> None:
 def test_a_moved_map_has_the_same_graph() -> None:
     drawn = environment_of(3)
     outer, *holes = (ring * 3.0 + (1e5, -2e5) for ring in drawn.rings)
-    cells, moved = decompose(drawn, "aspect"), decompose(Environment(outer, holes, drawn.name), "aspect")
+    cells = decompose(drawn, "aspect")
+    moved = decompose(Environment(outer, holes, drawn.name), "aspect")
     assert (mutual_visibility(cells) != mutual_visibility(moved)).nnz == 0
 
 
@@ -170,11 +173,13 @@ def test_bridges_are_the_outer_common_tangents() -> None:
     rng = np.random.default_rng(2)
     for _ in range(500):
         polygons, corners = _draw_hulls(rng)
-        n, m = len(polygons[0]), len(corners)
+        n = len(polygons[0])
+        m = len(corners)
         a, b, c, d = find_bridges(corners, 0, n, n, m)
         for start, end, side in ((a, b, 1.0), (c, d, -1.0)):
             assert start < n <= end < m
-            span, offset = corners[end] - corners[start], corners - corners[start]
+            span = corners[end] - corners[start]
+            offset = corners - corners[start]
             assert (side * (span[0] * offset[:, 1] - span[1] * offset[:, 0]) <= 1e-12).all()
 
 

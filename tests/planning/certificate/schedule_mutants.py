@@ -96,7 +96,8 @@ def broken_between(ground: Ground, radii: Floats, places: Floats, dip: float = 0
             sees = sight_by_walls.segments_are_visible(
                 places[asked, i], places[asked, j], ground.environment.walls, dip * ground.environment.tolerance_m
             )
-            one, other = part[asked[sees], i, None], part[asked[sees], j, None]
+            one = part[asked[sees], i, None]
+            other = part[asked[sees], j, None]
             part[asked[sees]] = np.where(part[asked[sees]] == one, other, part[asked[sees]])
     if np.any(part != part[:, :1]):
         broken.add("connection")
@@ -147,7 +148,8 @@ def random_schedule(ground: Ground, robots: int, rng: np.random.Generator) -> Sc
             tried = [*paths[:i], path, *paths[i + 1 :]]
             schedule = _team(ground, members, tried)
             if not broken_rules(ground, schedule, sample_times(schedule, 0.1)):
-                paths, clock = tried, float(path.times_s[-1])
+                paths = tried
+                clock = float(path.times_s[-1])
                 break
     return _team(ground, members, paths) if clock > 0.0 else None
 
@@ -185,7 +187,8 @@ def mutants(schedule: Schedule, rng: np.random.Generator, count: int) -> Iterato
     while made < count:
         i = int(rng.choice(moving))
         path = schedule.paths[i]
-        times, points = path.times_s.copy(), path.waypoints.copy()
+        times = path.times_s.copy()
+        points = path.waypoints.copy()
         changed = {}
         kind = str(rng.choice(["delay", "swap", "waypoint", "hair", "pace", "skip"]))
         if kind == "delay":

@@ -68,7 +68,8 @@ def _cut(way: Floats, shares: Floats) -> list[Floats]:
         before = int(np.searchsorted(covered, at))
         place = np.array([[np.interp(at, covered, way[:, axis]) for axis in (0, 1)]])
         pieces.append(np.concatenate([place, way[before:]]))
-        way, covered = np.concatenate([way[:before], place]), np.append(covered[:before], at)
+        way = np.concatenate([way[:before], place])
+        covered = np.append(covered[:before], at)
     return [way, *pieces[::-1]]
 
 
@@ -86,12 +87,15 @@ def _append(ground: Ground, schedule: Schedule, i: int, way: Floats, rng: np.ran
         if certify(longer, ground.environment).valid:
             return longer
     start = int(rng.choice(starts))
-    longest, low, high = schedule, 0.0, 1.0
+    longest = schedule
+    low = 0.0
+    high = 1.0
     while high - low > 1e-7:
         share = 0.5 * (low + high)
         longer = _lengthen(schedule, i, start, _cut(_cut(way, np.array([share]))[0], shares))
         if certify(longer, ground.environment).valid:
-            longest, low = longer, share
+            longest = longer
+            low = share
         else:
             high = share
     # Nobody goes where there is nothing to go: that could be done within the tolerances at any time.
@@ -306,7 +310,8 @@ def _go_by_turns(schedule: Schedule, rng: np.random.Generator) -> Schedule:
     legs = read_legs(schedule)
     free = [name in schedule.unscheduled for name in schedule.members]
     lines = [[shapely.LineString(leg[[0, *range(len(leg))]]) for leg in own] for own in legs]
-    stage, gone = [0] * len(legs), [0.0] * len(legs)
+    stage = [0] * len(legs)
+    gone = [0.0] * len(legs)
     tracks = [([own[0][0]], [0.0]) for own in legs]
     clock = 0.0
     last = schedule.stage_count - 1
@@ -332,5 +337,6 @@ def _go_by_turns(schedule: Schedule, rng: np.random.Generator) -> Schedule:
                     points.append(shapely.get_coordinates(line.interpolate(at))[0])
                     times.append(clock)
         if until == line.length:
-            stage[i], gone[i] = stage[i] + 1, 0.0
+            stage[i] = stage[i] + 1
+            gone[i] = 0.0
     return Schedule(schedule.members, [TimedPath(*track) for track in tracks], schedule.radii_m)

@@ -44,7 +44,8 @@ def only(certificate: Certificate) -> tuple[str, float, float, tuple[str, ...]]:
 
 
 def test_a_link_around_a_pillar_is_lost_and_found() -> None:
-    one, other = TimedPath([(1, 1), (1, 7)], [0, 6]), TimedPath([(7, 1), (7, 7)], [0, 6])
+    one = TimedPath([(1, 1), (1, 7)], [0, 6])
+    other = TimedPath([(7, 1), (7, 7)], [0, 6])
     lost = ("connection", pytest.approx(2.0), pytest.approx(4.0), ("robot_0", "robot_1"))
     assert only(certify(team(one, other), PILLAR)) == lost
     assert only(certify(team(one, other), PILLAR, links=[("robot_1", "robot_0")])) == lost
@@ -58,7 +59,8 @@ AROUND = TimedPath([(2, 7), (7, 7), (7, 1)], [0, 5, 11])
 
 
 def test_who_parts_is_named() -> None:
-    base, near = TimedPath.standing((1, 3.5)), TimedPath.standing((1, 7))
+    base = TimedPath.standing((1, 3.5))
+    near = TimedPath.standing((1, 7))
     certificate = certify(Schedule(["base", "near", "far"], [base, near, AROUND], [0, 0.2, 0.2], 1.0), PILLAR)
     found = ("connection", pytest.approx(8.0), pytest.approx(10.0), ("near", "far"))
     assert only(certificate) == found
@@ -109,7 +111,8 @@ def test_sight_is_closed(
 
 
 def test_collisions_are_found_to_the_instant() -> None:
-    one, other = TimedPath([(1, 10), (11, 10)], [0, 10]), TimedPath([(6, 5), (6, 15)], [0, 10])
+    one = TimedPath([(1, 10), (11, 10)], [0, 10])
+    other = TimedPath([(6, 5), (6, 15)], [0, 10])
     kind, start, end, members = only(certify(team(one, other, radii=0.5), ROOM))
     assert (kind, members) == ("collision", ("robot_0", "robot_1"))
     half = 1.0 / np.sqrt(2.0)  # they near each other at √2 m/s and are 1 m apart at 5 ± 1/√2 s
@@ -122,7 +125,8 @@ def test_collisions_are_found_to_the_instant() -> None:
 
 
 def test_those_who_stand_on_each_other_do_so_for_good() -> None:
-    one, other = TimedPath.standing((5, 5)), TimedPath([(9, 5), (5.5, 5)], [0, 7])
+    one = TimedPath.standing((5, 5))
+    other = TimedPath([(9, 5), (5.5, 5)], [0, 7])
     assert only(certify(team(one, other, radii=0.4), ROOM))[2] == np.inf
     assert only(certify(team(one, TimedPath.standing((5.5, 5)), radii=0.4), ROOM))[1:3] == (0.0, np.inf)
 
@@ -178,7 +182,8 @@ def test_a_sight_line_that_stays_undecided_is_refused_soon() -> None:
     depth = 2.0 * PILLAR.tolerance_m
     walls = recede_walls(PILLAR.walls, PILLAR.successors, depth)
     y = walls[PILLAR.walls[:, :, 1].tolist().index([3.0, 3.0]), 0, 1]
-    p, q = np.array([(1.0, y), (2.0, y)]), np.array([(7.0, y), (6.0, y)])
+    p = np.array([(1.0, y), (2.0, y)])
+    q = np.array([(7.0, y), (6.0, y)])
     assert len(watch(np.array([0.0, 1.0]), p, q, walls, depth)) == 0
 
 

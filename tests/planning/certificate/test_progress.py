@@ -70,9 +70,11 @@ def test_stops_belong_to_the_stage_that_the_planner_likes() -> None:
 
 def test_a_link_holds_for_all_places_on_both_pieces() -> None:
     """Both go up beside the pillar, from below to above: together they would see each other half of the way."""
-    one, other = [(1.0, 1.0), (1.0, 2.9)], [(7.0, 1.0), (7.0, 2.9)]
+    one = [(1.0, 1.0), (1.0, 2.9)]
+    other = [(7.0, 1.0), (7.0, 2.9)]
     assert certify(staged((one, [0, 1.9], [0, 1]), (other, [0, 1.9], [0, 1])), PILLAR).valid
-    one, other = [(1.0, 1.0), (1.0, 3.1)], [(7.0, 1.0), (7.0, 2.9)]
+    one = [(1.0, 1.0), (1.0, 3.1)]
+    other = [(7.0, 1.0), (7.0, 2.9)]
     (violation,) = certify(staged((one, [0, 2.1], [0, 1]), (other, [0, 1.9], [0, 1])), PILLAR).violations
     assert (violation.kind, violation.time_s, violation.until_s) == ("connection", 0.0, np.inf)
     assert violation.text == "in stage 0 the team can be disconnected: robot_0 | robot_1"
@@ -95,7 +97,8 @@ def test_who_can_part_is_named() -> None:
 
 
 def test_the_unscheduled_may_be_anywhere_all_the_time() -> None:
-    robot, agent = TimedPath.standing((1, 1)), TimedPath([(1, 7), (7, 7)], [0, 6])
+    robot = TimedPath.standing((1, 1))
+    agent = TimedPath([(1, 7), (7, 7)], [0, 6])
     schedule = Schedule(["robot", "agent"], [robot, agent], 0.2, 1.0, [[0] * 5, [0, 0, 0, 0, 1]], ["agent"])
     (violation,) = certify(schedule, PILLAR).violations
     assert (violation.time_s, violation.stage) == (0.0, 0)
@@ -126,7 +129,8 @@ def test_pieces_are_those_of_the_schedule_and_their_distances_those_of_shapely()
         points = [np.round(rng.uniform(0.0, 4.0, (rng.integers(1, 5), 2)), int(rng.integers(0, 3))) for _ in range(4)]
         stages = [np.sort(rng.integers(0, len(way), count + 1)) for way in points]
         for row, way in zip(stages, points, strict=True):
-            row[0], row[-1] = 0, len(way) - 1
+            row[0] = 0
+            row[-1] = len(way) - 1
         paths = [TimedPath(way, np.arange(len(way)) * 1e3) for way in points]
         schedule = Schedule(list("abcd"), paths, 0.3, 1.0, stages, ["d"])
         found = {
@@ -188,7 +192,8 @@ def test_networks_are_those_of_all_links_that_hold() -> None:
                 farther = way[1] + rng.normal(0.0, 0.5, 2)
                 way[1] = farther if environment.line_of_sight(way[0], farther) else way[1]
             points = np.concatenate(ways)
-            first, last = 2 * np.arange(6)[:, None], 2 * np.arange(6)[:, None] + 1
+            first = 2 * np.arange(6)[:, None]
+            last = 2 * np.arange(6)[:, None] + 1
             asked = rng.permutation(6)[: rng.integers(2, 7)]
             pairs = rng.permutation(np.column_stack(np.triu_indices(6, 1)))[None]
             parts, links = find_networks(points, first, last, pairs, asked, walls, np.inf)

@@ -110,7 +110,8 @@ def test_who_is_lost_may_have_come_along_a_wall_but_not_through_one() -> None:
     """Its way is what it was seen to drive, and cuts corners by as much as the others did not hear."""
 
     def lost(*way: tuple[float, float]) -> Schedule:
-        path, stages = TimedPath(way, np.arange(len(way)) * 10.0), [[0, len(way) - 1]]
+        path = TimedPath(way, np.arange(len(way)) * 10.0)
+        stages = [[0, len(way) - 1]]
         return Schedule(["one"], [path], RADIUS_M, 1.0, stages, unscheduled=frozenset({"one"}))
 
     along = lost((0.3, 2.0), (0.15, 2.2), (0.3, 2.4))

@@ -14,7 +14,8 @@ from planning.environment import Environment
 def region_by_walls(environment: Environment, place: tuple[float, float]) -> shapely.Polygon:
     """The region, metres. Between the directions of two neighbouring vertices, a single wall bounds the sight."""
     walls = environment.walls
-    begins, along = walls[:, 0] - place, walls[:, 1] - walls[:, 0]
+    begins = walls[:, 0] - place
+    along = walls[:, 1] - walls[:, 0]
     angles = np.unique(np.arctan2(begins[:, 1], begins[:, 0]))
     ends = np.append(angles[1:], angles[0] + 2.0 * math.pi)
     middles = 0.5 * (angles + ends)
@@ -45,7 +46,8 @@ _TOUCHING_M = 1e-12
 
 def _reach(angles: Floats, begins: Floats, along: Floats) -> Floats:
     """(a, w) float: distance of each wall in each direction, metres; inf if the direction misses it."""
-    u, v = np.cos(angles)[:, None], np.sin(angles)[:, None]
+    u = np.cos(angles)[:, None]
+    v = np.sin(angles)[:, None]
     with np.errstate(divide="ignore", invalid="ignore"):
         across = u * along[:, 1] - v * along[:, 0]
         far = (begins[:, 0] * along[:, 1] - begins[:, 1] * along[:, 0]) / across
@@ -56,7 +58,8 @@ def _reach(angles: Floats, begins: Floats, along: Floats) -> Floats:
 
 def _meet(sides: Floats, begins: Floats, along: Floats) -> Floats:
     """(n, 2, 2) float: where rays in two directions (n, 2) from the place meet the line of a wall (n,)."""
-    u, v = np.cos(sides), np.sin(sides)
+    u = np.cos(sides)
+    v = np.sin(sides)
     across = u * along[:, 1:] - v * along[:, :1]
     far = (begins[:, :1] * along[:, 1:] - begins[:, 1:] * along[:, :1]) / across
     return np.stack([u * far, v * far], axis=-1)

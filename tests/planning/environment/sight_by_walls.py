@@ -23,13 +23,17 @@ def point_is_free(x: float, y: float, walls: Floats, tolerance: float) -> bool:
     inside = False
     squared = tolerance * tolerance
     for i in range(walls.shape[0]):
-        ax, ay = walls[i, 0, 0] - x, walls[i, 0, 1] - y
-        bx, by = walls[i, 1, 0] - x, walls[i, 1, 1] - y
+        ax = walls[i, 0, 0] - x
+        ay = walls[i, 0, 1] - y
+        bx = walls[i, 1, 0] - x
+        by = walls[i, 1, 1] - y
         if min(ay, by) > tolerance or max(ay, by) < -tolerance or max(ax, bx) < -tolerance:
             continue
-        wx, wy = bx - ax, by - ay
+        wx = bx - ax
+        wy = by - ay
         t = min(1.0, max(0.0, -(ax * wx + ay * wy) / (wx * wx + wy * wy)))
-        nx, ny = ax + t * wx, ay + t * wy
+        nx = ax + t * wx
+        ny = ay + t * wy
         if nx * nx + ny * ny <= squared:
             return True
         if (ay > 0.0) != (by > 0.0) and (ax * by - ay * bx > 0.0) == (by > ay):
@@ -43,18 +47,23 @@ def _find_touches(px: float, py: float, qx: float, qy: float, walls: Floats, tol
 
     Returns their number, or −1 − i if wall i clearly blocks.
     """
-    ux, uy = qx - px, qy - py
+    ux = qx - px
+    uy = qy - py
     length = math.sqrt(ux * ux + uy * uy)
-    ux, uy = ux / length, uy / length
+    ux = ux / length
+    uy = uy / length
     n = 0
     for i in range(walls.shape[0]):
-        ax, ay = walls[i, 0, 0], walls[i, 0, 1]
-        bx, by = walls[i, 1, 0], walls[i, 1, 1]
+        ax = walls[i, 0, 0]
+        ay = walls[i, 0, 1]
+        bx = walls[i, 1, 0]
+        by = walls[i, 1, 1]
         da = ux * (ay - py) - uy * (ax - px)
         db = ux * (by - py) - uy * (bx - px)
         if (da > tolerance and db > tolerance) or (da < -tolerance and db < -tolerance):
             continue
-        wx, wy = bx - ax, by - ay
+        wx = bx - ax
+        wy = by - ay
         reach = tolerance * math.sqrt(wx * wx + wy * wy)
         ep = wx * (py - ay) - wy * (px - ax)
         eq = wx * (qy - ay) - wy * (qx - ax)
@@ -72,14 +81,18 @@ def _pieces_are_free(
     px: float, py: float, qx: float, qy: float, walls: Floats, tolerance: float, touching: Ints
 ) -> bool:
     """Whether the middle of every piece between touches is free, given that no wall clearly blocks the segment."""
-    vx, vy = qx - px, qy - py
+    vx = qx - px
+    vy = qy - py
     length = math.sqrt(vx * vx + vy * vy)
     cuts = np.empty(2 + 3 * len(touching))
-    cuts[0], cuts[1] = 0.0, 1.0
+    cuts[0] = 0.0
+    cuts[1] = 1.0
     n = 2
     for i in touching:
-        ax, ay = walls[i, 0, 0], walls[i, 0, 1]
-        bx, by = walls[i, 1, 0], walls[i, 1, 1]
+        ax = walls[i, 0, 0]
+        ay = walls[i, 0, 1]
+        bx = walls[i, 1, 0]
+        by = walls[i, 1, 1]
         da = (vx * (ay - py) - vy * (ax - px)) / length
         db = (vx * (by - py) - vy * (bx - px)) / length
         if abs(da) <= tolerance:
@@ -95,7 +108,8 @@ def _pieces_are_free(
             n += 1
     ordered = np.sort(cuts[:n])
     for k in range(n - 1):
-        start, end = max(0.0, ordered[k]), min(1.0, ordered[k + 1])
+        start = max(0.0, ordered[k])
+        end = min(1.0, ordered[k + 1])
         if (end - start) * length <= tolerance:
             continue
         t = 0.5 * (start + end)
@@ -152,7 +166,10 @@ def segments_are_visible(p: Floats, q: Floats, walls: Floats, tolerance: float) 
     """Line of sight between ``p[i]`` and ``q[i]``, each (n, 2): (n,) bool. Points in walls see nothing. O(n w)."""
     visible = np.empty(p.shape[0], np.bool_)
     for i in range(p.shape[0]):
-        px, py, qx, qy = p[i, 0], p[i, 1], q[i, 0], q[i, 1]
+        px = p[i, 0]
+        py = p[i, 1]
+        qx = q[i, 0]
+        qy = q[i, 1]
         visible[i] = (
             point_is_free(px, py, walls, tolerance)
             and point_is_free(qx, qy, walls, tolerance)

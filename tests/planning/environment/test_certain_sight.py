@@ -17,7 +17,8 @@ BASE = (1.5, 11.0)
 
 
 def points_in(environment: Environment, number: int, chance: np.random.Generator) -> Floats:
-    low, high = np.array(environment.bounds[:2]), np.array(environment.bounds[2:])
+    low = np.array(environment.bounds[:2])
+    high = np.array(environment.bounds[2:])
     points = low + chance.random((40 * number, 2)) * (high - low)
     return points[environment.contains(points)][:number]
 
@@ -33,7 +34,8 @@ def near(places: Floats, distance_m: float, chance: np.random.Generator) -> Floa
 def test_a_certain_line_of_sight_holds_for_all_points_near_its_ends(margin_m: float) -> None:
     chance = np.random.default_rng(1)
     certain = certain_sight(OFFICE, margin_m, BASE)
-    starts, ends = points_in(certain, 3000, chance), points_in(certain, 3000, chance)
+    starts = points_in(certain, 3000, chance)
+    ends = points_in(certain, 3000, chance)
     held = np.asarray(certain.line_of_sight(starts, ends))
     assert held.sum() > 100
     for _ in range(20):
@@ -58,7 +60,8 @@ def test_points_by_a_wall_are_pulled_by_no_more_than_they_must_be() -> None:
 
 
 def test_whatever_is_seen_from_near_a_place_is_in_its_region() -> None:
-    chance, error_m = np.random.default_rng(3), 0.15
+    chance = np.random.default_rng(3)
+    error_m = 0.15
     targets = points_in(OFFICE, 2000, chance)
     left_out = 0
     for place in points_in(OFFICE, 12, chance):

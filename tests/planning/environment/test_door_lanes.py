@@ -16,7 +16,8 @@ from planning.world.door_lanes import door_lanes
 from planning.world.door_radii import DoorRadii, LaneSize
 from planning.world.world import World
 
-DOOR_M, CLEAR_M = 0.434, 0.534
+DOOR_M = 0.434
+CLEAR_M = 0.534
 DISC = Box.around((), 0.334)
 RADII = (LaneSize(CLEAR_M, DOOR_M, DISC),)
 
@@ -33,11 +34,13 @@ def two_rooms(door_m, west_m=2.0):
 def random_floor(seed):
     """Nine rooms with doors of any width anywhere in their walls, and pillars, at any angle; the rooms' middles."""
     chance = np.random.default_rng(seed)
-    wall_m, parts = chance.uniform(0.05, 1.0), []
+    wall_m = chance.uniform(0.05, 1.0)
+    parts = []
     for x, y in 5.0 * np.mgrid[0:3, 0:3].reshape(2, -1).T:
         room = shapely.box(x, y, x + 5.0 - wall_m, y + 5.0 - wall_m)
         parts.append(room - shapely.Point(x + chance.uniform(0.3, 1.1), y + 3.0).buffer(0.15, quad_segs=2))
-        (east_m, north_m), (up_m, right_m) = chance.uniform(0.75, 1.15, 2), chance.uniform(-0.3, 1.3, 2).clip(0.0)
+        east_m, north_m = chance.uniform(0.75, 1.15, 2)
+        up_m, right_m = chance.uniform(-0.3, 1.3, 2).clip(0.0)
         parts += [shapely.box(x + 3.9, y + up_m, x + 5.1, y + up_m + east_m)] * int(x < 10.0)
         parts += [shapely.box(x + right_m, y + 3.9, x + right_m + north_m, y + 5.1)] * int(y < 10.0)
     middles = shapely.MultiPoint(5.0 * np.mgrid[0:3, 0:3].reshape(2, -1).T + (2.5, 1.8))
@@ -78,10 +81,8 @@ def test_no_lane_leads_into_a_corner_or_a_niche():
 @pytest.mark.parametrize("door_m", [0.7, 0.9, 0.98, 1.05])
 def test_the_space_of_a_wider_robot_lies_within_that_of_each_narrower_one(door_m):
     fleet = [(0.175, 0.2, 0.1), (0.28, 0.2, None), (0.334, 0.2, 0.1), (0.4, 0.2, 0.1)]
-    radii, world = (
-        DoorRadii.of((Box.around((), one[0]), *one[1:]) for one in fleet),
-        World(environment_of(two_rooms(door_m)), (1.0, 1.0)),
-    )
+    radii = DoorRadii.of((Box.around((), one[0]), *one[1:]) for one in fleet)
+    world = World(environment_of(two_rooms(door_m)), (1.0, 1.0))
     spaces = []
     for radius_m, margin_m, door_margin_m in fleet:
         lanes = world.lanes(radii, radius_m + margin_m)
@@ -92,7 +93,8 @@ def test_the_space_of_a_wider_robot_lies_within_that_of_each_narrower_one(door_m
 
 
 def test_only_a_door_on_scanned_floor_is_tried_although_it_seems_a_little_too_narrow():
-    floor, radii = environment_of(two_rooms(0.8)), DoorRadii.of([(DISC, 0.2, 0.1)])
+    floor = environment_of(two_rooms(0.8))
+    radii = DoorRadii.of([(DISC, 0.2, 0.1)])
     for found, is_tried in ((shapely.box(0, 3, 6, 6), True), (shapely.box(20, 3, 26, 6), False)):
         lanes = World(floor, (1.0, 1.0), (1, 1), found=(found,)).lanes(radii, CLEAR_M)
         assert floor.inflated(CLEAR_M, np.array([1.0, 1.0]), lanes=lanes).contains([(3.0, 5.0)])[0] == is_tried

@@ -44,7 +44,9 @@ def test_any_direction_and_start_gives_the_same_free_space(seed: int, turned: bo
 @settings(deadline=None, max_examples=30)
 def test_arrays_fit_together(seed: int) -> None:
     environment = environment_of(seed)
-    walls, vertices, starts = environment.walls, environment.vertices, environment.ring_starts
+    walls = environment.walls
+    vertices = environment.vertices
+    starts = environment.ring_starts
     assert np.array_equal(walls[:, 0], vertices)
     assert [len(ring) for ring in environment.rings] == list(np.diff(starts))
     for k, ring in enumerate(environment.rings):
@@ -292,7 +294,8 @@ def test_contains_agrees_with_shapely() -> None:
     for seed in range(6):
         environment = environment_of(seed)
         rng = np.random.default_rng(seed)
-        low, high = np.array(environment.bounds[:2]) - 1.0, np.array(environment.bounds[2:]) + 1.0
+        low = np.array(environment.bounds[:2]) - 1.0
+        high = np.array(environment.bounds[2:]) + 1.0
         points = rng.uniform(low, high, (500, 2))
         expected = shapely.intersects_xy(environment.polygon, points)
         assert np.array_equal(environment.contains(points), expected), environment.name

@@ -12,7 +12,8 @@ from tests.planning.polygons import environment_of, free_points, wall_points
 
 @pytest.mark.parametrize("seed", range(8))
 def test_finds_all_walls_near_a_hull_once(seed: int) -> None:
-    environment, rng = environment_of(seed), np.random.default_rng(seed)
+    environment = environment_of(seed)
+    rng = np.random.default_rng(seed)
     corners = environment.triangles[0]
     walls = shapely.linestrings(environment.walls)
     known = {tuple(map(tuple, wall)): k for k, wall in enumerate(environment.walls.tolist())}

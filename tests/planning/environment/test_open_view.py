@@ -18,8 +18,10 @@ def test_a_view_is_open_only_if_it_keeps_clear_of_all_walls_and_nearly_always_th
     clear = found = 0
     for _ in range(3000):
         place = chance.uniform(low, high)
-        middle, size_m = place + 3.0 * chance.normal(size=2), chance.uniform(0.05, 0.7)
-        corners, reach_m = middle + size_m * chance.normal(size=(12, 2)), chance.uniform(0.001, 0.3)
+        middle = place + 3.0 * chance.normal(size=2)
+        size_m = chance.uniform(0.05, 0.7)
+        corners = middle + size_m * chance.normal(size=(12, 2))
+        reach_m = chance.uniform(0.001, 0.3)
         between = shapely.convex_hull(shapely.multipoints(np.vstack([place, corners])))
         is_clear = OFFICE.surrounds(between) and shapely.distance(between, OFFICE.polygon.boundary) > reach_m
         is_open = is_view_open(*place.tolist(), corners, reach_m, OFFICE.triangles)

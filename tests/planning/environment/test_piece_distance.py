@@ -34,7 +34,8 @@ def test_the_line_is_as_short_as_shapelys_and_ends_on_both_shapes(seed):
         turns = np.sort(chance.uniform(0.0, 2.0 * np.pi, 12))
         star = chance.uniform(0.1, 1.5, (12, 1)) * np.column_stack([np.cos(turns), np.sin(turns)])
         ring = pieces[0].mean(axis=0) + chance.normal(0.0, 2.0, 2) + star
-        other, union = shapely.make_valid(shapely.Polygon(ring)), shapely.GeometryCollection(shapes)
+        other = shapely.make_valid(shapely.Polygon(ring))
+        union = shapely.GeometryCollection(shapes)
         start, end = shapely.points(np.reshape(shortest_line(*pieces, ring), (2, 2)))
         assert start.distance(end) == pytest.approx(union.distance(other), abs=1e-7)
         assert max(union.distance(start), other.distance(end)) < 1e-7
@@ -50,7 +51,8 @@ def test_without_an_error_distances_are_those_to_the_visible_region():
 
 
 def test_with_an_error_no_piece_is_nearer_to_what_any_place_within_it_sees():
-    chance, hidden = np.random.default_rng(2), 0
+    chance = np.random.default_rng(2)
+    hidden = 0
     for _ in range(100):
         place = draw_free(chance)
         pieces, shapes = draw_pieces(chance, place, 3.0)

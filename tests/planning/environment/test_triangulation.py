@@ -83,7 +83,8 @@ def sees_exactly(p: list[int], q: list[int], walls: list[list[list[int]]]) -> bo
 
     cuts = {Fraction(0), Fraction(1)}
     for a, b in walls:
-        of_p, of_q = side(a, b, p), side(a, b, q)
+        of_p = side(a, b, p)
+        of_q = side(a, b, q)
         if of_p != of_q:
             cuts.add(min(max(Fraction(of_p, of_p - of_q), Fraction(0)), Fraction(1)))
     ordered = sorted(cuts)

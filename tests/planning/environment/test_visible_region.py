@@ -52,7 +52,8 @@ def test_repeated_corners_do_not_hide_the_region(seed: int, place: int) -> None:
 def test_equals_the_region_by_walls(seed: int) -> None:
     environment = environment_of(seed)
     for x, y in free_points(environment, 5, np.random.default_rng(seed)).tolist():
-        region, expected = visible_region(environment, (x, y)), region_by_walls(environment, (x, y))
+        region = visible_region(environment, (x, y))
+        expected = region_by_walls(environment, (x, y))
         if expected.area > 0.0:  # see above
             assert shapely.symmetric_difference(region, expected).area < 1e-6, f"{environment.name} from ({x}, {y})"
 
@@ -63,7 +64,8 @@ def test_a_ring_that_is_said_not_to_cross_itself_does_not(seed: int) -> None:
     """By shapely, which is asked only about the others: those of places beside walls, where rounding decides."""
     environment = environment_of(seed)
     rng = np.random.default_rng(seed)
-    free, near = free_points(environment, 20, rng), wall_points(environment, 60, rng)
+    free = free_points(environment, 20, rng)
+    near = wall_points(environment, 60, rng)
     near += rng.normal(size=near.shape) * environment.tolerance_m * rng.choice([1.0, 1e2, 1e4], (len(near), 1))
     for x, y in np.concatenate([free, near[environment.contains(near)]]).tolist():
         ring, simple = find_ring(x, y, environment.triangles)

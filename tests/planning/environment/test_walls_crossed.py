@@ -47,10 +47,12 @@ def test_walls_between_two_places(p: tuple[float, float], q: tuple[float, float]
 def test_a_map_of_an_office_agrees_with_what_is_left_of_each_line() -> None:
     office = Environment.load(maps.path("office"))
     chance = np.random.default_rng(5)
-    low, high = office.bounds[:2], office.bounds[2:]
+    low = office.bounds[:2]
+    high = office.bounds[2:]
     places = chance.uniform(low, high, (600, 2))
     places = places[office.contains(places)][:240]
-    p, q = places[::2], places[1::2]
+    p = places[::2]
+    q = places[1::2]
     solid = shapely.difference(shapely.linestrings(np.stack([p, q], axis=1)), office.polygon)
     expected = [
         sum(1 + int(part.length // ROOM_M) for part in shapely.get_parts(line) if part.length > 1e-6) for line in solid

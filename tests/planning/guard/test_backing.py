@@ -19,14 +19,18 @@ BLIND = steered_body(BLIND_MISSION, BUILT_IN_LIMITS)
 
 def back_up(*, step_m=0.1, waits_s=0.0, **parts):
     """How far and how fast a robot reverses that has driven up the x axis to the origin, and the limit at the end."""
-    track, x, speed_m_s, fastest_m_s = FreshTrack(), 0.0, 0.0, 0.0
+    track = FreshTrack()
+    x = 0.0
+    speed_m_s = 0.0
+    fastest_m_s = 0.0
     for step in range(-40, 1):
         track.follow((step * step_m, 0.0), 10.0 * step_m, 0.1 * step)
     for step in range(50):
         fresh = track.follow((x, 0.0), speed_m_s, waits_s + 0.1 * step)
         usual = {"body": BLIND, "persons": [hazard_at(1.0, 0.0)], "fresh_track": fresh}
         speed_m_s, _, limit = permitted(scene_of(speed_m_s, (x, 0.0), **usual | parts), -2.0)
-        x, fastest_m_s = x + 0.1 * speed_m_s, max(fastest_m_s, -speed_m_s)
+        x = x + 0.1 * speed_m_s
+        fastest_m_s = max(fastest_m_s, -speed_m_s)
     return -x, fastest_m_s, limit
 
 
@@ -52,7 +56,8 @@ def test_it_stands_otherwise(case):
 
 
 def test_it_backs_out_for_a_passer_by_but_not_for_a_corner_that_may_hide_one():
-    seen, hidden = hazard_at(1.0, 0.0), hazard_at(1.0, 0.0)._replace(creep_m_s=0.5)
+    seen = hazard_at(1.0, 0.0)
+    hidden = hazard_at(1.0, 0.0)._replace(creep_m_s=0.5)
     assert back_up(persons=[], scan=ScanScene(0.1, passers_by=[seen]))[0] > 0.9
     assert back_up(persons=[], scan=ScanScene(0.1, passers_by=[hidden]))[0] == 0.0
 

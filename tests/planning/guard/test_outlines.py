@@ -24,7 +24,9 @@ def passage(width_m):
 
 
 def test_permitted_tracks_keep_the_margin_and_refused_ones_come_near_it():
-    chance, kept, refused = np.random.default_rng(0), [], []
+    chance = np.random.default_rng(0)
+    kept = []
+    refused = []
     for _ in range(60):
         motion = Motion(BodyState(0.0, 0.0, chance.uniform(-1, 1), chance.choice([0.0, 1.2]), chance.uniform(-2, 2)))
         tracks = track_velocities(LONG, motion, chance.choice([0.0, 1.5], 3), chance.uniform(-3, 3, 3))

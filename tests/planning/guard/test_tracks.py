@@ -37,12 +37,15 @@ def test_a_body_brakes_to_a_stand_before_it_gains_speed_in_reverse():
 
 @pytest.mark.parametrize("seed", range(20))
 def test_a_body_that_gets_no_further_velocity_stops_on_its_track(seed):
-    chance, driver, watch = np.random.default_rng(seed), DifferentialDriver((0.0, 0.0), 1.5), MotionWatch(BODY)
+    chance = np.random.default_rng(seed)
+    driver = DifferentialDriver((0.0, 0.0), 1.5)
+    watch = MotionWatch(BODY)
     for period in range(chance.integers(3, 25)):
         now_s = 0.1 * period
         driver.advance(now_s)
         if period % 4 == 0:
-            wished, turnings = chance.choice([-0.6, 0.5, 1.5, 1.5], 1), chance.uniform(-3.0, 3.0, 1)
+            wished = chance.choice([-0.6, 0.5, 1.5, 1.5], 1)
+            turnings = chance.uniform(-3.0, 3.0, 1)
         tracks = track_velocities(BODY, watch.see(driver.pose(), driver.heading_rad, now_s), wished, turnings)
         watch.log.tell(tracks.told_m_s[0, 0], turnings[0], BODY.lasts_s, now_s)
         driver.turn_wheels(tracks.told_m_s[0, 0], turnings[0], BODY.lasts_s)
@@ -63,7 +66,8 @@ def test_a_body_on_a_path_is_never_ahead_of_its_track(before_m_s, told_m_s):
     x_m = driver.place_at(2.0)[0]
     driver.follow([(20.0, 0.0)], told_m_s, 0.2)
     tracks = along(np.array([[(x_m, 0.0), (20.0, 0.0)]]), np.full((1, SPEEDS), told_m_s), before_m_s, late_s=LATE_S)
-    ahead_m, times_s = tracks.places[0, 0, :, 0], np.linspace(0.0, tracks.times_s[0, 0, -1], POINTS)
+    ahead_m = tracks.places[0, 0, :, 0]
+    times_s = np.linspace(0.0, tracks.times_s[0, 0, -1], POINTS)
     assert all(driver.place_at(2.0 + time_s)[0] <= m + 1e-9 for m, time_s in zip(ahead_m, times_s, strict=True))
     spare_m = ahead_m[-1] - driver.place_at(9.0)[0]
     assert spare_m >= 0.0 and tracks.speeds_m_s[0, 0, -1] < 1e-9
@@ -86,7 +90,9 @@ def test_the_speeds_fall_from_the_wish_and_stay_within_reach():
 
 
 def test_the_limits_of_ground_and_obstacles_agree_with_shapely():
-    chance, answers, motion = np.random.default_rng(0), set(), Motion(BodyState(0.0, 0.0, 0.3, 0.9, 1.0))
+    chance = np.random.default_rng(0)
+    answers = set()
+    motion = Motion(BodyState(0.0, 0.0, 0.3, 0.9, 1.0))
     for _ in range(30):
         tracks = track_velocities(BODY, motion, chance.uniform(0.0, 1.5, 40), chance.uniform(-3, 3, 40))
         capsule = np.array([[*chance.uniform(-0.3, 0.9, 4), chance.uniform(0.05, 0.5)]])
@@ -119,7 +125,8 @@ def test_a_driver_may_still_be_at_the_tip_of_a_hairpin_when_a_person_gets_there(
 
 
 def test_the_slack_shrinks_with_the_speed():
-    wall, speeds = np.array([[0.2, 0.4, 9.0, 0.4, 0.0]]), np.linspace(1.0, 0.1, SPEEDS)[None]
+    wall = np.array([[0.2, 0.4, 9.0, 0.4, 0.0]])
+    speeds = np.linspace(1.0, 0.1, SPEEDS)[None]
     tracks = along(STRAIGHT, speeds, obeys_s=0.3)
     assert np.array_equal(keep_clear(tracks, BODY.box, wall, Margin(0.44, 0.05, 0.45, 1.45)), speeds <= 0.65)
     assert not keep_clear(tracks, BODY.box, wall, Margin(0.44, 0.03, 0.45, 1.45))[0, :7].any()
@@ -149,10 +156,8 @@ def test_a_robot_stands_before_a_person_who_turns_round_reaches_it(away_m_s, gap
 
 @pytest.mark.parametrize("seed", range(10))
 def test_nobody_who_overtakes_reaches_the_front_of_a_robot_that_moves(seed):
-    place, tracks = (
-        np.random.default_rng(seed).uniform(-1.8, 1.8, 2),
-        along(STRAIGHT, np.linspace(1.5, 0.15, SPEEDS)[None]),
-    )
+    place = np.random.default_rng(seed).uniform(-1.8, 1.8, 2)
+    tracks = along(STRAIGHT, np.linspace(1.5, 0.15, SPEEDS)[None])
     angles = np.linspace(-0.5 * np.pi, 0.5 * np.pi, 181)
     fronts = tracks.places[0, :, 1:, None] + 0.4 * np.column_stack([np.cos(angles), np.sin(angles)])
     left_m = (np.linalg.norm(fronts - place, axis=3).min(axis=2) - 1.3 * (0.2 + tracks.times_s[0, :, 1:])).min(axis=1)

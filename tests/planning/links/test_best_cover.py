@@ -22,7 +22,8 @@ def price(problem, posts):
 @pytest.mark.parametrize("robots", [1, 2, 3])
 @pytest.mark.parametrize("seed", range(8))
 def test_one_or_two_robots_get_the_best_joined_posts_and_more_get_no_worse_ones(robots, seed):
-    chance, same = np.random.default_rng(seed), np.eye(POSTS, dtype=bool)
+    chance = np.random.default_rng(seed)
+    same = np.eye(POSTS, dtype=bool)
     linked = (chance.random((POSTS, POSTS)) < 0.12) | np.eye(POSTS, k=1, dtype=bool) | same
     costs = np.where(same[0], np.inf, 0.2 * chance.random((robots, POSTS)))
     problem = CoverProblem(linked | linked.T, ~same, chance.random((robots, POSTS, 6)), costs, chance.random(6))

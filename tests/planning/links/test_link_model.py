@@ -30,7 +30,8 @@ def test_two_positions_are_linked_if_a_path_over_working_routers_joins_them(seed
     network = networkx.empty_graph(25)
     pairs = combinations(range(25), 2)
     network.add_edges_from(p for p in pairs if sees(*places[list(p)]) and math.dist(*places[list(p)]) <= reach_m)
-    direct, linked = model.matrix(places), model.linked(places, places)
+    direct = model.matrix(places)
+    linked = model.linked(places, places)
     for i, j in combinations(range(5, 25), 2):
         assert direct[i, j] == model.direct(places[i], places[j]) == network.has_edge(i, j)
         by_kernel = linked_from(locate(*places[i], model.tables), *places[i], *places[j], model.tables)
@@ -59,7 +60,8 @@ def test_the_certificate_refuses_a_link_that_gets_too_long(reach_m, holds):
 
 def test_a_motion_keeps_every_link_within_reach_whoever_is_late():
     """The robot in front has the shorter path, so it has to wait for the other."""
-    starts, goals = [(1.0, 1.0), (2.0, 1.0), (7.5, 2.0)], [(1.0, 1.0), (6.5, 1.0), (12.0, 2.0)]
+    starts = [(1.0, 1.0), (2.0, 1.0), (7.5, 2.0)]
+    goals = [(1.0, 1.0), (6.5, 1.0), (12.0, 2.0)]
     motion = plan_motion(LinkModel(TUNNEL, 6.5), starts, goals, 0.2, members=["base", "rear", "front"])
     assert motion.arrives and certify(motion.schedule, TUNNEL, max_link_m=6.5).valid
     for team in motion.schedule.positions(np.linspace(0.0, 30.0, 300)):

@@ -25,9 +25,13 @@ RADIO = RadioModel(model="path-loss", links="radio")
 OFFICE = Environment.load(maps.path("office"))
 
 LEARNED = replace(
-    RADIO.known, offset_db=1.5, wall_db=9.0, wall_doubt_db=0.6, correlation=-0.5,
+    RADIO.known,
+    offset_db=1.5,
+    wall_db=9.0,
+    wall_doubt_db=0.6,
+    correlation=-0.5,
     places=((11.25, 11.25, 18.0), (20.25, 14.25, 6.0), (21.75, 8.25, -2.0), (900.75, 0.75, 30.0)),
-)  # fmt: skip
+)
 
 
 def links_by(known=RADIO.known, caution=PLANNED, **more):
@@ -42,7 +46,8 @@ def places(count, seed=0):
 @pytest.mark.parametrize("known", [RADIO.known, LEARNED])
 @pytest.mark.parametrize("caution", [PLANNED, KEPT])
 def test_a_link_has_its_margin_beyond_the_expected_loss(known, caution):
-    p, q = places(600), places(600, 1)
+    p = places(600)
+    q = places(600, 1)
     doubts_db = np.array([known.doubt_db(walls) for walls in walls_crossed(OFFICE, p, q)])
     spare_db = RADIO.budget_db - fading_margin_db(caution.share) - caution.deviations * doubts_db
     spare_db -= expected_loss_db(RADIO, OFFICE, known, p, q)
@@ -53,7 +58,8 @@ def test_a_link_has_its_margin_beyond_the_expected_loss(known, caution):
 
 
 def test_planned_links_pass_walls_and_deliver_under_the_true_shadows():
-    p, q = places(1500), places(1500, 1)
+    p = places(1500)
+    q = places(1500, 1)
     linked = links_by().direct(p, q)
     assert np.mean(~OFFICE.line_of_sight(p[linked], q[linked])) > 0.4
     shares = np.concatenate([Coverage(RADIO, OFFICE, seed).shares(p[linked], q[linked]) for seed in range(4)])
@@ -61,7 +67,8 @@ def test_planned_links_pass_walls_and_deliver_under_the_true_shadows():
 
 
 def test_every_way_to_ask_gives_the_same_links():
-    points, links = places(40), links_by(LEARNED, max_length_m=15.0)
+    points = places(40)
+    links = links_by(LEARNED, max_length_m=15.0)
     expected = links.direct(points[:, None], points[None, :])
     assert np.array_equal(expected, expected.T)
     assert np.array_equal(links.matrix(points), expected)
@@ -71,7 +78,8 @@ def test_every_way_to_ask_gives_the_same_links():
 
 
 def test_the_team_keeps_every_link_that_it_would_plan_and_ranges_over_fewer():
-    points, links = places(60), links_by()
+    points = places(60)
+    links = links_by()
     planned, kept, seen = (one.matrix(points) for one in (links, links.strained, links.in_sight))
     assert (kept >= planned).all()
     assert kept.sum() > planned.sum() > seen.sum()
@@ -79,7 +87,8 @@ def test_the_team_keeps_every_link_that_it_would_plan_and_ranges_over_fewer():
 
 
 def test_the_covered_floor_is_where_a_joined_member_reaches():
-    links, members = links_by(), [(1.5, 11.0), (12.0, 11.0)]
+    links = links_by()
+    members = [(1.5, 11.0), (12.0, 11.0)]
     assert links.direct(*members)
     strips = find_covered(links, members)
     half_m = strips.pitch_m / 2
@@ -91,7 +100,8 @@ def test_the_covered_floor_is_where_a_joined_member_reaches():
 
 
 def test_each_layer_of_a_building_has_its_own_covered_floor():
-    floor, members = tower(), [at(3, 2, GROUND)]
+    floor = tower()
+    members = [at(3, 2, GROUND)]
     links = LinkModel(floor, radio=RadioLinks(RADIO, RADIO.known, PLANNED))
     strips = find_covered(links, members)
     half_m = strips.pitch_m / 2

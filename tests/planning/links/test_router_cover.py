@@ -30,8 +30,10 @@ def is_joined(linked, choice) -> bool:
 @pytest.mark.parametrize("seed", range(12))
 def test_the_choice_is_joined_and_within_half_a_point_of_the_best_of_all(seed):
     chance = np.random.default_rng(seed)
-    sites, spots = chance.random((20, 2)), chance.random((60, 2))
-    linked, values = cdist(sites, sites) < 0.45, np.exp(-((cdist(sites, spots) / 0.25) ** 2))
+    sites = chance.random((20, 2))
+    spots = chance.random((60, 2))
+    linked = cdist(sites, sites) < 0.45
+    values = np.exp(-((cdist(sites, spots) / 0.25) ** 2))
     found = [*islice(grow_cover(linked, values), 5)]
     assert len(found) == 5
     for routers, (choice, value) in enumerate(found):
@@ -59,7 +61,8 @@ def test_relays_are_counted_as_shortest_paths_count_them():
 
 
 def test_the_chance_of_a_link_is_how_often_it_holds_among_the_radios_that_may_be():
-    chance, start = np.random.default_rng(0), np.tile(ROW[0], (len(ROW), 1))
+    chance = np.random.default_rng(0)
+    start = np.tile(ROW[0], (len(ROW), 1))
     radios = [replace(RADIO, wall_db=chance.normal(7.0, 2.1), power_dbm=chance.normal(15.0, 2.0)) for _ in range(300)]
     held = np.mean(
         [Coverage(radio, ROOMS, seed).shares(start, ROW) >= 0.5 for seed, radio in enumerate(radios)], axis=0

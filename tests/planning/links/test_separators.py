@@ -11,7 +11,8 @@ from planning.links.separators import separating_nodes
 @pytest.mark.parametrize(("nodes", "degree"), [(2, 0.5), (6, 2.0), (12, 2.5), (70, 2.5)])
 def test_they_are_the_cut_vertices_on_the_shortest_path_that_part_its_ends(nodes: int, degree: float) -> None:
     for seed in range(60):
-        graph, target = nx.gnp_random_graph(nodes, degree / (nodes - 1), seed=seed), nodes - 1
+        graph = nx.gnp_random_graph(nodes, degree / (nodes - 1), seed=seed)
+        target = nodes - 1
         expected = None
         if nx.has_path(graph, 0, target):
             cuts = set(nx.articulation_points(graph))

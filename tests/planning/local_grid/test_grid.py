@@ -15,7 +15,8 @@ ANGLES_RAD = np.radians(np.arange(360.0))
 
 @pytest.mark.parametrize("seed", range(4))
 def test_free_floor_hiding_places_and_fixed_hits_are_where_the_geometry_has_them(seed):
-    chance, grid = np.random.default_rng(seed), LocalGrid(0.1)
+    chance = np.random.default_rng(seed)
+    grid = LocalGrid(0.1)
     origin = tuple(chance.uniform(-900.0, 900.0, 2))
     room = Environment(origin + 3.5 * np.array([(-1, -1), (1, -1), (1, 1), (-1, 1)]))
     pillars = np.column_stack([origin + chance.uniform(1.0, 3.0, (5, 2)) * chance.choice([-1, 1], (5, 2)), [0.3] * 5])
@@ -26,7 +27,8 @@ def test_free_floor_hiding_places_and_fixed_hits_are_where_the_geometry_has_them
         grid.add_rays(np.full((360, 2), origin), ANGLES_RAD, ranges_m, ranges_m < math.inf, time_s)
         grid.add_hits(origin, hits, time_s)
     grid.add_rays(np.add([origin], (3.0, -2.5)), np.zeros(1), np.zeros(1), np.zeros(1, np.bool_), 1.0)
-    seen, points = shapely.Polygon(hits), origin + chance.uniform(-5.0, 5.0, (3000, 2))
+    seen = shapely.Polygon(hits)
+    points = origin + chance.uniform(-5.0, 5.0, (3000, 2))
     cells = grid.read(points, 1.0)
     dense = shapely.Point(origin).buffer(4.0)  # farther out, a cell can lie between two rays
     assert (cells.free_s[shapely.contains_xy(seen.buffer(-2.0 * CELL_M) & dense, *points.T)] == 1.0).all()

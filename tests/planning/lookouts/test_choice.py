@@ -27,7 +27,8 @@ def test_random_points_are_all_seen_by_a_joined_lookout(seed: int) -> None:
     overview = overview_of(environment, 1.0)
     chosen = choose_lookouts(overview, np.ones(len(overview.places)), NONE)
     assert chosen is not None
-    joined, waiting = {-1}, [np.array(overview.base)]
+    joined = {-1}
+    waiting = [np.array(overview.base)]
     while waiting:
         here = waiting.pop()
         for place in chosen.tolist():

@@ -41,18 +41,25 @@ def test_no_other_way_to_share_takes_fewer_robots(seed: int) -> None:
 
 def test_a_robot_is_at_each_lookout_before_the_agent() -> None:
     """Both run about on lines. The robot knows where the agent is, and not where it goes."""
-    lookouts, needed_at, ratio, step = np.array([0.0, 3.5, 9.0]), np.array([0.0, 6.0, 12.0]), 1.0, 0.1
+    lookouts = np.array([0.0, 3.5, 9.0])
+    needed_at = np.array([0.0, 6.0, 12.0])
+    ratio = 1.0
+    step = 0.1
     apart = np.abs(needed_at[:, None] - needed_at)
     distances = np.abs(lookouts[:, None] - lookouts)
     assert Shifts(distances, ratio * apart).suit(frozenset({0, 1, 2}))
     assert not Shifts(distances, 0.9 * ratio * apart).suit(frozenset({1, 2}))
-    rng, agent, robot, goal = np.random.default_rng(1), 0.0, 0.0, 12.0
+    rng = np.random.default_rng(1)
+    agent = 0.0
+    robot = 0.0
+    goal = 12.0
     for _ in range(2000):
         if agent == goal:
             goal = float(rng.choice(needed_at))
         agent += float(np.clip(goal - agent, -step, step))
         slack = ratio * np.abs(agent - needed_at)
-        nearest, farthest = (lookouts - slack).max(), (lookouts + slack).min()
+        nearest = (lookouts - slack).max()
+        farthest = (lookouts + slack).min()
         assert nearest <= farthest + 1e-9
         to = float(np.clip(robot, nearest, farthest))
         assert abs(to - robot) <= ratio * step + 1e-9

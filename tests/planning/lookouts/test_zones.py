@@ -22,13 +22,15 @@ def test_whoever_is_in_a_zone_is_seen_and_joined(seed: int) -> None:
     needs: list[set[int]] = []
     for point in points:
         owners = [i for i, zone in enumerate(zones.polygons) if shapely.contains_xy(zone, *point)]
-        chain, here = set(), point
+        chain = set()
+        here = point
         for at in owners:
             while at >= 0:
                 place = overview.places[zones.lookouts[at]]
                 assert overview.environment.line_of_sight(here, place)
                 chain.add(at)
-                here, at = place, int(zones.parents[at])
+                here = place
+                at = int(zones.parents[at])
         assert overview.environment.line_of_sight(here, np.array(overview.base))
         needs.append(chain)
     for first, point in zip(needs, points, strict=True):

@@ -17,7 +17,8 @@ CORRIDOR = shapely.box(5.2, 5.2, 28.8, 28.8) - shapely.box(7.0, 7.0, 27.0, 27.0)
 ROOMS = [shapely.box(x, y, x + 5.6, y + 3.0) for y in (29.0, 2.0) for x in (5.2, 11.2, 17.2, 23.2)]
 DOORS = [shapely.box(x, y, x + 0.9, y + 0.6) for y in (28.6, 4.8) for x in (8.0, 14.0, 20.0, 25.0)]
 SCHOOL = shapely.union_all([CORRIDOR, *ROOMS, *DOORS])
-IN_YARD, IN_CORRIDOR = (17.0, 17.0), (6.0, 17.0)
+IN_YARD = (17.0, 17.0)
+IN_CORRIDOR = (6.0, 17.0)
 
 
 @pytest.fixture(scope="module")

@@ -190,7 +190,8 @@ def test_walls_are_found_within_blocks(tmp_path: Path) -> None:
     """A whole plan can be a block of another drawing, turned and placed anywhere."""
     file = draw(tmp_path / "hall.dxf")
     plan = ezdxf.readfile(file)
-    storey, building = plan.blocks.new("STOREY"), plan.blocks.new("BUILDING")
+    storey = plan.blocks.new("STOREY")
+    building = plan.blocks.new("BUILDING")
     for entity in list(plan.modelspace()):
         plan.modelspace().move_to_layout(entity, storey)
     building.add_blockref("STOREY", (0, 0))

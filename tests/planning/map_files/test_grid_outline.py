@@ -78,7 +78,8 @@ def cut_corners(rings: list[NDArray[np.int64]], core: shapely.Geometry, toleranc
         found = []
         for ring in left:
             for i, v in enumerate(ring):
-                a, b = ring[i - 1], ring[(i + 1) % len(ring)]
+                a = ring[i - 1]
+                b = ring[(i + 1) % len(ring)]
                 doubled = (v[0] - a[0]) * (b[1] - a[1]) - (v[1] - a[1]) * (b[0] - a[0])
                 found.append((doubled, numbers[v], numbers[a], numbers[b], a, v, b, ring))
         return sorted(found, key=lambda entry: entry[:4])
@@ -100,7 +101,8 @@ def cut_corners(rings: list[NDArray[np.int64]], core: shapely.Geometry, toleranc
         else:
             if not cut_since_start:
                 return [[list(point[:2]) for point in ring] for ring in left]
-            refused, cut_since_start = set(), False
+            refused = set()
+            cut_since_start = False
 
 
 def blank(triangle: shapely.Polygon, core: shapely.Geometry) -> bool:

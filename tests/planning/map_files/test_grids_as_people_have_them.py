@@ -50,7 +50,8 @@ def test_an_altered_grey_is_known_by_its_place(tmp_path: Path, grey: int) -> Non
 
 @pytest.mark.parametrize(("grey", "frame", "mode"), [(216, 0, "trinary"), (216, 255, "trinary"), (205, 205, "scale")])
 def test_a_second_grey_never_becomes_floor_without_a_word(tmp_path: Path, grey: int, frame: int, mode: str) -> None:
-    pixels, keys = np.pad(room(grey), 2, constant_values=frame), {"free_thresh": 0.25, "mode": mode}
+    pixels = np.pad(room(grey), 2, constant_values=frame)
+    keys = {"free_thresh": 0.25, "mode": mode}
     assert f"write 'unexplored: {grey}'" in load(tmp_path, pixels, **keys).assumptions[0]
     assert load(tmp_path, pixels, unexplored=grey, **keys).area == pytest.approx(ROOM_M2, abs=0.2)
 

@@ -25,7 +25,8 @@ def test_grids_of_real_places_become_environments(name: str) -> None:
     if not file.exists():
         pytest.skip(f"shared data not present: no {file} (set SIGHTLINE_DATA)")
     keys = yaml.safe_load(file.read_text(encoding="utf-8"))
-    resolution, origin = keys["resolution"], np.array(keys["origin"][:2])
+    resolution = keys["resolution"]
+    origin = np.array(keys["origin"][:2])
     with Image.open(file.parent / keys["image"]) as image:
         shades = np.asarray(image)[::-1]
     free = (255 - shades) / 255 < keys["free_thresh"]

@@ -234,7 +234,8 @@ def test_walls_that_only_blue_windows_join_are_one_building(tmp_path: Path) -> N
 
 @pytest.mark.parametrize("degrees", [0, 90])
 def test_letters_that_are_as_heavy_as_walls_are_floor(tmp_path: Path, degrees: int) -> None:
-    picture, word = draw(Style()), Image.new("RGB", (136, 56), "white")
+    picture = draw(Style())
+    word = Image.new("RGB", (136, 56), "white")
     ImageDraw.Draw(word).text((4, -6), "308", "black", ImageFont.load_default(60), stroke_width=1)
     picture.paste(word.rotate(degrees, expand=True), box(3.5, 0, 0, 15.7)[:2])
     assert read(tmp_path, picture).polygon.contains(shapely.box(3.4, 12.3, 6.8, 15.6))
@@ -302,5 +303,6 @@ def test_the_only_inner_wall_is_not_lost_in_silence(tmp_path: Path) -> None:
     picture = Image.new("RGB", (430, 400), "white")
     ImageDraw.Draw(picture).rectangle((30, 30, 400, 370), outline="black", width=10)
     ImageDraw.Draw(picture).rectangle((180, 30, 184, 280), "black")
-    floor, middle = read(tmp_path, picture), shapely.Point(4.56, 6)
+    floor = read(tmp_path, picture)
+    middle = shapely.Point(4.56, 6)
     assert not floor.polygon.contains(middle) or any(doubt.shape.contains(middle) for doubt in floor.doubts)

@@ -32,7 +32,8 @@ def read(folder, pixels, choices="resolution=0.05", name="scan.png"):
 def test_the_picture_gives_what_its_yaml_gives(tmp_path, ground, white):
     pixels = scan(ground, white, is_open=True)
     pixels[140:158, 22:40] = 0  # a mirrored reading would differ
-    floor, grid = read(tmp_path, pixels), Environment.load(write_grid(tmp_path, pixels, resolution=0.05))
+    floor = read(tmp_path, pixels)
+    grid = Environment.load(write_grid(tmp_path, pixels, resolution=0.05))
     assert floor.polygon.equals(grid.polygon) and floor.unwalled.polygon.equals(grid.unwalled.polygon)
     assert floor.plan.bounds == pytest.approx((0.0, 0.0, 12.0, 9.0))
     assert any(f"grey {ground} is unexplored" in said for said in floor.assumptions)

@@ -35,7 +35,8 @@ def pdf(unit: float, entry: str, *, packed: bool) -> bytes:
         5: str(unit).encode(),
         6: stream % (b"/Type/ObjStm/N 1/First 4/Filter/FlateDecode", len(squeezed), squeezed),
     }
-    content, table = b"%PDF-1.6\n", bytes(4)
+    content = b"%PDF-1.6\n"
+    table = bytes(4)
     for number, body in objects.items():
         is_packed = packed and number == 3
         table += b"\2\0\6\0" if is_packed else b"\1%b\0" % len(content).to_bytes(2)

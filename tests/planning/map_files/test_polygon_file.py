@@ -298,7 +298,8 @@ def test_wkt_as_another_library_writes_it_reads_back(tmp_path: Path, seed: int) 
     for geometry in (drawn.polygon, shapely.MultiPolygon([far, drawn.polygon]), shapely.force_3d(drawn.polygon, 2.0)):
         path = write(tmp_path, shapely.to_wkt(geometry, rounding_precision=-1), "map.wkt")
         environment = Environment.load(path, containing=drawn.vertices[0])
-        again, once = shapely.normalize(environment.polygon), shapely.normalize(drawn.polygon)
+        again = shapely.normalize(environment.polygon)
+        once = shapely.normalize(drawn.polygon)
         assert shapely.equals_exact(again, once, tolerance=1e-14)  # it writes 16 digits
 
 

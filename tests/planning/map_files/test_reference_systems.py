@@ -87,7 +87,8 @@ def test_feet_become_metres(tmp_path: Path, code: int) -> None:
 @pytest.mark.filterwarnings("ignore:You will likely lose")
 @pytest.mark.parametrize("code", [32618, 2263, 3857, 3395, 4087], ids=["UTM", "feet", "web", "Mercator", "plate"])
 def test_a_system_that_is_given_as_text_yields_the_size_on_the_ground(tmp_path: Path, code: int) -> None:
-    crs, local = CRS(code), "+proj=aeqd +lat_0=40.7 +lon_0=-74 +datum=WGS84"
+    crs = CRS(code)
+    local = "+proj=aeqd +lat_0=40.7 +lon_0=-74 +datum=WGS84"
     points = np.transpose(Transformer.from_crs(local, crs, always_xy=True).transform(*RECTANGLE.T))
     for text in (crs.to_proj4(), crs.to_wkt(), crs.to_wkt("WKT1_ESRI"), crs.name):
         floor = Environment.load(write(tmp_path, points, named(text))).polygon

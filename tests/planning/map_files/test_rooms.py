@@ -37,7 +37,9 @@ def write(folder: Path, *features: dict[str, Any], name: str = "floor.geojson") 
     return file
 
 
-OFFICE, HALL, LAB = (0, 0, 5, 8), (5, 0, 12, 8), (12, 0, 20, 8)
+OFFICE = (0, 0, 5, 8)
+HALL = (5, 0, 12, 8)
+LAB = (12, 0, 20, 8)
 
 
 def test_rooms_with_a_common_wall_are_joined_through_their_openings(tmp_path: Path) -> None:
@@ -130,7 +132,8 @@ def test_an_archive_that_was_cut_off_is_refused(tmp_path: Path) -> None:
 
 
 def test_an_archive_of_imdf_has_openings_and_levels_in_files_of_their_own(tmp_path: Path) -> None:
-    lower, upper = {"level_id": "aaaa"}, {"level_id": "bbbb"}
+    lower = {"level_id": "aaaa"}
+    upper = {"level_id": "bbbb"}
     pillar = room(8, 4, 9, 5, category="column", **lower)
     file = write(
         tmp_path, room(*OFFICE, **lower), room(*HALL, **lower), pillar, room(*LAB, **upper), name="unit.geojson"

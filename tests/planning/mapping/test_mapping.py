@@ -71,7 +71,8 @@ def test_a_box_that_is_seen_from_two_corners_becomes_one_thing_of_its_size(turne
 
 
 def test_a_shut_door_reaches_to_both_walls_and_goes_when_rays_pass():
-    corridor, door = shapely.box(-3, 0, 7, 1.2), shapely.box(2.0, 0.0, 2.05, 1.2)
+    corridor = shapely.box(-3, 0, 7, 1.2)
+    door = shapely.box(2.0, 0.0, 2.05, 1.2)
     _, tiles = survey(corridor, shapely.box(-3, 0, 2.0, 1.2), [(0.0, 0.6)])
     _, (thing,) = revise_things([], corridor, tiles, tiles)
     assert len(shapely.get_parts(corridor - thing)) == 2 and door.buffer(0.2).contains(thing)
@@ -124,7 +125,8 @@ def test_a_thing_that_echoes_in_every_sixth_scan_stays():
 
 
 def test_rays_that_may_have_failed_explore_a_hall_slowly_and_pass_no_wall_that_has_echoed_once():
-    hall, start = shapely.box(-2, -30, 30, 30), edges_of(shapely.box(-0.5, -0.5, 0.5, 0.5))
+    hall = shapely.box(-2, -30, 30, 30)
+    start = edges_of(shapely.box(-0.5, -0.5, 0.5, 0.5))
     grid = ScanGrid(Expectation(start, edges_of(shapely.box(-99, -99, 99, 99)), NOTHING, NOTHING, start))
 
     def free_after(scans, failed):
@@ -140,7 +142,8 @@ def test_rays_that_may_have_failed_explore_a_hall_slowly_and_pass_no_wall_that_h
 
 
 def test_the_grid_remembers_what_stays_on_it_when_it_moves():
-    hall, box = shapely.box(-30, -4, 30, 4), shapely.box(1.5, 0.5, 2.7, 1.3)
+    hall = shapely.box(-30, -4, 30, 4)
+    box = shapely.box(1.5, 0.5, 2.7, 1.3)
     grid, tiles = survey(hall, hall - box, [(0.0, 0.0)])
     grid.centre((5.0, -3.0))
     assert tiles and all(np.array_equal(grid.tile(index), cells) for index, cells in tiles.items())
@@ -150,7 +153,8 @@ def test_the_grid_remembers_what_stays_on_it_when_it_moves():
 
 def test_the_found_floor_is_the_true_one_and_bridges_no_thin_wall():
     truth = ROOM - shapely.box(2.0, -2.0, 2.1, 1.5) - shapely.box(2.0, 2.5, 2.1, 4.0)
-    start, origins = shapely.box(-0.5, -0.5, 0.5, 0.5), [(0.0, 0.0), (2.0, 2.0), (4.5, 0.5), (0.5, 3.0), (4.0, 3.0)]
+    start = shapely.box(-0.5, -0.5, 0.5, 0.5)
+    origins = [(0.0, 0.0), (2.0, 2.0), (4.5, 0.5), (0.5, 3.0), (4.0, 3.0)]
     grid, _ = survey(start, truth, origins, shapely.box(-99, -99, 99, 99))
     tiles = {(column, row): grid.tile((column, row)) for column in range(-3, 6) for row in range(-3, 4)}
     pieces = [piece for block in {*map(block_of, tiles)} for piece in find_floor(block, tiles, edges_of(start))]
@@ -162,7 +166,8 @@ def test_the_found_floor_is_the_true_one_and_bridges_no_thin_wall():
 
 
 def test_a_wall_that_spans_a_whole_block_is_a_wall_and_the_seams_are_none():
-    corridor, start = shapely.box(-2.0, 1.0, 9.0, 3.0), shapely.box(-1.9, 1.5, -0.9, 2.5)
+    corridor = shapely.box(-2.0, 1.0, 9.0, 3.0)
+    start = shapely.box(-1.9, 1.5, -0.9, 2.5)
     grid, _ = survey(start, corridor, [(1.0, 2.0), (5.0, 2.0)], shapely.box(-99, -99, 99, 99))
     tiles = {(column, row): grid.tile((column, row)) for column in range(-1, 6) for row in range(3)}
     (piece,) = find_floor((0, 0), tiles, edges_of(start))

@@ -88,7 +88,8 @@ def test_crowds_on_maps_with_walls(name: str) -> None:
 
 def test_who_cannot_leave_a_wall_is_named() -> None:
     """Another one bars the way, and to pass it the disc would have to come nearer to it."""
-    places, barrier = np.array([[0.15, 5.0]]), [np.array([[0.55, 5.0]])]
+    places = np.array([[0.15, 5.0]])
+    barrier = [np.array([[0.55, 5.0]])]
     space = GeodesicMap(ROOM.inflated(RADIUS_M))
     assert come_clear(space, places, RADIUS_M, barrier).hemmed_in == [0]
     free = come_clear(space, places, RADIUS_M)

@@ -48,14 +48,16 @@ def test_everybody_goes_straight_where_that_is_possible() -> None:
 
 
 def test_two_cannot_pass_in_a_corridor() -> None:
-    starts, goals = [(2, 0.5), (10, 0.5)], [(10, 0.5), (2, 0.5)]
+    starts = [(2, 0.5), (10, 0.5)]
+    goals = [(10, 0.5), (2, 0.5)]
     motion = plan_motion(CORRIDOR, starts, goals, RADIUS, members=["a", "b"])
     check(motion, CORRIDOR, goals)
     assert not motion.arrives and motion.between == ("a", "b") and motion.break_s == 0.0
 
 
 def test_two_pass_where_one_can_step_aside() -> None:
-    starts, goals = [(2, 0.5), (10, 0.5)], [(10, 0.5), (2, 0.5)]
+    starts = [(2, 0.5), (10, 0.5)]
+    goals = [(10, 0.5), (2, 0.5)]
     motion = plan_motion(NICHE, starts, goals, RADIUS, members=["a", "b"], joined=())
     check(motion, NICHE, goals)
     assert motion.arrives and motion.connection == ()
@@ -64,7 +66,8 @@ def test_two_pass_where_one_can_step_aside() -> None:
 
 def test_the_order_changes_at_a_junction() -> None:
     """One has to wait in the stem: both see each other all the time only if they stay near the junction."""
-    starts, goals = [(1, 0.5), (11, 0.5), (2, 0.5)], [(11, 0.5), (1, 0.5), (10, 0.5)]
+    starts = [(1, 0.5), (11, 0.5), (2, 0.5)]
+    goals = [(11, 0.5), (1, 0.5), (10, 0.5)]
     motion = plan_motion(CROSSING, starts, goals, RADIUS, members=["a", "b", "c"], joined=())
     check(motion, CROSSING, goals)
     assert motion.arrives
@@ -77,7 +80,8 @@ def test_the_order_changes_at_a_junction() -> None:
 
 def test_one_who_stays_steps_aside_and_comes_back() -> None:
     """c starts at its goal, in the middle of a corridor with a niche in it."""
-    starts, goals = [(2, 0.5), (4.4, 0.5)], [(10, 0.5), (4.4, 0.5)]
+    starts = [(2, 0.5), (4.4, 0.5)]
+    goals = [(10, 0.5), (4.4, 0.5)]
     stays = plan_motion(NICHE, starts, goals, RADIUS, members=["a", "c"])
     check(stays, NICHE, goals)
     assert not stays.arrives and stays.between == ("a", "c")
@@ -88,7 +92,8 @@ def test_one_who_stays_steps_aside_and_comes_back() -> None:
 
 def test_around_one_who_stands_in_the_way() -> None:
     room = Environment([(0, 0), (12, 0), (12, 6), (0, 6)])
-    starts, goals = [(2, 3), (6, 3.1)], [(10, 3), (6, 3.1)]
+    starts = [(2, 3), (6, 3.1)]
+    goals = [(10, 3), (6, 3.1)]
     motion = plan_motion(room, starts, goals, RADIUS, members=["a", "b"])
     check(motion, room, goals)
     assert motion.way == "detour" and motion.arrives and motion.between == ("a", "b")
@@ -111,8 +116,9 @@ def test_lost_robots_are_obstacles_and_no_relays() -> None:
     for path in motion.schedule.paths:
         assert shapely.LineString(path.waypoints).distance(shape) >= 2 * RADIUS - 1e-6
     # Around a corner a chain is needed; the lost robot at the corner is none of it.
-    lost = plan_motion(CORNER, [(9, 1)], [(8, 1)], RADIUS, members=["a"], unscheduled={"agent": [(1, 9)]},
-                       obstacles=[((1, 1), RADIUS)])  # fmt: skip
+    lost = plan_motion(
+        CORNER, [(9, 1)], [(8, 1)], RADIUS, members=["a"], unscheduled={"agent": [(1, 9)]}, obstacles=[((1, 1), RADIUS)]
+    )
     assert lost.way == "parted" and lost.proven and lost.break_s == np.inf
 
 
@@ -129,7 +135,8 @@ def test_relays_hand_over_around_a_corner() -> None:
 def test_one_relay_cannot_change_sides_of_a_pillar() -> None:
     """It has to see two who stand on either side of the pillar: below it, or above it, and nowhere in between."""
     names = ["left", "right", "relay"]
-    starts, goals = [(1, 6), (11, 6), (6, 1)], [(1, 6), (11, 6), (6, 11)]
+    starts = [(1, 6), (11, 6), (6, 1)]
+    goals = [(1, 6), (11, 6), (6, 11)]
     radii = [0.0, 0.0, RADIUS]
     motion = plan_motion(PILLAR, starts, goals, radii, members=names)
     check(motion, PILLAR, goals)
@@ -142,15 +149,18 @@ def test_one_relay_cannot_change_sides_of_a_pillar() -> None:
     both = [not any(shapely.LineString([at[2], at[i]]).intersects(solid) for i in (0, 1)) for at in places]
     assert motion.break_s == pytest.approx(times[-1] * (1.0 - np.mean(both)), abs=0.01)
     # Two relays can: one goes first, the other stays until it is there.
-    starts, goals = [*starts, (5, 1)], [*goals, (5, 11)]
+    starts = [*starts, (5, 1)]
+    goals = [*goals, (5, 11)]
     two = plan_motion(PILLAR, starts, goals, [*radii, RADIUS], members=[*names, "other"])
     check(two, PILLAR, goals)
     assert two.arrives and two.break_s == 0.0 and two.way != "parted"
 
 
 def test_only_those_who_should_be_are_kept_joined() -> None:
-    starts, goals = [(1, 6), (6, 1), (2, 1)], [(1, 6), (11, 6), (2, 2)]
-    names, radii = ["base", "far", "near"], [0.0, RADIUS, RADIUS]
+    starts = [(1, 6), (6, 1), (2, 1)]
+    goals = [(1, 6), (11, 6), (2, 2)]
+    names = ["base", "far", "near"]
+    radii = [0.0, RADIUS, RADIUS]
     whole = plan_motion(PILLAR, starts, goals, radii, members=names)
     assert whole.way == "parted" and whole.proven and whole.break_s == np.inf
     assert whole.between in (("base", "far"), ("far", "near")) and whole.reason.startswith("not possible: ")
@@ -160,7 +170,8 @@ def test_only_those_who_should_be_are_kept_joined() -> None:
 
 
 def test_a_team_that_is_apart_at_the_start_comes_together() -> None:
-    starts, goals = [(1, 6), (11, 6)], [(1, 6), (6, 1)]
+    starts = [(1, 6), (11, 6)]
+    goals = [(1, 6), (6, 1)]
     motion = plan_motion(PILLAR, starts, goals, [0.0, RADIUS], members=["base", "a"])
     check(motion, PILLAR, goals)
     assert motion.way == "parted" and motion.proven and motion.arrives and 0.0 < motion.break_s < np.inf
@@ -171,7 +182,8 @@ def test_a_goal_that_cannot_be_reached_is_named() -> None:
     room = Environment(
         [(0, 0), (4, 0), (4, 1.9), (6, 1.9), (6, 0), (10, 0), (10, 4), (6, 4), (6, 2.1), (4, 2.1), (4, 4), (0, 4)]
     )
-    starts, goals = [(1, 1), (2, 3)], [(9, 1), (3, 3)]
+    starts = [(1, 1), (2, 3)]
+    goals = [(9, 1), (3, 3)]
     motion = plan_motion(room, starts, goals, RADIUS, members=["a", "b"])
     assert not motion.arrives and motion.proven and "no path for a to its goal" in motion.reason
     assert motion.schedule.paths[1].waypoints[-1].tolist() == [3.0, 3.0]
@@ -181,7 +193,8 @@ def test_a_goal_that_cannot_be_reached_is_named() -> None:
 
 def test_an_agent_that_goes_as_it_pleases_is_seen_all_along() -> None:
     way = [(4, 1), (8, 1)]
-    starts, goals = [(1, 1), (6, 2)], [(1, 1), (2, 2)]
+    starts = [(1, 1), (6, 2)]
+    goals = [(1, 1), (2, 2)]
     radii = [0.0, RADIUS]
     motion = plan_motion(PILLAR, starts, goals, radii, members=["base", "a"], unscheduled={"agent": way})
     check(motion, PILLAR, goals)
@@ -193,7 +206,9 @@ def test_an_agent_that_goes_as_it_pleases_is_seen_all_along() -> None:
 
 def test_where_two_take_turns_to_see_an_agent_nothing_is_proven() -> None:
     """Nobody sees all of its way, and yet it is always seen: only no motion can be planned by that."""
-    starts, goals, way = [(6, 1), (11, 6)], [(5.5, 1), (11, 6)], [(2, 2), (10, 2), (10, 10)]
+    starts = [(6, 1), (11, 6)]
+    goals = [(5.5, 1), (11, 6)]
+    way = [(2, 2), (10, 2), (10, 10)]
     motion = plan_motion(PILLAR, starts, goals, RADIUS, members=["a", "b"], unscheduled={"agent": way})
     check(motion, PILLAR, goals)
     assert motion.way == "parted" and motion.arrives and not motion.proven
@@ -203,8 +218,10 @@ def test_where_two_take_turns_to_see_an_agent_nothing_is_proven() -> None:
 
 
 def test_who_must_not_part_stays_connected_and_comes_near() -> None:
-    names, radii = ["left", "right", "relay"], [0.0, 0.0, RADIUS]
-    starts, goals = [(1, 6), (11, 6), (6, 1)], [(1, 6), (11, 6), (6, 11)]
+    names = ["left", "right", "relay"]
+    radii = [0.0, 0.0, RADIUS]
+    starts = [(1, 6), (11, 6), (6, 1)]
+    goals = [(1, 6), (11, 6), (6, 11)]
     motion = plan_motion(PILLAR, starts, goals, radii, members=names, may_part=False)
     check(motion, PILLAR, goals)
     assert not motion.arrives and motion.way == "stepwise" and motion.connection == tuple(names)
@@ -259,7 +276,8 @@ class BlockWorld:
     def is_joined(self, standing: Deployment, *mover: tuple[int, int]) -> bool:
         """Whether those who stand, and one on the way between two blocks, are one network."""
         bodies = [(place,) for place in standing] + ([mover] if mover else [])
-        joined, fresh = {0}, [0]
+        joined = {0}
+        fresh = [0]
         while fresh:
             i = fresh.pop()
             for j in range(len(bodies)):
@@ -271,7 +289,8 @@ class BlockWorld:
 
     def reach(self, start: Deployment) -> set[Deployment]:
         """Every deployment that the team can get to, connected all the way."""
-        reached, waiting = {start}, deque([start])
+        reached = {start}
+        waiting = deque([start])
         while waiting:
             here = waiting.popleft()
             for i, (x, y) in enumerate(here):
@@ -313,7 +332,8 @@ def test_whatever_is_asked_the_certificate_agrees(seed: int) -> None:
     geodesics = GeodesicMap(free)
     names = ["base", "a", "b", "c"]
     for joined in (None, ["base", "a"], []):
-        starts, goals = free_points(free, 4, rng), free_points(free, 4, rng)
+        starts = free_points(free, 4, rng)
+        goals = free_points(free, 4, rng)
         goals[[0, 3]] = starts[[0, 3]]
         apart = [
             np.hypot(*(places[:, None] - places).transpose(2, 0, 1))[np.triu_indices(4, 1)].min()
@@ -323,9 +343,17 @@ def test_whatever_is_asked_the_certificate_agrees(seed: int) -> None:
             continue
         way = free_points(free, 1, rng)
         motion = plan_motion(
-            room, starts, goals, [0.0, 0.15, 0.15, 0.15], members=names, joined=joined, yielding=["c"],
-            unscheduled={"agent": way} if seed % 2 else None, geodesics=geodesics, speed_m_s=[0.5, 1.0, 1.5, 2.0],
-        )  # fmt: skip
+            room,
+            starts,
+            goals,
+            [0.0, 0.15, 0.15, 0.15],
+            members=names,
+            joined=joined,
+            yielding=["c"],
+            unscheduled={"agent": way} if seed % 2 else None,
+            geodesics=geodesics,
+            speed_m_s=[0.5, 1.0, 1.5, 2.0],
+        )
         check(motion, room, goals)
         assert motion.proven == motion.reason.startswith("not possible: ")
 
@@ -352,7 +380,8 @@ def test_who_may_not_part_and_cannot_but_part_is_told_so(
 
 def test_what_the_widest_cannot_reach_is_not_proven_for_the_others() -> None:
     square = Environment([(0, 0), (10, 0), (10, 10), (0, 10)])
-    starts, goals = [(1, 1), (3, 1)], [(0.2, 5), (7, 5)]
+    starts = [(1, 1), (3, 1)]
+    goals = [(0.2, 5), (7, 5)]
     assert not plan_motion(square, starts, goals, [0.1, 0.5], members=["a", "b"]).proven
     assert plan_motion(square, starts, goals, 0.5, members=["a", "b"]).proven
 

@@ -25,13 +25,15 @@ class Oracle:
     def __init__(self, roadmap: TeamRoadmap, crew: Crew) -> None:
         room = roadmap.links.sight
         self._space = shapely.Polygon(room.outer, room.holes).buffer(1e-7)
-        self._roadmap, self._crew = roadmap, crew
+        self._roadmap = roadmap
+        self._crew = crew
 
     def covers(self, *points: Floats) -> bool:
         return bool(self._space.covers(shapely.MultiPoint(np.concatenate(points)).convex_hull))
 
     def allows(self, at: tuple[int, ...], mover: int, to: int) -> bool:
-        places, crew = self._roadmap.places, self._crew
+        places = self._roadmap.places
+        crew = self._crew
         leg = places[[at[mover], to]]
         bodies = [leg if i == mover else places[[spot]] for i, spot in enumerate(at)]
         for i, body in enumerate(bodies):
@@ -55,7 +57,8 @@ class Oracle:
 
     def reach(self, movers: int) -> dict[tuple[int, ...], int]:
         start = tuple(int(place) for place in self._crew.at)
-        steps, waiting = {start: 0}, deque([start])
+        steps = {start: 0}
+        waiting = deque([start])
         while waiting:
             at = waiting.popleft()
             for mover in range(movers):
@@ -108,9 +111,15 @@ def test_a_place_watches_an_edge_if_the_triangle_is_free(seed: int) -> None:
             points = roadmap.places[[u, v, place]]
             hull = shapely.MultiPoint(points).convex_hull
             watched = watches(
-                edge, place, roadmap.places, roadmap.visible, roadmap.edges, room.vertices, room.tolerance_m,
+                edge,
+                place,
+                roadmap.places,
+                roadmap.visible,
+                roadmap.edges,
+                room.vertices,
+                room.tolerance_m,
                 roadmap.watched,
-            )  # fmt: skip
+            )
             # Where shapely is not sure either way nothing is said.
             if watched:
                 assert space.buffer(1e-6).covers(hull)
@@ -145,7 +154,8 @@ def test_an_extended_roadmap_is_connected_and_keeps_what_it_had(seed: int) -> No
     roadmap = make_roadmap(room, free, places)
     more = free_points(free, 10, rng)
     extended = extend_roadmap(roadmap, free, more)
-    n, e = len(places), len(roadmap.edges)
+    n = len(places)
+    e = len(roadmap.edges)
     assert np.array_equal(extended.places, [*places, *more])
     assert np.array_equal(extended.edges[:e], roadmap.edges)
     assert np.array_equal(extended.visible, room.visibility_matrix(extended.places))

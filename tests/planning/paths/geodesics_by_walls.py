@@ -40,9 +40,11 @@ def _join_corners(corners: Floats, walls: Floats, tolerance: float) -> Floats:
     edges = np.zeros((r, r))
     blocker = np.zeros(1, np.int64)
     for i in range(r):
-        px, py = corners[i, 1, 0], corners[i, 1, 1]
+        px = corners[i, 1, 0]
+        py = corners[i, 1, 1]
         for j in range(i + 1, r):
-            qx, qy = corners[j, 1, 0], corners[j, 1, 1]
+            qx = corners[j, 1, 0]
+            qy = corners[j, 1, 1]
             if (
                 is_tangent(px, py, corners, j, tolerance)
                 and is_tangent(qx, qy, corners, i, tolerance)
@@ -61,7 +63,8 @@ def reach_corners(
     reached = np.full(r, np.inf)
     first = np.full(r, -1, np.int64)
     for i in range(r):
-        vx, vy = corners[i, 1, 0], corners[i, 1, 1]
+        vx = corners[i, 1, 0]
+        vy = corners[i, 1, 1]
         leg = math.hypot(vx - start[0], vy - start[1])
         # Skip a vertex that another one reaches at no greater length.
         if (

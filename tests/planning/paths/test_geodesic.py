@@ -185,7 +185,8 @@ def test_lengths_next_to_walls_are_those_by_walls(seed: int) -> None:
     reach = environment.tolerance_m * rng.choice([0.2, 2.0, 20.0])
     points = np.concatenate([points, points + rng.normal(size=points.shape) * reach])
     points = points[environment.contains(points)]
-    geodesics, expected = GeodesicMap(environment), GeodesicsByWalls(environment)
+    geodesics = GeodesicMap(environment)
+    expected = GeodesicsByWalls(environment)
     for p, q in itertools.pairwise(rng.permutation(np.repeat(points, 4, axis=0))):
         limit = 50.0 * environment.tolerance_m
         assert geodesics.length(p, q) == pytest.approx(expected.length(p, q), rel=0.0, abs=limit)

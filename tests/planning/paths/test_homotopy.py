@@ -27,8 +27,10 @@ def pillars(seed: int) -> tuple[Environment, Floats, Floats]:
     count = 1 + seed % 3
     holes = []
     for i in range(count):
-        x, y = 2.0 + 10.0 / count * i + rng.uniform(0.0, 1.0), rng.uniform(1.0, 6.5)
-        w, h = rng.uniform(0.5, 2.0), rng.uniform(0.5, 2.5)
+        x = 2.0 + 10.0 / count * i + rng.uniform(0.0, 1.0)
+        y = rng.uniform(1.0, 6.5)
+        w = rng.uniform(0.5, 2.0)
+        h = rng.uniform(0.5, 2.5)
         holes.append([(x, y), (x + w, y), (x + w, y + h), (x, y + h)])
     room = Environment([(0, 0), (14, 0), (14, 10), (0, 10)], holes)
     return room, rng.uniform((0.2, 0.2), (1.8, 9.8)), rng.uniform((12.6, 0.2), (13.8, 9.8))
@@ -99,7 +101,8 @@ def test_classes_that_wind_alike_are_told_apart() -> None:
         [(0, 0), (12, 0), (12, 6), (0, 6)], [[(3, 2), (4, 2), (4, 4), (3, 4)], [(8, 2), (9, 2), (9, 4), (8, 4)]]
     )
     taut = TautPaths(GeodesicMap(room))
-    a, b = [(6, 3), (6, 5), (2, 5), (2, 1), (6, 1), (6, 3)], [(6, 3), (6, 5), (10, 5), (10, 1), (6, 1), (6, 3)]
+    a = [(6, 3), (6, 5), (2, 5), (2, 1), (6, 1), (6, 3)]
+    b = [(6, 3), (6, 5), (10, 5), (10, 1), (6, 1), (6, 3)]
     commutator = [*a, *b, *a[::-1], *b[::-1]]
     assert winding(np.array(commutator, dtype=np.float64), np.array([[3.5, 3.0], [8.5, 3.0]])) == (0, 0)
     assert taut.word(commutator) == (-1, 2, 1, -2)

@@ -14,7 +14,8 @@ def test_lengths_are_those_of_shortest_paths_and_only_rows_nearby_are_computed(n
     free = Environment.load(maps.path(name)).inflated(0.2)
     points = np.random.default_rng(0).uniform(free.bounds[:2], free.bounds[2:], (120, 2))
     points = np.concatenate([points[free.contains(points)], free.reflex_vertices[:5]])
-    table, single = GeodesicTable(GeodesicMap(free), points), GeodesicMap(free)
+    table = GeodesicTable(GeodesicMap(free), points)
+    single = GeodesicMap(free)
     table.lengths_again(points[0])
     assert 0.0 < table.onward[5].mean() < 0.2
     for start in points[::7]:

@@ -21,7 +21,8 @@ def test_chain_holds_where_base_and_agent_are_in_one_component(name: str) -> Non
     free = environment.inflated(0.2)
     points = random.uniform(free.bounds[:2], free.bounds[2:], (4000, 2))
     points = points[free.contains(points)]
-    times, ways = 15, 4
+    times = 15
+    ways = 4
     for members in (1, 2, 5):
         team, agents = (random.choice(points, (times, number)) for number in (members, ways))
         for t in range(1, times):
@@ -56,10 +57,12 @@ def test_a_way_of_one_point_is_a_place() -> None:
 @pytest.mark.parametrize("seed", range(5))
 def test_parts_and_distances_are_those_of_shapely(seed: int) -> None:
     chance = np.random.default_rng(seed)
-    way, places = chance.uniform(0.0, 10.0, (5, 2)), chance.uniform(0.0, 10.0, (7, 2))
+    way = chance.uniform(0.0, 10.0, (5, 2))
+    places = chance.uniform(0.0, 10.0, (7, 2))
     line = shapely.LineString(way)
     for cut in (0.0, 0.3 * line.length, line.length, 2.0 * line.length):
-        first, rest = head(way, cut), tail(way, cut)
+        first = head(way, cut)
+        rest = tail(way, cut)
         assert length(first) == pytest.approx(min(cut, line.length))
         assert length(first) + length(rest) == pytest.approx(line.length)
         assert first[-1] == pytest.approx(rest[0])

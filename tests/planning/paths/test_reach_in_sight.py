@@ -37,7 +37,10 @@ def test_the_way_out_of_sight_bends_at_corners_that_hide_nothing() -> None:
     """A wedge points at the watcher: above it nothing is hidden, below it a part of an alcove is."""
     wedge = [(20, 0), (20, 10), (0, 10), (0, 6), (10, 5), (0, 4), (0, 0)]
     alcove = [(2, 0), (2, -3), (4, -3), (4, 0)]
-    watcher, target, corner, lip = (19.5, 5.0), (2.0, 9.0), (10.0, 5.0), (4.0, 0.0)
+    watcher = (19.5, 5.0)
+    target = (2.0, 9.0)
+    corner = (10.0, 5.0)
+    lip = (4.0, 0.0)
     assert time_in_sight(Environment(wedge), watcher, target, 1.0) == np.inf
     assert time_in_sight(Environment([*wedge, *alcove]), watcher, target, 2.0) == pytest.approx(
         0.5 * (np.hypot(*np.subtract(corner, target)) + np.hypot(*np.subtract(lip, corner)))

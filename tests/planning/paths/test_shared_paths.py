@@ -13,7 +13,8 @@ from planning.paths.geodesic import GeodesicMap
 def test_a_row_that_another_thread_computes_again_never_changes():
     paths = GeodesicMap(Environment.load(maps.path("office")).inflated(0.2)).paths
     find_all_paths(paths)
-    lengths, before = paths[2].copy(), paths[3].copy()
+    lengths = paths[2].copy()
+    before = paths[3].copy()
     again = threading.Thread(target=lambda: [find_paths_from(row % 4, paths) for row in range(4000)])
     again.start()
     unchanged = True

@@ -36,7 +36,8 @@ def test_lengths_among_pillars_are_those_by_walls() -> None:
     low = 3.0 * np.argwhere(np.ones((9, 9))) + 1.0
     pillars = low[:, None] + np.array([(0, 0), (1, 0), (1, 1), (0, 1)])
     hall = Environment([(0, 0), (27, 0), (27, 27), (0, 27)], list(pillars))
-    geodesics, expected = GeodesicMap(hall), GeodesicsByWalls(hall)
+    geodesics = GeodesicMap(hall)
+    expected = GeodesicsByWalls(hall)
     sizes = np.diff(geodesics.paths[-1][: len(hall.triangles[0]) // 3 + 1])
     assert np.any(sizes == 0) and np.any(sizes > 0)
     places = free_points(hall, 200, np.random.default_rng(1))

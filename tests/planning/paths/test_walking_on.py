@@ -9,16 +9,25 @@ from planning.paths.geodesic_table import GeodesicTable
 from planning.paths.walking_on import walk_on
 
 HAIRPIN = Environment([(0, 0), (6, 0), (6, 5), (0, 5), (0, 3), (4, 3), (4, 2), (0, 2)])
-BEHIND, ROUND = (0.5, 2.0), (0.5, 3.0)
+BEHIND = (0.5, 2.0)
+ROUND = (0.5, 3.0)
 
 
 def go(place, velocity, goals, tries=2):
-    tracks, velocities = np.tile(np.array(place, dtype=float), (1, 5, 1)), np.array([velocity], dtype=float)
+    tracks = np.tile(np.array(place, dtype=float), (1, 5, 1))
+    velocities = np.array([velocity], dtype=float)
     table = GeodesicTable(GeodesicMap(HAIRPIN), goals)
     found = walk_on(
-        tracks, velocities, np.array([[0, 1]]), np.full((1, 2), 0.5), np.array([tries]), np.linspace(0.0, 2.0, 5),
-        table.onward, HAIRPIN.triangles, table.geodesics.paths,
-    )  # fmt: skip
+        tracks,
+        velocities,
+        np.array([[0, 1]]),
+        np.full((1, 2), 0.5),
+        np.array([tries]),
+        np.linspace(0.0, 2.0, 5),
+        table.onward,
+        HAIRPIN.triangles,
+        table.geodesics.paths,
+    )
     return found[0], tracks[0], velocities[0]
 
 

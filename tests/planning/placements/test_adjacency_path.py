@@ -84,7 +84,8 @@ def test_a_point_stays_in_the_cells_of_its_path(seed: int) -> None:
         for jump, (u, v) in enumerate(pairwise(found.cells)):
             assert cells.adjacency[u, v]
             stop, passage, onward = (shapely.Point(point) for point in found.points[2 * jump : 2 * jump + 3])
-            first, second = shapely.Polygon(cells.polygons[u]), shapely.Polygon(cells.polygons[v])
+            first = shapely.Polygon(cells.polygons[u])
+            second = shapely.Polygon(cells.polygons[v])
             assert max(first.distance(stop), first.distance(passage)) < tolerance
             assert max(second.distance(passage), second.distance(onward)) < tolerance
 
@@ -133,7 +134,8 @@ def test_a_disc_goes_round_by_a_wide_door() -> None:
     rooms = Environment(outline, [[(5, 1), (5.2, 1), (5.2, 6), (5, 6)]])
     cells = decompose(rooms, "inflection")
     start, goal = cells.locate([(4.0, 0.4), (6.2, 0.4)]).tolist()
-    point, disc = AdjacencyPaths(cells), AdjacencyPaths(cells, rooms.inflated(0.4))
+    point = AdjacencyPaths(cells)
+    disc = AdjacencyPaths(cells, rooms.inflated(0.4))
 
     def through_narrow(paths: AdjacencyPaths) -> bool:
         line = shapely.LineString(paths.path(start, goal).points)

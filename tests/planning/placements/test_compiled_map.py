@@ -50,7 +50,8 @@ def forbid_computing(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def check_cells(found: Cells, expected: Cells) -> None:
     for field in fields(Cells):
-        ours, theirs = getattr(found, field.name), getattr(expected, field.name)
+        ours = getattr(found, field.name)
+        theirs = getattr(expected, field.name)
         if isinstance(theirs, np.ndarray):
             np.testing.assert_array_equal(ours, theirs, strict=True)
         elif field.name == "adjacency":
@@ -74,7 +75,8 @@ def check_placements(found: PlacementGraph, expected: PlacementGraph) -> None:
 
 
 def check_all(compiled: CompiledMap) -> None:
-    drawn, radius_m = compiled.environment, compiled.radius_m
+    drawn = compiled.environment
+    radius_m = compiled.radius_m
     cells = decompose(drawn, compiled.kind, compiled.max_bitangent_m)
     seen = mutual_visibility(cells)
     weights = virtual_weights(cells, seen)
@@ -172,7 +174,8 @@ def test_small_cells_are_no_placements_but_an_agent_can_be_in_them() -> None:
     environment = Environment.load(maps.path("room2"))
     every = CompiledMap(environment, "aspect", 0.2).cell_placements
     compiled = CompiledMap(environment, "aspect", 0.2, least_area_m2=1.0)
-    large, cells = compiled.cell_placements, compiled.cells
+    large = compiled.cell_placements
+    cells = compiled.cells
     assert large.cells.tolist() == [cell for cell in every.cells if cells.areas[cell] >= 1.0]
     np.testing.assert_array_equal(large.positions, every.positions[np.isin(every.cells, large.cells)])
     np.testing.assert_array_equal(large.visible, compiled.seen.toarray()[np.ix_(large.cells, large.cells)])

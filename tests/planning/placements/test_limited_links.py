@@ -73,5 +73,6 @@ def test_what_sees_what_agrees_with_single_links() -> None:
 
 def test_a_relay_in_the_middle_of_a_dead_link_is_worth_a_try() -> None:
     dead = LinkModel(_graph().environment, dead=(((0.0, 0.0), (90.0, 0.0)),))
-    ends, relays = np.array([(0.0, 0.0), (90.0, 0.0)]), np.array([(10.0, 1.0), (45.0, 1.0), (80.0, 1.0)])
+    ends = np.array([(0.0, 0.0), (90.0, 0.0)])
+    relays = np.array([(10.0, 1.0), (45.0, 1.0), (80.0, 1.0)])
     np.testing.assert_array_equal(~dead.carries(ends[:, None], relays), [[False, False, True], [True, False, False]])

@@ -154,7 +154,8 @@ def test_any_point_is_joined_to_the_points_that_see_it() -> None:
 
 @pytest.mark.parametrize("make", [_cells, _points])
 def test_the_first_to_see_a_point_is_the_first_of_those_that_see_it(make: Callable[[str], PlacementGraph]) -> None:
-    graph, rng = make("room3"), np.random.default_rng(4)
+    graph = make("room3")
+    rng = np.random.default_rng(4)
     x0, y0, x1, y1 = graph.environment.bounds
     places = np.vstack([rng.uniform((x0, y0), (x1, y1), (60, 2)), graph.free.vertices[::9]])
     for number in (0, 5, len(graph)):
@@ -204,7 +205,8 @@ def test_points_move_with_the_map(scale: float, offset: float) -> None:
     moved = Environment(
         scale * environment.outer + offset, [scale * hole + offset for hole in environment.holes], "moved"
     )
-    here, there = PlacementGraph.from_points(environment, 0.2), PlacementGraph.from_points(moved, 0.2 * scale)
+    here = PlacementGraph.from_points(environment, 0.2)
+    there = PlacementGraph.from_points(moved, 0.2 * scale)
     np.testing.assert_allclose(there.positions, scale * here.positions + offset, rtol=0.0, atol=1e-6 * scale)
     np.testing.assert_array_equal(there.visible, here.visible)
     np.testing.assert_allclose(there.distances, scale * here.distances, rtol=0.0, atol=1e-5 * scale)

@@ -17,7 +17,8 @@ def test_views_are_the_means_over_the_points_seen() -> None:
     for _ in range(20):
         away_m = np.hypot(*(graph.positions - graph.positions[chance.integers(len(graph))]).T)
         points = graph.positions[np.argsort(away_m)[[0, 1, 2, 6]]]
-        weights, shares = np.array([graph.link_weights(point) for point in points]), chance.dirichlet(np.ones(4))
+        weights = np.array([graph.link_weights(point) for point in points])
+        shares = chance.dirichlet(np.ones(4))
         mean, share, sees_all = view_points(weights, shares)
         seen = np.isfinite(weights)
         np.testing.assert_array_equal(sees_all, seen.all(axis=0))

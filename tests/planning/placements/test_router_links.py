@@ -32,7 +32,8 @@ def cheapest(graph: PlacementGraph, starts: np.ndarray, ends: np.ndarray) -> np.
     places = np.array([*ROUTERS, *starts, *ends])
     cost = np.array([graph.direct_weights(place, places) for place in places])
     rows = [ways for many in range(len(ROUTERS) + 1) for ways in permutations(range(len(ROUTERS)), many)]
-    first, last = len(ROUTERS), len(ROUTERS) + len(starts)
+    first = len(ROUTERS)
+    last = len(ROUTERS) + len(starts)
 
     def least(start: int, end: int) -> float:
         ways = ((start, *row, end) for row in rows)
@@ -73,8 +74,10 @@ def test_the_routers_of_a_link_are_told(graph: PlacementGraph) -> None:
 
 
 def test_routers_can_serve_one_place_alone(graph: PlacementGraph) -> None:
-    base, agent = (1.0, 1.0), (9.0, 7.0)
-    linked, one = link_over_routers(graph, ROUTERS), link_over_routers(graph, ROUTERS, served=base)
+    base = (1.0, 1.0)
+    agent = (9.0, 7.0)
+    linked = link_over_routers(graph, ROUTERS)
+    one = link_over_routers(graph, ROUTERS, served=base)
     assert (one.link_weights(base) == linked.link_weights(base)).all()
     assert (one.link_weights(agent) == graph.link_weights(agent)).all()
     assert np.isfinite(linked.direct_weights(base, [agent])).all()

@@ -25,7 +25,8 @@ def loss_db(radio: RadioModel, p: tuple[float, float], q: tuple[float, float]) -
 
 
 def test_losses_by_hand() -> None:
-    radio, fast = RadioModel(), RadioModel(frequency_ghz=4.8, wall_db=12.0)
+    radio = RadioModel()
+    fast = RadioModel(frequency_ghz=4.8, wall_db=12.0)
     assert loss_db(radio, (1, 1), (1.5, 1)) == pytest.approx(40.05)  # nothing is nearer than 1 m
     assert loss_db(radio, (1, 1), (11, 1)) == pytest.approx(60.05)
     assert loss_db(radio, (1, 1), (101, 1)) == pytest.approx(95.05)
@@ -43,7 +44,8 @@ def test_packets_survive_as_often_as_enough_power_arrives() -> None:
 
 
 def test_each_model_says_what_it_is_named_after() -> None:
-    p, q = [(15, 10), (15, 10), (1, 1)], [(19, 10), (25, 10), (199, 1)]
+    p = [(15, 10), (15, 10), (1, 1)]
+    q = [(19, 10), (25, 10), (199, 1)]
     shares = {model: Coverage(RadioModel(model=model), HALL).shares(p, q) for model in ("ideal", "sight", "path-loss")}
     assert shares["ideal"].tolist() == [1, 1, 1]
     assert shares["sight"].tolist() == [1, 0, 1]
@@ -53,7 +55,8 @@ def test_each_model_says_what_it_is_named_after() -> None:
 
 
 def test_shadowing_has_the_spread_and_the_correlation_that_it_says() -> None:
-    p, q = np.array([(0.0, 0.0)] * 4), np.array([(50.0, 0.0)] * 4)
+    p = np.array([(0.0, 0.0)] * 4)
+    q = np.array([(50.0, 0.0)] * 4)
     p[1, 0] += 3.0  # one end moves
     p[2, 0] += 3.0
     q[2, 1] += 3.0  # both do

@@ -16,7 +16,8 @@ from tests.figures.furnishing import walled
 
 HALL = shapely.box(0.0, 0.0, 10.0, 8.0)
 RADIO = RadioModel(model="path-loss", wall_db=15.0)
-WEST, EAST = (3.5, 4.0), (6.5, 4.0)
+WEST = (3.5, 4.0)
+EAST = (6.5, 4.0)
 
 
 def loss_db(shape, p=WEST, q=EAST):
@@ -40,7 +41,9 @@ def test_a_wall_costs_what_is_stated_and_furniture_far_less():
 
 
 def test_signals_pass_round_a_corner_where_the_formula_has_a_cliff():
-    corner, p, q = shapely.box(0, 0, 12, 2) | shapely.box(0, 0, 2, 12), (10.0, 1.0), (1.0, 8.0)
+    corner = shapely.box(0, 0, 12, 2) | shapely.box(0, 0, 2, 12)
+    p = (10.0, 1.0)
+    q = (1.0, 8.0)
     in_sight_db = loss_db(corner, (11.5, 1.0), (0.5, 1.0))
     assert in_sight_db + 10.0 < loss_db(corner, p, q) < Coverage(RADIO, walled(corner)).losses_db(p, q)[0] - 5.0
 

@@ -18,14 +18,16 @@ FLOOR = Environment(
     shapely.box(0, 0, 18, 30).exterior.coords, [shapely.box(x - 0.1, 1, x + 0.1, 29).exterior.coords for x in (6, 12)]
 )
 ROUTER = np.array([1.0, 15.0])
-WALL_DB, OFFSET_DB = 17.0, 4.0
+WALL_DB = 17.0
+OFFSET_DB = 4.0
 
 pytestmark = pytest.mark.long
 
 
 def walk(off_m, most_db=np.inf, *, is_lost=False):
     """Legs across the floor. The track and each of its paths err by `off_m`, and weaker links are silent."""
-    chance, legs = np.random.default_rng(0), []
+    chance = np.random.default_rng(0)
+    legs = []
 
     def draw(number):
         return chance.uniform((1.0, 3.0), (12.0, 27.0), (number, 1, 2)) + np.arange(6)[:, None] * (1.0, 0.0)

@@ -9,7 +9,8 @@ import pytest
 from planning.readiness.effort import ChainEfforts, efforts_to_see
 from planning.readiness.reserves import call_up, count_missing, follow_chain
 
-PLACES, ROBOTS = 7, 3
+PLACES = 7
+ROBOTS = 3
 
 
 def draw(seed):
@@ -62,8 +63,10 @@ def test_each_relay_that_a_walk_lacks_is_another_spare():
 
 @pytest.mark.parametrize("seed", range(10))
 def test_ways_along_a_chain_are_the_shortest_paths_with_dearer_legs_out_of_its_sight(seed):
-    (visible, _, _), chance = draw(seed), np.random.default_rng(seed)
-    places, chain = chance.uniform(0.0, 9.0, (len(visible), 2)), np.array([0, 1])
+    visible, _, _ = draw(seed)
+    chance = np.random.default_rng(seed)
+    places = chance.uniform(0.0, 9.0, (len(visible), 2))
+    chain = np.array([0, 1])
     rest = np.where(np.arange(len(places)) < len(places) - 2, np.inf, chance.uniform(0.0, 9.0, len(places)))
     legs = networkx.Graph((place, "end", {"weight": rest[place]}) for place in range(len(places)))
     for p, q in np.argwhere(visible).tolist():

@@ -16,7 +16,8 @@ def test_a_way_takes_what_is_left_to_drive_its_length_and_setting_off():
 def test_the_worst_moment_of_each_walk_counts_and_each_moment_that_is_late():
     chance = np.random.default_rng(0)
     have, worst, each = chance.uniform(0.5, 9.0, (3, 4, 5)).astype(np.float32)
-    times, which = chance.uniform(0.0, 20.0, (7, 11)).astype(np.float32), chance.integers(7, size=(4, 5))
+    times = chance.uniform(0.0, 20.0, (7, 11)).astype(np.float32)
+    which = chance.integers(7, size=(4, 5))
     odds = (times.T[:, which] / have) ** 4
     prices = (worst * have * ((1.0 + odds) ** 0.25 - 1.0)).max(axis=2) + (each * odds / (1.0 + odds)).sum(axis=2)
     assert weigh_lateness(times**2, which, have, worst, each) == pytest.approx(prices.sum(axis=1), rel=1e-5)

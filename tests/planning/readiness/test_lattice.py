@@ -9,9 +9,11 @@ from planning.readiness.lattice import Lattice
 
 
 def test_sight_is_that_of_a_new_computation_whatever_was_asked_before():
-    office, chance = Environment.load(maps.path("office")), np.random.default_rng(0)
+    office = Environment.load(maps.path("office"))
+    chance = np.random.default_rng(0)
     graph = PlacementGraph.from_points(office, 0.2, 3.0)
-    lattice, pool = Lattice(graph, 0.7, 3.0), chance.uniform(office.bounds[:2], office.bounds[2:], (90, 2))
+    lattice = Lattice(graph, 0.7, 3.0)
+    pool = chance.uniform(office.bounds[:2], office.bounds[2:], (90, 2))
     pool = pool[graph.free.contains(pool)]
     for _ in range(6):
         points = [tuple(point) for point in chance.permutation(pool)[:40].tolist()]

@@ -33,7 +33,8 @@ def test_breaks_and_crowding_are_those_of_each_whole_team(seed):
     chance = np.random.default_rng(seed)
     places = chance.uniform(0.0, 12.0, (200, 2))
     tracks, others, agents = places[RING.contains(places)][:36].reshape(3, 4, 3, 2)
-    chances, triangles = chance.dirichlet(np.ones(4)), RING.triangles
+    chances = chance.dirichlet(np.ones(4))
+    triangles = RING.triangles
     crowding, breaks = np.zeros((2, 4))
     for move, moment in np.ndindex(4, 3):
         team = np.vstack([others[:, moment], tracks[move, moment]])
@@ -43,7 +44,8 @@ def test_breaks_and_crowding_are_those_of_each_whole_team(seed):
         near = [sees(team[-1], one) * max(0.0, 1.0 - np.linalg.norm(one - team[-1]) / 9.0) for one in team[:-1]]
         crowding[move] += chances @ near
     for prices in chance.uniform(0.0, 4.0, (20, 4)):
-        found, whole = price_breaks(prices, tracks, others, agents, chances, 0.3, LINKS, LINKS), prices + breaks
+        found = price_breaks(prices, tracks, others, agents, chances, 0.3, LINKS, LINKS)
+        whole = prices + breaks
         assert (found.argmin(), found.min()) == pytest.approx((whole.argmin(), whole.min()))
     assert measure_crowding(tracks, others, chances, 9.0, triangles) == pytest.approx(crowding)
     always = set.intersection(*(joined(others[:, moment]) for moment in range(3)))
@@ -62,18 +64,21 @@ def test_breaks_and_crowding_are_those_of_each_whole_team(seed):
 )
 def test_a_robot_waits_as_long_as_it_takes_to_stay_a_metre_from_the_agent(agent, speed_m_s, waits_s):
     times_s = np.arange(0.0, 6.01, 0.1)
-    robot, agent = np.outer(times_s, (1.0, 0.0)) + 1.0, np.outer(times_s, (speed_m_s, 0.0)) + agent
+    robot = np.outer(times_s, (1.0, 0.0)) + 1.0
+    agent = np.outer(times_s, (speed_m_s, 0.0)) + agent
     waits = measure_hold_ups(robot[0], robot[None, 1:], agent[None], np.array([0.5]), 1.0, RING.triangles)
     assert 0.1 * waits == pytest.approx([0.5 * waits_s], abs=0.04)
 
 
 def test_nobody_waits_for_an_agent_behind_a_wall():
-    robot, agent = np.array([[(1.9, 3.1), (1.9, 3.0)]]), np.full((1, 3, 2), (2.5, 1.9))
+    robot = np.array([[(1.9, 3.1), (1.9, 3.0)]])
+    agent = np.full((1, 3, 2), (2.5, 1.9))
     assert measure_hold_ups(np.array([1.9, 3.2]), robot, agent, np.ones(1), 2.0, RING.triangles) == 0.0
 
 
 def test_a_robot_drives_round_corners_and_not_into_walls():
-    goals, driven_m = np.array([(10.0, 5.0), (5.0, 5.0)]), np.array([[-1.0, 1.0, 3.0, 99.0]] * 2)
+    goals = np.array([(10.0, 5.0), (5.0, 5.0)])
+    driven_m = np.array([[-1.0, 1.0, 3.0, 99.0]] * 2)
     tracks = drive(np.array([8.0, 2.0]), goals, driven_m, RING.triangles, GeodesicMap(RING).paths)
     assert tracks.tolist() == [[[8, 2], [9, 2], [10, 3], [10, 5]], [[8, 2]] * 4]
 
@@ -92,5 +97,6 @@ def test_the_lattice_around_a_robot_has_true_paths_and_lines_of_sight(position):
         graph.geodesics.lengths(around.positions[-1], graph.positions), abs=1e-4
     )
     points = list(map(tuple, around.positions[around.placements < 0].tolist()))
-    places, visible = np.vstack([points, graph.positions]), lattice.sight(points)
+    places = np.vstack([points, graph.positions])
+    visible = lattice.sight(points)
     assert all(visible[i, j] == visible[j, i] == sees(*places[[i, j]]) for i, j in combinations(range(len(places)), 2))

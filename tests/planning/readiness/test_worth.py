@@ -26,7 +26,8 @@ def test_a_place_is_worth_what_the_whole_team_is_with_the_robot_there(seed):
     drawn = np.random.default_rng(seed).uniform(0.0, 12.0, (200, 2))
     ways = drawn[RING.contains(drawn)][:30].reshape(5, 6, 2)
     hops = networkx.floyd_warshall_numpy(network_of(PLACES))
-    between, links = np.maximum(hops - 1, 0).astype(np.uint8), np.empty((6, 5, 5), dtype=np.bool_)
+    between = np.maximum(hops - 1, 0).astype(np.uint8)
+    links = np.empty((6, 5, 5), dtype=np.bool_)
     lacking = np.array([worth.count_lacking(way, PLACES, between, LINKS) for way in ways])
     for member in range(5):
         worth.link_member(ways, member, links, LINKS, LINKS)
@@ -64,7 +65,8 @@ def drives_among(seed, number):
 def test_few_legs_lead_everywhere_about_as_fast_as_all():
     drives = np.pad(4.0 * drives_among(0, 150), (0, 1), constant_values=np.inf)
     legs = list_legs(drives)
-    starts, lengths = np.repeat(np.arange(151), np.diff(legs.starts)), np.zeros_like(drives)
+    starts = np.repeat(np.arange(151), np.diff(legs.starts))
+    lengths = np.zeros_like(drives)
     lengths[starts, legs.ends] = legs.moments
     assert (legs.moments >= drives[starts, legs.ends] - ROUNDED).all()
     assert len(starts) < 0.15 * 150**2 and 150 not in legs.ends
@@ -77,9 +79,11 @@ def test_two_neighbours_do_not_both_leave_their_long_leg_to_the_other():
 
 @pytest.mark.parametrize("seed", range(4))
 def test_values_are_those_of_the_best_paths_through_space_and_time(seed):
-    chance, drives = np.random.default_rng(seed), drives_among(seed, 8)
+    chance = np.random.default_rng(seed)
+    drives = drives_among(seed, 8)
     worths, in_way = (chance.random((2, 20, 8)) < 0.3).astype(np.float32)
-    legs, steps = list_legs(drives), networkx.DiGraph()
+    legs = list_legs(drives)
+    steps = networkx.DiGraph()
     steps.add_weighted_edges_from(((19, p), "end", 0.0) for p in range(8))
     for t, p in product(range(19), range(8)):
         steps.add_edge((t, p), (t + 1, p), weight=float(in_way[t + 1, p] - worths[t + 1, p]))
@@ -99,6 +103,7 @@ def test_a_move_loses_as_many_moments_as_it_makes_the_robot_late():
     worths[10:, 1] = 1.0  # it is needed in the second place from moment 10 on
     legs = list_legs(np.array([(0.0, 8.0), (8.0, 0.0)]))
     values, sums, _ = find_values(worths, 0.0 * worths, np.zeros(2, np.int64), *legs, 0.0)
-    free, away = np.array([1.0, 2.0, 2.5, 4.0]), np.tile(np.float32([0.0, 8.0]), (4, 1))
+    free = np.array([1.0, 2.0, 2.5, 4.0])
+    away = np.tile(np.float32([0.0, 8.0]), (4, 1))
     found, _ = value_moves(np.zeros((4, 8), np.float32), free, 5, away, values, sums, 0.0)
     assert found == pytest.approx([20.0, 20.0, 19.5, 18.0])

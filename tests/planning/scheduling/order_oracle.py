@@ -21,9 +21,7 @@ class Oracle:
     def __init__(self, tables: PairTables, demand: Demand, last: Ints) -> None:
         self.last: State = tuple(last.tolist())
         self.k = len(self.last)
-        self.tables = {
-            (i, j): tables.table(i, j).tolist() for i in range(self.k) for j in range(self.k) if i != j
-        }  # fmt: skip
+        self.tables = {(i, j): tables.table(i, j).tolist() for i in range(self.k) for j in range(self.k) if i != j}
         self.joined = {i for i in range(self.k) if demand.joined >> i & 1}
         self.links = [(i, j) for i in range(self.k) for j in range(i) if demand.links[i] >> j & 1]
 
@@ -60,7 +58,8 @@ class Oracle:
         start = (0,) * self.k
         if not self.allows(start, start):
             return False
-        seen, level = {start}, [start]
+        seen = {start}
+        level = [start]
         while level:
             following = []
             for state in level:

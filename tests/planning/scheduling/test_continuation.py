@@ -17,7 +17,8 @@ HALL = Environment([(0, 0), (20, 0), (20, 4), (0, 4)])
 def random_pieces(rng: np.random.Generator, members: int, stages: int) -> list[list[Floats]]:
     pieces = []
     for _ in range(members):
-        place, own = rng.uniform(0.0, 4.0, 2), []
+        place = rng.uniform(0.0, 4.0, 2)
+        own = []
         for _ in range(stages):
             piece = np.concatenate([place[None], rng.uniform(0.0, 4.0, (rng.integers(0, 4), 2))])
             own.append(piece)
@@ -28,7 +29,8 @@ def random_pieces(rng: np.random.Generator, members: int, stages: int) -> list[l
 
 def play(pieces: list[list[Floats]], speeds: Floats) -> Floats:
     """When everybody finishes every stage (k, n): all do what they may as soon as they may, until nothing changes."""
-    members, stages = len(pieces), len(pieces[0])
+    members = len(pieces)
+    stages = len(pieces[0])
     ended = np.full((members, stages), np.nan)
     while np.isnan(ended).any():
         for i in range(members):
@@ -47,7 +49,8 @@ def play(pieces: list[list[Floats]], speeds: Floats) -> Floats:
 @pytest.mark.parametrize("seed", range(8))
 def test_times_are_those_of_the_rule_at_full_speed(seed: int) -> None:
     rng = np.random.default_rng(seed)
-    members, stages = int(rng.integers(1, 5)), int(rng.integers(1, 7))
+    members = int(rng.integers(1, 5))
+    stages = int(rng.integers(1, 7))
     pieces = random_pieces(rng, members, stages)
     speeds = rng.uniform(0.5, 2.0, members)
     names = [f"robot_{i}" for i in range(members)]

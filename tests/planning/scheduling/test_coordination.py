@@ -89,8 +89,15 @@ def test_every_colliding_point_of_a_dense_grid_is_in_its_box() -> None:
 
 def conic_box(i: Floats, j: Floats, S: float) -> Floats | None:
     """The box from the conic of thesis eq. 51: root intervals on the square's edges, and extrema inside it."""
-    v, w, d = i[1] - i[0], j[1] - j[0], i[0] - j[0]
-    A, B, C, D, E, F = v @ v, -2 * v @ w, w @ w, 2 * d @ v, -2 * d @ w, d @ d - S * S
+    v = i[1] - i[0]
+    w = j[1] - j[0]
+    d = i[0] - j[0]
+    A = v @ v
+    B = -2 * v @ w
+    C = w @ w
+    D = 2 * d @ v
+    E = -2 * d @ w
+    F = d @ d - S * S
     found: list[tuple[float, float]] = []
     for fixed in (0.0, 1.0):
         for a, b, c, flip in (
@@ -175,7 +182,8 @@ def test_boxes_do_not_depend_on_frame_scale_or_order(seed: int, scale: float, of
     rounding = 1e-15 * (offset / scale + 10.0)
     moved = bound_collisions(i @ turn * scale + offset, j @ turn * scale + offset, 0.4 * scale)
     slack = 9 * rounding + 1e-10
-    smaller, larger = bound_collisions(i, j, 0.4 - slack), bound_collisions(i, j, 0.4 + slack)
+    smaller = bound_collisions(i, j, 0.4 - slack)
+    larger = bound_collisions(i, j, 0.4 + slack)
     for inner, outer in ((smaller, moved), (moved, larger)):
         present = ~np.isnan(inner[:, 0])
         assert not np.isnan(outer[present, 0]).any()
@@ -200,7 +208,8 @@ def test_sections_are_the_region_itself() -> None:
 
 def test_boxes_of_paths_are_those_of_their_segments_in_metres() -> None:
     rng = np.random.default_rng(2)
-    i, j = np.cumsum(rng.normal(size=(9, 2)), axis=0), np.cumsum(rng.normal(size=(6, 2)), axis=0)
+    i = np.cumsum(rng.normal(size=(9, 2)), axis=0)
+    j = np.cumsum(rng.normal(size=(6, 2)), axis=0)
     i[4] = i[3]
     boxes, segments = collision_boxes(i, j, 0.7)
     assert len(boxes) > 3

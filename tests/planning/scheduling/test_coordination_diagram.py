@@ -127,7 +127,8 @@ def test_free_directions_are_those_that_boxes_leave(seed: int) -> None:
 def test_figure_67_corrected() -> None:
     """Robot 1 crosses the end of a dead end that robot 2 goes into and out of again: two boxes, one edge in common."""
     diagram = CoordinationDiagram.of([[(0, 0), (4, 0)], [(2, -2), (2, 0), (2, -2)]], [0.3, 0.3])
-    (near, far), (first, bend, last) = diagram.limits_m[0][1:3], diagram.limits_m[1][1:4]
+    near, far = diagram.limits_m[0][1:3]
+    first, bend, last = diagram.limits_m[1][1:4]
     assert (near, far, first, bend, last) == pytest.approx((1.4, 2.6, 1.4, 2.0, 2.6))
     for point, forward, backward in [
         ((near, first), [True, True], [True, True]),  # A: a corner of the first box
@@ -149,7 +150,8 @@ def test_figure_67_corrected() -> None:
 def test_boxes_of_a_pair_are_cylinders() -> None:
     """What two robots do is true wherever a third is (thesis figure 64)."""
     paths = [np.array([(0, 0), (4, 0)]), np.array([(2, -2), (2, 2)]), np.array([(9, 9), (9, 12)])]
-    two, three = CoordinationDiagram.of(paths[:2], [0.3] * 2), CoordinationDiagram.of(paths, [0.3] * 3)
+    two = CoordinationDiagram.of(paths[:2], [0.3] * 2)
+    three = CoordinationDiagram.of(paths, [0.3] * 3)
     np.testing.assert_array_equal(two.collides[0, 1], three.collides[0, 1])
     assert not three.collides[0, 2].any()
     assert three.limits_m[2].tolist() == [0.0, 3.0]

@@ -56,7 +56,8 @@ def test_schedules_keep_robots_apart(seed: int, robots: int) -> None:
     """By the certificate, whether they get to the ends or not; and nobody is faster than it can be."""
     rng = np.random.default_rng(seed)
     paths = random_paths(rng, robots)
-    radii, speeds = rng.choice([0.0, 0.2, 0.4], robots), rng.choice([0.3, 1.0, 2.0], robots)
+    radii = rng.choice([0.0, 0.2, 0.4], robots)
+    speeds = rng.choice([0.3, 1.0, 2.0], robots)
     fastest = max(measure_path(path)[-1] / speed for path, speed in zip(paths, speeds, strict=True))
     try:
         found = plan(paths, radii, speed_m_s=speeds)
@@ -120,8 +121,10 @@ def test_robots_follow_each_other_though_their_box_is_all_of_the_way() -> None:
 
 def test_robots_of_which_one_must_wait_for_two() -> None:
     """Three meet at a place that one fits into: no two of them are there together."""
-    paths = [np.array([(3 * np.cos(a), 3 * np.sin(a)), (0, 0), (3 * np.cos(a + 1), 3 * np.sin(a + 1))])
-             for a in (0.0, 2.1, 4.2)]  # fmt: skip
+    paths = [
+        np.array([(3 * np.cos(a), 3 * np.sin(a)), (0, 0), (3 * np.cos(a + 1), 3 * np.sin(a + 1))])
+        for a in (0.0, 2.1, 4.2)
+    ]
     found = plan(paths, np.full(3, 0.4))
     assert certify(found, FIELD, links=[]).valid
     assert found.end_s > 6.5
@@ -167,7 +170,8 @@ def test_schedules_keep_the_sight_that_is_asked_for(seed: int, asked: str) -> No
 
 
 def test_a_convoy_through_a_door_is_found_and_a_separation_refused() -> None:
-    start, goal = np.array([(2.0, 4.0), (3.0, 4.0), (4.0, 4.0)]), np.array([(14.0, 4.0), (15.0, 4.0), (16.0, 4.0)])
+    start = np.array([(2.0, 4.0), (3.0, 4.0), (4.0, 4.0)])
+    goal = np.array([(14.0, 4.0), (15.0, 4.0), (16.0, 4.0)])
     paths = [np.array(ends) for ends in zip(start, goal, strict=True)]
     found = plan(paths, np.full(3, 0.2), ROOMS)
     assert certify(found, ROOMS).valid

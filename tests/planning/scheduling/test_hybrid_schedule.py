@@ -183,7 +183,8 @@ def test_what_cells_do_not_see_is_refused_with_the_pair() -> None:
         [(0, 0), (8, 0), (8, 3), (8.2, 3), (8.2, 0), (16, 0), (16, 8), (8.2, 8), (8.2, 5), (8, 5), (8, 8), (0, 8)]
     )
     of = Ground.of(rooms, RADIUS_M)
-    stays, leaves = np.array([(2.0, 4.0)]), np.array([(7.0, 4.0), (9.0, 4.0), (9.0, 7.0)])
+    stays = np.array([(2.0, 4.0)])
+    leaves = np.array([(7.0, 4.0), (9.0, 4.0), (9.0, 7.0)])
     members = ["base", "robot"]
     with pytest.raises(
         NoSchedule, match=r"base at \(2.0, 4.0\) and robot at \(9.0, 7.0\) would have to disconnect"

@@ -106,7 +106,8 @@ def test_conflicts_are_what_a_piece_meets_last(seed: int) -> None:
     for i in range(3):
         for j in range(3):
             for a in range(int(last[i]) if i != j else 0):
-                node, piece = tables.table(i, j)[2 * a], tables.table(i, j)[2 * a + 1]
+                node = tables.table(i, j)[2 * a]
+                piece = tables.table(i, j)[2 * a + 1]
                 meets = [f for f in range(len(piece)) if not piece[f] & 1 or node[f] & SEES > piece[f] & SEES]
                 assert found[i, j, a] == max(meets, default=-1)
 

@@ -98,7 +98,8 @@ def test_no_sight_line_between_elements_that_see_each_other_is_blocked(seed: int
     if len(paths) < 2:
         return
     tables = make_tables(paths, np.zeros((len(paths),) * 2), [], environment, environment.tolerance_m)
-    p, q = segments(paths[0]), segments(paths[1])
+    p = segments(paths[0])
+    q = segments(paths[1])
     for e, f in np.argwhere(tables.table(0, 1) & SEES):
         shares = rng.uniform(size=(2, 30, 1))
         places = [ends[0] + share * (ends[1] - ends[0]) for ends, share in ((p[e], shares[0]), (q[f], shares[1]))]
@@ -111,7 +112,8 @@ def test_who_may_be_anywhere_is_one_element_for_which_all_of_its_path_counts() -
     paths = [cut_path(free_path(environment, 3, rng), 0.5) for _ in range(3)]
     args = (paths, np.full((3, 3), 0.4))
     sight = (environment, environment.tolerance_m)
-    one, all_nodes = make_tables(*args, [1], *sight), make_tables(*args, [], *sight)
+    one = make_tables(*args, [1], *sight)
+    all_nodes = make_tables(*args, [], *sight)
     assert one.sizes.tolist() == [2 * paths[0].pieces + 1, 1, 2 * paths[2].pieces + 1]
     for i in (0, 2):
         assert np.array_equal(one.table(i, 1)[:, 0], np.bitwise_and.reduce(all_nodes.table(i, 1), axis=1))

@@ -27,9 +27,25 @@ RADIUS = 0.2
 
 # A room, a corridor of 1 m with a bay half way, and another room.
 CORRIDOR = Environment(
-    [(0, 0), (6, 0), (6, 2), (10, 2), (10, 0), (12, 0), (12, 2), (16, 2), (16, 0), (22, 0), (22, 5), (16, 5), (16, 3),
-     (6, 3), (6, 5), (0, 5)]
-)  # fmt: skip
+    [
+        (0, 0),
+        (6, 0),
+        (6, 2),
+        (10, 2),
+        (10, 0),
+        (12, 0),
+        (12, 2),
+        (16, 2),
+        (16, 0),
+        (22, 0),
+        (22, 5),
+        (16, 5),
+        (16, 3),
+        (6, 3),
+        (6, 5),
+        (0, 5),
+    ]
+)
 OPEN_FIELD = Environment([(-50, -50), (50, -50), (50, 50), (-50, 50)])
 
 
@@ -60,7 +76,8 @@ def team_of(name: str, members: int, number: int) -> tuple[Environment, list[Pat
 
     found = []
     for _ in range(number):
-        starts, goals = deploy(), deploy()
+        starts = deploy()
+        goals = deploy()
         found.append([base[None], *(geodesics.path(a, b) for a, b in zip(starts[1:], goals[1:], strict=True))])
     return environment, found
 
@@ -212,8 +229,11 @@ def test_a_relay_waits_at_the_corner_until_the_others_are_past() -> None:
 
 
 def test_connection_may_be_asked_of_some_members_or_links_or_not_at_all() -> None:
-    base, relay, away = np.array([(1, 2.5)]), np.array([(2, 2.5), (5, 2.5)]), np.array([(3, 2.5), (17, 2.5), (21, 4.5)])
-    paths, names = [base, relay, away], ["base", "relay", "away"]
+    base = np.array([(1, 2.5)])
+    relay = np.array([(2, 2.5), (5, 2.5)])
+    away = np.array([(3, 2.5), (17, 2.5), (21, 4.5)])
+    paths = [base, relay, away]
+    names = ["base", "relay", "away"]
     with pytest.raises(NoSchedule):
         schedule(paths, RADIUS, CORRIDOR, members=names)
     plan = schedule(paths, RADIUS, CORRIDOR, members=names, joined=["base", "relay"])

@@ -16,10 +16,12 @@ HALL = Environment([(0, 0), (20, 0), (20, 20), (0, 20)])
 
 def random_schedule(seed: int) -> Schedule:
     rng = np.random.default_rng(seed)
-    members, stages = int(rng.integers(2, 5)), int(rng.integers(1, 6))
+    members = int(rng.integers(2, 5))
+    stages = int(rng.integers(1, 6))
     pieces = []
     for _ in range(members):
-        place, own = rng.uniform(1.0, 19.0, 2), []
+        place = rng.uniform(1.0, 19.0, 2)
+        own = []
         for _ in range(stages):
             own.append(np.concatenate([place[None], rng.uniform(1.0, 19.0, (rng.integers(0, 3), 2))]))
             place = own[-1][-1]

@@ -65,7 +65,8 @@ def test_giving_up_on_dear_rollouts_leaves_the_cheapest_as_they_are(seed):
 
 def test_nearness_is_the_weighted_distance_that_lacks():
     tracks, members, *_ = _draw(0)
-    wanted_m, weights = np.array([1.0, 2.0, 3.0, 4.0]), np.random.default_rng(0).random((4, MOMENTS))
+    wanted_m = np.array([1.0, 2.0, 3.0, 4.0])
+    weights = np.random.default_rng(0).random((4, MOMENTS))
     apart_m = np.linalg.norm(tracks[:, None, STEPS_PER_MOMENT::STEPS_PER_MOMENT, :2] - members, axis=3)
     expected = (np.maximum(wanted_m[:, None] - apart_m, 0.0) * weights * FADES).sum(axis=(1, 2))
     assert expected.min() > 0.0

@@ -55,7 +55,8 @@ def test_a_rollout_along_the_route_stops_at_its_end(dynamics):
 
 def test_a_rollout_slows_behind_a_person_who_stands():
     person = np.tile((0.0, 2.0, 0.0, 0.0, 0.4, 0.3, 1.3, 1.3), (1, STEPS, 1))
-    aims, start = np.array([(math.pi / 2, 1.5, math.pi / 2, 1.5, 1.0)]), BodyState(0.0, 0.0, math.pi / 2, 0.0, 0.0)
+    aims = np.array([(math.pi / 2, 1.5, math.pi / 2, 1.5, 1.0)])
+    start = BodyState(0.0, 0.0, math.pi / 2, 0.0, 0.0)
     alone, behind = (
         roll_out(start, WHEELS, aims, NORTH, PACES, WALL, ROOM, one)[0][0, -1, 1] for one in (NOBODY, person)
     )

@@ -19,7 +19,8 @@ def plot(door_m, *path):
     boxes = (-4, -1.6, 4, 0), (-door_m / 2, -1, door_m / 2, 1), (-3, 0.15, 3, 3.9)
     ring = np.array(shapely.union_all([shapely.box(*one) for one in boxes]).exterior.coords)
     walls = np.column_stack([ring[:-1], ring[1:], np.zeros(len(ring) - 1)])
-    grid, path = (measure_clearances(walls, -4.0, -4.0, 0.05, 160, 0.9), -4.0, -4.0, 0.05), np.array(path, float)
+    grid = (measure_clearances(walls, -4.0, -4.0, 0.05, 160, 0.9), -4.0, -4.0, 0.05)
+    path = np.array(path, float)
     band = relax_band(walk(path, np.arange(0.0, length(path), KNOT_M)), grid, 0.57, 0.216)
     route = walk(band, np.arange(0.0, length(band), 0.08))
     return route, pace_route(route, grid, JACKAL, ROOM)
@@ -28,7 +29,8 @@ def plot(door_m, *path):
 @pytest.mark.parametrize("door_m", [0.7, 0.8])
 def test_a_route_meets_a_door_square_on_at_speeds_that_the_robot_can_keep(door_m):
     route, speeds_m_s = plot(door_m, (-3, -0.6), (-0.4, -0.54), (0, -0.35), (0, 0.5), (1.5, 2.5))
-    headings_rad, in_door = np.angle(np.diff(route @ (1, 1j))), np.abs(route[:-1, 1] - 0.075) < 0.15
+    headings_rad = np.angle(np.diff(route @ (1, 1j)))
+    in_door = np.abs(route[:-1, 1] - 0.075) < 0.15
     assert np.abs(route[:-1][in_door, 0]).max() < 0.04
     assert np.degrees(headings_rad[in_door]) == pytest.approx(90.0, abs=12.0)
     assert (np.abs(headings_rad[3:] - headings_rad[:-3]) / 0.24 * speeds_m_s[2:-2]).max() < JACKAL.turning_rad_s

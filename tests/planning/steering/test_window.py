@@ -9,7 +9,8 @@ from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import length, walk
 from planning.steering.window import centre_route, interpolate, look_up_way, measure_clearances, measure_ways
 
-CELL_M, CLEAR_M = 0.05, 0.25
+CELL_M = 0.05
+CLEAR_M = 0.25
 FLOOR = shapely.box(0.5, 0.5, 7.5, 7.5) - shapely.box(3.9, 0.0, 4.0, 5.5)
 """Two rooms with a thin wall between them."""
 
@@ -38,7 +39,8 @@ def test_clearances_are_the_distances_from_the_walls():
 
 
 def test_the_way_left_goes_round_a_thin_wall():
-    shortest, goal = _shortest(), (5.0, 1.5)
+    shortest = _shortest()
+    goal = (5.0, 1.5)
     ways = measure_ways(_clearances(), 0.1, _route(shortest.path((3.0, 1.5), goal)), 7.0, CLEAR_M, NO_OBSTACLES)
     for x, y in np.random.default_rng(1).uniform(0.9, 7.1, (200, 2)):
         if abs(x - 3.95) > 0.45:
@@ -48,7 +50,8 @@ def test_the_way_left_goes_round_a_thin_wall():
 
 
 def test_the_way_left_goes_round_a_body_that_stands():
-    route, body = _route(np.array([(1.0, 6.5), (7.0, 6.5)])), np.array([(2.5, 6.5, 2.5, 6.5, 0.9)])
+    route = _route(np.array([(1.0, 6.5), (7.0, 6.5)]))
+    body = np.array([(2.5, 6.5, 2.5, 6.5, 0.9)])
     free, hindered = (measure_ways(_clearances(), 0.1, route, 0.0, CLEAR_M, one) for one in (NO_OBSTACLES, body))
     before, behind = ([look_up_way(one, 0.0, 0.0, 0.1, x, 6.5) for one in (free, hindered)] for x in (1.4, 5.0))
     assert before[1] > before[0] + 0.5

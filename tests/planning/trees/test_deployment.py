@@ -77,7 +77,8 @@ def test_no_relay_within_one_cell() -> None:
 
 def test_a_deployment_is_mutually_visible_if_all_edges_are() -> None:
     W = np.array([[0.0, 1.0, np.inf], [1.0, 0.0, 2.0], [np.inf, 2.0, 0.0]])
-    nodes, robots = ("base", "a", "b", "agent"), ("a", "b")
+    nodes = ("base", "a", "b", "agent")
+    robots = ("a", "b")
     chain = (("base", "a"), ("a", "b"), ("b", "agent"))
     seen = Deployment(nodes, chain, (0, 1, 1, 2), robots)
     assert seen.virtual_cost(W) == 3.0
@@ -155,7 +156,8 @@ def test_cells_outside_the_map_are_named(cell: int) -> None:
 @pytest.mark.parametrize("seed", range(8))
 def test_robots_are_identified_at_the_least_cost(seed: int) -> None:
     random = np.random.default_rng(seed)
-    robots, places = 5, seed % 5
+    robots = 5
+    places = seed % 5
     costs = random.uniform(0, 10, (robots, places))
     costs[random.random(costs.shape) < 0.2] = np.inf
     least = min(sum(costs[robot, place] for place, robot in enumerate(p)) for p in permutations(range(robots), places))

@@ -25,7 +25,8 @@ def _weights(random: np.random.Generator, missing: float = 0.0) -> Floats:
 def _chain(random: np.random.Generator, robots: tuple[str, ...], used: int | None = None) -> Deployment:
     """Base, some robots in random cells and order, agent; the other robots idle."""
     order = [robots[i] for i in random.permutation(len(robots))]
-    placed, idle = order[:used], order[len(order[:used]) :]
+    placed = order[:used]
+    idle = order[len(order[:used]) :]
     nodes = ("base", *placed, "agent")
     cells = random.integers(0, CELLS, len(nodes)).tolist()
     return Deployment((*nodes, *idle), tuple(pairwise(nodes)), (*cells, *(IDLE for _ in idle)), robots)
@@ -39,7 +40,8 @@ def _cells(deployment: Deployment) -> list[int]:
 def test_a_step_costs_the_least_of_all_identifications(seed: int) -> None:
     random = np.random.default_rng(seed)
     W_p = _weights(random, missing=0.2)
-    before, after = _chain(random, ("a", "b", "c", "d")), _chain(random, ("1", "2", "3", "4"))
+    before = _chain(random, ("a", "b", "c", "d"))
+    after = _chain(random, ("1", "2", "3", "4"))
     least = min(
         sum(W_p[step] for step in zip(_cells(before), order, strict=True)) for order in permutations(_cells(after))
     )
@@ -65,7 +67,9 @@ def test_names_change_and_nothing_else(seed: int) -> None:
 @pytest.mark.parametrize("seed", range(6))
 def test_no_identification_of_any_step_makes_a_sequence_cheaper(seed: int) -> None:
     random = np.random.default_rng(seed)
-    W, W_p, mu = _weights(random), _weights(random), 0.7
+    W = _weights(random)
+    W_p = _weights(random)
+    mu = 0.7
     deployments = [_chain(random, ("a", "b", "c")) for _ in range(4)]
     found = identify_sequence(deployments, W, W_p, mu)
     least = min(
@@ -107,7 +111,8 @@ def test_a_hidden_link_costs_everything_whatever_mu() -> None:
 def test_steps_that_no_team_can_take_are_refused() -> None:
     random = np.random.default_rng(1)
     W_p = _weights(random)
-    few, many = _chain(random, ("a",)), _chain(random, ("a", "b"))
+    few = _chain(random, ("a",))
+    many = _chain(random, ("a", "b"))
     assert physical_cost(few, many, W_p) == np.inf
     assert physical_cost(few, few, np.full((CELLS, CELLS), np.inf)) == np.inf
     with pytest.raises(TooFewRobots, match="2 positions need 2 robots, but there are only 1"):

@@ -37,13 +37,15 @@ def test_the_least_of_what_all_find_is_the_least_of_all_modifications(case: Case
 @pytest.mark.parametrize("seed", range(15))
 def test_it_is_to_the_bit_what_the_leader_finds_alone(seed: int) -> None:
     rng = np.random.default_rng([seed, 7])
-    k, number = int(rng.integers(3, 9)), 60
+    k = int(rng.integers(3, 9))
+    number = 60
     places = rng.uniform(0, 10, (number, 2))
     W = np.hypot(*(places[:, None] - places).transpose(2, 0, 1))
     W[W > 3.5] = np.inf
     starts = rng.integers(number, size=k)
     move = np.hypot(*(places[starts][:, None] - places).transpose(2, 0, 1))
-    move[0], move[1] = np.inf, np.inf
+    move[0] = np.inf
+    move[1] = np.inf
     move[0, starts[0]] = move[1, starts[1]] = 0.0
     tree = np.array([(0, 2), *((i, i + 1) for i in range(2, k - 1)), (k - 1, 1)])
     own = own_edges(tree, 0)

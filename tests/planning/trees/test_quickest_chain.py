@@ -8,12 +8,14 @@ import pytest
 
 from planning.trees.quickest_chain import quickest_chain
 
-STOPS, ROBOTS = 6, 4
+STOPS = 6
+ROBOTS = 4
 
 
 def draw(seed):
     """Stops that lie roughly in a row. Costs are small whole numbers, so there are ties, and some are 0."""
-    chance, row = np.random.default_rng(seed), np.arange(STOPS)
+    chance = np.random.default_rng(seed)
+    row = np.arange(STOPS)
     linked = np.triu(chance.random((STOPS, STOPS)) < np.where(row - row[:, None] > 2, 0.05, 0.7), seed % 2)
     ends = np.where((row > 3) | (chance.random(STOPS) < 0.1), chance.integers(0, 4, STOPS), np.inf)
     costs = np.where(chance.random((ROBOTS, STOPS)) < 0.8, chance.integers(0, 9, (ROBOTS, STOPS)), np.inf)
@@ -35,7 +37,8 @@ def least_cost(problem, crews):
 def test_for_one_order_no_chain_is_cheaper_and_none_is_overlooked():
     sizes = set()
     for seed in range(150):
-        problem, order = draw(seed), np.random.default_rng(seed).permutation(ROBOTS).tolist()
+        problem = draw(seed)
+        order = np.random.default_rng(seed).permutation(ROBOTS).tolist()
         least = least_cost(problem, [crew for size in range(ROBOTS) for crew in combinations(order, size + 1)])
         found = quickest_chain(*problem, [order])
         assert (found is None) == (least == math.inf), seed
@@ -58,8 +61,10 @@ def test_with_all_orders_it_finds_the_cheapest_of_all_chains(seed):
 
 @pytest.mark.parametrize(("power", "posts"), [(2, ((2, 0), (0, 1), (1, 2))), (0.5, ((0, 0), (1, 1), (2, 2)))])
 def test_squared_times_shift_the_chain_where_one_spare_would_drive_far(power, posts):
-    stops, robots = np.array([5.0, 10.0, 15.0]), np.array([5.0, 10.0, 0.0])
-    linked, costs = np.abs(stops - stops[:, None]) <= 5.0, np.abs(stops - robots[:, None]) ** power
+    stops = np.array([5.0, 10.0, 15.0])
+    robots = np.array([5.0, 10.0, 0.0])
+    linked = np.abs(stops - stops[:, None]) <= 5.0
+    costs = np.abs(stops - robots[:, None]) ** power
     ends = np.where(stops == 15.0, 0.0, np.inf)
     assert quickest_chain(linked, stops == 5.0, ends, costs, [(0, 1, 2), (2, 0, 1)]).posts == posts
 

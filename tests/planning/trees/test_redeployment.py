@@ -140,7 +140,8 @@ def test_a_tree_that_idled_is_a_tree_to_go_on_with() -> None:
     assert redeploy(move, W, search="fixed", tree=first.tree, idle=True).cost == inf
 
 
-MOVE, W = np.zeros((3, 2)), np.array([[0.0, 1.0], [1.0, 0.0]])
+MOVE = np.zeros((3, 2))
+W = np.array([[0.0, 1.0], [1.0, 0.0]])
 SQUARE = [(0, 1), (1, 2), (2, 3), (3, 0)]
 
 
@@ -200,7 +201,8 @@ def test_weights_that_are_symmetric_but_for_rounding_are_taken() -> None:
 @given(cases())
 def test_arguments_are_left_as_they_are(case: Case) -> None:
     assume(len(case.move) > 1)
-    move, weights = case.move.copy(), case.W.copy()
+    move = case.move.copy()
+    weights = case.W.copy()
     for search in ("exact", "one-edge", "fixed"):
         solve(case, search, idle=False)
     assert np.array_equal(case.move, move)

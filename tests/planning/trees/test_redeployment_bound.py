@@ -142,7 +142,8 @@ def test_more_robots_than_can_be_searched(idle: bool) -> None:
 
 def test_forty_two_nodes_take_bounded_work_and_a_bound_that_says_something(monkeypatch: pytest.MonkeyPatch) -> None:
     case = spread_case(42, seed=1, number=60)
-    links, calls = scaled_links(case.W, case.mu), {"find_exchanges": 0, "relax": 0}
+    links = scaled_links(case.W, case.mu)
+    calls = {"find_exchanges": 0, "relax": 0}
 
     def counted(name: str) -> Callable[..., object]:
         plain = getattr(iterated_modification, name)
@@ -179,7 +180,8 @@ def test_distant_nodes_bound_the_optimum(case: Case, number: int, idle: bool) ->
 def test_distant_nodes_bound_well(seed: int) -> None:
     """Five of fourteen nodes that pay to move a long way already cost half as much as all of them."""
     case = spread_case(14, seed, number=30)
-    links, everyone = scaled_links(case.W, case.mu), list(range(14))
+    links = scaled_links(case.W, case.mu)
+    everyone = list(range(14))
     best = optimum(case, idle=False)
     bounds = [bound_by_distant(links, case.move, everyone, number) for number in (1, 4, 8)]
     assert bounds == sorted(bounds)
@@ -235,7 +237,8 @@ def test_nodes_are_counted_together_as_far_as_needed_and_never_ends_with_others(
 def test_prices_raise_the_bound() -> None:
     case = spread_case(9, seed=0)
     best = optimum(case, idle=False)
-    links, counted = scaled_links(case.W, case.mu), count_nodes(case.move, list(range(9)), 30)
+    links = scaled_links(case.W, case.mu)
+    counted = count_nodes(case.move, list(range(9)), 30)
     ascent = PriceAscent(counted)
     first = relax(links, case.move, counted, ascent.prices).bound
     for _ in range(30):

@@ -85,7 +85,8 @@ def test_any_two_places_need_at_most_two_relays_more_than_two_placements(name: s
 def count_by_enumeration(visible: Bools, seen: Bools, direct: Bools) -> int | None:
     """The least number of placements with which the terminals are connected; None if all are not enough."""
     whole = nx.from_numpy_array(np.block([[visible, seen.T], [seen, direct]]))
-    n, t = len(visible), len(seen)
+    n = len(visible)
+    t = len(seen)
     for number in range(n + 1):
         for relays in combinations(range(n), number):
             if nx.is_connected(whole.subgraph([*relays, *range(n, n + t)])):
@@ -100,7 +101,8 @@ def count_by_enumeration(visible: Bools, seen: Bools, direct: Bools) -> int | No
 )  # fmt: skip
 @settings(max_examples=300)
 def test_fewest_relays_equals_enumeration(n: int, t: int, share: float, seen_share: float, seed: int) -> None:
-    visible, direct = graph_of(n, share, seed), graph_of(t, 0.2, seed + 1)
+    visible = graph_of(n, share, seed)
+    direct = graph_of(t, 0.2, seed + 1)
     seen = np.random.default_rng(seed + 2).random((t, n)) < seen_share
     expected = count_by_enumeration(visible, seen, direct)
     if expected is None:
@@ -119,7 +121,8 @@ def test_fewest_relays_equals_enumeration(n: int, t: int, share: float, seen_sha
 
 def test_two_terminals_are_a_chain() -> None:
     graph = points_of("room3")
-    base, agent = (10.0, 36.0), (70.0, 10.0)
+    base = (10.0, 36.0)
+    agent = (70.0, 10.0)
     ends = np.array([base, agent])
     chain = fewest_relays(graph.visible, np.array([graph.sees(end) for end in ends]), np.eye(2, dtype=np.bool_))
     hops = graph.relays_from(base)[graph.sees(agent)]
@@ -134,7 +137,8 @@ def test_terminals_that_see_each_other_need_no_relay() -> None:
 
 
 def test_joined_terminals_keep_the_weights_of_both() -> None:
-    W, links = np.array([[0.0, 2.0], [2.0, 0.0]]), np.array([[1.0, np.inf]])
+    W = np.array([[0.0, 2.0], [2.0, 0.0]])
+    links = np.array([[1.0, np.inf]])
     joined = join_terminals(W, links, np.full((1, 1), np.inf))
     assert joined.tolist() == [[0.0, 2.0, 1.0], [2.0, 0.0, np.inf], [1.0, np.inf, 0.0]]
 

@@ -220,9 +220,11 @@ def test_the_distance_network_is_dijkstras_whatever_the_step(seed: int, number: 
     network = distance_network(W, np.array([0, 1]))
     for row, terminal in enumerate(network.terminals):
         expected, _ = from_source(W, int(terminal))
-        distances, predecessors = network.distances[row], network.predecessors[row]
+        distances = network.distances[row]
+        predecessors = network.predecessors[row]
         if step is not None:
-            distances, predecessors = np.full(number, np.inf), np.full(number, NO_PREDECESSOR, dtype=np.int32)
+            distances = np.full(number, np.inf)
+            predecessors = np.full(number, NO_PREDECESSOR, dtype=np.int32)
             distances[terminal] = 0.0
             lower(W, distances, predecessors, np.full(number, np.inf), step)
         np.testing.assert_allclose(distances, expected)
@@ -235,7 +237,8 @@ def test_costs_above_their_limit_are_not_passed_on() -> None:
     W = np.full((4, 4), np.inf)
     for u in range(3):
         W[u, u + 1] = W[u + 1, u] = 1.0
-    costs, predecessors = np.array([0.0, np.inf, np.inf, np.inf]), np.full(4, NO_PREDECESSOR, dtype=np.int32)
+    costs = np.array([0.0, np.inf, np.inf, np.inf])
+    predecessors = np.full(4, NO_PREDECESSOR, dtype=np.int32)
     lower(W, costs, predecessors, np.array([0.0, 1.0, 1.5, 9.0]), 1.0)
     assert costs.tolist() == [0.0, 1.0, 2.0, np.inf]
 

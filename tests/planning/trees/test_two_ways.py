@@ -20,7 +20,8 @@ def random_links(chance: np.random.Generator) -> np.ndarray:
 
 
 def test_two_ways_are_the_cheapest_pair_that_shares_no_node() -> None:
-    chance, kinds = np.random.default_rng(5), set()
+    chance = np.random.default_rng(5)
+    kinds = set()
     for _ in range(400):
         W = random_links(chance)
         end = len(W) - 1

@@ -17,7 +17,8 @@ def check_tree(
     W: Floats, tree: Tree, terminals: Sequence[int], vertices: int | None = None, standing: Bools | None = None
 ) -> None:
     """The tree joins the terminals by links of W at the cost it says, in one piece, with nothing superfluous."""
-    nodes, edges = tree.nodes.tolist(), [tuple(edge) for edge in tree.edges.tolist()]
+    nodes = tree.nodes.tolist()
+    edges = [tuple(edge) for edge in tree.edges.tolist()]
     assert tree.nodes.shape == (len(nodes),)
     assert tree.edges.shape == (len(nodes) - 1, 2)
     assert tree.nodes.dtype.kind == tree.edges.dtype.kind == "i"
@@ -61,7 +62,8 @@ def random_weights(random: np.random.Generator, number: int, share: float = 0.6)
 def spanning_cost(W: Floats, nodes: Sequence[int]) -> float:
     """Cost of the minimum spanning tree of the direct links between these nodes, which may repeat (Prim)."""
     links = W[np.ix_(nodes, nodes)].tolist()
-    nearest, cost = links[0], 0.0
+    nearest = links[0]
+    cost = 0.0
     waiting = set(range(1, len(nodes)))
     while waiting:
         joined = min(waiting, key=nearest.__getitem__)

@@ -39,7 +39,8 @@ def test_a_door_is_a_gap_of_its_width_at_the_end_of_a_wall(turn_rad: float) -> N
 @pytest.mark.parametrize("seed", range(3))
 def test_a_corridor_with_rough_walls_has_only_the_door_in_its_partition(tmp_path, seed: int, width: int) -> None:
     """Cells of 5 cm. The walls are up to three cells too thick, and the partition leaves a gap of 0.8 m."""
-    chance, pixels = np.random.default_rng(seed), np.full((width, 800), 254, dtype=np.uint8)
+    chance = np.random.default_rng(seed)
+    pixels = np.full((width, 800), 254, dtype=np.uint8)
     for side in (pixels, pixels[::-1]):
         for first, length, depth in chance.integers((0, 1, 1), (760, 12, 4), (40, 3)):
             side[:depth, first : first + length] = 0

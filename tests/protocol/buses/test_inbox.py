@@ -78,7 +78,8 @@ def test_invented_keys_do_not_fill_the_memory() -> None:
 
 def test_threads_lose_nothing_but_what_is_counted_and_replaced() -> None:
     inbox: Inbox[str] = Inbox()
-    speakers, messages = 6, 400
+    speakers = 6
+    messages = 400
     start = threading.Barrier(speakers)
 
     def speak(name: str) -> None:

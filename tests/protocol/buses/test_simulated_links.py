@@ -193,9 +193,11 @@ def test_faulty_links_repeat_themselves() -> None:
         chance = Random(seed)
         for _ in range(20):
             faults = LinkFaults(
-                loss=chance.random(), burst=1.0 + 5.0 * chance.random(), duplicates=chance.random(),
+                loss=chance.random(),
+                burst=1.0 + 5.0 * chance.random(),
+                duplicates=chance.random(),
                 delays=Delays(0.0, 0.5, "log-normal", 0.1, 3.0, overtaking=chance.random() < 0.5),
-            )  # fmt: skip
+            )
             team.network.set_faults("a", "b", faults)
             for number in range(10):
                 team.buses["a"].publish("t/v1/a/state", b"%d" % number)

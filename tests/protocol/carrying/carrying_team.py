@@ -31,25 +31,40 @@ class Row:
     def __init__(self, robots=5, *, bit_s=20e6, faults=0.0, seed=0, channels=None):
         self.channels = channels or {"pictures": "bulk", "logs": "bulk"}
         self.names = ["base", *(f"robot{number}" for number in range(1, robots + 1)), "agent"]
-        self.time, self.bit_s, self.faults, self.chance = VirtualTime(), bit_s, faults, Random(seed)
+        self.time = VirtualTime()
+        self.bit_s = bit_s
+        self.faults = faults
+        self.chance = Random(seed)
         self.planned = list(pairwise(self.names))
         self.up = {frozenset(ends) for ends in self.planned}
         self.known = self.up
         """The links that the peers believe in."""
-        self.arrived, self.receipts, self.capacity = defaultdict(list), defaultdict(list), {}
-        self.handovers, self.queued_s = [], []
-        self.carriers, self.kept, self._starts = {}, defaultdict(bytes), defaultdict(int)
-        self._free_s, self._due_s = defaultdict(float), {}
+        self.arrived = defaultdict(list)
+        self.receipts = defaultdict(list)
+        self.capacity = {}
+        self.handovers = []
+        self.queued_s = []
+        self.carriers = {}
+        self.kept = defaultdict(bytes)
+        self._starts = defaultdict(int)
+        self._free_s = defaultdict(float)
+        self._due_s = {}
         for name in self.names:
             self.restart(name)
 
     def restart(self, name):
-        to, incarnation = "agent" if name == "base" else "base", self._starts[name]
+        to = "agent" if name == "base" else "base"
+        incarnation = self._starts[name]
         self._starts[name] += 1
         self.carriers[name] = Carrier(
-            name, incarnation, to, self.channels, partial(self._links, name),
-            probes=name in ("base", "agent"), kept=self.kept[name],
-        )  # fmt: skip
+            name,
+            incarnation,
+            to,
+            self.channels,
+            partial(self._links, name),
+            probes=name in ("base", "agent"),
+            kept=self.kept[name],
+        )
         self._due_s[name] = math.inf
         self._carry_out(name, [])
 
@@ -93,7 +108,10 @@ class Row:
             self._carry_out(name, self.carriers[name].wake(self.time.now_s))
 
     def _send(self, name, handover):
-        link, payload, now_s, chance = (name, handover.neighbour), handover.payload, self.time.now_s, self.chance
+        link = (name, handover.neighbour)
+        payload = handover.payload
+        now_s = self.time.now_s
+        chance = self.chance
         self.handovers.append((*link, payload))
         self.queued_s.append((now_s, max(self._free_s[link] - now_s, 0.0)))
         self._free_s[link] = max(self._free_s[link], now_s) + 8 * len(payload) / self.bit_s

@@ -19,7 +19,9 @@ from tests.protocol.carrying.carrying_team import Row
 @pytest.mark.long
 @pytest.mark.parametrize("seed", range(4))
 def test_texts_arrive_once_and_in_order_whatever_links_and_processes_do(seed):
-    row, chance, sent = Row(faults=0.04, seed=seed), Random(seed), {"base": [], "agent": []}
+    row = Row(faults=0.04, seed=seed)
+    chance = Random(seed)
+    sent = {"base": [], "agent": []}
     whole = set(row.up)
     for step in range(120):
         for name, texts in sent.items():
@@ -54,7 +56,8 @@ def test_a_peer_that_has_lost_its_disk_is_heard_again():
 
 @pytest.mark.parametrize("seed", range(3))
 def test_bulk_arrives_whole_over_bad_links_and_at_a_receiver_that_restarts(seed):
-    row, chance = Row(3, faults=0.02, seed=seed), Random(seed)
+    row = Row(3, faults=0.02, seed=seed)
+    chance = Random(seed)
     pictures = [chance.randbytes(length) for length in (300_000, 0, 8000, 8001, 40_000)]
     for picture in pictures:
         row.put("agent", "pictures", picture)
@@ -167,7 +170,8 @@ def test_a_picture_whose_acknowledgement_is_lost_with_its_receiver_arrives_once(
     row.put("agent", "pictures", b"door")
     while not row.got("base", "pictures"):
         row.run(0.0005)
-    whole, row.up = row.up, set()
+    whole = row.up
+    row.up = set()
     row.run(0.1)
     row.restart("base")
     row.up = whole

@@ -23,7 +23,8 @@ class Fork(Row):
         self.restart("ben")
 
     def restart(self, name):
-        to, incarnation = PERSONS if name == "base" else "base", self._starts[name]
+        to = PERSONS if name == "base" else "base"
+        incarnation = self._starts[name]
         self._starts[name] += 1
         links = partial(self._links, name)
         self.carriers[name] = Carrier(name, incarnation, to, self.channels, links, kept=self.kept[name])
@@ -36,7 +37,8 @@ class Fork(Row):
 
 
 def test_each_person_gets_their_texts_once_and_in_order_and_waits_for_no_other():
-    fork, link = Fork(faults=0.2), frozenset(("robot1", "ben"))
+    fork = Fork(faults=0.2)
+    link = frozenset(("robot1", "ben"))
     fork.up.remove(link)
     for number in range(30):
         fork.put("base", ("text", "text/agent", "text/ben")[number % 3], bytes([number]))

@@ -44,8 +44,10 @@ def pieces_from(row, name):
 @pytest.mark.long
 @pytest.mark.parametrize("seed", range(6))
 def test_what_arrives_is_whole_young_and_newer_than_all_before_whatever_links_and_senders_do(seed):
-    row, chance = make_row(faults=0.02 * (1 + seed % 3), seed=seed, bit_s=5e6), Random(seed)
-    whole, sent = set(row.up), {"base": {}, "agent": {}}
+    row = make_row(faults=0.02 * (1 + seed % 3), seed=seed, bit_s=5e6)
+    chance = Random(seed)
+    whole = set(row.up)
+    sent = {"base": {}, "agent": {}}
     for step in range(200):
         for name, numbers in sent.items():
             payload = bytes([step]) + chance.randbytes(chance.choice((0, 40, 7999, 8000, 20_000, 50_000)))
@@ -83,7 +85,8 @@ def test_a_begun_picture_is_finished_although_every_tenth_packet_is_lost_on_the_
     film(row, 20_000, 0.2, 10.0)
     row.run(STALE_S)
     pieces = pieces_from(row, "agent")
-    begun_s, arrived_s = {one.datum.taken_s for one in pieces}, [datum.taken_s for _, datum in row.arrived["base"]]
+    begun_s = {one.datum.taken_s for one in pieces}
+    arrived_s = [datum.taken_s for _, datum in row.arrived["base"]]
     assert len(pieces) > 3 * len(begun_s), "pieces were repeated"
     assert len(arrived_s) >= 0.9 * len(begun_s)  # a newer picture can overtake one that lacks a piece
     assert not row.receipts["agent"]
@@ -98,7 +101,9 @@ def test_messages_go_on_arriving_while_nearly_a_third_of_the_packets_is_lost(
     length, period_s, least_hz, longest_pause_s
 ):
     """The figures of docs/reference/data.md. A loss shrinks the window to one piece, so long messages suffer most."""
-    count, seeds, lasts_s = 0, range(3), 30.0
+    count = 0
+    seeds = range(3)
+    lasts_s = 30.0
     for seed in seeds:
         row = make_row(faults=0.06, seed=seed, bit_s=5e6)  # 1 - 0.94 ** 6 is 31 %
         for _ in range(round(lasts_s / period_s)):
@@ -112,8 +117,10 @@ def test_messages_go_on_arriving_while_nearly_a_third_of_the_packets_is_lost(
 
 @pytest.mark.parametrize("lost", range(3))
 def test_only_the_lost_piece_is_repeated(lost):
-    row, picture = make_row(), Random(0).randbytes(20_000)
-    send, drops = row._send, [lost]
+    row = make_row()
+    picture = Random(0).randbytes(20_000)
+    send = row._send
+    drops = [lost]
 
     def send_or_drop(name, handover):
         if name == "robot1" and getattr(decode_packet(handover.payload).cargo, "index", None) in drops:
@@ -140,7 +147,8 @@ def test_a_camera_that_is_too_fast_gets_whole_pictures_through_and_builds_no_que
 
 def test_a_lost_command_is_repeated_only_while_it_is_the_newest():
     row = make_row()
-    whole, row.up = row.up, set()
+    whole = row.up
+    row.up = set()
     for command in (b"ahead", b"left", b"stop"):
         row.put("base", "drive", command)
         row.run(0.05)
@@ -153,7 +161,8 @@ def test_a_lost_command_is_repeated_only_while_it_is_the_newest():
 @pytest.mark.parametrize(("is_noticed", "says"), [(True, "no route to agent"), (False, "agent has confirmed neither")])
 def test_no_command_outlasts_a_break_and_its_sender_is_told_once_a_second(is_noticed, says):
     row = make_row()
-    whole, row.up = row.up, set()
+    whole = row.up
+    row.up = set()
     row.known = row.up if is_noticed else whole
     film(row, 10, 0.1, 5.0)
     row.run(STALE_S + 0.01)
@@ -184,7 +193,8 @@ def test_pictures_go_before_bulk_and_commands_wait_for_neither():
 
 
 def test_the_longest_message_arrives_the_rate_is_limited_and_a_longer_one_is_refused():
-    row, longest = make_row(bit_s=100e6), LONGEST_BYTES["latest"]
+    row = make_row(bit_s=100e6)
+    longest = LONGEST_BYTES["latest"]
     film(row, longest, 0.1, 4.0)
     assert 0.8 * BULK_BIT_S < 8 * longest * len(row.got("base", "camera")) / 4.0 <= BULK_BIT_S
     row.put("agent", "camera", bytes(longest + 1))
@@ -194,7 +204,8 @@ def test_the_longest_message_arrives_the_rate_is_limited_and_a_longer_one_is_ref
 
 
 def test_a_receiver_forgets_old_beginnings_and_ignores_malformed_pieces():
-    inflow, datum = LatestInflow(0), Datum("agent", "camera", b"x")
+    inflow = LatestInflow(0)
+    datum = Datum("agent", "camera", b"x")
     for number in range(1, MOST_UNFINISHED + 2):
         inflow.take(LatestPiece(0, number, 0, 2, datum), 0.0)
     assert inflow.take(LatestPiece(0, 1, 1, 2, datum), 0.0) is None

@@ -41,10 +41,14 @@ def test_a_host_gets_its_own_private_keys_only(folder: KeyFolder, tmp_path: Path
     folder.revoke("ada")
     folder.hand_out(["robot1"], tmp_path / "host")
     assert {file.name for file in (tmp_path / "host").iterdir()} == {
-        "authority.crt", "revoked.json", "robot1.crt", "robot1.key",
-    }  # fmt: skip
+        "authority.crt",
+        "revoked.json",
+        "robot1.crt",
+        "robot1.key",
+    }
     assert stat.S_IMODE((tmp_path / "host" / "robot1.key").stat().st_mode) == 0o600
-    there, here = Identity(tmp_path / "host", "robot1", ()), Identity(folder.path, "base", ())
+    there = Identity(tmp_path / "host", "robot1", ())
+    here = Identity(folder.path, "base", ())
     assert here.judge(KEY, b"{}", there.seal(KEY, b"{}")) == ""
 
 
@@ -52,7 +56,8 @@ def test_a_revoked_name_is_refused_by_whoever_runs_and_can_be_made_anew(
     folder: KeyFolder, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("protocol.credentials.identity.LOOK_S", 0.0)
-    lost, base = Identity(folder.path, "robot1", ()), Identity(folder.path, "base", ())
+    lost = Identity(folder.path, "robot1", ())
+    base = Identity(folder.path, "base", ())
     assert base.judge(KEY, b"{}", lost.seal(KEY, b"{}")) == ""
     folder.revoke("robot1")
     assert base.judge(KEY, b"{}", lost.seal(KEY, b"{}")) == "the certificate of robot1 was revoked"

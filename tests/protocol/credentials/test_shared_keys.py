@@ -19,7 +19,8 @@ from protocol.credentials.verifier import MessageVerifier
 
 NOW_S = 1_800_000_000.0
 AUTHORITY = make_authority(int(1e9 * NOW_S), 100.0)
-KEY, PAYLOAD = "office/v1/robot1/state", b'"here"'
+KEY = "office/v1/robot1/state"
+PAYLOAD = b'"here"'
 
 
 def credential(name: str, made_s: float = NOW_S) -> Credential:
@@ -30,9 +31,11 @@ class Process:
     """One process of a peer."""
 
     def __init__(self, name: str, own: Credential, now_s: float = NOW_S) -> None:
-        self.name, self.now_s = name, now_s
+        self.name = name
+        self.now_s = now_s
         shared_keys = SharedKeys(name, own, now_s)
-        self.signer, self.verifier = Signer(own, shared_keys), MessageVerifier(AUTHORITY.certificate, None, shared_keys)
+        self.signer = Signer(own, shared_keys)
+        self.verifier = MessageVerifier(AUTHORITY.certificate, None, shared_keys)
 
     def say(self, key: str = "", payload: bytes = PAYLOAD) -> Seal:
         self.now_s += 2.0  # so that each message bears an introduction
@@ -127,7 +130,9 @@ def test_a_vote_counts_by_its_signature_only(team: tuple[Process, ...], checked:
 @settings(max_examples=60, deadline=None)
 def test_no_tag_convinces_anybody_of_what_its_speaker_has_not_said(data: st.DataObject) -> None:
     speaker, listener, other = TEAM
-    seal, payload, key = speaker.say(), PAYLOAD, KEY
+    seal = speaker.say()
+    payload = PAYLOAD
+    key = KEY
     match data.draw(st.sampled_from(["tags", "payload", "time", "key", "speaker", "listener"])):
         case "tags":
             tags = bytearray(seal.tags)

@@ -41,10 +41,13 @@ def verifier() -> MessageVerifier:
 
 def test_everybody_may_say_what_is_theirs(verifier: MessageVerifier) -> None:
     for name, key in {
-        "robot1": KEY, "agent": "office/v1/agent/intent", "ada": "office/v1/operator/ada/order",
-        "robot1_driver": "body/v1/robot1/pose", "robot2": "body/v1/robot2/stop",
+        "robot1": KEY,
+        "agent": "office/v1/agent/intent",
+        "ada": "office/v1/operator/ada/order",
+        "robot1_driver": "body/v1/robot1/pose",
+        "robot2": "body/v1/robot2/stop",
         "base_driver": "body/v1/base/range",
-    }.items():  # fmt: skip
+    }.items():
         assert verifier.judge(key, PAYLOAD, SIGNERS[name].seal(key, PAYLOAD, NOW_S), NOW_S) == ""
 
 
@@ -178,7 +181,8 @@ def test_votes_with_orders_are_checked_once_and_a_revocation_counts_at_once(monk
     checked: list[str] = []
     is_signed = verifiers._is_signed
     monkeypatch.setattr(verifiers, "_is_signed", lambda *of: checked.append(of[1]) or is_signed(*of))
-    leader, verifier = Signer(credential("robot1")), MessageVerifier(AUTHORITY.certificate, Roster(VOTERS))
+    leader = Signer(credential("robot1"))
+    verifier = MessageVerifier(AUTHORITY.certificate, Roster(VOTERS))
     term = Term(epoch=7, leader="robot1", incarnation=2)
     key, payload, _ = order(leader)
 
@@ -203,7 +207,9 @@ def test_votes_with_orders_are_checked_once_and_a_revocation_counts_at_once(monk
 def test_the_seal_is_what_the_documentation_says(verifier: MessageVerifier) -> None:
     """A program in another language: only the words of docs/reference/keys.md, and none of our code."""
     own = credential("ada")
-    key, payload, time_us = "office/v1/operator/ada/goal", b"{}", int(1e6 * NOW_S)
+    key = "office/v1/operator/ada/goal"
+    payload = b"{}"
+    time_us = int(1e6 * NOW_S)
     head = b"sightline/1\0" + time_us.to_bytes(8, "big") + len(key).to_bytes(2, "big")
     signature = own.key.sign(head + key.encode() + payload)
     attachment = msgspec.msgpack.encode([time_us, own.certificate.public_bytes(Encoding.DER), signature])
@@ -224,7 +230,8 @@ def test_a_router_can_neither_steer_nor_vote_whatever_its_name(name: str, verifi
     assert {key for key in tried if not verifier.judge(key, PAYLOAD, sealed[key], NOW_S, brought_by=name)} == reports
     assert {key for key in tried if verifier.witness(key, PAYLOAD, sealed[key])} == reports, "nor if it is passed on"
 
-    term, leader = Term(epoch=7, leader="robot1", incarnation=2), Signer(credential("robot1"))
+    term = Term(epoch=7, leader="robot1", incarnation=2)
+    leader = Signer(credential("robot1"))
     key, payload, _ = vote(name, term)
     leader.hear_vote(*vote("base", term))
     leader.hear_vote(key, payload, router.seal(key, payload, NOW_S))

@@ -15,7 +15,8 @@ def test_the_page_is_encrypted_for_its_address_and_known_by_its_fingerprint() ->
 
     def greet(client: ssl.SSLContext) -> bytes:
         """A handshake in memory; the server's certificate."""
-        up, down = ssl.MemoryBIO(), ssl.MemoryBIO()
+        up = ssl.MemoryBIO()
+        down = ssl.MemoryBIO()
         asking = client.wrap_bio(down, up, server_hostname="192.0.2.7")
         answering = server.wrap_bio(up, down, server_side=True)
         for end in (asking, answering) * 3:
@@ -26,7 +27,8 @@ def test_the_page_is_encrypted_for_its_address_and_known_by_its_fingerprint() ->
         return asking.getpeercert(binary_form=True) or b""
 
     trusting = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    trusting.check_hostname, trusting.verify_mode = False, ssl.CERT_NONE
+    trusting.check_hostname = False
+    trusting.verify_mode = ssl.CERT_NONE
     certificate = greet(trusting)
     assert hashlib.sha256(certificate).hexdigest() == fingerprint.replace(":", "").lower()
     strict = ssl.create_default_context(cadata=certificate)  # checks the address, too

@@ -59,8 +59,11 @@ class Exploration:
     def __init__(self, bounds: Bounds) -> None:
         self.bounds = bounds
         self.explored = Explored()
-        self._minds, self._locals, self._messages = Interned(), Interned(), Interned()
-        self._disks, self._terms = Interned(), Interned()
+        self._minds = Interned()
+        self._locals = Interned()
+        self._messages = Interned()
+        self._disks = Interned()
+        self._terms = Interned()
         self._hearable = [0, 0, 0]
         """Bit sets of the messages that each voter may hear."""
         self._votes = [0, 0, 0]
@@ -159,13 +162,15 @@ class Exploration:
     def _move(self, step: int, local: Local, event: Event, text: str) -> Move:
         """What this voter does on an event."""
         self.explored.computed += 1
-        voter, now_s = local.voter, self._clock_s(local.voter, step)
+        voter = local.voter
+        now_s = self._clock_s(local.voter, step)
         mind = duplicate(self._minds.things[local.mind])
         if event is STAND:
             mind._patience_s = 0.0
         queue: deque[Event] = deque([event])
         said = overlap = 0
-        terms, fault = [], ""
+        terms = []
+        fault = ""
         while queue:
             for effect in mind.handle(queue.popleft(), now_s):
                 match effect:
@@ -333,7 +338,8 @@ class Exploration:
         fact = self._facts.get((step, number))
         if fact is None:
             local: Local = self._locals.things[number]
-            now_s, mind = self._clock_s(local.voter, step), self._minds.things[local.mind]
+            now_s = self._clock_s(local.voter, step)
+            mind = self._minds.things[local.mind]
             leading = mind.term if mind.leads(now_s) else None
             fact = self._facts[step, number] = (leading, mind.obedience.obeyed(now_s))
         return fact

@@ -16,7 +16,9 @@ from protocol.messages import Term, Warrant
 from tests.protocol.election.explored_election import ExploredElection
 from tests.protocol.election.explored_worlds import Bounds
 
-SLOW, RIGHT, FAST = 0.95, 1.0, 1.05
+SLOW = 0.95
+RIGHT = 1.0
+FAST = 1.05
 TWO_STAND = Bounds(steps=2, candidacies=2, rounds=(1, 1, 0), refusals=False, rates=(SLOW, RIGHT, FAST))
 ONE_DIES = Bounds(steps=2, candidacies=2, rounds=(1, 1, 0), refusals=False, rates=(SLOW, RIGHT, FAST), crashes=1)
 DISKS_ARE_SLOW = Bounds(steps=2, candidacies=2, rounds=(1, 1, 0), refusals=False, crashes=1, slow_disks=True)

@@ -88,7 +88,8 @@ class Team:
         if peer.mind is not None:
             return
         peer.incarnation += 1
-        peer.orders, peer.taken = 0, (-1, -1)
+        peer.orders = 0
+        peer.taken = (-1, -1)
         promise = decode_promise(peer.disk, file="", team="t", voter=name, incarnation=peer.incarnation)
         peer.mind = self._kind(
             self.roster,
@@ -108,8 +109,12 @@ class Team:
         if peer.writing is not None and self._chance.random() < 0.5:
             peer.disk = peer.writing
         if lose_disk:
-            peer.disk, self.disks_lost = None, True
-        peer.mind, peer.writing, peer.paused, peer.waiting = None, None, False, []
+            peer.disk = None
+            self.disks_lost = True
+        peer.mind = None
+        peer.writing = None
+        peer.paused = False
+        peer.waiting = []
 
     def pause(self, name: str) -> None:
         """Stop a process as SIGSTOP does."""
@@ -120,7 +125,8 @@ class Team:
         peer = self.peers[name]
         if peer.paused:
             peer.paused = False
-            waiting, peer.waiting = peer.waiting, []
+            waiting = peer.waiting
+            peer.waiting = []
             for happen in waiting:
                 happen()
             self._handle(peer, Tick())
@@ -131,7 +137,9 @@ class Team:
 
     def heal(self) -> None:
         """End all faults."""
-        self.loss, self.delay_s, self.disk_s = 0.0, (0.001, 0.005), (0.001, 0.005)
+        self.loss = 0.0
+        self.delay_s = (0.001, 0.005)
+        self.disk_s = (0.001, 0.005)
         self.cut.clear()
         for name in self.peers:
             self.resume(name)
@@ -160,7 +168,8 @@ class Team:
         """Give a process an event, and carry out what it wants."""
         assert peer.mind is not None
         time_s = self.time.now_s
-        now_s, incarnation = peer.clock_s(time_s), peer.incarnation
+        now_s = peer.clock_s(time_s)
+        incarnation = peer.incarnation
         for effect in peer.mind.handle(event, now_s):
             match effect:
                 case Say(body):
@@ -190,7 +199,8 @@ class Team:
             self._handle(peer, Tick())
 
     def _written(self, peer: Peer, content: bytes, token: int) -> None:
-        peer.disk, peer.writing = content, None
+        peer.disk = content
+        peer.writing = None
         self._arrive(peer, partial(self._handle, peer, Written(token)))
 
     def _order(self, peer: Peer, incarnation: int) -> None:

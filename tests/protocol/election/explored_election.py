@@ -75,7 +75,8 @@ def duplicate(mind: ExploredElection) -> ExploredElection:
     """A copy that shares nothing that changes."""
     double = copy.copy(mind)
     double._voter = copy.copy(mind._voter)
-    double._marks, double._effects = mind._marks.copy(), []
+    double._marks = mind._marks.copy()
+    double._effects = []
     double.obedience = copy.copy(mind.obedience)
     double.obedience._said_s, double.obedience._taken = mind.obedience._said_s.copy(), mind.obedience._taken.copy()
     if mind.obedience._voter is not None:

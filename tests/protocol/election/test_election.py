@@ -84,7 +84,9 @@ def test_epochs_that_leap_are_damage() -> None:
 
 
 def test_a_full_disk_costs_the_vote_and_one_sentence() -> None:
-    voter, said, now_s = peer(), [], 0.0
+    voter = peer()
+    said = []
+    now_s = 0.0
     for _ in range(3):
         effects = asked(voter, now_s, request(5), disk="No space left on device")
         assert not any(vote.granted for vote in votes(effects))
@@ -189,7 +191,8 @@ ANYTHING = st.one_of(
     NAMES.filter("robot9".__ne__), st.lists(st.tuples(st.sampled_from([0.0, 0.01, 0.3, 2.0]), ANYTHING), max_size=60)
 )
 def test_nothing_that_arrives_breaks_a_peer_or_its_rules(name: str, events: list[tuple[float, ElectionEvent]]) -> None:
-    mind, now_s = peer(name), 0.0
+    mind = peer(name)
+    now_s = 0.0
     bound: tuple[tuple[str, int], float] | None = None
     """To whom it has promised its vote, and until when."""
     for wait_s, event in events:
@@ -215,7 +218,8 @@ def is_canvass(event: ElectionEvent) -> bool:
 
 def test_the_table_names_every_state_and_reaches_each() -> None:
     assert set(TRANSITIONS) == set(Standing)
-    reached, frontier = {Standing.RESTING}, [Standing.RESTING]
+    reached = {Standing.RESTING}
+    frontier = [Standing.RESTING]
     while frontier:
         for after in TRANSITIONS[frontier.pop()].values():
             if after not in reached:

@@ -27,7 +27,10 @@ class Minute(NamedTuple):
 def lead(voters: int, seed: int, loss: float) -> Minute:
     """A minute of a leader whose requests and whose voters' answers are lost by chance; else at once."""
     names = ("base", *(f"robot{number}" for number in range(1, voters)))
-    chance, now_s, rounds, lost = Random(f"{voters}/{seed}"), 0.0, 0, 0
+    chance = Random(f"{voters}/{seed}")
+    now_s = 0.0
+    rounds = 0
+    lost = 0
     leader = Election(Roster(names), team="t", name="base", incarnation=0, promise=None, seed=seed, now_s=-2.0)
     events: list[PeerSaid | Written | Tick] = [Tick()]
     while now_s < SECONDS:

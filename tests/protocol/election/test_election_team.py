@@ -182,7 +182,9 @@ class Faults(RuleBasedStateMachine):
         disk_s=st.sampled_from([0.005, 1.5]),
     )
     def worsen(self, loss: float, delay_s: float, disk_s: float) -> None:
-        self.team.loss, self.team.delay_s, self.team.disk_s = loss, (0.0, delay_s), (0.0, disk_s)
+        self.team.loss = loss
+        self.team.delay_s = (0.0, delay_s)
+        self.team.disk_s = (0.0, disk_s)
         self.team.run(0.4)
 
     def _name(self, number: int) -> str:

@@ -41,7 +41,8 @@ def test_a_large_team_on_a_busy_machine_elects_somebody_all_the_same() -> None:
 def test_a_voter_that_has_asked_in_vain_for_long_asks_again_as_soon_as_another_comes() -> None:
     roster = Roster(("base", *(f"robot{number}" for number in range(1, 19))), ("agent",))
     alone = Election(roster, team="t", name="robot1", incarnation=0, promise=None, seed=0, now_s=0.0)
-    asked_s, now_s = [], 0.0
+    asked_s = []
+    now_s = 0.0
     while len(asked_s) < 8:
         effects = alone.handle(Tick(), now_s)
         asked_s += [now_s] * len(requests(effects))

@@ -146,7 +146,11 @@ class Model:
         self.history: list[tuple[float, MembershipEvent]] = []
 
     def presence(self, now_s: float) -> Presence:
-        presence, token, incarnation, heard_s, until_s = Presence.UNKNOWN, False, -1, math.inf, math.inf
+        presence = Presence.UNKNOWN
+        token = False
+        incarnation = -1
+        heard_s = math.inf
+        until_s = math.inf
         for time_s, event in [*self.history, (now_s, Tick())]:
             if presence is Presence.PRESENT and time_s >= until_s:
                 presence = Presence.SILENT if token else Presence.GONE
@@ -160,7 +164,8 @@ class Model:
                     token = False
                     presence = Presence.GONE if presence is Presence.SILENT else presence
                 case PeerSaid(_, number) if number >= incarnation:
-                    incarnation, heard_s = number, time_s
+                    incarnation = number
+                    heard_s = time_s
                     until_s = time_s + (SILENT_AFTER if token else GONE_AFTER)
                     presence = Presence.PRESENT
         return presence
@@ -168,7 +173,9 @@ class Model:
 
 @given(st.lists(st.tuples(st.integers(0, 20), st.sampled_from("avbhi")), max_size=40))
 def test_any_history_of_one_peer(steps: list[tuple[int, str]]) -> None:
-    view, model, now_s = View(), Model(), 0.0
+    view = View()
+    model = Model()
+    now_s = 0.0
     for tenths, what in steps:
         until_s = now_s + tenths / 8
         while view.wake_s <= until_s:
@@ -238,7 +245,9 @@ def test_noting_a_peer_in_passing_is_the_same_as_handling_what_it_says(
     events: list[tuple[float, MembershipEvent]],
 ) -> None:
     """Two views of the same, one of which notes in passing all that it may."""
-    whole, passing, now_s = Membership(ROSTER, "base", 1.0), Membership(ROSTER, "base", 1.0), 0.0
+    whole = Membership(ROSTER, "base", 1.0)
+    passing = Membership(ROSTER, "base", 1.0)
+    now_s = 0.0
     for later_s, event in events:
         now_s += later_s
         effects = whole.handle(event, now_s)

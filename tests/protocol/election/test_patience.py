@@ -37,7 +37,8 @@ def test_equally_busy_robots_elect_one_of_them_as_quickly(seed):
 def test_of_two_overloaded_robots_the_less_busy_one_wins_although_their_turns_are_long(seed):
     team = Team(3, seed)
     team.delay_s = 0.02, 0.12
-    team.peers["robot1"].mind.load, team.peers["robot2"].mind.load = 0.97, 0.8
+    team.peers["robot1"].mind.load = 0.97
+    team.peers["robot2"].mind.load = 0.8
     team.run(4.0)
     team.kill("base")
     team.run(3.0)
@@ -47,6 +48,7 @@ def test_of_two_overloaded_robots_the_less_busy_one_wins_although_their_turns_ar
 @pytest.mark.parametrize("seed", range(5))
 def test_a_small_team_elects_a_leader_although_votes_take_longer_than_a_first_candidacy(seed):
     team = Team(3, seed)
-    team.delay_s, team.disk_s = (0.1, 0.12), (0.16, 0.2)
+    team.delay_s = (0.1, 0.12)
+    team.disk_s = (0.16, 0.2)
     team.run(6.0)
     assert len(team.leaders()) == 1

@@ -227,13 +227,25 @@ def motion_of(waypoints: int = 1, marks: int = 2, ways: int = 1, joined: int = 0
         member="robot1", radius_m=0.2, speed_m_s=1.0, waypoints=((0.0, 0.0),) * waypoints, stages=(0,) * marks
     )
     motion = OrderedMotion(
-        plan=0, revision=0, first_stage=0, released=released, ways=(way,) * ways, connection="none",
+        plan=0,
+        revision=0,
+        first_stage=0,
+        released=released,
+        ways=(way,) * ways,
+        connection="none",
         joined=("robot1",) * joined,
-    )  # fmt: skip
+    )
     body = DeploymentOrder(
-        authority=Authority(epoch=0, leader="base", sequence=1), warrant=Warrant(lease_s=1.0, marks=()), decision=1,
-        placements=(), edges=(), cost=0.0, relays_needed=0, reason="", motion=motion,
-    )  # fmt: skip
+        authority=Authority(epoch=0, leader="base", sequence=1),
+        warrant=Warrant(lease_s=1.0, marks=()),
+        decision=1,
+        placements=(),
+        edges=(),
+        cost=0.0,
+        relays_needed=0,
+        reason="",
+        motion=motion,
+    )
     return encode(Envelope(sender="base", incarnation=0, sequence=1, sent_at_s=0.0, body=body))
 
 

@@ -27,7 +27,8 @@ def test_an_earlier_deployment_is_a_plan_and_all_of_it_is_still_said() -> None:
     assert order.relays == (Placement(robot="robot1", position=(7.0, 3.0), cell=118),)
     assert order.serves
     assert (order.decision, order.cost, order.total_cost_m, order.lower_bound_m) == (7, 1.8, 11.4, None)
-    said, before = json.loads(encode(envelope)), json.loads(EARLIER)
+    said = json.loads(encode(envelope))
+    before = json.loads(EARLIER)
     assert {key: said["body"][key] for key in before["body"]} == before["body"]
     assert {key: said[key] for key in before if key != "body"} == {key: before[key] for key in before if key != "body"}
 

@@ -16,7 +16,9 @@ class Voters:
     def __init__(self, ledgers, loss=0.0, seed=0):
         self.ledgers = {f"robot{number}": ledger for number, ledger in enumerate(ledgers)}
         self.exchanges = {name: Exchange(name, turn) for turn, name in enumerate(self.ledgers)}
-        self.now_s, self.loss, self.chance = 0.0, loss, Random(seed)
+        self.now_s = 0.0
+        self.loss = loss
+        self.chance = Random(seed)
 
     def run(self, for_s, look=lambda: None):
         """The reports of so many seconds."""
@@ -36,7 +38,8 @@ class Voters:
 
 @pytest.mark.parametrize("seed", range(4))
 def test_ledgers_become_equal_though_messages_are_lost_and_then_only_digests_are_sent(seed):
-    chance, ledgers = Random(seed), [Ledger()] * 4
+    chance = Random(seed)
+    ledgers = [Ledger()] * 4
     for number in range(60):
         voter = chance.randrange(3)
         ledgers[voter] = give(ledgers[voter], chance.choice(ORDERS), number)

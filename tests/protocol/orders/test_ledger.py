@@ -56,7 +56,9 @@ def live_ids(ledger):
 @pytest.mark.parametrize("seed", range(2))
 def test_one_voter_keeps_what_a_list_would_and_no_more_entries_however_long_the_mission(seed, monkeypatch):
     keep_little(monkeypatch, KEPT)
-    chance, ledger, standing = Random(seed), Ledger(), []
+    chance = Random(seed)
+    ledger = Ledger()
+    standing = []
     for number in range(300):
         new = chance.choice(ORDERS)
         ended = ended_by(new, standing)
@@ -68,8 +70,11 @@ def test_one_voter_keeps_what_a_list_would_and_no_more_entries_however_long_the_
 
 def history(seed, steps, orders=ORDERS):
     """Three voters take orders and meet at random. Yields a voter, its ledger, and what stands by the model."""
-    chance, given, ends = Random(seed), {}, {}
-    ledgers, known = [Ledger()] * 3, [set()] * 3
+    chance = Random(seed)
+    given = {}
+    ends = {}
+    ledgers = [Ledger()] * 3
+    known = [set()] * 3
 
     def standing(voter):
         return known[voter] & given.keys() - {ended for number in known[voter] for ended in ends[number]}
@@ -96,7 +101,8 @@ def test_an_order_stands_wherever_it_is_known_until_an_order_that_knew_it_ends_i
 @pytest.mark.parametrize("seed", range(15))
 def test_an_ended_order_that_moves_robots_never_comes_back_however_little_is_kept(seed, monkeypatch):
     keep_little(monkeypatch, 2)
-    stood, over = [set(), set(), set()], [set(), set(), set()]
+    stood = [set(), set(), set()]
+    over = [set(), set(), set()]
     for voter, ledger, standing in history(seed, 100, OTHERS):
         live = live_ids(ledger)
         assert not live & over[voter]
@@ -108,9 +114,13 @@ def test_an_ended_order_that_moves_robots_never_comes_back_however_little_is_kep
 @pytest.mark.parametrize("seed", range(15))
 def test_a_hold_that_no_order_has_named_stands_wherever_it_is_known_however_little_is_kept(seed, monkeypatch):
     keep_little(monkeypatch, 3)
-    chance, ledgers, known, named = Random(seed), [Ledger()] * 3, [set()] * 3, set()
+    chance = Random(seed)
+    ledgers = [Ledger()] * 3
+    known = [set()] * 3
+    named = set()
     for number in range(200):
-        voter, other = chance.choices(range(3), (10, 3, 1))[0], chance.randrange(3)
+        voter = chance.choices(range(3), (10, 3, 1))[0]
+        other = chance.randrange(3)
         if chance.random() < 0.2:
             ledgers[other], known[other] = ledgers[other].merge(ledgers[voter].entries), known[other] | known[voter]
         else:
@@ -124,7 +134,9 @@ def test_a_hold_that_no_order_has_named_stands_wherever_it_is_known_however_litt
 @pytest.mark.parametrize("careful", [HOLD, *CAREFUL[1:4], CAREFUL[-1]])
 def test_no_number_of_orders_in_one_part_ends_a_stop_or_a_mayday_of_another(careful, monkeypatch):
     keep_little(monkeypatch, KEPT)
-    go_on, far, near = structs.replace(careful, what="go_on"), give(Ledger(), careful, 0), Ledger()
+    go_on = structs.replace(careful, what="go_on")
+    far = give(Ledger(), careful, 0)
+    near = Ledger()
     for number in range(1, 4 * KEPT, 2):
         near = give(give(near, careful, number), go_on, number + 1)
         assert far.merge(near.entries).instructions == (careful,)
@@ -150,7 +162,9 @@ def test_merging_is_commutative_associative_and_idempotent(seed, orders, kept, m
         versions = ({"done": chance.random() < 0.2, "ends": (str(chance.randrange(60)),)} for _ in entries)
         return Ledger(structs.replace(chance.choice(entries), **version) for version in versions)
 
-    a, b, c = some(), some(), some()
+    a = some()
+    b = some()
+    c = some()
     assert a.merge(b.entries) == b.merge(a.entries)
     assert a.merge(b.entries).merge(c.entries) == a.merge(b.merge(c.entries).entries)
     assert a.merge(a.entries) is a
@@ -204,7 +218,8 @@ def test_a_go_on_that_a_part_with_older_orders_judges_too_ends_no_further_order(
 
 def test_a_hold_below_a_meeting_stays_until_the_next_go_on_even_if_the_meeting_is_forgotten(monkeypatch):
     keep_little(monkeypatch, 3)
-    held, meeting = give(give(Ledger(), HOLD, 0), GO_ON, 2), give(give(Ledger(), MEET, 1), GO_ON, 2)
+    held = give(give(Ledger(), HOLD, 0), GO_ON, 2)
+    meeting = give(give(Ledger(), MEET, 1), GO_ON, 2)
     ledger = held.merge(meeting.entries)
     for number in range(3, 20, 2):
         ledger = give(give(ledger, MEET, number), GO_ON, number + 1).merge(held.entries)

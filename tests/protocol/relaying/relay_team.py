@@ -34,15 +34,27 @@ class RelayTeam:
     """``identity`` makes the identity of a new process from its name; None: the team has no keys."""
 
     def __init__(self, size, links=chain, *, loss=0.0, bit_s=math.inf, seed=0, identity=None, **options):
-        self.names, self.time, self.chance = names_of(size), VirtualTime(), Random(seed)
-        self.links, self.loss, self.bit_s, self.delay_s = links(self.names), loss, bit_s, 0.001
+        self.names = names_of(size)
+        self.time = VirtualTime()
+        self.chance = Random(seed)
+        self.links = links(self.names)
+        self.loss = loss
+        self.bit_s = bit_s
+        self.delay_s = 0.001
         self.deaf = set()
         """Speaker and hearer of each link that carries nothing in that direction."""
-        self.news, self.sent = defaultdict(list), []
+        self.news = defaultdict(list)
+        self.sent = []
         """Name → time and item; and time, speaker, hearer and datagram."""
-        self.relays, self.identities, self.waited_s = {}, {}, []
-        self._identity, self._options, self._free_s = identity, options, 0.0
-        self._starts, self._due_s, self._numbers = defaultdict(count), {}, count(1)
+        self.relays = {}
+        self.identities = {}
+        self.waited_s = []
+        self._identity = identity
+        self._options = options
+        self._free_s = 0.0
+        self._starts = defaultdict(count)
+        self._due_s = {}
+        self._numbers = count(1)
         self._incarnations = {}
         for name in self.names:
             self.restart(name)

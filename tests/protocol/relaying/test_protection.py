@@ -52,7 +52,8 @@ def test_a_far_program_can_check_the_origins_seal_and_the_air_shows_nothing(team
     for _ in range(5):
         key, payload = team.say("base", "advice")
         team.run(0.2)
-    (*_, (_, last)), visitor = team.messages("agent"), Identity(keys.path, "ada", ())
+    *_, (_, last) = team.messages("agent")
+    visitor = Identity(keys.path, "ada", ())
     assert (last.key, last.payload, visitor.judge(key, payload, last.seal)) == (key, payload, "")
     certificate = keys.credential("base", time.time()).certificate.public_bytes(Encoding.DER)
     frames = [datagram for *_, datagram in team.sent if datagram[0] == FRAME]
@@ -75,7 +76,8 @@ def test_a_member_cannot_speak_for_another(team):
 def test_replayed_reflected_and_altered_datagrams_change_nothing_and_keep_no_link_alive(team):
     team.say("base", "order_reply")
     team.run(0.1)
-    recorded, chance = [datagram for *_, datagram in team.sent], Random(1)
+    recorded = [datagram for *_, datagram in team.sent]
+    chance = Random(1)
     team.links, heard = set(), len(team.messages("robot1"))
     for _ in range(15):
         for datagram in chance.sample(recorded, 40):
@@ -126,7 +128,8 @@ def test_a_revoked_robot_loses_its_links_within_two_seconds(keys, monkeypatch):
 @pytest.mark.parametrize("seed", range(4))
 def test_whatever_a_member_puts_into_its_frames_raises_nothing_and_spares_the_others(seed):
     """Its frames are well protected, so all of the parser is reached."""
-    team, chance = RelayTeam(4, hall, seed=seed), Random(seed)
+    team = RelayTeam(4, hall, seed=seed)
+    chance = Random(seed)
     team.run(1.0)
     cipher = team.relays["robot1"].neighbourhood.links[0]._cipher
     lock = cipher.lock
@@ -179,7 +182,9 @@ def test_a_seal_with_votes_is_restored_to_the_byte():
 
 @given(st.lists(st.tuples(st.integers(0, 2), st.integers(0, 3 * WINDOW)), max_size=60))
 def test_parcels_are_new_once_until_they_are_too_old(parcels):
-    seen, known, latest = SeenParcels(), set(), (-1, -1)
+    seen = SeenParcels()
+    known = set()
+    latest = (-1, -1)
     for incarnation, sequence in parcels:
         old = latest > (incarnation, sequence) and (incarnation < latest[0] or sequence <= latest[1] - WINDOW)
         assert seen.is_new("robot1", incarnation, sequence) == (not old and (incarnation, sequence) not in known)

@@ -60,7 +60,8 @@ def test_after_any_changes_of_links_and_restarts_a_message_reaches_all_that_a_pa
 
 @pytest.mark.parametrize("seed", range(10))
 def test_routes_are_the_cheapest_paths_of_networkx(seed):
-    chance, names = Random(seed), names_of(9)
+    chance = Random(seed)
+    names = names_of(9)
     costs = [[0] * 9 for _ in names]
     for one, other in combinations(range(9), 2):
         costs[one][other] = costs[other][one] = chance.choice([0, 0, 0, 10, 17, 35, 250])
@@ -163,7 +164,8 @@ def test_over_five_links_that_each_lose_a_fifth_a_voice_arrives_in_order_and_the
     for _ in range(20):
         team.run(0.5)
         shares.append(team.relays["robot2"].neighbourhood.delivery(team.time.now_s)["robot3"])
-    played, latest_s = 0, 0.0
+    played = 0
+    latest_s = 0.0
     for said_s, at_s in team.data("base"):
         played += said_s > latest_s and at_s - said_s <= 0.4
         latest_s = max(latest_s, said_s)
@@ -176,7 +178,8 @@ def test_a_fade_costs_a_voice_its_own_length(fade_s):
     team = settled(6)
     team.repeat(0.02, team.carry, "agent", "base", "voice")
     team.run(1.0)
-    whole, team.links = team.links, team.links - {frozenset(("robot2", "robot3"))}
+    whole = team.links
+    team.links = team.links - {frozenset(("robot2", "robot3"))}
     team.run(fade_s)
     team.links, ended_s = whole, team.time.now_s
     team.run(0.3)
@@ -199,7 +202,8 @@ def test_a_slow_link_stays_up_and_repeats_little(delay_s):
     team.delay_s = delay_s
     team.repeat(0.1, team.say, "base", "order_reply", padding=200)
     team.run(10.0)
-    before, heard = len(team.sent), len(team.messages("agent"))
+    before = len(team.sent)
+    heard = len(team.messages("agent"))
     team.run(10.0)
     assert len(team.messages("agent")) - heard == pytest.approx(100, abs=1)
     assert sum(len(datagram) for *_, datagram in team.sent[before:]) < 1.5 * 100 * 300
@@ -273,7 +277,8 @@ def test_a_glossary_that_begins_anew_loses_no_message(monkeypatch):
 
 @pytest.mark.parametrize(("links", "is_ad_hoc"), [(chain, True), (hall, False)])
 def test_a_network_shows_that_it_does_not_route_when_a_teammate_has_to_relay(links, is_ad_hoc):
-    team, found = RelayTeam(5, links, loss=0.05), []
+    team = RelayTeam(5, links, loss=0.05)
+    found = []
     for _ in range(40):
         team.run(0.25)
         found.append(team.relays["agent"].routes.is_ad_hoc(team.relays["agent"].reporting.costs, team.time.now_s))

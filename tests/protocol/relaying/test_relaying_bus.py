@@ -58,7 +58,8 @@ def test_what_one_end_says_reaches_the_other_as_it_was_said() -> None:
     row.run(0.1)
     for name in NAMES:
         assert {event.peer for event in row.heard[name] if isinstance(event, PeerAppeared)} == set(NAMES) - {name}
-    state, vote = Address("team", "base", "state").key, Address("team", "base", "vote", to="robot2").key
+    state = Address("team", "base", "state").key
+    vote = Address("team", "base", "vote", to="robot2").key
     for number, key in enumerate((state, vote, Address("team", "base", "ranges").key)):
         row.buses["base"].publish(key, PAYLOAD.replace(b'sequence": 0', b'sequence": %d' % number))
     row.run(0.2)
@@ -83,7 +84,8 @@ def test_neighbours_are_those_that_are_heard_straight() -> None:
 
 
 def test_a_program_that_joins_at_one_end_hears_all_and_is_heard_by_all_once() -> None:
-    row, heard = Row({"state", "goal"}), list[Received]()
+    row = Row({"state", "goal"})
+    heard = list[Received]()
     visitor = row.network.attach(
         "visitor", lambda event: heard.append(event) if isinstance(event, Received) else None, operator=True
     )

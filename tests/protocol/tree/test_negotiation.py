@@ -207,7 +207,10 @@ def test_a_peer_says_nothing_of_links_that_are_not_its_own_and_keeps_to_what_it_
 def test_no_rule_is_broken_whatever_fails_and_a_tree_comes_into_force_when_nothing_does(seed: int) -> None:
     team = Team(3 + seed % 3, seed)
     live_through(team, 60)
-    team.loss, team.delay_s, team.refusals, team.cut = 0.0, (0.001, 0.01), 0.0, set()
+    team.loss = 0.0
+    team.delay_s = (0.001, 0.01)
+    team.refusals = 0.0
+    team.cut = set()
     team.run(2.0)
     team.elect("base")
     team.run(COLLECTING_S)

@@ -92,7 +92,8 @@ def explore(
     """
     first = State(wishes, {name: negotiation(VOTERS) for name in VOTERS}, {name: held(name) for name in VOTERS})
     _tell(first, "base", Elected(1, frozenset()))
-    frontier, met = [(pickle.dumps(first), ())], {_key(first)}
+    frontier = [(pickle.dumps(first), ())]
+    met = {_key(first)}
     while frontier:
         after: list[tuple[bytes, tuple[str, ...]]] = []
         for packed, history in frontier:
@@ -179,9 +180,11 @@ def _deliver_word(state: State, name: str, index: int) -> None:
 
 def _take(state: State, name: str, word: Topology) -> None:
     held = state.held[name]
-    before, links = held.committed, kept_links(held)
+    before = held.committed
+    links = kept_links(held)
     held.take(word)
-    released, another = links - kept_links(held), before is None or held.committed.number != before.number
+    released = links - kept_links(held)
+    another = before is None or held.committed.number != before.number
     assert not released or another, f"{name} releases {released} before another tree is in force"
     assert held.committed is None or held.committed in state.trees, f"{name} keeps what never came into force"
     assert before is None or held.committed is before or held.committed.number > before.number, f"{name} goes back"

@@ -66,7 +66,8 @@ class TwoAtATime(Negotiation):
 
     def may_propose(self, now_s: float, urgent: bool) -> bool:
         if self.phase is Phase.PROPOSING:
-            self.phase, self._open = Phase.KEEPING, None
+            self.phase = Phase.KEEPING
+            self._open = None
         return super().may_propose(now_s, urgent)
 
 
@@ -110,7 +111,13 @@ class GoesBack(HeldTree):
 
 
 NEGOTIATIONS = (
-    OneEndIsEnough, CommitsAtOnce, RefusalsCount, AnyProposalsAnswers, TrustsItsPredecessor, NeverGivesUp, TwoAtATime,
+    OneEndIsEnough,
+    CommitsAtOnce,
+    RefusalsCount,
+    AnyProposalsAnswers,
+    TrustsItsPredecessor,
+    NeverGivesUp,
+    TwoAtATime,
     CountsFromZero,
-)  # fmt: skip
+)
 HOLDERS = (ReleasesFirst, MakesBeforeItIsInForce, GoesBack)

@@ -82,7 +82,9 @@ class Team:
         self.chance = Random(f"topology {seed}")
         self.time = VirtualTime()
         self.names = ("base", *(f"robot{number}" for number in range(1, voters)))
-        self.loss, self.delay_s, self.refusals = 0.0, (0.001, 0.01), 0.0
+        self.loss = 0.0
+        self.delay_s = (0.001, 0.01)
+        self.refusals = 0.0
         self.cut: set[str] = set()
         """Peers that hear nobody and are not heard."""
         self.epoch = 0
@@ -105,7 +107,8 @@ class Team:
         negotiation, held = self._kinds
         peer.incarnation += 1
         peer.negotiation, peer.held = negotiation(self.names), held(name)
-        peer.obeyed, peer.said = (-1, -1), 0
+        peer.obeyed = (-1, -1)
+        peer.said = 0
 
     def run(self, seconds: float) -> None:
         """Let time pass."""
@@ -154,7 +157,8 @@ class Team:
 
     def tell(self, name: str, event: NegotiationEvent) -> None:
         """Give a leader's negotiation an event, and carry out what comes of it."""
-        peer, now_s = self.peers[name], self.time.now_s
+        peer = self.peers[name]
+        now_s = self.time.now_s
         mind: Negotiation = peer.negotiation
         for effect in mind.handle(event, now_s):
             match effect:

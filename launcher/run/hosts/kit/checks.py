@@ -30,7 +30,8 @@ def check_kit(preparation: Preparation, mission: Mission, meeting: Meeting | Non
         mission: with endpoints.
         meeting: with the other hosts. Those that have not joined are left out.
     """
-    scenario, hosts = preparation.scenario, hosts_of(mission)
+    scenario = preparation.scenario
+    hosts = hosts_of(mission)
     address, here = next(iter(hosts.items())) if hosts else ("", [entry.name for entry in mission.processes])
     if not scenario.network.address and (own := [name for name in here if name in scenario.network.hosts]):
         # The base station's line would open this robot's kit, and give it the base station's role.
@@ -46,7 +47,8 @@ def survey_hosts(starts: Starts, here: Sequence[str], meeting: Meeting | None) -
     if any(device.must_range for peer in (*here, *joined) for device in devices_of(starts.mission, peer)):
         placed = f"to {RADIO_PLACED_M:g} m for a radio and {TAG_PLACED_M:g} m for a person who stands upright"
         yield Finding("kit", f"listening; the offsets assume that all are at their starts, {placed}", careful=True)
-    surveyor, until_s = Surveyor(starts.mission, starts.environment, here), time.monotonic() + ANSWERS_S + REPORTS_S
+    surveyor = Surveyor(starts.mission, starts.environment, here)
+    until_s = time.monotonic() + ANSWERS_S + REPORTS_S
     try:
         _ask(meeting, surveys=True)
         surveyor.work(True)
@@ -68,7 +70,8 @@ def survey_hosts(starts: Starts, here: Sequence[str], meeting: Meeting | None) -
 def _ask(meeting: Meeting | None, *, surveys: bool) -> None:
     if meeting is not None:
         with meeting.lock:
-            meeting.book.gauges, meeting.book.surveys = False, surveys
+            meeting.book.gauges = False
+            meeting.book.surveys = surveys
 
 
 def _reports(meeting: Meeting | None) -> dict[str, HostSurvey | None]:

@@ -75,7 +75,8 @@ def _far_ends(mission: Mission, peer: str) -> list[str]:
 
 def _sensor(mission: Mission, peer: str, name: str) -> Device:
     line = mission.sensors[peer][name]
-    made, at_once = load_sensor(line), mission.ranging.radios_at_once
+    made = load_sensor(line)
+    at_once = mission.ranging.radios_at_once
     ends = [end for end in _far_ends(mission, peer) if name in mission.sensors.get(end, {})]
     person = mission.person_traits.get(peer)
     return Device(
@@ -93,7 +94,8 @@ def _sensor(mission: Mission, peer: str, name: str) -> Device:
 
 def _driver(mission: Mission, peer: str, sensors: list[Device]) -> Device | None:
     choice = mission.drivers[peer]
-    made, full_name = cast("type[Any]", load(choice, ())), BUILT_IN.get(choice.driver, choice.driver)
+    made = cast("type[Any]", load(choice, ()))
+    full_name = BUILT_IN.get(choice.driver, choice.driver)
 
     def has(method: str) -> bool:
         return getattr(made, method, None) not in (None, getattr(Driver, method))

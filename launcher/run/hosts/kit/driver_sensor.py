@@ -37,7 +37,9 @@ class DriverSensor:
         if made.__init__ is Ros2Driver.__init__ or (issubclass(made, Ros2Driver) and "command_topic" in choice.options):
             choice = structs.replace(choice, options=choice.options | {"command_topic": UNUSED_TOPIC})
         self._driver = cast(Any, build(choice, device.peer, mission.keys))
-        self._briefing, self._device, self._place = brief(mission), device, start
+        self._briefing = brief(mission)
+        self._device = device
+        self._place = start
         self._began_s = monotonic() if follows_clock(made) else None
         self._trouble = ""
         if self._began_s is not None:

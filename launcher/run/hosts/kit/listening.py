@@ -56,12 +56,14 @@ class _Ear:
     """Looks at one device. A tag that ranges only some radios at a time gets each group in turn."""
 
     def __init__(self, errand: Errand, device: Device) -> None:
-        mission, radios = errand.mission, device.must_range if device.chooses else ()
+        mission = errand.mission
+        radios = device.must_range if device.chooses else ()
         build: Callable[[], Any] = partial(DriverSensor, mission, device, errand.start)
         if device.name != DRIVER:
             choice = mission.sensors[device.peer][device.name]
             build = partial(build_sensor, choice, device.peer, sensor_team(mission, device.name))
-        self.sensor, self.tally = CheckedSensor(str(device), build), Tally(errand.window_s, monotonic())
+        self.sensor = CheckedSensor(str(device), build)
+        self.tally = Tally(errand.window_s, monotonic())
         at_once = device.at_once or len(radios) or 1
         self._groups = [radios[first : first + at_once] for first in range(0, len(radios), at_once)] or [()]
         self._turn_s = errand.window_s / len(self._groups)
@@ -92,7 +94,8 @@ def listen(errand: Errand, surveys: BinaryIO) -> None:
     """Look at the devices as often as their peer would, until the input ends. Then release them."""
     ears = {device.name: _open(errand, device) for device in devices_of(errand.mission, errand.peer)}
     period_s = 1.0 / errand.mission.control_hz
-    due_s, writes_s = monotonic(), monotonic() + errand.settles_s + errand.window_s
+    due_s = monotonic()
+    writes_s = monotonic() + errand.settles_s + errand.window_s
     while not select.select([sys.stdin], [], [], max(due_s - monotonic(), 0.0))[0]:
         due_s = max(due_s + period_s, monotonic())
         for ear in ears.values():

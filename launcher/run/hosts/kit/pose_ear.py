@@ -34,7 +34,9 @@ class PoseEar:
         driver = partial(build, mission.drivers[name], name, mission.keys)
         self._agent = CheckedAgent(brief(mission), name, driver, None, mission.person_traits[name].pose_error_m)
         self._agent.place = start
-        self._name, self._began_s, self._trouble = name, monotonic(), ""
+        self._name = name
+        self._began_s = monotonic()
+        self._trouble = ""
         self._tally = Tally(window_s, self._began_s)
         self._intents: deque[Intent | None] = deque(maxlen=math.ceil(window_s * mission.control_hz))
 
@@ -51,7 +53,8 @@ class PoseEar:
 
     def survey(self) -> DeviceSurvey:
         """What the recent looks show."""
-        survey, trusted = self._tally.survey(), [one for one in self._intents if one is not None]
+        survey = self._tally.survey()
+        trusted = [one for one in self._intents if one is not None]
         if not trusted:
             return survey
         route_m = sum(math.dist(*leg) for leg in pairwise(trusted[-1].path))

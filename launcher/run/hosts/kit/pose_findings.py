@@ -45,10 +45,13 @@ def judge_pose(starts: Starts, device: Device, survey: DeviceSurvey) -> Iterator
 
 
 def _judge_position(starts: Starts, device: Device, position: Point) -> Finding:
-    mission, name = starts.mission, device.peer
+    mission = starts.mission
+    name = device.peer
     layer = OwnLayer(starts.environment, mission.entry(name).start, climbs=True)
-    start, here = layer.out_of_plane(mission.entry(name).start), (round(position[0], 2), round(position[1], 2))
-    text, frame = f"{device} gives the position {text_of(here)}", "have it report poses in metres, in the map's frame"
+    start = layer.out_of_plane(mission.entry(name).start)
+    here = (round(position[0], 2), round(position[1], 2))
+    text = f"{device} gives the position {text_of(here)}"
+    frame = "have it report poses in metres, in the map's frame"
     if layer.plan is not None and not layer.plan.contains([position])[0]:
         return Finding(WHAT, f"{text}, which is inside a wall or outside the map", frame)
     off_m = math.dist(position, start)

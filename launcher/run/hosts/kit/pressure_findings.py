@@ -27,7 +27,8 @@ FROZEN: Final = 8
 
 def judge_pressure(starts: Starts, device: Device, surveys: Mapping[Device, DeviceSurvey]) -> Finding:
     """The finding of one barometer. ``surveys`` has the devices of all hosts."""
-    mission, series = starts.mission, surveys[device].pressure_pa
+    mission = starts.mission
+    series = surveys[device].pressure_pa
     if series is None:
         return Finding(WHAT, f"{device} gives no pressure", "connect its barometer, or set barometer = false")
     text = f"{device} reads {series.median / 100.0:.1f} hPa at {series.rate_hz:.1f} Hz"

@@ -32,10 +32,12 @@ CGROUPS: Final = Path("/sys/fs/cgroup")
 def survey_processor() -> ProcessorSurvey:
     """Watch the load for a second, and then time some work."""
     cores = os.sched_getaffinity(0)
-    began_s, others_s = time.monotonic(), _busy_s(cores) - time.process_time()
+    began_s = time.monotonic()
+    others_s = _busy_s(cores) - time.process_time()
     time.sleep(WATCHES_S)
     busy = max(_busy_s(cores) - time.process_time() - others_s, 0.0) / (time.monotonic() - began_s)
-    usable, speed = usable_cores(), measure_speed()
+    usable = usable_cores()
+    speed = measure_speed()
     return ProcessorSurvey(cores=usable, busy=min(max(busy - (len(cores) - usable), 0.0), usable), speed=speed)
 
 
@@ -65,7 +67,8 @@ def quota() -> float:
 
 def _busy_s(cores: Collection[int]) -> float:
     """For how long these cores have been at work, or taken by a hypervisor. Programs with a niceness give way."""
-    names, ticks = {f"cpu{core}".encode() for core in cores}, 0
+    names = {f"cpu{core}".encode() for core in cores}
+    ticks = 0
     for name, *times in map(bytes.split, (PROC / "stat").read_bytes().strip().splitlines()):
         if name in names:
             user, _nice, system, _idle, _waiting, *interrupted_or_stolen = map(int, times[:8])
@@ -75,7 +78,8 @@ def _busy_s(cores: Collection[int]) -> float:
 
 def _time_work() -> float:
     """The processor time of a fixed piece of interpreted work, which is what a peer mostly does; seconds."""
-    began_s, nearest = time.thread_time(), dict[int, float]()
+    began_s = time.thread_time()
+    nearest = dict[int, float]()
     for number in range(2_000):
         point = (number * 0.5, number % 97)
         nearest[number % 512] = min(math.dist(point, (3.0, 4.0)), nearest.get(number % 512, math.inf))

@@ -21,7 +21,8 @@ def judge_processor(mission: Mission, host: str, peers: Sequence[str], survey: P
     """The headroom of one host, if one of its peers leads. Any voter may have to."""
     may_lead = any(peer in mission.voters.voters for peer in peers)
     each = PEER_CORES / survey.speed
-    needs, free = each * (len(peers) + may_lead), survey.cores - survey.busy
+    needs = each * (len(peers) + may_lead)
+    free = survey.cores - survey.busy
     who = mission.naming.call(peers[0]) if len(peers) == 1 else f"its {counted(len(peers), 'peer')}"
     cores = f"{survey.cores:.3g} core{'s' * (survey.cores != 1)}"
     text = f"{host} has {cores} like a Xeon of {2.0 * survey.speed:.1f} GHz, and needs about {needs:.1f} for {who}"

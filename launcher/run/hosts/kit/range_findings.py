@@ -16,7 +16,8 @@ from launcher.wording import counted, in_prose
 
 WHAT: Final = "ranges"
 
-SLOW, TOO_SLOW = 0.8, 0.5
+SLOW = 0.8
+TOO_SLOW = 0.5
 """Shares of ``ranging.rate_hz`` below which a rate is worth a note, and is wrong."""
 
 FEWEST: Final = 6
@@ -28,7 +29,8 @@ STUCK: Final = 20
 
 def judge_ranges(starts: Starts, device: Device, survey: DeviceSurvey) -> Iterator[Finding]:
     """At least one finding for each far end whose ranges the team takes from this device."""
-    mission, owners = starts.mission, stated_owners(starts.mission, device.name)
+    mission = starts.mission
+    owners = stated_owners(starts.mission, device.name)
     ranges_m = {owners[to]: series for to, series in survey.ranges_m.items() if to in owners}
     if device.must_range and survey.stale > sum(series.count for series in ranges_m.values()):
         remedy = "lower the load of its host, and check the age_s of its ranges"
@@ -46,7 +48,8 @@ def judge_ranges(starts: Starts, device: Device, survey: DeviceSurvey) -> Iterat
 
 
 def _explain_silence(starts: Starts, device: Device, to: str, strangers: list[str]) -> Finding:
-    text, apart = f"{device} has no range to {in_prose(to)}", starts.apart(device.peer, to)
+    text = f"{device} has no range to {in_prose(to)}"
+    apart = starts.apart(device.peer, to)
     if strangers:
         remedy = f"if that is {in_prose(to)}, give it as the address in that line sensors.{device.name}"
         return Finding(WHAT, f"{text}, but to the unknown address {strangers[0]}", remedy)
@@ -62,7 +65,8 @@ def _explain_silence(starts: Starts, device: Device, to: str, strangers: list[st
 
 
 def _judge_series(starts: Starts, device: Device, to: str, series: Series) -> Iterator[Finding]:
-    ranging, apart = starts.mission.ranging, starts.apart(device.peer, to)
+    ranging = starts.mission.ranging
+    apart = starts.apart(device.peer, to)
     radio, person = (to, device.peer) if ranging.at_tag else (device.peer, to)
     bound_m = brief(starts.mission).team.traits_of(radio).range_bound_m
     pair = f"{device} ranges {in_prose(to)}"
@@ -71,10 +75,8 @@ def _judge_series(starts: Starts, device: Device, to: str, series: Series) -> It
         why = apart.unknown or f"it has given only {counted(series.count, 'range')}"
         yield Finding(WHAT, f"{said}; its offset is not known, because {why}", careful=True)
     else:
-        offset_m, error_m = (
-            series.median - _expected_m(starts, device, radio, person, apart),
-            apart.error_m + series.error,
-        )
+        offset_m = series.median - _expected_m(starts, device, radio, person, apart)
+        error_m = apart.error_m + series.error
         said += f"; against the starts, its offset is {round(offset_m, 2) + 0.0:+.2f} ± {error_m:.2f} m"
         if abs(offset_m) <= error_m:
             yield Finding(WHAT, said)
@@ -115,7 +117,8 @@ def _calibration(starts: Starts, device: Device, radio: str, offset_m: float) ->
     check = "check with a tape that both stand at their starts"
     if device.name == DRIVER:
         return f"{check}, and then add {offset_m:+.1f} to ranging.bias_m for {radio}"
-    line, check = starts.mission.sensors[device.peer][device.name], f"{check} with their antennas at height_m"
+    line = starts.mission.sensors[device.peer][device.name]
+    check = f"{check} with their antennas at height_m"
     if line.driver in KITS:
         command = f"sightline uwb {line.driver} {line.options.get('port', 'PORT')} --distance 3"
         return f"{check}, and then measure the offset_m of {radio} with `{command}`"

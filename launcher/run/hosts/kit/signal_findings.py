@@ -27,7 +27,8 @@ MARGIN_DB: Final = 10.0
 
 def judge_signals(starts: Starts, device: Device, surveys: Mapping[Device, DeviceSurvey]) -> Iterator[Finding]:
     """Whom one device hears, and how well. ``surveys`` has the devices of all hosts, which tell their addresses."""
-    mission, survey = starts.mission, surveys[device]
+    mission = starts.mission
+    survey = surveys[device]
     alike = {other.peer: one for other, one in surveys.items() if other.name == device.name}
     beside = next((names for names in hosts_of(mission).values() if device.peer in names), [device.peer])
     claims = defaultdict[str, list[str]](list)
@@ -71,9 +72,11 @@ def lacking_signals(
 def _judge_strengths(starts: Starts, device: Device, signals_dbm: Mapping[str, float]) -> Iterator[Finding]:
     radio = starts.mission.radio
     for peer, signal_dbm in sorted(signals_dbm.items()):
-        apart, text = starts.apart(device.peer, peer), f"{device} hears {starts.mission.naming.call(peer)}"
+        apart = starts.apart(device.peer, peer)
+        text = f"{device} hears {starts.mission.naming.call(peer)}"
         loss_db = float(path_loss_db(radio, np.array([apart.level_m]), np.zeros(1, dtype=np.int64))[0])
-        lacks_db, spare_db = radio.power_dbm - loss_db - signal_dbm, signal_dbm - radio.sensitivity_dbm
+        lacks_db = radio.power_dbm - loss_db - signal_dbm
+        spare_db = signal_dbm - radio.sensitivity_dbm
         if lacks_db > WEAKER_DB and not (apart.is_hidden or apart.unknown):
             text += f" {lacks_db:.0f} dB weaker than [radio] expects at {apart.level_m:.1f} m in sight"
             remedy = "check the antennas of both, and that radio.power_dbm is what the cards send"

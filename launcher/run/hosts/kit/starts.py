@@ -9,7 +9,8 @@ from typing import Final
 from agents.mission import Mission
 from planning.environment import Environment
 
-RADIO_PLACED_M, TAG_PLACED_M = 0.1, 0.2
+RADIO_PLACED_M = 0.1
+TAG_PLACED_M = 0.2
 """An antenna is taken to be so near to its stated position and height: on a robot or the base station, on a person."""
 
 UNSTATED: Final = "robots.starts is not given"
@@ -45,11 +46,15 @@ class Starts:
 
     def apart(self, one: str, other: str) -> Apart:
         """The way from one member to another."""
-        mission, space, ends = self.mission, self.environment.space, (one, other)
+        mission = self.mission
+        space = self.environment.space
+        ends = (one, other)
         here, there = (mission.entry(name).start for name in ends)
         is_hidden = not self.environment.line_of_sight(here, there)
         low_m, high_m = space.elevations_m([here, there]).tolist()
-        here, there, rise_m = space.in_frame(here), space.in_frame(there), high_m - low_m
+        here = space.in_frame(here)
+        there = space.in_frame(there)
+        rise_m = high_m - low_m
         unknown = [f"{mission.naming.call(name)} enters later" for name in ends if not self.is_there(name)]
         unknown += [UNSTATED for robot in mission.robots if robot.name in ends and not self.has_robots]
         unknown += [f"{name} may not be in its place yet" for name in ends if mission.entry(name).role == "router"]

@@ -45,7 +45,9 @@ class Surveyor:
     """
 
     def __init__(self, mission: Mission, environment: Environment | None, names: Sequence[str]) -> None:
-        self._mission, self._environment, self._names = mission, environment, names
+        self._mission = mission
+        self._environment = environment
+        self._names = names
         self._ends = threading.Event()
         self._thread: threading.Thread | None = None
         self._found: tuple[ProcessorSurvey, dict[str, _Listener]] | None = None
@@ -72,7 +74,8 @@ class Surveyor:
 
     def _work(self) -> None:
         """The processes are tied to this thread, so it lives as long as they do."""
-        processor, listeners = survey_processor(), dict[str, _Listener]()
+        processor = survey_processor()
+        listeners = dict[str, _Listener]()
         try:
             for name in self._names:
                 if devices_of(self._mission, name) and not self._ends.is_set():
@@ -102,11 +105,16 @@ class _Listener:
 
     def __init__(self, errand: listening.Errand) -> None:
         self.surveys: dict[str, DeviceSurvey] = {}
-        self._due_s, self._errand = monotonic() + ANSWERS_S, msgspec.json.encode(errand)
+        self._due_s = monotonic() + ANSWERS_S
+        self._errand = msgspec.json.encode(errand)
         self._process = subprocess.Popen(
-            [sys.executable, "-P", "-m", listening.__name__], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-            stderr=subprocess.DEVNULL, env=os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)}, process_group=0,
-        )  # fmt: skip
+            [sys.executable, "-P", "-m", listening.__name__],
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.DEVNULL,
+            env=os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)},
+            process_group=0,
+        )
         self._is_told = threading.Event()
         self._reader = threading.Thread(target=self._converse, name=f"devices of {errand.peer}", daemon=True)
         self._reader.start()
@@ -135,7 +143,8 @@ class _Listener:
         self.dismiss()
 
     def _converse(self) -> None:
-        asks, answers = self._process.stdin, self._process.stdout
+        asks = self._process.stdin
+        answers = self._process.stdout
         assert asks is not None
         assert answers is not None
         with suppress(OSError):

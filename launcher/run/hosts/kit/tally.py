@@ -25,7 +25,8 @@ class Tally:
     """
 
     def __init__(self, window_s: float, began_s: float) -> None:
-        self._window_s, self._looked_s = window_s, began_s
+        self._window_s = window_s
+        self._looked_s = began_s
         self._looks: deque[tuple[Readings, float, Sequence[str]]] = deque()
         """Each with the time since the look before it, and the radios that the device was not to range."""
         self._ranged_s: dict[str, float] = {}
@@ -42,7 +43,8 @@ class Tally:
     def survey(self) -> DeviceSurvey:
         """What the looks show. The rate of ranges counts from the first one, because a kit needs time to start."""
         looks = [look for look, _, _ in self._looks]
-        ranges_m, signals_dbm = defaultdict[str, list[float]](list), defaultdict[str, list[float]](list)
+        ranges_m = defaultdict[str, list[float]](list)
+        signals_dbm = defaultdict[str, list[float]](list)
         for look, _, left_out in self._looks:
             for one in look.ranges:
                 if one.age_s <= STALE_S and one.to.lower() not in left_out:
@@ -76,8 +78,11 @@ class Tally:
 
 def series(values: Sequence[float], span_s: float) -> Series:
     """Sum up at least one reading. The error of the median assumes independent readings, of any distribution."""
-    ranked, count, middle = sorted(values), len(values), median(values)
-    sure, tenth = max(math.floor(count / 2 - math.sqrt(count)), 0), count // 10
+    ranked = sorted(values)
+    count = len(values)
+    middle = median(values)
+    sure = max(math.floor(count / 2 - math.sqrt(count)), 0)
+    tenth = count // 10
     return Series(
         count=count,
         rate_hz=count / span_s if span_s > 0.0 else 0.0,

@@ -15,10 +15,12 @@ from launcher.run.hosts.ros2.topic_findings import offer_topics
 
 def judge_plan(options: Ros2PoseOptions, survey: RobotSurvey) -> Iterator[Finding]:
     """Whether a planner publishes plans that the driver can use. A robot that is driven by hand has none."""
-    name, topic = options.name, options.locating.resolve(options.plan)
+    name = options.name
+    topic = options.locating.resolve(options.plan)
     if not topic:
         return
-    kinds, heard = {one.kind for one in survey.publishers(topic)}, survey.heard.get(topic, Traffic())
+    kinds = {one.kind for one in survey.publishers(topic)}
+    heard = survey.heard.get(topic, Traffic())
     if not kinds:
         text = f"no node publishes {topic}, so the team follows it without knowing its route"
         offer = offer_topics(survey, "plan", {PATH})

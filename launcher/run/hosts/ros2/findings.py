@@ -81,7 +81,8 @@ def _find_namespace(setup: RobotSetup, survey: RobotSurvey) -> Finding | None:
     options = setup.options
     if setup.as_agent is not None and not options.odometry and not isinstance(survey.pose, Pose):
         options = replace(options, odometry="odom")  # its driver needs none, but that topic shows the namespace
-    wanted, ending = options.resolve(options.odometry), f"/{options.odometry}"
+    wanted = options.resolve(options.odometry)
+    ending = f"/{options.odometry}"
     if not wanted or survey.publishers(wanted):
         return None
     taken = {other.resolve(other.odometry) for other in setup.teammates}

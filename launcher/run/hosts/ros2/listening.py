@@ -63,7 +63,8 @@ def survey_robots(
             node if isinstance(node, str) else _Listener(node, one, follows_clock)
             for node, one in zip(nodes, robots, strict=True)
         ]
-        listeners, until_s = [one for one in ears if not isinstance(one, str)], time.monotonic() + LISTENS_S
+        listeners = [one for one in ears if not isinstance(one, str)]
+        until_s = time.monotonic() + LISTENS_S
         while listeners and time.monotonic() < until_s:
             time.sleep(TICK_S)
             for listener in listeners:
@@ -73,7 +74,8 @@ def survey_robots(
 
 def _await_robots(nodes: list[GraphNode], wait_s: float) -> None:
     """Wait until each node sees some odometry or transforms, under whatever name."""
-    until_s, missing = time.monotonic() + wait_s, nodes
+    until_s = time.monotonic() + wait_s
+    missing = nodes
     while missing and time.monotonic() < until_s:
         time.sleep(LOOKS_S)
         missing = [node for node in missing if not any(map(_is_of_a_robot, node.endpoints()))]
@@ -112,7 +114,9 @@ class _Listener:
 
     def __init__(self, node: GraphNode, given: Ros2Options | Ros2PoseOptions, follows_clock: bool) -> None:
         options = given.locating if isinstance(given, Ros2PoseOptions) else given
-        self._node, self._options, self._locator = node, options, Locator(node, options)
+        self._node = node
+        self._options = options
+        self._locator = Locator(node, options)
         self._follows_clock = follows_clock
         if follows_clock:
             self._locator.clock.trust_pace()
@@ -127,7 +131,8 @@ class _Listener:
         self._ahead_s: float | None = None
         self._caveat = ""
         self._timing = PoseTiming()
-        resolve, published = options.resolve, {(one.topic, one.kind) for one in node.endpoints() if one.publishes}
+        resolve = options.resolve
+        published = {(one.topic, one.kind) for one in node.endpoints() if one.publishes}
         self._subscribe(resolve(options.odometry), ODOMETRY, lambda _: None)
         self._subscribe(resolve(options.scan), SCAN, self._use_scan)
         battery = resolve(options.battery)
@@ -155,7 +160,8 @@ class _Listener:
             self._pose = str(problem)
         self._caveat = self._locator.caveat(now_s)
         stamp = self._locator.header.at(now_s)["stamp"]
-        self._before_s, self._robot_s = self._robot_s, stamp["sec"] + 1e-9 * stamp["nanosec"]
+        self._before_s = self._robot_s
+        self._robot_s = stamp["sec"] + 1e-9 * stamp["nanosec"]
         self._ahead_s = self._robot_s - time.time() if self._robot_s else None
         if (place := self._locator.place).has_pose:
             self._timing.note(place.newest_stamp_s, self._robot_s if self._options.use_sim_time else time.time())
@@ -205,7 +211,8 @@ class _Listener:
             if message is None:
                 return
             topic.arrivals_s.append(now_s)
-            topic.last, topic.fault = message, ""
+            topic.last = message
+            topic.fault = ""
             if (stamp := getattr(getattr(message, "header", None), "stamp", None)) is not None:
                 topic.stamps_s.append(stamp.sec + 1e-9 * stamp.nanosec)
                 topic.lags_s += [self._robot_s - topic.stamps_s[-1]] if self._robot_s else []

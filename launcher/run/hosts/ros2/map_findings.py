@@ -44,7 +44,9 @@ FREE_BELOW: Final = 25
 
 def judge_grid(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     """Whether the robot's map has the walls of the scenario's map at the same positions."""
-    name, topic, floor = setup.options.name, survey.grid_topic, setup.floor
+    name = setup.options.name
+    topic = survey.grid_topic
+    floor = setup.floor
     if floor is None:
         return
     heard = survey.heard.get(topic, Traffic())
@@ -63,10 +65,12 @@ def judge_grid(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
 
 def judge_scan_fit(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     """Whether the scan lies on the walls. That shows a wrong initial pose, of which the covariance knows nothing."""
-    scan, floor = survey.scanned, setup.floor
+    scan = survey.scanned
+    floor = setup.floor
     if scan is None or floor is None or not isinstance(survey.pose, Pose):
         return
-    name, hits = setup.options.name, scan.hits[np.hypot(*(scan.hits - scan.origin).T) <= SCAN_M] @ np.array([1.0, 1.0j])
+    name = setup.options.name
+    hits = scan.hits[np.hypot(*(scan.hits - scan.origin).T) <= SCAN_M] @ np.array([1.0, 1.0j])
     if not len(hits):
         return
     if own := int((np.abs(hits - complex(survey.pose.x_m, survey.pose.y_m)) < setup.radius_m).sum()):
@@ -93,7 +97,8 @@ def judge_scan_limits(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Findin
 
 def judge_scan_reach(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     """Whether the robot can cross all of the floor before the drift of its odometry exceeds ``pose_error_m``."""
-    floor, said = setup.floor, survey.heard.get(setup.options.resolve(setup.options.scan), Traffic()).last
+    floor = setup.floor
+    said = survey.heard.get(setup.options.resolve(setup.options.scan), Traffic()).last
     if floor is None or survey.scan is None or not isinstance(survey.pose, Pose) or survey.pose.odometry is None:
         return
     reach_m = min(getattr(said, "range_max", REACH_M), REACH_M)
@@ -111,13 +116,15 @@ def judge_scan_reach(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding
 
 
 def _is_sound(grid: Any) -> bool:
-    info, origin = grid.info, grid.info.origin.position
+    info = grid.info
+    origin = grid.info.origin.position
     has_place = 0.0 < info.resolution < math.inf and math.isfinite(origin.x + origin.y)
     return has_place and len(grid.data) == info.width * info.height and any(0 <= one < FREE_BELOW for one in grid.data)
 
 
 def _compare(name: str, topic: str, grid: Any, floor: Environment) -> Iterator[Finding]:
-    info, turn = grid.info, grid.info.origin.orientation
+    info = grid.info
+    turn = grid.info.origin.orientation
     yaw_rad = math.remainder(2.0 * math.atan2(turn.z, turn.w), math.tau)
     if abs(yaw_rad) > TURNED_RAD:
         fault = f"the origin of {topic} has a yaw of {yaw_rad:.3f} rad, which Sightline applies and Nav2 ignores"

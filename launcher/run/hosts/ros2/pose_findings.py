@@ -23,7 +23,8 @@ AMCL_SPREAD_M: Final = 2.0
 
 def judge_clock(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     """Whether the robot's time is that of a simulator, of this machine, or another; and if an agent's poses keep up."""
-    name, ahead_s = setup.options.name, survey.clock_ahead_s
+    name = setup.options.name
+    ahead_s = survey.clock_ahead_s
     if survey.caveat:
         yield wrong(name, survey.caveat)
     elif setup.as_agent is not None and survey.pose_timing:
@@ -43,7 +44,8 @@ def judge_clock(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
 
 def judge_pose(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     """The source of the pose, its error beside the scenario's bound, and its position."""
-    name, pose = setup.options.name, survey.pose
+    name = setup.options.name
+    pose = survey.pose
     yield from _judge_latching(setup, survey)
     if not isinstance(pose, Pose):
         yield wrong(name, f"has no pose, because {pose}")
@@ -68,13 +70,17 @@ def _judge_latching(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]
 
 def _judge_error(setup: RobotSetup, survey: RobotSurvey, pose: Pose) -> Finding:
     """The error as the robot's peer will judge it."""
-    name, bound = setup.options.name, f"pose_error_m = {setup.pose_error_m:g}"
-    judge, judged, scan = PoseJudge(setup.floor, setup.pose_error_m), pose, survey.scanned
+    name = setup.options.name
+    bound = f"pose_error_m = {setup.pose_error_m:g}"
+    judge = PoseJudge(setup.floor, setup.pose_error_m)
+    judged = pose
+    scan = survey.scanned
     for _ in range(STRIKES):
         judged = judge.judge(pose, scan, 0.0)[0]
     if judge.doubt:
         return wrong(name, f"would be lost, because {judge.doubt}")
-    source, within = survey.covariance_topic or survey.pose_topic, f"within {bound}"
+    source = survey.covariance_topic or survey.pose_topic
+    within = f"within {bound}"
     doors = "" if setup.as_agent else f"; its margins need doors wider than {setup.door_width_m:.2f} m"
     if pose.odometry is not None and judge.fit is not None:
         off_m = math.dist((pose.x_m, pose.y_m), (judged.x_m, judged.y_m))
@@ -92,8 +98,10 @@ def _judge_error(setup: RobotSetup, survey: RobotSurvey, pose: Pose) -> Finding:
 
 def _judge_spread(setup: RobotSetup, survey: RobotSurvey, error: str, *, is_within: bool) -> Finding:
     """What follows if only a particle filter's covariance tells the error."""
-    name, bound = setup.options.name, f"pose_error_m = {setup.pose_error_m:g}"
-    why, remedy = "the scenario has no map", "give the scenario the robot's map"
+    name = setup.options.name
+    bound = f"pose_error_m = {setup.pose_error_m:g}"
+    why = "the scenario has no map"
+    remedy = "give the scenario the robot's map"
     if not setup.options.scan:
         why = "the option scan names no topic"
         remedy = "name the topic of its scans as scan" if setup.as_agent else "set scanner = true and the option scan"
@@ -112,7 +120,8 @@ def _judge_spread(setup: RobotSetup, survey: RobotSurvey, error: str, *, is_with
 
 
 def _judge_position(setup: RobotSetup, pose: Pose) -> Iterator[Finding]:
-    name, here = setup.options.name, (pose.x_m, pose.y_m)
+    name = setup.options.name
+    here = (pose.x_m, pose.y_m)
     if setup.floor is not None and not setup.floor.contains([here])[0]:
         remedy = "give its localiser the right pose, and name the robot's own map in the scenario"
         yield Finding(name, f"{_spell(here, setup.storey)} is inside a wall or outside the scenario's map", remedy)

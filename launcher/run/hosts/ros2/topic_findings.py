@@ -36,7 +36,8 @@ class _Input(NamedTuple):
 
 def judge_inputs(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     """One finding for each topic that the options name, and one for each sensor that the team needs and lacks."""
-    options, name = setup.options, setup.options.name
+    options = setup.options
+    name = setup.options.name
     ranges = range_topics(options.ranges, options.resolve)
     for one in (
         _Input("odometry", options.resolve(options.odometry), ODOMETRY, ODOMETRY_HZ),
@@ -68,7 +69,9 @@ def judge_inputs(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
 
 def judge_commands(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     """Whether a node takes the commands, and whether another node gives some."""
-    options, name, topic = setup.options, setup.options.name, setup.options.commands_to
+    options = setup.options
+    name = setup.options.name
+    topic = setup.options.commands_to
     by_type = {None: {TWIST, TWIST_STAMPED}, True: {TWIST_STAMPED}, False: {TWIST}}
     kinds = {PATH} if options.command == "path" else by_type[options.stamped]
     subscriptions = survey.subscriptions(topic)
@@ -111,7 +114,8 @@ def offer_topics(survey: RobotSurvey, option: str, kinds: Set[str], *, publishes
 def _find_publisher(setup: RobotSetup, wanted: _Input, survey: RobotSurvey) -> Finding | None:
     """The fault of a topic that no node publishes with the right type."""
     options = setup.options
-    name, kinds = options.name, {one.kind for one in survey.publishers(wanted.topic)}
+    name = options.name
+    kinds = {one.kind for one in survey.publishers(wanted.topic)}
     has_arrived = survey.heard.get(wanted.topic, Traffic()).last is not None  # as a Range does in several versions
     if wanted.kind in kinds or has_arrived:
         return None
@@ -128,7 +132,9 @@ def _find_publisher(setup: RobotSetup, wanted: _Input, survey: RobotSurvey) -> F
 
 
 def _judge_messages(setup: RobotSetup, wanted: _Input, survey: RobotSurvey) -> Finding:
-    name, topic, heard = setup.options.name, wanted.topic, survey.heard.get(wanted.topic, Traffic())
+    name = setup.options.name
+    topic = wanted.topic
+    heard = survey.heard.get(wanted.topic, Traffic())
     text = f"{topic}: {wanted.kind}, {_describe_qos(survey.publishers(topic))}"
     if wanted.option == "scan" and heard.lag_s is not None and heard.fault and abs(heard.lag_s) > FITS_S:
         side = "behind" if heard.lag_s > 0.0 else "ahead of"

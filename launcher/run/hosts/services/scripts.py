@@ -69,7 +69,8 @@ def write_scripts(home: Path, mission: Mission, peers: Sequence[str]) -> str:
     Raises:
         OSError: the folder cannot be written.
     """
-    address, steps = address_of(mission.entry(peers[0]).endpoint)[0], {}
+    address = address_of(mission.entry(peers[0]).endpoint)[0]
+    steps = {}
     copy_packaged("mesh.sh", home / SERVICES / "mesh.sh")
     if _is_in_mesh(mission, address):
         steps["joins the mesh"] = _JOIN_MESH.format(address=address)

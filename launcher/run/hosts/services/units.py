@@ -85,7 +85,8 @@ def write_services(home: Path, preparation: Preparation, peers: Sequence[str]) -
     Raises:
         ScenarioFault: the files cannot be written, or a frame has a name that they cannot hold.
     """
-    folder, drivers = home / SERVICES, preparation.mission.drivers
+    folder = home / SERVICES
+    drivers = preparation.mission.drivers
     robots = [one.name for one in preparation.mission.robots if one.name in peers and one.name in drivers]
     in_ros = [Ros2Options(name, **drivers[name].options) for name in robots if drivers[name].driver in ROS_2]
     commands = {"sightline": f"${{SIGHTLINE}} join ${{SIGHTLINE_FOLDER}} {' '.join(peers)}"}
@@ -119,7 +120,9 @@ def _rights(preparation: Preparation, peers: Sequence[str]) -> str:
 
 def _equip_robot(folder: Path, preparation: Preparation, options: Ros2Options) -> dict[str, str]:
     """Write the files of a ROS 2 robot's other services. Returns their commands by name."""
-    scenario, plan, commands = preparation.scenario, preparation.environment, {}
+    scenario = preparation.scenario
+    plan = preparation.environment
+    commands = {}
     named = scenario.by_robot[options.name].robots.profile
     profile = None if named is None else PROFILES[named]
     if options.domain is not None:
@@ -161,7 +164,8 @@ def _check_frames(preparation: Preparation, options: Ros2Options, *keys: str) ->
 
 def _flatten_cloud(options: Ros2Options, profile: RobotProfile | None, scanner: ScannerLimits) -> str:
     """The command that makes scans of a 3D lidar's clouds. Its node refuses numbers without a decimal point."""
-    (prefix, tf), (low_m, high_m) = locate_frames(options, profile), options.cloud_heights_m
+    prefix, tf = locate_frames(options, profile)
+    low_m, high_m = options.cloud_heights_m
     half_rad = math.radians(0.5 * scanner.field_deg)
     return (
         f"ros2 run pointcloud_to_laserscan pointcloud_to_laserscan_node --ros-args -r __ns:={options.prefix or '/'} "

@@ -15,7 +15,9 @@ from launcher.simulate.studies.complexity.scaling import Fit, fit_exponential, f
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
-OURS, BEYOND, THESIS = "#0b6b74", "#f0a11c", "#c227b9"
+OURS = "#0b6b74"
+BEYOND = "#f0a11c"
+THESIS = "#c227b9"
 
 LARGE = 190
 """On smaller maps the calls themselves take longer than the work. Fits leave those maps out."""
@@ -37,15 +39,32 @@ Key = Callable[[MapRun], float]
 def draw_once(runs: Sequence[MapRun], folder: Path) -> dict[str, tuple[Fit, Fit]]:
     """Draw figures 41 to 43: what is computed once for a map. Return our fits and the thesis', by name."""
     panels: tuple[tuple[str, str, str, Key, str, float], ...] = (
-        ("decomposition", "Fig. 41: decomposition", "fig41-decomposition",
-         lambda run: run.decomposition_s, "Td", 2),
-        ("mutual visibility", "Fig. 42: mutual visibility graph", "fig42-visibility",
-         lambda run: run.visibility_s, "Tmv", 2),
-        ("all pairs", "Fig. 43: all shortest paths, mutual visibility graph", "fig43-all-pairs",
-         lambda run: run.all_pairs_s, "Tpv", 3),
-        ("all adjacency paths", "Fig. 43: all shortest paths, adjacency graph", "fig43-adjacency-paths",
-         lambda run: run.adjacency_paths_s, "Tpp", 3),
-    )  # fmt: skip
+        ("decomposition", "Fig. 41: decomposition", "fig41-decomposition", lambda run: run.decomposition_s, "Td", 2),
+        (
+            "mutual visibility",
+            "Fig. 42: mutual visibility graph",
+            "fig42-visibility",
+            lambda run: run.visibility_s,
+            "Tmv",
+            2,
+        ),
+        (
+            "all pairs",
+            "Fig. 43: all shortest paths, mutual visibility graph",
+            "fig43-all-pairs",
+            lambda run: run.all_pairs_s,
+            "Tpv",
+            3,
+        ),
+        (
+            "all adjacency paths",
+            "Fig. 43: all shortest paths, adjacency graph",
+            "fig43-adjacency-paths",
+            lambda run: run.adjacency_paths_s,
+            "Tpp",
+            3,
+        ),
+    )
     fits = {}
     for name, title, file, ours, theirs, slope in panels:
         by_segments = name == "decomposition"
@@ -67,7 +86,8 @@ def draw_once(runs: Sequence[MapRun], folder: Path) -> dict[str, tuple[Fit, Fit]
         axes.loglog(*zip(*tables, strict=True), "s", color=THESIS, markersize=5, label="thesis, Tables 1 and 2")
         axes.loglog([key(r) for r in known], [ours(r) for r in known], "o", color=OURS, label="ours, the thesis' maps")
         if beyond:
-            xs, ys = [key(run) for run in beyond], [ours(run) for run in beyond]
+            xs = [key(run) for run in beyond]
+            ys = [ours(run) for run in beyond]
             axes.loglog(xs, ys, "o", color=BEYOND, label="ours, bitangents the thesis left out")
         least = min(run.counts["N"] for run in large)
         label = f"ours from {least} cells on: slope {fit.slope:.2f}"
@@ -141,7 +161,8 @@ def draw_redeployment(timings: Sequence[Timing], folder: Path) -> dict[str, dict
                 for cells in _cells(some)
             ],
         }
-    one, all_of_them = list(TITLES)[:1], list(TITLES)[1:]
+    one = list(TITLES)[:1]
+    all_of_them = list(TITLES)[1:]
     figures = (
         (46, one, "by cells", "fig46-one-tree-by-cells"),
         (47, one, "by nodes", "fig47-one-tree-by-nodes"),
@@ -198,9 +219,17 @@ def _draw_bars(axes: Axes, some: Sequence[Timing], xs: Sequence[int], shade: str
     order = np.argsort(xs, kind="stable")
     low, mean, high = np.array([(t.least_s, t.mean_s, t.most_s) for t in some])[order].T
     axes.errorbar(
-        np.array(xs)[order], mean, [mean - low, high - mean], fmt=style, color=shade, markersize=3.5,
-        linewidth=0.9, capsize=2, elinewidth=0.7, label=label,
-    )  # fmt: skip
+        np.array(xs)[order],
+        mean,
+        [mean - low, high - mean],
+        fmt=style,
+        color=shade,
+        markersize=3.5,
+        linewidth=0.9,
+        capsize=2,
+        elinewidth=0.7,
+        label=label,
+    )
 
 
 def _draw_law(axes: Axes, xs: Sequence[float], fit: Fit, colour: str, label: str) -> None:

@@ -100,7 +100,8 @@ def run_map(name: str, kind: CellKind, whole: bool, row: Row | None) -> MapRun:
     cells = decomposing()
     decomposition_s = shortest_time(decomposing)
     if not whole:
-        nothing, nan = np.empty((0, 0)), float("nan")
+        nothing = np.empty((0, 0))
+        nan = float("nan")
         return MapRun(
             name, kind, row, cells.counts, len(environment.holes), 0, decomposition_s, nan, nan, nan, nothing, nothing
         )

@@ -93,7 +93,8 @@ def _growth(
     claim = COMPLEXITY["Steiner tree"]
     rows.append(("Steiner tree, over N", claim, "2 (fig. 44)", _middle(trees["cells"])))
     rows.append(("Steiner tree, base over terminals", claim, "3 (fig. 45)", _middle(trees["terminals"], LARGE)))
-    one, all_of_them = COMPLEXITY["redeployment, one tree"], COMPLEXITY["redeployment, all modifications"]
+    one = COMPLEXITY["redeployment, one tree"]
+    all_of_them = COMPLEXITY["redeployment, all modifications"]
     for name, title, claim, over_cells, over_nodes in (
         ("one tree", "one tree", one, "too noisy (fig. 46)", "too noisy (fig. 47)"),
         ("tree by tree", "all modifications, tree by tree", all_of_them, "2 (fig. 48)", "4 to 5 (fig. 50)"),

@@ -20,10 +20,13 @@ def draw_embedding(folder: Path) -> Path:
     figure = drawing.new_figure(11, 7.4)
     figure.suptitle(
         "Fig. 10: the ellipsoid in (x, y, x² + y²), and its set on the map, after ranges from 1, 2 and 6 positions",
-        fontsize=11, x=0.01, ha="left",
-    )  # fmt: skip
+        fontsize=11,
+        x=0.01,
+        ha="left",
+    )
     rows: list[tuple[int, int, int, float, float]] = []
-    filter_, told = RangeFilter(), 0
+    filter_ = RangeFilter()
+    told = 0
     for column, (count, title) in enumerate(stages):
         for anchor in anchors[told:count]:
             filter_.measure(anchor, float(np.hypot(*(target - anchor))), 0.2)
@@ -50,7 +53,8 @@ def draw_embedding(folder: Path) -> Path:
 def _draw_paraboloid(axes: Any, filter_: RangeFilter, feasible: FeasibleSet) -> None:
     """Draw the paraboloid, the ellipsoid and their intersection, in a window that holds the feasible set."""
     radius, angle = np.meshgrid(np.linspace(0, 5, 26), np.linspace(0, 2 * np.pi, 61))
-    x, y = radius * np.cos(angle), radius * np.sin(angle)
+    x = radius * np.cos(angle)
+    y = radius * np.sin(angle)
     axes.plot_surface(x, y, x**2 + y**2, color="#c9d1da", alpha=0.35, linewidth=0, antialiased=True)
     axes.plot_wireframe(x, y, x**2 + y**2, color="#9aa5b1", linewidth=0.25, rstride=6, cstride=5)
     ellipsoid = filter_.ellipsoid()

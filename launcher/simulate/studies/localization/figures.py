@@ -59,7 +59,8 @@ def draw_snapshots(
     figure.suptitle(title, fontsize=11, x=0.01, ha="left")
     trail = np.array([scene.places for scene in run.scenes])
     seen = np.concatenate([trail[: max(steps) + 1].reshape(-1, 2), run.target[None]])
-    middle, half = 0.5 * (seen.min(axis=0) + seen.max(axis=0)), 0.5 * float(np.ptp(seen, axis=0).max()) + 2.0
+    middle = 0.5 * (seen.min(axis=0) + seen.max(axis=0))
+    half = 0.5 * float(np.ptp(seen, axis=0).max()) + 2.0
     for number, step in enumerate(steps):
         axes = figure.add_subplot(lines, columns, number + 1)
         scene = run.scenes[step]
@@ -95,7 +96,8 @@ def _draw_close_up(axes: Axes, scene: RangingScene, avoid: Floats, half: float) 
     The last of those points is the target.
     """
     rings = np.concatenate([region.outer for region in scene.feasible.regions])
-    low, high = rings.min(axis=0), rings.max(axis=0)
+    low = rings.min(axis=0)
+    high = rings.max(axis=0)
     reach = 0.65 * float((high - low).max())
     if reach > 0.25 * half:
         return
@@ -132,7 +134,8 @@ def draw_fusion(run: RangingRun, title: str, file: Path, close_up: tuple[int, in
     for column, (low, high) in enumerate(windows):
         upper = figure.add_subplot(2, len(windows), column + 1)
         lower = figure.add_subplot(2, len(windows), len(windows) + column + 1)
-        inside, told = (steps >= low) & (steps <= high), (turns > low - 1) & (turns <= high)
+        inside = (steps >= low) & (steps <= high)
+        told = (turns > low - 1) & (turns <= high)
         size = 3 if robots == 1 else 2
         for weights, marker, colour in (
             (run.thesis_weights, "o-", drawing.PROJECTION),
@@ -150,15 +153,24 @@ def draw_fusion(run: RangingRun, title: str, file: Path, close_up: tuple[int, in
                 steps[inside], flipped, "x", color=drawing.FEASIBLE, markersize=6, label="its |det E| where det E < 0"
             )
         lower.semilogy(
-            steps[inside], 10 ** run["log10_det"][inside], "s-", color=drawing.ROBOTS[0], markersize=3, lw=1,
+            steps[inside],
+            10 ** run["log10_det"][inside],
+            "s-",
+            color=drawing.ROBOTS[0],
+            markersize=3,
+            lw=1,
             label="ours",
-        )  # fmt: skip
+        )
         for axes in (upper, lower):
             for number, step in enumerate(steps[inside & broken]):
                 axes.axvspan(
-                    step - 0.5, step + 0.5, color=drawing.FEASIBLE, alpha=0.1, linewidth=0,
+                    step - 0.5,
+                    step + 0.5,
+                    color=drawing.FEASIBLE,
+                    alpha=0.1,
+                    linewidth=0,
                     label="thesis' E bounds no set" if number == 0 else "_",
-                )  # fmt: skip
+                )
         drawing.dress_series(upper, "weight λ of every range: 1 keeps the estimate, 0 discards it", "step", "λ")
         drawing.dress_series(
             lower, "determinant of E (at the set for ours: it does not depend on the frame)", "step", "det E [m⁻⁸]"
@@ -177,8 +189,10 @@ def draw_against_straight(
     figure = drawing.new_figure(13, 4.4)
     figure.suptitle(
         f"Fig. 14: closed loop (thesis' law) against straight lines; median and middle half of {len(closed)} runs",
-        fontsize=11, x=0.01, ha="left",
-    )  # fmt: skip
+        fontsize=11,
+        x=0.01,
+        ha="left",
+    )
     steps = np.arange(1, len(closed[0].series) + 1)
     panels = (
         ("thesis_det", "det E, the thesis' filter (0 on a line)", "det E [m⁻⁸]"),

@@ -177,7 +177,8 @@ def run_experiment(
     rng = np.random.default_rng(seed)
     target = rng.uniform(-1, 1, 2)
     robots = experiment.moving + experiment.standing
-    bearings, radii = rng.uniform(0, 2 * np.pi, robots), rng.uniform(5, 8, robots)
+    bearings = rng.uniform(0, 2 * np.pi, robots)
+    radii = rng.uniform(5, 8, robots)
     places = target + radii[:, None] * np.stack([np.cos(bearings), np.sin(bearings)], axis=1)
     passing = np.arcsin(rng.uniform(1, 3, robots) / radii) * rng.choice([-1, 1], robots)
     course = bearings + np.pi + (passing if law != THROUGH else 0.0)
@@ -185,8 +186,10 @@ def run_experiment(
     noise = rng.uniform(-BOUND_M, BOUND_M, (steps, robots))
     guess_at = float(rng.uniform(0, 2 * np.pi))
     belief = Belief()
-    rows, scenes = [], []
-    weights, thesis_weights = np.empty((steps, robots)), np.empty((steps, robots))
+    rows = []
+    scenes = []
+    weights = np.empty((steps, robots))
+    thesis_weights = np.empty((steps, robots))
     for step in range(steps):
         claimed = places.copy()
         if corrupt and step == CORRUPT_STEP:
@@ -197,7 +200,8 @@ def run_experiment(
         row.update(_judge(belief, places, target))
         rows.append([row[name] for name in SERIES])
         if keep_scenes:
-            feasible, thesis = belief.ellipsoid.feasible_set(), belief.thesis.ellipsoid()
+            feasible = belief.ellipsoid.feasible_set()
+            thesis = belief.thesis.ellipsoid()
             shadow = thesis.project(2) if thesis is not None and thesis.bounded else None
             scenes.append(RangingScene(places.copy(), claimed, ranges, feasible, belief.tight.polygons, shadow))
         for robot in range(experiment.moving):
@@ -215,7 +219,8 @@ def _measure(
         guess = claimed[0] + ranges[0] * np.array([np.cos(guess_at), np.sin(guess_at)])
         belief.gaussian = InformationFilter.from_guess(guess, ranges[0] ** 2 * np.eye(2))
     row: dict[str, float] = {}
-    weights, thesis_weights = [], []
+    weights = []
+    thesis_weights = []
     for place, measured in zip(claimed, ranges, strict=True):
         z = max(0.0, float(measured))
         weights.append(belief.ellipsoid.measure(place, z, BOUND_M).weight)

@@ -95,7 +95,8 @@ def _draw(folder: Path, runs: Runs, through: Sequence[RangingRun], corrupt: Sequ
         folder / "fig13-one-robot-fusion.png",
         (CORRUPT_STEP - 3, CORRUPT_STEP + 16),
     )
-    closed, past = runs[one.name][THESIS], runs[one.name][STRAIGHT]
+    closed = runs[one.name][THESIS]
+    past = runs[one.name][STRAIGHT]
     draw_against_straight(closed, past, through, folder / "fig14-closed-loop.png")
     for experiment, number in ((standing, 15), (two, 17)):
         seed = _typical(runs[experiment.name][THESIS])

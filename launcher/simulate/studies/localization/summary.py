@@ -121,8 +121,10 @@ def _recovery(corrupt: Sequence[RangingRun]) -> str:
 
 
 def _closed_loop(runs: Runs, through: Sequence[RangingRun]) -> str:
-    closed, past = runs["one"][THESIS], runs["one"][STRAIGHT]
-    told, higher = [], []
+    closed = runs["one"][THESIS]
+    past = runs["one"][STRAIGHT]
+    told = []
+    higher = []
     for line, title in ((past, "the line past it"), (through, f"the {THROUGH}")):
         pairs = list(zip(closed, line, strict=True))
         dets = [10 ** (a["log10_det"][-1] - b["log10_det"][-1]) for a, b in pairs]
@@ -148,7 +150,8 @@ def _closed_loop(runs: Runs, through: Sequence[RangingRun]) -> str:
 
 
 def _right_angles(runs: Runs) -> str:
-    told, seen = [], []
+    told = []
+    seen = []
     for name, title in (("one-and-standing", "one standing"), ("two", "two moving")):
         for law in (THESIS, "covariance", "5 steps ahead"):
             angles = [float(np.median(run["angle_deg"][STEPS // 2 :])) for run in runs[name][law]]
@@ -165,7 +168,8 @@ def _right_angles(runs: Runs) -> str:
 
 
 def _more_robots(runs: Runs) -> str:
-    by_time, by_range = [], []
+    by_time = []
+    by_range = []
     for experiment in EXPERIMENTS:
         areas = np.median([run["tight_m2"] for run in runs[experiment.name][THESIS]], axis=0)
         robots = experiment.moving + experiment.standing

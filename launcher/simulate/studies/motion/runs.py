@@ -113,7 +113,8 @@ class Journey:
         """All nodes of the task, without an agent that is not scheduled."""
         rows = [row for row in range(len(task.starts)) if governed or row != AGENT]
         place = {row: number for number, row in enumerate(rows)}
-        starts, goals = task.starts[rows], task.goals[rows]
+        starts = task.starts[rows]
+        goals = task.goals[rows]
         paths = [
             graph.geodesics.path(start, goal) if np.any(start != goal) else start[None]
             for start, goal in zip(starts, goals, strict=True)
@@ -139,9 +140,15 @@ class Journey:
         for links in self.trees:
             try:
                 return hybrid_schedule(
-                    self.paths, self.radii_m, ground.cells, ground.seen, links, members=self.members,
-                    speed_m_s=SPEED_M_S, most_nodes=MOST_NODES,
-                )  # fmt: skip
+                    self.paths,
+                    self.radii_m,
+                    ground.cells,
+                    ground.seen,
+                    links,
+                    members=self.members,
+                    speed_m_s=SPEED_M_S,
+                    most_nodes=MOST_NODES,
+                )
             except NoSchedule as problem:
                 refusal = problem
         raise refusal
@@ -149,9 +156,14 @@ class Journey:
     def plan_ours(self, ground: StudyMap) -> Motion:
         """Plan with any links and, where need be, other paths than geodesics."""
         return plan_motion(
-            ground.graph.environment, self.starts, self.goals, self.radii_m, members=self.members, speed_m_s=SPEED_M_S,
+            ground.graph.environment,
+            self.starts,
+            self.goals,
+            self.radii_m,
+            members=self.members,
+            speed_m_s=SPEED_M_S,
             geodesics=ground.graph.geodesics,
-        )  # fmt: skip
+        )
 
     @property
     def radii_m(self) -> Floats:

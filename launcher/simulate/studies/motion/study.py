@@ -207,12 +207,16 @@ def _write_tables(
     columns = [f"{method} {measure}" for method in METHODS for measure in measures]
     rows = [
         (
-            *names, number, one.movers, one.fastest_s, one.geodesic_m,
+            *names,
+            number,
+            one.movers,
+            one.fastest_s,
+            one.geodesic_m,
             *(getattr(one.outcomes[method], measure) for method in METHODS for measure in measures),
         )
         for *names, answers in _sets(found, varied)
         for number, one in enumerate(answers)
-    ]  # fmt: skip
+    ]
     head = ("map", "question", "nodes", "number", "movers", "fastest_s", "geodesic_m")
     drawing.write_table(folder / "motions.csv", (*head, *columns), rows)
 

@@ -87,7 +87,8 @@ def draw_tasks(graph: PlacementGraph, question: TaskKind, number: int, seed: int
         if after is None:
             continue
         yield MotionTask(standing.places, after.places, standing.tree, after.tree)
-        standing, drawn = after, drawn + 1
+        standing = after
+        drawn = drawn + 1
         if drawn == number:
             return
     raise NothingToJoin(

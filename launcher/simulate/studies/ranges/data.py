@@ -79,9 +79,11 @@ def read_range_data(folder: Path) -> RangeData:
             or a beacon that is not in ``beacons.csv``.
     """
     positions = read_positions(folder / "path.csv", DATA_SET)
-    table, changes = positions.table, [f"path.csv: {change}" for change in positions.changes]
+    table = positions.table
+    changes = [f"path.csv: {change}" for change in positions.changes]
     path = np.column_stack([table.times(), positions.places])
-    heights, guessed = _heights(table), _guessed_time(table, path[:, 0], "the path")
+    heights = _heights(table)
+    guessed = _guessed_time(table, path[:, 0], "the path")
     table = require(read_table(folder / "beacons.csv", unnamed=[("beacon", "x", "y")]), "beacon", "x", "y")
     changes += _describe_header(table)
     places = np.column_stack([table.numbers("x"), table.numbers("y")])
@@ -168,7 +170,10 @@ def _read_ranges(
     Adds to ``changes`` what it drops.
     """
     logs = _logs(folder, beacons)
-    times, names, ranges, guessed = [], [], [], []
+    times = []
+    names = []
+    ranges = []
+    guessed = []
     for written, beacon in logs:
         table = written.answered()
         changes += _describe_header(table)
@@ -185,9 +190,12 @@ def _read_ranges(
         names += [beacon] * len(table.rows) if beacon else table.texts("beacon")
         ranges.append(table.numbers("range"))
     return (
-        np.concatenate(times), np.array(names), np.concatenate(ranges),
-        all(table.has_unit("range") for table, _ in logs), guessed,
-    )  # fmt: skip
+        np.concatenate(times),
+        np.array(names),
+        np.concatenate(ranges),
+        all(table.has_unit("range") for table, _ in logs),
+        guessed,
+    )
 
 
 def _logs(folder: Path, beacons: dict[str, Floats]) -> list[tuple[Table, str]]:

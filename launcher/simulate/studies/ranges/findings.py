@@ -164,8 +164,11 @@ def _find_beacon(data: RangeData, name: str, bound_m: float | None) -> BeaconFin
     learned = calibrate(data.distances[~own], data.ranges[~own], coverage=None)
     rejected = np.flatnonzero(~own)[list(learned.rejected)].tolist()
     bound = MARGIN * learned.bound_m if bound_m is None else bound_m
-    anchors, read = data.places[own], learned.read(data.ranges[own])
-    ellipsoid, tight, monitor = RangeFilter(), TightSet(), ContainmentMonitor()
+    anchors = data.places[own]
+    read = learned.read(data.ranges[own])
+    ellipsoid = RangeFilter()
+    tight = TightSet()
+    monitor = ContainmentMonitor()
     verdict = monitor.verdict()
     for number in range(PASSES):
         for index, anchor, z in zip(np.flatnonzero(own).tolist(), anchors, read, strict=True):
@@ -174,7 +177,8 @@ def _find_beacon(data: RangeData, name: str, bound_m: float | None) -> BeaconFin
                 verdict = _graver(verdict, _watch(monitor, tight, anchor, float(z), bound))
                 if tight.measure(anchor, float(z), bound).empty:
                     rejected.append(index)
-    feasible, place = ellipsoid.feasible_set(), data.beacons[name]
+    feasible = ellipsoid.feasible_set()
+    place = data.beacons[name]
     return BeaconFinding(
         name,
         place,
@@ -219,7 +223,8 @@ def _graver(one: Verdict, other: Verdict) -> Verdict:
 
 def measure_polygons(polygons: tuple[Floats, ...], point: Floats) -> tuple[float, float]:
     """Least and greatest distance of convex polygons, counter-clockwise, from a point, metres."""
-    nearest, farthest = math.inf, 0.0
+    nearest = math.inf
+    farthest = 0.0
     for ring in polygons:
         away = ring - point
         edges = np.roll(ring, -1, axis=0) - ring
@@ -248,7 +253,8 @@ def find_target(data: RangeData, speed_m_s: float | None = None, bound_m: float 
     Raises:
         BadData: a beacon has fewer than three ranges in the learning time, or no ranges come after it.
     """
-    told_m_s, speed_m_s = speed_m_s, SPEED_MARGIN * find_fastest(data.path) if speed_m_s is None else speed_m_s
+    told_m_s = speed_m_s
+    speed_m_s = SPEED_MARGIN * find_fastest(data.path) if speed_m_s is None else speed_m_s
     early = data.times <= data.times[int(LEARNED_SHARE * (len(data.times) - 1))]
     readings: dict[str, Calibration] = {}
     outliers: list[int] = []
@@ -267,9 +273,12 @@ def find_target(data: RangeData, speed_m_s: float | None = None, bound_m: float 
     late = np.flatnonzero(~early)
     if not len(late):
         raise BadData(f"{data.name}: no range comes after the learning time; record for longer")
-    ellipsoid, tight, monitor = RangeFilter(), TightSet(), ContainmentMonitor()
+    ellipsoid = RangeFilter()
+    tight = TightSet()
+    monitor = ContainmentMonitor()
     rows: list[tuple[float, float, float, bool, bool]] = []
-    centers, moments = [], []
+    centers = []
+    moments = []
     rejected: list[int] = []
     last_s = data.times[late[0]]
     verdict = monitor.verdict()
@@ -277,7 +286,8 @@ def find_target(data: RangeData, speed_m_s: float | None = None, bound_m: float 
         moved = speed_m_s * float(data.times[index] - last_s)
         ellipsoid.predict(moved)
         tight.predict(moved)
-        last_s, name = data.times[index], str(data.names[index])
+        last_s = data.times[index]
+        name = str(data.names[index])
         z = float(readings[name].read(data.ranges[index]))
         anchor = data.beacons[name]
         verdict = _graver(verdict, _watch(monitor, tight, anchor, z, bound))
@@ -285,7 +295,8 @@ def find_target(data: RangeData, speed_m_s: float | None = None, bound_m: float 
             rejected.append(int(index))
         tight.measure(anchor, z, bound)
         if place + 1 == len(late) or data.times[late[place + 1]] > last_s:
-            feasible, truth = ellipsoid.feasible_set(), data.places[index]
+            feasible = ellipsoid.feasible_set()
+            truth = data.places[index]
             inside = bool(feasible.contains(truth)), bool(tight.contains(truth))
             rows.append((float(last_s), feasible.area_m2, tight.area_m2, *inside))
             centers.append(ellipsoid.center)
@@ -328,7 +339,8 @@ def _shape(sets: Sequence[TightSet]) -> shapely.Geometry:
 def _follow_untold(data: RangeData, speed_m_s: float | None, bound_m: float) -> tuple[float, NDArray[np.bool_], Floats]:
     """Follow the node as a running team does: nothing is learned on the path."""
     untold = LearningSet(bound_m, speed_m_s)
-    inside, areas = [], []
+    inside = []
+    areas = []
     for index, time_s in enumerate(data.times.tolist()):
         name = str(data.names[index])
         untold.measure(time_s, data.beacons[name], float(data.ranges[index]), name)

@@ -61,7 +61,8 @@ def find_misplaced(data: RangeData) -> list[MisplacedBeacon]:
 def _examine(data: RangeData, name: str) -> MisplacedBeacon | None:
     from scipy.optimize import least_squares
 
-    nodes, ranges = data.places[data.names == name], data.ranges[data.names == name]
+    nodes = data.places[data.names == name]
+    ranges = data.ranges[data.names == name]
 
     def errors(place: Floats) -> Floats:
         distances = np.hypot(*(nodes - place).T)

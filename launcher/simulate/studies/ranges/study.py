@@ -62,7 +62,8 @@ def study_beacons(folder: Path, data: RangeData, bound_m: float | None, tell: Ca
         for one in found
     ]
     if bound_m is None and (wide := [one for one in found if one.bound_m > 2 * MARGIN * one.usual_m]):
-        names, usual = ", ".join(one.beacon for one in wide), max(one.usual_m for one in wide)
+        names = ", ".join(one.beacon for one in wide)
+        usual = max(one.usual_m for one in wide)
         lines.append(
             f"  ε for {names} is decided by less than 1 % of the ranges, the others keep {usual:.2f} m: with "
             f"--bound {1.5 * usual:.2g} or so the sets are smaller, and those few count as corrupt"
@@ -191,7 +192,8 @@ def _draw_beacons(data: RangeData, found: list[BeaconFinding], file: Path) -> No
         axes.plot(*one.solved, "o", color=drawing.SLICE, markersize=4, label="least squares", zorder=8)
         axes.plot(*one.place, "+", color=drawing.INK, markersize=10, label="truth", zorder=8)
         low, high = one.feasible.base_projection().bounding_box()
-        middle, half = 0.5 * (low + high), 0.55 * float((high - low).max())
+        middle = 0.5 * (low + high)
+        half = 0.55 * float((high - low).max())
         title = f"beacon {one.beacon}: feasible {one.feasible.area_m2:.1f}, tight {one.tight_m2:.2f} m²"
         drawing.dress_plane(axes, title, middle - half, middle + half)
     drawing.legend_below(figure, 7)
@@ -202,8 +204,10 @@ def _draw_target(data: RangeData, found: TargetFinding, file: Path) -> None:
     figure = drawing.new_figure(12, 6.3)
     figure.suptitle(
         f"{data.name}: a moving node from ranges alone, ε = {found.bound_m:.2f} m, v = {found.speed_m_s:.3g} m/s",
-        fontsize=11, x=0.01, ha="left",
-    )  # fmt: skip
+        fontsize=11,
+        x=0.01,
+        ha="left",
+    )
     grid = figure.add_gridspec(2, 2, width_ratios=(1, 1.25))
     plane = figure.add_subplot(grid[:, 0])
     columns = (found.truth, found.centers, found.errors_m[:, None], found.areas[:, None], found.tight_areas[:, None])
@@ -213,7 +217,8 @@ def _draw_target(data: RangeData, found: TargetFinding, file: Path) -> None:
     places = np.array(list(data.beacons.values()))
     plane.plot(*places.T, "D", color=drawing.ROBOTS[0], markersize=5, linestyle="none", label="beacons")
     drawing.dress_plane(plane, "path", *_window(np.vstack([places, found.truth])))
-    errors, areas = figure.add_subplot(grid[0, 1]), figure.add_subplot(grid[1, 1])
+    errors = figure.add_subplot(grid[0, 1])
+    areas = figure.add_subplot(grid[1, 1])
     errors.semilogy(times, error, color=drawing.FEASIBLE, linewidth=0.8)
     drawing.dress_series(errors, f"error of the ellipsoid's centre, RMSE {found.rmse_m:.3f} m", "time [s]", "metres")
     areas.semilogy(times, area, color=drawing.FEASIBLE, linewidth=0.8, label="feasible set")
@@ -238,6 +243,7 @@ def _with_pauses(times: Floats, columns: Floats) -> Floats:
 
 
 def _window(points: Floats) -> tuple[Floats, Floats]:
-    low, high = points.min(axis=0), points.max(axis=0)
+    low = points.min(axis=0)
+    high = points.max(axis=0)
     margin = 0.06 * float((high - low).max())
     return low - margin, high + margin

@@ -19,7 +19,8 @@ if TYPE_CHECKING:
 
 
 COLOURS = dict(zip(SEARCHES, ("#d1261f", "#0b6b74", "#f0a11c", "#7b8794"), strict=True))
-AGENT, BASE = "#c227b9", drawing.INK
+AGENT = "#c227b9"
+BASE = drawing.INK
 
 
 def dearer(answers: Sequence[SearchResults], search: str) -> Floats:
@@ -79,7 +80,8 @@ def draw_example(ground: PlacementGraph, task: Task, question: RedeploymentTask,
         axes = figure.add_subplot(1, 2, number + 1)
         draw_walls(axes, ground.environment)
         driven = _draw_redeployment(axes, ground, task, found)
-        low, high = ground.environment.outer.min(axis=0), ground.environment.outer.max(axis=0)
+        low = ground.environment.outer.min(axis=0)
+        high = ground.environment.outer.max(axis=0)
         drawing.dress_plane(
             axes, f"{name}: cost {found.cost:.1f} m, of which the robots drive {driven:.1f} m", low - 1.0, high + 1.0
         )
@@ -89,7 +91,8 @@ def draw_example(ground: PlacementGraph, task: Task, question: RedeploymentTask,
 
 def _draw_redeployment(axes: Axes, ground: PlacementGraph, task: Task, found: Redeployment) -> float:
     """Draw one of the two, and return the metres that the robots drive."""
-    before, after = ground.positions[task.before], ground.positions[found.cells]
+    before = ground.positions[task.before]
+    after = ground.positions[found.cells]
     for number, (i, j) in enumerate(task.tree):
         axes.plot(*before[[i, j]].T, color="#b3bcc4", linewidth=3.5, label="_" if number else "links before", zorder=2)
     for number, (i, j) in enumerate(found.tree if found.tree is not None else ()):

@@ -112,7 +112,8 @@ def draw_tasks(ground: PlacementGraph, question: RedeploymentTask, number: int, 
         NothingToJoin: none of :data:`TRIES` draws could be joined.
     """
     rng = np.random.default_rng([seed, question.nodes, question.agents])
-    places, fixed = len(ground), 1 + question.agents
+    places = len(ground)
+    fixed = 1 + question.agents
     for _ in range(number):
         for drawn in range(1, TRIES + 1):
             before = rng.choice(places, fixed, replace=False)
@@ -150,7 +151,8 @@ def answer(task: Task, ends: list[int], links: SparseLinks, priced: Floats) -> S
         "one-edge, repeated": partial(_search_one_edge, task, ends, links, priced, True),
         "fixed": lambda: _cost(task.move, priced, place_nodes(links, task.move, task.tree, ends)),
     }
-    costs, seconds = {}, {}
+    costs = {}
+    seconds = {}
     for name, search in searches.items():
         begin = time.thread_time()
         costs[name] = search()
@@ -172,7 +174,8 @@ def _search_one_edge(task: Task, ends: list[int], links: SparseLinks, priced: Fl
     cost, tree = best_modification(links, task.move, task.tree, ends)
     while repeated:
         better, tree = best_modification(links, task.move, tree, ends)
-        repeated, cost = better < cost, better
+        repeated = better < cost
+        cost = better
     return _cost(task.move, priced, place_nodes(links, task.move, tree, ends))
 
 

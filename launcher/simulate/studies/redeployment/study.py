@@ -132,9 +132,13 @@ def measure(answers: Sequence[SearchResults], search: str) -> tuple[float, float
     middle, high = (float(np.quantile(more, share, method="higher")) for share in (0.5, 0.9))
     ratios = [one.seconds[search] / one.seconds["exact"] for one in answers]
     return (
-        float(np.mean(more <= SAME)), middle, high, float(some.max(initial=0.0)), float(np.mean(np.isinf(more))),
+        float(np.mean(more <= SAME)),
+        middle,
+        high,
+        float(some.max(initial=0.0)),
+        float(np.mean(np.isinf(more))),
         float(np.median(ratios)),
-    )  # fmt: skip
+    )
 
 
 def sum_up(

@@ -16,7 +16,9 @@ from launcher.simulate.studies import drawing
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
-HELD, BRANCH, REST = drawing.INK, "#d1261f", "#2f4bd6"
+HELD = drawing.INK
+BRANCH = "#d1261f"
+REST = "#2f4bd6"
 
 TREE = {4: (0.0, 0.0), 1: (-1.35, -1.1), 3: (-2.1, -2.2), 5: (-0.75, -2.2), 2: (1.3, -1.1), 6: (1.3, -2.2)}
 """Positions of the drawn nodes."""
@@ -97,7 +99,8 @@ def _draw_nodes(axes: Axes, colours: dict[int, str]) -> None:
 def _enclose(axes: Axes, nodes: Sequence[int], colour: str, label: str, place: tuple[float, float]) -> None:
     from matplotlib.patches import FancyBboxPatch
 
-    low, high = np.min([TREE[n] for n in nodes], axis=0), np.max([TREE[n] for n in nodes], axis=0)
+    low = np.min([TREE[n] for n in nodes], axis=0)
+    high = np.max([TREE[n] for n in nodes], axis=0)
     width, height = high - low + 0.5
     round_box = "round,pad=0.12"
     axes.add_patch(

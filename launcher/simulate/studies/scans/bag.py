@@ -21,13 +21,15 @@ from planning.arrays import Floats
 SHORTEST_S: Final = 3.0
 """Fewer seconds of scans tell nothing."""
 
-BACK_S, AHEAD_S = 1.0, 600.0
+BACK_S = 1.0
+AHEAD_S = 600.0
 """A clock has been set if it steps back or ahead by more between two scans."""
 
 PACE_ERROR: Final = 0.1
 """Stamps are of a simulator if their pace differs from that of the recorder's clock by more than this share."""
 
-FARTHER_M, FARTHER_SHARE = 0.2, 0.08
+FARTHER_M = 0.2
+FARTHER_SHARE = 0.08
 """A scanner moves if such a share of its steady echoes is so much farther than usual. Walkers shorten rays."""
 
 
@@ -56,7 +58,8 @@ def read_bag(path: Path, topic: str | None, options: Ros2Options, *, in_map: boo
 
 
 def _make_log(messages: Sequence[BagMessage], options: Ros2Options, map_frame: str | None) -> LaserLog:
-    topic, assumptions = next(one.topic for one in messages if one.kind == "scan"), []
+    topic = next(one.topic for one in messages if one.kind == "scan")
+    assumptions = []
     _check_times(_list_scans(messages), topic)
     if (pace := _find_simulated_pace(messages)) is not None:
         messages = _in_simulated_time(messages)
@@ -65,7 +68,8 @@ def _make_log(messages: Sequence[BagMessage], options: Ros2Options, map_frame: s
             "To measure delays, record with --use-sim-time."
         )
     scans = _list_scans(messages)
-    scanner, tf = scans[0].message.header.frame_id.lstrip("/"), TfPlace(replace(options, tf=SHARED), lambda: False)
+    scanner = scans[0].message.header.frame_id.lstrip("/")
+    tf = TfPlace(replace(options, tf=SHARED), lambda: False)
     tree = tf.trees[SHARED]
     for one in messages:
         if one.kind in ("tf", "tf_static"):
@@ -149,9 +153,13 @@ def _find_poses(
         links = (tree.links[frame] for frame in tree.chain(base)[:-1])
         link = next((one for one in links if one.heard_s is not None), None)
         if kind == "odometry":
-            parent, stamp_s, place = message.header.frame_id.lstrip("/"), stamp_of(message), place_of(message)
+            parent = message.header.frame_id.lstrip("/")
+            stamp_s = stamp_of(message)
+            place = place_of(message)
         elif link is not None and link.stamp_s != stamp_s and (driven := tree.lookup(link.parent, base)):
-            parent, stamp_s, place = link.parent, link.stamp_s, driven.on_floor()
+            parent = link.parent
+            stamp_s = link.stamp_s
+            place = driven.on_floor()
         else:
             continue
         if (frame := tree.lookup(map_frame or parent, parent)) is not None:

@@ -49,10 +49,12 @@ def read_messages(path: Path, topic: str | None, options: Ros2Options) -> Iterat
         # Before Iron, a bag of ROS 2 holds no definitions of its messages.
         with AnyReader([path], default_typestore=get_typestore(Stores.ROS2_HUMBLE)) as reader:
             kinds = _choose_topics(path, reader.connections, topic, options)
-            chosen, began_ns = [one for one in reader.connections if one.topic in kinds], reader.start_time
+            chosen = [one for one in reader.connections if one.topic in kinds]
+            began_ns = reader.start_time
             lacking = sum(one.msgcount for one in chosen)
             for connection, arrived_ns, data in reader.messages(chosen):
-                message, lacking = reader.deserialize(data, connection.msgtype), lacking - 1
+                message = reader.deserialize(data, connection.msgtype)
+                lacking = lacking - 1
                 yield BagMessage(kinds[connection.topic], connection.topic, 1e-9 * (arrived_ns - began_ns), message)
     except (UnfitBag, PermissionError):
         raise

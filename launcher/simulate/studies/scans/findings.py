@@ -49,8 +49,12 @@ class Findings(msgspec.Struct, frozen=True, kw_only=True):
 
 def find(replay: Replay, watch: Callable[[Period, Answer | None, Answer], None]) -> Findings:
     """Play a log. ``watch`` gets each period, and the answers for the driven speed, if any, and the top speed."""
-    log, body, rays = replay.log, replay.robot.body, replay.view.rays
-    driven, fastest, ages_s = [], [], []
+    log = replay.log
+    body = replay.robot.body
+    rays = replay.view.rays
+    driven = []
+    fastest = []
+    ages_s = []
     own, dead = np.zeros((2, DEGREES))
     troubles = {"pose": Counter[str](), "no_scan": Counter[str]()}
     for period in replay.periods():
@@ -64,9 +68,11 @@ def find(replay: Replay, watch: Callable[[Period, Answer | None, Answer], None])
             # The robot learns its body only in motion. Echoes from within its radius show it in a standing one, too.
             is_own = rays.is_own.copy()
             is_own[in_degrees(scan.bearings_rad[scan.ranges_m < body.radius_m])] = True
-            own, dead = own + is_own, dead + rays.is_dead
+            own = own + is_own
+            dead = dead + rays.is_dead
             ages_s.append(scan.age_s)
-    rate_hz, mount_deg = replay.robot.briefing.rates.control_hz, round(np.degrees(log.mount[2]))
+    rate_hz = replay.robot.briefing.rates.control_hz
+    mount_deg = round(np.degrees(log.mount[2]))
     is_own, is_dead = (np.roll(counts > 0.5 * len(ages_s), mount_deg) for counts in (own, dead))
     for first, last in replay.robot.options.body_sectors_deg:
         is_dead &= (np.arange(DEGREES) - first) % DEGREES > (last - first) % DEGREES
@@ -93,9 +99,11 @@ def _sum_up(answers: Sequence[Answer], rate_hz: float) -> Slowing:
 
 
 def _count_spellings(log: LaserLog) -> dict[str, float]:
-    counts, rays = np.zeros(3), 0
+    counts = np.zeros(3)
+    rays = 0
     for _, message in log.scans:
-        ranges_m, rays = message.ranges, rays + len(message.ranges)
+        ranges_m = message.ranges
+        rays = rays + len(message.ranges)
         counts += np.sum([ranges_m > message.range_max, ranges_m == 0.0, np.isnan(ranges_m)], axis=1)
     return dict(zip(("inf", "zero", "nan"), (counts / max(rays, 1)).tolist(), strict=True))
 

@@ -64,7 +64,8 @@ class LaserLog:
 
     def velocity_at(self, stamp_s: float) -> tuple[float, float]:
         """The robot's forward speed in m/s and its turning rate in rad/s, by its odometry."""
-        before, after = self.odometry_at(stamp_s - 0.5 * SMOOTHED_S), self.odometry_at(stamp_s + 0.5 * SMOOTHED_S)
+        before = self.odometry_at(stamp_s - 0.5 * SMOOTHED_S)
+        after = self.odometry_at(stamp_s + 0.5 * SMOOTHED_S)
         ahead_m, _, turned_rad = composed(inverted(before), after)
         return ahead_m / SMOOTHED_S, turned_rad / SMOOTHED_S
 

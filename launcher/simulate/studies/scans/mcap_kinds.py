@@ -10,7 +10,10 @@ from pathlib import Path
 from typing import BinaryIO, Final
 
 _MAGIC: Final = b"\x89MCAP0\r\n"
-_HEADER, _FOOTER, _SCHEMA, _CHANNEL = 1, 2, 3, 4
+_HEADER = 1
+_FOOTER = 2
+_SCHEMA = 3
+_CHANNEL = 4
 
 
 def name_foreign_content(file: Path) -> str:
@@ -28,7 +31,10 @@ def name_foreign_content(file: Path) -> str:
 
 def _list_contents(file: Path) -> tuple[str, list[str]]:
     """The profile, and the foreign topics or else types. Chunks are skipped, since a summary repeats both."""
-    profile, topics, types, opcode = "", set[str](), set[str](), 0
+    profile = ""
+    topics = set[str]()
+    types = set[str]()
+    opcode = 0
     with file.open("rb") as stream:
         magic = stream.read(len(_MAGIC))
         while magic == _MAGIC and opcode != _FOOTER:
@@ -40,7 +46,8 @@ def _list_contents(file: Path) -> tuple[str, list[str]]:
                 profile = _read_text(stream)
             elif opcode in (_SCHEMA, _CHANNEL):
                 stream.read(2 if opcode == _SCHEMA else 4)
-                name, encoding = _read_text(stream), _read_text(stream)
+                name = _read_text(stream)
+                encoding = _read_text(stream)
                 if encoding not in ("cdr", "ros2msg", "ros2idl", "omgidl", ""):
                     (types if opcode == _SCHEMA else topics).add(f"{name} in {encoding}")
             stream.seek(end)

@@ -18,10 +18,12 @@ from agents.ros2.body_place import stamp_of
 from launcher.simulate.studies.scans.log import LaserLog
 from planning.arrays import Floats
 
-APART_M, APART_RAD = 0.3, 0.2
+APART_M = 0.3
+APART_RAD = 0.2
 """Two scans are compared if the scanner has moved or turned so far between them."""
 
-MOST_PAIRS, HITS = 40, 60
+MOST_PAIRS = 40
+HITS = 60
 """So many pairs of scans are compared at most, each by at least so many hits."""
 
 MISSES_M: Final = 0.25
@@ -53,11 +55,13 @@ def find_mount_error(log: LaserLog) -> MountError | None:
     if not (pairs := list(pairwise(chosen))[:: 1 + len(chosen) // MOST_PAIRS]):
         return None
     misses = np.array([_count_misses(old, new, composed(inverted(was), now)) for (was, old), (now, new) in pairs])
-    found, least = None, misses[:, 0, 0]
+    found = None
+    least = misses[:, 0, 0]
     for side, turn in enumerate(misses.sum(axis=0).argmin(axis=1).tolist()):
         spared = least - misses[:, side, turn]
         if spared.sum() > 0.25 * least.sum() and np.sum(spared > CLEARLY) >= 2 + 4 * np.sum(spared < -CLEARLY):
-            found, least = MountError(bool(side), int(TURNS_DEG[turn])), misses[:, side, turn]
+            found = MountError(bool(side), int(TURNS_DEG[turn]))
+            least = misses[:, side, turn]
     return found
 
 
@@ -75,7 +79,8 @@ def _find_hits(message: Any) -> NDArray[np.complex128]:
 
 def _count_misses(old: NDArray[np.complex128], new: NDArray[np.complex128], step: Place) -> Floats:
     """The share (2, turns) of the new hits that miss the old ones after a step: as they are, and mirrored."""
-    some, turn = new[:: len(new) // HITS], cmath.exp(1j * step[2])
+    some = new[:: len(new) // HITS]
+    turn = cmath.exp(1j * step[2])
     shifts = complex(*step[:2]) * np.exp(-1j * np.radians(TURNS_DEG))[:, None]
     laid = np.array([shifts + turn * some, shifts.conj() + some / turn])
     away_m = KDTree(np.column_stack([old.real, old.imag])).query(np.stack([laid.real, laid.imag], axis=-1))[0]

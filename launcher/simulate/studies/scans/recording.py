@@ -31,7 +31,8 @@ class ReplayRecording:
     """One rerun file. Raises OSError if it cannot be written."""
 
     def __init__(self, path: Path, name: str, replay: Replay) -> None:
-        self._path, self._replay = path, replay
+        self._path = path
+        self._replay = replay
         file = self._file = RecordingFile(path, team=name, recording_id=str(uuid.uuid4()), peer="study")
         track = _drawn([one.place[:2] for one in replay.log.poses])
         file.log("floor/drive", rr.LineStrips2D([track], colors=ROBOT, radii=0.005), static=True)
@@ -53,7 +54,9 @@ class ReplayRecording:
 
     def draw(self, period: Period, driven: Answer | None, fastest: Answer) -> None:
         """Add one period, with the guard's answers for the driven speed and for the top speed."""
-        file, (x, y, heading_rad), sweep = self._file, period.place, self._replay.view.latest
+        file = self._file
+        x, y, heading_rad = period.place
+        sweep = self._replay.view.latest
         file.set_time(round(1e9 * period.time_s))
         angles_rad = heading_rad + np.linspace(0.0, math.tau, 25)
         rim = self._replay.robot.body.radius_m * np.column_stack([np.cos(angles_rad), np.sin(angles_rad)])

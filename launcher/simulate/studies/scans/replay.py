@@ -96,22 +96,29 @@ class Replay:
     """One pass through a log. ``plan`` is the map that the poses are in, and has to hold some of them; or None."""
 
     def __init__(self, log: LaserLog, robot: StudiedRobot, plan: Environment | None) -> None:
-        track, options = np.array([one.place[:2] for one in log.poses]), robot.options
-        (x0, y0), (x1, y1) = track.min(axis=0) - HALL_M, track.max(axis=0) + HALL_M
+        track = np.array([one.place[:2] for one in log.poses])
+        options = robot.options
+        x0, y0 = track.min(axis=0) - HALL_M
+        x1, y1 = track.max(axis=0) + HALL_M
         floor = plan or Environment([(x0, y0), (x1, y0), (x1, y1), (x0, y1)])
         x, y = track[floor.contains(track).argmax()].tolist()
         tables = Atlas(roadmap_for(robot.briefing, World(floor, (x, y)))).plan
-        self.log, self.robot, self.plan = log, robot, plan
+        self.log = log
+        self.robot = robot
+        self.plan = plan
         self.reader = LaserReader(log.topic, options.no_echo, options.body_sectors_deg)
         self.view = ScanView(robot.traits, floor.space, needs_scans=True)
         self._place = BodyPlace(options.frame, "the odometry's topic", "")
-        self._judge, self._walls = PoseJudge(plan, robot.traits.pose_error_m), tables.plan_walls
+        self._judge = PoseJudge(plan, robot.traits.pose_error_m)
+        self._walls = tables.plan_walls
         self._surveyor = Surveyor(robot.traits, lambda: tables, _Nobody(), self.view, _Report(), lambda *_: None)
 
     def periods(self) -> Iterator[Period]:
         """Each period after :data:`SETTLES_S`. :attr:`view` belongs to the one that was yielded last."""
-        poses, scans = deque(self.log.poses), deque(self.log.scans)
-        began_s, period_s = max(poses[0].arrived_s, scans[0].arrived_s), 1.0 / self.robot.briefing.rates.control_hz
+        poses = deque(self.log.poses)
+        scans = deque(self.log.scans)
+        began_s = max(poses[0].arrived_s, scans[0].arrived_s)
+        period_s = 1.0 / self.robot.briefing.rates.control_hz
         for now_s in np.arange(began_s, max(scans[-1].arrived_s, poses[-1].arrived_s), period_s).tolist():
             while poses and poses[0].arrived_s <= now_s:
                 pose = poses.popleft()
@@ -124,25 +131,35 @@ class Replay:
                 yield period
 
     def _live(self, message: Any, now_s: float) -> Period:
-        body, silent_s, pose = self.robot.body, self._place.silent_s(now_s), self._place.pose(now_s, math.inf)
+        body = self.robot.body
+        silent_s = self._place.silent_s(now_s)
+        pose = self._place.pose(now_s, math.inf)
         speed_m_s, turning_rad_s = self.log.velocity_at(self._place.newest_stamp_s + silent_s)
         scan, trouble = (None, "") if message is None else self._read(message, (pose.x_m, pose.y_m), silent_s)
         pose, scan = self._judge.judge(pose, scan, now_s)
         doubt = self._judge.doubt if silent_s <= SILENT_S else "its odometry falls silent; check its base and network"
         if scan is not None and not doubt:
             list(self._surveyor.handle(scan, now_s))
-        x, y, heading_rad = pose.x_m + self.view.shift[0], pose.y_m + self.view.shift[1], pose.heading_rad or 0.0
+        x = pose.x_m + self.view.shift[0]
+        y = pose.y_m + self.view.shift[1]
+        heading_rad = pose.heading_rad or 0.0
         reading = self.view.read(self._walls, body)
         scene = Scene(
-            body=body, motion=Motion(BodyState(x, y, heading_rad, 0.0, 0.0)), lease_s=1.0, is_held=False,
-            walls=reading.walls, door_slack_m=reading.door_slack_m, scan=self.view.scene(reading, (), now_s),
+            body=body,
+            motion=Motion(BodyState(x, y, heading_rad, 0.0, 0.0)),
+            lease_s=1.0,
+            is_held=False,
+            walls=reading.walls,
+            door_slack_m=reading.door_slack_m,
+            scan=self.view.scene(reading, (), now_s),
             ground=np.array([(x, y, x, y, HALL_M)]),
-        )  # fmt: skip
+        )
         velocity = min(speed_m_s, body.top_m_s), turning_rad_s
         return Period(now_s, (x, y, heading_rad), *velocity, None if doubt else scene, message, scan, doubt or trouble)
 
     def _read(self, message: Any, position: Point, silent_s: float) -> tuple[Scanned | None, str]:
-        log, place = self.log, self._place
+        log = self.log
+        place = self._place
         try:
             read = self.reader.read(
                 message, place, place.frame, log.mount, is_upside_down=log.is_upside_down, silent_s=silent_s
@@ -157,7 +174,9 @@ class _Nobody(KnownBodies):
     """A log has no teammates, no base station and no ranged person."""
 
     def __init__(self) -> None:
-        self.names, self.radii_m, self._persons = [], np.zeros(0), ()
+        self.names = []
+        self.radii_m = np.zeros(0)
+        self._persons = ()
 
     def teammates(self, _: float) -> Floats:
         return NO_CAPSULES

@@ -55,14 +55,16 @@ def make_robot(profile: ProfileName | None, settings: Sequence[str] = ()) -> Stu
     """
     stock = {**_FIXED, **(SMALL_AND_FAST if profile is None else {"profile": profile})}
     keys = {key: json.dumps(value) for key, value in stock.items()} | dict(map(_read_setting, settings))
-    place, lines = Path("--set"), (f"{key} = {value}" for key, value in keys.items())
+    place = Path("--set")
+    lines = (f"{key} = {value}" for key, value in keys.items())
     try:
         scenario = parse_scenario("\n".join([_OTHERS, "[robots]", *lines]), place)
     except tomllib.TOMLDecodeError:
         raise ScenarioFault("--set: a table is given as a value; set single keys, as in options.no_echo=zero") from None
     drivers = checked_drivers(place, scenario)
     briefing = brief(make_mission(scenario, ((0.0, 0.0),), None, drivers, None))
-    traits, options = briefing.team.robots[NAME], Ros2Options(NAME, **drivers[NAME].options)
+    traits = briefing.team.robots[NAME]
+    options = Ros2Options(NAME, **drivers[NAME].options)
     body = SteeredBody.of(traits, briefing.team.door_radii, briefing.rates, options.limits)
     return StudiedRobot(briefing, traits, body, options)
 

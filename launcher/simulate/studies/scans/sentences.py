@@ -58,7 +58,8 @@ def list_remedies(found: Findings, replay: Replay) -> Iterator[str]:
     if (error := find_mount_error(replay.log)) is not None:
         yield _mend_mount(error)
         return  # the other causes follow from this one
-    driven, fastest = found.as_driven.causes, found.at_top_speed.causes
+    driven = found.as_driven.causes
+    fastest = found.at_top_speed.causes
     notable = {cause for causes in (driven, fastest) for cause, share in causes.items() if share >= NOTABLE}
     if "pose" in notable:
         yield f"The robot does not trust its pose: {found.troubles['pose']}."
@@ -96,7 +97,9 @@ def _mend_mount(error: MountError) -> str:
 
 
 def _fit_scanner(found: Findings, replay: Replay) -> Iterator[str]:
-    options, limits, blanks = replay.robot.options, replay.robot.traits.scanner_limits, found.without_echo
+    options = replay.robot.options
+    limits = replay.robot.traits.scanner_limits
+    blanks = found.without_echo
     if options.no_echo != "zero" and blanks["zero"] + blanks["nan"] >= NOTABLE and blanks["inf"] < 1e-3:
         yield 'The scanner reports a missing echo as 0 or NaN. Set options.no_echo = "zero".'
     if found.body_sectors_deg:

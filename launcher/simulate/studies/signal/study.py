@@ -33,7 +33,8 @@ HALLWAY: Final = [(14.4, y + 0.2) for y in range(2, 12)]
 MEASURED: Final = 8
 """Measurements in each place, with the receiver moved by some centimetres: fading is another one each time."""
 
-IN_SIGHT, HIDDEN = "#0b6b74", "#c227b9"
+IN_SIGHT = "#0b6b74"
+HIDDEN = "#c227b9"
 
 
 def study_signal(folder: Path, seed: int = 0, tell: Callable[[str], None] = print) -> str:
@@ -48,7 +49,8 @@ def study_signal(folder: Path, seed: int = 0, tell: Callable[[str], None] = prin
         The text of ``summary.md``.
     """
     folder.mkdir(parents=True, exist_ok=True)
-    environment, radio = Environment.load(maps.path(MAP)), RadioModel(model="path-loss")
+    environment = Environment.load(maps.path(MAP))
+    radio = RadioModel(model="path-loss")
     places = np.array(CORRIDOR + HALLWAY)
     base = np.broadcast_to(BASE, places.shape)
     sees = np.asarray(environment.line_of_sight(base, places))
@@ -85,7 +87,8 @@ def _draw_places(environment: Environment, places: Floats, sees: Bools, folder: 
         axes.annotate(str(number), (x, y), (0, 6), textcoords="offset points", ha="center", fontsize=7)
     axes.plot(*BASE, "s", color=drawing.INK, markersize=7)
     axes.annotate("B", BASE, (0, 7), textcoords="offset points", ha="center", fontsize=11, fontweight="bold")
-    low, high = np.array(environment.bounds[:2]), np.array(environment.bounds[2:])
+    low = np.array(environment.bounds[:2])
+    high = np.array(environment.bounds[2:])
     drawing.dress_plane(axes, "Fig. 70: base station B, and where the receiver stands", low - 0.3, high + 0.3)
     drawing.legend_below(figure, 2)
     drawing.write_figure(figure, folder / "fig70-places.png")
@@ -116,8 +119,10 @@ def _mark(axes: Axes, x: Floats, y: Floats, sees: Bools, *, faint: bool = False)
 
 def _sum_up(radio: RadioModel, ranges_m: Floats, losses_db: Floats, sees: Bools) -> str:
     """The text of ``summary.md``."""
-    last, first = np.flatnonzero(sees)[-1], np.flatnonzero(~sees)[0]
-    step_db, rise_db = losses_db[first] - losses_db[last], losses_db[~sees].mean() - losses_db[last]
+    last = np.flatnonzero(sees)[-1]
+    first = np.flatnonzero(~sees)[0]
+    step_db = losses_db[first] - losses_db[last]
+    rise_db = losses_db[~sees].mean() - losses_db[last]
     return "\n".join(
         [
             "# Study of signal strength\n",

@@ -37,7 +37,9 @@ def draw_walk(spans: Sequence[Strides], mapped: MappedWalk | None) -> Figure:
     figure = drawing.new_figure(11.0, 6.0)
     panels = figure.subplot_mosaic([["path", "heading"], ["path", "series"]])
     steps = [step for span in spans for step in span.steps]
-    times_s, heading, series = [step.time_s for step in steps], panels["heading"], panels["series"]
+    times_s = [step.time_s for step in steps]
+    heading = panels["heading"]
+    series = panels["series"]
     series.sharex(heading)
     heading.plot(times_s, np.degrees([step.turned_rad for step in steps]), ".", color=drawing.INK, markersize=3)
     for time_s in (step.time_s for step in steps if step.is_regripped):
@@ -63,7 +65,8 @@ def _draw_reckoned(axes: Axes, spans: Sequence[Strides]) -> None:
 
 
 def _draw_track(axes: Axes, series: Axes, mapped: MappedWalk) -> None:
-    table, marks = tabulate_track(mapped.track), mapped.marks
+    table = tabulate_track(mapped.track)
+    marks = mapped.marks
     draw_walls(axes, mapped.floor)
     is_lost = np.array([one.report.is_lost for one in mapped.track])
     drawing.draw_trail(axes, np.where(is_lost[:, None], np.nan, table[:, 1:3]), drawing.SLICE, "track and its end")
@@ -75,7 +78,8 @@ def _draw_track(axes: Axes, series: Axes, mapped: MappedWalk) -> None:
         axes.plot(*marks[:, 1:].T, "x", color=drawing.FEASIBLE, markersize=5, label="mark", zorder=8)
         series.plot(marks[:, 0], mapped.misses.errors_m, "x", color=drawing.FEASIBLE, markersize=5)
     places = np.vstack([table[:, 1:3], marks[:, 1:]])
-    low, high = places.min(axis=0) - MARGIN_M, places.max(axis=0) + MARGIN_M
+    low = places.min(axis=0) - MARGIN_M
+    high = places.max(axis=0) + MARGIN_M
     drawing.dress_plane(axes, "Track by the steps and the walls", low, high)
     title = "Stated radius" + ", and the error at each mark" * bool(len(marks))
     drawing.dress_series(series, title, "time [s]", "distance [m]")

@@ -54,7 +54,8 @@ class WalkReplay:
     """
 
     def __init__(self, floor: Environment, north_rad: float | None = None, tag: Tag | None = None) -> None:
-        self.floor, self._north_rad = floor, north_rad
+        self.floor = floor
+        self._north_rad = north_rad
         self.follower = ParticleFilter(floor, spread(GeodesicMap(floor.inflated(RADIUS_M))), SPEED_M_S, PERIOD_S, tag)
 
     def play(
@@ -66,9 +67,16 @@ class WalkReplay:
     ) -> Iterator[Tracked]:
         """The track of a person who is at ``start`` at ``begun_s``. ``measure`` gives the other evidence of a time."""
         person = Person(
-            name=_PERSON, is_named=False, start=start, radius_m=RADIUS_M, speed_m_s=SPEED_M_S, announces=False,
-            simulated=False, has_steps=True, north_rad=self._north_rad,
-        )  # fmt: skip
+            name=_PERSON,
+            is_named=False,
+            start=start,
+            radius_m=RADIUS_M,
+            speed_m_s=SPEED_M_S,
+            announces=False,
+            simulated=False,
+            has_steps=True,
+            north_rad=self._north_rad,
+        )
         voter = LateSteps(person)
         reporter = StepReporter(_PERSON, _Sensor(readings, begun_s).read, begun_s, LATE_S)
         for tick in range(math.ceil((readings[-1].time_s - begun_s) / PERIOD_S) + 2):
@@ -91,11 +99,13 @@ class _Sensor:
     """Gives the detector the readings of a log as their time comes."""
 
     def __init__(self, readings: Sequence[MotionReading], begun_s: float) -> None:
-        self._readings, self._detector = readings, StepDetector()
+        self._readings = readings
+        self._detector = StepDetector()
         self._next = self._count(begun_s)
 
     def read(self, _: Point, now_s: float) -> list[Strides]:
-        first, self._next = self._next, self._count(now_s)
+        first = self._next
+        self._next = self._count(now_s)
         return self._detector.feed(self._readings[first : self._next])
 
     def _count(self, until_s: float) -> int:

@@ -55,7 +55,8 @@ def track_walk(log: MotionLog, setting: Setting, advance: Callable[[float], None
         raise ScenarioFault("--north: the log has no compass; leave the option out, or record the column compass")
     marks = np.empty((0, 3)) if setting.marks is None else setting.marks
     begun_s, x, y = marks[0].tolist() if setting.start is None else (0.0, *setting.start)
-    floor, named = Environment.load(setting.map_file, (x, y)), f"--map {setting.map_file}"
+    floor = Environment.load(setting.map_file, (x, y))
+    named = f"--map {setting.map_file}"
     if floor.building is not None:
         raise ScenarioFault(f"{named}: the map has several storeys; give the map of the one that the walk was on")
     if math.dist(pulled_inside(floor, (x, y))[0], (x, y)) > OFF_FLOOR_M:
@@ -94,7 +95,8 @@ def study_steps(folder: Path, log: MotionLog, mapped: MappedWalk | None) -> str:
 
 
 def _describe_steps(log: MotionLog, spans: Sequence[Strides]) -> Iterator[str]:
-    steps, lasts_s = [step for span in spans for step in span.steps], log.readings[-1].time_s
+    steps = [step for span in spans for step in span.steps]
+    lasts_s = log.readings[-1].time_s
     walked_m = sum(step.length_m for step in steps)
     yield f"{counted(len(steps), 'step')} in {lasts_s:.0f} s: about {walked_m:.0f} m for a person of average stride."
     if log.has_gyroscope:
@@ -116,7 +118,8 @@ def _count_turns(steps: Sequence[Step]) -> tuple[int, int]:
 
 
 def _describe_track(mapped: MappedWalk) -> Iterator[str]:
-    last, misses = mapped.track[-1].report, mapped.misses
+    last = mapped.track[-1].report
+    misses = mapped.misses
     x, y = last.position
     if last.is_lost:
         yield f"The track is lost at the end: its radius is {last.radius_m:.0f} m."

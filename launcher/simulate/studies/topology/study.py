@@ -173,14 +173,19 @@ def sum_up(outcomes: Sequence[MissionOutcome], seeds: int, duration_s: float) ->
         shares = [100 * outcome.chain_share for outcome in own]
         costs = [outcome.cost_m for outcome in own if outcome.cost_m > 0.0]
         cells = (
-            scenario, f"{100 * loss:g} %", method, f"{mean(shares):.1f} ({min(shares):.1f})",
-            f"{mean(outcome.changes for outcome in own):.1f}", f"{mean(outcome.given_up for outcome in own):.1f}",
-            f"{mean(outcome.new_links for outcome in own):.1f}", f"{mean(costs or [0.0]):.1f}",
+            scenario,
+            f"{100 * loss:g} %",
+            method,
+            f"{mean(shares):.1f} ({min(shares):.1f})",
+            f"{mean(outcome.changes for outcome in own):.1f}",
+            f"{mean(outcome.given_up for outcome in own):.1f}",
+            f"{mean(outcome.new_links for outcome in own):.1f}",
+            f"{mean(costs or [0.0]):.1f}",
             f"{mean(outcome.driven_m for outcome in own):.0f}",
             f"{mean(outcome.commit_ms for outcome in own):.0f} ({max(outcome.slowest_ms for outcome in own):.0f})",
             str(max(outcome.rounds for outcome in own)),
             f"{mean(outcome.messages_per_s for outcome in own):.1f}",
             f"{1e-3 * mean(outcome.bytes_per_s for outcome in own):.1f}",
-        )  # fmt: skip
+        )
         parts.append("| " + " | ".join(cells) + " |")
     return "\n".join(parts) + "\n"

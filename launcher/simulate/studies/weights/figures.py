@@ -22,12 +22,14 @@ Bars: TypeAlias = list[tuple[str, str, float, float, int]]
 """Columns: figure, panel, from, to, pairs. Each histogram adds its bars."""
 
 BARS = 60
-OURS, THESIS = "#0b6b74", "#c227b9"
+OURS = "#0b6b74"
+THESIS = "#c227b9"
 
 
 def draw_areas(one: Weighed, folder: Path, bars: Bars) -> None:
     """Draw figures 25 and 26."""
-    inverse, exponential = one.costs["inverse area"], one.costs["exponential area"]
+    inverse = one.costs["inverse area"]
+    exponential = one.costs["exponential area"]
     figure = drawing.new_figure(10.5, 4.0)
     figure.suptitle(f"Fig. 25: inverse area; {one.name}", fontsize=11, x=0.01, ha="left")
     cut = float(np.quantile(inverse, 0.9))
@@ -73,7 +75,8 @@ def draw_hops(one: Weighed, folder: Path) -> None:
         cells = path(from_source(W, start)[1], start, goal)
         draw_walls(axes, one.cells.environment)
         axes.plot(*one.cells.centroids[cells].T, "o-", color=OURS, markersize=4, linewidth=1.4)
-        low, high = one.cells.corners.min(axis=0), one.cells.corners.max(axis=0)
+        low = one.cells.corners.min(axis=0)
+        high = one.cells.corners.max(axis=0)
         margin = 0.02 * (high - low).max()
         drawing.dress_plane(axes, f"{title}: {len(cells) - 1} hops", low - margin, high + margin)
         axes.set(xlabel="x [thesis' unit]", ylabel="y [thesis' unit]")
@@ -82,7 +85,8 @@ def draw_hops(one: Weighed, folder: Path) -> None:
 
 def draw_mixtures(one: Weighed, folder: Path, bars: Bars) -> None:
     """Draw figures 28 to 30."""
-    distance, area = one.costs["distance"], one.costs["exponential area"]
+    distance = one.costs["distance"]
+    area = one.costs["exponential area"]
     figure = drawing.new_figure(10.5, 4.0)
     figure.suptitle(f"Fig. 28: the two costs to be mixed; {one.name}", fontsize=11, x=0.01, ha="left")
     for number, measure in enumerate(("distance", "exponential area")):

@@ -65,7 +65,8 @@ def _sum_up(weighed: Sequence[Weighed], example: Weighed) -> str:
     metres = [one for one in weighed if one.unit == "metres"]
     rows = []
     for one, real in zip(scaled, metres, strict=True):
-        inverse, exponential = one.costs["inverse area"], one.costs["exponential area"]
+        inverse = one.costs["inverse area"]
+        exponential = one.costs["exponential area"]
         lopsided, in_metres = (describe(some.costs["normalised"])[2] for some in (one, real))
         rows.append(
             f"| {one.name} | {len(one.pairs[0])} | {1 / one.scale:.2f} m | {exponential.std():.2f} | "

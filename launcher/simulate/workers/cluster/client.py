@@ -78,8 +78,11 @@ class Cluster:
     """
 
     def __init__(self, client: Client, address: str, announce: Callable[[str], None]) -> None:
-        self._client, self._address, self._announce = client, address, announce
-        self._command, self._version = f"sightline-{uuid.uuid4().hex}", digest_source()
+        self._client = client
+        self._address = address
+        self._announce = announce
+        self._command = f"sightline-{uuid.uuid4().hex}"
+        self._version = digest_source()
         self._packs: dict[int, tuple[object, Packed]] = {}
         self._threads: dict[str, int] = {}
         self._counted_s = -COUNTED_S
@@ -97,7 +100,8 @@ class Cluster:
     def cores(self) -> int:
         """The threads of all workers. While there is none, one job waits for the next."""
         if time.monotonic() > self._counted_s + COUNTED_S:
-            before, self._counted_s = self._threads, time.monotonic()
+            before = self._threads
+            self._counted_s = time.monotonic()
             with self._asking():
                 self._threads = self._client.sync(self._client.scheduler.ncores, callback_timeout=3.0 * ANSWERS_S)
             if self._threads.keys() != before.keys():
@@ -181,7 +185,8 @@ class ClusterMissions(Generic[KeyT, ResultT]):
     """A :class:`~launcher.simulate.workers.machines.MissionPool` on a cluster."""
 
     def __init__(self, cluster: Cluster, *, tells: bool) -> None:
-        self._cluster, self._tells = cluster, tells
+        self._cluster = cluster
+        self._tells = tells
         self._running: dict[str, _Running[KeyT]] = {}
         self._ended: SimpleQueue[Future[Ending]] = SimpleQueue()
 

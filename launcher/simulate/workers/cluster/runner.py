@@ -31,7 +31,8 @@ def serve(pipe: Connection, folder: Path) -> None:
         while True:
             packed, call, tells = pipe.recv()
             try:
-                own, (run, arguments) = shared(packed), pickle.loads(call)
+                own = shared(packed)
+                run, arguments = pickle.loads(call)
                 more = [lambda share: pipe.send(("share", share))] * tells
                 pipe.send(("result", pickle.dumps(run(own, *arguments, *more))))
             except Exception as problem:

@@ -46,7 +46,8 @@ class _Runner:
     """The process of one thread."""
 
     def __init__(self, command: str, scratch: str) -> None:
-        self.command, self._folder = command, tempfile.TemporaryDirectory(dir=scratch)
+        self.command = command
+        self._folder = tempfile.TemporaryDirectory(dir=scratch)
         self.pipe, far = Pipe()
         arguments = str(os.getpid()), str(far.fileno()), self._folder.name
         self._process = subprocess.Popen(
@@ -89,7 +90,9 @@ def run_parcel(parcel: Parcel) -> Ending:
     try:
         kind, pickled, took_s = _attend(runner, parcel, worker)
     except (EOFError, OSError):
-        kind, pickled, took_s = "killed", b"", 0.0
+        kind = "killed"
+        pickled = b""
+        took_s = 0.0
     if kind in ("result", "raised"):
         runner.rest()
         _own.runner = runner
@@ -99,7 +102,9 @@ def run_parcel(parcel: Parcel) -> Ending:
 
 
 def _attend(runner: _Runner, parcel: Parcel, worker: Any) -> tuple[str, bytes, float]:
-    key, begun_s, told_s = worker.get_current_task(), time.monotonic(), 0.0
+    key = worker.get_current_task()
+    begun_s = time.monotonic()
+    told_s = 0.0
     runner.pipe.send_bytes(parcel.job)
     while getattr(worker.state.tasks.get(key), "state", "cancelled") != "cancelled":
         if not runner.pipe.poll(LOOK_S):

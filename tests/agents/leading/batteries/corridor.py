@@ -27,7 +27,9 @@ class Corridor:
         self.at_m = dict.fromkeys(names, 0.0) | dict(zip(names, self.posts_m, strict=False))
         self.charge = dict.fromkeys(names, 1.0)
         self.holders = dict(zip(self.posts_m, names, strict=False))
-        self.time_s, self.least_charge, self.most_away = 0, 1.0, 0
+        self.time_s = 0
+        self.least_charge = 1.0
+        self.most_away = 0
         self.vacant_s: list[int] = []
         self.alarms_s: list[int] = []
 

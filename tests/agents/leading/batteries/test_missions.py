@@ -41,7 +41,10 @@ charge = {charge}
 
 class Listener:
     def __init__(self):
-        self.charges, self.duties, self.alarms, self.track = [], [], [], []
+        self.charges = []
+        self.duties = []
+        self.alarms = []
+        self.track = []
 
     def record(self, time_s, peer, record):
         if isinstance(record, Charge) and peer == "robot1":
@@ -58,11 +61,16 @@ class Listener:
 def run(folder, duration_s, robots, charge, more=""):
     (folder / "floor.geojson").write_text(json.dumps(FLOOR))
     (folder / "scenario.toml").write_text(SCENARIO.format(robots=robots, charge=charge, more=more))
-    prepared, heard = prepare(folder / "scenario.toml", lambda _: None), Listener()
+    prepared = prepare(folder / "scenario.toml", lambda _: None)
+    heard = Listener()
     trace = simulate(
-        prepared.mission, prepared.environment, recorder=heard, duration_s=duration_s, casting=prepared.casting,
+        prepared.mission,
+        prepared.environment,
+        recorder=heard,
+        duration_s=duration_s,
+        casting=prepared.casting,
         faults=Timetable(faults=prepared.scenario.faults),
-    )  # fmt: skip
+    )
     metrics = measure(trace, prepared.environment)
     assert not metrics.failures
     return heard, counted_shares(metrics)[0].chain_connected

@@ -23,7 +23,8 @@ from tests.further import further
 from tests.missions import make_mission
 from tests.plan_requests import make_request
 
-BASE, PERSON = (1.0, 1.0), (11.0, 3.5)
+BASE = (1.0, 1.0)
+PERSON = (11.0, 3.5)
 DOOR = 9.5, 0.0, 9.56, 2.0
 """It bars the short side of the ring. The chain needs two relays while it is shut, and else one."""
 SHUT = box("obstacle", *DOOR)
@@ -41,7 +42,8 @@ class Leader:
     """Plans for robots that stand where a test puts them."""
 
     def __init__(self, *areas, scanner=True):
-        self.tables, self.places = tables_with(*areas, scanner=scanner), dict(ROBOTS)
+        self.tables = tables_with(*areas, scanner=scanner)
+        self.places = dict(ROBOTS)
         self.last = {"memory": PlanMemory()}
 
     def check_at(self, time_s, path=(PERSON,), **fields):
@@ -147,7 +149,8 @@ def test_a_door_opens_unseen_and_a_spare_finds_the_shorter_way(stage):
 def test_a_spare_looks_at_a_door_that_stays_shut_and_comes_back(stage):
     team = stage(opens_s=None).until(26.0)
     assert len(team.logged("robot1 is checking a door")) == len(team.logged(" s checking a door:")) == 1
-    track, door = team.trace.trails[2], shapely.box(*DOOR)
+    track = team.trace.trails[2]
+    door = shapely.box(*DOOR)
     assert 1.0 < door.distance(shapely.MultiPoint(track.positions[track.times_s > 8.0])) < 4.0
     assert math.dist(track.positions[-1], door.centroid.coords[0]) > 5.0
     assert not team.shape("obstacle").is_empty and not (figures := team.figures).failures and not figures.chain_breaks

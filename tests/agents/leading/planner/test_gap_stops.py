@@ -17,13 +17,15 @@ from tests.agents.policies.test_covering import BASE, CORNER
 from tests.agents.team.measured_team import MeasuredTeam
 from tests.missions import make_mission
 
-RELAY, FAR = (22.5, 12.0), (22.5, 22.0)
+RELAY = (22.5, 12.0)
+FAR = (22.5, 22.0)
 
 
 @pytest.mark.parametrize(("after_s", "is_remembered"), [(1.0, True), (KEPT_S + 1.0, False)])
 def test_a_closer_goes_where_the_dead_relay_had_a_link_that_the_model_denies(after_s, is_remembered):
     team = cast(speed_m_s=2.0)
-    watch, unheard = MeasuredTeam(team.roadmap.team), {"base": Unheard(BASE, 3.0, BASE)}
+    watch = MeasuredTeam(team.roadmap.team)
+    unheard = {"base": Unheard(BASE, 3.0, BASE)}
     unheard["robot1"] = Unheard(RELAY, 3.0, RELAY, missed_from=(FAR,))
     watch.measure(3.0, {"base robot1": 35.0, "robot1 robot2": 35.0}, robot1=RELAY, robot2=FAR)
     request = ask(team, watch, watch.measure(after_s, {"robot2 robot1": GONE_DB}, unheard), unheard=unheard)
@@ -33,7 +35,8 @@ def test_a_closer_goes_where_the_dead_relay_had_a_link_that_the_model_denies(aft
 
 
 def test_a_lone_closer_drives_a_little_farther_to_a_post_that_keeps_the_person():
-    team, robot = cast(speed_m_s=2.0), (19.0, 1.5)
+    team = cast(speed_m_s=2.0)
+    robot = (19.0, 1.5)
     watch = MeasuredTeam(team.roadmap.team)
     request = ask(team, watch, watch.measure(1.0, {}, robot2=robot))
     stops = GapStops(team.roadmap, request, [robot, FAR], [BASE])

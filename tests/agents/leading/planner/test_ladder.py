@@ -27,7 +27,10 @@ from tests.missions import make_mission
 from tests.plan_requests import make_request
 
 CORNER = Environment([(0, 0), (12, 0), (12, 3), (3, 3), (3, 12), (0, 12)])
-BASE, STARTS, GOOD, FAR = (1.5, 11.0), [(1.5, 9.0), (2.3, 10.0), (0.7, 10.0)], (7.0, 1.5), (10.0, 1.5)
+BASE = (1.5, 11.0)
+STARTS = [(1.5, 9.0), (2.3, 10.0), (0.7, 10.0)]
+GOOD = (7.0, 1.5)
+FAR = (10.0, 1.5)
 RADIO = RadioModel(model="path-loss", links="radio")
 
 
@@ -37,7 +40,8 @@ def cast(**settings):
 
 def drive_unheard(team, robots, until_s, stuck=(), targets=(), step_s=0.5):
     """Let robots follow the ladder at 1 m/s while nobody else answers. Yields each rung, the gap and the positions."""
-    starts, rung = team.roadmap.team.starts, None
+    starts = team.roadmap.team.starts
+    rung = None
     unheard = {
         name: Unheard(at, 0.0, at) for name, at in starts.items() if name not in (*robots, *team.roadmap.team.persons)
     }
@@ -80,7 +84,8 @@ def test_the_next_robot_goes_home_in_place_of_one_that_is_stuck():
 
 @pytest.mark.parametrize(("steady", "goes_on"), [(frozenset(), True), (frozenset({"robot1"}), False)])
 def test_one_packet_does_not_end_the_ladder(steady, goes_on):
-    team, rung = cast(radio=RADIO), Rung("returning", "robot1", GOOD, until_s=9.0)
+    team = cast(radio=RADIO)
+    rung = Rung("returning", "robot1", GOOD, until_s=9.0)
     request = make_request(team, stand(BASE, robot1=FAR), memory=PlanMemory(rung=rung), margins=Margins(steady=steady))
     assert keep_rung(request) == (rung if goes_on else None)
 
@@ -88,7 +93,8 @@ def test_one_packet_does_not_end_the_ladder(steady, goes_on):
 @pytest.mark.parametrize(("why", "then"), [(Transition.GAP_OPEN, "mending"), (Transition.POLICY_PLANS, "returning")])
 def test_a_robot_that_hears_the_base_station_for_a_moment_goes_on_closing_the_gap(why, then):
     """Its last good place was good by a relay that has died. Once the gap is closed, a new break starts anew."""
-    team, rung = cast(radio=RADIO), Rung("mending", until_s=9.0)
+    team = cast(radio=RADIO)
+    rung = Rung("mending", until_s=9.0)
     heard = make_request(team, stand(BASE, robot1=GOOD), time_s=5.0, memory=PlanMemory(rung=rung))
     heard = replace(heard, tasks=(assign("robot1", why, BASE),), margins=Margins(good_places={"robot1": FAR}))
     unheard = {"base": Unheard(BASE, 5.0, BASE)}
@@ -112,7 +118,10 @@ def waiting(name, position):
 )
 def test_the_phone_names_no_time_for_a_closer_behind_a_dead_robot_in_a_corridor(known, names_time):
     corridor = Environment([(0, 0), (12, 0), (12, 1), (1, 1), (1, 12), (0, 12)])
-    base, closer, dead, person = (0.5, 11.0), (6.0, 0.5), (5.0, 0.5), (10.0, 0.5)
+    base = (0.5, 11.0)
+    closer = (6.0, 0.5)
+    dead = (5.0, 0.5)
+    person = (10.0, 0.5)
     team = Casting(make_mission(base, person, [closer, dead], scanner=True), corridor)
     unheard = {"base": Unheard(base, 0.0, base), "robot2": Unheard(dead, 0.0, dead, missed_from=(closer,))}
     request = make_request(team, stand(base, robot1=closer), [person], unheard=unheard, **{"time_s": 5.0} | known)
@@ -147,7 +156,8 @@ def test_the_ladder_serves_a_crew_and_tells_each_person():
     mission = make_mission(BASE, (1.5, 7.0), STARTS[:2], scanner=True)
     ben = structs.replace(mission.roster[1], name="ben", start=(1.5, 6.0))
     team = Casting(structs.replace(mission, roster=(*mission.roster, ben)), CORNER)
-    robots, crew = {"robot1": GOOD, "robot2": FAR}, (waiting("agent", (11.0, 0.6)), waiting("ben", (11.0, 2.4)))
+    robots = {"robot1": GOOD, "robot2": FAR}
+    crew = (waiting("agent", (11.0, 0.6)), waiting("ben", (11.0, 2.4)))
     assert_reaches_base(team, robots, crew)
     gaps = [gap for _, gap, _ in drive_unheard(team, robots, 120.0, targets=crew, step_s=4.0) if gap]
     assert {gap.agents for gap in gaps} == {("agent", "ben")}
@@ -172,7 +182,8 @@ def test_from_another_storey_only_a_robot_that_climbs_is_sent_home(climb_m_s):
 
 
 def test_a_robot_that_goes_back_does_not_keep_the_links_that_the_model_gives_it():
-    team, unheard = cast(radio=RADIO), {"base": Unheard(BASE, 0.0, BASE)}
+    team = cast(radio=RADIO)
+    unheard = {"base": Unheard(BASE, 0.0, BASE)}
     for rung in (Rung("returning", "robot1", GOOD, 9.0), Rung("going_home", "robot1", BASE, 9.0)):
         request = make_request(team, stand(BASE, robot1=FAR), unheard=unheard, time_s=1.0, memory=PlanMemory(rung=rung))
         (task,) = climb(team.roadmap, request, {"robot1": FAR})[0].tasks

@@ -22,7 +22,9 @@ from tests.missions import make_mission
 from tests.plan_requests import make_request
 
 RING = Environment([(0, 0), (24, 0), (24, 14), (0, 14)], [[(3, 3), (3, 11), (21, 11), (21, 3)]])
-BASE, CORNER, AGENT = (12.0, 1.5), (22.5, 12.5), (6.0, 12.5)
+BASE = (12.0, 1.5)
+CORNER = (22.5, 12.5)
+AGENT = (6.0, 12.5)
 
 ONLY_ROUTE = {"base robot1": 25.0, "base robot2": 40.0, "robot1 agent": 10.0}
 GONE_DB = -20.0

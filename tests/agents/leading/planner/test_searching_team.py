@@ -11,8 +11,9 @@ from planning.radio.radio_model import RadioModel
 from tests.further import further
 from tests.missions import make_mission
 
-COMB = Environment([(0, 0), (9, 0), (9, 9), (0, 9), (0, 7), (7, 7), (7, 5.5), (0, 5.5), (0, 3.5), (7, 3.5), (7, 2),
-                    (0, 2)])  # fmt: skip
+COMB = Environment(
+    [(0, 0), (9, 0), (9, 9), (0, 9), (0, 7), (7, 7), (7, 5.5), (0, 5.5), (0, 3.5), (7, 3.5), (7, 2), (0, 2)]
+)
 
 
 def search(robots, radio, motion):

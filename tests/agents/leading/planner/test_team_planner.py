@@ -73,7 +73,8 @@ def test_how_long_the_agent_is_certain_to_be_seen(team):
 
 @pytest.mark.parametrize("settings", [{}, WHOLE_DEPLOYMENTS])
 def test_of_an_agent_that_is_only_measured_no_sight_is_promised_but_how_long_it_lasts(settings):
-    team, onset = cast(announces=False, **settings), stand(BASE, robot1=(2.0, 1.0), robot2=(2.0, 2.0))
+    team = cast(announces=False, **settings)
+    onset = stand(BASE, robot1=(2.0, 1.0), robot2=(2.0, 2.0))
     samples = ((1.0, 3.5), (1.5, 3.5), (1.5, 3.0), (1.0, 3.0))
     near = TargetSet(0.0, samples[0], samples, (), 0.25, 0.0)
     door = float(np.hypot(8.0 - 1.5, 4.0 - 3.5))

@@ -48,7 +48,9 @@ def test_the_heir_of_a_post_takes_its_links_and_its_place_in_chains_and_branches
 
 
 def test_nobody_is_sent_through_a_shut_door_and_no_other_choice_fills_more_posts_or_drives_less():
-    chance, names, changed = Random(0), ["robot1", "robot2", "robot3", "robot4"], 0
+    chance = Random(0)
+    names = ["robot1", "robot2", "robot3", "robot4"]
+    changed = 0
 
     def anywhere():
         return chance.uniform(1.0, 5.0) + chance.choice([0.0, 6.4]), chance.uniform(1.0, 7.0)

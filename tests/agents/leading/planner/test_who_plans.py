@@ -28,8 +28,10 @@ from tests.agents.thesis.stages.test_motion_planner import stand
 from tests.missions import make_mission
 from tests.plan_requests import make_request
 
-RADIO, WALK = RadioModel(model="path-loss", links="radio", wall_db=18.0), [(6.0, 1.5), (21.3, 2.7), GOAL]
-ONWARD, GONE_DB = assign("robot1", Transition.POLICY_PLANS, (22.0, 1.5)), -20.0
+RADIO = RadioModel(model="path-loss", links="radio", wall_db=18.0)
+WALK = [(6.0, 1.5), (21.3, 2.7), GOAL]
+ONWARD = assign("robot1", Transition.POLICY_PLANS, (22.0, 1.5))
+GONE_DB = -20.0
 
 
 def cast(count=2, speed_m_s=0.3, **changes):
@@ -63,11 +65,15 @@ def test_no_feature_switches_posts_and_leash_off(feature):
 
 
 def test_a_new_leader_keeps_the_posts_for_a_while_also_on_another_map():
-    team, memory, sources = cast(speed_m_s=2.0), PlanMemory(), []
-    planner, tasks = team.team_planner(), (structs.replace(ONWARD.message, source="posts"),)
+    team = cast(speed_m_s=2.0)
+    memory = PlanMemory()
+    sources = []
+    planner = team.team_planner()
+    tasks = (structs.replace(ONWARD.message, source="posts"),)
     for time_s in (0.0, STAYS_S - 1.0, STAYS_S + 1.0):
         result = planner.plan(at_starts(team, tasks=tasks, memory=memory, time_s=time_s))
-        tasks, memory = result.tasks, result.memory.on_another_map
+        tasks = result.tasks
+        memory = result.memory.on_another_map
         sources.append({one.source for one in tasks})
     assert sources == [{"posts"}, {"posts"}, {"policy"}]
 
@@ -93,14 +99,16 @@ def test_a_relay_that_has_to_charge_waits_for_its_relief(team):
 @pytest.mark.parametrize("escorts", [None, "agent"])
 @pytest.mark.parametrize(("measured_db", "goes"), [(50.0, True), (6.0, False)])
 def test_a_robot_does_not_drive_on_from_a_link_that_is_weak_against_the_model(team, measured_db, goes, escorts):
-    watch, task = MeasuredTeam(team.roadmap.team), structs.replace(ONWARD, escorts=escorts)
+    watch = MeasuredTeam(team.roadmap.team)
+    task = structs.replace(ONWARD, escorts=escorts)
     request = ask(team, watch, watch.measure(3.0, {"base robot1": measured_db}, robot1=(4.0, 1.5)))
     (held,) = hold_on_leash(team.roadmap, request, [task], ["robot1"])
     assert held == task if goes else held.goal == pytest.approx((4.0, 1.5), abs=0.4) and not held.escorts
 
 
 def test_a_robot_does_not_drive_to_where_its_link_broke_until_a_teammate_has_moved_up(team):
-    watch, good = MeasuredTeam(team.roadmap.team), {"base robot2": 40.0, "robot2 robot1": 30.0, "base robot1": GONE_DB}
+    watch = MeasuredTeam(team.roadmap.team)
+    good = {"base robot2": 40.0, "robot2 robot1": 30.0, "base robot1": GONE_DB}
     watch.measure(3.0, good, robot1=(9.0, 1.5), robot2=(2.0, 1.5))
     watch.measure(1.0, good | {"robot2 robot1": GONE_DB}, robot1=(10.5, 1.5))
     for mate_m, goal_m in ((2.0, 9.7), (5.0, 22.0)):
@@ -109,7 +117,8 @@ def test_a_robot_does_not_drive_to_where_its_link_broke_until_a_teammate_has_mov
 
 
 def test_a_robot_that_is_cut_off_does_not_let_the_others_off_the_leash(team):
-    watch, links_db = MeasuredTeam(team.roadmap.team), {"base robot1": 6.0, "base robot2": GONE_DB}
+    watch = MeasuredTeam(team.roadmap.team)
+    links_db = {"base robot1": 6.0, "base robot2": GONE_DB}
     request = ask(team, watch, watch.measure(3.0, links_db, robot1=(4.0, 1.5), robot2=GOAL))
     assert hold_on_leash(team.roadmap, request, [ONWARD], ["robot1"])[0].source == "leash"
 
@@ -137,7 +146,8 @@ def test_nobody_goes_back_for_a_link_that_driving_has_not_broken(team, position,
 
 @pytest.mark.parametrize(("person_db", "goal"), [(30.0, (15.0, 1.5)), (GONE_DB, (10.0, 1.5))])
 def test_a_robot_that_is_cut_off_returns_away_from_the_base_station_only_if_its_relay_does(team, person_db, goal):
-    watch, unheard = MeasuredTeam(team.roadmap.team), {"base": Unheard(BASE, 3.0, BASE)}
+    watch = MeasuredTeam(team.roadmap.team)
+    unheard = {"base": Unheard(BASE, 3.0, BASE)}
     watch.measure(3.0, {"base robot1": 30.0, "robot1 robot2": 30.0}, robot1=(5.0, 1.5), robot2=(15.0, 1.5))
     margins = watch.measure(1.0, {"robot2 agent": person_db}, ["base", "robot1"], robot2=(11.0, 1.5))
     request = ask(team, watch, margins, unheard=unheard)
@@ -152,13 +162,15 @@ def test_a_robot_that_has_overrun_the_end_of_its_link_does_not_drive_on(team):
 
 
 def test_a_link_whose_signal_has_just_vanished_is_not_taken_for_perfect(team):
-    watch, steps = MeasuredTeam(team.roadmap.team), ((3.0, 20.0), (0.5, math.inf), (1.0, math.inf))
+    watch = MeasuredTeam(team.roadmap.team)
+    steps = ((3.0, 20.0), (0.5, math.inf), (1.0, math.inf))
     found_db = [watch.measure(for_s, {"base agent": db}).routes_db["agent"] for for_s, db in steps]
     assert found_db == [20.0, FAILING_DB, math.inf]
 
 
 def test_a_robot_that_takes_no_part_in_the_plan_still_relays_and_is_not_left_behind(team):
-    watch, places = MeasuredTeam(team.roadmap.team), {"robot1": (21.3, 1.5), "robot2": GOAL}
+    watch = MeasuredTeam(team.roadmap.team)
+    places = {"robot1": (21.3, 1.5), "robot2": GOAL}
     margins = watch.measure(3.0, {"base robot1": 25.0, "robot1 robot2": 25.0}, **places)
     for robot, source in (("robot1", "leash"), ("robot2", "policy")):
         request = make_request(team, stand(BASE, **{robot: places[robot]}), WALK, margins=margins)
@@ -169,7 +181,8 @@ def test_a_robot_that_takes_no_part_in_the_plan_still_relays_and_is_not_left_beh
 
 
 def test_the_weak_link_of_a_spare_does_not_call_back_the_relay_of_the_person(team):
-    watch, links_db = MeasuredTeam(team.roadmap.team), {"base robot1": 30.0, "robot1 agent": 30.0}
+    watch = MeasuredTeam(team.roadmap.team)
+    links_db = {"base robot1": 30.0, "robot1 agent": 30.0}
     watch.measure(3.0, links_db | {"robot1 robot2": 11.0}, robot1=(9.0, 1.5), robot2=(18.0, 1.5))
     margins = watch.measure(0.5, links_db | {"robot1 robot2": 0.0}, robot2=(19.0, 1.5))
     tasks = team.team_planner().plan(ask(team, watch, margins)).tasks
@@ -182,7 +195,8 @@ def test_a_link_to_an_invented_name_is_ignored(team):
 
 @pytest.mark.parametrize(("margin_db", "for_s", "goes_on"), [(1.0, 1.0, True), (20.0, 1.0, False), (1.0, 40.0, False)])
 def test_a_robot_that_closes_a_gap_does_not_stop_at_the_first_packet(team, margin_db, for_s, goes_on):
-    watch, task = MeasuredTeam(team.roadmap.team), close_gap("robot1", (9.0, 1.5), insists=False)
+    watch = MeasuredTeam(team.roadmap.team)
+    task = close_gap("robot1", (9.0, 1.5), insists=False)
     watch.measure(3.0, {"base robot1": 30.0}, robot1=(15.0, 1.5))
     watch.measure(2.0, {"base robot1": GONE_DB}, ["base"])
     request = ask(team, watch, watch.measure(for_s, {"base robot1": margin_db}), tasks=(task,))

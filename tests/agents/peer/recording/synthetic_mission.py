@@ -68,7 +68,8 @@ def position(name: str, time_s: float) -> Point:
 def velocity(name: str, time_s: float) -> Point:
     """Derivative of the position."""
     if name == "agent":
-        angle, speed = SPEED_RAD_S * time_s, SPEED_RAD_S * RADIUS_M
+        angle = SPEED_RAD_S * time_s
+        speed = SPEED_RAD_S * RADIUS_M
         return -speed * math.sin(angle), speed * math.cos(angle)
     return (math.cos(time_s), 0.0) if name == "robot_1" else (0.0, 0.0)
 
@@ -78,7 +79,8 @@ def tracks(name: str, begin_s: float = 0.0, end_s: float = DURATION_S) -> Iterat
     role: RoleName = next(role for peer, role, _ in ROSTER if peer == name)
     for step in range(round(begin_s / PERIOD_S), round(end_s / PERIOD_S)):
         time_s = step * PERIOD_S
-        here, ahead = position(name, time_s), position(name, time_s + 1.0)
+        here = position(name, time_s)
+        ahead = position(name, time_s + 1.0)
         moving = role != "base_station" and time_s >= 1.0
         yield (
             time_s,

@@ -19,9 +19,13 @@ from tests.missions import make_mission
 
 PLAIN = make_mission((1.0, 1.0), (2.0, 1.0), [(3.0, 1.0)])
 FULL = structs.replace(
-    PLAIN, roster=(*PLAIN.roster, RosterEntry(name="spare", role="router", start=(2.0, 1.0))), steps=True,
-    carriers={"spare": "agent"}, scanner=True, radio=RadioModel(model="path-loss", links="radio"),
-)  # fmt: skip
+    PLAIN,
+    roster=(*PLAIN.roster, RosterEntry(name="spare", role="router", start=(2.0, 1.0))),
+    steps=True,
+    carriers={"spare": "agent"},
+    scanner=True,
+    radio=RadioModel(model="path-loss", links="radio"),
+)
 
 
 def in_lab(colour: int) -> tuple[float, float, float]:
@@ -47,10 +51,12 @@ def test_the_longest_legend_fits_its_view(has_storeys: bool) -> None:
 
 @pytest.mark.parametrize("corner", [(0.0, 0.0), (0.0, 22.0), (38.0, 0.0), (38.0, 22.0)])
 def test_the_names_of_a_crowd_in_a_corner_stay_within_the_view(corner: tuple[float, float]) -> None:
-    bounds, texts = (0.0, 0.0, 38.0, 22.0), ["MAYDAY Laboratory for applied chemistry", "robot1", "robot2 (cut off)"]
+    bounds = (0.0, 0.0, 38.0, 22.0)
+    texts = ["MAYDAY Laboratory for applied chemistry", "robot1", "robot2 (cut off)"]
     places = NameLayout(bounds, (), ()).place([(corner, text) for text in texts])
     for (x_m, y_m), text in zip(places, texts, strict=True):
-        right_px, down_px = (x_m - 19.0) / size_pixel_m(bounds), (11.0 - y_m) / size_pixel_m(bounds)
+        right_px = (x_m - 19.0) / size_pixel_m(bounds)
+        down_px = (11.0 - y_m) / size_pixel_m(bounds)
         assert abs(right_px) + 0.5 * LETTER_PX * len(text) <= 0.5 * VIEW_PX[0]
         assert -0.5 * VIEW_PX[1] - 1e-6 <= down_px <= 0.5 * VIEW_PX[1] - LINE_PX
 

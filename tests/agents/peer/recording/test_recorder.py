@@ -324,9 +324,13 @@ def way(member: str, *waypoints: tuple[float, float], scheduled: bool = True) ->
     """A stage for each piece of three, standing in the last ones."""
     last = len(waypoints) - 1
     return MemberWay(
-        member=member, radius_m=0.2, speed_m_s=1.0, waypoints=waypoints, scheduled=scheduled,
+        member=member,
+        radius_m=0.2,
+        speed_m_s=1.0,
+        waypoints=waypoints,
+        scheduled=scheduled,
         stages=(0, min(1, last), min(2, last), last),
-    )  # fmt: skip
+    )
 
 
 def test_a_motion_is_drawn_with_its_stages_and_how_far_everybody_is(tmp_path: Path) -> None:

@@ -21,7 +21,8 @@ from tests.corrected_maps import CART, CHANGED, HALF_EXPLORED, NO_PLAN, PLAN
 
 
 def test_each_revision_is_drawn_once_also_by_a_peer_that_has_not_drawn_the_plan(tmp_path: Path) -> None:
-    file, first = tmp_path / "run.rrd", MapCorrections(revision=(1, 1), areas=(CART,))
+    file = tmp_path / "run.rrd"
+    first = MapCorrections(revision=(1, 1), areas=(CART,))
     recorder = RerunRecorder(file, team="demo", recording_id="run", peer="robot1")
     recorder.know(synthetic.mission(), PLAN)
     for time_s, body in enumerate([first, CHANGED, first, CHANGED, MapCorrections(revision=(2, 1))]):

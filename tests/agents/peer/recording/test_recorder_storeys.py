@@ -20,7 +20,8 @@ from tests.stepped_estimates import KITLESS, TRACK
 
 
 def test_everything_is_drawn_in_the_frame_of_the_building_at_the_height_of_its_floor(tmp_path):
-    mission, file = make_mission((2.5, 2.0), (3.0, 2.0), [], announces=False), tmp_path / "run.rrd"
+    mission = make_mission((2.5, 2.0), (3.0, 2.0), [], announces=False)
+    file = tmp_path / "run.rrd"
     link = (2.5, 2.0), at(10.0, 6.0, FIRST)
     seen = Connectivity(links=(link,), agent_visible=True, chain_connected=True, team_connected=True, lambda2=1.0)
     records = [*walks(8.0, agent=lambda t: upwards(3.03 + t)), (9.0, "referee", seen), (9.5, "base", Told(body=CART))]
@@ -59,7 +60,8 @@ def test_everything_is_drawn_in_the_frame_of_the_building_at_the_height_of_its_f
 
 
 def test_a_track_and_a_router_that_was_put_down_are_drawn_with_their_circles_on_their_storey(tmp_path):
-    mission, file = make_mission((2.5, 2.0), (3.0, 2.0), [], announces=False), tmp_path / "run.rrd"
+    mission = make_mission((2.5, 2.0), (3.0, 2.0), [], announces=False)
+    file = tmp_path / "run.rrd"
     path = (2.5, 2.0), at(9.0, 4.0, FIRST), at(10.0, 6.0, FIRST)
     told = structs.replace(KITLESS, track=structs.replace(TRACK, position=path[-1], storey="first", path=path))
     spare = RouterStatus(name="spare", state="put_down", is_heard=True, position=path[1], error_m=1.5)

@@ -30,7 +30,8 @@ from tests.missions import make_mission
 from tests.plan_requests import make_request
 
 TUNNEL = Environment([(0, 0), (60, 0), (60, 3), (0, 3)])
-RING, TERMS = Environment(DOOR["outer"], DOOR["holes"]), cost_terms.COST_TERMS
+RING = Environment(DOOR["outer"], DOOR["holes"])
+TERMS = cost_terms.COST_TERMS
 
 EVERYTHING = {
     "weights": "radio",
@@ -136,7 +137,8 @@ def test_every_voter_follows_the_person_so_a_new_leader_has_a_track_at_its_first
 
 
 def test_the_track_stays_with_a_standing_person_when_the_only_robot_that_sees_them_dies():
-    person, stays = (8.5, 8.5), Scripted(goals=((8.5, 8.5),))
+    person = (8.5, 8.5)
+    stays = Scripted(goals=((8.5, 8.5),))
     mission = make_mission(BASE, person, [(8.5, 1.5)], behaviour=stays, announces=False, robot_speed_m_s=0.01)
     team = SimulatedTeam(mission, Casting(mission, BENDS), lambda *_: None)
     team.time.run_until(4.0)
@@ -150,7 +152,8 @@ def settle(monkeypatch, robots, without=None):
     """Where some robots end on a ring with a door, for a person who stands behind that door."""
     monkeypatch.setattr(cost_terms, "COST_TERMS", tuple(one for one in TERMS if one.name != without))
     team = Casting(make_mission((7.0, 1.2), (1.2, 11.0), robots), RING)
-    places, plan = {f"robot{number}": one for number, one in enumerate(robots, 1)}, None
+    places = {f"robot{number}": one for number, one in enumerate(robots, 1)}
+    plan = None
     for step in range(6):
         onset = Onset(0, 0, 0, {"base": (7.0, 1.2), **places})
         plan = (
@@ -171,7 +174,8 @@ def test_a_spare_that_the_person_does_not_need_waits_nearer_to_the_relay(monkeyp
 def test_a_goal_in_a_door_costs_more_than_one_before_or_behind_it():
     network = SimpleNamespace(target_links=SimpleNamespace(sight=RING))
     model = SimpleNamespace(apart_m=0.5, move_s=3.0, mouths=DoorMouths(RING, 0.1, 0.0))
-    goals, kind = np.array([(1.25, 4.5), (1.25, 6.0), (1.25, 7.5)]), SimpleNamespace(speed_m_s=1.0)
+    goals = np.array([(1.25, 4.5), (1.25, 6.0), (1.25, 7.5)])
+    kind = SimpleNamespace(speed_m_s=1.0)
     robot = SimpleNamespace(goals=goals, lengths_m=goals[:, 1] - 4.5, kind=kind)
     before, inside, behind = InDoor(SimpleNamespace(network=network, model=model)).cost(robot)
     assert InDoor in TERMS and inside > before == behind == 0.0

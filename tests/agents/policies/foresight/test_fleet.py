@@ -14,9 +14,23 @@ from tests.contact import ends_in_contact
 from tests.missions import make_mission
 
 FLOOR = Environment(
-    [(0, 0), (12, 0), (12, 7), (12.2, 7), (12.2, 0), (16, 0), (16, 10), (12.2, 10), (12.2, 7.9), (12, 7.9), (12, 10),
-     (8, 10), (8, 3), (0, 3)]
-)  # fmt: skip
+    [
+        (0, 0),
+        (12, 0),
+        (12, 7),
+        (12.2, 7),
+        (12.2, 0),
+        (16, 0),
+        (16, 10),
+        (12.2, 10),
+        (12.2, 7.9),
+        (12, 7.9),
+        (12, 10),
+        (8, 10),
+        (8, 3),
+        (0, 3),
+    ]
+)
 """A corridor that turns left. A door of 0.9 m leads from its end into a room."""
 
 

@@ -30,7 +30,8 @@ from tests.plan_requests import make_request
 BENDS = Environment([(0, 0), (10, 0), (10, 7), (18, 7), (18, 10), (7, 10), (7, 3), (0, 3)], name="bends")
 """A corridor that turns left, then right."""
 
-BASE, GOAL = (0.5, 1.5), (16.0, 7.5)
+BASE = (0.5, 1.5)
+GOAL = (16.0, 7.5)
 MISSION = make_mission(
     BASE, (3.0, 2.3), [(2.5, 0.7), (1.7, 0.7), (0.9, 0.7)], behaviour=Scripted(goals=(GOAL,), start_after_s=2.0)
 )
@@ -155,8 +156,22 @@ def test_an_agent_that_is_joined_over_a_router_has_been_found():
 
 def test_a_robot_goes_round_a_silent_agent_that_stands_between_it_and_the_door():
     """In stages, as a robot that steers itself would escort the person."""
-    room = Environment([(0, 0), (9, 0), (9, 2.5), (9.2, 2.5), (9.2, -9), (11, -9), (11, 15), (9.2, 15), (9.2, 3.5),
-                        (9, 3.5), (9, 6), (0, 6)])  # fmt: skip
+    room = Environment(
+        [
+            (0, 0),
+            (9, 0),
+            (9, 2.5),
+            (9.2, 2.5),
+            (9.2, -9),
+            (11, -9),
+            (11, 15),
+            (9.2, 15),
+            (9.2, 3.5),
+            (9, 3.5),
+            (9, 6),
+            (0, 6),
+        ]
+    )
     mission = make_mission((0.5, 1.0), (4.2, 3.0), [(1.8, 3.0), (0.6, 5.3)], announces=False, motion="stages")
     robot = simulate(mission, room, duration_s=3.8).trails[2]
     assert robot.positions[-1, 0] > 4.2
@@ -164,7 +179,9 @@ def test_a_robot_goes_round_a_silent_agent_that_stands_between_it_and_the_door()
 
 def test_a_robot_that_would_stay_in_the_only_way_of_another_goes_instead(monkeypatch):
     alley = Environment([(0, 0), (9, 0), (9, 0.75), (0, 0.75)])
-    behind, before, goal = (1.5, 0.54), (3.0, 0.21), (4.4, 0.54)
+    behind = (1.5, 0.54)
+    before = (3.0, 0.21)
+    goal = (4.4, 0.54)
     team = Casting(make_mission((0.3, 0.4), (8.0, 0.4), [behind, before], motion="stages"), alley)
     monkeypatch.setattr(
         "agents.policies.foresight.scene_maker.choose_moves",

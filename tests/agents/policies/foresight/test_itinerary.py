@@ -19,12 +19,14 @@ from tests.plan_requests import make_request
 from tests.planning.readiness.test_moves import RING
 from tests.planning.readiness.test_worth import network_of
 
-BASE, ROBOTS = (5.0, 0.5), {"robot1": (9.0, 1.4), "robot2": (10.0, 0.6), "robot3": (3.0, 1.0)}
+BASE = (5.0, 0.5)
+ROBOTS = {"robot1": (9.0, 1.4), "robot2": (10.0, 0.6), "robot3": (3.0, 1.0)}
 WAY = np.array([(6.0, 1.0), (11.0, 1.0), (11.0, 11.0), (1.0, 11.0), (1.0, 4.0)])
 """Three quarters of the way round the block: the chain has to change sides."""
 
 MISSION = make_mission(BASE, (6.0, 1.0), list(ROBOTS.values()))
-STEP_S, LEAD_S = 0.6, 0.4
+STEP_S = 0.6
+LEAD_S = 0.4
 
 
 @cache
@@ -63,7 +65,8 @@ def test_robots_can_drive_their_itinerary_and_it_keeps_the_chain_round_a_block()
 
 def test_the_next_plan_goes_on_from_it_whichever_robot_is_where_and_leaves_it_as_it_was():
     first = planner().plan(ask(WAY)).memory.of_policy.kept["agent"]
-    kept, way = first.ways.copy(), tail(WAY, 10 * STEP_S)
+    kept = first.ways.copy()
+    way = tail(WAY, 10 * STEP_S)
     robots = dict(zip(ROBOTS, map(tuple, first.ways[::-1, 10].tolist()), strict=True))
     second = planner().plan(ask(way, robots, first)).memory.of_policy.kept["agent"]
     assert np.array_equal(first.ways, kept)
@@ -104,7 +107,8 @@ def test_it_keeps_robots_from_moves_that_cost_the_chain_later_unless_plans_come_
             yield planner().plan(ask(WAY, robots, before))
 
     firsts = [planner().plan(ask(WAY, robots)).memory.of_policy.kept["agent"] for robots in situations()]
-    heeded, rare = list(plan_all(0.0)), list(plan_all(1.5))
+    heeded = list(plan_all(0.0))
+    rare = list(plan_all(1.5))
     monkeypatch.setattr("agents.policies.foresight.itinerary.ITINERARY", replace(ITINERARY, broken=0.0))
     unheeded = list(plan_all(0.0))
     assert [one.plan for one in rare] == [one.plan for one in unheeded]

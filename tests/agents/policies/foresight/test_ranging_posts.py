@@ -14,7 +14,8 @@ from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from tests.missions import make_mission
 
-ROOM, PERSON = Environment([(0, 0), (10, 0), (10, 8), (0, 8)]), (6.0, 5.5)
+ROOM = Environment([(0, 0), (10, 0), (10, 8), (0, 8)])
+PERSON = (6.0, 5.5)
 
 
 @pytest.mark.long
@@ -35,7 +36,9 @@ def test_a_person_stands_after_more_than_a_pause_and_until_they_walk_on(walks_fr
         ReadRange("robot1", time_s, (0.0, 0.0), 2.0 + 1.3 * max(time_s - walks_from_s, 0.0), 0.2)
         for time_s in np.arange(0.0, 10.0, 0.25).tolist()
     ]
-    positions, watch, stood_s = np.column_stack([np.arange(0.0, 15.0, 0.1), np.zeros(150)]), StandingWatch(0.25), []
+    positions = np.column_stack([np.arange(0.0, 15.0, 0.1), np.zeros(150)])
+    watch = StandingWatch(0.25)
+    stood_s = []
     for now_s in np.arange(0.0, 10.0, 0.5).tolist():
         found = watch.find(positions, [one for one in ranges if now_s - WINDOW_S <= one.time_s <= now_s], now_s)
         if found is not None and now_s.is_integer():
@@ -46,12 +49,14 @@ def test_a_person_stands_after_more_than_a_pause_and_until_they_walk_on(walks_fr
 
 @pytest.mark.parametrize("speed_m_s", [0.0, 0.25])
 def test_a_slow_walker_does_not_stand_although_one_position_keeps_all_bounds(speed_m_s):
-    times_s, noise_m = np.arange(0.0, 30.0, 0.25), np.random.default_rng(0).normal(0.0, 0.04, 120)
+    times_s = np.arange(0.0, 30.0, 0.25)
+    noise_m = np.random.default_rng(0).normal(0.0, 0.04, 120)
     ranges = [
         ReadRange("robot1", time_s, (0.0, 0.0), range_m, 0.45)
         for time_s, range_m in zip(times_s, 2.0 + speed_m_s * times_s + noise_m, strict=True)
     ]
-    positions, watch = np.column_stack([np.arange(0.0, 15.0, 0.1), np.zeros(150)]), StandingWatch(0.25)
+    positions = np.column_stack([np.arange(0.0, 15.0, 0.1), np.zeros(150)])
+    watch = StandingWatch(0.25)
     stands = [
         watch.find(positions, [one for one in ranges if now_s - WINDOW_S <= one.time_s <= now_s], now_s) is not None
         for now_s in times_s[::2]

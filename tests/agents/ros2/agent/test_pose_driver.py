@@ -24,7 +24,9 @@ class Rover:
     def __init__(self, monkeypatch, *, has_speed_filter=False, ahead_s=0.0, **options):
         self.domain = domain = Domain()
         self.base = EXAMPLE.Base(domain, "", 3 + 4j, math.inf)
-        self.amcl, self.ahead_s, self.now_s = TruthfulAmcl(domain, "", self.base, 0.01), ahead_s, 0.0
+        self.amcl = TruthfulAmcl(domain, "", self.base, 0.01)
+        self.ahead_s = ahead_s
+        self.now_s = 0.0
         self.amcl.converged_m = 0.01
         self.wheels = domain.publisher("/cmd_vel", "geometry_msgs/Twist")
         self.plans = domain.publisher("/plan", "nav_msgs/Path")
@@ -33,7 +35,8 @@ class Rover:
         self._limits = domain.subscription("/speed_limit", SPEED_LIMIT, depth=100)
         self._locks = domain.subscription("/lock", "std_msgs/Bool")
         self.ways = domain.subscription("/sightline/way_back", "nav_msgs/Path", latched=True)
-        self.speeds_m_s, self.lock = [TOP_M_S], None
+        self.speeds_m_s = [TOP_M_S]
+        self.lock = None
         clocks = SimpleNamespace(monotonic=lambda: self.now_s, time=lambda: self.base.now_s - self.ahead_s)
         monkeypatch.setattr(pose_driver, "time", clocks)
         monkeypatch.setattr(pose_driver, "open_node", lambda *_: domain)

@@ -27,7 +27,8 @@ class Trial:
         self.clock = domain.publisher("/clock", "rosgraph_msgs/Clock")
         self.amcl.publish()
         self.base.move(60.0)
-        self.options, self.real_s = Ros2Options("robot2", zenoh_router="tcp/127.0.0.1:7447", **options), 1000.0
+        self.options = Ros2Options("robot2", zenoh_router="tcp/127.0.0.1:7447", **options)
+        self.real_s = 1000.0
         self.locator = Locator(domain, self.options)
 
     def run(self, for_s, speed_m_s=0.0, turning_rad_s=0.0, pace=1.0):

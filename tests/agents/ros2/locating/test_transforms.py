@@ -20,15 +20,21 @@ def said(parent, child, translation=(0.0, 0.0, 0.0), rotation=(0.0, 0.0, 0.0, 1.
 
 
 def test_any_frame_is_found_in_any_other() -> None:
-    chance, tree, in_root = np.random.default_rng(7), TransformTree(), [np.eye(4)]
+    chance = np.random.default_rng(7)
+    tree = TransformTree()
+    in_root = [np.eye(4)]
     for child in range(1, 12):
-        parent, rotation, matrix = chance.integers(child), Rotation.from_quat(chance.normal(size=4)), np.eye(4)
+        parent = chance.integers(child)
+        rotation = Rotation.from_quat(chance.normal(size=4))
+        matrix = np.eye(4)
         matrix[:3, :3], matrix[:3, 3] = rotation.as_matrix(), chance.normal(size=3)
         in_root.append(in_root[parent] @ matrix)
-        slash, heard_s = "/" * (child % 2), None if child % 3 else 5.0
+        slash = "/" * (child % 2)
+        heard_s = None if child % 3 else 5.0
         tree.hear(said(f"{slash}f{parent}", f"{slash}f{child}", matrix[:3, 3], 1.004 * rotation.as_quat()), heard_s)
     for outer, inner in np.ndindex(12, 12):
-        expected, found = np.linalg.inv(in_root[outer]) @ in_root[inner], tree.lookup(f"f{outer}", f"f{inner}")
+        expected = np.linalg.inv(in_root[outer]) @ in_root[inner]
+        found = tree.lookup(f"f{outer}", f"f{inner}")
         assert found.translation == pytest.approx(expected[:3, 3])
         assert Rotation.from_quat(found.rotation).as_matrix() == pytest.approx(expected[:3, :3])
         yaw_rad = Rotation.from_matrix(expected[:3, :3]).as_euler("ZYX")[0]

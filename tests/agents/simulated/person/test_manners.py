@@ -59,7 +59,8 @@ def test_equal_seeds_give_equal_walks() -> None:
 @pytest.mark.parametrize("seed", range(5))
 def test_strays_no_farther_than_stated_and_through_no_wall(corner: Environment, seed: int) -> None:
     free = corner.inflated(0.2)
-    shortest, ends = GeodesicMap(free), ((1.0, 1.0), (8.0, 4.0))
+    shortest = GeodesicMap(free)
+    ends = ((1.0, 1.0), (8.0, 4.0))
     path = Straying(shortest, free, 0.6, seed).path(*ends)
     assert (tuple(path[0]), tuple(path[-1])) == ends
     assert free.polygon.buffer(1e-6).covers(shapely.LineString(path))
@@ -79,7 +80,8 @@ def test_waits_without_stepping_aside_until_the_robot_makes_way() -> None:
 
 
 def test_walks_round_a_robot_that_has_come_too_close() -> None:
-    walk, robot = Walk(HALL, script((6.0, 1.0)), manners=POLITE), (1.5, 1.0)
+    walk = Walk(HALL, script((6.0, 1.0)), manners=POLITE)
+    robot = (1.5, 1.0)
     walk.go_on({"robot1": robot}, 20.0)
     assert walk.places[-1] == pytest.approx((6.0, 1.0))
     assert all(math.dist(place, robot) >= APART_M + 0.3 for place in walk.places if place[0] > robot[0] - 0.3)

@@ -132,11 +132,24 @@ def test_records_a_goal_that_is_given_up_in_the_tick_that_chose_it(corner: Envir
 def test_steps_aside_away_from_a_robot_in_a_door_and_not_through_it() -> None:
     """The room behind the door is farthest from all robots."""
     rooms = Environment(
-        [(0.0, 0.0), (8.0, 0.0), (8.0, 2.0), (4.4, 2.0), (4.4, 2.1), (8.0, 2.1), (8.0, 6.0), (0.0, 6.0), (0.0, 2.1),
-         (3.6, 2.1), (3.6, 2.0), (0.0, 2.0)]
-    )  # fmt: skip
+        [
+            (0.0, 0.0),
+            (8.0, 0.0),
+            (8.0, 2.0),
+            (4.4, 2.0),
+            (4.4, 2.1),
+            (8.0, 2.1),
+            (8.0, 6.0),
+            (0.0, 6.0),
+            (0.0, 2.1),
+            (3.6, 2.1),
+            (3.6, 2.0),
+            (0.0, 2.0),
+        ]
+    )
     robots = {"robot1": (4.0, 2.0), "robot2": (4.0, 0.4), "robot3": (2.6, 1.0), "robot4": (5.4, 1.0)}
-    passing, here = passing_of(make_mission(), rooms, rooms.inflated(0.2)), (4.0, 1.55)
+    passing = passing_of(make_mission(), rooms, rooms.inflated(0.2))
+    here = (4.0, 1.55)
     for robot, place in robots.items():
         passing.hear(robot, State(position=place, velocity=(0.0, 0.0), mode="arrived"), 0.0)
     passing._waits_since_s = 0.0

@@ -24,7 +24,9 @@ location-competition/indoor-location-competition-20. The length is given each wa
 REAL_BIAS_DEG = 7.2
 """The root mean square of a walk's mean compass error, over 19 of those walks with 162 such legs."""
 
-LEGS, LEG_M, SPEED_M_S = 9, (5.0, 12.5), 1.3
+LEGS = 9
+LEG_M = (5.0, 12.5)
+SPEED_M_S = 1.3
 """As in those walks."""
 
 TICK_S = 0.25
@@ -32,7 +34,8 @@ TICK_S = 0.25
 
 def walk(seed, legs_m):
     """The steps of each leg, given as a complex displacement. North is +y."""
-    one, corners = SimulatedPhone(str(seed), 0.5 * math.pi), np.cumsum([0.0, *legs_m])
+    one = SimulatedPhone(str(seed), 0.5 * math.pi)
+    corners = np.cumsum([0.0, *legs_m])
     corners_s = np.cumsum([0.0, *np.abs(legs_m)]) / SPEED_M_S
     times_s = np.arange(0.0, corners_s[-1] + 1.0, TICK_S)
     moments = zip(np.interp(times_s, corners_s, corners).tolist(), times_s.tolist(), strict=True)
@@ -103,9 +106,12 @@ def test_the_phone_and_the_filter_share_only_the_types_of_steps_and_of_positions
         name for name in imports_of(ROOT / "agents/simulated/person/phone.py") if (ROOT / name.split(".")[0]).is_dir()
     }
     assert own == {
-        "estimation.steps.step.Step", "estimation.steps.step.Strides", "planning.space.ONE_FLOOR",
-        "planning.space.Space", "protocol.messages.Point",
-    }  # fmt: skip
+        "estimation.steps.step.Step",
+        "estimation.steps.step.Strides",
+        "planning.space.ONE_FLOOR",
+        "planning.space.Space",
+        "protocol.messages.Point",
+    }
     files = [file for folder in ("agents/tracking", "estimation/steps") for file in (ROOT / folder).rglob("*.py")]
     assert files
     assert not [name for file in files for name in imports_of(file) if "simulated" in name]

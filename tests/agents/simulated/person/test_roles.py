@@ -68,11 +68,16 @@ ways = st.builds(
 stand = st.sampled_from([("base", (1.0, 1.0)), ("robot1", (1.0, 1.0)), ("robot2", (4.0, 1.0))])
 fair_ways = st.builds(
     lambda member, step, speed_m_s: MemberWay(
-        member=member[0], radius_m=0.2, speed_m_s=speed_m_s, stages=(0, 1, 1),
+        member=member[0],
+        radius_m=0.2,
+        speed_m_s=speed_m_s,
+        stages=(0, 1, 1),
         waypoints=(member[1], (member[1][0], member[1][1] + step)),
     ),
-    stand, st.sampled_from([0.25, 1.0, 30.0]), st.sampled_from([0.5, 1.0]),
-)  # fmt: skip
+    stand,
+    st.sampled_from([0.25, 1.0, 30.0]),
+    st.sampled_from([0.5, 1.0]),
+)
 motions = st.builds(
     OrderedMotion,
     plan=few,
@@ -86,35 +91,55 @@ motions = st.builds(
 )
 correlations = st.sampled_from(["0.0", "0.1", "0.2", "0.3", "x"])
 warrants = st.builds(
-    Warrant, lease_s=st.floats(0.0, 1e300),
+    Warrant,
+    lease_s=st.floats(0.0, 1e300),
     marks=st.lists(st.builds(LastHeard, peer=names, mark=correlations), max_size=3).map(tuple),
-)  # fmt: skip
+)
 terms = st.builds(Term, epoch=few | counts, leader=names, incarnation=few)
 bodies: st.SearchStrategy[AnyBody] = st.one_of(
     st.builds(Heartbeat, role=st.just("robot"), mode=modes),
     st.builds(
-        State, position=places, velocity=places, mode=modes, target=st.none() | places, path=paths,
-        obeying=st.none() | authorities, progress=st.none() | progresses,
+        State,
+        position=places,
+        velocity=places,
+        mode=modes,
+        target=st.none() | places,
+        path=paths,
+        obeying=st.none() | authorities,
+        progress=st.none() | progresses,
     ),
     st.builds(Intent, position=places, velocity=places, mode=modes, goal=st.none() | places, path=paths),
     st.builds(Goal, goal=places, correlation=st.text(min_size=1, max_size=3)),
     st.builds(GoalReply, correlation=st.text(max_size=3), accepted=st.booleans()),
     st.builds(
-        DeploymentOrder, authority=authorities, warrant=warrants, decision=counts,
+        DeploymentOrder,
+        authority=authorities,
+        warrant=warrants,
+        decision=counts,
         placements=st.lists(placements, max_size=4).map(tuple),
         edges=st.lists(st.tuples(names, names), max_size=4).map(tuple),
-        cost=st.floats(allow_nan=False), relays_needed=counts, reason=st.text(max_size=5),
+        cost=st.floats(allow_nan=False),
+        relays_needed=counts,
+        reason=st.text(max_size=5),
         motion=st.none() | motions,
     ),
     st.builds(
-        VoteRequest, epoch=few | counts, correlation=correlations, warrant=st.none() | warrants, canvass=st.booleans(),
+        VoteRequest,
+        epoch=few | counts,
+        correlation=correlations,
+        warrant=st.none() | warrants,
+        canvass=st.booleans(),
         withdrawn=st.booleans(),
     ),
     st.builds(
-        Vote, candidate=names, correlation=correlations, granted=st.booleans(), promise=st.none() | terms,
+        Vote,
+        candidate=names,
+        correlation=correlations,
+        granted=st.booleans(),
+        promise=st.none() | terms,
         mark=correlations,
     ),
-)  # fmt: skip
+)
 comings = st.sampled_from([PeerAppeared, PeerVanished]).flatmap(lambda kind: names.map(kind))
 events = st.lists(st.tuples(st.one_of(st.tuples(names, bodies), comings), st.floats(0.0, 2.0)), max_size=12)
 

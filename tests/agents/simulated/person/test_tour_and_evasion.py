@@ -38,7 +38,8 @@ class Walk:
     def __init__(self, floor: Environment, behaviour: Behaviour, eyes: list[Point], seed: int, start: Point) -> None:
         mission = structs.replace(make_mission(), behaviour=behaviour, agent_speed_m_s=1.0, seed=seed)
         free = floor.inflated(mission.agent_radius_m, containing=start)
-        geodesics, passing = GeodesicMap(free), passing_of(mission, floor, free)
+        geodesics = GeodesicMap(free)
+        passing = passing_of(mission, floor, free)
         routine = begin(mission.behaviour, mission.seed, free, geodesics, floor, passing.team)
         life = Life(Mind([walker_of(mission, free, geodesics, routine, passing)]), start, mission.agent_speed_m_s)
         places = []
@@ -67,7 +68,9 @@ def test_a_tour_leads_to_far_places_out_of_sight_and_is_repeatable(floor: Enviro
     geodesics = GeodesicMap(floor.inflated(0.2))
     tours = []
     for seed in (3, 3, 4):
-        tour, place, goals = Tour(geodesics, seed), (5.0, 1.5), []
+        tour = Tour(geodesics, seed)
+        place = (5.0, 1.5)
+        goals = []
         for _ in range(30):
             goal = tour.choose(place)
             assert goal is not None
@@ -97,7 +100,8 @@ def test_gets_out_of_sight_sooner_than_a_wanderer_and_stays_there(floor: Environ
 
 
 def test_goes_to_the_hidden_place_with_the_shortest_way(floor: Environment) -> None:
-    geodesics, eyes = GeodesicMap(floor.inflated(0.2)), [(1.0, 1.0), (16.0, 5.0)]
+    geodesics = GeodesicMap(floor.inflated(0.2))
+    eyes = [(1.0, 1.0), (16.0, 5.0)]
     evasion = Evasion(floor, geodesics, lambda: eyes)
     chance = np.random.default_rng(5)
     places = chance.uniform((0, 0), (20, 8), (2000, 2))

@@ -48,7 +48,8 @@ def test_without_a_corner_all_goals_are_in_sight() -> None:
 def test_equal_seeds_give_equal_goals(corner: Environment) -> None:
     walks = []
     for seed in (7, 7, 8):
-        wanderer, place = Wanderer(corner, seed, 0.5), (1.0, 1.0)
+        wanderer = Wanderer(corner, seed, 0.5)
+        place = (1.0, 1.0)
         walk = []
         for _ in range(20):
             place = wanderer.choose(place) or place

@@ -14,7 +14,8 @@ from tests.agents.team.parted_team import BRIEFING
     ("escorts", "expected"), [(None, ["wait", "back", "back"]), ("agent", ["wait", "wait", "back"])]
 )
 def test_the_device_waits_for_an_escort(escorts, expected):
-    device, shown = Device(BRIEFING.team, BRIEFING.team.first_person, BRIEFING.rates, 0.0), []
+    device = Device(BRIEFING.team, BRIEFING.team.first_person, BRIEFING.rates, 0.0)
+    shown = []
     state = State(
         position=(1.0, 1.0),
         velocity=(1.0, 0.0),
@@ -35,7 +36,8 @@ def test_the_device_waits_for_an_escort(escorts, expected):
 
 
 def test_by_radio_a_person_whom_going_back_has_not_helped_is_sent_out():
-    device, shown = Device(BRIEFING.team, BRIEFING.team.first_person, BRIEFING.rates, 0.0, by_radio=True), []
+    device = Device(BRIEFING.team, BRIEFING.team.first_person, BRIEFING.rates, 0.0, by_radio=True)
+    shown = []
     for now_s in (0.5, 1.0, 3.0, 4.0):
         device.handle(Woken((0.0, 0.0)), now_s)
         shown.append(device.advice.text)
@@ -48,7 +50,8 @@ def test_by_radio_a_person_whom_going_back_has_not_helped_is_sent_out():
 
 
 def test_a_carried_router_hides_no_failing_link():
-    team, carried = BRIEFING.team, {"spare"}
+    team = BRIEFING.team
+    carried = {"spare"}
     device = Device(team, team.first_person, BRIEFING.rates, 0.0, by_radio=True, carried=lambda: carried)
     woken = Woken((0.0, 0.0), delivery={"base": 0.2, "spare": 1.0})
     device.handle(woken, 0.1)

@@ -8,7 +8,8 @@ from agents.former_classes import LostPlace
 from planning.space import Space
 from tests.small_building import HOUSE
 
-DOOR, BEHIND = (5.0, 0.0), (5.0, 2.0)
+DOOR = (5.0, 0.0)
+BEHIND = (5.0, 2.0)
 
 
 def after_a_break(lasts_s, *, is_seen=False):

@@ -25,7 +25,10 @@ from tests.missions import make_mission
 from tests.planning.buildings.houses import house
 
 CORNER = Environment([(0, 0), (24, 0), (24, 20), (21, 20), (21, 3), (0, 3)])
-BASE, ROBOT, POST, PERSON = (1.0, 1.5), (3.0, 1.5), (22.5, 1.5), (21.5, 3.0)
+BASE = (1.0, 1.5)
+ROBOT = (3.0, 1.5)
+POST = (22.5, 1.5)
+PERSON = (21.5, 3.0)
 
 
 @pytest.fixture(scope="module")
@@ -42,16 +45,30 @@ def advise(roadmap):
     def advise(now_s, margin_db, *path, person=PERSON, drives=False, **more):
         """A robot is at the first position of the path, and has been sent to the second."""
         nonlocal now
-        radios, late = (BASE, *path[:1]), ["robot1"] * len(path[1:])
+        radios = (BASE, *path[:1])
+        late = ["robot1"] * len(path[1:])
         request = person and AdviceRequest(
-            person=Target(name="agent", announced_path=(person,)), walked_m=0.0, pace=0.0, reacts_s=0.9,
-            robot_speed_m_s=0.3, members=[MemberCourse((one,)) for one in radios], links=links,
-        )  # fmt: skip
+            person=Target(name="agent", announced_path=(person,)),
+            walked_m=0.0,
+            pace=0.0,
+            reacts_s=0.9,
+            robot_speed_m_s=0.3,
+            members=[MemberCourse((one,)) for one in radios],
+            links=links,
+        )
         now = replace(
-            now, now_s=now_s, request=request, margin_db=margin_db, late=late, goals=path[-1:], drives=drives, **more,
+            now,
+            now_s=now_s,
+            request=request,
+            margin_db=margin_db,
+            late=late,
+            goals=path[-1:],
+            drives=drives,
+            **more,
             failure=follow_failure(now.failure, margin_db, person, radios, CORNER.space, now_s),
-            late_s=now_s if late else now.late_s, drove_s=now_s if drives else now.drove_s,
-        )  # fmt: skip
+            late_s=now_s if late else now.late_s,
+            drove_s=now_s if drives else now.drove_s,
+        )
         return choose_advice(now)
 
     return advise
@@ -89,14 +106,19 @@ def test_a_limit_ends_when_a_robot_sets_off_and_only_a_person_who_has_turned_wal
 
 
 def test_a_robot_promises_a_gain_on_its_way_and_a_router_that_stays_is_no_loss(roadmap):
-    breaks, links = BreaksAhead(roadmap, roadmap.team.first_person), roadmap.briefing.radio.nominal_links(CORNER)
+    breaks = BreaksAhead(roadmap, roadmap.team.first_person)
+    links = roadmap.briefing.radio.nominal_links(CORNER)
 
     def expect_db(course, **routers):
         request = AdviceRequest(
-            person=Target(name="agent", announced_path=(PERSON,)), walked_m=0.0, pace=0.0, reacts_s=0.9,
-            robot_speed_m_s=0.3, members=[MemberCourse((BASE,)), course],
+            person=Target(name="agent", announced_path=(PERSON,)),
+            walked_m=0.0,
+            pace=0.0,
+            reacts_s=0.9,
+            robot_speed_m_s=0.3,
+            members=[MemberCourse((BASE,)), course],
             links=replace(links, routers=tuple(routers.items())),
-        )  # fmt: skip
+        )
         failure = follow_failure(None, 0.0, PERSON, (BASE, ROBOT, *routers.values()), CORNER.space, 0.0)
         return breaks.expect_gains(request, failure, course.path[-1:])[:2]
 
@@ -181,7 +203,9 @@ def test_robots_that_arrive_after_a_long_drive_are_not_called_late(advise):
 
 
 def test_a_person_in_a_robots_way_steps_aside_and_waits_there(advise, look):
-    person, behind, goal = (21.3, 2.7), (19.5, 2.5), (21.4, 9.0)
+    person = (21.3, 2.7)
+    behind = (19.5, 2.5)
+    goal = (21.4, 9.0)
     look(0.0, -math.inf, behind, person=person)
     told = advise(1.0, 25.0, behind, goal, person=person, drives=True)
     assert (told.what, told.text, told.way[0]) == ("wait", STEP_ASIDE, person)
@@ -194,7 +218,8 @@ def test_a_person_in_a_robots_way_steps_aside_and_waits_there(advise, look):
 
 
 def test_a_person_who_cannot_step_aside_walks_on_ahead_of_a_robot_that_they_hold_up(advise):
-    person, behind = (12.0, 1.5), (10.0, 1.5)
+    person = (12.0, 1.5)
+    behind = (10.0, 1.5)
     advise(0.0, -math.inf, behind, (20.0, 1.5), person=person)
     told = [advise(now_s, 9.0, behind, (20.0, 1.5), person=person) for now_s in (2.0, 5.0)]
     assert [one.text for one in told] == ["Wait here.", RISKY] and "has to pass the person" in told[1].reason
@@ -204,21 +229,34 @@ def test_a_person_lets_a_robot_through_a_door_first():
     rooms = Environment(
         [(0, 0), (9, 0), (9, 4), (9.2, 4), (9.2, 0), (20, 0), (20, 9), (9.2, 9), (9.2, 5), (9, 5), (9, 9), (0, 9)]
     )
-    base, door, goal = (1.0, 4.5), (9.3, 4.5), (11.0, 4.5)
+    base = (1.0, 4.5)
+    door = (9.3, 4.5)
+    goal = (11.0, 4.5)
     radio = RadioModel(model="path-loss", links="radio", wall_db=18.0)
     roadmap = Casting(make_mission(base, (7.5, 7.0), [(2.0, 1.0)], radio=radio), rooms).roadmap
     failure = follow_failure(None, 0.0, door, (base, (2.0, 1.0)), rooms.space, 0.0)._replace(state="holds")
 
     def advise(robot):
         request = AdviceRequest(
-            person=Target(name="agent", announced_path=((7.5, 7.0),)), walked_m=0.0, pace=0.0, reacts_s=0.9,
-            robot_speed_m_s=0.3, members=[MemberCourse((base,)), MemberCourse((robot,))],
+            person=Target(name="agent", announced_path=((7.5, 7.0),)),
+            walked_m=0.0,
+            pace=0.0,
+            reacts_s=0.9,
+            robot_speed_m_s=0.3,
+            members=[MemberCourse((base,)), MemberCourse((robot,))],
             links=roadmap.briefing.radio.nominal_links(rooms),
-        )  # fmt: skip
+        )
         now = AdviceSnapshot(
-            now_s=30.0, breaks=BreaksAhead(roadmap, roadmap.team.first_person), request=request, margin_db=40.0,
-            failure=failure, late=["robot1"], goals=[goal], late_s=30.0, drove_s=28.0,
-        )  # fmt: skip
+            now_s=30.0,
+            breaks=BreaksAhead(roadmap, roadmap.team.first_person),
+            request=request,
+            margin_db=40.0,
+            failure=failure,
+            late=["robot1"],
+            goals=[goal],
+            late_s=30.0,
+            drove_s=28.0,
+        )
         return choose_advice(now).what
 
     assert [advise((8.5, 4.5)), advise((9.9, 4.5))] == ["wait", "go"]
@@ -276,7 +314,8 @@ def test_a_person_sets_off_at_once_if_the_closer_will_lose_them(advise):
 
 @pytest.mark.parametrize(("margin_db", "router"), [(20.0, None), (9.0, "spare"), (5.0, "spare"), (1.0, None)])
 def test_without_a_position_the_margin_asks_for_a_router_and_the_advice_stays(advise, margin_db, router):
-    plain, carrying = advise(0.0, margin_db, person=None), advise(0.0, margin_db, person=None, router="spare")
+    plain = advise(0.0, margin_db, person=None)
+    carrying = advise(0.0, margin_db, person=None, router="spare")
     assert (plain.put_down, carrying.put_down) == (None, router)
     assert (carrying.what, carrying.text) == (plain.what, plain.text)
 
@@ -297,9 +336,14 @@ def test_the_map_spends_no_router_before_steps_tell_where_the_person_is_going(ro
     """The corner is 2 m ahead, and the link ends behind it."""
     track = ParticleTrack(0.0, np.tile((20.5, 1.5), (40, 1)), np.tile((speed_m_s, 0.0), (40, 1)), is_stepped=True)
     request = AdviceRequest(
-        person=Target(name="agent", track=track), walked_m=0.0, pace=1.0, reacts_s=0.9, robot_speed_m_s=0.3,
-        members=[MemberCourse((BASE,))], links=roadmap.briefing.radio.nominal_links(CORNER),
-    )  # fmt: skip
+        person=Target(name="agent", track=track),
+        walked_m=0.0,
+        pace=1.0,
+        reacts_s=0.9,
+        robot_speed_m_s=0.3,
+        members=[MemberCourse((BASE,))],
+        links=roadmap.briefing.radio.nominal_links(CORNER),
+    )
     breaks = BreaksAhead(roadmap, roadmap.team.first_person)
     breaks.forecast_paths = lambda _, along_m: (
         walk(np.array([(20.5, 1.5), POST, (22.5, 19.0)]), along_m)[None],
@@ -321,9 +365,14 @@ def test_a_person_who_may_rest_is_asked_only_if_a_later_request_comes_too_late(r
     """They rest before the corner with a chance of three in four, and their link ends behind it."""
     here = (22.5, y_m)
     request = AdviceRequest(
-        person=Target(name="agent", announced_path=(here,)), walked_m=0.0, pace=1.0, reacts_s=0.9, robot_speed_m_s=0.3,
-        members=[MemberCourse((BASE,))], links=roadmap.briefing.radio.nominal_links(CORNER),
-    )  # fmt: skip
+        person=Target(name="agent", announced_path=(here,)),
+        walked_m=0.0,
+        pace=1.0,
+        reacts_s=0.9,
+        robot_speed_m_s=0.3,
+        members=[MemberCourse((BASE,))],
+        links=roadmap.briefing.radio.nominal_links(CORNER),
+    )
     ends = [here, (22.5, 19.0), BASE if turns_back else (22.5, 19.0)]
     breaks = BreaksAhead(roadmap, roadmap.team.first_person)
     breaks.forecast_paths = lambda _, along_m: (
@@ -346,13 +395,18 @@ def test_a_person_who_may_rest_is_asked_only_if_a_later_request_comes_too_late(r
 def test_a_router_is_kept_for_a_corner_that_no_robot_will_take_whatever_rooms_it_would_cover_before(x_m, facts, router):
     """A hall lies behind the corridor's wall. Its door is where the person has come from."""
     hall = shapely.box(4, -12, 19, -0.2) | shapely.box(12, -1, 13, 1)
-    floor, radio = walled(CORNER.polygon | hall), RadioModel(model="path-loss", links="radio", wall_db=18.0)
+    floor = walled(CORNER.polygon | hall)
+    radio = RadioModel(model="path-loss", links="radio", wall_db=18.0)
     roadmap = Casting(make_mission(BASE, PERSON, [ROBOT], radio=radio), floor).roadmap
     request = AdviceRequest(
-        person=Target(name="agent", announced_path=((x_m, 1.5), POST, (22.5, 19.0))), walked_m=0.0, pace=1.0,
-        reacts_s=0.9, robot_speed_m_s=0.3, members=[MemberCourse((BASE,))],
+        person=Target(name="agent", announced_path=((x_m, 1.5), POST, (22.5, 19.0))),
+        walked_m=0.0,
+        pace=1.0,
+        reacts_s=0.9,
+        robot_speed_m_s=0.3,
+        members=[MemberCourse((BASE,))],
         links=roadmap.briefing.radio.nominal_links(floor),
-    )  # fmt: skip
+    )
     breaks = BreaksAhead(roadmap, roadmap.team.first_person)
     now = AdviceSnapshot(now_s=0.0, breaks=breaks, request=request, margin_db=30.0, router="spare", velocity=(1.3, 0.0))
     assert choose_advice(replace(now, **facts)).put_down == router
@@ -402,7 +456,9 @@ def test_a_person_who_is_held_for_long_may_pass_a_break_only_on_the_way_out(advi
 def test_the_planners_expect_a_person_who_is_leaving_on_the_way_out(roadmap):
     """The person still walks north, away from the entrance in the west."""
     track = ParticleTrack(0.0, np.tile((22.5, 8.0), (40, 1)), np.tile((0.0, 1.0), (40, 1)))
-    breaks, spots, outward = BreaksAhead(roadmap, roadmap.team.first_person), roadmap.destinations, []
+    breaks = BreaksAhead(roadmap, roadmap.team.first_person)
+    spots = roadmap.destinations
+    outward = []
     for person in (Target(name="agent", track=track, leaves_at=one) for one in (None, BASE)):
         paths, chances = breaks.forecast_paths(person, np.array([0.0, 12.0]))
         weights = find_demand(spots, person, None, 0.0, is_linked=True).weights

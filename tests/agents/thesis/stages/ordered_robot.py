@@ -50,9 +50,16 @@ def order(
     sequence: int, motion: OrderedMotion | None = None, *, epoch: int = 0, leader: str = "base", sender: str = "base"
 ) -> Heard:
     deployment = DeploymentOrder(
-        authority=Authority(epoch=epoch, leader=leader, sequence=sequence), warrant=Warrant(lease_s=1.0, marks=()),
-        decision=sequence, placements=(), edges=(), cost=0.0, relays_needed=1, reason="test", motion=motion,
-    )  # fmt: skip
+        authority=Authority(epoch=epoch, leader=leader, sequence=sequence),
+        warrant=Warrant(lease_s=1.0, marks=()),
+        decision=sequence,
+        placements=(),
+        edges=(),
+        cost=0.0,
+        relays_needed=1,
+        reason="test",
+        motion=motion,
+    )
     return say(sender, deployment, sequence)
 
 
@@ -70,9 +77,13 @@ def go(*waypoints: Point, plan: int = 0, revision: int = 0, released: int = 99) 
         way("robot2", (5.0, 5.0), stages=still),
     )
     return OrderedMotion(
-        plan=plan, revision=revision, first_stage=0, released=min(released, len(waypoints) - 2), ways=ways,
+        plan=plan,
+        revision=revision,
+        first_stage=0,
+        released=min(released, len(waypoints) - 2),
+        ways=ways,
         connection="none",
-    )  # fmt: skip
+    )
 
 
 def certify(life: Life, failure: str = "") -> None:

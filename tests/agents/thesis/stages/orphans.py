@@ -67,11 +67,13 @@ class Orphans:
                 mine.hear(sender, progress)
 
     def leg(self, robot: str) -> Leg:
-        mine, place = self.robots[robot], self.places[robot]
+        mine = self.robots[robot]
+        place = self.places[robot]
         return mine.steer(place) if mine.retreat is None else mine.retreat.steer(place, self.now_s)
 
     def drive(self, robot: str, for_s: float) -> None:
-        leg, (x, y) = self.leg(robot), self.places[robot]
+        leg = self.leg(robot)
+        x, y = self.places[robot]
         lasts_s = min(for_s, leg.lasts_s)
         self.places[robot] = (x + leg.velocity[0] * lasts_s, y + leg.velocity[1] * lasts_s)
 

@@ -39,10 +39,13 @@ def motion(
             marks.append(marks[-1] + (end > before))
         ways.append(
             MemberWay(
-                member=name(robot), radius_m=radius_m, speed_m_s=1.0, stages=tuple(marks),
+                member=name(robot),
+                radius_m=radius_m,
+                speed_m_s=1.0,
+                stages=tuple(marks),
                 waypoints=tuple((x, float(robot)) for x in dict.fromkeys(ends)),
             )
-        )  # fmt: skip
+        )
     return OrderedMotion(
         plan=plan, revision=revision, first_stage=first_stage, released=released, ways=tuple(ways), connection="none"
     )

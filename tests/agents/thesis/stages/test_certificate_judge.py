@@ -108,7 +108,8 @@ def test_the_same_is_judged_once(mission: Mission, corner: Environment, monkeypa
 
 def test_inexact_bodies_need_more_room_and_certain_sight(mission: Mission) -> None:
     inexact = structs.replace(mission, pose_error_m=0.2, tracking_error_m=0.1)
-    exact, careful = certificate_judge(mission, PILLAR), certificate_judge(inexact, PILLAR)
+    exact = certificate_judge(mission, PILLAR)
+    careful = certificate_judge(inexact, PILLAR)
 
     def asked(x_m: float, radius_m: float) -> OrderedMotion:
         """A robot that passes the pillar on its left."""

@@ -38,7 +38,9 @@ class Orders:
 class Believing:
     """Takes every order, and says that it was given at 4 s."""
 
-    name, incarnation, instructed = "robot2", 0, None
+    name = "robot2"
+    incarnation = 0
+    instructed = None
 
     def take(self, *_order: Any) -> str:
         return ""
@@ -73,9 +75,16 @@ def order(way: list[Point], *, revision: int, first_stage: int) -> DeploymentOrd
     authority: Any = Authority(epoch=1, leader="base", sequence=7)
     missing: Any = None
     return DeploymentOrder(
-        authority=authority, warrant=missing, decision=1, placements=(), edges=(), cost=0.0, relays_needed=0,
-        reason="", motion=motion,
-    )  # fmt: skip
+        authority=authority,
+        warrant=missing,
+        decision=1,
+        placements=(),
+        edges=(),
+        cost=0.0,
+        relays_needed=0,
+        reason="",
+        motion=motion,
+    )
 
 
 @pytest.mark.parametrize("seed", range(300))
@@ -88,7 +97,8 @@ def test_it_is_on_the_way_that_is_kept_clear(seed: int, mission: Mission) -> Non
     chance = Random(seed)
     places: list[Point] = [(chance.uniform(0.0, 9.0), chance.uniform(0.0, 9.0)) for _ in range(2 * STAGES)]
     released = chance.randint(1, STAGES - 1)
-    before, after = places[:STAGES], [*places[:released], *places[STAGES:]]
+    before = places[:STAGES]
+    after = [*places[:released], *places[STAGES:]]
     revised = chance.random() < 0.7
     true = after if revised else before
     speed_m_s = mission.robot_speed_m_s
@@ -102,11 +112,15 @@ def test_it_is_on_the_way_that_is_kept_clear(seed: int, mission: Mission) -> Non
     position = tuple(map(float, walk(said, np.array([driven_m]))[0]))
     progress = Progress(epoch=1, plan=3, revision=int(knows and revised), finished=finished)
     state = State(
-        position=position, velocity=(0.0, 0.0), mode="moving", progress=progress,
+        position=position,
+        velocity=(0.0, 0.0),
+        mode="moving",
+        progress=progress,
         path=tuple((float(x), float(y)) for x, y in [position, *said[finished + 1 :]]),
-    )  # fmt: skip
+    )
     witness = structs.replace(state, position=(50.0, 50.0), path=())
-    said_s, began_s = chance.uniform(5.0, 6.0), 7.0
+    said_s = chance.uniform(5.0, 6.0)
+    began_s = 7.0
     given_s = said_s - chance.uniform(0.0, 0.8)
     latest = order(true, revision=int(revised), first_stage=chance.randint(0, finished))
     orders: Any = Orders(latest, given_s)
@@ -174,9 +188,12 @@ def test_a_process_that_has_just_begun_stands_where_the_one_before_ended(mission
 def test_who_went_back_may_have_met_a_leader_on_the_way(mission: Mission, told: bool) -> None:
     """That one sent it up from (3, 0), where it stood."""
     state = State(
-        position=(5.0, 0.0), velocity=(0.0, 0.0), mode="moving", path=((5.0, 0.0), (4.0, 0.0), (1.0, 0.0)),
+        position=(5.0, 0.0),
+        velocity=(0.0, 0.0),
+        mode="moving",
+        path=((5.0, 0.0), (4.0, 0.0), (1.0, 0.0)),
         progress=Progress(epoch=0, plan=3, revision=0, finished=4, retreat=2),
-    )  # fmt: skip
+    )
     latest = order([(3.0, 0.0), (3.0, 2.0), (3.0, 4.0)], revision=0, first_stage=0) if told else None
     orders: Any = Orders(latest, 0.0)
     way = EarlierPlans(brief(mission).team, heard(robot1=state), orders, 60.0).way("robot1").among(NOBODY, 0.4)
@@ -188,9 +205,12 @@ def test_it_drives_to_where_a_later_revision_turns_round(mission: Mission) -> No
     """That one begins at (3, 0), since the leader has heard more of the robot, and leads back past where it was."""
     way: list[Point] = [(0.0, 0.0), (1.0, 0.0), (2.0, 0.0), (3.0, 0.0), (2.0, 0.0), (1.0, 0.0)]
     state = State(
-        position=(1.5, 0.0), velocity=(1.0, 0.0), mode="moving", path=((1.5, 0.0), *way[2:4], (4.0, 0.0)),
+        position=(1.5, 0.0),
+        velocity=(1.0, 0.0),
+        mode="moving",
+        path=((1.5, 0.0), *way[2:4], (4.0, 0.0)),
         progress=Progress(epoch=1, plan=3, revision=0, finished=1),
-    )  # fmt: skip
+    )
     orders: Any = Orders(order(way, revision=1, first_stage=3), 0.0)
     kept = EarlierPlans(brief(mission).team, heard(robot1=state), orders, 60.0).way("robot1").ahead
     assert [place for place, _ in groupby(map(tuple, kept.tolist()))] == [(1.5, 0.0), *way[2:]]

@@ -26,11 +26,14 @@ def authority(**ways: tuple[Point, ...]) -> MovementAuthority:
     stages = max(map(len, ways.values()))
     members = [
         MemberWay(
-            member=name, radius_m=RADIUS_M, speed_m_s=1.0, waypoints=way,
+            member=name,
+            radius_m=RADIUS_M,
+            speed_m_s=1.0,
+            waypoints=way,
             stages=tuple(min(stage, len(way) - 1) for stage in range(stages)),
         )
         for name, way in ways.items()
-    ]  # fmt: skip
+    ]
     motion = OrderedMotion(
         plan=0, revision=0, first_stage=0, released=stages - 2, ways=tuple(members), connection="none"
     )
@@ -130,7 +133,8 @@ def test_cutting_leaves_exactly_what_is_far_enough_from_all_who_stand(seed: int)
     def draw(count: int) -> list[Any]:
         return [(chance.uniform(0.0, 3.0), chance.uniform(0.0, 3.0)) for _ in range(count)]
 
-    way, standing = tuple(draw(chance.randint(2, 6))), draw(chance.randint(1, 4))
+    way = tuple(draw(chance.randint(2, 6)))
+    standing = draw(chance.randint(1, 4))
     robots = lost(robot1=way[0])
     robots.find("robot1")
     robots.lose("robot1", at(*way[0]), authority(robot1=way), 0.0)

@@ -23,7 +23,8 @@ def schedules(draw: st.DrawFn) -> Schedule:
     stages = draw(st.integers(1, 5))
     pieces = []
     for _ in members:
-        place, own = draw(points), []
+        place = draw(points)
+        own = []
         for _ in range(stages):
             own.append([place, *draw(st.lists(points, max_size=3))])
             place = own[-1][-1]
@@ -59,9 +60,13 @@ def way(member: str, *waypoints: Point, stages: tuple[int, ...], speed_m_s: floa
 
 
 GOOD = OrderedMotion(
-    plan=0, revision=0, first_stage=0, released=0, connection="none",
+    plan=0,
+    revision=0,
+    first_stage=0,
+    released=0,
+    connection="none",
     ways=(way("a", (0.0, 0.0), (1.0, 0.0), stages=(0, 1, 1)), way("b", (0.0, 5.0), stages=(0, 0, 0))),
-)  # fmt: skip
+)
 
 
 @pytest.mark.parametrize(

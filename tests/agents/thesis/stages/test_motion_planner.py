@@ -78,8 +78,12 @@ def test_a_motion_is_one_network_with_the_next_moments_of_the_agent() -> None:
     assert planned.reason == ""
     assert motion.connection == "team"
     assert {way.member: way.scheduled for way in motion.ways} == {
-        "base": True, "robot1": True, "robot2": True, "robot3": True, "agent": False,
-    }  # fmt: skip
+        "base": True,
+        "robot1": True,
+        "robot2": True,
+        "robot3": True,
+        "agent": False,
+    }
     agent = next(way for way in motion.ways if way.member == "agent")
     assert agent.waypoints == ((15.0, 2.0), (15.5, 2.0))  # one second at 0.5 m/s
     assert {name: place for name, place in places_at_last(motion).items() if name != "base"} == goals
@@ -170,9 +174,11 @@ def test_nobody_overtakes_whoever_is_sent_where() -> None:
     # Two beside each other keep the places that they had, though a little would be won.
     assert assign(planner.geodesics, {"a": (3.0, 0.3), "b": (3.1, 0.4)}, [(9.0, 0.35), (9.3, 0.35)], {}) == ["a", "b"]
     kept = assign(
-        planner.geodesics, {"a": (3.0, 0.3), "b": (3.1, 0.4)}, [(9.0, 0.35), (9.3, 0.35)],
+        planner.geodesics,
+        {"a": (3.0, 0.3), "b": (3.1, 0.4)},
+        [(9.0, 0.35), (9.3, 0.35)],
         {"a": (9.3, 0.35), "b": (8.9, 0.35)},
-    )  # fmt: skip
+    )
     assert kept == ["a", "b"]
 
 

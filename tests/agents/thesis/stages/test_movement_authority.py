@@ -24,7 +24,8 @@ def make_motion(places: Sequence[Point], steps: Sequence[Sequence[float]]) -> Or
         MemberWay(member="base", radius_m=0.0, speed_m_s=1.0, waypoints=((0.0, 0.0),), stages=(0,) * (len(steps) + 1))
     ]
     for row, (name, (x, y)) in enumerate(zip(ROBOTS, places, strict=True)):
-        waypoints, marks = [(x, y)], [0]
+        waypoints = [(x, y)]
+        marks = [0]
         for step in steps:
             if step[row] > 0.0:
                 x += step[row]
@@ -34,9 +35,13 @@ def make_motion(places: Sequence[Point], steps: Sequence[Sequence[float]]) -> Or
             MemberWay(member=name, radius_m=0.2, speed_m_s=SPEED_M_S, waypoints=tuple(waypoints), stages=tuple(marks))
         )
     agent = MemberWay(
-        member="agent", radius_m=0.0, speed_m_s=1.0, waypoints=((9.0, 9.0), (9.0, 8.0)),
-        stages=(0, *[1] * len(steps)), scheduled=False,
-    )  # fmt: skip
+        member="agent",
+        radius_m=0.0,
+        speed_m_s=1.0,
+        waypoints=((9.0, 9.0), (9.0, 8.0)),
+        stages=(0, *[1] * len(steps)),
+        scheduled=False,
+    )
     return OrderedMotion(
         plan=0, revision=0, first_stage=0, released=-1, ways=(*ways, agent), connection="joined", joined=("a", "base")
     )
@@ -185,8 +190,11 @@ class Robot:
     """Goes by the rule, with what it has heard."""
 
     def __init__(self, name: str) -> None:
-        self.name, self.motion, self.released = name, make_motion(START, [[0, 0, 0]]), -1
-        self.finished, self.heard = 0, dict.fromkeys(ROBOTS, 0)
+        self.name = name
+        self.motion = make_motion(START, [[0, 0, 0]])
+        self.released = -1
+        self.finished = 0
+        self.heard = dict.fromkeys(ROBOTS, 0)
         self.revision = -1
         self.place: Point = START[ROBOTS.index(name)]
 
@@ -206,7 +214,8 @@ class Robot:
         way = next(way for way in self.motion.ways if way.member == self.name)
         went = piece(way, stage - self.motion.first_stage)
         assert math.dist(went[0], self.place) < 1e-9, "a released stage begins where the last one ended"
-        self.place, self.finished = went[-1], stage + 1
+        self.place = went[-1]
+        self.finished = stage + 1
         return stage
 
 

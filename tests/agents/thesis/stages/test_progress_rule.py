@@ -38,7 +38,9 @@ class Team:
 
     def __post_init__(self) -> None:
         count = len(self.lengths)
-        self.places, self.heard, self.latest = [0.0] * count, [0] * count, [-1] * count
+        self.places = [0.0] * count
+        self.heard = [0] * count
+        self.latest = [-1] * count
         self.followers = [follower(robot=robot) for robot in range(count)]
 
     def lead(self) -> None:

@@ -185,9 +185,16 @@ EVERYWHERE: Any = Everywhere()
 
 def retreat(*others: str, stage: int = 2, pieces: Iterable[Iterable[Point]] = (((2.0, 0.0), (1.0, 0.0)),)) -> Retreat:
     return Retreat(
-        (EPOCH, 0), others, EVERYWHERE, stage=stage, pieces=[tuple(piece) for piece in pieces], position=(2.0, 0.0),
-        speed_m_s=1.0, silence_s=SILENCE_S, now_s=0.0,
-    )  # fmt: skip
+        (EPOCH, 0),
+        others,
+        EVERYWHERE,
+        stage=stage,
+        pieces=[tuple(piece) for piece in pieces],
+        position=(2.0, 0.0),
+        speed_m_s=1.0,
+        silence_s=SILENCE_S,
+        now_s=0.0,
+    )
 
 
 def test_alone_in_its_plan_it_goes_back() -> None:
@@ -271,10 +278,17 @@ def test_it_remembers_no_more_than_so_many_stages(monkeypatch: pytest.MonkeyPatc
 
 def test_a_body_with_inertia_goes_back_past_several_waypoints() -> None:
     retreat = Retreat(
-        (EPOCH, 0), {"other"}, EVERYWHERE, stage=2,
+        (EPOCH, 0),
+        {"other"},
+        EVERYWHERE,
+        stage=2,
         pieces=[[(2.0, 0.0), (1.9, 0.0), (1.0, 0.0)], [(1.0, 0.0), (0.0, 0.0)]],
-        position=(2.0, 0.0), speed_m_s=1.0, silence_s=SILENCE_S, now_s=0.0, tolerance=BodyTolerance(0.15, 0.1, 0.3),
-    )  # fmt: skip
+        position=(2.0, 0.0),
+        speed_m_s=1.0,
+        silence_s=SILENCE_S,
+        now_s=0.0,
+        tolerance=BodyTolerance(0.15, 0.1, 0.3),
+    )
     retreat.hear("other", back(2), 0.0)
     for x in (2.0, 1.8, 1.5):
         assert retreat.steer((x, 0.0), 0.1).velocity == pytest.approx((-1.0, 0.0))

@@ -29,7 +29,8 @@ WHEELS = {"robot_speed_m_s": 1.5, "braking_s": limits.braking_s(1.5), "braking_m
 
 def make(person, hall=HALL, **settings):
     """The rule, and what it knows of a person who has said at 0 s that they stand."""
-    mission, place = structs.replace(make_mission(), **settings), AnnouncedPlace("agent")
+    mission = structs.replace(make_mission(), **settings)
+    place = AnnouncedPlace("agent")
     place.handle(intend(person), 0.0)
     return RightOfWay(steered_body(mission), brief(mission).rates, floor_of(hall), hazard_finder(mission, place)), place
 
@@ -53,7 +54,9 @@ def test_drives_up_to_somebody_who_stands_and_no_farther(wheels):
     rule, place = make((6.0, 0.0), **wheels)
     top_m_s, brakes_s, brakes_m = (wheels.get(key, usual) for key, usual in zip(WHEELS, (1.0, 0.0, 0.0), strict=True))
     slows_s = 2.0 * (brakes_s - brakes_m / top_m_s)
-    x, speed_m_s, told = 0.0, 0.0, [0.0] * round(100 * (brakes_s - slows_s))
+    x = 0.0
+    speed_m_s = 0.0
+    told = [0.0] * round(100 * (brakes_s - slows_s))
     for step in range(1500):
         if step % 10 == 0:
             place.handle(intend((6.0, 0.0), 0.01 * step), 0.01 * step)

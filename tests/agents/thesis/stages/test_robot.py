@@ -80,22 +80,28 @@ def test_says_at_once_that_it_accepts_and_that_it_has_finished_a_stage(life: Lif
 def test_yields_to_the_others_and_goes_on_when_it_hears_that_they_are_farther(life: Life) -> None:
     still = (0, 0, 0, 0)
     order_2 = OrderedMotion(
-        plan=7, revision=0, first_stage=0, released=2, connection="none",
+        plan=7,
+        revision=0,
+        first_stage=0,
+        released=2,
+        connection="none",
         ways=(
             way("base", (1.0, 1.0), stages=still),
             way("robot1", (0.0, 0.0), (1.0, 0.0), stages=(0, 0, 0, 1)),
             way("robot2", (1.0, 0.0), (6.0, 5.0), stages=(0, 1, 1, 1)),  # begins in its way
         ),
-    )  # fmt: skip
+    )
     send(life, order_2)
     life.live_until(LONG_S + 0.5)
     assert (life.driver.pose(), state(life).mode) == ((0.0, 0.0), "yielding")
     assert life.logs[-1].text == f"has waited {LONG_S:g} s for robot2"
     logs = len(life.logs)
     there = State(
-        position=(6.0, 5.0), velocity=(0.0, 0.0), mode="yielding",
+        position=(6.0, 5.0),
+        velocity=(0.0, 0.0),
+        mode="yielding",
         progress=Progress(epoch=0, plan=7, revision=0, finished=1),
-    )  # fmt: skip
+    )
     life.hear(say("robot2", there))
     life.live_until(2.9)
     assert life.driver.pose() == pytest.approx((2.9 - LONG_S - 0.5, 0.0))

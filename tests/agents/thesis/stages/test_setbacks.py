@@ -13,7 +13,8 @@ OTHER = (("base", "robot2"), ("robot2", "agent"))
 
 
 def test_each_rest_is_twice_as_long_up_to_the_longest() -> None:
-    setbacks, now_s = Setbacks(), 0.0
+    setbacks = Setbacks()
+    now_s = 0.0
     rests_s = []
     for _ in range(8):
         setbacks.note(CHAIN, now_s)

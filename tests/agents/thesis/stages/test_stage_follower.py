@@ -279,10 +279,17 @@ def test_takes_part_only_where_others_wait_for_it() -> None:
 def test_turns_corners_exactly_on_them() -> None:
     corners = ((0.0, 0.0), (0.3, 0.4), (0.3, 1.7), (-2.0, 1.1), (-2.0, 0.0))
     order = OrderedMotion(
-        plan=0, revision=0, first_stage=0, released=1, connection="none",
+        plan=0,
+        revision=0,
+        first_stage=0,
+        released=1,
+        connection="none",
         ways=(MemberWay(member="robot0", radius_m=0.2, speed_m_s=1.0, waypoints=corners, stages=(0, 2, 4)),),
-    )  # fmt: skip
-    mine, place, turned, time_s = follower(order), corners[0], [corners[0]], 0.0
+    )
+    mine = follower(order)
+    place = corners[0]
+    turned = [corners[0]]
+    time_s = 0.0
     while (leg := mine.steer(place)) != STANDING:
         place = end(leg, place)
         time_s += leg.lasts_s
@@ -294,7 +301,8 @@ def test_turns_corners_exactly_on_them() -> None:
 
 def test_a_body_with_inertia_keeps_a_stage_that_it_was_allowed(monkeypatch):
     """A revision can make the others seem farther behind than they were, when it is too late to brake."""
-    start, order = (0.0, 0.0), motion([[1, 1, 1], [1, 1, 1]], released=2)
+    start = (0.0, 0.0)
+    order = motion([[1, 1, 1], [1, 1, 1]], released=2)
     robot = StageFollower("robot0", 1.0, BodyTolerance(0.0, 0.1, braking_m=5.0), start)
     robot.accept(EPOCH, order)
     allowed = robot.steer(start)

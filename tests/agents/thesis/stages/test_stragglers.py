@@ -16,7 +16,8 @@ STEP_S = 0.1
 SPEED_M_S = 1.2
 
 
-SLOW_M_S, BRAKING_S = 0.22, 0.39
+SLOW_M_S = 0.22
+BRAKING_S = 0.39
 """Of a TurtleBot 3."""
 
 
@@ -35,11 +36,14 @@ def slow_robot_named_after_s(at: Callable[[float], tuple[float, bool, float]]) -
 def named_after_s(pace: float, for_s: float = 20.0, noise_m: float = 0.0, braking_s: float = 0.0) -> float:
     """How long a robot that drives at a share of its speed, on a way that bends every metre, is not named."""
     chance = np.random.default_rng(1)
-    stragglers, driven_m, before = Stragglers(braking_s), 0.0, None
+    stragglers = Stragglers(braking_s)
+    driven_m = 0.0
+    before = None
     for step in range(round(for_s / STEP_S)):
         leg = int(driven_m)
         along = (1.0, 0.0) if leg % 2 == 0 else (0.0, 1.0)
-        x, y = math.ceil(leg / 2), leg // 2
+        x = math.ceil(leg / 2)
+        y = leg // 2
         rest_m = driven_m - leg
         u, v = chance.normal(0.0, noise_m, 2)
         place = (x + rest_m * along[0] + u, y + rest_m * along[1] + v)
@@ -67,14 +71,21 @@ def test_a_slow_body_with_wheels_has_longer_than_one_that_is_stuck() -> None:
 def test_a_body_may_turn_before_it_drives() -> None:
     """Back and forth by 4 m: each time it turns for 1.5 s on the spot, then gains speed by 2 m/s²."""
     for stuck_s in (math.inf, 12.0):
-        stragglers, x, speed_m_s, turned_s, before = Stragglers(), 0.0, 0.0, 9.0, None
-        sign, named_s = 1.0, math.inf
+        stragglers = Stragglers()
+        x = 0.0
+        speed_m_s = 0.0
+        turned_s = 9.0
+        before = None
+        sign = 1.0
+        named_s = math.inf
         for step in range(400):
             if step * STEP_S < stuck_s:
                 speed_m_s = 0.0 if turned_s < 1.5 else min(speed_m_s + 2.0 * STEP_S, SPEED_M_S)
-                x, turned_s = x + sign * speed_m_s * STEP_S, turned_s + STEP_S
+                x = x + sign * speed_m_s * STEP_S
+                turned_s = turned_s + STEP_S
             if (x > 4.0 and sign > 0.0) or (x < 0.0 and sign < 0.0):
-                sign, turned_s = -sign, 0.0
+                sign = -sign
+                turned_s = 0.0
             state = report((x, 0.0), (sign * SPEED_M_S, 0.0))
             if before is not None and stragglers.watch("robot1", before, state, STEP_S):
                 named_s = min(named_s, step * STEP_S)
@@ -125,13 +136,17 @@ def test_a_robot_may_swing_for_a_moment_but_not_swing_or_spin_for_good() -> None
 
 
 def test_who_stands_or_is_not_heard_is_not_named() -> None:
-    stragglers, waits, drives = Stragglers(), report((0.0, 0.0), (0.0, 0.0)), report((0.0, 0.0), (1.0, 0.0))
+    stragglers = Stragglers()
+    waits = report((0.0, 0.0), (0.0, 0.0))
+    drives = report((0.0, 0.0), (1.0, 0.0))
     assert not any(stragglers.watch("robot1", waits, waits, STEP_S) for _ in range(1000))
     assert not any(stragglers.watch("robot1", drives, drives, 5.0) for _ in range(1000))
 
 
 def test_rests_double_until_it_gets_on() -> None:
-    stragglers, now_s, rests_s = Stragglers(), 0.0, []
+    stragglers = Stragglers()
+    now_s = 0.0
+    rests_s = []
     for _ in range(6):
         stragglers.set_aside("robot1", now_s)
         begun_s = now_s

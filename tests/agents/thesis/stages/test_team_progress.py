@@ -51,9 +51,16 @@ def plan(chance: Random, connection: str) -> OrderedMotion | None:
 
     members = ["base", *ROBOTS]
     motion = plan_motion(
-        environment, places(), places(), [0.0] + [RADIUS_M] * len(ROBOTS), members=members, may_part=False,
-        joined=frozenset(members if connection == "team" else ()), geodesics=graph.geodesics, placements=graph,
-    )  # fmt: skip
+        environment,
+        places(),
+        places(),
+        [0.0] + [RADIUS_M] * len(ROBOTS),
+        members=members,
+        may_part=False,
+        joined=frozenset(members if connection == "team" else ()),
+        geodesics=graph.geodesics,
+        placements=graph,
+    )
     schedule = shorten(motion.schedule, 0.4)
     ordered = to_motion(schedule, plan=0, revision=0, first_stage=0, released=99999, connection=connection)
     return None if certificate_judge(mission, environment)(ordered) else ordered
@@ -111,6 +118,7 @@ def test_a_way_back_reckons_with_robots_that_are_far_behind_or_ahead(other_x, st
     schedule = assemble([*starts], pieces, RADIUS_M, 1.0)
     motion = to_motion(schedule, plan=0, revision=0, first_stage=0, released=6, connection="none")
     judge = certificate_judge(make_mission(starts["base"], (8.0, 8.0), [*starts.values()][1:]), hall)
-    finished, x = {"base": 0, "robot1": stage, "robot2": other_stage}, 0.4 * stage
+    finished = {"base": 0, "robot1": stage, "robot2": other_stage}
+    x = 0.4 * stage
     assert not judge(motion)
     assert (not judge(straight_back(motion, finished, "robot1", (x, 1.2), (x, 0.0)))) == is_free

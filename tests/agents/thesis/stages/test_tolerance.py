@@ -22,7 +22,8 @@ def way_of(chance: Random) -> tuple[Point, ...]:
     """Some sharp corners, some pieces shorter than the errors."""
     places = [(0.0, 0.0)]
     for _ in range(8):
-        angle, length_m = chance.uniform(0.0, 2.0 * math.pi), chance.choice([0.03, 0.2, 1.0, 3.0])
+        angle = chance.uniform(0.0, 2.0 * math.pi)
+        length_m = chance.choice([0.03, 0.2, 1.0, 3.0])
         places.append((places[-1][0] + length_m * math.cos(angle), places[-1][1] + length_m * math.sin(angle)))
     return tuple(places)
 
@@ -42,14 +43,16 @@ class Body:
     """A disc that does as it is told, and a localisation that is noisy and jumps."""
 
     def __init__(self, chance: Random) -> None:
-        self.chance, self.place = chance, (0.0, 0.0)
+        self.chance = chance
+        self.place = (0.0, 0.0)
         self.offset = (0.0, 0.0)
 
     def pose(self) -> Point:
         if self.chance.random() < 0.05:
             angle = self.chance.uniform(0.0, 2.0 * math.pi)
             self.offset = (0.1 * math.cos(angle), 0.1 * math.sin(angle))
-        angle, noise_m = self.chance.uniform(0.0, 2.0 * math.pi), min(0.05, abs(self.chance.gauss(0.0, 0.02)))
+        angle = self.chance.uniform(0.0, 2.0 * math.pi)
+        noise_m = min(0.05, abs(self.chance.gauss(0.0, 0.02)))
         x, y = (self.place[i] + self.offset[i] for i in (0, 1))
         return x + noise_m * math.cos(angle), y + noise_m * math.sin(angle)
 
@@ -64,7 +67,8 @@ class Body:
 @pytest.mark.parametrize("seed", range(20))
 def test_a_body_stays_within_the_margin_of_its_way_and_arrives(seed: int) -> None:
     chance = Random(seed)
-    way, body = way_of(chance), Body(chance)
+    way = way_of(chance)
+    body = Body(chance)
     mine = StageFollower("robot0", 1.0, TOLERANCE, way[0])
     mine.halt()
     mine.accept(EPOCH, order(way))
@@ -81,7 +85,8 @@ def test_a_body_stays_within_the_margin_of_its_way_and_arrives(seed: int) -> Non
 @pytest.mark.parametrize("seed", range(20))
 def test_after_a_halt_it_settles_where_the_next_plan_can_begin(seed: int) -> None:
     chance = Random(seed)
-    way, body = way_of(chance), Body(chance)
+    way = way_of(chance)
+    body = Body(chance)
     mine = StageFollower("robot0", 1.0, TOLERANCE, way[0])
     mine.halt()
     mine.accept(EPOCH, order(way))

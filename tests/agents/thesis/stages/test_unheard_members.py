@@ -33,7 +33,8 @@ def test_who_goes_back_alone_meets_nobody(seed: int) -> None:
 def test_alone_it_comes_back_as_far_as_another_one_stands_clear() -> None:
     """That one went 1 m, beside the way of the first. So it stays where it is, for it has the later name."""
     order = motion([[1] * 9, [1] + [0] * 8], released=8, radius_m=0.6)
-    first, second = follower(order), follower(order, 1, (0.0, 1.0))
+    first = follower(order)
+    second = follower(order, 1, (0.0, 1.0))
     first.hear("robot1", said(9))
     for x in range(10):
         first.steer((float(x), 0.0))

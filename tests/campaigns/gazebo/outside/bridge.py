@@ -45,7 +45,8 @@ def main():
         print(json.dumps([number, fields_of(message)]), file=gazebo.stdin, flush=True)
 
     rclpy.init(args=[])
-    node, publishers = rclpy.create_node("ros_gz_bridge", start_parameter_services=False), {}
+    node = rclpy.create_node("ros_gz_bridge", start_parameter_services=False)
+    publishers = {}
     for number, entry in enumerate(entries):
         module, _, name = entry["ros_type_name"].replace("/", ".").rpartition(".")
         kind = getattr(import_module(module), name)

@@ -25,9 +25,14 @@ from nav_msgs.msg import Odometry, Path
 from rclpy.qos import DurabilityPolicy, QoSProfile
 from std_msgs.msg import Bool
 
-CELL_M, LOOKAHEAD_M, TOLERANCE_M = 0.05, 0.6, 0.25
-REPLANS_S, LOCK_TIMEOUT_S, BASE_TIMEOUT_S = 1.0, 1.0, 0.5
-TURNING_RAD_S, TURNS_FIRST_RAD = 1.0, 1.0
+CELL_M = 0.05
+LOOKAHEAD_M = 0.6
+TOLERANCE_M = 0.25
+REPLANS_S = 1.0
+LOCK_TIMEOUT_S = 1.0
+BASE_TIMEOUT_S = 0.5
+TURNING_RAD_S = 1.0
+TURNS_FIRST_RAD = 1.0
 
 
 def densify(waypoints):
@@ -44,7 +49,8 @@ def rest_of(path, here):
 
 def pursue(path, here, heading, limit_m_s):
     carrot = next((cell for cell in path if abs(cell - here) >= LOOKAHEAD_M), path[-1])
-    ahead, command = (carrot - here) * cmath.rect(1.0, -heading), Twist()
+    ahead = (carrot - here) * cmath.rect(1.0, -heading)
+    command = Twist()
     if abs(cmath.phase(ahead)) > TURNS_FIRST_RAD:
         command.angular.z = math.copysign(TURNING_RAD_S, ahead.imag)
         return command
@@ -57,10 +63,14 @@ def pursue(path, here, heading, limit_m_s):
 class Navigator:
     def __init__(self, node, top_m_s, waypoints):
         self.top_m_s = self.limit_m_s = top_m_s
-        self.route, self.way_back, self.state = [*densify(waypoints)], [], None
-        self.now_s, self.lock = 0.0, False
+        self.route = [*densify(waypoints)]
+        self.way_back = []
+        self.state = None
+        self.now_s = 0.0
+        self.lock = False
         self.planned_s = self.lock_s = self.commanded_s = -math.inf
-        self.plans, self.wheels = node.create_publisher(Path, "plan", 1), node.create_publisher(Twist, "cmd_vel", 1)
+        self.plans = node.create_publisher(Path, "plan", 1)
+        self.wheels = node.create_publisher(Twist, "cmd_vel", 1)
         node.create_subscription(Odometry, "odom", self.step, 1)
         node.create_subscription(SpeedLimit, "speed_limit", self.hear_limit, 10)
         node.create_subscription(Bool, "sightline/lock", self.hear_lock, 1)
@@ -72,13 +82,16 @@ class Navigator:
         self.limit_m_s = given_m_s or self.top_m_s
 
     def hear_lock(self, said):
-        self.lock, self.lock_s = said.data, self.now_s
+        self.lock = said.data
+        self.lock_s = self.now_s
 
     def hear_way_back(self, said):
         self.way_back = [complex(one.pose.position.x, one.pose.position.y) for one in said.poses]
 
     def step(self, odometry):
-        stamp, at, turn = odometry.header.stamp, odometry.pose.pose.position, odometry.pose.pose.orientation
+        stamp = odometry.header.stamp
+        at = odometry.pose.pose.position
+        turn = odometry.pose.pose.orientation
         self.now_s, here = stamp.sec + 1e-9 * stamp.nanosec, complex(at.x, at.y)
         path = rest_of(self.way_back or self.route, here)
         if path and self.now_s >= self.planned_s + REPLANS_S:
@@ -94,10 +107,12 @@ class Navigator:
             print(json.dumps([self.now_s, *state]), flush=True)
 
     def publish_plan(self, cells):
-        path, self.planned_s = Path(poses=[PoseStamped() for _ in cells]), self.now_s
+        path = Path(poses=[PoseStamped() for _ in cells])
+        self.planned_s = self.now_s
         path.header.frame_id = "map"
         for one, cell in zip(path.poses, cells, strict=True):
-            one.pose.position.x, one.pose.position.y = cell.real, cell.imag
+            one.pose.position.x = cell.real
+            one.pose.position.y = cell.imag
         self.plans.publish(path)
 
 

@@ -33,7 +33,9 @@ def seconds(stamp):
 
 class Witness:
     def __init__(self, file):
-        self._file, self._lock, self._now_s = file, threading.Lock(), 0.0
+        self._file = file
+        self._lock = threading.Lock()
+        self._now_s = 0.0
 
     def _note(self, kind, name, *values):
         with self._lock:
@@ -43,7 +45,9 @@ class Witness:
         self._now_s = seconds(said.sim)
 
     def pose(self, name, said):
-        at, turn, twist = said.pose.position, said.pose.orientation, said.twist
+        at = said.pose.position
+        turn = said.pose.orientation
+        twist = said.twist
         heading = 2.0 * math.atan2(turn.z, turn.w)
         self._note("pose", name, seconds(said.header.stamp), at.x, at.y, heading, twist.linear.x, twist.angular.z)
 
@@ -60,7 +64,8 @@ class Witness:
 
 def main():
     with Path(sys.argv[1]).open("w", encoding="utf-8") as file:
-        node, witness = Node(), Witness(file)
+        node = Node()
+        witness = Witness(file)
         node.subscribe(Clock, "/clock", witness.clock)
         for name in sys.argv[2:]:
             node.subscribe(Odometry, f"/{name}/odom", partial(witness.pose, name))

@@ -10,7 +10,8 @@ from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from tests.missions import make_mission
 
-PERSON, MAP = "agent.start = [3, 10]\n", 'map = "office"\n'
+PERSON = "agent.start = [3, 10]\n"
+MAP = 'map = "office"\n'
 STAGED = 'base.position = [1.5, 11]\nplanning.motion = "stages"\nrobots.starts = [[1, 10], [2, 10]]\n'
 
 

@@ -30,15 +30,30 @@ def values(kind: type) -> st.SearchStrategy[Fault]:
     shares = st.floats(0.0, 1.0)
     names = st.lists(st.sampled_from(PEERS), min_size=1, max_size=3, unique=True).map(tuple)
     known = {
-        "at_s": st.floats(0.0, 1e3), "for_s": st.none() | st.floats(0.1, 1e3), "group": names,
-        "disk": st.sampled_from(("kept", "lost")), "noticed_after_s": shares,
-        "who": st.sampled_from(("agent", "leader", "relay", "escort")), "person": st.none() | st.just("agent"),
-        "speakers": names | st.just(()), "hearers": names | st.just(()), "share": shares, "burst": st.floats(1.0, 9.0),
-        "least_s": shares, "mean_s": shares, "tail": st.sampled_from(("uniform", "exponential", "log-normal")),
-        "spikes": shares, "spike_s": shares, "overtaking": st.booleans(),
-        "speaking": st.booleans(), "takes_s": shares, "full": st.booleans(),
-        "rate": st.floats(0.9, 1.1), "offset_s": st.floats(-9.0, 9.0), "pace": st.floats(0.01, 0.9),
-    }  # fmt: skip
+        "at_s": st.floats(0.0, 1e3),
+        "for_s": st.none() | st.floats(0.1, 1e3),
+        "group": names,
+        "disk": st.sampled_from(("kept", "lost")),
+        "noticed_after_s": shares,
+        "who": st.sampled_from(("agent", "leader", "relay", "escort")),
+        "person": st.none() | st.just("agent"),
+        "speakers": names | st.just(()),
+        "hearers": names | st.just(()),
+        "share": shares,
+        "burst": st.floats(1.0, 9.0),
+        "least_s": shares,
+        "mean_s": shares,
+        "tail": st.sampled_from(("uniform", "exponential", "log-normal")),
+        "spikes": shares,
+        "spike_s": shares,
+        "overtaking": st.booleans(),
+        "speaking": st.booleans(),
+        "takes_s": shares,
+        "full": st.booleans(),
+        "rate": st.floats(0.9, 1.1),
+        "offset_s": st.floats(-9.0, 9.0),
+        "pace": st.floats(0.01, 0.9),
+    }
     fields = {field: known[field] for field in kind.__struct_fields__}  # type: ignore[attr-defined]
     if kind is Pause:
         fields["for_s"] = st.floats(0.1, 1e3)

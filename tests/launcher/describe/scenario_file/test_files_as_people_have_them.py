@@ -13,7 +13,8 @@ from launcher.describe.scenario_file.scenario import ScenarioFault, find_map, re
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-le"])
 def test_a_scenario_as_windows_saves_it_is_the_same(tmp_path: Path, encoding: str) -> None:
     text = 'map = "office"\nbase = { position = [1, 2] }\nagent = { start = [2, 2] }\nrobots = { count = 2 }\n'
-    plain, saved = tmp_path / "plain.toml", tmp_path / "saved.toml"
+    plain = tmp_path / "plain.toml"
+    saved = tmp_path / "saved.toml"
     plain.write_text(text, encoding="utf-8")
     saved.write_bytes(text.replace("\n", "\r\n").encode(encoding))
     assert structs.replace(read_scenario(saved), name="plain") == read_scenario(plain)

@@ -47,8 +47,10 @@ def test_each_robot_has_its_own_values_and_the_mission_has_bounds_for_all(mixed)
     mission = mixed.mission
     team = brief(mission).team
     assert [(own.speed_m_s, own.clear_radius_m, own.ranges, own.range_bound_m) for own in team.robots.values()] == [
-        (1.5, 0.2, True, 0.2), (0.4, 0.5, False, 0.2), (1.5, 0.45, True, 0.5),
-    ]  # fmt: skip
+        (1.5, 0.2, True, 0.2),
+        (0.4, 0.5, False, 0.2),
+        (1.5, 0.45, True, 0.5),
+    ]
     assert (mission.robot_speed_m_s, mission.robot_radius_m, mission.margin_m) == (1.5, 0.5, 0.25)
     assert (team.envelope.speed_m_s, team.envelope.clear_radius_m) == (1.5, 0.75)
 

@@ -80,7 +80,8 @@ def test_the_commands_make_show_and_revoke(tmp_path: Path, monkeypatch: pytest.M
 
 
 def test_only_a_peer_that_has_never_had_credentials_gets_them_unasked(tmp_path: Path) -> None:
-    file, keys = tmp_path / "trial.toml", tmp_path / "keys"
+    file = tmp_path / "trial.toml"
+    keys = tmp_path / "keys"
 
     def make(more: str = "") -> list[str]:
         file.write_text(SCENARIO + 'keys = "keys"\n' + more)
@@ -137,7 +138,8 @@ def test_check_refuses_in_the_words_of_run(tmp_path: Path) -> None:
 
 
 def test_check_does_not_call_sound_what_only_one_command_takes(tmp_path: Path) -> None:
-    file, faults = tmp_path / "trial.toml", '[[faults]]\nkind = "duplicate"\nat_s = 1.0\nshare = 0.5\n'
+    file = tmp_path / "trial.toml"
+    faults = '[[faults]]\nkind = "duplicate"\nat_s = 1.0\nshare = 0.5\n'
     file.write_text(SCENARIO + faults)
     verdict = " ".join(sightline("check", file).split())
     assert "is for `sightline simulate` only: 2 robots. `sightline run` cannot run it: faults[0].kind" in verdict
@@ -145,7 +147,8 @@ def test_check_does_not_call_sound_what_only_one_command_takes(tmp_path: Path) -
 
 
 def test_a_router_never_runs_with_the_key_of_an_operator(tmp_path: Path) -> None:
-    file, folder = tmp_path / "trial.toml", tmp_path / "keys"
+    file = tmp_path / "trial.toml"
+    folder = tmp_path / "keys"
     file.write_text(SCENARIO + 'keys = "keys"\n[routers.hall]\nposition = [3, 1]\n')
     sightline("keys", "init", file)
     assert "is for router hall" in sightline("keys", "add", "hall", folder), "a renewed key keeps its office"

@@ -10,7 +10,8 @@ from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.describe.scenario_file.scenario import ScenarioFault, read_scenario
 
 HEAD = 'map = "office"\nbase.position = [1.5, 11.0]\nrobots.count = 3\n'
-ANNA, BEN = "[agents.anna]\nstart = [4, 10]\n", "[agents.ben]\nstart = [4, 11]\n"
+ANNA = "[agents.anna]\nstart = [4, 10]\n"
+BEN = "[agents.ben]\nstart = [4, 11]\n"
 
 
 def read(tmp_path, text):
@@ -28,7 +29,8 @@ def test_each_person_has_their_own_keys_and_a_process(tmp_path):
 
 
 RANGED = 'robots.driver = "zenoh"\n'
-ALONE, REAL = "[agent]\nstart = [4, 10]\n", "simulated = false\n"
+ALONE = "[agent]\nstart = [4, 10]\n"
+REAL = "simulated = false\n"
 
 
 @pytest.mark.parametrize(
@@ -55,7 +57,8 @@ def test_a_real_person_walks_briskly_unless_stated_and_less_than_a_walk_is_warne
 
 def test_a_stored_run_keeps_the_speed_with_which_it_ran(tmp_path):
     read(tmp_path, f"{RANGED}{ALONE}{REAL}speed_m_s = 0.5\n")
-    ready, run = prepare(tmp_path / "crew.toml", lambda _: None), RunFolder(tmp_path)
+    ready = prepare(tmp_path / "crew.toml", lambda _: None)
+    run = RunFolder(tmp_path)
     write_mission(run.mission_file, ready.mission)
     (run.path / "scenario.toml").write_text(HEAD + RANGED + ALONE + REAL)
     assert run.read_mission().agent_speed_m_s == 0.5

@@ -35,7 +35,8 @@ count = 2
 
 
 def write(folder: Path, rows: list[tuple[float, float, float]], head: str = "t,x,y") -> Path:
-    outer, hole = [[0, 0], [10, 0], [10, 6], [0, 6]], [[4, 2], [5, 2], [5, 5], [4, 5]]
+    outer = [[0, 0], [10, 0], [10, 6], [0, 6]]
+    hole = [[4, 2], [5, 2], [5, 5], [4, 5]]
     (folder / "hall.json").write_text(json.dumps({"outer": outer, "holes": [hole]}))
     (folder / "walk.csv").write_text("\n".join([head, *(f"{t},{x},{y}" for t, x, y in rows)]))
     file = folder / "replay.toml"

@@ -101,7 +101,8 @@ class Kept(NullRecorder):
 
 
 def run(file: Path, duration_s: float):
-    ready, kept = prepare(file, lambda _: None), Kept()
+    ready = prepare(file, lambda _: None)
+    kept = Kept()
     trace = simulate(ready.mission, ready.environment, recorder=kept, casting=ready.casting, duration_s=duration_s)
     return trace, measure(trace, ready.environment), kept.records
 

@@ -35,8 +35,11 @@ ALL = 'driver = "cart_of_the_tables:Cart"\n'
 
 
 def test_each_robot_has_its_driver_and_its_options(tmp_path: Path) -> None:
-    file = write(tmp_path, f"{ALL}options = {{ port = 2, baud = 1200 }}\n[robots.robot2]\noptions = {{ port = 7 }}\n"
-                           '[robots.robot3]\ndriver = "zenoh"')  # fmt: skip
+    file = write(
+        tmp_path,
+        f"{ALL}options = {{ port = 2, baud = 1200 }}\n[robots.robot2]\noptions = {{ port = 7 }}\n"
+        '[robots.robot3]\ndriver = "zenoh"',
+    )
     scenario = read_scenario(file)
     drivers = checked_drivers(file, scenario)
     shared = {"driver": "cart_of_the_tables:Cart", "folder": str(tmp_path)}

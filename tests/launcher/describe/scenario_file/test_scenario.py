@@ -249,7 +249,8 @@ def test_a_grid_too_fine_is_said_of_the_scenario(write: Write) -> None:
 
 def test_what_the_leader_plans_on_is_chosen_in_the_scenario(write: Write) -> None:
     chosen = prepared(write(GOOD + '\n[planning]\nspacing_m = 1.5\nsearch = "exact"\n'))
-    mission, graph = chosen.mission, chosen.casting.planner().graph
+    mission = chosen.mission
+    graph = chosen.casting.planner().graph
     assert (mission.placements, mission.spacing_m, mission.search) == ("points", 1.5, "exact")
     assert (graph.kind, len(graph)) == ("points", len(PlacementGraph.from_points(graph.environment, 0.2, 1.5)))
     assert prepared(write(GOOD + CELLS)).casting.planner().graph.kind == "cells"
@@ -314,7 +315,8 @@ def test_a_good_scenario_becomes_a_mission(write: Write) -> None:
 def test_automatic_starts_are_near_the_base_in_its_sight_and_apart(write: Write) -> None:
     text = GOOD.replace("count = 3", "count = 20").replace("[1.0, 1.0]", "[7.5, 5.5]")
     preparation = prepared(write(text))
-    mission, environment = preparation.mission, preparation.environment
+    mission = preparation.mission
+    environment = preparation.environment
     starts = np.array([robot.start for robot in mission.robots])
     assert len(starts) == 20
     assert environment.line_of_sight(np.array(mission.base_station.start), starts).all()

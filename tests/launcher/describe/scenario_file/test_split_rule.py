@@ -36,7 +36,8 @@ def test_it_names_the_robot_that_lacks_a_scanner() -> None:
 @pytest.mark.parametrize("robots", range(2, 8))
 def test_neither_side_of_the_split_that_it_names_has_a_majority(robots: int) -> None:
     mission = make_mission((1.0, 1.0), (2.0, 1.0), STARTS[:robots], meeting="hosts")
-    near, far = (robots + 1) // 2, robots // 2
+    near = (robots + 1) // 2
+    far = robots // 2
     assert f"leaves {near} on the base station's side and {far} on the other" in describe_split_rule(mission)[1]
     voters = mission.voters
     assert voters.breaks_ties and not voters.is_majority(voters.voters[:near])

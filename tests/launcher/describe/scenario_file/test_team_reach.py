@@ -24,7 +24,8 @@ def test_two_links_of_ten_metres_reach_half_of_a_corridor_of_forty():
 
 @pytest.mark.long
 def test_robots_on_wheels_see_only_their_own_storey_of_three(tmp_path):
-    scenarios, file = Path(launcher.__file__).parent / "scenarios", tmp_path / "wheels.toml"
+    scenarios = Path(launcher.__file__).parent / "scenarios"
+    file = tmp_path / "wheels.toml"
     shutil.copytree(scenarios / "townhouse", tmp_path / "townhouse")
     file.write_text((scenarios / "storeys.toml").read_text().replace("climbs = true", ""))
     text = describe_share(prepare(file, lambda _: None).casting.roadmap)

@@ -67,7 +67,8 @@ def test_robots_start_beside_things_and_the_scenery_travels_with_the_run(check, 
     assert ready.casting.scenery.bystander_speed_m_s == 1.5
     assert all(robot.start[0] >= 1.0 for robot in ready.mission.robots)
     save_floors(tmp_path, ready.mission, ready.environment, ready.casting.true_floor, ready.casting.scenery)
-    here, there = ready.casting.truth, Casting.load(ready.mission, tmp_path).truth
+    here = ready.casting.truth
+    there = Casting.load(ready.mission, tmp_path).truth
     assert [one.place(50.0) for one in here.bystanders(3)] == [one.place(50.0) for one in there.bystanders(3)]
     assert not there.changing.sight(0.0).contains([(0.5, 1.5)])[0]
     (tmp_path / SCENERY).write_text("{")

@@ -24,7 +24,8 @@ def write_timetable(timetable: Timetable) -> str:
 
 def _defaults(fault: Fault) -> tuple[Any, ...]:
     """A default for each field, NODEFAULT where there is none; kw_only structs count theirs from the end."""
-    fields, defaults = fault.__struct_fields__, fault.__struct_defaults__
+    fields = fault.__struct_fields__
+    defaults = fault.__struct_defaults__
     return (msgspec.NODEFAULT,) * (len(fields) - len(defaults)) + defaults
 
 

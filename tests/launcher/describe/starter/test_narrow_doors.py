@@ -86,9 +86,13 @@ def drive(ready, **more) -> Passage:
     trace = simulate(ready.mission, ready.environment, seed=1, casting=ready.casting, **more)
     metrics = measure(trace, ready.environment)
     assert (metrics.wall_contacts, metrics.failures, metrics.errors) == ((), (), 0)
-    passed, gap_m, fastest_m_s, is_paced = False, np.inf, 0.0, True
+    passed = False
+    gap_m = np.inf
+    fastest_m_s = 0.0
+    is_paced = True
     for trail in (trail for trail in trace.trails if trail.role == "robot"):
-        north_m, walls = trail.positions[:, 1], ready.true_floor.polygon.boundary
+        north_m = trail.positions[:, 1]
+        walls = ready.true_floor.polygon.boundary
         passed |= north_m.max() > 2.4 + trail.radius_m
         gap_m = min(gap_m, (gaps_m := trail.hull.gaps_m(walls, trail.positions, trail.headings_rad, np.inf)).min())
         speeds = np.hypot(*np.diff(trail.positions, axis=0).T) / np.maximum(np.diff(trail.times_s), 1e-9)
@@ -104,7 +108,8 @@ def drive(ready, **more) -> Passage:
     [pytest.param("turtlebot3", 0.8, marks=FURTHER), ("turtlebot4", 0.8), pytest.param("jackal", 0.9, marks=FURTHER)],
 )
 def test_each_robot_passes_its_door_with_the_margins_of_its_ros_profile(tmp_path, profile, door_m):
-    simulated, real = read(f'profile = "{profile}"\nscanner = true'), with_one_line(profile)
+    simulated = read(f'profile = "{profile}"\nscanner = true')
+    real = with_one_line(profile)
     assert simulated.door_radii == real.door_radii
     error = f"pose_error_m = {real.robots.pose_bound_m}"
     ready = prepared(tmp_path, profile, rooms(door_m), duration_s=14.0 if profile == "jackal" else 22.0, robots=error)

@@ -34,7 +34,8 @@ def start_on(floor: Environment, kind: OfferedKind = GENERIC, count: int | None 
 
 def assert_sound(opened: OpenedScenario) -> None:
     """Everybody sees the base station, and the person reaches most of the floor between the standing robots."""
-    scenario, floor = opened.scenario, opened.ground.environment.polygon
+    scenario = opened.scenario
+    floor = opened.ground.environment.polygon
     _, robots = checked_starts(scenario, opened.ground, None)
     for position in (scenario.agent.start, *robots):
         assert floor.covers(shapely.LineString([scenario.base.position, position]))
@@ -49,7 +50,8 @@ def test_any_row_of_offices_gets_sound_positions(seed: int) -> None:
     random = np.random.default_rng(seed)
     drawn = offices(random.uniform(0.8, 1.4), random.uniform(1.3, 3.0), int(random.integers(3, 6)))
     floor = floor_of(shapely.affinity.rotate(drawn.polygon, random.uniform(0.0, 360.0)))
-    kind, count = [*KINDS.values()][seed % len(KINDS)], int(random.integers(1, 7))
+    kind = [*KINDS.values()][seed % len(KINDS)]
+    count = int(random.integers(1, 7))
     opened = start_on(floor, kind, count)
     assert_sound(opened)
     assert opened.scenario.robot_count == count

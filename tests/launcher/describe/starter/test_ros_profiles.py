@@ -73,12 +73,19 @@ def test_the_users_keys_go_first_and_robots_of_one_domain_have_namespaces() -> N
 
 def drive_bends(profile: str, late_s: float, most_m_s: float) -> tuple[float, float]:
     """How far a base with these limits, which obeys after ``late_s``, strays in bends, and how much time it loses."""
-    scenario, node, step_s = with_one_line(profile), FakeNode("geometry_msgs/Twist"), 0.01
+    scenario = with_one_line(profile)
+    node = FakeNode("geometry_msgs/Twist")
+    step_s = 0.01
     (options,) = options_of(scenario)
     limits = options.limits
     commands = VelocityCommands(node, "/cmd_vel", False, options.latency_s, limits)
     way = [(0.0, 0.0), (2.0, 0.0), (2.3, 0.1), (2.5, 0.4), (2.5, 2.0), (1.5, 2.0)]
-    path, trail, at, heading_rad, speed_m_s, turning_rad_s = shapely.LineString(way), [], 0j, 2.0, 0.0, 0.0
+    path = shapely.LineString(way)
+    trail = []
+    at = 0j
+    heading_rad = 2.0
+    speed_m_s = 0.0
+    turning_rad_s = 0.0
     smoothed_rad_s2 = 8.0 if profile == "jackal" else 3.2  # Nav2's velocity smoother limits the TurtleBots
     sent: deque[Any] = deque([message("geometry_msgs/Twist")] * round(late_s / step_s))
     while abs(at - (1.5 + 2j)) > 0.05:
@@ -86,7 +93,9 @@ def drive_bends(profile: str, late_s: float, most_m_s: float) -> tuple[float, fl
             way = rest(way, (at.real, at.imag))
             commands.tick(Pose(at.real, at.imag, heading_rad), way, most_m_s)
         sent.append(node.published[-1][2])
-        told, gain, turn_gain = sent.popleft(), step_s * limits.gain_m_s2, step_s * smoothed_rad_s2
+        told = sent.popleft()
+        gain = step_s * limits.gain_m_s2
+        turn_gain = step_s * smoothed_rad_s2
         speed_m_s += min(max(told.linear.x - speed_m_s, -gain), gain)
         turning_rad_s += min(max(told.angular.z - turning_rad_s, -turn_gain), turn_gain)
         heading_rad += step_s * turning_rad_s

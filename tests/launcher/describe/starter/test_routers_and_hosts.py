@@ -64,7 +64,8 @@ def test_the_scenario_for_hosts_has_every_router_and_needs_no_edit() -> None:
     run("new house.json --hosts --routers 5 --no-walk")
     preparation = prepare(Path("house.toml"), lambda _: None)
     scenario = preparation.scenario
-    network, person = scenario.network, scenario.agent
+    network = scenario.network
+    person = scenario.agent
     assert (scenario.robot_count, scenario.duration_s, preparation.warnings) == (0, None, ())
     assert (person.simulated, person.device, person.steps) == (False, True, True)
     assert (network.keys, network.kind) == ("keys", "ad-hoc")

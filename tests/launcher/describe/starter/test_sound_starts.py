@@ -58,7 +58,8 @@ def read_back(text: str, folder: Path) -> OpenedScenario:
 
 
 def assert_linked(opened: OpenedScenario, count: int) -> None:
-    scenario, floor = opened.scenario, opened.ground.environment
+    scenario = opened.scenario
+    floor = opened.ground.environment
     _, starts = checked_starts(scenario, opened.ground, None)
     links = brief(make_mission(scenario, starts, None, {}, None)).radio.nominal_links(floor)
     peers = [scenario.base.position, *starts]
@@ -68,14 +69,17 @@ def assert_linked(opened: OpenedScenario, count: int) -> None:
 
 def assert_clear(opened: OpenedScenario) -> None:
     """No corner that juts out, no step and no lift is within a metre of the base station."""
-    floor, base = opened.ground.environment, opened.scenario.base.position
+    floor = opened.ground.environment
+    base = opened.scenario.base.position
     shapes = []
     if (building := floor.building) is not None:
-        floor, base = floor.drawn[building.storey_of(base)], building.in_frame(base)
+        floor = floor.drawn[building.storey_of(base)]
+        base = building.in_frame(base)
         shapes = [one.outline() for one in building.flights] + [shapely.Polygon(one.outline) for one in building.lifts]
     for ring in shapely.get_rings(shapely.geometry.polygon.orient(floor.polygon)):
         corners = shapely.get_coordinates(ring)[:-1]
-        before, after = corners - np.roll(corners, 1, axis=0), np.roll(corners, -1, axis=0) - corners
+        before = corners - np.roll(corners, 1, axis=0)
+        after = np.roll(corners, -1, axis=0) - corners
         shapes += [*shapely.points(corners[before[:, 0] * after[:, 1] - before[:, 1] * after[:, 0] < -1e-9])]
     assert shapely.distance(shapely.Point(base), shapes).min() >= 1.0
 
@@ -105,7 +109,8 @@ def test_a_floor_without_a_clear_position_is_said_to_have_none() -> None:
     ("seed", "joint"), [pytest.param(seed, joint, marks=FURTHER if seed else ()) for seed, joint in enumerate(JOINTS)]
 )
 def test_a_team_in_a_building_starts_linked_and_each_remedy_serves_all_storeys(tmp_path, seed, joint) -> None:
-    house, tried = write_house(tmp_path, joint, seed), set()
+    house = write_house(tmp_path, joint, seed)
+    tried = set()
     for count, radio, climbs in [(1, "sight", False), (6, "sight", False), (20, "5ghz", False), (6, "sight", True)]:
         opened = start(house, count, radio, climbs=climbs)
         assert_clear(opened)
@@ -115,10 +120,12 @@ def test_a_team_in_a_building_starts_linked_and_each_remedy_serves_all_storeys(t
         assert ("No robot starts on" in said) == is_left_out
         assert ("--climbs" in said) == (not climbs and joint != "lift")
         for remedy in said.partition("to serve every storey, take ")[2].rstrip(".").split(", or ") * is_left_out:
-            more, by_radio = re.match(r"\d+", remedy), "2.4 GHz" in remedy
+            more = re.match(r"\d+", remedy)
+            by_radio = "2.4 GHz" in remedy
             if (kind := "climb" if "climb" in remedy else "2.4ghz" if by_radio else radio) not in tried:
                 tried.add(kind)
-                number, climbing = int(more[0]) if more else count, kind == "climb"
+                number = int(more[0]) if more else count
+                climbing = kind == "climb"
                 mended = start(house, number, radio if climbing else kind, climbs=climbing)
                 assert_linked(mended, number)
                 assert climbing or all(f'"{name}"],' in mended.text for name in STOREYS)

@@ -24,12 +24,16 @@ from tests.launcher.review.judging.two_storeys import FIRST, at, estimate, house
 from tests.missions import make_mission
 
 CORNER = Environment([(0, 0), (10, 0), (10, 10), (8, 10), (8, 2), (0, 2)])
-BASE, PERSON, BEND = (1.0, 1.0), (9.0, 9.0), (9.0, 1.0)
+BASE = (1.0, 1.0)
+PERSON = (9.0, 9.0)
+BEND = (9.0, 1.0)
 
 
 def finish(folder, mission, floor, records):
-    file, trace = folder / "run.rrd", MissionTrace.of(records, mission, 10.0)
-    recorder, metrics = RerunRecorder(file, team="team", recording_id="run", peer="simulation"), measure(trace, floor)
+    file = folder / "run.rrd"
+    trace = MissionTrace.of(records, mission, 10.0)
+    recorder = RerunRecorder(file, team="team", recording_id="run", peer="simulation")
+    metrics = measure(trace, floor)
     recorder.know(mission, floor)
     recorder.know_truth(mission, None, draws=False)
     for record in sorted(records, key=lambda entry: entry[0]):
@@ -89,19 +93,27 @@ def test_a_dead_relay_is_an_event_with_its_cause_and_who_mended_it(tmp_path):
 
 def test_a_peer_that_comes_back_is_alive_again(tmp_path):
     paused = [one for one in walks(robot1=BEND) if not 2.0 < one[0] < 5.0]
-    records, mission = [*paused, *walks(base=BASE, agent=PERSON)], make_mission(BASE, PERSON, [BEND])
+    records = [*paused, *walks(base=BASE, agent=PERSON)]
+    mission = make_mission(BASE, PERSON, [BEND])
     file, _ = finish(tmp_path, mission, CORNER, records)
     assert [text for _, text in texts(file, "/team/robot1")] == ["linked", "down", "linked"]
     assert [text for _, text in texts(file, "/mode/robot1")] == ["moving", "down", "moving"]
 
 
 def test_upstairs_by_radio_the_person_is_linked_but_not_visible_and_the_published_region_is_shown(tmp_path):
-    lies, radio = at(10.0, 6.0, FIRST), RadioModel(model="path-loss", links="radio", shadowing_db=0.0)
+    lies = at(10.0, 6.0, FIRST)
+    radio = RadioModel(model="path-loss", links="radio", shadowing_db=0.0)
     _, _, own = estimate(4.0, lies, ("first",), [(10.0, 6.0)])
     told = EstimateReport(
-        epoch=2, agent="agent", center=lies, area_m2=1.0, outline=own.rings[:1], age_s=0.1, storeys=("first",),
+        epoch=2,
+        agent="agent",
+        center=lies,
+        area_m2=1.0,
+        outline=own.rings[:1],
+        age_s=0.1,
+        storeys=("first",),
         text="First storey, A*t*tic.",
-    )  # fmt: skip
+    )
     rivals = structs.replace(told, epoch=1, text="Former"), structs.replace(told, age_s=3.0, text="Stale")
     chain = ChainReport(epoch=2, leader="base", holds=True, since_s=0.0, links=(), text="")
     records = [
@@ -141,8 +153,12 @@ def test_reported_contact_is_unknown_while_the_device_denies_it(tmp_path):
     ]
     file, _ = finish(tmp_path, make_mission(BASE, BEND, []), CORNER, records)
     assert texts(file, "/published/contact/person") == [
-        (1.0, "in contact"), (2.0, "unknown"), (3.0, "in contact"), (4.0, "unknown"), (5.0, "in contact"),
-    ]  # fmt: skip
+        (1.0, "in contact"),
+        (2.0, "unknown"),
+        (3.0, "in contact"),
+        (4.0, "unknown"),
+        (5.0, "in contact"),
+    ]
 
 
 def test_the_names_of_a_crowd_and_of_its_mayday_stand_a_line_apart(tmp_path):

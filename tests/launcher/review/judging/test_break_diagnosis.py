@@ -22,11 +22,19 @@ from tests.launcher.review.judging.test_report import CORNER, tracks
 
 
 def real_run(
-    source="leash", signal_dbm=-75.0, advice="go", robot_until_s=10.0, device_until_s=10.0, activity="resting",
-    goal=(1.0, 1.0), walks_m_s=1.0, delivery=1.0,
-) -> MissionTrace:  # fmt: skip
+    source="leash",
+    signal_dbm=-75.0,
+    advice="go",
+    robot_until_s=10.0,
+    device_until_s=10.0,
+    activity="resting",
+    goal=(1.0, 1.0),
+    walks_m_s=1.0,
+    delivery=1.0,
+) -> MissionTrace:
     """From 5 to 8 s, robot1 does not hear the person, who is then 6 m away. Its radio needs -80 dBm."""
-    resting, records = DrivingReport(activity=activity), [*tracks("base", (2.0, 9.0))]
+    resting = DrivingReport(activity=activity)
+    records = [*tracks("base", (2.0, 9.0))]
     records += [(at_s, "agent", Lateness(late_s=(0.0,))) for at_s in range(11) if at_s <= device_until_s]
     for time_s, peer, track in tracks("robot1", (1.0, 1.0), end_s=robot_until_s):
         records.append((time_s, peer, structs.replace(track, driving=resting)))
@@ -34,9 +42,15 @@ def real_run(
     for time_s in range(10):
         holds = not 5 <= time_s < 8
         chain = ChainReport(
-            epoch=1, leader="base", holds=holds, since_s=0.0, links=(), text="",
-            route=("base", "robot1", "agent") * holds, last_place=(7.0 - walks_m_s * max(4.0 - time_s, 0.0), 1.0),
-        )  # fmt: skip
+            epoch=1,
+            leader="base",
+            holds=holds,
+            since_s=0.0,
+            links=(),
+            text="",
+            route=("base", "robot1", "agent") * holds,
+            last_place=(7.0 - walks_m_s * max(4.0 - time_s, 0.0), 1.0),
+        )
         link = MeasuredLink(to="agent", by="heard", delivery=delivery * holds, signal_dbm=signal_dbm if holds else None)
         records += [(time_s, "base", Told(body=chain)), (time_s, "robot1", Measured(links=(link, to_base)))]
     for time_s, decided in ((1.0, "posts"), (4.0, source), (5.5, "mender")):
@@ -164,7 +178,8 @@ def test_nothing_is_guessed_of_an_older_recording():
 
 def test_the_advice_of_a_break_is_not_the_reaction_of_the_device_to_it():
     trace = real_run()
-    person, alone = trace.persons["agent"], Advised(what="back", text="", is_own=True, source="device")
+    person = trace.persons["agent"]
+    alone = Advised(what="back", text="", is_own=True, source="device")
     trace = replace(trace, persons={"agent": replace(person, advised=(*person.advised, (4.5, alone)))})
     (found,) = find_reported_breaks(trace)
     assert 'The advice had been "go on" for 2.5 s (margin).' in describe_reported_break(found)
@@ -172,7 +187,8 @@ def test_the_advice_of_a_break_is_not_the_reaction_of_the_device_to_it():
 
 def test_nobody_is_blamed_for_ignoring_advice_that_came_after_the_link_had_died():
     trace = real_run(source="posts")
-    person, alone = trace.persons["agent"], Advised(what="back", text="", is_own=True, source="device")
+    person = trace.persons["agent"]
+    alone = Advised(what="back", text="", is_own=True, source="device")
     trace = replace(trace, persons={"agent": replace(person, advised=(person.advised[0], (3.8, alone)))})
     seen = BreakEvidence(trace, 5.0, 8.0, ("robot1", "agent"))
     assert (seen.advised_s("wait", "back"), find_cause(seen).cause) == (0.0, "out_of_reach")

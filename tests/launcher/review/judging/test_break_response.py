@@ -23,7 +23,8 @@ from launcher.review.trace.mission_trace import MissionTrace
 from protocol.messages import Term
 from tests.split_team import DIES_S, ENDS_S, MISSION, WINDING, split_mission
 
-ACTS, ALIVE = Directed(acts=True), LogLine(level="info", text="")
+ACTS = Directed(acts=True)
+ALIVE = LogLine(level="info", text="")
 
 
 def office(incarnation: int = 0, leads: Term | None = None) -> TermChange:

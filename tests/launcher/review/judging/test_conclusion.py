@@ -37,7 +37,8 @@ def leave_run(folder: Path, mission: Mission, stranger: str = "") -> RunFolder:
     (folder / "mission.json").write_bytes(msgspec.json.encode(mission))
     synthetic.environment().save(folder / "map.json")
     for name, _, _ in synthetic.ROSTER:
-        file, recording_id = folder / "recordings" / f"{name}.0.rrd", mission.recording_id
+        file = folder / "recordings" / f"{name}.0.rrd"
+        recording_id = mission.recording_id
         recorder = RerunRecorder(
             file, team=mission.team, recording_id="another" if name == stranger else recording_id, peer=name
         )
@@ -71,7 +72,8 @@ def test_a_review_changes_nothing_and_knows_all(tmp_path: Path, silent: Mission,
         conclude_run(run)
     renamed = run.path.rename(tmp_path / "renamed")
     before = contents(renamed)
-    first, second = review(renamed), review(renamed)
+    first = review(renamed)
+    second = review(renamed)
     assert contents(renamed) == before
     assert first == second
     assert Path(first["recording"]).exists()

@@ -79,7 +79,8 @@ def test_nav2_reads_free_occupied_and_unknown_cells(tmp_path: Path) -> None:
 
 def test_a_wall_is_one_cell_thick_because_amcl_takes_any_occupied_cell_for_a_hit(tmp_path: Path) -> None:
     save_corrected_map(PLAN, CHANGED, path := tmp_path / "map.yaml")
-    outer_wall, cart = [(-0.02, 3), (-0.08, 3), (-0.8, 3)], [(4.02, 2.5), (4.12, 2.5), (4.5, 2.5)]
+    outer_wall = [(-0.02, 3), (-0.08, 3), (-0.8, 3)]
+    cart = [(4.02, 2.5), (4.12, 2.5), (4.5, 2.5)]
     assert as_nav2_reads(path, *outer_wall, *cart) == 2 * ["occupied", "unknown", "unknown"]
 
 

@@ -34,7 +34,8 @@ def test_the_tables_of_a_stored_run_agree_with_its_figures(tmp_path: Path) -> No
     run = FOLDERS["afe5d3ba"] / "run"
     done = CliRunner().invoke(app, ["review", str(run), "--json", "--csv", str(tmp_path / "tables")])
     assert done.exit_code == 0, done.output
-    figures, mission = json.loads((run / "metrics.json").read_bytes()), json.loads((run / "mission.json").read_bytes())
+    figures = json.loads((run / "metrics.json").read_bytes())
+    mission = json.loads((run / "mission.json").read_bytes())
     contact, tracks, estimates = (read(tmp_path / "tables", one) for one in ("contact", "tracks", "estimates"))
     share = figures["whole_run"]["chain_connected"]
     assert fmean(row["true_contact"] for row in contact) == pytest.approx(share, abs=1.0 / len(contact))
@@ -47,7 +48,9 @@ def test_the_tables_of_a_stored_run_agree_with_its_figures(tmp_path: Path) -> No
 
 
 def test_a_simulation_in_a_building_has_its_storeys_and_users_text_stays_text(tmp_path: Path) -> None:
-    floor, upstairs, text = house(), at(10.0, 6.0, FIRST), 'Küche, "alt"\nzwei'
+    floor = house()
+    upstairs = at(10.0, 6.0, FIRST)
+    text = 'Küche, "alt"\nzwei'
     mission = make_mission((10.0, 5.0), (10.0, 6.0), [])
     track = TrackReport(position=upstairs, radius_m=2.0, likely=(LikelyRoom(name="=1+1", chance=0.9),))
     records = [
@@ -66,10 +69,19 @@ def test_a_simulation_in_a_building_has_its_storeys_and_users_text_stays_text(tm
 
     (estimate,) = read(tmp_path, "estimates")
     assert {column: value for column, value in estimate.items() if value is not None} == {
-        "time_s": 4.0, "agent": "agent", "sender": "base", "epoch": 2, "track_x_m": 10.0, "track_y_m": 6.0,
-        "track_storey": "first", "track_radius_m": 2.0, "track_room": "'=1+1", "track_room_chance": 0.9,
-        "track_is_lost": 0, "text": text,
-    }  # fmt: skip
+        "time_s": 4.0,
+        "agent": "agent",
+        "sender": "base",
+        "epoch": 2,
+        "track_x_m": 10.0,
+        "track_y_m": 6.0,
+        "track_storey": "first",
+        "track_radius_m": 2.0,
+        "track_room": "'=1+1",
+        "track_room_chance": 0.9,
+        "track_is_lost": 0,
+        "text": text,
+    }
     last = [row for row in read(tmp_path, "tracks") if row["peer"] == "agent"][-1]
     assert (last["x_m"], last["y_m"], last["storey"]) == (10.0, 6.0, "first")
     contact = {row["time_s"]: (row["true_contact"], row["reported_contact"]) for row in read(tmp_path, "contact")}

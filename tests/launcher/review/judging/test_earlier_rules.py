@@ -15,7 +15,8 @@ from tests.missions import make_mission
 
 
 def test_a_file_without_the_key_has_the_first_rules_until_its_mission_runs_again(tmp_path):
-    file, mission = tmp_path / "mission.json", make_mission((1, 1), (2, 1), [(3, 1)])
+    file = tmp_path / "mission.json"
+    mission = make_mission((1, 1), (2, 1), [(3, 1)])
     write_mission(file, mission)
     assert read_mission(file) == mission and mission.rules == RULES
     stored = json.loads(file.read_bytes())
@@ -30,7 +31,8 @@ def test_a_file_without_the_key_has_the_first_rules_until_its_mission_runs_again
 
 @pytest.mark.parametrize("make", [ramming_trace, lambda **more: trace_of(behind(2), behind(1), **more)])
 def test_deadlocks_and_passers_by_are_only_notes_by_the_first_rules(make):
-    today, earlier = measure(make(), HALL), measure(make(rules=FIRST_RULES), HALL)
+    today = measure(make(), HALL)
+    earlier = measure(make(rules=FIRST_RULES), HALL)
     (failure,) = today.failures
     assert not today.noted_failures and failure not in dict(tell_verdict({0: today})).get("Note", "")
     assert (earlier.failures, earlier.noted_failures) == ((), (failure,))

@@ -162,7 +162,8 @@ def test_a_link_is_as_good_as_its_worse_end_and_a_robot_that_is_cut_off_gives_no
 @pytest.mark.long
 def test_the_probes_measure_a_break_late_and_contact_within_three_points_of_the_truth():
     metrics = walk("advice ignored", 2, 50.0)
-    (true,), (measured,) = metrics.chain_breaks, metrics.measured.breaks
+    (true,) = metrics.chain_breaks
+    (measured,) = metrics.measured.breaks
     assert true.at_s < measured.at_s < true.at_s + 1.5
     assert metrics.measured.share == pytest.approx(metrics.whole_run.chain_connected, abs=0.03)
 

@@ -15,7 +15,10 @@ from planning.radio.radio_model import RadioModel
 from protocol.messages import Term
 from tests.agents.peer.recording.synthetic_mission import mission
 
-BASE, CORNER, FAR, AGENT = (1.0, 1.0), (9.0, 1.0), (9.0, 9.0), (5.0, 9.0)
+BASE = (1.0, 1.0)
+CORNER = (9.0, 1.0)
+FAR = (9.0, 9.0)
+AGENT = (5.0, 9.0)
 PLACES = {"base": BASE, "robot_1": CORNER, "robot_2": FAR, "agent": AGENT}
 ROW = ("base", "robot_1", "robot_2", "agent")
 

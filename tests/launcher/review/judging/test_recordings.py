@@ -35,7 +35,8 @@ from protocol.messages import MemberWay, OrderedMotion
 from tests.agents.peer.recording import synthetic_mission as synthetic
 from tests.places import ROOT
 
-RESTART_S, BACK_S = 5.0, 7.0
+RESTART_S = 5.0
+BACK_S = 7.0
 """robot_1's process ends here, and another takes its place there."""
 
 
@@ -165,7 +166,8 @@ def test_merging_twice_changes_nothing(run_folder: Path, tmp_path: Path) -> None
     for name in ("mission.json", "map.json"):
         (tmp_path / name).write_bytes((run_folder / name).read_bytes())
     shutil.copytree(run_folder / "recordings", tmp_path / "recordings")
-    first, second = conclude_run(RunFolder(tmp_path)).metrics, conclude_run(RunFolder(tmp_path)).metrics
+    first = conclude_run(RunFolder(tmp_path)).metrics
+    second = conclude_run(RunFolder(tmp_path)).metrics
     assert first == second == review_run(RunFolder(run_folder)).metrics
 
 
@@ -176,11 +178,14 @@ def test_motions_are_certified_once_more_from_the_recording(run_folder: Path, tm
     ends = {"base": (1.0, 1.0), "robot_1": (10.0, 5.0), "robot_2": (11.0, 5.0) if not collides else (10.0, 5.5)}
     ways = tuple(
         MemberWay(
-            member=name, radius_m=0.3, speed_m_s=1.0, stages=(0, 1) if name != "base" else (0, 0),
+            member=name,
+            radius_m=0.3,
+            speed_m_s=1.0,
+            stages=(0, 1) if name != "base" else (0, 0),
             waypoints=(end,) if name == "base" else ((end[0], 2.0), end),
         )
         for name, end in ends.items()
-    )  # fmt: skip
+    )
     motion = OrderedMotion(plan=0, revision=0, first_stage=0, released=0, ways=ways, connection="none")
     recorder = RerunRecorder(tmp_path / "recordings" / "base.0.rrd", team="demo", recording_id="run", peer="base")
     recorder.record(1.5, "base", Ordered(epoch=1, motion=motion))
@@ -209,7 +214,8 @@ def test_a_file_that_ends_in_the_middle_costs_only_its_end(run_folder: Path, tmp
 
 
 def rows_by_entity(rrd):
-    reader, rows = RrdReader(rrd), Counter()
+    reader = RrdReader(rrd)
+    rows = Counter()
     for store in (*reader.recordings(), *reader.blueprints()):
         for chunk in reader.store(store=store).stream():  # this needs the file's index
             rows[store.recording_id, chunk.entity_path] += 0 if chunk.is_static else chunk.num_rows

@@ -40,13 +40,14 @@ def decide(time_s: float, number: int, relays: tuple[str, ...], changed: bool = 
         authority=Authority(epoch=0, leader="base", sequence=number),
         warrant=Warrant(lease_s=0.8, marks=()),
         decision=number,
-        placements=tuple(Placement(robot=robot, position=(1.0, 1.0), spare=robot not in relays)
-                         for robot in ("robot1", "robot2")),
+        placements=tuple(
+            Placement(robot=robot, position=(1.0, 1.0), spare=robot not in relays) for robot in ("robot1", "robot2")
+        ),
         edges=(),
         cost=0.0,
         relays_needed=len(relays),
         reason=f"reason {number}",
-    )  # fmt: skip
+    )
     return time_s, "base", Decision(deployment=deployment, planning_s=0.1, topology_changed=changed)
 
 
@@ -209,9 +210,14 @@ def test_certificates_count_for_as_long_as_their_motions() -> None:
             for name in ("base", "robot1", *members)
         )
         motion = OrderedMotion(
-            plan=number // 2, revision=number % 2, first_stage=0, released=-1, ways=ways,
-            connection=connection, joined=("base", "robot1"),  # type: ignore[arg-type]
-        )  # fmt: skip
+            plan=number // 2,
+            revision=number % 2,
+            first_stage=0,
+            released=-1,
+            ways=ways,
+            connection=connection,
+            joined=("base", "robot1"),  # type: ignore[arg-type]
+        )
         return time_s, "base", Ordered(epoch=1, motion=motion)
 
     records = [entry for peer in ("base", "agent", "robot1", "robot2") for entry in tracks(peer, (1.0, 1.0))]

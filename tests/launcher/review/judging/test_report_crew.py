@@ -91,9 +91,20 @@ def test_a_robot_touches_each_person_at_their_own_radius_and_persons_may_touch()
 
 def set_around_anna(agent: str, made: int) -> Estimate:
     return Estimate(
-        center=(1.0, 1.0), area_m2=1.0, age_s=0.1, rings=(((0.5, 0.5), (1.5, 0.5), (1.5, 1.5), (0.5, 1.5)),),
-        made=made, heard=made, held=0, folded=0, late=0, refused=0, compared_s=0.0, fingerprint=made, agent=agent,
-    )  # fmt: skip
+        center=(1.0, 1.0),
+        area_m2=1.0,
+        age_s=0.1,
+        rings=(((0.5, 0.5), (1.5, 0.5), (1.5, 1.5), (0.5, 1.5)),),
+        made=made,
+        heard=made,
+        held=0,
+        folded=0,
+        late=0,
+        refused=0,
+        compared_s=0.0,
+        fingerprint=made,
+        agent=agent,
+    )
 
 
 def test_each_person_must_be_inside_their_own_set() -> None:
@@ -105,7 +116,8 @@ def test_each_person_must_be_inside_their_own_set() -> None:
 
 
 def test_the_referee_the_recording_and_the_page_show_each_person(tmp_path: Path) -> None:
-    mission, file = structs.replace(crew_mission(enters_s=2.0), announces=False), tmp_path / "crew.rrd"
+    mission = structs.replace(crew_mission(enters_s=2.0), announces=False)
+    file = tmp_path / "crew.rrd"
     records = [*HOME, *tracks("anna", (1.0, 1.0)), *relay_until(5.0), *tracks("ben", (9.0, 2.0), 2.0, 8.0)]
     records += [(2.0, "ben", Attended(inside=True)), (8.0, "ben", Attended(inside=False))]
     records += [(4.0, "base", set_around_anna("anna", 3)), (4.0, "robot1", Charge(charge=0.25))]

@@ -25,9 +25,19 @@ def around(x: float, y: float, ring: tuple[Point, ...] = SQUARE) -> tuple[Point,
 def an_estimate(time_s: float, **changes: object) -> Estimate:
     """A square around an agent that walks along y = 5 at 1 m/s, its center 0.3 m off."""
     estimate = Estimate(
-        center=(time_s, 5.3), area_m2=4.0, age_s=0.1, rings=(around(time_s, 5.0),), made=int(4 * time_s),
-        heard=int(8 * time_s), held=3, folded=1, late=0, refused=0, compared_s=math.floor(time_s - 2.0), fingerprint=7,
-    )  # fmt: skip
+        center=(time_s, 5.3),
+        area_m2=4.0,
+        age_s=0.1,
+        rings=(around(time_s, 5.0),),
+        made=int(4 * time_s),
+        heard=int(8 * time_s),
+        held=3,
+        folded=1,
+        late=0,
+        refused=0,
+        compared_s=math.floor(time_s - 2.0),
+        fingerprint=7,
+    )
     return structs.replace(estimate, **changes)
 
 

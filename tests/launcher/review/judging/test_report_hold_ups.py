@@ -9,7 +9,9 @@ from tests.launcher.review.judging.two_storeys import FIRST, at, house, walks
 from tests.launcher.simulate.virtual_team.test_making_way import ROOMS
 from tests.missions import make_mission
 
-IN_DOOR, BEFORE_DOOR, IN_ROOM = (5.0, 2.1), (5.0, 2.9), (7.5, 5.0)
+IN_DOOR = (5.0, 2.1)
+BEFORE_DOOR = (5.0, 2.9)
+IN_ROOM = (7.5, 5.0)
 
 
 def measured(robot, *waits, floor=ROOMS):

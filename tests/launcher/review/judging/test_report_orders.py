@@ -14,7 +14,8 @@ from tests.missions import make_mission
 
 
 def test_each_order_is_listed_once_with_the_teams_reply():
-    hall, records = Environment([(0, 0), (8, 0), (8, 6), (0, 6)], name="hall"), []
+    hall = Environment([(0, 0), (8, 0), (8, 6), (0, 6)], name="hall")
+    records = []
     mission = make_mission((1.0, 1.0), (5.0, 4.0), [(2.0, 1.0), (1.0, 2.0)])
     team = SimulatedTeam(mission, Casting(mission, hall), lambda *record: records.append(record))
     bus = team.network.attach("ada", lambda _: None, operator=True)

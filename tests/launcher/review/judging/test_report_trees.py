@@ -16,9 +16,18 @@ def settled(
     number: int, *, in_force: bool, new: tuple[NamedEdge, ...], released: tuple[NamedEdge, ...], reason: str
 ) -> SettledProposal:
     return SettledProposal(
-        time_s=12.3, leader="robot6", epoch=5, number=number, in_force=in_force, new=new, released=released,
-        method="optimum", rounds=1, duration_s=0.084, reason=reason,
-    )  # fmt: skip
+        time_s=12.3,
+        leader="robot6",
+        epoch=5,
+        number=number,
+        in_force=in_force,
+        new=new,
+        released=released,
+        method="optimum",
+        rounds=1,
+        duration_s=0.084,
+        reason=reason,
+    )
 
 
 def test_a_proposal_takes_few_lines_that_name_all_its_links_and_says_why_it_was_given_up() -> None:

@@ -114,7 +114,9 @@ def test_a_gap_in_the_records_blames_nobody(gap_s):
 
 
 def test_random_braking_robots_are_blamed_only_if_they_moved_at_the_true_touch_and_always_if_they_were_fast():
-    chance, fine_s, seen = np.random.default_rng(0), np.arange(2.0, 5.0, 2e-4), Counter()
+    chance = np.random.default_rng(0)
+    fine_s = np.arange(2.0, 5.0, 2e-4)
+    seen = Counter()
     for _ in range(200):
         top_m_s, brakes_m_s2 = chance.uniform(0.3, 1.5), chance.choice([1.5, 3.0, 1e4])
         rests_s, bearing_rad = 3.0 + chance.uniform(0.0, 0.1), chance.uniform(-1.2, 1.2)
@@ -143,7 +145,9 @@ def test_a_disc_in_view_is_hit_by_rays_of_the_scanner_and_a_disc_with_a_free_out
     floor = Environment(
         HALL.outer, [[(x, y), (x + 1, y), (x + 1, y + 1), (x, y + 1)] for x in (-4, 1) for y in (-3, 2)]
     )
-    chance, room, seen = np.random.default_rng(1), floor.polygon.buffer(-0.2), Counter()
+    chance = np.random.default_rng(1)
+    room = floor.polygon.buffer(-0.2)
+    seen = Counter()
     for origin, centre, other in chance.uniform(-5, 5, (400, 3, 2)):
         if not room.contains(shapely.MultiPoint([origin, centre])) or math.dist(origin, centre) < 0.4:
             continue

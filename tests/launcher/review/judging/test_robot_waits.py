@@ -19,7 +19,8 @@ from tests.agents.conftest import make_mission
 from tests.launcher.review.judging.test_report import CORNER, decide, tracks
 
 AHEAD = ((1.0, 2.0),)
-FREE, RESTS = DrivingReport(activity="driving", intention=AHEAD), DrivingReport(activity="resting")
+FREE = DrivingReport(activity="driving", intention=AHEAD)
+RESTS = DrivingReport(activity="resting")
 IN_DOOR = DrivingReport(activity="waiting", limit="ground", waits_for="robot2", in_door=True, intention=AHEAD)
 BEHIND = DrivingReport(activity="driving", limit="person", waits_for="agent", escorts="agent", intention=AHEAD)
 

@@ -13,7 +13,8 @@ from tests.launcher.review.judging.test_report import judge, tracks
 from tests.launcher.review.judging.two_storeys import FIRST, FLIGHT, GROUND, at, estimate, house, upwards, walks
 from tests.missions import make_mission
 
-BASE, AWAY = (2.5, 2.0), (10.0, 6.0)
+BASE = (2.5, 2.0)
+AWAY = (10.0, 6.0)
 
 
 def measured(agent, robot=AWAY, more=(), climb_m_s=0.5):
@@ -91,7 +92,8 @@ def test_a_robot_in_a_lift_is_a_failure():
 
 @pytest.mark.parametrize("wrong", [2, 3])
 def test_the_storey_is_judged_and_the_error_is_that_in_space(wrong):
-    here, below = at(10.0, 6.0, FIRST), at(6.0, 6.0, GROUND)
+    here = at(10.0, 6.0, FIRST)
+    below = at(6.0, 6.0, GROUND)
     said = [(here, ("first",))] * (7 - wrong) + [(here, ("first", "ground"))] + [(below, ("ground", "first"))] * 2
     said += [(below, ("ground",))] * wrong
     metrics = measured(here, more=[estimate(0.5 * n, *one, [here] * (one[0] != here)) for n, one in enumerate(said, 1)])

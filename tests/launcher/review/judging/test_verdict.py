@@ -90,7 +90,8 @@ def test_a_short_verdict_has_the_worst_first_and_says_what_it_leaves_out() -> No
 
 
 def test_each_robot_whose_driver_has_faults_is_named_with_the_first() -> None:
-    deaf, lost = "3.0 s: driver of robot1: no node subscribes to /cmd_vel", "9.0 s: driver of robot2: no pose"
+    deaf = "3.0 s: driver of robot1: no node subscribes to /cmd_vel"
+    lost = "9.0 s: driver of robot2: no pose"
     metrics = structs.replace(relayed(2.0, 8.0), driver_troubles=(deaf, "8.0 s: driver of robot1: no pose", lost))
     told = [text for title, text in tell_verdict({1: metrics}) if title == "Driver"]
     assert told == [f"first at {deaf}", f"first at {lost}"]

@@ -62,7 +62,22 @@ def estimate(time_s, center, storeys, around=()):
         tuple((x + u, y + v) for u, v in ((-0.5, -0.5), (0.5, -0.5), (0.5, 0.5), (-0.5, 0.5)))
         for x, y in (center, *around)
     )
-    return time_s, "base", Estimate(
-        center=center, area_m2=len(rings), age_s=0.1, rings=rings, made=1, heard=1, held=1, folded=0, late=0, refused=0,
-        compared_s=0.0, fingerprint=7, storeys=storeys,
-    )  # fmt: skip
+    return (
+        time_s,
+        "base",
+        Estimate(
+            center=center,
+            area_m2=len(rings),
+            age_s=0.1,
+            rings=rings,
+            made=1,
+            heard=1,
+            held=1,
+            folded=0,
+            late=0,
+            refused=0,
+            compared_s=0.0,
+            fingerprint=7,
+            storeys=storeys,
+        ),
+    )

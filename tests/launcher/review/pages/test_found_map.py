@@ -17,7 +17,8 @@ from tests.launcher.review.pages.whole_page import WholePage
 def test_a_map_is_told_as_it_was_at_each_time() -> None:
     first = MapCorrections(revision=(1, 1), areas=(CART,))
     trace = a_run([(1.0, "base", Told(body=first)), (8.0, "base", Told(body=CHANGED))]).trace
-    early, last = FoundMap(trace, PLAN, 2.0), FoundMap(trace, PLAN, 12.0)
+    early = FoundMap(trace, PLAN, 2.0)
+    last = FoundMap(trace, PLAN, 12.0)
     assert early.describe() == "The team corrected its map in 1 revision. The last revision has 1 obstacle."
     assert WholePage(early.key()).texts == ["obstacle that the plan lacks"]
     assert "2 revisions. The last revision has 0.7 m² of floor that the plan lacks, 1 obstacle, " in last.describe()

@@ -43,7 +43,8 @@ def test_a_break_is_red_and_slow_and_names_its_cause() -> None:
 def test_a_frame_has_the_circle_of_the_track_and_its_room_or_says_that_it_is_lost() -> None:
     picture = MovingPicture(a_run_with_steps())
     for moment in picture.shown_moments()[::5]:
-        frame, is_lost = picture.draw(moment), 4.0 <= moment.time_s < 8.0
+        frame = picture.draw(moment)
+        is_lost = 4.0 <= moment.time_s < 8.0
         assert frame.count('<circle class="belief"') == 1
         assert ("believed: Lab" in frame) == ('<path class="belief"' in frame) == (not is_lost)
         assert ("track lost" in frame) == is_lost
@@ -74,10 +75,12 @@ def test_the_first_frame_has_all_peers_although_they_start_one_after_the_other()
 def test_in_a_crowd_no_label_covers_another_or_a_symbol(x: float) -> None:
     records = [*tracks("base", (x, 9.0)), *tracks("agent", (x + 0.3, 8.5)), *tracks("robot1", (x, 9.3))]
     picture = MovingPicture(a_run(records))
-    frame, font = picture.draw(picture.shown_moments()[0]), FontProperties(family="DejaVu Sans", weight="bold")
+    frame = picture.draw(picture.shown_moments()[0])
+    font = FontProperties(family="DejaVu Sans", weight="bold")
     shapes = [shapely.Point(*map(float, at)).buffer(10) for at in re.findall(r"translate\((\S+) (\S+)\)", frame)]
     for *at, text in re.findall(r'class="label" x="(\S+)" y="(\S+)".*?>(.*?)<', frame):
-        (u, v), ink = map(float, at), TextPath((0, 0), text, 14, font).get_extents()
+        u, v = map(float, at)
+        ink = TextPath((0, 0), text, 14, font).get_extents()
         shapes.append(shapely.box(u - ink.width / 2, v - ink.y1, u + ink.width / 2, v - ink.y0))
     assert len(shapes) == 5 and shapely.bounds(shapes).min() >= 0.0
     assert not any(one.intersects(other) for one, other in combinations(shapes, 2))

@@ -27,8 +27,10 @@ from tests.terminal_text import panel_of
 
 @pytest.mark.parametrize("given", ODD_NAMES, ids=["markup", "controls", "long"])
 def test_a_break_and_the_status_name_the_room(given: str) -> None:
-    floor, mission = CORNER.with_rooms([Room(given, CORNER.outer)]), make_mission()
-    name, trace = floor.rooms[0].name, MissionTrace.of(a_mission(), mission, 12.0)
+    floor = CORNER.with_rooms([Room(given, CORNER.outer)])
+    mission = make_mission()
+    name = floor.rooms[0].name
+    trace = MissionTrace.of(a_mission(), mission, 12.0)
     metrics = measure(trace, floor)
     assert dict(tell_verdict({1: metrics}))["Breaks"].endswith(f"base was down while the person was in {name}")
     page = WholePage(RunPage("run", MeasuredRun(mission, floor, trace, metrics), complete=True).write())

@@ -45,7 +45,8 @@ def _count_steps(mission: Mission, walk: np.ndarray) -> Iterator[tuple[float, st
 def _measure_links(
     mission: Mission, walk: np.ndarray, air: Coverage, is_off: Callable[[str, float], bool]
 ) -> Iterator[tuple[float, str, Measured | Track]]:
-    chance, fixed = np.random.default_rng(mission.seed), {"base": mission.base_station.start, **mission.routers}
+    chance = np.random.default_rng(mission.seed)
+    fixed = {"base": mission.base_station.start, **mission.routers}
     air = air.facing(dict(zip(map(tuple, walk.tolist()), headings_along(walk).tolist(), strict=True)))
     walk = walk[::REPORTS]
     ends = {name: np.tile(position, (len(walk), 1)) for name, position in fixed.items()} | {"agent": walk}

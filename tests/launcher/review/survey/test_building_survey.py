@@ -35,8 +35,10 @@ HALL = "hall.position = [10.0, 7.4]"
 def office(tmp_path_factory):
     """A walk of a person without steps."""
     opened = open_case(CASE, tmp_path_factory.mktemp("office"), routers=HALL)
-    floor, mission = opened.ground.environment, make_mission(opened.scenario, (), None, {}, None)
-    mission, walk = structs.replace(mission, steps=False), walk_alone(opened.scenario, floor)
+    floor = opened.ground.environment
+    mission = make_mission(opened.scenario, (), None, {}, None)
+    mission = structs.replace(mission, steps=False)
+    walk = walk_alone(opened.scenario, floor)
     air = true_radio(opened.scenario, floor, CASE.seed)
     return SimpleNamespace(mission=mission, environment=floor, walk=walk, air=air, trace=stage_walk(mission, walk, air))
 

@@ -19,7 +19,8 @@ from tests.missions import make_mission
 
 OUTLINE = [(0, 0), (12, 0), (12, 8), (0, 8)]
 HALL = Environment(OUTLINE).with_rooms([Room("Hall", OUTLINE)])
-RESTS, UNDECIDED = DrivingReport(activity="resting"), DrivingReport(activity="blocked")
+RESTS = DrivingReport(activity="resting")
+UNDECIDED = DrivingReport(activity="blocked")
 HOLDS = {
     "person": DrivingReport(activity="waiting", limit="person", waits_for="agent"),
     "stairs": DrivingReport(activity="waiting", limit="stairs", waits_for="agent"),
@@ -149,7 +150,8 @@ def test_missions_without_steering_or_without_time_have_none():
 
 @pytest.mark.parametrize("seed", range(30))
 def test_random_waits_with_pauses_agree_with_a_walk_along_them(seed):
-    chance, numbers = Random(seed), range(1, 9)
+    chance = Random(seed)
+    numbers = range(1, 9)
     ahead = {one: chance.choice([None, *(other for other in numbers if other != one)]) for one in numbers}
 
     def says(number):

@@ -20,9 +20,15 @@ def alive(peer: str, from_s: float, until_s: float) -> Records:
 
 
 def office(
-    time_s: float, peer: str, leads: int | None = None, obeys: tuple[int, str] | None = None, *, incarnation: int = 0,
-    led_until_s: float | None = None, obeyed_until_s: float | None = None,
-) -> tuple[float, str, AnyRecord]:  # fmt: skip
+    time_s: float,
+    peer: str,
+    leads: int | None = None,
+    obeys: tuple[int, str] | None = None,
+    *,
+    incarnation: int = 0,
+    led_until_s: float | None = None,
+    obeyed_until_s: float | None = None,
+) -> tuple[float, str, AnyRecord]:
     own = None if leads is None else Term(epoch=leads, leader=peer, incarnation=incarnation)
     other = None if obeys is None else Term(epoch=obeys[0], leader=obeys[1], incarnation=0)
     record = TermChange(
@@ -44,7 +50,8 @@ def ordered(time_s: float, peer: str, epoch: int) -> tuple[float, str, AnyRecord
 
 def killed_leader() -> Records:
     """The base station leads until it is killed at 5 s; robot1 is obeyed by itself at 6.0 s, and by robot2 at 6.2 s."""
-    first, second = (1, "base"), (2, "robot1")
+    first = (1, "base")
+    second = (2, "robot1")
     return [
         *alive("base", 0.0, 4.9),
         *alive("base", 9.0, 12.0),
@@ -84,8 +91,10 @@ def test_a_leader_that_never_records_again_is_not_back_and_one_that_was_cut_off_
     for_good = [entry for entry in killed_leader() if entry[1] != "base" or entry[0] < 5.0]
     cut_off = [
         (time_s, peer, Mishap(kind="partition", who=("base",), text="base is cut off") if time_s == 5.0 else record)
-        if peer == "launcher" else (time_s, peer, record) for time_s, peer, record in killed_leader()
-    ]  # fmt: skip
+        if peer == "launcher"
+        else (time_s, peer, record)
+        for time_s, peer, record in killed_leader()
+    ]
     for records in (for_good, cut_off):
         (takeover,) = find_leader_terms(records).takeovers
         assert (takeover.after, takeover.back_after_s) == ("robot1", None)
@@ -105,13 +114,15 @@ def test_nobody_takes_over_where_others_go_on_without_orders() -> None:
 
 def test_whoever_is_paused_led_until_its_lease_ran_out() -> None:
     records = [
-        *alive("base", 0.0, 5.0), *alive("base", 9.0, 12.0), *alive("robot1", 0.0, 12.0),
+        *alive("base", 0.0, 5.0),
+        *alive("base", 9.0, 12.0),
+        *alive("robot1", 0.0, 12.0),
         office(1.0, "base", 1, (1, "base")),
         (5.0, "launcher", Mishap(kind="pause", who=("base",), text="base is paused for 4 s")),
         office(6.1, "robot1", 2, (2, "robot1")),
         office(9.0, "base", None, None, led_until_s=5.8, obeyed_until_s=5.7),
         (9.0, "launcher", Mishap(kind="pause", who=("base",), text="base goes on", over=True)),
-    ]  # fmt: skip
+    ]
     terms = find_leader_terms(records)
     assert [(interval.peer, interval.until_s) for interval in terms.led] == [("base", 5.8), ("robot1", 12.0)]
     assert terms.broken == ()
@@ -140,9 +151,12 @@ def test_a_broken_rule_is_a_sentence(wrong: tuple[float, str, AnyRecord], senten
 
 def test_an_epoch_that_does_not_rise_is_found() -> None:
     records = [
-        *alive("base", 0.0, 3.0), *alive("robot1", 0.0, 9.0),
-        office(1.0, "base", 2, (2, "base")), office(3.0, "base"), office(5.0, "robot1", 2, (2, "robot1")),
-    ]  # fmt: skip
+        *alive("base", 0.0, 3.0),
+        *alive("robot1", 0.0, 9.0),
+        office(1.0, "base", 2, (2, "base")),
+        office(3.0, "base"),
+        office(5.0, "robot1", 2, (2, "robot1")),
+    ]
     assert find_leader_terms(records).broken == ("robot1 led in epoch 2 at 5.00 s, after epoch 2",)
 
 

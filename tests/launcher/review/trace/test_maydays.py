@@ -97,7 +97,8 @@ def test_verdict_and_report_bound_where_a_walking_person_truly_was(announces):
     )
     mission = structs.replace(mission, behaviour=Scripted(goals=((11.0, 5.0),), pause_s=0.0, start_after_s=0.0))
     trace = simulate(mission, room, duration_s=7.0)
-    metrics, track = measure(trace, room), next(trail for trail in trace.trails if trail.peer == "agent")
+    metrics = measure(trace, room)
+    track = next(trail for trail in trace.trails if trail.peer == "agent")
     assert [call.at_s for call in metrics.maydays] == pytest.approx([2.2, 3.9, 5.3], abs=0.11)
     for call in metrics.maydays:
         truth = [np.interp(call.at_s, track.times_s, axis) for axis in track.positions.T]

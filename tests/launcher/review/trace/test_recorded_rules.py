@@ -65,9 +65,10 @@ def second_tree(records: Records) -> tuple[float, str, TopologyChange]:
 def confirmation(records: Records, end: str) -> tuple[float, str, TreeAnswer]:
     """By an end of that tree's new links."""
     return next(
-        entry for entry in all_of(records, TreeAnswer)
+        entry
+        for entry in all_of(records, TreeAnswer)
         if entry[1] == end and entry[2].proposal == (1, 1) and entry[2].confirmed
-    )  # fmt: skip
+    )
 
 
 def last_taken(records: Records) -> tuple[float, str, Taken]:
@@ -170,7 +171,8 @@ def test_a_recording_of_a_mission_without_mischief_breaks_no_rule(honest: Record
 
 @pytest.mark.long
 def test_robots_that_steer_themselves_break_no_rule_and_a_takeover_is_measured() -> None:
-    memory, mission = Memory(), structs.replace(around_the_corner(), motion="steering")
+    memory = Memory()
+    mission = structs.replace(around_the_corner(), motion="steering")
     faults = Timetable(faults=(Kill(at_s=6.0, who=LEADER, for_s=2.0),))
     simulate(mission, CORNER, recorder=memory, duration_s=ENDS_S, faults=faults)
     terms = find_leader_terms(memory.records, 0.0)

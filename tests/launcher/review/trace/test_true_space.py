@@ -29,7 +29,8 @@ def stacked(*stairs, rise_m=3.5):
 @cache
 def tower(rise_m=3.5):
     """Two flights in line, with a landing of 1.2 m from y = 6 to y = 7.2 between them."""
-    lower, upper = ((5, 2, "a"), (5, 6, "b")), ((5, 7.2, "b"), (5, 11.2, "c"))
+    lower = ((5, 2, "a"), (5, 6, "b"))
+    upper = ((5, 7.2, "b"), (5, 11.2, "c"))
     return stacked(DrawnStairs(ends=lower), DrawnStairs(ends=upper), rise_m=rise_m)
 
 
@@ -70,14 +71,18 @@ def test_a_low_ceiling_parts_bodies_too():
 
 @pytest.mark.parametrize("make", [tower, stairwell])
 def test_random_bodies_that_are_clear_of_walls_touch_if_their_cylinders_do(make):
-    floor, chance, seen = make(), np.random.default_rng(0), Counter()
-    building, bodies = floor.building, []
+    floor = make()
+    chance = np.random.default_rng(0)
+    seen = Counter()
+    building = floor.building
+    bodies = []
     for gate in building.gates:
         for layer in floor.layers:
             near = np.array([building.place(gate.middle, floor.number_of(layer))]) + chance.uniform(-0.8, 0.8, (60, 2))
             bodies += building.settle_all(near[shapely.contains_xy(layer.polygon.buffer(-0.25), *near.T)]).tolist()
     bodies = np.array(bodies)
-    level, heights_m = np.array([building.in_frame(body) for body in bodies]), building.elevations_m(bodies)
+    level = np.array([building.in_frame(body) for body in bodies])
+    heights_m = building.elevations_m(bodies)
     i, j = np.nonzero(np.triu(np.linalg.norm(level[:, None] - level, axis=2) < 0.5, 1))
     i, j = chance.permutation(np.column_stack([i, j]))[:1500].T
     expected = abs(heights_m[i] - heights_m[j]) < 1.8

@@ -68,7 +68,8 @@ class Runaway:
     """A driver whose robot rolls along the x axis, whatever it is told."""
 
     def __init__(self, name):
-        self.name, self.now_s = name, 0.0
+        self.name = name
+        self.now_s = 0.0
 
     def begin(self, x_m, y_m):
         self.start = x_m, y_m

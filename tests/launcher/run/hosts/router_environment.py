@@ -20,7 +20,8 @@ def read_lock(file: Path = SERVICES / "router.lock") -> dict[str, str]:
 def make_router_environment(folder: Path) -> Path:
     """Returns its Python."""
     venv.create(folder, symlinks=True)
-    own, packages = Path(sysconfig.get_path("purelib")), next(folder.glob("lib/python*/site-packages"))
+    own = Path(sysconfig.get_path("purelib"))
+    packages = next(folder.glob("lib/python*/site-packages"))
     names = {line.partition("==")[0] for line in read_lock() if "win32" not in line}
     entries = {file.parts[0] for name in names for file in distribution(name).files} - {"..", "__pycache__"}
     for entry in (*entries, *(one.name for one in own.glob("sightline-*.dist-info"))):

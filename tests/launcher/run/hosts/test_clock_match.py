@@ -44,7 +44,9 @@ class Pair:
 
 @pytest.mark.parametrize("seed", range(20))
 def test_the_other_clock_is_within_the_bound_at_all_times(seed: int) -> None:
-    pair, match, true_s = Pair(seed), ClockMatch(), 0.0
+    pair = Pair(seed)
+    match = ClockMatch()
+    true_s = 0.0
     errors_s = []
     with pytest.raises(ValueError, match="no exchange"):
         match.ahead_s(0.0)
@@ -59,7 +61,9 @@ def test_the_other_clock_is_within_the_bound_at_all_times(seed: int) -> None:
 
 
 def test_a_clock_that_was_set_is_found_again() -> None:
-    pair, match, true_s = Pair(1), ClockMatch(), 0.0
+    pair = Pair(1)
+    match = ClockMatch()
+    true_s = 0.0
     for _ in range(50):
         true_s = pair.ask(match, true_s + ASK_EVERY_S)
     pair.lead_s += 3600.0
@@ -72,12 +76,16 @@ def test_a_clock_that_was_set_is_found_again() -> None:
 
 def test_mission_time_follows_without_steps(tmp_path: Path) -> None:
     """By the clock of the other host; corrections are slower than what elections allow for."""
-    pair, match, file = Pair(2), ClockMatch(), tmp_path / "clock"
+    pair = Pair(2)
+    match = ClockMatch()
+    file = tmp_path / "clock"
     true_s = pair.ask(match, 0.0)
     began_s = pair.other_s(true_s)
     own_s = pair.own_s(true_s)
-    clock, reader = LedClock(file, (own_s, own_s + match.ahead_s(own_s)[0] - began_s)), LedClock(file)
-    begun_s, before_s = true_s, (own_s, clock.mission_s(own_s))
+    clock = LedClock(file, (own_s, own_s + match.ahead_s(own_s)[0] - began_s))
+    reader = LedClock(file)
+    begun_s = true_s
+    before_s = (own_s, clock.mission_s(own_s))
     while true_s < 900.0:
         if not 300.0 < true_s < 400.0:  # cut off for a while
             true_s = pair.ask(match, true_s + ASK_EVERY_S)

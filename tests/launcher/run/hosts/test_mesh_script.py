@@ -80,7 +80,8 @@ def test_a_driver_whose_mesh_mode_does_not_work_joins_with_a_warning(tmp_path, d
 
 
 def test_hosts_that_are_set_up_apart_know_each_others_hardware_addresses(tmp_path):
-    own, known = {}, {}
+    own = {}
+    known = {}
     for address in "10.0.200.1", "10.0.200.254":
         assert not join(tmp_path / address, "wlan1", address).stderr
         unit = (tmp_path / address / "sightline-mesh.service").read_text()

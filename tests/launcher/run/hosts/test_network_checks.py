@@ -40,9 +40,14 @@ def ask_to_join(mission: Mission, name: str, unheard: list[str], until: threadin
     """Report as `sightline join` does, but answer no other host."""
     bus = QuestionBus(None, [mission.meeting])
     report = HostReport(
-        joined=name, peers=(PeerThere(name=name),), version=version("sightline"), unix_s=time.time() + 10800.0,
-        mission=digest_mission(mission, ROOM), clock_error_s=0.001, unheard=tuple((name, other) for other in unheard),
-    )  # fmt: skip
+        joined=name,
+        peers=(PeerThere(name=name),),
+        version=version("sightline"),
+        unix_s=time.time() + 10800.0,
+        mission=digest_mission(mission, ROOM),
+        clock_error_s=0.001,
+        unheard=tuple((name, other) for other in unheard),
+    )
     while not until.is_set():
         for word in bus.ask(meeting_key(mission.team), msgspec.json.encode(report), 1.0).values():
             meeting = msgspec.json.decode(word, type=HostWord).meeting
@@ -106,8 +111,11 @@ def test_the_person_connects_nobody() -> None:
     unheard = [("base", "robot2"), ("robot2", "robot1")]
     assert cut_off(mission, unheard) == ["robot2"]
     assert relays_to(mission, [("base", "agent"), ("agent", "robot1"), ("robot2", "base")]) == {
-        "base": (), "robot1": (), "robot2": ("robot1",), "agent": ("robot1", "robot2"),
-    }  # fmt: skip
+        "base": (),
+        "robot1": (),
+        "robot2": ("robot1",),
+        "agent": ("robot1", "robot2"),
+    }
 
 
 def test_a_port_that_is_taken_is_named() -> None:
@@ -143,7 +151,8 @@ def strict_tls(monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.mark.usefixtures("strict_tls")
 def test_a_host_with_the_keys_of_another_authority_is_named(tmp_path: Path) -> None:
-    ours, old = KeyFolder(tmp_path / "ours"), KeyFolder(tmp_path / "old")
+    ours = KeyFolder(tmp_path / "ours")
+    old = KeyFolder(tmp_path / "old")
     for folder in (ours, old):
         folder.create()
         for name in ("base", "agent", "robot1", LAUNCHER):

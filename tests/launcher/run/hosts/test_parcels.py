@@ -14,7 +14,8 @@ class Wire:
     """Stands in for the bus: answers are lost now and then."""
 
     def __init__(self, run: Path) -> None:
-        self.take, self.asked = take_into(run, ["robot1", "agent"]), []
+        self.take = take_into(run, ["robot1", "agent"])
+        self.asked = []
 
     def ask(self, question: bytes, _: float) -> bytes | None:
         self.asked.append(question)
@@ -23,7 +24,8 @@ class Wire:
 
 
 def test_files_arrive_as_they_are(tmp_path: Path) -> None:
-    there, here = tmp_path / "there", tmp_path / "here"
+    there = tmp_path / "there"
+    here = tmp_path / "here"
     contents = {
         "recordings/robot1.0.rrd": bytes(range(256)) * 500,
         "recordings/launcher_robot1.0.rrd": b"",

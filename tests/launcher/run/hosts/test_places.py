@@ -28,8 +28,10 @@ def test_each_peer_listens_at_the_address_of_its_host_at_a_port_of_its_own() -> 
 
 
 def test_a_router_moves_no_other_port() -> None:
-    network, hall = Network(hosts={"robot1": "127.0.0.2"}), RosterEntry(name="hall", role="router", start=(5.0, 0.0))
-    before, after = spread(MISSION, network), spread(structs.replace(MISSION, roster=(*MISSION.roster, hall)), network)
+    network = Network(hosts={"robot1": "127.0.0.2"})
+    hall = RosterEntry(name="hall", role="router", start=(5.0, 0.0))
+    before = spread(MISSION, network)
+    after = spread(structs.replace(MISSION, roster=(*MISSION.roster, hall)), network)
     assert (after.endpoints, after.meeting) == ([*before.endpoints, "tcp/127.0.0.1:17453"], before.meeting)
 
 

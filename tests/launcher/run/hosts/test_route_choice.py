@@ -19,7 +19,8 @@ STEP_S = 0.5
 @settings(deadline=None, max_examples=40)
 @given(st.lists(st.sets(st.sampled_from(list(combinations(range(HOSTS), 2)))), min_size=1, max_size=4))
 def test_routes_become_the_shortest_after_every_change(graphs: list[set[tuple[int, int]]]) -> None:
-    choices, now_s = {host: RouteChoice(str(host)) for host in range(1, HOSTS)}, 0.0
+    choices = {host: RouteChoice(str(host)) for host in range(1, HOSTS)}
+    now_s = 0.0
     for pairs in graphs:
         linked = np.zeros((HOSTS, HOSTS), dtype=bool)
         for one, other in pairs:
@@ -38,7 +39,8 @@ def test_routes_become_the_shortest_after_every_change(graphs: list[set[tuple[in
 
 
 def test_a_neighbour_that_offers_a_route_and_brings_no_answer_is_passed_over() -> None:
-    choice, offers = RouteChoice("robot3"), [("robot1",), ("robot2", "robot4")]
+    choice = RouteChoice("robot3")
+    offers = [("robot1",), ("robot2", "robot4")]
     choice.choose(offers, 0.0)
     assert choice.route == ("robot1",)
     choice.note(choice.route, 0.1, answered=False)

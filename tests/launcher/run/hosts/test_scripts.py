@@ -123,7 +123,9 @@ def test_a_person_joins_even_without_a_hotspot(tmp_path):
 
 
 def test_the_base_station_finds_its_scenario_after_both_have_moved(tmp_path):
-    first, moved, name = tmp_path / "first", tmp_path / "moved", "my $(floor's).toml"
+    first = tmp_path / "first"
+    moved = tmp_path / "moved"
+    name = "my $(floor's).toml"
     (first / "the plans").mkdir(parents=True)
     assert write_main_scripts(first / "prepared", make_team("routed"), first / "the plans" / name) is None
     script = write_main_scripts(first / "prepared", make_team(), first / "the plans" / name)
@@ -169,7 +171,8 @@ def test_a_hotspot_that_does_not_start_says_why_and_does_not_keep_trying(tmp_pat
 @pytest.mark.parametrize(("arguments", "options"), [([], [""]), (["--at-boot"], ["", "--permanent "])])
 def test_the_firewall_lets_the_phone_reach_the_page_of_each_person(tmp_path, arguments, options):
     result, calls = call(tmp_path, SERVICES / "hotspot.sh", *arguments, FIREWALLD="runs", UFW="active")
-    first, last = PAGE_PORTS[0], PAGE_PORTS[MOST_PERSONS - 1]
+    first = PAGE_PORTS[0]
+    last = PAGE_PORTS[MOST_PERSONS - 1]
     opened = [f"firewall-cmd --quiet {one}--zone=nm-shared --add-port={first}-{last}/tcp" for one in options]
     assert [one for one in calls if one.startswith("firewall-cmd")] == opened
     assert f"sudo ufw allow in on wlan0 to any port {first}:{last} proto tcp" in result.stderr

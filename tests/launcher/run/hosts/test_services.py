@@ -104,7 +104,8 @@ def test_only_ros_nodes_wait_for_the_network(prepared):
 
 def equip_go2(home, **options):
     """The words of the scan's service, for a Go2 with these options."""
-    floor, file = offices(0.9), home / "dog.toml"
+    floor = offices(0.9)
+    file = home / "dog.toml"
     floor.save(home / "floor.json")
     given = ", ".join(f"{key} = {json.dumps(value)}" for key, value in options.items())
     robot = '[robots.robot1]\ndriver = "ros2"\nprofile = "go2"\n'
@@ -137,7 +138,8 @@ def test_no_name_of_a_frame_becomes_a_command(tmp_path, key, name):
 @pytest.mark.parametrize(("quarters", "origin"), [(0, [1.0, 2.0, 0.0]), (1, [-2.0, 2.0, 0.0])])
 def test_the_localiser_gets_every_cell_of_the_users_grid_along_the_maps_axes(tmp_path, quarters, origin):
     greys = np.pad(np.full((28, 48), 254, np.uint8), 1)
-    greys[1:-1, 40:], greys[8, :40] = 205, 0  # an unexplored end, and a line before a stairwell
+    greys[1:-1, 40:] = 205
+    greys[8, :40] = 0  # an unexplored end, and a line before a stairwell
     Image.fromarray(greys).save(tmp_path / "own.png")
     (own := tmp_path / "own.yaml").write_text(
         f"image: own.png\nresolution: 0.1\norigin: [1, 2, {quarters * np.pi / 2}]"

@@ -50,13 +50,19 @@ class Diamond:
         stack.callback(self.meeting.close)
         self.uplinks = {name: Uplink(self.mission, [name]) for name in DIALS}
         stack.callback(lambda: [uplink.close() for uplink in self.uplinks.values()])
-        self._numbers, self._meeting = count(), ""
+        self._numbers = count()
+        self._meeting = ""
 
     def report(self, name: str, **said: object) -> bytes:
         report = HostReport(
-            joined=name, peers=(PeerThere(name=name),), version="1", mission="digest", unix_s=0.0,
-            meeting=self._meeting, number=next(self._numbers),
-        )  # fmt: skip
+            joined=name,
+            peers=(PeerThere(name=name),),
+            version="1",
+            mission="digest",
+            unix_s=0.0,
+            meeting=self._meeting,
+            number=next(self._numbers),
+        )
         return msgspec.json.encode(msgspec.structs.replace(report, **said))
 
     def ask(self, name: str, report: bytes) -> HostWord | None:
@@ -92,8 +98,10 @@ def test_a_host_joins_over_another_and_goes_on_over_a_third(diamond: Diamond) ->
 
 def test_a_host_in_between_cannot_speak_for_either_end(diamond: Diamond, monkeypatch: pytest.MonkeyPatch) -> None:
     name = diamond.settle()
-    relay, book = diamond.uplinks[name], diamond.meeting.book
-    carry, carried = relay._carry, []
+    relay = diamond.uplinks[name]
+    book = diamond.meeting.book
+    carry = relay._carry
+    carried = []
 
     def changed(words, old: bytes, new: bytes):
         assert old in words.content

@@ -75,7 +75,8 @@ class Rig:
     """A chaos, its links, and what it noted."""
 
     def __init__(self, mission: Mission, folder: Path) -> None:
-        self.mission, self.stand = mission, Stand()
+        self.mission = mission
+        self.stand = Stand()
         self.links = LinkTable(folder / "links", NAMES, create=True)
         self.noted: list[Mishap] = []
         self.leader: str | None = "base"
@@ -87,9 +88,15 @@ class Rig:
         self.bodies = BodyPlaces(folder / "bodies", NAMES, create=True)
         roles = TrueRoles(mission, Casting(mission, CORNER))
         self.chaos = Chaos(
-            mission, supervisor, self.links, self.bodies, lambda: self.leader, roles, lambda: self.now_s,
+            mission,
+            supervisor,
+            self.links,
+            self.bodies,
+            lambda: self.leader,
+            roles,
+            lambda: self.now_s,
             self.noted.append,
-        )  # fmt: skip
+        )
 
     def stand_round_the_corner(self) -> None:
         """robot1 joins the person to the base station, and robot2 is beside the person."""
@@ -441,7 +448,8 @@ SQUARE = '{"name": "square", "units": "metres", "outer": [[0, 0], [5, 0], [5, 5]
 def test_a_fault_that_does_not_fit_is_one_sentence_and_nothing_starts(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, where: str, fault: str, sentence: str
 ) -> None:
-    scenario, timetable = tmp_path / "scenario.toml", tmp_path / "timetable.toml"
+    scenario = tmp_path / "scenario.toml"
+    timetable = tmp_path / "timetable.toml"
     entry = f"\n[[faults]]\n{fault}\n"
     (tmp_path / "square.json").write_text(SQUARE)
     scenario.write_text(SCENARIO + entry * (where == "scenario"))

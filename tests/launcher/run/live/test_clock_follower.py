@@ -12,7 +12,9 @@ REAL_S = 0.004 * np.arange(5001)
 
 def follow(simulator, every=1):
     """Mission times and news of 20 s, in which a message arrives at one look in ``every``."""
-    follower, times_s, news = ClockFollower(0.0), [], []
+    follower = ClockFollower(0.0)
+    times_s = []
+    news = []
     for look, real_s in enumerate(REAL_S):
         news.append(follower.look(None if look % every else simulator(real_s), real_s))
         times_s.append(follower.now_s)

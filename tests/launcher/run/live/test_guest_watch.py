@@ -15,7 +15,8 @@ from tests.agents.conftest import make_mission
 
 
 def test_a_host_with_two_peers_is_lost_once_and_back_once(monkeypatch: pytest.MonkeyPatch) -> None:
-    book, said = GuestBook(["robot1", "robot2"], "digest"), []
+    book = GuestBook(["robot1", "robot2"], "digest")
+    said = []
     peers = tuple(PeerThere(name=name, runs=True) for name in book.peers)
     report = HostReport(joined="a", peers=peers, version="1", mission="digest", unix_s=0.0)
     mission = make_mission()

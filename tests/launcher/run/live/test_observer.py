@@ -273,7 +273,8 @@ def test_the_panel_has_contact_the_route_the_person_and_the_team(view: TeamView,
 def test_a_pipe_gets_each_alarm_and_its_end_once_in_a_whole_line_and_the_panel_stays_small(view, mission) -> None:
     with shown(mission, Console(file=(pipe := io.StringIO()))) as show:
         for step in range(20):
-            now_s, text = 0.5 * step, f"[/b]\x1b[2J\nfor {step} s " + "long " * 20
+            now_s = 0.5 * step
+            text = f"[/b]\x1b[2J\nfor {step} s " + "long " * 20
             alarms = [Alarm(cause="robot_stuck", who=f"r{n}", text=text, remedy="help", since_s=0.0) for n in range(9)]
             view.handle(said("base", AlarmReport(epoch=1, alarms=tuple(alarms * (step < 10))), sequence=step), now_s)
             show(view.status(now_s), now_s)
@@ -301,11 +302,13 @@ def test_a_pipe_tells_of_a_dead_relay_once_and_does_not_call_its_effects_over(vi
 @pytest.mark.parametrize("dies", [True, False])
 def test_a_break_just_after_another_is_one_alarm_that_names_its_own_cause(view, mission, dies) -> None:
     """The chain is broken until 3 s, and again from 4.5 s. A relay that has died is missed a second later."""
-    book, dead = AlarmBook(), Concern("robot_silent", "lost contact", "", "robot1")
+    book = AlarmBook()
+    dead = Concern("robot_silent", "lost contact", "", "robot1")
     with shown(mission, Console(file=(pipe := io.StringIO()))) as show:
         for step in range(20):
             now_s = 0.5 * step
-            holds, since_s = 3.0 <= now_s < 4.5, min(now_s - at_s for at_s in (0.0, 3.0, 4.5) if at_s <= now_s)
+            holds = 3.0 <= now_s < 4.5
+            since_s = min(now_s - at_s for at_s in (0.0, 3.0, 4.5) if at_s <= now_s)
             broken = Concern("chain_broken", "first" if now_s < 3.0 else "second", "", patience_s=1.35)
             book.note([broken] * (not holds) + [dead] * (dies and now_s >= 5.5), now_s)
             bodies = state((1.0, 1.0)), chain(holds, since_s), AlarmReport(epoch=1, alarms=book.lasting(now_s))

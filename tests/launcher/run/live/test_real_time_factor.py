@@ -26,7 +26,8 @@ def test_the_pace_follows_the_number_and_the_speed_of_the_cores(demo, cores, spe
 
 @pytest.mark.parametrize("speed", [1.0, 1.5, 1.7, 3.0])
 def test_a_team_is_slowed_on_just_those_hosts_of_which_doctor_warns(demo, speed):
-    peers, survey = [entry.name for entry in demo.processes], ProcessorSurvey(cores=2, busy=0.0, speed=speed)
+    peers = [entry.name for entry in demo.processes]
+    survey = ProcessorSurvey(cores=2, busy=0.0, speed=speed)
     assert (choose_factor(demo, 2 * speed) == 1.0) == (judge_processor(demo, "here", peers, survey).grade == "good")
 
 

@@ -28,7 +28,8 @@ for descriptor in range(3):
     os.dup2(os.open(sys.argv[1], os.O_RDWR), descriptor)
 os.execv(sys.argv[2], sys.argv[2:])
 """
-ROWS, COLUMNS = 40, 160
+ROWS = 40
+COLUMNS = 160
 
 
 class Screen:

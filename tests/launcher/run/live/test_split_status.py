@@ -25,7 +25,8 @@ def status_at(events: list[tuple[float, BusEvent]], now_s: float) -> Status:
 
 @pytest.mark.long
 def test_the_panel_names_the_silent_robot_its_closers_and_who_acts() -> None:
-    run, now_s = split_mission(), DIES_S + 4.0
+    run = split_mission()
+    now_s = DIES_S + 4.0
     assert rows_of(status_at(run.events, 5.0), MISSION, 5.0)["Route"].startswith("base → robot1 → robot2 → robot3 → ")
     panel = " ".join(panel_of(status_at(run.events_at_base(), now_s), MISSION, now_s))
     for words in ("base acts as leader", "robot2 has failed", "(8.", "beyond the gap: robot3", "should be"):
@@ -37,7 +38,8 @@ def test_the_panel_names_the_silent_robot_its_closers_and_who_acts() -> None:
 
 def test_a_listener_that_hears_both_sides_keeps_to_the_leader_until_that_is_silent() -> None:
     led, alone = (ChainReport(epoch=2, leader=one, holds=False, since_s=1.0, links=(), text="") for one in ("a", None))
-    view, kept = ContactView(), []
+    view = ContactView()
+    kept = []
     for now_s, chain in ((0.0, led), (0.3, alone), (0.5, led), (0.8, alone), (1.4, alone)):
         view.hear(chain, now_s)
         kept.append(view.chain and view.chain[0])

@@ -305,9 +305,12 @@ def test_the_fork_server_forks_children_of_whoever_asks(
 @pytest.mark.long
 @pytest.mark.parametrize("number", [signal.SIGKILL, signal.SIGSTOP])
 def test_a_fork_server_that_does_not_answer_is_done_without(
-    number: signal.Signals, mission: Mission, casting: Casting, tmp_path: Path,
+    number: signal.Signals,
+    mission: Mission,
+    casting: Casting,
+    tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
-) -> None:  # fmt: skip
+) -> None:
     monkeypatch.setattr(fork_server, "ANSWER_WITHIN_S", 0.2)
     said: list[str] = []
     team = Supervisor(mission, tmp_path, casting, said.append, lambda *_: None, lambda _: None, lambda _: None)

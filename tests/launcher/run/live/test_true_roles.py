@@ -24,7 +24,8 @@ from tests.small_building import house_floor
 HALL = Environment([(0, 0), (30, 0), (30, 4), (0, 4)])
 OUTLINE = [(0, 0), (20, 0), (20, 10), (0, 10)]
 WALLS = [[(x, y), (x + 0.5, y), (x + 0.5, y + 7), (x, y + 7)] for x, y in ((4, 0.5), (8, 2.5), (12, 0.5), (16, 2.5))]
-BAFFLES, FREE = Environment(OUTLINE, WALLS), shapely.Polygon(OUTLINE, WALLS)
+BAFFLES = Environment(OUTLINE, WALLS)
+FREE = shapely.Polygon(OUTLINE, WALLS)
 
 
 def places_of(mission: Mission) -> dict[str, Point]:
@@ -52,7 +53,9 @@ def sight_graph(places: dict[str, Point]) -> nx.Graph:
 
 def test_both_roles_agree_with_networkx_wherever_the_team_stands() -> None:
     mission = make_mission((1.0, 5.0), (2.0, 5.0), [(1.0, 1.0 + 0.5 * number) for number in range(14)])
-    roles, chance, lengths = TrueRoles(mission, Casting(mission, BAFFLES)), Random(0), set()
+    roles = TrueRoles(mission, Casting(mission, BAFFLES))
+    chance = Random(0)
+    lengths = set()
     corners = {f"corner{number}": corner for number, corner in enumerate(itertools.chain(*WALLS))}
     for _ in range(40):
         drawn = {name: (chance.uniform(0, 20), chance.uniform(0, 10)) for name in places_of(mission)}
@@ -87,7 +90,8 @@ def test_a_router_joins_the_chain_but_is_never_the_relay() -> None:
 def test_cut_links_shut_doors_and_a_simulator_decide_on_the_chain() -> None:
     mission = row(3)
     door = Thing(outline=((6.9, -1.0), (7.1, -1.0), (7.1, 5.0), (6.9, 5.0)), from_s=5.0, until_s=6.0)
-    casting, places = Casting(mission, HALL, scenery=Scenery(things=(door,))), places_of(mission)
+    casting = Casting(mission, HALL, scenery=Scenery(things=(door,)))
+    places = places_of(mission)
     roles = TrueRoles(mission, casting)
     assert [roles.find("relay", None, TrueState(at_s, places)) for at_s in (4, 5.5, 7)] == ["robot2", None, "robot2"]
     for fault in Partition(at_s=0.0, group=("robot3",)), Cut(at_s=0.0, speakers=("robot1",), hearers=("base",)):
@@ -97,16 +101,20 @@ def test_cut_links_shut_doors_and_a_simulator_decide_on_the_chain() -> None:
 
 
 def test_in_a_crew_a_role_is_that_of_one_person_and_persons_pass_nothing_on() -> None:
-    mission, traits = row(3), PersonTraits(behaviour=OnDemand(), radius_m=0.2, speed_m_s=1.0)
+    mission = row(3)
+    traits = PersonTraits(behaviour=OnDemand(), radius_m=0.2, speed_m_s=1.0)
     starts = {"anna": (17.0, 2.0), "ben": (8.0, 3.0), "cleo": (21.0, 2.0), "dan": (17.0, 3.0)}
     persons = tuple(RosterEntry(name=name, role="tracked_agent", start=start) for name, start in starts.items())
     crew = dict.fromkeys(starts, traits) | {"dan": structs.replace(traits, enters_s=9.0)}
     mission = structs.replace(mission, roster=mission.roster + persons).with_crew(crew)
     found = {name: (find("relay", mission, HALL, name), find("escort", mission, HALL, name)) for name in (None, *crew)}
     assert found == {
-        None: ("robot2", "robot3"), "anna": ("robot2", "robot3"), "ben": ("robot1", "robot2"),
-        "cleo": (None, "robot3"), "dan": (None, None),
-    }  # fmt: skip
+        None: ("robot2", "robot3"),
+        "anna": ("robot2", "robot3"),
+        "ben": ("robot1", "robot2"),
+        "cleo": (None, "robot3"),
+        "dan": (None, None),
+    }
 
 
 def test_the_escort_is_not_the_robot_under_the_floor() -> None:

@@ -59,7 +59,8 @@ def test_a_difference_pairs_the_missions_to_which_its_figure_applies(tmp_path):
     tracked = {row["figure"]: row for row in rows if row["estimator"] == row["minus_estimator"] == "track"}
 
     known = stats.ttest_rel([one.held for one in found[1:8:2]], [one.held for one in found[17:24:2]])
-    mean, half = float(tracked["held"]["mean"]), float(tracked["held"]["half_width"])
+    mean = float(tracked["held"]["mean"])
+    half = float(tracked["held"]["half_width"])
     assert (mean - half, mean + half) == pytest.approx(tuple(known.confidence_interval(0.95)), abs=1e-6)
     assert (tracked["held"]["missions"], tracked["chain"]["missions"]) == ("4", "8")
     assert (tracked["progress_m_min"]["missions"], tracked["progress_m_min"]["mean"]) == ("0", "")

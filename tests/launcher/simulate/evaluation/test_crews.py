@@ -28,7 +28,9 @@ FIRST_VERSION = """{"state": "", "map": "office", "policy": "foresight", "behavi
 def test_a_crew_keeps_its_pairs_and_refuses_a_policy_for_one_person(tmp_path: Path) -> None:
     file = tmp_path / "crew.toml"
     file.write_text(CREW, encoding="utf-8")
-    floor, walk, size = read_floor(str(file)), read_walk("tour+hidden"), read_size("2k-1")
+    floor = read_floor(str(file))
+    walk = read_walk("tour+hidden")
+    size = read_size("2k-1")
     with pytest.raises(ScenarioFault, match="'convoy' plans for one person"):
         prepare_cell(floor, walk, "convoy", size, 10.0)
     mission, _ = hide_agent(prepare_cell(floor, walk, "foresight", size, 10.0).preparation, 0)

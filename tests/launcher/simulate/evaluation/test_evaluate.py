@@ -77,7 +77,8 @@ def test_on_a_bare_map_the_base_station_is_far_from_everything_and_sees_the_agen
     floor["holes"][0][2:] = [[10, 5], [9, 5]]
     (tmp_path / "hall.json").write_text(json.dumps(floor))
     found = read_floor(str(tmp_path / "hall.json"))
-    base, agent = found.scenario.base.position, found.scenario.agent.start
+    base = found.scenario.base.position
+    agent = found.scenario.agent.start
     assert found.name == "hall"
     assert min(base[0], 20.0 - base[0]) < 2.0
     assert found.ground.environment.line_of_sight(base, agent)
@@ -152,8 +153,11 @@ def test_folders_as_people_have_them(tmp_path: Path, monkeypatch: pytest.MonkeyP
     Path("p/floors/hall.toml").write_text(scenario)
     found = read_floors(["p/floors", "q/floors/", "q/floors", "./q/floors/yard.json", "others", "barn.json"])
     assert {group: [floor.name for floor in own] for group, own in found.items()} == {
-        "p/floors/": ["hall"], "q/floors/": ["yard"], "others/": ["shed"], "others": ["barn"],
-    }  # fmt: skip
+        "p/floors/": ["hall"],
+        "q/floors/": ["yard"],
+        "others/": ["shed"],
+        "others": ["barn"],
+    }
     assert found["p/floors/"][0].scenario.agent.start == (4.0, 4.0)
     Path("others/notes.json").write_text("{}")
     with pytest.raises(ScenarioFault, match=r"notes\.json.*move it out of others, or name the maps one by one"):

@@ -37,9 +37,21 @@ def trace(agent: Floats, robots: list[tuple[float, float]], duration_s: float) -
     nothing: LeaderTerms = None  # type: ignore[assignment]
     person = PersonTrace(is_known=True, inside_s=(0.0, np.inf), advised=(), heeded=(), hindered=())
     return MissionTrace(
-        tuple(trails), (), (), (), (), (), (), (), (), persons={"agent": person}, control_hz=10.0,
-        planning_period_s=0.5, duration_s=duration_s, leader_terms=nothing,
-    )  # fmt: skip
+        tuple(trails),
+        (),
+        (),
+        (),
+        (),
+        (),
+        (),
+        (),
+        (),
+        persons={"agent": person},
+        control_hz=10.0,
+        planning_period_s=0.5,
+        duration_s=duration_s,
+        leader_terms=nothing,
+    )
 
 
 def test_a_robot_that_knows_the_way_is_at_the_corner_in_time(corridor: PlacementGraph) -> None:
@@ -61,7 +73,9 @@ def test_a_single_robot_does_as_well_as_the_best_of_all_its_ways() -> None:
     outline = [(0, 0), (20, 0), (20, 2), (16, 2), (16, 8), (15, 8), (15, 2), (6, 2), (6, 8), (5, 8), (5, 2), (0, 2)]
     floor = Environment(outline)
     graph = PlacementGraph.from_points(floor, 0.2, 3.0)
-    way, speed_m_s, start = np.array([(5.5, 7.0)] * 6 + [(15.5, 7.0)] * 7), 2.0, (1.5, 0.5)
+    way = np.array([(5.5, 7.0)] * 6 + [(15.5, 7.0)] * 7)
+    speed_m_s = 2.0
+    start = (1.5, 0.5)
     found = Hindsight(graph, speed_m_s).share(trace(way, [start], 12.0), 0.0)
     steps = np.arange(round(12.0 / STEP_S))
     agent = np.column_stack([np.interp(steps * STEP_S, np.arange(13), axis) for axis in way.T])

@@ -32,9 +32,24 @@ from tests.launcher.review.pages.whole_page import WholePage
 BREAK = ChainBreak(at_s=5.0, lasted_s=2.0, link=("robot1", "agent"), moved=("agent",), late="robot1", short_m=1.5)
 MOMENT = BrokenMoment(at_s=5.0, places={"base": (1, 1), "agent": (8, 5), "robot1": (3, 1)}, way=((7, 5), (8, 5)))
 ONE = Outcome(
-    state="", map="hall", policy="foresight", behaviour="tour", team="k", robots=3, seed=0, duration_s=30.0, chain=0.9,
-    visible=0.95, hindsight=0.99, driven_m=10.0, walked_m=20.0, overlaps=0, breaks=(BREAK,), moment=MOMENT, failures=(),
-)  # fmt: skip
+    state="",
+    map="hall",
+    policy="foresight",
+    behaviour="tour",
+    team="k",
+    robots=3,
+    seed=0,
+    duration_s=30.0,
+    chain=0.9,
+    visible=0.95,
+    hindsight=0.99,
+    driven_m=10.0,
+    walked_m=20.0,
+    overlaps=0,
+    breaks=(BREAK,),
+    moment=MOMENT,
+    failures=(),
+)
 HALL = Environment([(0, 0), (10, 0), (10, 6), (0, 6)], [[(4, 2), (5, 2), (5, 4), (4, 4)]])
 
 
@@ -74,7 +89,8 @@ def test_means_and_differences_have_the_intervals_of_students_t() -> None:
 
 
 def test_of_those_that_know_the_way_counts_the_best_for_each_mission() -> None:
-    better, worse = structs.replace(ONE, policy="convoy", hindsight=0.8), structs.replace(ONE, hindsight=0.6)
+    better = structs.replace(ONE, policy="convoy", hindsight=0.8)
+    worse = structs.replace(ONE, hindsight=0.6)
     other = structs.replace(ONE, seed=1, hindsight=1.0)
     assert known_way([better, worse, other]).value == pytest.approx(0.9)
 
@@ -146,9 +162,12 @@ def test_behaviours_and_team_sizes_are_read_or_refused_in_one_sentence() -> None
 
 def test_missions_like_those_of_the_thesis_stand_beside_its_figures() -> None:
     shift = Shift(
-        at_s=7.0, places=MOMENT.places, goals={"robot1": (6.0, 1.0)}, before=(("base", "agent"),),
+        at_s=7.0,
+        places=MOMENT.places,
+        goals={"robot1": (6.0, 1.0)},
+        before=(("base", "agent"),),
         links=(("base", "robot1"), ("robot1", "agent")),
-    )  # fmt: skip
+    )
     alike = structs.replace(ONE, map="maze", behaviour="wander+announces", visible=0.884, shifts=(shift,))
     page = ReportPage([alike], {"maze": HALL}, "").write().replace("\n", "")
     assert "<th>maze <small>figure 74</small></th><td>79</td><td>88</td>" in page

@@ -21,7 +21,9 @@ def test_a_reference_team_stops_when_perfect_tours_could_not_lift_it(contact: fl
 
 
 def test_the_replayed_clock_is_that_of_two_cores() -> None:
-    machine, waiting_s, ends_s = ReplayedMachine(lambda job: (None, job.shared)), [5.0, 40.0, 10.0, 30.0], []
+    machine = ReplayedMachine(lambda job: (None, job.shared))
+    waiting_s = [5.0, 40.0, 10.0, 30.0]
+    ends_s = []
     while waiting_s or machine.running:
         while waiting_s and machine.has_room:
             machine.begin(len(waiting_s), Job(print, waiting_s.pop()))

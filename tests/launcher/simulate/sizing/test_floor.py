@@ -36,7 +36,8 @@ def open_floor(folder: Path, outer: list[list[float]], base: list[float], robots
 def test_the_base_station_reaches_all_but_the_shadow_of_a_corner(tmp_path: Path) -> None:
     rough = ChainReach(open_floor(tmp_path, CORNER, [1.0, 2.0])).answer_roughly()
     # The person's centre keeps 0.2 m from the walls. The shadow lies above the line from (1, 2) through (7, 4).
-    floor_m2, shadow_m2 = 9.6 * 3.6 + 2.6 * 6.0, 2.6 * (9.8 - 4.5)
+    floor_m2 = 9.6 * 3.6 + 2.6 * 6.0
+    shadow_m2 = 2.6 * (9.8 - 4.5)
     assert rough.reached == pytest.approx((1.0 - shadow_m2 / floor_m2, 1.0), abs=0.01)
     assert (rough.chain, rough.robots) == (1, 2)
     assert rough.walkable == pytest.approx(1.0, abs=0.01)
@@ -49,7 +50,8 @@ def test_a_room_that_robots_cannot_enter_or_see_is_reached_by_no_chain(tmp_path:
         [7.5, 1.5], [6, 1.5], [6, 6], [0, 6],
     ]  # fmt: skip
     opened = open_floor(tmp_path, outer, [1.0, 2.0], "radius_m = 0.4")
-    reach, scenario = ChainReach(opened), opened.scenario
+    reach = ChainReach(opened)
+    scenario = opened.scenario
     assert reach.answer_roughly().reached[-1] == pytest.approx(0.5, abs=0.02)
     heeding = TourRoutes(reach, structs.replace(scenario, agent=structs.replace(scenario.agent, heeds=True)))
     assert max(x for tour in range(2) for x, _ in heeding[tour]["agent"].goals) < 8.0

@@ -99,7 +99,8 @@ def test_place_says_that_a_tiny_room_has_no_position_for_a_router():
 def test_the_printed_lines_give_the_promised_coverage_under_the_simulated_radio():
     promised = int(re.search(r"(\d+) % of the floor", add_proposal("--robots 0 --routers 1"))[1])
     scenario, ground = open_scenario("team.toml").read
-    spots, routers = np.mgrid[0.5:36, 0.5:6].reshape(2, -1).T, [*scenario.placed_routers.values()]
+    spots = np.mgrid[0.5:36, 0.5:6].reshape(2, -1).T
+    routers = [*scenario.placed_routers.values()]
     airs = [true_radio(scenario, ground.environment, seed).among(routers) for seed in range(20)]
     held = np.mean([air.shares(np.tile((1.0, 3.0), (len(spots), 1)), spots) >= 0.5 for air in airs])
     assert promised < 90 and promised == pytest.approx(100.0 * held, abs=10.0)
@@ -107,7 +108,8 @@ def test_the_printed_lines_give_the_promised_coverage_under_the_simulated_radio(
 
 
 def test_each_mix_of_size_is_the_smallest_that_place_finds_enough():
-    answer, planner = run("size team.toml --time 0 --json"), ChainReach(open_scenario("team.toml")).plan_routers()
+    answer = run("size team.toml --time 0 --json")
+    planner = ChainReach(open_scenario("team.toml")).plan_routers()
     assert (
         len(answer["mixes"]) > 1 and f"{answer['mixes'][0]['routers']} routers and no robot" in answer["with_routers"]
     )
@@ -119,7 +121,8 @@ def test_each_mix_of_size_is_the_smallest_that_place_finds_enough():
 @pytest.mark.parametrize("more", [*further("", "nodes = 2"), "[routers.hall]\nposition = [7.0, 3.0]"])
 def test_check_plan_and_size_count_alike(more):
     Path("team.toml").write_text(SCENARIO + more)
-    checked, plan = " ".join(run("check team.toml").split()), run("plan team.toml --json")
+    checked = " ".join(run("check team.toml").split())
+    plan = run("plan team.toml --json")
     assert f"[35, 5] needs {plan['relays_needed']} robots" in checked
     reach = ChainReach(open_scenario("team.toml"))
     share = f"about {int(100.0 * reach.answer_roughly().reached[1])} %"
@@ -177,7 +180,8 @@ def test_a_missed_aim_has_a_next_step_and_the_worst_place():
 
 @pytest.mark.parametrize(("x", "is_explained"), [(6.3, True), (5.0, False), (11.0, False)])
 def test_two_routers_on_both_sides_of_a_wall_are_explained(x, is_explained):
-    floor, members = Environment(ROOMS.exterior.coords[:-1]), np.array([(1.0, 3.0), (5.7, 5.0), (x, 5.0)])
+    floor = Environment(ROOMS.exterior.coords[:-1])
+    members = np.array([(1.0, 3.0), (5.7, 5.0), (x, 5.0)])
     plan = RouterPlan(0, members, (0, 1), members, np.ones(3), np.ones(3))
     told = " ".join(explain_links(state_proposal(plan, [[], []], floor.space, ()), plan, floor))
     assert ("with a wall between them" in told) == is_explained

@@ -240,7 +240,8 @@ def test_a_position_in_the_swing_of_a_door_comes_last() -> None:
 
 @pytest.mark.long
 def test_a_cancelled_search_keeps_its_answer_and_leaves_no_process() -> None:
-    search, told = SizeSearch(open_scenario("<i>.toml"), 0.95), []
+    search = SizeSearch(open_scenario("<i>.toml"), 0.95)
+    told = []
     answer = search.run(math.inf, told.append, lambda: bool(told))
     assert (answer.finished, answer.ended_by, answer.rough.chain) == (True, "user", 2)
     assert not multiprocessing.active_children()

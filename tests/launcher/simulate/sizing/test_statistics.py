@@ -35,17 +35,21 @@ def tour_with(robots: int, tour: int, *lost: tuple[float, float], **more: object
 
 def random_tour(robots: int, tour: int, share: float, chance: np.random.Generator) -> TourResult:
     """Contact comes and goes as a stationary Markov chain, whose breaks last 4 s on average."""
-    lost, now_s, is_lost = [], 0.0, chance.random() > share
+    lost = []
+    now_s = 0.0
+    is_lost = chance.random() > share
     while now_s < TOUR_S:
         lasts_s = min(chance.exponential(4.0 if is_lost else 4.0 * share / (1.0 - share)), TOUR_S - now_s)
         lost += [(now_s, lasts_s)] * is_lost
-        now_s, is_lost = now_s + lasts_s + 1e-9, not is_lost
+        now_s = now_s + lasts_s + 1e-9
+        is_lost = not is_lost
     return tour_with(robots, tour, *lost)
 
 
 def allocate(run: Callable[[int, int], TourResult], tours: int, sizes: range = range(3, 17)) -> TourAllocation:
     """Run two tours at a time from a guess of 5 robots, until so many are done or none is wanted."""
-    allocation, running = TourAllocation(5, sizes, AIM), []
+    allocation = TourAllocation(5, sizes, AIM)
+    running = []
     for _ in range(tours):
         while len(running) < 2 and (proposed := allocation.propose()):
             allocation.begin(proposed[0])
@@ -58,10 +62,15 @@ def allocate(run: Callable[[int, int], TourResult], tours: int, sizes: range = r
 def said(results: list[TourResult], covered: float = 0.9, **more: object) -> str:
     teams = sum_up(results)
     answer = SizeAnswer(
-        kind="simulated", robots=recommend(results, AIM).robots, aim=AIM, teams=teams, covered=covered,
+        kind="simulated",
+        robots=recommend(results, AIM).robots,
+        aim=AIM,
+        teams=teams,
+        covered=covered,
         rough=RoughAnswer(robots=5, chain=3, reached=(0.2, 0.5, 0.9, 1.0), walkable=1.0, persons=1),
-        tours=tuple(results), **more,
-    )  # fmt: skip
+        tours=tuple(results),
+        **more,
+    )
     scenario = Scenario(base=Base(position=(0, 0)), agent=Agent(start=(1, 1), speed_m_s=1.3), robots=Robots(count=1))
     answer = structs.replace(answer, remedies=tuple(find_remedies(answer, scenario)))
     return " ".join([state_answer(answer), *explain_answer(answer, scenario)])

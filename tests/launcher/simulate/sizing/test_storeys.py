@@ -62,7 +62,8 @@ def test_sight_passes_bent_stairs_only_with_robots_that_climb(tmp_path, robots, 
 def test_a_route_counts_stairs_and_a_lift_and_weak_places_name_their_storey(tmp_path: Path) -> None:
     site = BaseSite(open_scenario(write_halls(tmp_path, STRAIGHT + LIFT)))
     building = site.reach.floor.building
-    upstairs, on_roof = building.place((10.0, 1.0), 1), building.place((11.0, 2.0), 2)
+    upstairs = building.place((10.0, 1.0), 1)
+    on_roof = building.place((11.0, 2.0), 2)
     one, other = (site.routes.follow({"agent": TourRoute((goal,), 0.0, 0.0)})["agent"] for goal in (upstairs, on_roof))
     assert one.seconds == pytest.approx(site.opened.scenario.agent.start_after_s + 4 / 1.2 + 4 / 0.6, abs=0.01)
     assert other.length_m == pytest.approx(2 + 2 * 4 + 5 + 20 + 3, abs=0.3)

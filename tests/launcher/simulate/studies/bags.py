@@ -8,16 +8,19 @@ from rosbags import rosbag1, rosbag2
 from rosbags.typesys import Stores, get_types_from_msg, get_typestore
 
 ROOM = [(0.0, 0.0), (9.0, 0.0), (9.0, 5.0), (0.0, 5.0)]
-START, SPEED_M_S = (2.0, 2.0), 0.5
+START = (2.0, 2.0)
+SPEED_M_S = 0.5
 """The odometry begins at 0, and the robot drives along x."""
 
-AHEAD_M, TURNED_DEG = 0.1, 90
+AHEAD_M = 0.1
+TURNED_DEG = 90
 """The scanner's place on the robot."""
 
 BEARINGS_DEG = (np.arange(360) + TURNED_DEG + 180) % 360 - 180
 """Of the rays, from the robot's forward direction."""
 
-RECORDER_S, ROBOT_S = 1_700_000_000, 5_000
+RECORDER_S = 1_700_000_000
+ROBOT_S = 5_000
 """The two clocks when the bag begins."""
 
 _PARKED = {"pose": {"orientation": {"w": 1.0}}}
@@ -41,13 +44,16 @@ def write_bag(
     ``recorded`` gives the recorder's time for the robot's. A robot in the namespace ``/parked`` stands still.
     """
     is_ros1 = storage == "bag"
-    store, path = get_typestore(Stores.ROS1_NOETIC if is_ros1 else Stores.ROS2_HUMBLE), folder / "drive"
+    store = get_typestore(Stores.ROS1_NOETIC if is_ros1 else Stores.ROS2_HUMBLE)
+    path = folder / "drive"
     if is_ros1:
         store.register(get_types_from_msg("geometry_msgs/TransformStamped[] transforms", "tf2_msgs/msg/TFMessage"))
-        writer, encode = rosbag1.Writer(path := path.with_suffix(".bag")), store.serialize_ros1
+        writer = rosbag1.Writer(path := path.with_suffix(".bag"))
+        encode = store.serialize_ros1
     else:
         plugin = rosbag2.StoragePlugin.MCAP if storage == "mcap" else rosbag2.StoragePlugin.SQLITE3
-        writer, encode = rosbag2.Writer(path, version=9, storage_plugin=plugin), store.serialize_cdr
+        writer = rosbag2.Writer(path, version=9, storage_plugin=plugin)
+        encode = store.serialize_cdr
     connections = {}
     with writer:
         for time_s, name, kind, fields in _drive(**drive):
@@ -65,7 +71,8 @@ def write_foreign_mcap(file, profile, schema_encoding, encoding):
     def texts(*words):
         return b"".join(struct.pack("<I", len(word)) + word.encode() for word in words)
 
-    one, magic = struct.pack("<H", 1), b"\x89MCAP0\r\n"
+    one = struct.pack("<H", 1)
+    magic = b"\x89MCAP0\r\n"
     records = {
         1: texts(profile, ""),
         3: one + texts("std_msgs/msg/Empty", schema_encoding, ""),

@@ -68,7 +68,8 @@ def test_tasks_are_deployments_one_after_the_other(kind: str | None) -> None:
 def test_what_is_said_of_motions_is_what_samples_show(small: StudyMap) -> None:
     outcomes = []
     for journey in find_journeys(small, TaskKind(6), 10, 3):
-        once, ours = answer(small, journey).outcomes[AT_ONCE], journey.plan_ours(small)
+        once = answer(small, journey).outcomes[AT_ONCE]
+        ours = journey.plan_ours(small)
         whole, apart = is_kept(small, journey, journey.go_at_once())
         assert (once.kept, once.collided) == (whole and apart, not apart)
         assert (once.broken_s > 0.0) == (not whole)

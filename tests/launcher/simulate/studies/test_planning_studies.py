@@ -112,7 +112,8 @@ def test_modifications_are_all_trees_one_edge_away():
 
 def test_what_is_timed_gives_the_same_answer(small):
     rng = np.random.default_rng(4)
-    links, priced = scaled_links(small.weights, 3.0), 3.0 * small.weights
+    links = scaled_links(small.weights, 3.0)
+    priced = 3.0 * small.weights
     move = small.distances[rng.integers(0, len(small), 5)].copy()
     line = line_tree(5)
     cost, _ = best_modification(links, move, line, list(range(5)))
@@ -146,14 +147,13 @@ def test_the_complexity_study_in_short(tmp_path, monkeypatch):
     assert [row["N_thesis"] for row in rows] == ["26", "197", "48", "65", ""]
     assert "| room1 (w/ bit.) | 28 | 12 | 28 | 20 | 48 (45) | 207 (205) | 200 (197) |" in text
     assert rows[-1]["visibility_s"] == "nan"
-    steiner, searches = table_of(tmp_path / "steiner.csv"), table_of(tmp_path / "redeployment.csv")
+    steiner = table_of(tmp_path / "steiner.csv")
+    searches = table_of(tmp_path / "redeployment.csv")
     assert len(steiner) == 4 * 3
     assert all(float(row["least_s"]) <= float(row["mean_s"]) <= float(row["most_s"]) for row in steiner)
     assert len(searches) == 4 * 3 * 4
     fits = table_of(tmp_path / "fits.csv")
-    (fit,) = (
-        row for row in fits if (row["algorithm"], row["over"], row["at"]) == ("tree by tree", "nodes", "65")
-    )  # fmt: skip
+    (fit,) = (row for row in fits if (row["algorithm"], row["over"], row["at"]) == ("tree by tree", "nodes", "65"))
     some = [row for row in searches if row["cells"] == "65" and row["algorithm"] == "tree by tree"]
     logs = np.log([[float(row["size"]), float(row["mean_s"])] for row in some])
     assert float(fit["slope_or_base"]) == pytest.approx(np.polyfit(*logs.T, 1)[0], rel=1e-4)
@@ -173,9 +173,7 @@ def test_the_weights_study_in_short(tmp_path, monkeypatch):
     cells = decompose(Environment.load(maps.path("l457mod")), "aspect")
     seen = mutual_visibility(cells).toarray()
     pairs = [(i, j) for i, j in product(range(len(cells)), repeat=2) if i < j and seen[i, j]]
-    rows = {
-        (row["map"], row["unit"], row["measure"]): row for row in table_of(tmp_path / "statistics.csv")
-    }  # fmt: skip
+    rows = {(row["map"], row["unit"], row["measure"]): row for row in table_of(tmp_path / "statistics.csv")}
     costs = [np.exp(-cells.areas[i]) + np.exp(-cells.areas[j]) for i, j in pairs]
     row = rows["l457mod", "metres", "exponential area"]
     assert (float(row["mean"]), float(row["deviation"])) == pytest.approx((np.mean(costs), np.std(costs)))

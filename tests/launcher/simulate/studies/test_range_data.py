@@ -140,7 +140,8 @@ def test_times_may_be_dates_or_times_of_day(made, clock):
         moment = begin + timedelta(seconds=float(t))
         return str(moment) if "-" in clock else str(moment.time())
 
-    path, rows = rows_of(made, "path.csv"), rows_of(made, "ranges.csv")
+    path = rows_of(made, "path.csv")
+    rows = rows_of(made, "ranges.csv")
     (made / "ranges.csv").unlink()
     rewrite(made, "path.csv", ["Time,Position X,Position Y", *(f"{written(t)},{x},{y}" for t, x, y in path)])
     for name in "abcd":
@@ -155,7 +156,8 @@ def test_times_may_be_dates_or_times_of_day(made, clock):
 def test_antennas_at_different_heights_are_brought_to_one(made):
     """Anchors under the ceiling and a radio on a belt: near an anchor, ranges are much longer than on the plan."""
     plain = read_range_data(made)
-    path, rows = rows_of(made, "path.csv"), rows_of(made, "ranges.csv")
+    path = rows_of(made, "path.csv")
+    rows = rows_of(made, "ranges.csv")
     heights = {"a": 2.5, "b": 4.0, "c": 2.5, "d": 3.0}
     places = {beacon: (x, y) for beacon, x, y in rows_of(made, "beacons.csv")}
     slant = [(t, beacon, np.hypot(float(z), heights[beacon] - 1.0)) for t, beacon, z in rows]
@@ -170,7 +172,8 @@ def test_antennas_at_different_heights_are_brought_to_one(made):
 
 def test_a_log_that_begins_with_a_pause_is_learned_from_all_the_same(made):
     """A kit is switched on, and carried to its place a while later. Its times count from 1970."""
-    begin_s, pause_s = 1718206222.0, 60.0
+    begin_s = 1718206222.0
+    pause_s = 60.0
 
     def later(table):
         rows = [(begin_s + float(t) + pause_s * (float(t) > 3.0), *others) for t, *others in rows_of(made, table)]
@@ -187,8 +190,10 @@ def test_a_log_that_begins_with_a_pause_is_learned_from_all_the_same(made):
 
 
 def test_ranges_of_nothing_or_less_are_no_answers(made):
-    plain, rows = read_range_data(made), rows_of(made, "ranges.csv")
-    rows[7][2], rows[30][2] = "0", "-14.2"
+    plain = read_range_data(made)
+    rows = rows_of(made, "ranges.csv")
+    rows[7][2] = "0"
+    rows[30][2] = "-14.2"
     rewrite(made, "ranges.csv", ["t,beacon,range", *map(",".join, rows)])
     assert (read_range_data(made).ranges == np.delete(plain.ranges, (7, 30))).all()
 

@@ -25,5 +25,8 @@ def test_radio_drops_where_sight_is_lost(tmp_path: Path, monkeypatch: pytest.Mon
     assert fmean(hidden) - seen[-1] > 14.0, "at least two walls"
     assert f"{fmean(hidden) - seen[-1]:.0f} dB more." in text
     assert {file.name for file in tmp_path.iterdir()} == {
-        "fig70-places.png", "fig71-losses.png", "signal.csv", "summary.md",
-    }  # fmt: skip
+        "fig70-places.png",
+        "fig71-losses.png",
+        "signal.csv",
+        "summary.md",
+    }

@@ -22,7 +22,9 @@ WALK = np.array(
     ]
 )
 """North for 7.5 s, and then west for as long."""
-T, FORCE, RATE = WALK[:, 0] - WALK[0, 0], WALK[:, 1:4], WALK[:, 4:7]
+T = WALK[:, 0] - WALK[0, 0]
+FORCE = WALK[:, 1:4]
+RATE = WALK[:, 4:7]
 
 
 def write(file, head, *columns, between=",", encoding="utf-8"):
@@ -56,17 +58,21 @@ FORMS = {
     "units": lambda at: write(
         at / "a.csv",
         "Time [ms],AccX (g),AccY (g),AccZ (g),GyroX (deg/s),GyroY (deg/s),GyroZ (deg/s)",
-        1e3 * T, FORCE / 9.81, np.degrees(RATE),
+        1e3 * T,
+        FORCE / 9.81,
+        np.degrees(RATE),
     ),
     "unstated units": lambda at: write(at / "a.csv", PLAIN[:-8], 1e6 * T, FORCE / 9.81, np.degrees(RATE)),
     "ros": lambda at: write(
         at / "a.csv",
         ",".join(["%time", *(f"field.{of}.{x}" for of in ("angular_velocity", "linear_acceleration") for x in "xyz")]),
-        1e9 * T, RATE, FORCE,
+        1e9 * T,
+        RATE,
+        FORCE,
     ),
     "phyphox": phyphox,
     "sensor logger": sensor_logger,
-}  # fmt: skip
+}
 
 
 @pytest.mark.parametrize("form", FORMS)

@@ -11,15 +11,18 @@ class Fog:
     """Robots roll without slip on an endless plane. From 2 s on nobody sees anybody, and robot1 touches a wall."""
 
     def __init__(self, setup, heading_rad=0.0):
-        self.now_s, self.seed = 0.0, setup.seed
+        self.now_s = 0.0
+        self.seed = setup.seed
         self.poses = {name: Pose(*disc.start, heading_rad) for name, disc in setup.robots.items()}
 
     def step(self, until_s, wheels, people):
-        for_s, self.now_s = until_s - self.now_s, until_s
+        for_s = until_s - self.now_s
+        self.now_s = until_s
         for name, (speed, turning) in wheels.items():
             old = self.poses[name]
             heading = old.heading_rad + turning * for_s
-            x, y = old.x_m + speed * for_s * math.cos(heading), old.y_m + speed * for_s * math.sin(heading)
+            x = old.x_m + speed * for_s * math.cos(heading)
+            y = old.y_m + speed * for_s * math.sin(heading)
             self.poses[name] = Pose(x, y, heading)
 
     def pose(self, robot):

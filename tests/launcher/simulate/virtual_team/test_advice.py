@@ -18,7 +18,9 @@ from tests.further import FURTHER, further_but
 from tests.missions import make_mission
 
 BEND = Environment([(0, 0), (9, 0), (9, 9), (6, 9), (6, 3), (0, 3)], name="bend")
-START, CORNER, GOAL = (3.0, 1.5), (7.5, 1.5), (7.5, 8.0)
+START = (3.0, 1.5)
+CORNER = (7.5, 1.5)
+GOAL = (7.5, 8.0)
 BEHAVIOURS = {
     "script": Scripted(goals=(GOAL,), start_after_s=1.0),
     "replay": Replay(track=((0.0, *START), (1.0, *START), (5.0, *CORNER), (10.5, *GOAL))),
@@ -28,9 +30,17 @@ BEHAVIOURS = {
 @cache
 def run(behaviour, *, heeds, announces=False, radio="sight", speed_m_s=0.4, says=(), faults=(), duration_s=22.0):
     mission = make_mission(
-        (0.5, 1.5), START, [(1.5, 0.7), (0.7, 2.4)], behaviour=BEHAVIOURS[behaviour], heeds=heeds, announces=announces,
-        robot_speed_m_s=speed_m_s, agent_speed_m_s=1.3, radio=RadioModel(model=radio), says=says,
-    )  # fmt: skip
+        (0.5, 1.5),
+        START,
+        [(1.5, 0.7), (0.7, 2.4)],
+        behaviour=BEHAVIOURS[behaviour],
+        heeds=heeds,
+        announces=announces,
+        robot_speed_m_s=speed_m_s,
+        agent_speed_m_s=1.3,
+        radio=RadioModel(model=radio),
+        says=says,
+    )
     timetable = timetable_of({"faults": [dict(fault) for fault in faults]})
     trace = simulate(mission, BEND, duration_s=duration_s, faults=timetable)
     return trace, measure(trace, BEND)

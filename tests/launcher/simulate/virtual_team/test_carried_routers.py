@@ -37,7 +37,8 @@ def run(folder, more):
 @pytest.mark.parametrize("more", ["announces = true", "[ranging]\nkit = false"], ids=["map", "margin"])
 def test_the_router_keeps_the_person_in_contact(tmp_path, more):
     trace, figures = run(tmp_path, more)
-    (router,), (person,) = trace.routers, (one for one in trace.trails if one.peer == "agent")
+    (router,) = trace.routers
+    (person,) = (one for one in trace.trails if one.peer == "agent")
     assert CORNER.line_of_sight(router.position(0), GOAL)
     assert person.position(-1) == pytest.approx(GOAL, abs=0.1)
     # The margin cannot foresee a corner, so the link may break while the person reacts.

@@ -24,7 +24,9 @@ FORK = Environment(
 """Three dead ends off one corridor. From the middle one, where the base station stands, each other takes two relays;
 one of these can serve both."""
 
-BASE, WEST, EAST = (6.5, 11.0), (1.5, 7.0), (11.5, 7.0)
+BASE = (6.5, 11.0)
+WEST = (1.5, 7.0)
+EAST = (11.5, 7.0)
 ROBOTS = [(5.7, 9.0), (7.3, 9.0), (5.7, 10.0), (7.3, 10.0)]
 
 

@@ -16,7 +16,8 @@ from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 
 U = Environment([(0, 0), (13, 0), (13, 6.2), (0, 6.2), (0, 3.2), (10.5, 3.2), (10.5, 3), (0, 3)], name="u")
-ENTRANCE, DEAD_END = [3.0, 1.5], [4.0, 4.7]
+ENTRANCE = [3.0, 1.5]
+DEAD_END = [4.0, 4.7]
 
 SCENARIO = """\
 map = "u.json"

@@ -64,7 +64,8 @@ class Team:
 
     def shares(self, decision: Decision) -> list[float]:
         """What truly passes over each link of a chain: as planned for the first, else as everybody stands at last."""
-        edges, at = decision.deployment.edges, self.places
+        edges = decision.deployment.edges
+        at = self.places
         if decision is self.decisions[0]:
             at = at | {one.robot: one.position for one in decision.deployment.placements}
         places = [at[name] for name in (edges[0][0], *(end for _, end in edges))]
@@ -79,7 +80,8 @@ def window(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.mark.parametrize("motion", ["steering", "stages"])
 def test_the_chain_moves_to_the_other_way_if_a_link_of_the_shorter_one_carries_nothing(motion: str) -> None:
     team = Team(RING, (21.5, 5.5), [(20.0, 1.0), (1.8, 8.4), (18.2, 8.4)], 10.0, motion=motion)
-    first, last = team.decisions[0], team.decisions[-1]
+    first = team.decisions[0]
+    last = team.decisions[-1]
     assert first.deployment.edges == (("base", "robot1"), ("robot1", "agent"))
     assert min(team.shares(first)) == 0.0
     assert last.deployment.edges == (("base", "robot2"), ("robot2", "robot3"), ("robot3", "agent"))
@@ -90,6 +92,7 @@ def test_the_chain_moves_to_the_other_way_if_a_link_of_the_shorter_one_carries_n
 def test_a_robot_goes_between_if_the_agent_is_in_sight_and_not_heard() -> None:
     hall = Environment([(0, 0), (20, 0), (20, 6), (0, 6)], name="hall")
     team = Team(hall, (19.0, 1.0), [(1.0, 2.5), (1.0, 4.0)], 6.0)
-    first, last = team.decisions[0], team.decisions[-1]
+    first = team.decisions[0]
+    last = team.decisions[-1]
     assert first.deployment.edges == (("base", "agent"),) and min(team.shares(first)) == 0.0
     assert len(last.deployment.relays) == 1 and min(team.shares(last)) > 0.5

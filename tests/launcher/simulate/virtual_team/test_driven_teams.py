@@ -25,7 +25,8 @@ def example() -> Preparation:
 
 
 def run(duration_s: float, **changes: object) -> MissionTrace:
-    mission, environment = structs.replace(example().mission, **WHOLE_DEPLOYMENTS, **changes), example().environment
+    mission = structs.replace(example().mission, **WHOLE_DEPLOYMENTS, **changes)
+    environment = example().environment
     casting = Casting(mission, environment, example().casting.planner())
     return simulate(mission, environment, duration_s=duration_s, casting=casting)
 

@@ -45,7 +45,8 @@ def run(folder, driver, *, scanner=False, duration_s=6):
 
 
 def test_a_robot_with_a_narrow_scanner_follows_like_one_without_and_a_warning_says_so(tmp_path):
-    (narrow, _), (without, _) = run(tmp_path, DepthCamera), run(tmp_path, TwoWheels)
+    narrow, _ = run(tmp_path, DepthCamera)
+    without, _ = run(tmp_path, TwoWheels)
     assert without.total_distance_m > 2.0
     assert narrow.total_distance_m == pytest.approx(without.total_distance_m, rel=0.1)
     assert (narrow.failures, narrow.driver_troubles) == ((), ())

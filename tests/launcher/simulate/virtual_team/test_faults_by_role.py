@@ -82,7 +82,8 @@ def test_an_evaluation_keeps_the_faults_by_role_and_no_others(tmp_path: Path) ->
         floor = read_floor(str(write_scenario(tmp_path, f'{SCENARIO}who = "{who}"')))
         return prepare_cell(floor, read_walk("tour+announces"), "foresight", read_size("2"), 1.5)
 
-    named, by_role = cell("robot1"), cell("escort")
+    named = cell("robot1")
+    by_role = cell("escort")
     assert named.preparation.scenario.faults == ()
     assert named.state(0) != by_role.state(0)
     outcome = by_role.run(0)

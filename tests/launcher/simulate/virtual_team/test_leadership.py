@@ -71,7 +71,8 @@ class Play:
 
     def check(self) -> None:
         """No two led, and no two were obeyed, at the same time; nobody obeyed a leader that did not lead."""
-        led, obeyed = list(self.spans("leads")), list(self.spans("obeys"))
+        led = list(self.spans("leads"))
+        obeyed = list(self.spans("obeys"))
         for (_, term, begin_s, end_s), (_, other, from_s, to_s) in combinations(led, 2):
             assert term == other or min(end_s, to_s) <= max(begin_s, from_s), f"{term} and {other} led"
         for (_, term, begin_s, end_s), (_, other, from_s, to_s) in combinations(obeyed, 2):

@@ -55,7 +55,8 @@ def complaints(trace):
 
 def test_a_chain_through_walls_is_ordered_counted_and_shown(run):
     done = run()
-    shares, order = done.metrics.since_first_deployment, done.trace.decisions[-1][1].deployment
+    shares = done.metrics.since_first_deployment
+    order = done.trace.decisions[-1][1].deployment
     assert (shares.chain_connected, shares.chain_in_sight, done.metrics.failures) == (1.0, 0.0, ())
     assert order.serves
     assert np.isfinite(order.cost)
@@ -112,12 +113,14 @@ def test_what_a_leader_has_learned_of_the_walls_outlives_it(run):
 def test_in_the_packaged_scenario_robots_move_before_the_steel_door_breaks_contact():
     ready = prepare(find_scenario("walls"), lambda _: None)
     trace = simulate(ready.mission, ready.environment, casting=ready.casting, duration_s=46.0)
-    metrics, shuts_s = measure(trace, ready.environment), ready.scenario.world.things[0].from_s
+    metrics = measure(trace, ready.environment)
+    shuts_s = ready.scenario.world.things[0].from_s
 
     def places_at(time_s):
         return {one.peer: [np.interp(time_s, one.times_s, axis) for axis in one.positions.T] for one in trace.trails}
 
-    before, after = places_at(shuts_s), places_at(46.0)
+    before = places_at(shuts_s)
+    after = places_at(46.0)
     planned = [decision.deployment for at_s, decision in trace.decisions if at_s < shuts_s][-1]
     edges = planned.edges
     assert sum(walls_crossed(ready.environment, [before[one]], [before[other]])[0] for one, other in edges) >= 2

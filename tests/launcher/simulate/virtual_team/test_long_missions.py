@@ -43,7 +43,8 @@ def count_garbage():
 
 def count_bytes(root):
     """The size of an object with all that they hold, each object once."""
-    found, ahead = {}, [root]
+    found = {}
+    ahead = [root]
     while ahead:
         if id(one := ahead.pop()) not in found:
             found[id(one)] = one
@@ -62,7 +63,9 @@ def mission():
         behaviour=walks((11.0, 5.0), after_s=0.0),
         **WHEELS,
     )
-    casting, journal, garbage = Casting(told, RING, scenery=SCENERY), Journal(), {}
+    casting = Casting(told, RING, scenery=SCENERY)
+    journal = Journal()
+    garbage = {}
 
     def conduct(team, ends_s):
         gc.collect()
@@ -87,7 +90,8 @@ def test_plans_and_old_revisions_of_the_map_are_freed_at_once(mission):
 
 def test_a_second_of_a_team_that_drives_takes_little_memory(mission):
     *_, journal = mission
-    kept, sizes = KeptRecords(), []
+    kept = KeptRecords()
+    sizes = []
     for lap in range(16):
         for time_s, peer, record in pickle.loads(pickle.dumps(journal)):  # copies, which share nothing
             kept.add(lap * DURATION_S + time_s, sys.intern(peer), without_drawings(record))

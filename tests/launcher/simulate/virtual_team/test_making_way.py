@@ -29,10 +29,15 @@ ROOMS = Environment(
 def test_the_relay_in_the_door_lets_the_person_out_of_the_room(announces: bool) -> None:
     goal = (2.0, 1.0)
     mission = make_mission(
-        (0.5, 1.0), (8.3, 3.0), [(5.0, 1.9), (1.0, 0.4)], announces=announces, agent_speed_m_s=1.3,
-        behaviour=Scripted(goals=(goal,), start_after_s=2.0), robot_speed_m_s=0.6,
+        (0.5, 1.0),
+        (8.3, 3.0),
+        [(5.0, 1.9), (1.0, 0.4)],
+        announces=announces,
+        agent_speed_m_s=1.3,
+        behaviour=Scripted(goals=(goal,), start_after_s=2.0),
+        robot_speed_m_s=0.6,
         manners=Manners(personal_distance_m=0.3, steps_aside=False),
-    )  # fmt: skip
+    )
     trace = simulate(mission, ROOMS, duration_s=20.0)
     person = next(trail for trail in trace.trails if trail.role == "tracked_agent")
     assert math.dist(person.positions[-1], goal) < 0.01

@@ -20,8 +20,10 @@ from tests.figures.claims import STEP_S, Listener, judge_claims, true_contact
 from tests.further import FURTHER
 from tests.missions import make_mission
 
-OUTER, SHELF = [(0, 0), (16, 0), (16, 9), (0, 9)], [(7, 3), (8, 3), (8, 8.9), (7, 8.9)]
-MAP, TRUE = Environment(OUTER, name="hall"), Environment(OUTER, [SHELF], name="hall with a shelf")
+OUTER = [(0, 0), (16, 0), (16, 9), (0, 9)]
+SHELF = [(7, 3), (8, 3), (8, 8.9), (7, 8.9)]
+MAP = Environment(OUTER, name="hall")
+TRUE = Environment(OUTER, [SHELF], name="hall with a shelf")
 BASE = (1.0, 5.0)
 WALK = ((0.0, 6.0, 2.0), (5.0, 6.0, 2.0), (8.0, 9.0, 2.0), (11.0, 9.0, 5.0), (14.0, 9.0, 2.0), (17.0, 6.0, 2.0))
 """Behind the shelf, and back."""
@@ -29,7 +31,8 @@ WALK = ((0.0, 6.0, 2.0), (5.0, 6.0, 2.0), (8.0, 9.0, 2.0), (11.0, 9.0, 5.0), (14
 
 def listen(duration_s, robots, true_floor=TRUE, **settings):
     mission = make_mission(BASE, WALK[0][1:], robots, **settings)
-    listener, casting = Listener(), Casting(mission, MAP, true_floor=true_floor)
+    listener = Listener()
+    casting = Casting(mission, MAP, true_floor=true_floor)
     return listener, simulate(mission, MAP, duration_s=duration_s, casting=casting, recorder=listener)
 
 
@@ -40,9 +43,14 @@ def listen(duration_s, robots, true_floor=TRUE, **settings):
 )
 def test_a_simulated_person_behind_a_shelf_is_soon_missed(radio, announces, evidence):
     listener, trace = listen(
-        19.0, [(1.0, 6.0), (2.0, 7.0)], behaviour=Replay(track=WALK), announces=announces, robot_speed_m_s=0.05,
-        radio=RadioModel(model=radio), ranging=RangingModel(needs_sight=True),
-    )  # fmt: skip
+        19.0,
+        [(1.0, 6.0), (2.0, 7.0)],
+        behaviour=Replay(track=WALK),
+        announces=announces,
+        robot_speed_m_s=0.05,
+        radio=RadioModel(model=radio),
+        ranging=RangingModel(needs_sight=True),
+    )
     claims = judge_claims(listener, *true_contact(trace, MAP))
     assert max(claims.breaks_s) > 5.0
     assert max(claims.false_s) <= 1.0
@@ -71,8 +79,12 @@ class Post(ClockedDriver):
     places: ClassVar[dict] = {}
 
     def __init__(self, name, walk, shelf_s, tells):
-        self._name, self._walk, self._shelf_s, self._tells = name, np.array(walk), shelf_s, tells
-        self._now_s, self._ranges_s = 0.0, 0.0
+        self._name = name
+        self._walk = np.array(walk)
+        self._shelf_s = shelf_s
+        self._tells = tells
+        self._now_s = 0.0
+        self._ranges_s = 0.0
 
     def begin(self, x_m, y_m):
         self._place = self.places[self._name] = (x_m, y_m)
@@ -127,10 +139,17 @@ def test_the_radios_of_drivers_are_evidence_of_a_real_person(walk, shelf_s, robo
     monkeypatch.setattr(Post, "places", {})
     choice = DriverChoice(driver=f"{__name__}:Post", options={"walk": walk, "shelf_s": shelf_s, "tells": tells})
     listener, _ = listen(
-        13.0, [robot, (2.0, 7.0)], None, announces=False, agent_simulated=False, agent_speed_m_s=1.3,
-        drivers=dict.fromkeys(("base", "robot1", "robot2"), choice), ranging=RangingModel(needs_sight=needs_sight),
-    )  # fmt: skip
-    times_s, posts = np.arange(0.0, 12.8, STEP_S), list(Post.places.values())
+        13.0,
+        [robot, (2.0, 7.0)],
+        None,
+        announces=False,
+        agent_simulated=False,
+        agent_speed_m_s=1.3,
+        drivers=dict.fromkeys(("base", "robot1", "robot2"), choice),
+        ranging=RangingModel(needs_sight=needs_sight),
+    )
+    times_s = np.arange(0.0, 12.8, STEP_S)
+    posts = list(Post.places.values())
 
     def is_connected(time_s):
         joined = [post for post in posts if sees(BASE, post, time_s >= shelf_s)]
@@ -147,8 +166,13 @@ def test_the_radios_of_drivers_are_evidence_of_a_real_person(walk, shelf_s, robo
 def test_a_link_that_ranges_show_to_be_blocked_reaches_the_planner():
     walk = ((0.0, 12.0, 6.0), (1.0, 12.0, 6.0))
     mission = make_mission(
-        BASE, walk[0][1:], [(10.0, 7.0), (2.0, 7.0)], behaviour=Replay(track=walk), announces=False,
-        robot_speed_m_s=0.02, ranging=RangingModel(needs_sight=True),
-    )  # fmt: skip
+        BASE,
+        walk[0][1:],
+        [(10.0, 7.0), (2.0, 7.0)],
+        behaviour=Replay(track=walk),
+        announces=False,
+        robot_speed_m_s=0.02,
+        ranging=RangingModel(needs_sight=True),
+    )
     trace = simulate(mission, MAP, duration_s=8.0, casting=Casting(mission, MAP, true_floor=TRUE))
     assert any("despite line of sight: plans avoid this link" in line.text for _, _, line in trace.logs)

@@ -31,11 +31,18 @@ TEAMS = {
 
 def turn_back(folder, team, seed, duration_s=52.0):
     return run(
-        folder, duration_s, *TEAMS[team], "[storeys.ground]", f"seed = {seed}\n[storeys.ground]",
-        "count = 4", "count = 3\nspeed_m_s = 1.5\nradius_m = 0.17",
-        "start = [3.0, 1.0]", "start = [5.0, 1.0]\nspeed_m_s = 1.3\nradius_m = 0.25\npause_s = 5.0",
-        '[[2.0, 7.0, "first"]]', '[[4.0, 7.0, "first"], [2.0, 5.0], [2.0, 7.0]]',
-    )[:2]  # fmt: skip
+        folder,
+        duration_s,
+        *TEAMS[team],
+        "[storeys.ground]",
+        f"seed = {seed}\n[storeys.ground]",
+        "count = 4",
+        "count = 3\nspeed_m_s = 1.5\nradius_m = 0.17",
+        "start = [3.0, 1.0]",
+        "start = [5.0, 1.0]\nspeed_m_s = 1.3\nradius_m = 0.25\npause_s = 5.0",
+        '[[2.0, 7.0, "first"]]',
+        '[[4.0, 7.0, "first"], [2.0, 5.0], [2.0, 7.0]]',
+    )[:2]
 
 
 @pytest.mark.parametrize("team", ["no scanners", *further("worn tag")])

@@ -17,10 +17,15 @@ from tests.launcher.simulate.virtual_team.test_routers import SNAKE
 from tests.missions import make_mission
 
 MISSION = make_mission(
-    (1.0, 1.0), (1.0, 3.0), [(2.0, 1.0)], nodes=1, agent_speed_m_s=1.2, robot_speed_m_s=2.0,
+    (1.0, 1.0),
+    (1.0, 3.0),
+    [(2.0, 1.0)],
+    nodes=1,
+    agent_speed_m_s=1.2,
+    robot_speed_m_s=2.0,
     behaviour=Scripted(goals=((6.5, 4.0), (12.0, 2.0)), pause_s=9.0, start_after_s=1.0),
     radio=RadioModel(model="sight"),
-)  # fmt: skip
+)
 
 
 @pytest.mark.long

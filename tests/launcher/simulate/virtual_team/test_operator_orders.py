@@ -26,10 +26,13 @@ class Trial:
         self, agent: Point = (1.5, 8.0), start_after_s: float = 1.0, floor: Environment = CORNER, **settings: Any
     ) -> None:
         mission = make_mission(
-            (1.5, 11.0), agent, [(0.7, 11.0), (2.3, 11.0), (1.5, 9.5)], seed=1,
+            (1.5, 11.0),
+            agent,
+            [(0.7, 11.0), (2.3, 11.0), (1.5, 9.5)],
+            seed=1,
             behaviour=Scripted(goals=((11.0, 1.5), (1.5, 8.0)) * 3, pause_s=1.0, start_after_s=start_after_s),
             **settings,
-        )  # fmt: skip
+        )
         mission = mission.with_fleet(mission.fleet) if mission.fleet else mission
         self.team = SimulatedTeam(mission, Casting(mission, floor), lambda *_: None)
         self.replies: list[tuple[str, OrderReply]] = []
@@ -55,9 +58,10 @@ class Trial:
         for _ in range(40):
             self._sequence += 1
             body = OperatorOrder(correlation=correlation, **order)
-            self._bus.publish(key, encode(
-                Envelope(sender="visitor", incarnation=0, sequence=self._sequence, sent_at_s=0.0, body=body)
-            ))  # fmt: skip
+            self._bus.publish(
+                key,
+                encode(Envelope(sender="visitor", incarnation=0, sequence=self._sequence, sent_at_s=0.0, body=body)),
+            )
             self.run(0.25)
             for _, reply in self.replies:
                 if reply.correlation == correlation:

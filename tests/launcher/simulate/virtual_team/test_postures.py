@@ -85,14 +85,16 @@ def test_the_set_holds_a_worn_tag_in_every_posture(tmp_path, ranging):
 
 @pytest.mark.long
 def test_a_mayday_keeps_a_robot_with_a_scanner_away_too(tmp_path):
-    kneels, call = '{ at_s = 5, posture = "kneel" }', 'says = [{ at_s = 5, text = "Help", mayday = true }]'
+    kneels = '{ at_s = 5, posture = "kneel" }'
+    call = 'says = [{ at_s = 5, text = "Help", mayday = true }]'
     gaps_m = [play(tmp_path, kneels, 11.0, person, "scanner = true")[2](11.0) for person in ("", call)]
     assert gaps_m[0] < 2.0 < gaps_m[1]
 
 
 def test_the_greatest_rise_covers_the_built_in_radio_beside_higher_antennas(tmp_path):
     Environment([(0, 0), (30, 0), (30, 4), (0, 4)], name="hall").save(tmp_path / "hall.json")
-    tag, radio = "sensors.dwm3001 = { height_m = 1.7 }", 'sensors.dwm3001 = { port = "/dev/ttyACM0", height_m = 1.0 }'
+    tag = "sensors.dwm3001 = { height_m = 1.7 }"
+    radio = 'sensors.dwm3001 = { port = "/dev/ttyACM0", height_m = 1.0 }'
     (file := tmp_path / "fall.toml").write_text(
         SCENARIO.format(postures="", person=tag, robots=radio, ranging="", announces="false")
     )

@@ -78,7 +78,8 @@ def test_robots_reply_only_if_a_person_carries_no_peer():
         (mission_of(), {"agent"}),
         (mission_of(agent_simulated=False, announces=False), {"robot1"}),
     ):
-        team, found = SimulatedTeam(mission, Casting(mission, CORNER), lambda *_: None), set()
+        team = SimulatedTeam(mission, Casting(mission, CORNER), lambda *_: None)
+        found = set()
         for peer in team.peers.values():
             peer.said = lambda peer, key, _, found=found: key.endswith("probe_reply") and found.add(peer.name)
         team.time.run_until(1.0)
@@ -87,7 +88,8 @@ def test_robots_reply_only_if_a_person_carries_no_peer():
 
 def test_on_a_network_that_routes_to_hear_a_peer_is_no_link_and_the_probe_shows_contact():
     mission = structs.replace(mission_of("ideal"), meeting="tcp/127.0.0.1:1")
-    (team, chains), reports = team_of(mission), []
+    team, chains = team_of(mission)
+    reports = []
     for peer in team.peers.values():
         peer.said = lambda _, key, payload: key.endswith("/links") and reports.append(decode(payload).body)
     team.time.run_until(8.0)
@@ -119,7 +121,8 @@ def test_long_frames_fill_the_channel_at_the_known_throughput_of_802_11a(rate, m
 def test_a_frame_waits_for_the_one_before_and_a_weak_link_is_slow():
     channel = SharedChannel()
     channel.set_links([(("a", "b"), 40.0, False), (("a", "c"), 3.0, False)])
-    first_s, second_s = channel.send("b", "a", 946, 1.0), channel.send("a", "c", 946, 1.0)
+    first_s = channel.send("b", "a", 946, 1.0)
+    second_s = channel.send("a", "c", 946, 1.0)
     assert (first_s - 1.0, second_s - first_s) == pytest.approx((airtime_s(1000, 54), airtime_s(1000, 6)))
     assert [channel.send("a", "c", 946, 1.0) for _ in range(400)][-1] is None
     rates = [rate_mbit_s(margin_db) for margin_db in range(-5, 40)]

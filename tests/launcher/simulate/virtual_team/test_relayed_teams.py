@@ -40,7 +40,8 @@ def test_when_the_leader_at_one_end_dies_all_others_soon_obey_the_same_one() -> 
 
 def test_a_part_that_is_cut_off_holds_and_is_led_again_at_once() -> None:
     """It does not go back: others of its plan are in the other part, and may be in its way."""
-    parted_s, healed_s = 4.0, 8.0
+    parted_s = 4.0
+    healed_s = 8.0
     away = Partition(at_s=parted_s, for_s=healed_s - parted_s, group=("robot3", "robot4"))
     play = Play(*NEXT_ONLY, away, until_s=9.0, radio=SIGHT, retreat_after_s=2.0)
     assert len(play.leaders()) == 1
@@ -54,7 +55,8 @@ def test_a_part_that_is_cut_off_holds_and_is_led_again_at_once() -> None:
 
 @pytest.mark.long
 def test_what_a_part_that_is_cut_off_ranges_meanwhile_it_tells_when_it_is_back() -> None:
-    parted_s, healed_s = 4.0, 7.0
+    parted_s = 4.0
+    healed_s = 7.0
     away = Partition(at_s=parted_s, for_s=healed_s - parted_s, group=("robot3", "robot4", "agent"))
 
     def known(play: Play) -> set[int]:

@@ -69,7 +69,8 @@ def test_robots_that_are_too_slow_lose_the_person(tour):
 @pytest.mark.long
 def test_a_person_who_heeds_waits_for_slow_robots(tour):
     """The route is announced, so that the advice rests on no guess."""
-    slow, heeds = ("speed_m_s = 1.5", "speed_m_s = 0.3"), ("announces = false", "announces = true\nheeds = true")
+    slow = ("speed_m_s = 1.5", "speed_m_s = 0.3")
+    heeds = ("announces = false", "announces = true\nheeds = true")
     _, figures = tour(slow, heeds)
     assert figures.waiting.lost_s > 2.0
     assert ends_in_contact(figures) and not figures.chain_breaks

@@ -102,7 +102,8 @@ def test_a_carried_router_relays_from_where_it_is_put_down() -> None:
 
     def conduct(team: SimulatedTeam, ends_s: float) -> float:
         team.time.run_until(3.0)
-        person, known = team.peers["agent"], team.peers["base"].part(CarriedRouters)
+        person = team.peers["agent"]
+        known = team.peers["base"].part(CarriedRouters)
         assert team.peers["spare"].place == pytest.approx((4.1, 7.0), abs=0.05)
         assert known is not None
         person.nodes["spare"], known.down["spare"] = person.place, PutDown(3.0)
@@ -119,7 +120,8 @@ def test_a_carried_router_relays_from_where_it_is_put_down() -> None:
 
 @pytest.mark.long
 def test_a_robot_drives_round_a_router_that_was_placed_on_its_path() -> None:
-    corner, router = Environment([(0, 0), (14, 0), (14, 12), (11, 12), (11, 3), (0, 3)]), (5.0, 1.1)
+    corner = Environment([(0, 0), (14, 0), (14, 12), (11, 12), (11, 3), (0, 3)])
+    router = (5.0, 1.1)
     team = make_mission((1.0, 1.5), (9.0, 1.5), [(2.5, 1.5)], behaviour=Scripted(goals=((12.5, 10.0),)))
     trace = simulate(with_routers(team, hall=router), corner, duration_s=10.0)
     (robot,) = (one for one in trace.trails if one.role == "robot")

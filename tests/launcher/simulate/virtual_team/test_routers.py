@@ -31,10 +31,15 @@ ROUTERS = ((4.1, 7.0), (9.1, 1.0), (14.0, 7.5))
 
 def mission(routers: tuple[tuple[float, float], ...], *, announces: bool) -> Mission:
     return make_mission(
-        (1.0, 1.0), (1.0, 3.0), [(2.0, 1.0)], agent_speed_m_s=1.2, robot_speed_m_s=2.0, announces=announces,
+        (1.0, 1.0),
+        (1.0, 3.0),
+        [(2.0, 1.0)],
+        agent_speed_m_s=1.2,
+        robot_speed_m_s=2.0,
+        announces=announces,
         behaviour=Scripted(goals=((6.5, 4.0), (12.0, 2.0)), pause_s=0.0, start_after_s=1.0),
         radio=RadioModel(model="sight", routers=routers),
-    )  # fmt: skip
+    )
 
 
 @cache
@@ -77,10 +82,15 @@ def test_a_router_that_passes_nothing_on_is_named_and_a_robot_takes_its_place(
 ) -> None:
     monkeypatch.setattr(ground_truth, "Coverage", WithoutTheFirst)
     team = make_mission(
-        (1.0, 1.0), (1.0, 3.0), [(2.0, 1.0), (1.0, 2.0)], agent_speed_m_s=1.2, robot_speed_m_s=2.0,
-        announces=announces, behaviour=Scripted(goals=((6.5, 4.0),), pause_s=0.0, start_after_s=1.0),
+        (1.0, 1.0),
+        (1.0, 3.0),
+        [(2.0, 1.0), (1.0, 2.0)],
+        agent_speed_m_s=1.2,
+        robot_speed_m_s=2.0,
+        announces=announces,
+        behaviour=Scripted(goals=((6.5, 4.0),), pause_s=0.0, start_after_s=1.0),
         radio=RadioModel(model="sight", routers=ROUTERS[:1]),
-    )  # fmt: skip
+    )
     trace = simulate(team, SNAKE, duration_s=25.0)
     assert any("router1" in edge for _, decision in trace.decisions for edge in decision.deployment.edges)
     last = trace.decisions[-1][1].deployment

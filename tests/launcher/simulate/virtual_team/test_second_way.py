@@ -26,10 +26,16 @@ def run(
 ) -> tuple[MissionTrace, Metrics]:
     """Somebody walks round a corner, and stays there. Then a robot fails for good."""
     mission = make_mission(
-        (1.0, 11.0), (3.0, 7.0), STARTS, redundancy=redundancy, robot_speed_m_s=1.5,
-        behaviour=Scripted(goals=((8.0, 1.5),), start_after_s=1.0), radio=RadioModel(routers=routers), motion=motion,
+        (1.0, 11.0),
+        (3.0, 7.0),
+        STARTS,
+        redundancy=redundancy,
+        robot_speed_m_s=1.5,
+        behaviour=Scripted(goals=((8.0, 1.5),), start_after_s=1.0),
+        radio=RadioModel(routers=routers),
+        motion=motion,
         **(WHOLE_DEPLOYMENTS if redundancy == 1 else {}),
-    )  # fmt: skip
+    )
     faults = Timetable(faults=(Kill(at_s=9.5, who=lost),)) if lost else None
     trace = simulate(mission, CORNER, duration_s=11.5, faults=faults)
     return trace, measure(trace, CORNER)

@@ -20,7 +20,9 @@ times = st.floats(0.0, 1e5)
 
 @given(st.lists(st.tuples(times, st.floats(0.9, 1.1)), max_size=5), times)
 def test_a_clock_is_read_back_exactly_and_never_steps_back(changes: list[tuple[float, float]], later_s: float) -> None:
-    clock, true_s, shown_s = SimulatedClock(), 0.0, 0.0
+    clock = SimulatedClock()
+    true_s = 0.0
+    shown_s = 0.0
     for wait_s, rate in changes:
         true_s += wait_s
         assert clock.read(true_s) >= shown_s
@@ -36,7 +38,8 @@ def test_a_clock_is_read_back_exactly_and_never_steps_back(changes: list[tuple[f
 def test_a_disk_keeps_what_it_has_acknowledged_and_perhaps_what_was_under_way() -> None:
     kept = set()
     for seed in range(20):
-        time, done = VirtualTime(), list[Written]()
+        time = VirtualTime()
+        done = list[Written]()
         disk = SimulatedDisk(time, str(seed))
         disk.write(Persist(b"first", 1), done.append)
         time.run_until(1.0)
@@ -50,11 +53,13 @@ def test_a_disk_keeps_what_it_has_acknowledged_and_perhaps_what_was_under_way() 
 
 
 def test_a_full_disk_says_so_and_keeps_what_it_has() -> None:
-    time, done = VirtualTime(), list[Written]()
+    time = VirtualTime()
+    done = list[Written]()
     disk = SimulatedDisk(time, "")
     disk.write(Persist(b"first", 1), done.append)
     time.run_until(1.0)
-    disk.full, disk.takes_s = True, 0.5
+    disk.full = True
+    disk.takes_s = 0.5
     disk.write(Persist(b"second", 2), done.append)
     time.run_until(1.4)
     assert len(done) == 1
@@ -71,10 +76,13 @@ def team_with(*faults: Fault) -> tuple[Mission, SimulatedTeam]:
 
 def test_overlapping_kills_and_pauses_end_with_the_last_of_them() -> None:
     _, team = team_with(
-        Kill(at_s=2.0, for_s=2.0, who="robot1"), Kill(at_s=3.0, for_s=3.0, who="robot1"),
-        Pause(at_s=2.0, for_s=3.0, who="robot2"), Pause(at_s=3.0, for_s=1.0, who="robot2"),
-    )  # fmt: skip
-    one, two = team.peers["robot1"], team.peers["robot2"]
+        Kill(at_s=2.0, for_s=2.0, who="robot1"),
+        Kill(at_s=3.0, for_s=3.0, who="robot1"),
+        Pause(at_s=2.0, for_s=3.0, who="robot2"),
+        Pause(at_s=3.0, for_s=1.0, who="robot2"),
+    )
+    one = team.peers["robot1"]
+    two = team.peers["robot2"]
     seen = []
     for time_s in (1.9, 2.5, 4.5, 5.5, 6.5):
         team.time.run_until(time_s)
@@ -86,10 +94,13 @@ def test_overlapping_kills_and_pauses_end_with_the_last_of_them() -> None:
 
 def test_a_process_that_begins_within_a_pause_is_paused() -> None:
     _, team = team_with(
-        Pause(at_s=2.0, for_s=4.0, who="robot1"), Kill(at_s=3.0, for_s=1.0, who="robot1"),
-        Kill(at_s=2.0, for_s=2.0, who="robot2"), Pause(at_s=3.0, for_s=2.0, who="robot2"),
-    )  # fmt: skip
-    one, two = team.peers["robot1"], team.peers["robot2"]
+        Pause(at_s=2.0, for_s=4.0, who="robot1"),
+        Kill(at_s=3.0, for_s=1.0, who="robot1"),
+        Kill(at_s=2.0, for_s=2.0, who="robot2"),
+        Pause(at_s=3.0, for_s=2.0, who="robot2"),
+    )
+    one = team.peers["robot1"]
+    two = team.peers["robot2"]
     seen = []
     for time_s in (4.5, 5.5, 6.5):
         team.time.run_until(time_s)
@@ -102,7 +113,8 @@ def test_a_process_that_begins_again_remembers_its_promise_and_its_body_stands()
     _, team = team_with(Kill(at_s=6.9, for_s=2.0, who="robot1"))
     robot = team.peers["robot1"]
     team.time.run_until(7.9)
-    place, promise = robot.place, robot.disk.content
+    place = robot.place
+    promise = robot.disk.content
     assert promise is not None
     team.time.run_until(8.89)
     assert robot.place == place

@@ -73,7 +73,8 @@ def test_a_mission_has_the_radio_that_it_names() -> None:
 def test_over_a_node_they_hear_each_other_from_the_moment_when_it_is_dropped() -> None:
     time = VirtualTime()
     network = SimulatedNetwork(time, 1)
-    one, other = Stander((1.0, 10.0)), Stander((10.0, 1.0))
+    one = Stander((1.0, 10.0))
+    other = Stander((10.0, 1.0))
     coverage = Coverage(RadioModel(model="sight"), CORNER)
     SimulatedRadio(time, network, {"one": one, "other": other}, coverage, ChangingFloor(CORNER))  # type: ignore[dict-item]
     time.run_until(1.0)

@@ -94,9 +94,13 @@ def test_a_chain_of_one_relay_follows_the_agent_around_a_corner() -> None:
 def test_robots_that_know_their_places_inexactly_follow_around_a_corner(announces: bool) -> None:
     """With errors of 2 cm, jumps of 10 cm, and a bound of 15 cm: judged by where the bodies truly are."""
     mission = structs.replace(
-        around_the_corner(), announces=announces, pose_error_m=0.15, tracking_error_m=0.05, pose_noise_m=0.02,
+        around_the_corner(),
+        announces=announces,
+        pose_error_m=0.15,
+        tracking_error_m=0.05,
+        pose_noise_m=0.02,
         pose_jump_m=0.1,
-    )  # fmt: skip
+    )
     metrics = measure(simulate(mission, CORNER, duration_s=BEHIND_S), CORNER)
     assert metrics.errors == 0 and metrics.overlaps == () and ends_in_contact(metrics)
     assert (metrics.estimate is None) is announces
@@ -107,9 +111,16 @@ def test_robots_that_know_their_places_inexactly_follow_around_a_corner(announce
 def test_robots_with_wheels_follow_the_agent_around_a_corner_and_keep_apart() -> None:
     speed_m_s = around_the_corner().robot_speed_m_s
     mission = structs.replace(
-        around_the_corner(), announces=False, pose_error_m=0.1, tracking_error_m=OFF_M, pose_noise_m=0.02, slip=0.02,
-        body="differential", braking_s=braking_s(speed_m_s), braking_m=braking_m(speed_m_s),
-    )  # fmt: skip
+        around_the_corner(),
+        announces=False,
+        pose_error_m=0.1,
+        tracking_error_m=OFF_M,
+        pose_noise_m=0.02,
+        slip=0.02,
+        body="differential",
+        braking_s=braking_s(speed_m_s),
+        braking_m=braking_m(speed_m_s),
+    )
     metrics = measure(simulate(mission, CORNER, duration_s=BEHIND_S), CORNER)
     assert metrics.errors == 0 and metrics.failures == ()
     assert ends_in_contact(metrics)

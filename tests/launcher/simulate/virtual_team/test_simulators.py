@@ -93,7 +93,8 @@ def test_a_wrong_simulator_gets_one_sentence(write, command, more, said):
 
 @needs_mujoco
 def test_mujocos_rays_agree_with_plane_geometry():
-    world, chance = in_mujoco(CART), np.random.default_rng(0)
+    world = in_mujoco(CART)
+    chance = np.random.default_rng(0)
     drive(world, 0.0, 1.1, 0.0)
     corners = np.array([*CART.outline, CART.outline[0]])[::-1]
     walls = np.concatenate([CORNER.walls, np.stack([corners[:-1], corners[1:]], axis=1)])

@@ -74,7 +74,8 @@ def test_the_group_goes_back_to_where_its_plan_began_and_stays_a_network() -> No
     run(stage, BACK_S + LEADERLESS_S + 2.0)  # for as long as they can have driven, and to wait for each other
     assert np.hypot(*(places(stage) - held).T).min() > 1.0
     for name in GROUP:
-        state, before = body(stage, name), began[name]
+        state = body(stage, name)
+        before = began[name]
         assert state.progress is not None and before is not None
         assert (state.progress.plan, state.progress.retreat, state.mode) == (before.plan, 0, "holding")
         assert any("retreating together with" in text for text in said(stage, name))

@@ -44,7 +44,8 @@ class Watched:
         self.driven_m = dict.fromkeys(self.names, 0.0)
 
     def run(self, until_s: float) -> None:
-        peers, time = self.team.peers, self.team.time
+        peers = self.team.peers
+        time = self.team.time
         before = {name: peers[name].place for name in self.names}
         while time.now_s < until_s:
             time.run_until(time.now_s + LOOK_S)
@@ -144,8 +145,12 @@ def test_two_without_room_are_named_and_the_others_go_on() -> None:
     assert re.search(r"robot1 at [^;]+ is too close to another robot or a wall to move", watched.warnings())
     robots = [watched.team.peers[name].part(Robot) for name in watched.names]
     assert [robot and robot.state and robot.state.mode for robot in robots] == [
-        "holding", "holding", None, "arrived", "arrived",
-    ]  # fmt: skip
+        "holding",
+        "holding",
+        None,
+        "arrived",
+        "arrived",
+    ]
 
 
 @pytest.mark.long

@@ -30,7 +30,9 @@ def prepared(folder, length_m=10.0, radio='radio = { model = "path-loss", links 
 
 @pytest.mark.long
 def test_a_weak_link_is_lost_behind_the_person_and_returns_when_they_turn_round(tmp_path):
-    ready, times_s, carried = prepared(tmp_path), [], []
+    ready = prepared(tmp_path)
+    times_s = []
+    carried = []
 
     def conduct(team, _):
         for has_passed in (lambda x: x > 8.5, lambda x: x < 8.5):

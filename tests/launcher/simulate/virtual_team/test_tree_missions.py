@@ -38,7 +38,8 @@ def test_changes_follow_on_each_other(trace: MissionTrace, method: TreeMethod) -
     assert len(made) >= 3
     for change in made:
         assert change.method == method and change.reason and change.rounds <= 8 and change.duration_s <= 2.0
-        edges, old = set(map(frozenset, change.edges)), set(map(frozenset, change.before))
+        edges = set(map(frozenset, change.edges))
+        old = set(map(frozenset, change.before))
         assert set(map(frozenset, change.released)) == old - edges
         if before is not None:
             assert change.number > before.number

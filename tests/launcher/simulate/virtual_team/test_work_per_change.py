@@ -23,7 +23,8 @@ from tests.missions import make_mission
 
 ROOM = Environment([(0, 0), (10, 0), (10, 8), (0, 8)])
 STARTS = [(2.0, 1.0), (1.0, 3.0), (3.0, 6.5)]
-SINCE_S, UNTIL_S = 14.0, 24.0
+SINCE_S = 14.0
+UNTIL_S = 24.0
 
 
 def asks_for_ground(state):
@@ -41,7 +42,10 @@ def stand(monkeypatch, radio, loss=0.0, motion="steering"):
         radio=RadioModel(model=radio),
         motion=motion,
     )
-    among, outside, plans, handle = defaultdict(list), defaultdict(dict), [], Mind.handle
+    among = defaultdict(list)
+    outside = defaultdict(dict)
+    plans = []
+    handle = Mind.handle
 
     def note_record(time_s, _, record):
         if isinstance(record, Planned) and time_s > SINCE_S:

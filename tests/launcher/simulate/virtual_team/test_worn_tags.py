@@ -77,7 +77,8 @@ def test_the_second_escort_follows_on_the_flank(tmp_path):
 
 
 def test_the_planner_prefers_goals_that_range_the_person_from_another_side(tmp_path, monkeypatch):
-    seen, cost = [], spread_term.RangingSpread.cost
+    seen = []
+    cost = spread_term.RangingSpread.cost
     monkeypatch.setattr(
         spread_term.RangingSpread, "cost", lambda term, robot: seen.append((robot.goals, cost(term, robot)))
     )
@@ -97,7 +98,8 @@ def test_robots_that_range_a_standing_person_from_several_sides_come_to_rest(tmp
 def test_a_tag_that_ranges_three_radios_keeps_the_nearest_robot_and_a_restarted_peer_gets_the_set(
     tmp_path, monkeypatch
 ):
-    chosen, handle = [], TagSide.handle
+    chosen = []
+    handle = TagSide.handle
     monkeypatch.setattr(
         TagSide, "handle", lambda side, event, now_s: chosen.append((now_s, side.radios)) or handle(side, event, now_s)
     )

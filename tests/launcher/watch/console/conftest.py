@@ -36,9 +36,14 @@ class Overheard:
 def overheard(request: pytest.FixtureRequest) -> Overheard:
     """The agent walks through a room; robot1 is killed for good at 5 s."""
     mission = make_mission(
-        (1.0, 1.0), (3.0, 2.0), [(2.0, 1.0)], epoch_unix_s=9e8, motion=request.param,
-        behaviour=Scripted(goals=((5.0, 3.0),), start_after_s=0.5), says=(Remark(at_s=3.0, text="a <b>door</b>"),),
-    )  # fmt: skip
+        (1.0, 1.0),
+        (3.0, 2.0),
+        [(2.0, 1.0)],
+        epoch_unix_s=9e8,
+        motion=request.param,
+        behaviour=Scripted(goals=((5.0, 3.0),), start_after_s=0.5),
+        says=(Remark(at_s=3.0, text="a <b>door</b>"),),
+    )
     overheard = Overheard(mission, Feed([entry.name for entry in mission.roster]))
     team = SimulatedTeam(
         mission,

@@ -31,7 +31,8 @@ def test_a_single_floor_and_a_missing_or_damaged_file_are_no_building(tmp_path: 
 
 
 def test_an_order_goes_to_its_storey_and_the_answer_names_that() -> None:
-    sent, answers = list[bytes](), list[AnswerFrame]()
+    sent = list[bytes]()
+    answers = list[AnswerFrame]()
     requests = Requests("team", "console", lambda _, payload: sent.append(payload), lambda: 1.0)
     requests.building = tower().building
     requests.order(1, Instruction(what="go", robot="robot1", place=at(3, 2, UPPER)), answers.append, 0.0)

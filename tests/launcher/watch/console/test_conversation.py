@@ -16,7 +16,9 @@ class Ends:
     """The person's peer and the base station, each with the conversation of its pages."""
 
     def __init__(self) -> None:
-        self.now_s, self.linked, self.loses_puts = 1.0, True, False
+        self.now_s = 1.0
+        self.linked = True
+        self.loses_puts = False
         self.peers = {
             name: Carrier(name, 0, to, {}, lambda: LINKS) for name, to in (("agent", "base"), ("base", "agent"))
         }
@@ -66,7 +68,8 @@ def test_a_text_that_the_own_peer_missed_is_put_again_and_not_taken_for_an_older
     ends = Ends()
     ends.write("agent", "mayday", "help")
     ends.wait(1.0)
-    ends.pages["agent"], ends.loses_puts = Conversation("agent"), True  # the server of the page was started again
+    ends.pages["agent"] = Conversation("agent")
+    ends.loses_puts = True  # the server of the page was started again
     for _ in range(2):  # as a page does whose connection broke
         ends.pages["agent"].write("same", "mayday", "help", ends.now_s)
     ends.wait(1.0)

@@ -60,7 +60,8 @@ def test_a_robot_that_was_sent_away_does_not_serve_and_a_former_leaders_alarm_do
 
 
 def test_pages_are_told_once_when_a_robot_falls_silent_and_when_it_is_back():
-    reach, latest = ExpectedReach(MISSION, lambda: TURNS), [said(silent("robot2"))]
+    reach = ExpectedReach(MISSION, lambda: TURNS)
+    latest = [said(silent("robot2"))]
     assert [is_beyond(frame, AROUND) for frame in settled(reach, latest)] == [True]
     assert settled(reach, latest) == []
     assert [frame.beyond for frame in settled(reach, [])] == [()]

@@ -9,7 +9,8 @@ from protocol.messages import Envelope, Heartbeat, encode
 
 
 def test_a_peer_is_up_while_it_is_linked_or_its_messages_arrive() -> None:
-    feed, up = Feed(["base", "robot1", "robot2"]), PeersUp()
+    feed = Feed(["base", "robot1", "robot2"])
+    up = PeersUp()
 
     def after(event: BusEvent, now_s: float) -> frozenset[str]:
         up.note(event, feed.hear(event), now_s)

@@ -28,12 +28,16 @@ def test_what_is_heard_makes_the_records_that_the_peers_wrote(overheard: Overhea
 
     assert numbers(of(Ordered, made)) == numbers(of(Ordered, overheard.records))
     assert bool(of(Ordered, made)) == (overheard.mission.motion == "stages"), "expected paths are no motion in stages"
-    decided = [[one.deployment.decision for one in of(Decision, said) if isinstance(one, Decision)]
-               for said in (made, overheard.records)]  # fmt: skip
+    decided = [
+        [one.deployment.decision for one in of(Decision, said) if isinstance(one, Decision)]
+        for said in (made, overheard.records)
+    ]
     assert decided[0] == decided[1] != []
     for peer in ("base", "agent", "robot1"):
-        tracks = [[record for _, name, record in said if name == peer and isinstance(record, Track)]
-                  for said in (made, overheard.records)]  # fmt: skip
+        tracks = [
+            [record for _, name, record in said if name == peer and isinstance(record, Track)]
+            for said in (made, overheard.records)
+        ]
         assert tracks[0][-1] == tracks[1][-1]
     links = [record.tree_links for record in of(Connectivity, made) if isinstance(record, Connectivity)]
     assert all(len(link) == 1 for link in links[5:])

@@ -121,7 +121,8 @@ def test_a_jump_shows_all_that_was_true_then_and_what_is_ahead_comes_as_fast_as_
 
 
 def test_a_team_hears_only_those_who_look_at_its_present(mission: Mission) -> None:
-    watch, answers = Watch(), list[AnswerFrame]()
+    watch = Watch()
+    answers = list[AnswerFrame]()
     player = opened(mission, watch)
     see(player, watch, 5.0)
     player.ask(Ask(id=1), answers.append)

@@ -37,7 +37,9 @@ starts = [[2.0, 1.0]]
 
 
 def test_the_file_of_a_simulation_plays_without_its_scenario(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    scenario, recording, frames = tmp_path / "room.toml", str(tmp_path / "room.rrd"), list[ConsoleFrame]()
+    scenario = tmp_path / "room.toml"
+    recording = str(tmp_path / "room.rrd")
+    frames = list[ConsoleFrame]()
     ROOM.save(tmp_path / "room.json")
     scenario.write_text(SCENARIO)
     simulated = CliRunner().invoke(app, ["simulate", str(scenario), "--duration", "3", "--record", recording, "--json"])

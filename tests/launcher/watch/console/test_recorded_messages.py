@@ -13,17 +13,21 @@ def by_kind(messages: tuple[Envelope, ...]) -> dict[tuple[str, str], Envelope]:
 
 
 def test_a_recording_gives_back_what_was_said(overheard: Overheard) -> None:
-    mission, records = overheard.mission, overheard.records
+    mission = overheard.mission
+    records = overheard.records
     reel = make_reel(records, mission)
-    heard, made = by_kind(tuple(overheard.feed.latest.values())), by_kind(reel.latest(len(reel.moments)))
+    heard = by_kind(tuple(overheard.feed.latest.values()))
+    made = by_kind(reel.latest(len(reel.moments)))
     for kind in ("chain", "estimate", "alarm"):
         said = {key[0]: message.body for key, message in heard.items() if key[1] == kind}
         assert said
         assert said == {key[0]: message.body for key, message in made.items() if key[1] == kind}
-    walker, walked = heard["agent", "intent"].body, made["agent", "intent"].body
+    walker = heard["agent", "intent"].body
+    walked = made["agent", "intent"].body
     assert isinstance(walker, Intent)
     assert walker == walked
-    base, based = heard["base", "state"].body, made["base", "state"].body
+    base = heard["base", "state"].body
+    based = made["base", "state"].body
     assert isinstance(base, State)
     assert isinstance(based, State)
     assert (base.position, base.mode) == (based.position, based.mode)
@@ -39,7 +43,8 @@ def test_a_recording_gives_back_what_was_said(overheard: Overheard) -> None:
 
     # Recordings of earlier versions do not hold what operators were told.
     earlier = make_reel([record for record in records if not isinstance(record[2], Told)], mission)
-    chain, remade = heard["base", "chain"].body, by_kind(earlier.latest(len(earlier.moments)))["base", "chain"].body
+    chain = heard["base", "chain"].body
+    remade = by_kind(earlier.latest(len(earlier.moments)))["base", "chain"].body
     assert isinstance(chain, ChainReport)
     assert isinstance(remade, ChainReport)
     assert (remade.holds, remade.leader, len(remade.links)) == (chain.holds, chain.leader, len(chain.links))

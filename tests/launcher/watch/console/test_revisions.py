@@ -21,7 +21,8 @@ def areas_after(frames: Iterable[RevisionFrame]) -> set[MapArea]:
 
 
 def test_the_differences_add_up_to_each_revision_also_when_old_ones_are_merged() -> None:
-    whole, short = RevisionLog(), RevisionLog(keeps_s=1.5)
+    whole = RevisionLog()
+    short = RevisionLog(keeps_s=1.5)
     for number, areas in enumerate([(CART, LEG), (CART, LEG, DOOR), (GAP, DOOR), (GAP,), (), (LEG,)], 1):
         for log in (whole, short):
             log.add(number, MapCorrections(revision=(1, number), areas=areas))

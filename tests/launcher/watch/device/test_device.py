@@ -238,7 +238,8 @@ def test_a_killed_server_comes_back_with_the_users_certificate(
 
     own = read_certificate(*issue_certificate(tmp_path, "page", ["127.0.0.1", "localhost"]))
     trusting = ssl.create_default_context(cafile=tmp_path / "authority.pem")
-    get, before = build_opener(ProxyHandler({}), HTTPSHandler(context=trusting)).open, servers()
+    get = build_opener(ProxyHandler({}), HTTPSHandler(context=trusting)).open
+    before = servers()
     with serve_device(make_run(tmp_path, agent_device=True), own):
         address = capsys.readouterr().out.split()[1]
         get(address, timeout=PATIENCE_S).close()

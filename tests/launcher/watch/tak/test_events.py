@@ -18,7 +18,9 @@ from tests.stepped_estimates import KITLESS, LOST
 
 
 def earth_centred_m(latitude_deg, longitude_deg):
-    latitude, longitude, flattening = math.radians(latitude_deg), math.radians(longitude_deg), 1.0 / 298.257223563
+    latitude = math.radians(latitude_deg)
+    longitude = math.radians(longitude_deg)
+    flattening = 1.0 / 298.257223563
     squared = flattening * (2.0 - flattening)
     normal_m = 6378137.0 / math.sqrt(1.0 - squared * math.sin(latitude) ** 2)
     ring = math.cos(latitude)
@@ -35,7 +37,8 @@ def test_a_position_lies_as_far_east_and_north_as_the_map_says(
     anchor = GeographicAnchor(
         latitude_deg=latitude_deg, longitude_deg=longitude_deg, position=(5.0, 5.0), bearing_deg=bearing_deg
     )
-    there, here = to_degrees(anchor, (35.0, 45.0)), earth_centred_m(latitude_deg, longitude_deg)
+    there = to_degrees(anchor, (35.0, 45.0))
+    here = earth_centred_m(latitude_deg, longitude_deg)
     steps = ((0.0, 1e-5), (1e-5, 0.0))
     axes = [earth_centred_m(latitude_deg + north, longitude_deg + east) - here for north, east in steps]
     offset = earth_centred_m(*there) - here
@@ -78,7 +81,8 @@ def test_a_person_with_steps_has_a_mark_with_its_radius_and_a_path_unless_the_tr
     anchor = GeographicAnchor(latitude_deg=0.0, longitude_deg=0.0)
 
     def events(estimate):
-        place, peers = place_at([(0.0, estimate)], 0.0, 1.0), (PeerStatus("base", True, "", (0.0, 0.0), False),)
+        place = place_at([(0.0, estimate)], 0.0, 1.0)
+        peers = (PeerStatus("base", True, "", (0.0, 0.0), False),)
         status = Status(peers, None, None, "base", None, Contact(True, 0.0), nearest=place.nearest, likely=place.likely)
         return map(fromstring, describe_status(status, mission, anchor, 0.0))
 

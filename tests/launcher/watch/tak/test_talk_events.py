@@ -29,14 +29,16 @@ def due(told, *lines, kinds=("b-a-o-tbl", "b-a-o-can"), places=PLACES):
 
 
 def test_an_emergency_stands_until_all_calls_of_its_person_are_ended():
-    told, call = TalkEvents(CREW, ANCHOR), line("anna")
+    told = TalkEvents(CREW, ANCHOR)
+    call = line("anna")
     (first,) = due(told, call)
     assert (first.get("type"), first.find("detail/emergency").attrib) == ("b-a-o-tbl", {"type": "911 Alert"})
     assert (first.find("point").get("lon"), first.find("point").get("ce")) == ("0.0000449", "1.3")
     assert first.find("detail/link").get("uid") == "sightline.team.anna"
     assert "not acknowledged. At 01:46:40 UTC: Within 1.3 m of (5.0, 0.0). Help" in first.findtext("detail/remarks")
 
-    ended, again = structs.replace(call, ending="waiting"), line("anna", text="Again", acknowledgement="delivered")
+    ended = structs.replace(call, ending="waiting")
+    again = line("anna", text="Again", acknowledgement="delivered")
     assert [event.get("type") for event in due(told, ended, again)] == ["b-a-o-tbl"]
     assert (told.calling([ended, again]), told.calling([ended])) == ({"anna"}, set())
     for _ in range(2):  # a later emergency is cancelled, too

@@ -24,7 +24,9 @@ def darkest_near(floor, points):
 @pytest.mark.parametrize(("yaw", "fine"), [(0.0, 1), (0.6, 1), (0.0, 25)])
 def test_a_grid_lies_at_its_origin_and_yaw(tmp_path, yaw, fine):
     cells = np.zeros((20, 200), np.uint8)  # 20 m by 2 m, top row first
-    cells[1:-1, 1:-1], cells[3:7, 30:34], cells[12:16, 150:160] = 254, 0, 205
+    cells[1:-1, 1:-1] = 254
+    cells[3:7, 30:34] = 0
+    cells[12:16, 150:160] = 205
     Image.fromarray(cells.repeat(fine, 0).repeat(fine, 1)).save(tmp_path / "grid.png")
     (tmp_path / "grid.yaml").write_text(f"image: grid.png\nresolution: {0.1 / fine}\norigin: [-3, 7, {yaw}]\n")
     floor = Environment.load(tmp_path / "grid.yaml")

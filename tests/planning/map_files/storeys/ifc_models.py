@@ -50,11 +50,13 @@ class ModelFile:
         from ifcopenshell.api import aggregate, geometry, root, spatial
 
         model = self._model
-        element, solids = root.create_entity(model, kind, name=name), []
+        element = root.create_entity(model, kind, name=name)
+        solids = []
         for x0, y0, z0, x1, y1, z1 in 1000.0 * np.array(boxes).reshape(-1, 6):
             middle = model.createIfcCartesianPoint((float(x0 + x1) / 2, float(y0 + y1) / 2, float(z0)))
             profile = model.createIfcRectangleProfileDef("AREA", None, None, float(x1 - x0), float(y1 - y0))
-            place, up = model.createIfcAxis2Placement3D(middle), model.createIfcDirection((0.0, 0.0, 1.0))
+            place = model.createIfcAxis2Placement3D(middle)
+            up = model.createIfcDirection((0.0, 0.0, 1.0))
             solids.append(model.createIfcExtrudedAreaSolid(profile, place, up, float(z1 - z0)))
         if part_of or kind == "IfcSpace":
             aggregate.assign_object(model, [element], part_of or self._storey)
@@ -68,13 +70,15 @@ class ModelFile:
 
     def slope(self, kind: str, x0: float, x1: float, y0: float, y1: float, rise_m: float) -> None:
         """A wedge on the ground that rises along x."""
-        model, element = self._model, self.add(kind, (0, 0, 0, 1, 1, 1))
+        model = self._model
+        element = self.add(kind, (0, 0, 0, 1, 1, 1))
         corners = [model.createIfcCartesianPoint((1e3 * x, 1e3 * z)) for x, z in ((x0, 0), (x1, 0), (x1, rise_m))]
         solid = element.Representation.Representations[0].Items[0]
         solid.SweptArea = model.createIfcArbitraryClosedProfileDef(
             "AREA", None, model.createIfcPolyline([*corners, corners[0]])
         )
-        origin, axis = model.createIfcCartesianPoint((0.0, 1e3 * y1, 0.0)), model.createIfcDirection((0.0, -1.0, 0.0))
+        origin = model.createIfcCartesianPoint((0.0, 1e3 * y1, 0.0))
+        axis = model.createIfcDirection((0.0, -1.0, 0.0))
         solid.Position = model.createIfcAxis2Placement3D(origin, axis, model.createIfcDirection((1.0, 0.0, 0.0)))
         solid.Depth = 1e3 * (y1 - y0)
 

@@ -232,10 +232,8 @@ def footway(*points: tuple[float, float], **tags: str) -> Feature:
 
 @pytest.mark.parametrize("levels", [("0;1", "0;1", "0;1"), ("0;0.5", "0.5", "0.5;1")])
 def test_runs_that_a_footway_joins_are_one_flight_with_a_landing(tmp_path: Path, levels: tuple[str, str, str]) -> None:
-    upper, lower = (
-        steps((5, 6), (9, 6), incline="down", level=levels[2]),
-        steps((5, 4), (9, 4), incline="up", level=levels[0]),
-    )
+    upper = steps((5, 6), (9, 6), incline="down", level=levels[2])
+    lower = steps((5, 4), (9, 4), incline="up", level=levels[0])
     floor = read_building(write(tmp_path, corridor("0;1"), upper, lower, footway((9, 6), (9, 4), level=levels[1])))
     (flight,) = floor.building.flights
     assert (flight.path, flight.landings_m) == (((5, 4), (9, 4), (9, 6), (5, 6)), (pytest.approx((4, 6), abs=0.06),))
@@ -488,7 +486,8 @@ def test_units_without_doors_are_in_doubt_and_a_corridor_around_them_is_the_floo
     units = [(shapely.box(x, 0, x + 6, 4), {"feature_type": "unit", "level_id": k}) for x in (0, 6.5) for k in (0, 1)]
     assert [it.kind for it in read_building(write(tmp_path, *units)).drawn[0].doubts] == ["door"]
     pinched = shapely.Polygon([(0, 0), (20, 0), (20, 10), (10, 10), (11, 9), (9, 9), (10, 10), (0, 10)])
-    common, own = (pinched, {}), (shapely.box(0, 0, 15, 8), {"level_id": 1})
+    common = (pinched, {})
+    own = (shapely.box(0, 0, 15, 8), {"level_id": 1})
     corridors = ((shape, tags | {"feature_type": "corridor"}) for shape, tags in (common, own))
     floor = read_building(write(tmp_path, *units, *corridors))
     assert [it.area for it in floor.drawn] == pytest.approx([199 - 50, 120 - 50], abs=0.3)

@@ -59,7 +59,11 @@ def test_a_model_brings_its_storeys_rooms_stairs_and_lift(tmp_path: Path, spaces
     assert [lift.storeys for lift in floor.building.lifts] == [(0, 1)]
     for storey in range(2):
         assert can_walk(floor, storey, (10, 2), (-1.2, 6))
-        door, wall, window, column, void = (8.1, 4.5), (8.1, 3), (8.1, 1.5), (6.2, 6.2), (11, 7)
+        door = (8.1, 4.5)
+        wall = (8.1, 3)
+        window = (8.1, 1.5)
+        column = (6.2, 6.2)
+        void = (11, 7)
         assert is_floor(floor, *door, storey)
         assert not any(is_floor(floor, *point, storey) for point in (wall, window, column, void))
     assert [room.name for room in floor.drawn[1].rooms] == (["Hall", "Office 3.1"] if spaces else [])
@@ -72,7 +76,9 @@ def test_one_storey_of_a_model_is_a_plain_floor_without_its_stairs(tmp_path: Pat
     with pytest.raises(LevelNeeded, match=r"name one of Ground, Upper, .* #all"):
         Environment.load(file)
     upper = Environment.load(f"{file}#Upper")
-    hall, office, stairs = 64 - 0.16, 3.8 * 6 + 0.8 * 2, 2 * 2.1 + 2.2
+    hall = 64 - 0.16
+    office = 3.8 * 6 + 0.8 * 2
+    stairs = 2 * 2.1 + 2.2
     assert (upper.building, upper.area) == (None, pytest.approx(hall + office + 0.2 - stairs, abs=0.1))
 
 

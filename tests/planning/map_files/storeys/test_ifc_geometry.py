@@ -165,7 +165,8 @@ def test_no_wall_is_lost_without_a_word(tmp_path: Path) -> None:
     model.hall("G", 0)
     model.add("IfcBuildingElementProxy", (5, 1, 0, 5.2, 5, 2.8), name="Partition")
     model.place(model.add("IfcWall", name="Torn"), 9, 4)
-    ground, top = read_floor(model, tmp_path, "#G"), read_floor(model, tmp_path, "#V")
+    ground = read_floor(model, tmp_path, "#G")
+    top = read_floor(model, tmp_path, "#V")
     assert (ground.area, top.area, top.doubts) == (pytest.approx(96 - 1.6), pytest.approx(96 - 0.8), ())
     assert [(it.text.split("'")[1], it.position) for it in ground.doubts] == [
         ("Partition", pytest.approx((5.1, 3), abs=0.01)),

@@ -121,7 +121,8 @@ def test_sight_passes_the_voids_and_the_unexplored_space_of_each_storey() -> Non
     assert can_climb(floor, (1, 1), (1, 1))
     assert sight.walkable is floor
     for layer in range(3):
-        beside_stairs, beyond = (7 + layer * PITCH_M, 3.5), (23 + layer * PITCH_M, 5)
+        beside_stairs = (7 + layer * PITCH_M, 3.5)
+        beyond = (23 + layer * PITCH_M, 5)
         assert not shapely.intersects_xy(floor.polygon, *zip(beside_stairs, beyond, strict=True)).any()
         assert shapely.intersects_xy(sight.polygon, *beside_stairs)
         assert shapely.intersects_xy(floor.unwalled.polygon, *beyond)

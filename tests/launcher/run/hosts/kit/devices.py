@@ -21,7 +21,8 @@ def lock(port: str) -> int:
 
 class Radio:
     def __init__(self, name: str, port: str = "", reads_m: float = 3.0) -> None:
-        self._port, self._reads_m = port, reads_m
+        self._port = port
+        self._reads_m = reads_m
         if port:
             lock(port)
             with Path(f"{port}.log").open("a") as log:
@@ -72,7 +73,8 @@ class Body:
     """Has no method to release its port, and leaves a mark if it is commanded."""
 
     def __init__(self, _name: str, port: str = "", reads_m: float = 2.0) -> None:
-        self._port, self._reads_m = port, reads_m
+        self._port = port
+        self._reads_m = reads_m
         lock(port)
 
     def pose(self) -> Pose:

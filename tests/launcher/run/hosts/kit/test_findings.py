@@ -28,7 +28,8 @@ from planning.environment import Environment
 from tests.launcher.run.hosts.kit import devices
 
 HALL = [(0, 0), (12, 0), (12, 6), (0, 6)]
-OPEN, WALLED = Environment(HALL), Environment(HALL, [[(4, 1), (4, 5), (4.2, 5), (4.2, 1)]])
+OPEN = Environment(HALL)
+WALLED = Environment(HALL, [[(4, 1), (4, 5), (4.2, 5), (4.2, 1)]])
 IDLE = ProcessorSurvey(cores=4, busy=0.0, speed=1.0)
 SCENARIO = f"""
 map = "office"
@@ -61,7 +62,8 @@ def starts_of(text: str = SCENARIO, floor: Environment = OPEN) -> Starts:
 
 def surveyed(look: Look) -> DeviceSurvey:
     """Of 110 looks in 11 s."""
-    tally, chance = Tally(6.0, 0.0), Random(1)
+    tally = Tally(6.0, 0.0)
+    chance = Random(1)
     for number in range(110):
         tally.add(Readings((number + 1) / 10, **look(number, chance)))
     return json.decode(json.encode(tally.survey()), type=DeviceSurvey)
@@ -117,7 +119,8 @@ def test_each_fault_of_a_radio_has_its_line(look: Look, grade: str, said: str) -
 
 
 def test_no_offset_is_claimed_for_a_sound_radio_that_stands_within_the_stated_tolerance() -> None:
-    starts, chance = starts_of(), Random(2)
+    starts = starts_of()
+    chance = Random(2)
 
     def near(point: tuple[float, ...], within_m: float) -> list[float]:
         way = [chance.gauss(0, 1) for _ in point]

@@ -76,7 +76,8 @@ def test_a_sensor_that_hangs_or_crashes_is_named_and_released(tmp_path: Path) ->
 
 def test_the_kit_of_a_host_that_waits_is_judged_and_released(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(network_checks, "_gauge", lambda *_: ())
-    file, port = tmp_path / "team.toml", 20000 + 8 * (os.getpid() % 1500)
+    file = tmp_path / "team.toml"
+    port = 20000 + 8 * (os.getpid() % 1500)
     file.write_text(TEAM.format(devices=devices.__name__, ports=tmp_path, port=port))
     sightline = [sys.executable, "-c", SIGHTLINE]
     subprocess.run([*sightline, "prepare", file, tmp_path / "prepared"], check=True)

@@ -55,7 +55,8 @@ class Rover:
 
 def examine(poses: list[Any], monkeypatch: pytest.MonkeyPatch) -> list[Finding]:
     """The findings after 11 s of looks."""
-    now_s, starts = [0.0], starts_of(SCENARIO, WALLED)
+    now_s = [0.0]
+    starts = starts_of(SCENARIO, WALLED)
     monkeypatch.setattr(pose_ear, "monotonic", lambda: now_s[0])
     monkeypatch.setattr(checked_driver, "LOOKS_S", 60.0)  # so that a busy machine makes no answer late
     monkeypatch.setattr(Rover, "poses", poses)

@@ -33,7 +33,8 @@ def test_ranges_are_read_and_no_command_reaches_the_base(monkeypatch: pytest.Mon
     monkeypatch.delenv("CYCLONEDDS_URI", raising=False)
     with ExitStack() as stack:
         node: Any = stack.enter_context(closing(open_node(DOMAIN, name="stand_in")))
-        robot, ended = StockRobot(node, OPEN, 3 + 3j, "/robot1"), threading.Event()
+        robot = StockRobot(node, OPEN, 3 + 3j, "/robot1")
+        ended = threading.Event()
         commands = node.subscription("/robot1/cmd_vel", "geometry_msgs/TwistStamped")
 
         def run() -> None:

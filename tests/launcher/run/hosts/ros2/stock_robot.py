@@ -17,7 +17,8 @@ from planning.environment import Environment
 from tests.places import ROOT
 
 EXAMPLE = runpy.run_path(str(ROOT / "examples" / "ros2_robot.py"))
-RAYS, CELL_M = 90, 0.1
+RAYS = 90
+CELL_M = 0.1
 
 
 def grid_of(floor: Environment, shift: complex = 0j, yaw_rad: float = 0.0) -> Any:
@@ -34,7 +35,8 @@ def ranges_from(floor: Environment, at: complex, heading_rad: float) -> list[flo
     """The distance to the nearest wall along each ray."""
     ends = floor.walls[:, :, 0] + 1j * floor.walls[:, :, 1] - at
     turned = ends[None] * np.exp(-1j * (heading_rad + math.tau * np.arange(RAYS) / RAYS))[:, None, None]
-    a, b = turned[..., 0], turned[..., 1]
+    a = turned[..., 0]
+    b = turned[..., 1]
     with np.errstate(all="ignore"):
         along = a.real + (b.real - a.real) * a.imag / (a.imag - b.imag)
     return np.where((a.imag * b.imag <= 0.0) & (along > 0.0), along, np.inf).min(axis=1).tolist()
@@ -54,11 +56,14 @@ class StockRobot:
         localised: bool = True,
     ) -> None:
         self.base = EXAMPLE["Base"](node, namespace, at, stamped=True)
-        self.base.now_s, self._scanned_s = time.time(), 0.0
+        self.base.now_s = time.time()
+        self._scanned_s = 0.0
         self._amcl = EXAMPLE["Amcl"](node, namespace, self.base, 0.06)
         if not localised:
-            self._amcl.SCAN_S, self._amcl._scanned_s = math.inf, 0.0
-        self._floor, self._late_s = floor, scanner_late_s
+            self._amcl.SCAN_S = math.inf
+            self._amcl._scanned_s = 0.0
+        self._floor = floor
+        self._late_s = scanner_late_s
         self._scans = node.publisher(f"{namespace}/scan", "sensor_msgs/LaserScan")
         self._batteries = node.publisher(f"{namespace}/battery_state", "sensor_msgs/BatteryState")
         self._ranges = node.publisher(f"{namespace}/uwb", RANGE)  # within one process, DDS wants the same fields

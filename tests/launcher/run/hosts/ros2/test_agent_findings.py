@@ -13,7 +13,9 @@ from launcher.run.hosts.ros2.survey import RobotSetup, RobotSurvey
 
 pytest.importorskip("cyclonedds", reason="cyclonedds is not installed")
 
-LIMIT, BOOL, PATH = "nav2_msgs/SpeedLimit", "std_msgs/Bool", "nav_msgs/Path"
+LIMIT = "nav2_msgs/SpeedLimit"
+BOOL = "std_msgs/Bool"
+PATH = "nav_msgs/Path"
 NAV2 = (
     Endpoint("/odom", "nav_msgs/Odometry", True),
     Endpoint("/plan", PATH, True),

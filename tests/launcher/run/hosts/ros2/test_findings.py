@@ -20,8 +20,10 @@ from tests.launcher.run.hosts.ros2.stock_robot import RAYS, grid_of, ranges_from
 
 pytest.importorskip("cyclonedds", reason="cyclonedds is not installed")
 
-FLOOR, HERE = offices(0.8, rooms=1), Pose(1.5, -1.0, 0.0, 0.18)
-ODOMETRY, STAMPED = "nav_msgs/Odometry", "geometry_msgs/TwistStamped"
+FLOOR = offices(0.8, rooms=1)
+HERE = Pose(1.5, -1.0, 0.0, 0.18)
+ODOMETRY = "nav_msgs/Odometry"
+STAMPED = "geometry_msgs/TwistStamped"
 STOCK = {
     one.topic: one
     for one in (

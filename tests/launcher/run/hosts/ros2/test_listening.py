@@ -28,7 +28,9 @@ from tests.processes.test_rmw_zenoh import open_router
 
 pytestmark = pytest.mark.processes
 
-DOMAIN, FLOOR, FILE = 63, offices(0.8, rooms=1), Path("robots.toml")
+DOMAIN = 63
+FLOOR = offices(0.8, rooms=1)
+FILE = Path("robots.toml")
 SCENARIO = """
 map = "floor.json"
 base.position = [0.5, -1.0]
@@ -55,9 +57,11 @@ def router(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> I
 
 @pytest.mark.parametrize(("follows_clock", "rate_hz"), [(True, 20.0), (False, 5.0)])
 def test_a_slow_simulator_is_a_fault_only_if_the_team_cannot_follow_it(monkeypatch, follows_clock, rate_hz):
-    domain, real_s = Domain(), 0.0
+    domain = Domain()
+    real_s = 0.0
     domain.other_domains = set
-    clock, odometry = domain.publisher("/clock", "rosgraph_msgs/Clock"), domain.publisher("/robot1/odom", ODOMETRY)
+    clock = domain.publisher("/clock", "rosgraph_msgs/Clock")
+    odometry = domain.publisher("/robot1/odom", ODOMETRY)
 
     def step(_):
         nonlocal real_s
@@ -85,7 +89,8 @@ def test_each_robot_is_told_its_own_fault_and_none_is_commanded(router: str) -> 
             StockRobot(node, FLOOR, 3.5 - 1j, "/robot3", localised=False),
             StockRobot(node, FLOOR, 4.5 - 1j),
         ]
-        joystick, ended = node.publisher("/robot3/cmd_vel", "geometry_msgs/TwistStamped"), threading.Event()
+        joystick = node.publisher("/robot3/cmd_vel", "geometry_msgs/TwistStamped")
+        ended = threading.Event()
         commands = node.subscription("/robot1/cmd_vel", "geometry_msgs/TwistStamped")
 
         def run() -> None:

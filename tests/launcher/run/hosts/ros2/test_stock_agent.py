@@ -24,7 +24,8 @@ pytest.importorskip("cyclonedds", reason="cyclonedds is not installed")
 
 pytestmark = pytest.mark.long
 
-FLOOR, FILE = offices(0.8, rooms=1), Path("rover.toml")
+FLOOR = offices(0.8, rooms=1)
+FILE = Path("rover.toml")
 SCENARIO = """
 map = "floor.json"
 base.position = [0.5, -1.0]
@@ -42,7 +43,8 @@ class Bench:
     """The robot, whose planner publishes a plan in ``plan_frame``, and the clock of all who listen to it."""
 
     def __init__(self, monkeypatch, plan_frame):
-        self.domain, self.now_s = Domain(), 100.0
+        self.domain = Domain()
+        self.now_s = 100.0
         self.domain.other_domains = set
         clock = SimpleNamespace(monotonic=lambda: self.now_s, time=lambda: self.now_s, sleep=self.step)
         monkeypatch.setattr(stock_robot, "time", clock)

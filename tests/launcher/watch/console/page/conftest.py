@@ -61,7 +61,8 @@ def contacts_of(mission: Mission, *frames: MessagesFrame) -> list[ConsoleFrame]:
 def serving(source: Source, note: Path, folders: Sequence[Path] = (PAGE,)) -> Iterator[Door]:
     """The console of a source. It keeps its address in a note."""
     door, listener = open_door(note=note)
-    loop, ended = asyncio.new_event_loop(), asyncio.Event()
+    loop = asyncio.new_event_loop()
+    ended = asyncio.Event()
     server = ConsoleServer(source, door, folders=folders)
     thread = threading.Thread(target=lambda: loop.run_until_complete(server.run(listener, ended, "")))
     thread.start()

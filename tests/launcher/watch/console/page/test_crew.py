@@ -44,7 +44,8 @@ class Repeating:
 
     def __init__(self, mission: Mission, said: tuple[Envelope, ...]) -> None:
         self.asked: list[Ask] = []
-        self._mission, self._said = mission, said
+        self._mission = mission
+        self._said = said
 
     def greeting(self) -> list[ConsoleFrame]:
         mission = MissionFrame(mission=describe_mission(self._mission), source="live", orders=("order", "goal"))
@@ -95,11 +96,17 @@ def test_each_person_and_each_battery_is_shown_and_orders_name_the_person(page: 
 def test_the_banner_locates_each_caller_and_ending_a_mayday_ends_its_precedence(page: Page, tmp_path: Path) -> None:
     calls = tuple(
         TextLine(
-            id=name, sender=name, channel="mayday", text="Help", at_s=20.5, state="received", agents=(name,),
+            id=name,
+            sender=name,
+            channel="mayday",
+            text="Help",
+            at_s=20.5,
+            state="received",
+            agents=(name,),
             acknowledgement="delivered",
         )
         for name in ("ben", "carl")
-    )  # fmt: skip
+    )
 
     class Called(Repeating):
         def greeting(self) -> list[ConsoleFrame]:

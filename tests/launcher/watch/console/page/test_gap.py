@@ -27,8 +27,11 @@ class Replay(Broken):
 
     def __init__(self, events: list[tuple[float, BusEvent]], until_s: float) -> None:
         super().__init__()
-        self.until_s, self._events, self._now_s = until_s, events, events[0][0]
-        self._feed, self._contacts = Feed([entry.name for entry in MISSION.roster]), ContactLog(MISSION)
+        self.until_s = until_s
+        self._events = events
+        self._now_s = events[0][0]
+        self._feed = Feed([entry.name for entry in MISSION.roster])
+        self._contacts = ContactLog(MISSION)
 
     def greeting(self) -> list[ConsoleFrame]:
         mission = MissionFrame(mission=describe_mission(MISSION), source="simulation", orders=())
@@ -36,7 +39,8 @@ class Replay(Broken):
         return [mission, MapFrame(map=describe_map(WINDING)), *self._contacts.frames, so_far]
 
     def look(self) -> list[ConsoleFrame]:
-        before_s, self._now_s = self._now_s, min(self._now_s + 0.5, self.until_s)
+        before_s = self._now_s
+        self._now_s = min(self._now_s + 0.5, self.until_s)
         for at_s, event in self._events:
             if before_s < at_s <= self._now_s:
                 self._feed.hear(event)

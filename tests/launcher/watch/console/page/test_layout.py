@@ -73,13 +73,21 @@ class Troubled(Repeating):
         mission, _, *contacts = super().greeting()
         calls = tuple(
             TextLine(
-                id=name, sender=name, channel="mayday", text="I need help. " * 20, at_s=20.0, state="received",
-                agents=(name,), acknowledgement=self.acknowledgement,
+                id=name,
+                sender=name,
+                channel="mayday",
+                text="I need help. " * 20,
+                at_s=20.0,
+                state="received",
+                agents=(name,),
+                acknowledgement=self.acknowledgement,
             )
             for name in self.callers
-        )  # fmt: skip
-        texts = (TextLine(id=str(n), sender="anna", channel="text", text="Here.", at_s=21.0, state="received")
-                 for n in range(20))  # fmt: skip
+        )
+        texts = (
+            TextLine(id=str(n), sender="anna", channel="text", text="Here.", at_s=21.0, state="received")
+            for n in range(20)
+        )
         talk = TextsFrame(lines=(*calls, *texts)), CapacityFrame(capacity=None, voice_refusal="")
         return [mission, MapFrame(map=describe_map(tower())), *contacts, *talk]
 

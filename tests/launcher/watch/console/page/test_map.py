@@ -34,13 +34,15 @@ class Revised:
 
     source: Literal["simulation", "recording"] = "recording"
     orders: tuple[str, ...] = ()
-    mission, duration_s = MISSION, 10.0
+    mission = MISSION
+    duration_s = 10.0
 
     def __init__(self, plan: Environment, revisions: Sequence[MapCorrections]) -> None:
         track = Track(role="base_station", position=(1.0, 1.0), velocity=(0.0, 0.0), mode="holding", radius_m=0.2)
         records: list[tuple[float, str, AnyRecord]] = [(0.5 * step, "base", track) for step in range(21)]
         records += [(3.0 * number, "base", Told(body=body)) for number, body in enumerate(revisions, 1)]
-        self.map, self.reel = describe_map(plan), make_reel(sorted(records, key=lambda entry: entry[0]), MISSION)
+        self.map = describe_map(plan)
+        self.reel = make_reel(sorted(records, key=lambda entry: entry[0]), MISSION)
         self.plans = plan_frames(plan)
 
     def go_on(self, time_s: float) -> None:

@@ -78,7 +78,8 @@ TITLES = (
 
 
 def contradictions(seen: dict) -> Iterator[str]:
-    panels, is_green = seen["panels"], seen["colour"] == "held"
+    panels = seen["panels"]
+    is_green = seen["colour"] == "held"
     if is_green and (found := re.search(OUT_OF_CONTACT, panels)):
         yield f"green beside '{found[0]}'"
     if is_green and re.search("base(leader, )?no contact", seen["team"]):
@@ -106,14 +107,18 @@ def play(mission: Mission, faults: Timetable, seed: int) -> tuple[SimulatedFilm,
     mission = structs.replace(mission, seed=seed)
     team = SimulatedTeam(mission, Casting(mission, FLOOR), lambda *_: None, faults=faults)
     film = SimulatedFilm(mission, FLOOR, team, 32.0)
-    terminal, inbox, lines, contacts = TeamView(mission), list[BusEvent](), list[str](), ContactLog(mission)
+    terminal = TeamView(mission)
+    inbox = list[BusEvent]()
+    lines = list[str]()
+    contacts = ContactLog(mission)
     team.network.attach("terminal", inbox.append, operator=True, kinds=HEARD_KINDS)
     while film.reel.ends_s < film.duration_s - 0.05:
         film.go_on(film.reel.ends_s + 0.1)
         while inbox:
             terminal.handle(inbox.pop(0), film.reel.ends_s)
         lines.append(rows_of(terminal.status(film.reel.ends_s), mission, film.reel.ends_s)["Contact"])
-    moments, chains = list[list[ConsoleFrame]](), list[tuple[float, ChainReport]]()
+    moments = list[list[ConsoleFrame]]()
+    chains = list[tuple[float, ChainReport]]()
     for step, now in enumerate(film.reel.moments):
         chains += [(now.time_s, one.body) for one in now.said if isinstance(one.body, ChainReport)]
         frames = [PeersFrame(up=tuple(now.up)), MessagesFrame(time_s=now.time_s, messages=now.said)]
@@ -140,9 +145,14 @@ def read(page: Page, tmp_path: Path, moments: list[list[ConsoleFrame]]) -> list[
 
 WALK = Scripted(goals=((10.5, 1.0), (9.0, 6.0)), start_after_s=3.0, pause_s=2.0)
 ALONE = make_mission(
-    (0.5, 1.0), (4.0, 1.0), [(1.5, 0.6), (2.5, 1.4), (1.5, 4.0)], motion="steering", announces=False, behaviour=WALK,
+    (0.5, 1.0),
+    (4.0, 1.0),
+    [(1.5, 0.6), (2.5, 1.4), (1.5, 4.0)],
+    motion="steering",
+    announces=False,
+    behaviour=WALK,
     says=(Remark(at_s=25.0, text="Help", mayday=True),),
-)  # fmt: skip
+)
 _PERSONS = (
     structs.replace(ALONE.tracked_agent, name=name, start=(x, 1.0)) for name, x in (("anna", 4.0), ("ben", 6.0))
 )

@@ -20,7 +20,8 @@ def test_the_page_says_who_has_confirmed_an_order_without_a_leader(page: Page, t
         team.time.call_at(0.2, team.peers[name].kill)
     with serving(Player(SimulatedFilm(team.mission, CORNER, team.team, 600.0)), tmp_path / "address") as door:
         page.goto(door.address)
-        note, listed = page.locator("#notes li").last, page.locator("#instructions li")
+        note = page.locator("#notes li").last
+        listed = page.locator("#instructions li")
         expect(page.locator("main")).to_contain_text("1 of 4 available", timeout=PATIENCE_MS)
         page.locator("#hold").click()
         who = "Confirmed by base, robot1. Not confirmed by robot2, robot3, robot4."

@@ -63,7 +63,9 @@ def picture_at_rest(page: Page) -> str:
 def test_an_operator_sees_the_mission_and_the_team_obeys(page: Page, tmp_path: Path) -> None:
     with serving(simulation(), tmp_path / "address") as door:
         page.goto(door.address)
-        facts, notes, source = page.locator("#facts"), page.locator("#notes li"), page.locator("#source")
+        facts = page.locator("#facts")
+        notes = page.locator("#notes li")
+        source = page.locator("#source")
         expect(page.locator("#title")).to_have_text(
             "The person is in contact, by the map"
         )  # a robot has gone round the wall
@@ -139,7 +141,9 @@ class Broken:
 def test_a_broken_chain_is_told_once_and_the_map_can_be_seen_as_it_was(page: Page, tmp_path: Path) -> None:
     with serving(Broken(), tmp_path / "address") as door:
         page.goto(door.address)
-        title, alarms, hint = page.locator("#title"), page.locator("#alarms li"), page.locator("#hint")
+        title = page.locator("#title")
+        alarms = page.locator("#alarms li")
+        hint = page.locator("#hint")
         expect(title).to_have_text("Contact is broken, by the map")
         expect(page.locator("#detail")).to_contain_text("between base and the person, for 8 s")
         expect(alarms).to_have_count(1)
@@ -179,7 +183,8 @@ def test_a_robot_of_a_live_team_is_killed_only_after_a_confirmation(page: Page, 
     team = Killable()
     with serving(team, tmp_path / "address") as door:
         page.goto(door.address)
-        robot, question = page.locator("#peers b", has_text="robot1"), page.get_by_role("alertdialog")
+        robot = page.locator("#peers b", has_text="robot1")
+        question = page.get_by_role("alertdialog")
         for declining in ("Enter", "Escape"):
             robot.click()
             page.keyboard.press("k")
@@ -214,7 +219,8 @@ def test_the_scale_bar_is_as_long_as_it_says_at_every_zoom(page: Page, tmp_path:
         page.get_by_role("button", name="Zoom in").click(click_count=2)
         for _ in range(2):
             picture_at_rest(page)
-            label, box = bar.inner_text(), bar.bounding_box()
+            label = bar.inner_text()
+            box = bar.bounding_box()
             assert box is not None and 50 < box["width"] <= 140
             measured_m = x_m(200 + box["width"]) - x_m(200)
             assert measured_m == pytest.approx(float(label.removesuffix(" m")), abs=0.11)  # positions have one decimal

@@ -70,7 +70,9 @@ class Advising(Broken):
 
 
 def test_the_phone_signals_each_advice_and_drops_one_that_is_not_repeated(page: Page, tmp_path: Path) -> None:
-    peer, title, detail = Advising(), page.locator("#title"), page.locator("#detail")
+    peer = Advising()
+    title = page.locator("#title")
+    detail = page.locator("#detail")
     page.add_init_script(SPY + "delete window.AudioEncoder;")
     with serving(peer, tmp_path / "address", FOLDERS) as door:
         page.goto(door.address)
@@ -131,15 +133,27 @@ def test_the_way_back_names_stairs_and_lifts_and_does_not_jump(page: Page, tmp_p
         def greeting(self) -> list[ConsoleFrame]:
             return [BuildingFrame(building=describe_building(tower().building)), *super().greeting()]
 
-    peer, detail = InTower(), page.locator("#detail")
+    peer = InTower()
+    detail = page.locator("#detail")
     ways = {
-        (at(9, 2, UPPER), at(9, 3, UPPER), at(9, 3, LOWER_FLIGHT), at(9, 6, LOWER_FLIGHT),
-         at(7.5, 6, LOWER_FLIGHT), at(7.5, 3, LOWER_FLIGHT), at(7.5, 3, GROUND), at(7.5, 1, GROUND)):
-            "About 1 m, then the stairs down to ground, then 2 m.",
+        (
+            at(9, 2, UPPER),
+            at(9, 3, UPPER),
+            at(9, 3, LOWER_FLIGHT),
+            at(9, 6, LOWER_FLIGHT),
+            at(7.5, 6, LOWER_FLIGHT),
+            at(7.5, 3, LOWER_FLIGHT),
+            at(7.5, 3, GROUND),
+            at(7.5, 1, GROUND),
+        ): "About 1 m, then the stairs down to ground, then 2 m.",
         (at(7.5, 4, LOWER_FLIGHT), at(7.5, 3, LOWER_FLIGHT), at(7.5, 3, GROUND)): "Take the stairs down to ground.",
-        (at(4, 7, GROUND), at(1, 7, GROUND), at(1, 7, ATTIC), at(1, 3, ATTIC)):
-            "About 3 m, then the lift to attic, then 4 m.",
-    }  # fmt: skip
+        (
+            at(4, 7, GROUND),
+            at(1, 7, GROUND),
+            at(1, 7, ATTIC),
+            at(1, 3, ATTIC),
+        ): "About 3 m, then the lift to attic, then 4 m.",
+    }
     with serving(peer, tmp_path / "address", FOLDERS) as door:
         page.goto(door.address)
         for way, words in ways.items():
@@ -361,7 +375,8 @@ def test_text_mayday_and_voice_pass_between_phone_and_console_over_a_live_chain(
     (tmp_path / "hall.toml").write_text(SCENARIO)
     assert CliRunner().invoke(app, ["keys", "init", str(tmp_path / "hall.toml")]).exit_code == 0
     with ExitStack() as stack:
-        console, phone = page, stack.enter_context(browser.new_page(viewport={"width": 390, "height": 760}))
+        console = page
+        phone = stack.enter_context(browser.new_page(viewport={"width": 390, "height": 760}))
         packets: list[bytes | str] = []
         console.on("websocket", lambda socket: socket.on("framereceived", lambda frame: packets.append(frame)))
         phone.route_web_socket(re.compile("feed"), lambda socket: socket.close())  # so the phone uses plain requests

@@ -82,7 +82,8 @@ def test_a_tilted_phone_that_points_east_reads_the_same_in_each_browser(
 
 
 def test_the_page_keeps_readings_until_they_are_taken_and_says_why_they_are_not(page: Page, tmp_path: Path) -> None:
-    steps, rests = page.locator("#findings li", has_text="Steps"), "move([0, 0, 9.8], [0, 0, 0])"
+    steps = page.locator("#findings li", has_text="Steps")
+    rests = "move([0, 0, 9.8], [0, 0, 0])"
     with showing(page, tmp_path):
         page.get_by_role("button", name="check steps, sound").click()
         expect(steps).to_contain_text("✕ Steps The phone gives no readings")
@@ -166,7 +167,8 @@ def test_a_walk_played_into_the_page_moves_the_person_on_the_console_of_a_team_w
         tracks.extend(body["track"] for body in bodies if body["kind"] == "estimate" and body.get("track"))
 
     with ExitStack() as stack:
-        console, phone = page, stack.enter_context(browser.new_page(viewport={"width": 390, "height": 760}))
+        console = page
+        phone = stack.enter_context(browser.new_page(viewport={"width": 390, "height": 760}))
         console.on("websocket", lambda socket: socket.on("framereceived", note))
         phone.on("pageerror", lambda fault: pytest.fail(str(fault)))
         phone.add_init_script(EVENTS)

@@ -36,7 +36,8 @@ def link(to: str, signal_dbm: float | None, delivery: float = 1.0) -> MeasuredLi
 def walk() -> Iterator[tuple[float, str, AnyRecord]]:
     """No signal is measured for 5 s. The person's then falls by 1 dB a second, and is lost from 30 s to 35 s."""
     for second in range(1, 41):
-        holds, is_measured = not 30 <= second < 35, second >= 5
+        holds = not 30 <= second < 35
+        is_measured = second >= 5
         route = ("base", "robot1", "agent") if holds else ()
         chain = ChainReport(
             epoch=1, leader="base", holds=holds, rests_on="measurements", since_s=0.0, links=(), text="", route=route
@@ -49,8 +50,11 @@ def walk() -> Iterator[tuple[float, str, AnyRecord]]:
 
 class Walked(RecordedFilm):
     def __init__(self, mission: Mission) -> None:
-        self.mission, self.map, self.plans = mission, describe_map(ROOM), ()
-        self.reel, self.duration_s = make_reel(walk(), mission), 40.0
+        self.mission = mission
+        self.map = describe_map(ROOM)
+        self.plans = ()
+        self.reel = make_reel(walk(), mission)
+        self.duration_s = 40.0
 
 
 def test_a_replay_draws_each_link_of_the_route_with_a_gap_where_nothing_was_measured(
@@ -58,7 +62,8 @@ def test_a_replay_draws_each_link_of_the_route_with_a_gap_where_nothing_was_meas
 ) -> None:
     player = Player(Walked(make_mission((1.0, 1.0), (11.0, 7.0), [(6.0, 4.0)])))
     player.play(Play(at_s=39.5, paused=True))
-    values, person = page.locator("#curves span"), page.locator("#peers .person")
+    values = page.locator("#curves span")
+    person = page.locator("#peers .person")
     with serving(player, tmp_path / "address") as door:
         page.goto(door.address)
         expect(page.locator("#curves b")).to_have_text(["base – robot1", "robot1 – person"])
@@ -122,7 +127,9 @@ class Metering(Broken):
 
 
 def test_the_phone_has_bars_only_for_a_measured_signal_while_it_is_in_contact(page: Page, tmp_path: Path) -> None:
-    peer, reading, bars = Metering(), page.locator("#reading"), page.locator("#bars .lit")
+    peer = Metering()
+    reading = page.locator("#reading")
+    bars = page.locator("#bars .lit")
     page.set_viewport_size({"width": 360, "height": 640})
     with serving(peer, tmp_path / "address", FOLDERS) as door:
         page.goto(door.address)

@@ -56,7 +56,10 @@ class Climbing(Broken):
     """A chain from the base station over robot1 to the person, who are where the test puts them."""
 
     def __init__(self, floor: BuildingFloor) -> None:
-        self.floor, self.time_s, self.asks, self.lines = floor, 0.0, list[Ask](), tuple[TextLine, ...]()
+        self.floor = floor
+        self.time_s = 0.0
+        self.asks = list[Ask]()
+        self.lines = tuple[TextLine, ...]()
         self.put(at(3, 1, GROUND), {"ground": at(2, 2, GROUND)})
 
     def put(self, robot: Point, person: dict[str, Point], *rooms: str) -> None:
@@ -64,9 +67,14 @@ class Climbing(Broken):
         corners = (-0.3, -0.3), (0.3, -0.3), (0.3, 0.3), (-0.3, 0.3)
         outline = tuple(tuple((x + u, y + v) for u, v in corners) for x, y in person.values())
         estimate = EstimateReport(
-            epoch=1, agent="agent", center=next(iter(person.values())), outline=outline, age_s=0.0, rooms=rooms,
+            epoch=1,
+            agent="agent",
+            center=next(iter(person.values())),
+            outline=outline,
+            age_s=0.0,
+            rooms=rooms,
             storeys=tuple(person),
-        )  # fmt: skip
+        )
         path = robot, at(7.5, 3, GROUND), at(7.5, 3, LOWER_FLIGHT), at(9, 3, LOWER_FLIGHT), at(9, 3, UPPER)
         driving = DrivingReport(activity="waiting", limit="stairs", waits_for="agent")
         state = State(position=robot, velocity=(0.0, 0.0), mode="yielding", path=path, driving=driving)

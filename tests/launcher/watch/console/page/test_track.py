@@ -40,9 +40,11 @@ from tests.test_steps import ROUTERS_ALONE, UPSTAIRS
 pytestmark = pytest.mark.long
 
 TRACK = TrackReport(
-    position=(8.0, 5.0), radius_m=2.0, likely=(LikelyRoom(name="Lab", chance=0.9),),
+    position=(8.0, 5.0),
+    radius_m=2.0,
+    likely=(LikelyRoom(name="Lab", chance=0.9),),
     path=((2.0, 2.0), (8.0, 2.0), (8.0, 5.0)),
-)  # fmt: skip
+)
 
 REGION = ((4.0, 1.0), (11.0, 1.0), (11.0, 7.5), (4.0, 7.5))
 

@@ -45,7 +45,8 @@ def test_a_mayday_from_webkit_reaches_a_client_of_taky_and_is_cancelled_there(
     HALL.save(tmp_path / "hall.json")
     (tmp_path / "hall.toml").write_text(SCENARIO)
     assert CliRunner().invoke(app, ["keys", "init", str(tmp_path / "hall.toml")]).exit_code == 0
-    port, (certificate, key) = free_port(), map(str, issue_certificate(tmp_path, "page", ["127.0.0.1"]))
+    port = free_port()
+    certificate, key = map(str, issue_certificate(tmp_path, "page", ["127.0.0.1"]))
     (tmp_path / "taky.conf").write_text(f"[taky]\nbind_ip = 127.0.0.1\nroot_dir = .\n[cot_server]\nport = {port}\n")
     with ExitStack() as stack:
         phone = stack.enter_context(open_webkit())
@@ -72,7 +73,8 @@ def test_a_mayday_from_webkit_reaches_a_client_of_taky_and_is_cancelled_there(
         phone.release()
         emergency = hear("b-a-o-tbl")
         point = emergency.find("point")
-        north_m, east_m = (float(point.get("lat")) - 39.9522) * 111_034, (float(point.get("lon")) + 75.1904) * 85_454
+        north_m = (float(point.get("lat")) - 39.9522) * 111_034
+        east_m = (float(point.get("lon")) + 75.1904) * 85_454
         assert (east_m, north_m) == pytest.approx((8.5, 1.0), abs=0.06)  # taky keeps 6 decimals of a degree
         assert float(point.get("ce")) < 9999999.0
         assert "MAYDAY" in hear("a-f-G-U-C").find("detail/contact").get("callsign")
