@@ -20,7 +20,7 @@ MOST_LINES: Final = 10
 """Length of a verdict without ``--verbose``, with the lines that name files."""
 
 MOST_FAILURES: Final = 3
-"""So many lines tell of failures, so that an ending fits on a screen."""
+"""Greatest number of lines that tell of failures, so that an ending fits on a screen."""
 
 
 def print_verdict(missions: MeasuredMissions, files: Sequence[tuple[str, str]], *, verbose: bool) -> None:

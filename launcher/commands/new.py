@@ -51,7 +51,7 @@ def new(
     ] = None,
     routers: Annotated[
         int | None,
-        typer.Option(help="Place so many routers. If not given: none, or as many as a team without robots needs."),
+        typer.Option(help="Number of routers to place. If not given: none, or as many as a team without robots needs."),
     ] = None,
     base: Annotated[
         str | None, typer.Option(metavar="X,Y", help="Position of the base station, in metres; else one that sees far.")

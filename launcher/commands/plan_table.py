@@ -21,10 +21,10 @@ from launcher.wording import counted
 from protocol.messages import Point
 
 LISTED_NAMES = 6
-"""A sentence lists so many names and counts the rest."""
+"""Number of names that a sentence lists. It only counts the rest."""
 
 LISTED_MOVES = 24
-"""The table lists so many moves and counts the rest."""
+"""Number of moves that the table lists. It only counts the rest."""
 
 WAYS = {
     "direct": "direct, all on shortest paths",

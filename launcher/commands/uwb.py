@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from agents.uwb.kit import KitRange
 
 MEASURES_S = 10.0
-"""An offset takes so long, unless a duration is given."""
+"""Time for which an offset is measured, unless a duration is given."""
 
 
 def uwb(
@@ -33,7 +33,7 @@ def uwb(
         str, typer.Option(help="With --set-up: the team. If not given, a base station, three robots and a person.")
     ] = "",
     distance: Annotated[
-        float | None, typer.Option(metavar="METRES", help="Measure the offset of two antennas that are so far apart.")
+        float | None, typer.Option(metavar="METRES", help="Measure the offset of two antennas that are this far apart.")
     ] = None,
     duration: Annotated[
         float | None, typer.Option(help="Seconds to listen. If not given, until Ctrl-C, or 10 with --distance.")

@@ -20,7 +20,7 @@ LEG_M = 0.04
 """The width of a leg of a chair or a table."""
 
 CLEAR_M = 2.2
-"""Nothing is put down so near to a start."""
+"""Nothing is put down within this distance of a start."""
 
 APART_M = 0.3
 """Between two things."""
@@ -31,13 +31,13 @@ PASSING_M = 0.4
 """A disc of this radius can still reach all that it could reach before …"""
 
 CUT_OFF_M2 = 1.0
-"""… except for so much behind each thing."""
+"""… except for an area of this size behind each thing."""
 
 CORRIDOR_M = (1.5, 3.0)
 """The widths of corridors."""
 
 CLOSED_WITHIN_M = 15.0
-"""A corridor that is closed so near to the first start is in the way in most missions."""
+"""A corridor that is closed within this distance of the first start is in the way in most missions."""
 
 MOST_OFFERS = 2000
 
@@ -59,7 +59,7 @@ def furnish(
         seed: decides on all positions and sizes.
         closes: whether a corridor is closed, too. There has to be a way round it.
         within_m: how far from the first start the boxes may be.
-        on_legs: so many of the boxes are chairs and tables, of which only four legs stand on the floor.
+        on_legs: number of the boxes that are chairs and tables, of which only four legs stand on the floor.
 
     Raises:
         ValueError: the plan has no room for that.

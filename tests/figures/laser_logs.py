@@ -19,7 +19,7 @@ FOLDER = SHARED / "data" / "scans"
 
 UPDATE_M = 0.25
 UPDATE_RAD = 0.2
-"""As AMCL does, the localiser corrects the odometry only after so much motion."""
+"""As AMCL does, the localiser corrects the odometry only after the robot has moved or turned by this much."""
 
 
 def read_arrays(name):

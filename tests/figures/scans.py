@@ -47,7 +47,7 @@ ON_WALKER_M = 0.45
 
 NEAR_M = 4.5
 WALKS_M_S = 0.4
-"""A person has to be noticed who is so near, and so fast."""
+"""A person has to be noticed who is within `NEAR_M`, and walks at `WALKS_M_S` or faster."""
 
 
 def measure(size: Size, folder: Path) -> Table:

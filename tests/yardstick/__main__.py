@@ -66,7 +66,7 @@ def _read_options(arguments: Sequence[str] | None) -> argparse.Namespace:
     parser.add_argument("--against", type=lambda commit: commit[:8], help="compare with this measured commit")
     parser.add_argument("--stored", type=lambda commit: commit[:8], help="take this commit's results, and run nothing")
     parser.add_argument("--write", action="store_true", help="write the tables of the README and the manual")
-    parser.add_argument("--seeds", type=int, default=0, help="so many further seeds for the scenarios")
+    parser.add_argument("--seeds", type=int, default=0, help="number of further seeds for the scenarios")
     parser.add_argument("--pictures", type=Path, help="a folder for the tracks of each tour")
     parser.add_argument("--results", type=Path, default=RESULTS, help="the folder of the kept results")
     options = parser.parse_args(arguments)

@@ -20,7 +20,7 @@ from planning.radio.facing import Facing
 from tests.yardstick.kept import DEATH_S, Death
 
 HEALED_S = 5.0
-"""The chain has healed when contact has held for so long."""
+"""The chain has healed when contact has held for this long."""
 
 LOOK_S = 0.1
 

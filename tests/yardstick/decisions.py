@@ -42,7 +42,7 @@ def count_goal_jumps(obeyed: Iterable[tuple[float, str, Obeyed]]) -> int:
 
 
 def count_coverable(margins_db: Callable, driven: Environment, base: Point, goals: Sequence[Point], robots: int) -> int:
-    """How many of some goals a chain of so many robots covers. Contact on the path to a goal is not checked.
+    """How many of some goals a chain of ``robots`` robots covers. Contact on the path to a goal is not checked.
 
     ``margins_db`` gives the margins (n,) between pairs of positions, and ``driven`` is where a robot's centre can be.
     """

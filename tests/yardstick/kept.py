@@ -10,7 +10,7 @@ import msgspec
 RESULTS = Path(__file__).resolve().with_name("results")
 
 DEATH_S = 60.0
-"""A death is followed for at most so long."""
+"""Longest time for which a death is followed."""
 
 
 class Death(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):

@@ -23,7 +23,7 @@ SCENARIOS = Path(__file__).resolve().with_name("scenarios")
 FURTHER_SEEDS = 5000
 
 MISSION_S = 240.0
-"""The walks of the README's rows last so long. In a short one, dropped radios hardly run out, and few goals are met."""
+"""Duration of the walks of the README's rows. In a short one, dropped radios hardly run out, and few goals are met."""
 
 TRACED_DBM = 9.0
 """At this power, the base station alone has as much contact in the traced tours as the formula would give it.
@@ -45,7 +45,7 @@ class Row(NamedTuple):
     deaths_at: tuple[float, ...] = ()
     """The shares of a tour's duration at which the death of a relay branches off."""
     routers: int = 0
-    """The person carries so many. They replace the scenario's placed routers."""
+    """Number of routers that the person carries. They replace the scenario's placed routers."""
     has_steps: bool = False
     has_robots: bool = True
     """A team without robots has no ranging kit either."""

@@ -22,7 +22,7 @@ BLOCKS = {"yardstick": PLAIN_ROWS, "steps": STEP_ROWS, "driven": DRIVEN_ROWS}
 """A block of the page of measurements → its rows."""
 
 WRITTEN_SEEDS = 1
-"""The documents show so many further seeds, which gives the README's rows four walks, and the others at least four."""
+"""Number of further seeds in the documents. It gives the README's rows four walks, and the others at least four."""
 
 
 def column(field: str, combine: Callable = mean, form: str = ".1f") -> Column:

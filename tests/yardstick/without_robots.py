@@ -67,7 +67,7 @@ def true_radio(scenario: Scenario, floor: Environment, seed: int) -> Coverage:
 
 
 def contact_without_robots(scenario: Scenario, floor: Environment, walk: np.ndarray, radios: int) -> float:
-    """The share of a walk (t, 2) in contact with so many dropped radios, as the mean over `RADIO_SEEDS` seeds."""
+    """The share of a walk (t, 2) in contact with ``radios`` dropped radios, as the mean over `RADIO_SEEDS` seeds."""
     headings = dict(zip(map(tuple, walk.tolist()), headings_along(walk).tolist(), strict=True))
 
     def contact(seed: int) -> float:

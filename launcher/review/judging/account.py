@@ -32,7 +32,7 @@ from planning.environment.named_rooms import room_at
 from protocol.messages import ChainReport, EstimateReport, Point
 
 AT_ONCE: Final = 600
-"""So many control periods are judged together."""
+"""Number of control periods that are judged together."""
 
 
 def record_account(

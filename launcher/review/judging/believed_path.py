@@ -21,7 +21,7 @@ from planning.arrays import Bools, Floats
 from protocol.messages import Point
 
 JUMP_M: Final = 3.0
-"""An estimate that moves so far at once has been corrected, and nobody has walked there."""
+"""An estimate that moves this far at once has been corrected, and nobody has walked there."""
 
 _Value = TypeVar("_Value")
 

@@ -26,7 +26,7 @@ FRESH_S: Final = 5.0
 """An older measurement says nothing of a break."""
 
 NOTICES_S: Final = 1.5
-"""The ends of a link may report its failure so much later than the team misses the person."""
+"""Longest time by which the ends of a link may report its failure after the team has missed the person."""
 
 PAUSE_S: Final = 2.0
 """A peer that runs records something at least once a second. After this time without a record it is down."""

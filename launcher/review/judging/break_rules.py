@@ -31,10 +31,10 @@ STROLL_M_S: Final = 0.5
 """Nobody is asked to keep pace with a slower robot."""
 
 PLUNGE_DB: Final = 15.0
-"""Neither distance nor fading takes so much between two readings."""
+"""Drop of the signal between two readings that neither distance nor fading explains."""
 
 BESIDE_M: Final = 3.0
-"""A router so near to another radio reaches no farther than that radio."""
+"""A router within this distance of another radio reaches no farther than that radio."""
 
 _SILENT: Final[dict[str, Cause]] = {
     "router": "router_silent",

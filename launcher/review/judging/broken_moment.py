@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 SHOWN_S: Final = 6.0
-"""So much of the person's path is kept before and after the moment."""
+"""Time before and after the moment for which the person's path is kept."""
 
 
 class BrokenMoment(msgspec.Struct, frozen=True, kw_only=True):

@@ -20,7 +20,7 @@ from planning.arrays import Floats
 from protocol.messages import Point
 
 STOOD_S: Final = 1.0
-"""A bystander counts as standing after so long: a robot needs that time to see the bystander stop, and to brake."""
+"""Time after which a bystander counts as standing. A robot needs it to see the bystander stop, and to brake."""
 
 
 class BystanderContact(msgspec.Struct, frozen=True, kw_only=True):

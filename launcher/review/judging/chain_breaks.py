@@ -38,10 +38,10 @@ if TYPE_CHECKING:
     from launcher.review.judging.true_links import TrueLinks
 
 BEFORE_S: Final = 3.0
-"""It is told how long the robot that came too late had stood in so many seconds before."""
+"""Length of the period before a break in which the standing time of the robot that came too late is measured."""
 
 MOMENTS: Final = 6
-"""So many moments of a break are judged."""
+"""Greatest number of moments of a break that are judged."""
 
 LEAST_S: Final = 0.15
 """Shorter breaks are left out: sight that grazes a corner comes and goes."""

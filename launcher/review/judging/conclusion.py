@@ -25,7 +25,7 @@ from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment import Environment
 
 STOPPING_S: Final = 2.0
-"""The peers of a run have so long to end."""
+"""Time that the peers of a run have to end."""
 
 _ACCOUNT: Final = f"{REFEREE}.rrd"
 
@@ -64,7 +64,7 @@ def conclude_run(folder: RunFolder) -> MeasuredRun:
 
 
 def review_run(folder: RunFolder) -> MeasuredRun:
-    """Measure a run, and change nothing in its folder. A run that has no merged recording is measured so far.
+    """Measure a run, and change nothing in its folder. Without a merged recording, the records so far are measured.
 
     Each ordered motion is certified again, from the recording alone. The rules of leading, orders and trees are checked
     too (:mod:`launcher.review.trace.recorded_rules`).

@@ -59,7 +59,7 @@ LIVE_LOGS: Final = "the recording and logs/ have all lines"
 SIMULATED_LOGS: Final = "a recording (--record FILE) has all lines"
 
 OVERLOADED_S = 0.2
-"""Peers that wake so late miss a whole round of votes."""
+"""Peers that wake this late miss a whole round of votes."""
 
 OVERLOADED = (
     "too slow for this team, so leases may expire: end other programs, use more hosts, or lower rate_hz in [ranging]"

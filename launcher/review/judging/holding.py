@@ -23,7 +23,7 @@ from launcher.review.trace.mission_trace import MissionTrace, Trail
 from planning.arrays import Bools, Floats
 
 WALKS_S: Final = 5.0
-"""A hold ends when the advice has let the agent walk for so long."""
+"""A hold ends when the advice has let the agent walk for this long."""
 
 STALL_S: Final = 30.0
 
@@ -31,7 +31,7 @@ STEP_S: Final = 0.5
 """The tracks are sampled at this spacing."""
 
 NEW_GROUND_M: Final = 1.0
-"""A body is on new ground if it is so far from where it has been."""
+"""A body is on new ground if it is this far from where it has been."""
 
 MINUTE_S: Final = 60.0
 

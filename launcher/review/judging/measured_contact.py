@@ -26,7 +26,7 @@ class MeasuredBreak(ReportedBreak, frozen=True, kw_only=True):
     position: Point | None = None
     """Metres, map frame; None if the team had no position, or had lost its track."""
     radius_m: float | None = None
-    """A person with steps is so near to that position 95 times in 100; None for any other."""
+    """Radius around that position that holds a person with steps 95 times in 100; None for any other person."""
     room: str = ""
     storey: str = ""
 

@@ -21,7 +21,7 @@ STEP_S: Final = 0.25
 """Time between two samples. A peer reports a changed link about as often."""
 
 FRESH_S: Final = 2.0 * REPEAT_S
-"""A peer that has not repeated a reading for so long has stopped measuring that link, and its curve ends there."""
+"""A peer that has not repeated a reading for this long has stopped measuring that link, and its curve ends there."""
 
 
 @dataclass(frozen=True, eq=False)

@@ -24,7 +24,7 @@ LEAST_S: Final = 1.0
 """A shorter outage is a few lost messages."""
 
 JOINS_S: Final = 4.0
-"""The peers have so long to hear each other when the links begin to allow that, as at the start or after a break."""
+"""Time that the peers have to hear each other once the links allow that, as at the start or after a break."""
 
 
 class MessageOutage(msgspec.Struct, frozen=True, kw_only=True):

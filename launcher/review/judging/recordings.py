@@ -33,18 +33,18 @@ from launcher.review.judging.recording_slices import is_cut_off, slice_recording
 from launcher.review.trace.packed_list import pack, unpack
 
 _AT_ONCE_BYTES = 16_000_000
-"""Rerun compacts so much in one go, and needs a few times as much memory."""
+"""Size of the data that Rerun compacts in one go. It needs a few times as much memory."""
 _MERGING_S = 600.0
 _LOOPBACK = "127.0.0.1"
 """A viewer listens only here, because whoever reaches its port can read the recording and control the viewer."""
 _VIEWER_HUNG_S = 300.0
 """Wall time after which a viewer counts as hung. Without a graphics card, a busy host needs a minute for a picture."""
 _VIEWER_NOTICES_S = 6.0
-"""The viewer's notices cover the views for so long. Nothing reports when they are gone."""
+"""Time for which the viewer's notices cover the views. Nothing reports when they are gone."""
 _VIEWER_POLL_S = 0.1
 _PICTURE_SIZE = "1600x900"
 _SPAN_NS = 10_000_000_000
-"""The records of so much mission time are unpacked and sorted together."""
+"""Span of mission time whose records are unpacked and sorted together."""
 
 _Answer = TypeVar("_Answer")
 

@@ -15,7 +15,7 @@ from launcher.review.trace.mission_trace import MissionTrace
 from launcher.wording import printable
 
 MOST_NAMED: Final = 3
-"""So many alarms are named in a verdict."""
+"""Greatest number of alarms that a verdict names."""
 
 
 class RaisedAlarm(msgspec.Struct, frozen=True, kw_only=True):

@@ -25,7 +25,7 @@ AT_THE_END_S: Final = 1.5
 """A peer without records for this long at the end is gone, and is not expected to have the latest ranges."""
 
 WRONG_S: Final = 1.0
-"""The team may be sure of a wrong storey for so long: a barometer is read twice a second, and its reading travels."""
+"""Time for which the team may be sure of a wrong storey: a barometer is read at 2 Hz, and its reading travels."""
 
 
 class EstimateFigures(msgspec.Struct, frozen=True, kw_only=True):

@@ -10,7 +10,7 @@ from agents.team.link_margins import FAILING_DB, WHOLE_SHARE
 from launcher.review.trace.mission_trace import MissionTrace
 
 SENT_BACK_S: Final = 10.0
-"""Going back for so long is more than the few steps that mend a link."""
+"""Going back for this long is more than the few steps that mend a link."""
 
 
 class SentBack(NamedTuple):

@@ -23,19 +23,19 @@ from launcher.review.trace.mission_trace import MissionTrace
 from launcher.wording import counted, in_prose
 
 GONE_S: Final = 3.0
-"""A peer that has recorded nothing for so long at the end is gone."""
+"""A peer that has recorded nothing for this long at the end is gone."""
 
 BRIEF_S: Final = 1.0
 """A shorter break is like any other, even if the mission ends in it."""
 
 GIVEN_UP_S: Final = 10.0
-"""A robot that is stuck, blocked or retreating for so long at the end has given up."""
+"""A robot that is stuck, blocked or retreating for this long at the end has given up."""
 
 STUCK_S: Final = 15.0
-"""A person whom robots hold up for so long has stepped aside and tried again in vain."""
+"""A person whom robots hold up for this long has stepped aside and tried again in vain."""
 
 UNRANGED_S: Final = 10.0
-"""A person without a range for so long may be several rooms away."""
+"""A person without a range for this long may be several rooms away."""
 
 MISSED_S: Final = 1.0
 """A shorter miss of the set is one wrong range."""

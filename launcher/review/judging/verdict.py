@@ -39,17 +39,17 @@ MeasuredMissions: TypeAlias = Mapping[int, Metrics]
 """Seed → the figures of that mission. It is not empty."""
 
 MOST_CAUSES: Final = 3
-"""So many causes of waiting are named. ``--verbose`` has all."""
+"""Greatest number of causes of waiting that are named. ``--verbose`` has all."""
 
 MOST_FAULTS: Final = 3
-"""So many faults by role are told. ``--verbose`` has all."""
+"""Greatest number of faults by role that are listed. ``--verbose`` has all."""
 
 MOST_SETBACKS = 4
 MOST_KINDS = 4
-"""So many setbacks, and kinds of warnings, have a line. ``--verbose`` has all."""
+"""Greatest number of setbacks, and of kinds of warnings, that have a line. ``--verbose`` has all."""
 
 MOST_NOTED: Final = 2
-"""So many of a run's ``noted_failures`` are told. ``--json`` has all."""
+"""Greatest number of a run's ``noted_failures`` that are listed. ``--json`` has all."""
 
 SPLITS_S: Final = 10.0
 """A fault that splits the team leads to another leader within this time."""

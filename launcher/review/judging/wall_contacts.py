@@ -23,13 +23,13 @@ from planning.environment import Environment
 from planning.environment.inflation import NothingLeft
 
 AT_WALL_M: Final = 0.5 * CLEARANCE_M
-"""A body is at a wall if it is this near to where it cannot go on. No planned path comes so near."""
+"""A body is at a wall if it is this near to where it cannot go on. No planned path comes that near."""
 
 CLEAR_M: Final = 0.05
 """A contact ends when the body is this far from there again: wheels that push against a wall slide and bounce."""
 
 APART_S: Final = 0.5
-"""For the same reason, a contact that a simulator reports ends after so long without a touch."""
+"""For the same reason, a contact that a simulator reports ends after this time without a touch."""
 
 
 class WallContact(msgspec.Struct, frozen=True, kw_only=True):

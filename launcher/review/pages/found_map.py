@@ -22,7 +22,7 @@ NEAR_M: Final = 0.15
 """A true wall that is this near to a wall or an obstacle of the team's map is known to the team."""
 
 AHEAD_M: Final = 1.5
-"""So much unexplored space is shown around the floor."""
+"""Width of the unexplored space that is shown around the floor."""
 
 NAMES: Final = {
     "unexplored": "unexplored",

@@ -8,13 +8,13 @@ from typing import Final, NamedTuple
 from planning.environment.room_labels import text_length
 
 BOLD: Final = 1.2
-"""Bold letters are so many times as wide as plain ones."""
+"""Width of a bold letter, as a multiple of the width of a plain one."""
 
 SIDES: Final = (0, -1), (0, 1), (1, 0), (-1, 0), (1, -1), (-1, -1), (1, 1), (-1, 1)
 """Where a label may stand, to the right of its symbol and below it; the best first."""
 
 FARTHEST: Final = 4
-"""A label moves away from its symbol by up to so many lines of text."""
+"""Greatest distance by which a label moves away from its symbol, in lines of text."""
 
 
 class Box(NamedTuple):

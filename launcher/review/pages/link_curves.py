@@ -19,10 +19,10 @@ if TYPE_CHECKING:
     from planning.arrays import Bools, Floats
 
 MOST_OPEN: Final = 6
-"""So many links are shown at first. The others are folded away."""
+"""Number of links that are shown at first. The others are folded away."""
 
 FINENESS: Final = 400
-"""So many points of a curve are drawn at most: the worst of each piece of time."""
+"""Greatest number of points of a curve that are drawn: the worst of each piece of time."""
 
 GRID_DB: Final = 20
 

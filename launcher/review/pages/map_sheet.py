@@ -18,16 +18,16 @@ from planning.map_files.pictures.underlay import underlay_as_webp
 from planning.map_files.text_file import UnreadableMap
 
 AROUND_M: Final = 3.0
-"""So much of the map is shown around everybody, if nothing else is said."""
+"""Default width of the margin of map that is shown around everybody."""
 
 EDGE_M: Final = 0.3
-"""So much is shown beyond the edge of the map."""
+"""Width of the margin that is shown beyond the edge of the map."""
 
 LONG_SIDE: Final = 320
 """Of a picture, in units of its own."""
 
 FINEST: Final = 0.25
-"""Lines are simplified by so much, in units of a picture: less than anybody sees."""
+"""Tolerance with which lines are simplified, in units of a picture: less than anybody sees."""
 
 
 class MapSheet:
@@ -37,7 +37,7 @@ class MapSheet:
         environment: the map.
         places: (n, 2) metres, at least one.
         long_side: of the picture, in its units.
-        around_m: so much of the map is shown around the places.
+        around_m: width of the margin of map that is shown around the places.
         bounds: least x and y, and greatest x and y, of what may be shown, metres; None: those of the map.
     """
 

@@ -55,19 +55,19 @@ STEP_S: Final = 0.3
 MOST_FRAMES: Final = 400
 
 SLOWER: Final = 3
-"""A break is shown so many times more slowly, so that a viewer can read its cause."""
+"""Factor by which a break is slowed down, so that a viewer can read its cause."""
 
 STARTING_S: Final = 1.0
 """Peers start one after the other. The first frame has all that start within this time."""
 
 TRAIL_S: Final = 5.0
-"""So much of a person's path is drawn behind them."""
+"""Duration of the part of a person's path that is drawn behind them."""
 
 TRACK_LASTS_S: Final = 2.0
-"""A published track is drawn for at most so long."""
+"""Longest time for which a published track is drawn."""
 
 ON_CHAIN_M: Final = 0.1
-"""A robot that is so near to a joint of the chain is that joint."""
+"""A robot that is within this distance of a joint of the chain is that joint."""
 
 _GREEN = "#00775a"
 _RED = "#c0272d"

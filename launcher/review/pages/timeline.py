@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from planning.arrays import Floats
 
 FINENESS: Final = 600
-"""So many points of a curve are drawn at most: the greatest of each piece of time."""
+"""Greatest number of points of a curve that are drawn: the greatest of each piece of time."""
 
 
 MOST_NUMBERS: Final = 20

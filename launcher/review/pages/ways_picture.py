@@ -34,7 +34,7 @@ LONG_SIDE: Final = 960
 """Of the picture, in units of its own."""
 
 AROUND_M: Final = 6.0
-"""So much of the map is shown around the ways, to tell where in the building they are."""
+"""Width of the margin of map that is shown around the paths, to tell where in the building they are."""
 
 STROLL_M: Final = 0.5
 """Who has not left a circle of this radius, has no way worth drawing."""

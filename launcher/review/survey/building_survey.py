@@ -31,8 +31,10 @@ OPEN_WALL_DB: Final = 12.0
 """The prior standard deviations. Cards differ in their power, and walls range from glass to concrete."""
 
 TELLS_DB: Final = 3.5
+"""A survey tells the loss of a wall only if the standard deviation of that loss is no greater than this."""
+
 LEAST_READINGS: Final = 20
-"""A survey tells the loss of a wall if its standard deviation is no greater, and if it rests on so many readings."""
+"""Least number of readings from which a survey tells the loss of a wall."""
 
 LEAST_SUPPORT: Final = 5.0
 """A track counts if it explains the signals e to this power times as well as paths anywhere do."""

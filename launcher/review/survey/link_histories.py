@@ -13,10 +13,10 @@ from launcher.review.trace.mission_trace import MissionTrace, Trail
 from planning.arrays import Bools, Floats
 
 SETTLES_S: Final = 1.5
-"""A radio finds a neighbour again so much later than the link returns."""
+"""Time that a radio takes to find a neighbour again after the link has returned."""
 
 ALIVE_S: Final = 1.0
-"""A peer runs at a time if it has recorded within so long before it, and within so long after it."""
+"""A peer runs at a moment if it has recorded within this time before the moment, and within this time after it."""
 
 
 class LinkHistory(NamedTuple):

@@ -13,10 +13,10 @@ from launcher.review.survey.link_histories import LinkHistory
 from planning.radio.coverage import LIVE_SHARE
 
 STEADY: Final = 5
-"""A link has held at the median signal of so many reports in a row. A single weak one may be fading."""
+"""A link has held at the median signal of this many reports in a row. A single weak one may be fading."""
 
 FADES_DB: Final = 6.0
-"""A link has faded out if its last signal was at most so much above the weakest that held. Others broke at a wall."""
+"""A link has faded out if its last signal was at most this far above the weakest that held. Others broke at a wall."""
 
 LOSSY_SHARE: Final = 0.85
 """It must also have delivered at most this share by then. Among thick walls, even the weakest link may be strong."""

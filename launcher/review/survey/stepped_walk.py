@@ -35,10 +35,10 @@ LEG_S: Final = 8
 """The paths are drawn anew at each multiple of this mission time."""
 
 LAG: Final = 20
-"""A position is drawn after so many further seconds of walking. Later, too few particles would differ in it."""
+"""Seconds of further walking after which a position is drawn. Later, too few particles would differ in it."""
 
 LONGEST_S: Final = 1200
-"""So many seconds of walking are followed. Rests do not count."""
+"""Longest time of walking that is followed. Rests do not count."""
 
 
 def follow_steps(

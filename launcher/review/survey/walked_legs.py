@@ -16,7 +16,7 @@ from planning.environment import Environment
 from planning.radio.tracked_fit import Leg
 
 STRAYS: Final = 16
-"""So many other parts of the walk stand for where else the person may have been."""
+"""Number of other parts of the walk that stand for where else the person may have been."""
 
 
 def list_legs(

@@ -18,13 +18,13 @@ from planning.environment.certain_sight import pulled_inside
 from protocol.messages import Point
 
 FRESH_S: Final = 0.6
-"""A position counts for so long before and after its time."""
+"""A position counts for this long before and after its time."""
 
 REPORTED_M: Final = 0.4
 """The standard deviation of a reported position along each axis, at the time of a signal."""
 
 TRIED: Final = 2000
-"""So many points around a feasible set are tried to find positions in it."""
+"""Number of points around a feasible set that are tried to find positions in it."""
 
 
 class Whereabouts(NamedTuple):

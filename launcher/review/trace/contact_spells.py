@@ -13,7 +13,7 @@ from planning.arrays import Bools, Floats
 from protocol.messages import ChainReport
 
 LASTS_S: Final = 2.0
-"""A report that has not been repeated for so long vouches for no contact."""
+"""A report that has not been repeated for this long vouches for no contact."""
 
 ContactState: TypeAlias = Literal["measurements", "map", "lost", "outside"]
 """Contact with the evidence on which it rests, no contact, or nobody in the building."""

@@ -40,7 +40,7 @@ BLIP_S: Final = 1.0
 """A shorter hold, such as one late lease, does not explain why a ring stands."""
 
 HEADWAY_M: Final = 0.3
-"""A robot that has truly moved so far has got on, whatever it reports."""
+"""A robot that has truly moved this far has got on, whatever it reports."""
 
 _NOBODY: Final = -1
 
@@ -197,7 +197,7 @@ def _runs(flags: Bools) -> list[tuple[int, int]]:
 
 
 def _bridged(flags: Bools, pause: int) -> Bools:
-    """Flags (t,) without the pauses of at most so many rows between two runs."""
+    """Flags (t,) without the pauses of at most ``pause`` rows between two runs."""
     bridged = flags.copy()
     for (_, end), (first, _) in pairwise(_runs(flags)):
         bridged[end:first] = first - end <= pause
@@ -230,7 +230,7 @@ def _find_held(reports: Sequence[_Reports], pause: int, blip: int) -> Bools:
 
 
 def _lasting(flags: Bools, positions: Floats, least: int, space: Space) -> Bools:
-    """The flags (t,) that belong to so many in a row, in which a robot at positions (t, 2) does not get on."""
+    """The flags (t,) in runs of at least ``least`` rows in which a robot at positions (t, 2) does not get on."""
     lasting = np.zeros_like(flags)
     for first, end in _runs(flags):
         if (starts := end - first - least + 1) <= 0:

@@ -31,10 +31,10 @@ ROUNDING_M: Final = 0.01
 """Claims are rounded to centimetres."""
 
 SETTLED_S: Final = 0.5
-"""A robot may hold the ground of its former book for so long after it has answered another."""
+"""A robot may hold the ground of its former book for this long after it has answered another."""
 
 NEAR_M: Final = 4.0
-"""A grant for the layer that a robot has left may still be made when the robot is so far beyond the gate."""
+"""A grant for the layer that a robot has left may still be made when the robot is this far beyond the gate."""
 
 
 @dataclass(eq=False)

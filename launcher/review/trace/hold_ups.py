@@ -15,7 +15,7 @@ HEADWAY_M: Final = 1.0
 """A person who has to wait again within this distance has not got on …"""
 
 AGAIN_S: Final = 10.0
-"""… unless so much time has passed. It suffices to step aside, rest, and come back."""
+"""… unless this much time has passed. It suffices to step aside, rest, and come back."""
 
 
 class HoldUp(NamedTuple):

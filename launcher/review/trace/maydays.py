@@ -20,7 +20,7 @@ from protocol.carrying.mayday_answers import acknowledgement_of, ending_of, is_a
 from protocol.messages import LikelyRoom, Point
 
 LATER_S: Final = 15.0
-"""Robots have had time to close in so long after a call."""
+"""Time after a call by which the robots have been able to close in."""
 
 SAME_S: Final = 1e-3
 """A recording keeps times to better than this."""

@@ -10,7 +10,7 @@ from typing import Final, TypeVar, overload
 import zstandard
 
 BLOCK: Final = 64
-"""So many items are compressed together. Reading one item unpacks its whole block."""
+"""Number of items that are compressed together. Reading one item unpacks its whole block."""
 
 Item = TypeVar("Item")
 

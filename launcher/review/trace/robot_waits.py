@@ -25,8 +25,10 @@ if TYPE_CHECKING:
     from launcher.review.trace.mission_trace import MissionTrace
 
 HEADWAY_M = 0.3
+"""Two waits for one teammate count separately if the robot has moved farther than this."""
+
 AGAIN_S = 1.0
-"""Two waits for one teammate count as one, unless the robot got so far, or so much time passed between them."""
+"""Two waits for one teammate count separately if more than this time has passed between them."""
 
 LEAST_S: Final = 0.25
 """A robot that was held up for less in all is not said to have been held up."""
@@ -139,7 +141,7 @@ def describe_wait(wait: RobotWait, naming: Naming = PERSONS) -> str:
 
 
 def describe_shares(shares: Sequence[Mapping[str, float]], most: int | None = None, naming: Naming = PERSONS) -> str:
-    """The mean of some missions' ``waiting`` or ``slowed``, with at most so many of its causes."""
+    """The mean of some missions' ``waiting`` or ``slowed``, with at most ``most`` of its causes."""
     causes = dict.fromkeys(cause for one in shares for cause in one)
     means = _shares({cause: fmean(one.get(cause, 0.0) for one in shares) for cause in causes}, 1.0)
     parts = [

@@ -25,7 +25,7 @@ BODY_HEIGHT_M: Final = 1.8
 """Of a person. No robot is taken to be higher."""
 
 _EDGE_M: Final = 1e-6
-"""A point that is so near to a first or last step is on both of its sides."""
+"""A point that is within this distance of a first or last step is on both of its sides."""
 
 
 def can_meet(one: Point, other: Point, building: Building | None, near: tuple[Point, Point] | None = None) -> bool:

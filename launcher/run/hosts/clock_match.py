@@ -13,13 +13,13 @@ import math
 from typing import Final
 
 DRIFT: Final = 5e-4
-"""Two clocks drift apart by at most so many seconds a second: what NTP daemons allow themselves, and quartz beats."""
+"""Greatest drift between two clocks, in seconds a second. NTP daemons allow themselves this, and quartz is better."""
 
 KNOWN_S: Final = 0.005
-"""A clock that is known so well need not be asked about again before it is used;"""
+"""A clock whose offset is known to within this time need not be asked about again before it is used."""
 
 PATIENCE_S: Final = 5.0
-"""one that is not is taken as it is after so long."""
+"""Time after which a clock is used even if its offset is not known to within :data:`KNOWN_S`."""
 
 
 class ClockMatch:

@@ -19,10 +19,10 @@ from protocol.messages import Name, Point
 ASK_EVERY_S: Final = 0.2
 ANSWER_WITHIN_S: Final = 1.0
 GONE_AFTER_S: Final = 2.5
-"""Who has not asked for so long is out of reach."""
+"""A host that has not asked for this long is out of reach."""
 
 CALM_S: Final = 5.0
-"""An answer without news is held back for so long during a run."""
+"""Time for which an answer without news is held back during a run."""
 
 LEASE_MS: Final = 10_000
 """Of the links between launchers. A short one would cost more packets than all that they say."""
@@ -31,7 +31,7 @@ LONGEST_WAIT_S: Final = 10.0
 """No question waits longer for its answer."""
 
 PARTING_S: Final = 3 * ASK_EVERY_S
-"""Launchers stay for so long after the last recording has arrived, so that the hosts behind them learn that too."""
+"""Launchers stay for this long after the last recording has arrived, so that the hosts behind them learn that too."""
 
 
 class PeerThere(msgspec.Struct, frozen=True, kw_only=True):

@@ -21,7 +21,7 @@ from protocol.buses.datagrams import Datagrams
 from protocol.relaying.frames import CONTENT_BYTES, WRAPPING_BYTES
 
 GAUGED_S: Final = 5.0
-"""A measurement takes so long."""
+"""Duration of a measurement."""
 
 PERIOD_S = 0.05
 BURST_EVERY = 40

@@ -14,7 +14,7 @@ from launcher.kernels import are_compiled
 from launcher.run.hosts.finding import Finding
 
 SCARCE_B: Final = 1e9
-"""Ten peers record so much in an hour."""
+"""Free disk space below which the check warns. Ten peers record this much in an hour."""
 
 
 def check_machine() -> Iterator[Finding]:

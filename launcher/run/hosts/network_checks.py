@@ -26,7 +26,7 @@ from protocol.buses.zenoh_settings import BusUnavailable
 from protocol.credentials.key_folder import KeyFolder, as_day
 
 SETTLE_S: Final = 3.0
-"""Links that are not up so long after the team is connected count as missing."""
+"""Links that are not up this long after the team is connected count as missing."""
 
 
 def check_network(

@@ -47,7 +47,7 @@ def send(ask: Callable[[bytes, float], bytes | None], run: Path, peers: Sequence
     """Send everything. Return whether it has arrived.
 
     Args:
-        ask: sends a piece to the launcher of the run, and returns its answer, or None after so many seconds at most.
+        ask: sends a piece to the launcher of the run, and returns its answer, or None after the given seconds at most.
         run: folder of the run here.
         peers: names of those that have run here.
     """

@@ -27,7 +27,7 @@ _ANY_PORT: Final = 9
 """To ask for a route a port is needed; nothing is sent there."""
 
 _USUAL_PREFIX: Final = {4: 24, 6: 64}
-"""Version of IP → addresses that share so many bits count as one network. A routed mesh gives its cards no mask."""
+"""Version of IP → addresses that share this many bits count as one network. A routed mesh gives its cards no mask."""
 
 
 def spread(mission: Mission, network: Network) -> Mission:

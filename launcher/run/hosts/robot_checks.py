@@ -28,10 +28,10 @@ from launcher.run.hosts.ros2.survey import RobotSetup, wrong
 from planning.environment import Environment
 
 TIMING_S: Final = 0.05
-"""A base may notice its timeout so late, because it checks once in a cycle. A robot's latency includes that."""
+"""A base may notice its timeout this late, because it checks once in a cycle. A robot's latency includes that."""
 
 SETS_OFF_S: Final = 0.1
-"""The measured delay may be too long by so much, because the base has to gain speed and its odometry is sampled."""
+"""The measured delay may be too long by this much, because the base has to gain speed and its odometry is sampled."""
 
 
 def check_robots(

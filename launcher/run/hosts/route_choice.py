@@ -16,10 +16,10 @@ HostRoute: TypeAlias = tuple[str, ...]
 """The launchers that pass a question on, the nearest first. Each has the name of its first peer. Empty: directly."""
 
 COMPARE_S: Final = 1.0
-"""A route over other hosts is compared so often with the offers, since a shorter one may have come."""
+"""Time between two comparisons of a route over other hosts with the offers, since a shorter one may have come."""
 
 SHUNNED_S: Final = 5.0
-"""A neighbour whose offer has brought no answer is the last choice for so long."""
+"""A neighbour whose offer has brought no answer is the last choice for this long."""
 
 
 class RouteChoice:

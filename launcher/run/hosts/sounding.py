@@ -26,7 +26,7 @@ LONG: Final = bytes(range(256)) * 16
 """4 kB: longer than any packet of a radio."""
 
 HEARD_FOR_S: Final = 3.0
-"""An answer counts for so long."""
+"""Time for which an answer counts."""
 
 _PERIOD_S: Final = 1.0
 _ANSWER_WITHIN_S: Final = 1.0

@@ -26,7 +26,7 @@ LOSSY: Final = 0.2
 
 
 def needs_bit_s(peers: int) -> float:
-    """The rate that a team of so many peers needs on its shared channel, with a voice along a chain of them all."""
+    """The rate that a team of this size needs on its shared channel, with a voice along a chain of them all."""
     return PAIR_BIT_S * peers * (peers - 1) + VOICE_BIT_S * (peers - 1)
 
 

@@ -27,7 +27,7 @@ from planning.environment import Environment
 from protocol.buses.link_faults import LinkTable
 
 DEAF_AFTER_S: Final = 5.0
-"""Two hosts that have both joined may take so long to hear each other before that is worth a word."""
+"""Time that two hosts that have both joined may take to hear each other before the delay is reported."""
 
 DELIVERED_WITHIN_S: Final = 600.0
 """Recordings that take longer are to be fetched by hand."""

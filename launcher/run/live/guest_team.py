@@ -128,7 +128,7 @@ class GuestTeam:
         )
 
     def is_overdue(self, late_s: float) -> bool:
-        """Whether the run must have ended so long ago."""
+        """Whether the run must have ended at least ``late_s`` ago."""
         duration_s = self._begins.duration_s
         return duration_s is not None and self._led.mission_s(since_start_s()) > duration_s + late_s
 

@@ -67,7 +67,7 @@ if TYPE_CHECKING:
     from agents.peer.composition import Casting
 
 LATE_S = 10.0
-"""Who hears nothing of the end of a run waits so long beyond its duration."""
+"""Time for which a host waits beyond the duration of a run if it hears nothing of the run's end."""
 
 
 Beside: TypeAlias = Callable[[RunFolder], contextlib.AbstractContextManager[None]]

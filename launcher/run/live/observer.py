@@ -55,10 +55,10 @@ __all__ = [
 ]  # fmt: skip
 
 UNLINKED_S = 1.0
-"""On several hosts a peer whose token has gone may still be heard over others. It is down once it is silent so long."""
+"""On several hosts a peer whose token has gone may still be heard over others. It is down after this long a silence."""
 
 LOCATES_S = 5.0
-"""A robot that has just started may take so long to get its first pose, as its driver has yet to find the topics."""
+"""A robot that has just started may take this long to get its first pose, as its driver has yet to find the topics."""
 
 HEARD_KINDS = frozenset(
     {

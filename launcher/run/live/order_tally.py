@@ -9,13 +9,13 @@ from launcher.describe.scenario_file.scenario import BASE
 from protocol.messages import Instruction, OrderReply
 
 ORDER_WITHIN_S: Final = 8.0
-"""So long an order waits until somebody leads, and until a majority of the team knows it."""
+"""Longest time for which an order waits until somebody leads, and until a majority of the team knows it."""
 
 STRAGGLERS_S: Final = 2.0
-"""So long an accepted order waits for the voters that have not confirmed it."""
+"""Longest time for which an accepted order waits for the voters that have not confirmed it."""
 
 TELLS_S: Final = 1.0
-"""After so long, the operator is told who has confirmed so far."""
+"""Time after which the operator is told who has confirmed so far."""
 
 UNANSWERED: Final = (
     f"no peer has answered within {ORDER_WITHIN_S:g} s, so it is not known whether any robot has the order; "

@@ -21,7 +21,7 @@ REPORT_LASTS_S: Final = 4.0
 """The chain is reported twice a second, and an election takes a second or two. An older report may be false by now."""
 
 LEADER_FIRST_S: Final = 0.8
-"""A listener that hears both sides of a gap keeps to the leader's report for so long, which is until its next one."""
+"""Time for which a listener that hears both sides of a gap keeps to the leader's report: until the next report."""
 
 Report = AlarmReport | ChainReport | EstimateReport | ReliefReport
 

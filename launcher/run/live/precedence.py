@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Final
 
 PEERS_PER_CORE: Final = 3
-"""So many peers come near to filling a core of 2 GHz."""
+"""Number of peers that come near to filling a core of 2 GHz."""
 
 NICENESS: Final = 2
 """On a full host, a process with this niceness gets two thirds of the share of one without. With less, the robots of a
@@ -27,7 +27,7 @@ ATTEMPTS: Final = 100
 
 
 def is_crowded(peers: int) -> bool:
-    """Whether so many peers may fill the cores that this process can use."""
+    """Whether this many peers may fill the cores that this process can use."""
     return peers >= PEERS_PER_CORE * len(os.sched_getaffinity(0))
 
 

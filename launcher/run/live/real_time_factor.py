@@ -16,13 +16,13 @@ from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.hosts.kit.processor import FULL, PEER_CORES
 
 IN_BUILDING: Final = 2.0
-"""A peer costs so many times as much where the feasible set and the plans span several storeys."""
+"""Factor by which a peer costs more where the feasible set and the plans span several storeys."""
 
 LEAST: Final = 0.25
 """A voice, which keeps real time, still fits into its channel at this factor."""
 
 STEPS: Final = 20
-"""A chosen factor is a multiple of one in so many."""
+"""A chosen real-time factor is a multiple of one divided by this number."""
 
 
 def choose_factor(mission: Mission, cores: float, asked: float | None = None, *, has_storeys: bool = False) -> float:

@@ -23,7 +23,7 @@ CALM_S: Final = 2.0
 """Least time between two lines on the same subject, unless it is urgent."""
 
 MOST_TROUBLES: Final = 4
-"""The panel has so many rows that need attention, besides the maydays."""
+"""Greatest number of the panel's rows that need attention, besides the maydays."""
 
 
 @contextlib.contextmanager

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from protocol.credentials.identity import Identity
 
 PATIENCE_S: Final = 2.0
-"""Another peer stands in for the base station once that has been unreachable for so long."""
+"""Another peer stands in for the base station once that has been unreachable for this long."""
 
 LOOK_S: Final = 0.5
 

@@ -17,7 +17,7 @@ from agents.uwb.serial_kit import POLLS_EVERY_S, SerialKit
 from launcher.describe.scenario_file.scenario import ScenarioFault
 
 CHUNK: Final = 65536
-"""A file is read in pieces of at most so many bytes."""
+"""Greatest size of the pieces in which a file is read, in bytes."""
 
 
 def find_kit(name: str) -> type[Kit]:

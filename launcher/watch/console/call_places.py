@@ -20,7 +20,7 @@ class CallPlaces:
 
     Args:
         mission: the team's.
-        keeps_s: estimates that are so much older than the latest are dropped.
+        keeps_s: estimates that are this much older than the latest are dropped.
     """
 
     def __init__(self, mission: Mission, keeps_s: float = math.inf) -> None:

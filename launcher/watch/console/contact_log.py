@@ -20,7 +20,7 @@ class ContactLog:
 
     Args:
         mission: the team's.
-        keeps_s: a frame is dropped when the next one is so much older than the latest.
+        keeps_s: a frame is dropped when the next one is this much older than the latest.
     """
 
     def __init__(self, mission: Mission, keeps_s: float = math.inf) -> None:

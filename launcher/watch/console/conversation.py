@@ -26,7 +26,7 @@ MOST_LINES: Final = 200
 """Beyond this number the oldest texts are forgotten, and maydays last."""
 
 AGAIN_S: Final = 2.0
-"""A text is put again if the peer answers, and still does not have it after so long."""
+"""A text is put again if the peer answers, and still does not have it after this time."""
 
 
 class Conversation:

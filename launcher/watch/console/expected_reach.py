@@ -19,10 +19,10 @@ OUT_OF_SERVICE: Final = frozenset({"robot_silent", "robot_lost", "battery_empty"
 """A robot with one of these alarms does not count. A robot beyond a gap has none of them."""
 
 RECENT_S: Final = 2.0
-"""A report counts if it is at most so much older than the newest of its kind."""
+"""A report counts if it is at most this much older than the newest of its kind."""
 
 RESTS: Final = 30.0
-"""News of the radio waits so many times as long as the last computation took, because the team learns all the time."""
+"""News of the radio waits for this multiple of the last computation's time, because the team learns all the time."""
 
 
 class Means(NamedTuple):

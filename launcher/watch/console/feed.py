@@ -35,7 +35,7 @@ KINDS: Final = REPLIES | {
 """Kinds of messages that pages draw from."""
 
 PAST_S: Final = 300
-"""Pages that come later are told what a running team has said in so many seconds before."""
+"""Pages that come later get the messages of a running team from this many seconds before."""
 
 Gathered: TypeAlias = dict[tuple[str, str, int], Envelope]
 """Messages by speaker, kind with the person whom they are about and, of replies, their number."""

@@ -56,7 +56,7 @@ if TYPE_CHECKING:
     from protocol.credentials.identity import Identity
 
 SILENT_S: Final = 3.0
-"""A team that nobody has been up of for so long cannot be heard any more."""
+"""A team counts as no longer heard when none of its peers has been up for this long."""
 
 
 @dataclass(frozen=True)

@@ -26,10 +26,10 @@ HEADER: Final = "Sightline-Part-"
 """Headers of this name and a number from 0 hold the parts of a page's list of messages, in Base64."""
 
 HOLDS_S: Final = 2.0
-"""A request for ``down`` is answered after so long, even with nothing."""
+"""Time after which a request for ``down`` is answered, even with nothing."""
 
 GONE_S: Final = 6.0
-"""A page that has not asked for so long is gone."""
+"""A page that has not asked for this long is gone."""
 
 
 class PageConnection(Protocol):

@@ -77,7 +77,7 @@ class Player:
         self._speed = 1.0
         self._paused = False
         self._wanted_s: float | None = None
-        """Where a page wants to go, while the film has not come so far."""
+        """Where a page wants to go, while the film has not come that far."""
         self._shown = 0
         """Moments that pages know."""
         self._revised = len(film.reel.revisions.frames)

@@ -53,7 +53,7 @@ from protocol.messages import (
 )
 
 PRESENT_S: Final = 2.0
-"""A peer that has recorded nothing for so long was down."""
+"""A peer that has recorded nothing for this long was down."""
 
 UNTIL_NEXT_S: Final = 86400.0
 """Only changes of the advice are recorded, so each stays valid for the longest mission."""

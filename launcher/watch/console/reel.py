@@ -107,7 +107,7 @@ class Reel:
         return bisect_right(self._times_s, time_s + 1e-6)
 
     def latest(self, count: int) -> tuple[Envelope, ...]:
-        """The latest message of each speaker and kind after so many moments."""
+        """The latest message of each speaker and kind after ``count`` moments."""
         if not count:
             return ()
         snap = (count - 1) // SNAP

@@ -32,7 +32,7 @@ from protocol.messages import (
 REPEAT_S: Final = 0.25
 
 GOAL_WITHIN_S: Final = 8.0
-"""So long a goal waits for its person's reply."""
+"""Longest time for which a goal waits for its person's reply."""
 
 
 @dataclass

@@ -13,7 +13,7 @@ class RevisionLog:
     """Keeps the revisions of a mission. A whole revision can be large, and most of its areas are those of the last.
 
     Args:
-        keeps_s: revisions that are so much older than the latest are merged into one.
+        keeps_s: revisions that are this much older than the latest are merged into one.
     """
 
     def __init__(self, keeps_s: float = math.inf) -> None:

@@ -46,7 +46,7 @@ LOOK_S: Final = 0.1
 """Time between two looks at the source."""
 
 MOST_WAITING: Final = 20
-"""So many messages frames, and so many packets of voice, wait for a page. Then the oldest is dropped."""
+"""Greatest number of messages frames, and of packets of voice, that wait for a page. Then the oldest is dropped."""
 
 _MOST_ALIKE: Final[dict[type, int]] = {MessagesFrame: MOST_WAITING, TextsFrame: 1, CapacityFrame: 1}
 """The kinds of frames that a slow page may miss, because later ones replace them."""

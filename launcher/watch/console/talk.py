@@ -27,7 +27,7 @@ STANDS_S: Final = 3.0
 """The peer repeats its capacity, and a refusal of voice, once a second. Pages are not told older ones."""
 
 PAUSE_S: Final = 0.3
-"""A speaker who is silent for so long leaves the turn to others."""
+"""A speaker who is silent for this long leaves the turn to others."""
 
 
 class SpeakersTurn:

@@ -24,7 +24,7 @@ from planning.space import Space
 from protocol.messages import Point
 
 STALE_S: Final = 5.0
-"""TAK greys out what has not been repeated for so long."""
+"""TAK greys out what has not been repeated for this long."""
 
 UNKNOWN: Final = "9999999.0"
 """Stands for a height or an error that is not known."""

@@ -18,7 +18,7 @@ ANSWERS_S: Final = 5.0
 """Longest wait for TAK to connect, or to take the events."""
 
 REFUSES_S: Final = 0.5
-"""With TLS 1.3 a server refuses a client's certificate only after the handshake. A new link waits so long for that."""
+"""Time for which a new link waits for a refusal: with TLS 1.3 a server refuses a certificate after the handshake."""
 
 _OTHER_NAME: Final = (62, 64)
 """OpenSSL's codes for a certificate of another host name, and of another IP address."""

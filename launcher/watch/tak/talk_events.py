@@ -20,7 +20,7 @@ from protocol.carrying.channels import MAYDAY
 from protocol.keys import AGENT
 
 LASTS_S: Final = 3600.0
-"""An emergency or a text goes stale after so long. So an emergency stays on the map if this program dies."""
+"""Time after which an emergency or a text goes stale. So an emergency stays on the map if this program dies."""
 
 CANCELS: Final = 5
 """How often the end of an emergency is sent, because UDP may lose it."""

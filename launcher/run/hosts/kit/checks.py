@@ -19,7 +19,7 @@ from launcher.run.hosts.meeting import LOOK_S, Meeting
 from launcher.run.hosts.places import hosts_of
 
 REPORTS_S: Final = 10.0
-"""A host's report may take so much longer than its survey."""
+"""Time that a host's report may take beyond that of its survey."""
 
 
 def check_kit(preparation: Preparation, mission: Mission, meeting: Meeting | None = None) -> Iterator[Finding]:

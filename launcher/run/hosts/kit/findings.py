@@ -19,7 +19,7 @@ from launcher.run.hosts.kit.survey import DRIVER, DeviceSurvey, HostSurvey
 from launcher.run.hosts.places import hosts_of
 
 LASTING: Final = 0.5
-"""A trouble during so great a share of the time is wrong, even if some readings come."""
+"""Share of the time from which a trouble counts as a fault, even if some readings come."""
 
 IGNORED: Final = "; that answer is ignored"
 """Ends the trouble of an impossible value, which spoils only itself."""

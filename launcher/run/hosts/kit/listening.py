@@ -35,7 +35,7 @@ if TYPE_CHECKING:
 WRITES_EVERY_S: Final = 0.5
 
 CLOSES_S: Final = 1.0
-"""The sensors have so long to release their devices."""
+"""Time that the sensors have to release their devices."""
 
 
 class Errand(msgspec.Struct, frozen=True, kw_only=True):

@@ -18,7 +18,7 @@ from protocol.messages import Point
 WHAT: Final = "pose"
 
 TRUSTED: Final = 0.9
-"""A driver has to give a usable pose at so great a share of the looks."""
+"""Least share of the looks at which a driver has to give a usable pose."""
 
 _REMEDY: Final = (
     "start the robot, localise it, and check its driver (docs/reference/drivers.md#your-robot-as-the-agent)"

@@ -22,7 +22,7 @@ APART_PA: Final = 300.0
 """Two sound barometers differ by less. A BMP280 is good to ±100 Pa (its datasheet)."""
 
 FROZEN: Final = 8
-"""A working barometer does not give one value so often, even with a last digit that flickers."""
+"""A working barometer does not give one value this many times, even with a last digit that flickers."""
 
 
 def judge_pressure(starts: Starts, device: Device, surveys: Mapping[Device, DeviceSurvey]) -> Finding:

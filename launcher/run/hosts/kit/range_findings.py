@@ -24,7 +24,7 @@ FEWEST: Final = 6
 """Fewer ranges do not bound their median with a confidence of 95 %."""
 
 STUCK: Final = 20
-"""A radio that measures does not give the same value so often."""
+"""A radio that measures does not give the same value this many times."""
 
 
 def judge_ranges(starts: Starts, device: Device, survey: DeviceSurvey) -> Iterator[Finding]:

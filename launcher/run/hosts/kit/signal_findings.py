@@ -19,7 +19,7 @@ from planning.radio.path_loss import path_loss_db
 WHAT: Final = "signals"
 
 WEAKER_DB: Final = 25.0
-"""A signal in sight that is so much weaker than the model's has another cause than furniture or the card's make."""
+"""A signal in sight that is this much weaker than the model's has another cause than furniture or the card's make."""
 
 MARGIN_DB: Final = 10.0
 """A link with less to spare at the start breaks after a few steps."""

@@ -10,8 +10,10 @@ from agents.mission import Mission
 from planning.environment import Environment
 
 RADIO_PLACED_M = 0.1
+"""Assumed error of the stated position and height of an antenna on a robot or the base station."""
+
 TAG_PLACED_M = 0.2
-"""An antenna is taken to be so near to its stated position and height: on a robot or the base station, on a person."""
+"""Assumed error of the stated position and height of an antenna on a person."""
 
 UNSTATED: Final = "robots.starts is not given"
 

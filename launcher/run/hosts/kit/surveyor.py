@@ -27,7 +27,7 @@ SETTLES_S: Final = 5.0
 """A kit is set up within this time, and DDS has found its robot."""
 
 WINDOW_S: Final = 6.0
-"""The readings of so many seconds are judged."""
+"""Length of the period whose readings are judged."""
 
 ANSWERS_S: Final = 90.0
 """A peer's process that has written no survey by then hangs. Its imports take long on a small computer."""

@@ -13,7 +13,7 @@ from agents.peer.peer_sensors import STALE_S
 from launcher.run.hosts.kit.survey import DeviceSurvey, Series
 
 MOST_ENDS: Final = 64
-"""A survey names at most so many far ends. A Wi-Fi card may hear hundreds of strangers."""
+"""Greatest number of far ends that a survey names. A Wi-Fi card may hear hundreds of strangers."""
 
 
 class Tally:

@@ -31,7 +31,7 @@ ON_WALLS: Final = 0.5
 """A scan with a smaller share of its hits on walls is suspect. Furniture and people take the rest."""
 
 LEG_M: Final = 0.12
-"""A blind zone that reaches so far beyond the robot can hide a leg."""
+"""A blind zone that reaches this far beyond the robot can hide a leg."""
 
 SCAN_M: Final = 4.0
 """Farther hits say more about the error of the heading than about the map."""

@@ -23,7 +23,7 @@ BATTERY: Final = "sensor_msgs/BatteryState"
 GRID: Final = "nav_msgs/OccupancyGrid"
 
 MOST_NAMED: Final = 4
-"""A finding names at most so many topics."""
+"""Greatest number of topics that a finding names."""
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -9,7 +9,7 @@ import { distance_m } from "./words.js";
 
 /** @import {Flight, MapBuilding, Point} from "./types.js" */
 
-/** Each layer lies so much farther along x than the one before. */
+/** Distance along x from one layer to the next. */
 const PITCH_M = 1009;
 
 /** By how many layers a position of a building lies beyond another. @param {Point} position @param {Point} other */

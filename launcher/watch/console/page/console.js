@@ -52,7 +52,7 @@ const WORDS_MS = 250;
 /** A running team that is silent for longer is worth a word. */
 const SILENT_MS = 3000;
 
-/** The base station's probes show so much later that contact is back. */
+/** Delay with which the base station's probes show that contact is back. */
 const PROBED_S = 3;
 
 const PERSON_TRAIL_S = 45;

@@ -11,7 +11,7 @@ const PATIENT_MS = 5000;
 /** A try that takes longer is given up: the system's own repetitions become ever rarer. */
 const CONNECTS_MS = 5000;
 
-/** Voice is dropped while so much waits to be sent: about 0.4 s of it. */
+/** Voice is dropped while this many bytes wait to be sent: about 0.4 s of it. */
 const WAITING_BYTES = 1000;
 
 /** @returns {WebSocket | null} null: the browser has none, or forbids it */

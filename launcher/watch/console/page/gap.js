@@ -4,7 +4,7 @@ import { listed } from "./words.js";
 
 /** @import {Chain, Gap, Peer} from "./types.js" */
 
-/** So many robots are named, and more are counted. */
+/** Greatest number of robots that are named. Further ones are counted. */
 const MOST_NAMED = 4;
 
 /** @param {string[]} names */

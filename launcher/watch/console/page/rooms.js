@@ -8,7 +8,7 @@ import { place } from "./words.js";
 /** A position this near to a room counts as in it, as it does in the team's alarms. */
 const DOORWAY_M = 0.15;
 
-/** The most open position of a room is sought among so many positions along each side. */
+/** Number of positions along each side of a room among which its most open position is sought. */
 const SAMPLES = 15;
 
 /** @typedef {{name: string, at: Point, width_m: number, height_m: number}} Space for a name, centred on `at` */

@@ -10,7 +10,7 @@ import { called, share, shortened } from "./words.js";
 
 const SHOWN_S = 60;
 
-/** All curves share one scale, which reaches so far below and above the sensitivity. */
+/** All curves share one scale, which reaches `BELOW_DB` below and `ABOVE_DB` above the sensitivity. */
 const BELOW_DB = 8;
 const ABOVE_DB = 48;
 

@@ -15,7 +15,7 @@ import { called, shortened } from "./words.js";
 /** @import {Palette} from "./map/palette.js" */
 /** @import {FloorMap, Moment, Person, Point} from "./types.js" */
 
-/** A storey is seen at a slant: its far side lies so far to the right, as a share of the picture's width. */
+/** A storey is seen at a slant: its far side lies this far to the right, as a share of the picture's width. */
 const SLANT = 0.22;
 
 /** Room around the picture of a storey, and for the words above it; the second if the rows are low. */

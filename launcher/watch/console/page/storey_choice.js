@@ -6,7 +6,7 @@ import { storeysOf } from "./whereabouts.js";
 /** @import {Building} from "./building.js" */
 /** @import {Moment} from "./types.js" */
 
-/** The likeliest storey may change back and forth. The map leaves one that is still possible only after so long. */
+/** The likeliest storey may change back and forth. The map leaves one that is still possible only after this time. */
 const STEADY_S = 2;
 
 export class StoreyChoice {

@@ -21,7 +21,7 @@ const ROWS = { contact: 1, place: 17, leader: 33, faults: 48, axis: 65 };
 /** Height of the row of one person of a crew. Their rows take the place of the first one. */
 const PERSON_PX = 12;
 
-/** However short a break or a doubt is, it is drawn so wide. */
+/** Least width with which a break or a doubt is drawn, however short it is. */
 const LEAST_PX = 3;
 
 /** A region of this radius fills its row. */

@@ -19,10 +19,10 @@ const OLD_S = 4;
 /** A body that is slower than this has no heading of its own. */
 const STANDS_M_S = 0.05;
 
-/** A leader tells the coverage every two seconds. After so long the robots may be elsewhere. */
+/** A leader tells the coverage every two seconds. After this time the robots may be elsewhere. */
 const COVERS_S = 7;
 
-/** A console that hears both sides of a gap keeps to the leader's report for so long, which is until its next one. */
+/** Time for which a console that hears both sides of a gap keeps to the leader's report: until the next report. */
 const LEADER_FIRST_S = 0.8;
 
 export class Team {

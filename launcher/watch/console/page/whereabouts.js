@@ -16,7 +16,7 @@ const PLACE_M = 3;
 const POSSIBLE = 0.05;
 const SURE = 0.8;
 
-/** No point stands for a region that reaches so far from its centre: the second if it is a ring or in pieces. */
+/** No point stands for a region that reaches `WHOLE_M` from its centre, or `PARTED_M` if it is a ring or in pieces. */
 const WHOLE_M = 3;
 const PARTED_M = 1.5;
 

@@ -17,7 +17,7 @@ export const MODES = {
 /** @type {Record<Advice["what"] | "move", string>} */
 export const ADVICE = { go: "Go on", slow: "Slow down", wait: "Wait here", move: "Move, then wait", back: "Go back" };
 
-/** A person who is so near to the place where they are to wait has reached it. */
+/** A person who is within this distance of the place where they are to wait has reached it. */
 const THERE_M = 0.7;
 
 /** What an advice asks for: `move` if the person is to wait somewhere else. @param {Advice} advice */

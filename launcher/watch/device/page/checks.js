@@ -15,7 +15,7 @@ import { listed } from "./words.js";
 /** @type {Tune} */
 const TEST = [[880, 0.4]];
 
-/** The loudspeaker must have begun to play within so long. */
+/** The loudspeaker must have begun to play within this time. */
 const PLAYS_MS = 3000;
 
 export class Checks {

@@ -10,10 +10,10 @@ import { signal } from "./talk/sound.js";
 /** @import {Talk} from "./talk/talk.js" */
 /** @import {TextState} from "./types.js" */
 
-/** So long must the button be held. A touch by accident is shorter. */
+/** Time for which the button must be held. A touch by accident is shorter. */
 const HOLD_MS = 2000;
 
-/** The end of a mayday stays under the advice for so long, and then among the messages only. */
+/** The end of a mayday stays under the advice for this long, and then among the messages only. */
 const SHOWN_MS = 60000;
 
 /** @type {Tune} */

@@ -19,7 +19,7 @@ const MOST_READINGS = 120;
 /** The radio does not wait longer for readings (LATE_S in agents/sensing/step_counter.py). */
 const KEPT_S = 20;
 
-/** Sensors that have been silent for so long give no readings. */
+/** Sensors that have been silent for this long give no readings. */
 const SILENT_MS = 1500;
 
 export class StepReadings {

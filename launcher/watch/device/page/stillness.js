@@ -8,7 +8,7 @@
 /** Any movement from the spot shakes a carried phone by more than this, and breathing by much less. */
 const SHAKE_M_S2 = 1;
 
-/** The phone is at rest after so long without a shake. */
+/** The phone is at rest after this time without a shake. */
 const RESTS_MS = 2000;
 
 /** Readings that are farther apart may have missed a shake. */

@@ -10,11 +10,11 @@ import { markCoverage } from "./coverage.js";
 /** @import {StoreyView} from "./storey_view.js" */
 /** @import {Coverage, Point, Reach} from "../types.js" */
 
-/** The depth of a step. Fewer are drawn where they would be nearer than so many pixels. */
+/** The depth of a step. Fewer are drawn where they would be nearer than `TREAD_PX` pixels. */
 const TREAD_M = 0.3;
 const TREAD_PX = 4;
 
-/** The words at the end of a flight stand so far in front of it, in a square of this side. */
+/** The words at the end of a flight stand this far in front of it, in a square of side `WORDS_M`. */
 const WORDS_BEFORE_M = 1;
 const WORDS_M = 2.4;
 
@@ -171,7 +171,7 @@ function length_m(path) {
 }
 
 /**
- * The point so far along a path, which goes straight on beyond its ends; its direction there, and the corners before.
+ * The point `at_m` along a path, which goes straight on beyond its ends; its direction there, and the corners before.
  * @param {Point[]} path
  * @param {number} at_m
  * @returns {{at: Point, way: Point, passed: Point[]}}

@@ -19,7 +19,7 @@ const PLACES = [
   [-1, 1],
 ];
 
-/** A needed name moves away from its sign by up to so many lines of text. */
+/** Greatest distance by which a needed name moves away from its sign, in lines of text. */
 const FARTHEST = 12;
 
 /** @typedef {{text: string, at: Point, gap: number, colour: string, weight: number, needed: boolean}} Label */

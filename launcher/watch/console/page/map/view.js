@@ -10,7 +10,7 @@ const TOP_PX = 44;
 const BOTTOM_PX = 16;
 const MOST_PX_PER_M = 400;
 
-/** A map that grows shows at least so much around its floor. Its bounds move in steps, so that the view mostly rests. */
+/** Least margin around the floor of a map that grows. Its bounds move in steps, so that the view mostly rests. */
 const AHEAD_M = 1;
 const GROWTH_M = 3;
 

@@ -14,7 +14,7 @@ const OPUS = {
 /** To open a microphone takes long enough to lose a word. So it stays open for the next sentence, and sends nothing. */
 const OPEN_MS = 60000;
 
-/** A microphone that gives nothing but zeros for so long is dead. */
+/** A microphone that gives nothing but zeros for this long is dead. */
 const HEARS_MS = 3000;
 
 export const NO_OPUS = "This browser has no Opus for pages (WebCodecs). Use messages, or a newer browser.";

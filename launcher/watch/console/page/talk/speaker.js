@@ -3,13 +3,13 @@
 import { NO_OPUS } from "./microphone.js";
 import { audio, isMuted, SAMPLES_HZ } from "./sound.js";
 
-/** Sound begins so long after its first packet, so that later packets may be late by as much. */
+/** Sound begins this long after its first packet, so that later packets may be late by as much. */
 const BUFFER_S = 0.08;
 
 /** Sound that would have to wait for longer is dropped. */
 const LATE_S = 0.4;
 
-/** A speaker counts as speaking for so long after a packet. */
+/** A speaker counts as speaking for this long after a packet. */
 const LINGERS_MS = 500;
 
 export class Speaker {
