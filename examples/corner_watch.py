@@ -11,7 +11,7 @@ import numpy as np
 from agents.policies import Posts, Site, Situation
 
 NEAR_M = 10.0
-"""The agent may soon be in places that are so near."""
+"""The agent may soon be in places within this distance."""
 
 
 class CornerWatch:

@@ -24,7 +24,7 @@ from rclpy.signals import SignalHandlerOptions
 from rclpy.utilities import remove_ros_args
 from std_msgs.msg import Float64
 
-SILENT_S = 0.5  # the robot stops when Sightline has been silent for so long
+SILENT_S = 0.5  # the robot stops when Sightline has been silent for this long
 RETRY_S = 1.0  # time until a goal that has failed is sent again
 NO_LIMIT = 0.0  # as Nav2 reads a speed limit of zero
 

@@ -13,7 +13,7 @@ from pathlib import Path
 import zenoh
 
 STEP_S = 0.05
-VALID_S = 0.8  # a command counts until the picture that it answers is so old
+VALID_S = 0.8  # a command counts until the picture that it answers is this old
 LAMPS = [(6.8, 10.4), (8.0, 7.4), (18.0, 7.4), (8.0, 7.4), (6.8, 10.4), (4.5, 10.5)]  # the next one is lit
 
 

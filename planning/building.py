@@ -28,17 +28,19 @@ from planning.plane import APART_M, PITCH_M, all_beside, step_m
 Position: TypeAlias = tuple[float, float]
 
 OVERLAP_M: Final = 1.0
-"""The floors of two layers reach so far beyond their gate, so that a body can drive across it."""
+"""The floors of two layers reach this far beyond their gate, so that a body can drive across it."""
 
 CLEAR_M: Final = 0.5 * APART_M
-"""A shape that reaches so far beyond a layer's floor stays clear of all other layers."""
+"""A shape that reaches this far beyond a layer's floor stays clear of all other layers."""
 
 FIRST_STEPS_M: Final = 2.0
 """No robot enters a flight while a person may be within this length of it, unless the flight turns before."""
 
 ASTRAY_M = 0.5
+"""The pose of a body on a flight may lie this far beside the flight."""
+
 JUMPS_M = 4.0
-"""The pose of a body on a flight may lie so far beside it, and a pose may jump onto a flight from so far in front."""
+"""A pose may jump onto a flight from this far in front of it."""
 
 
 @dataclass(frozen=True)
@@ -98,7 +100,7 @@ class Flight:
         return along_m
 
     def course_at(self, along_m: float) -> tuple[Position, Position]:
-        """The point so far along the path, and the unit vector that points up the path there."""
+        """The point ``along_m`` along the path, and the unit vector that points up the path there."""
         for (x, y), end in pairwise(self.path):
             leg_m = math.dist((x, y), end)
             if along_m <= leg_m or end == self.path[-1]:
@@ -109,7 +111,7 @@ class Flight:
         return (x + along_m * u, y + along_m * v), (u, v)
 
     def outline(self, wider_m: float = 0.0) -> shapely.Geometry:
-        """What it covers, with so much more on either side; building's frame."""
+        """What it covers, with ``wider_m`` more on either side; building's frame."""
         line = shapely.LineString(self.path)
         return shapely.buffer(line, 0.5 * self.width_m + wider_m, cap_style="flat", join_style="mitre")
 
@@ -149,7 +151,7 @@ class Gate(NamedTuple):
     width_m: float
 
     def at(self, layer: int, inside_m: float = 0.0, left_m: float = 0.0) -> Position:
-        """The position in a layer that lies so far onto the flight, and so far to the left of its middle line."""
+        """The position in a layer that lies ``inside_m`` onto the flight, and ``left_m`` left of its middle line."""
         x, y = self.middle
         u, v = self.inward
         return x + inside_m * u - left_m * v + layer * PITCH_M, y + inside_m * v + left_m * u

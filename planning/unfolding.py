@@ -18,7 +18,7 @@ from planning.building import Building, Gate, Position
 from planning.plane import APART_M, PITCH_M, all_beside, into_layer_of
 
 ON_GATE_M: Final = 0.1
-"""The part of a region that lies beyond a gate may begin so far before it."""
+"""The part of a region that lies beyond a gate may begin this far before it."""
 
 
 class Unfolding:

@@ -75,7 +75,7 @@ class PlanDraft(Struct, frozen=True, kw_only=True, tag=True):
 
 
 def rescaled(draft: PlanDraft, factor: float) -> PlanDraft:
-    """The draft on a picture that is so many times as large. Every position keeps its place on the picture."""
+    """The draft on a picture that is ``factor`` times as large. Every position keeps its place on the picture."""
 
     def moved(point: Point) -> Point:
         return factor * point[0], factor * point[1]  # the origin is a corner of the picture

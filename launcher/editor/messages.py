@@ -43,7 +43,7 @@ class ChooseReading(PageRequest, frozen=True, tag="reading"):
 
 
 class SetScale(PageRequest, frozen=True, tag="scale"):
-    """Scale the picture so that two points on it lie so far apart."""
+    """Scale the picture so that the two points of ``ruler`` lie ``length_m`` apart."""
 
     ruler: tuple[Point, Point]
     length_m: Annotated[float, Meta(ge=0.01, le=1e4)]

@@ -41,9 +41,9 @@ class TeamDemand(Struct, frozen=True, kw_only=True):
     needed: int
     """Fewer robots cannot join every place to the base station."""
     enough: int | None
-    """So many hold the agent, if they know where it is; None if no number is proven."""
+    """Number of robots that hold the agent, if they know where it is; None if no number is proven."""
     standing: int | None
-    """So many hold it without moving, however fast it is; None likewise."""
+    """Number of robots that hold the agent without moving, however fast it is; None if no number is proven."""
     weak: tuple[WeakPlaces, ...]
     """For each number from ``needed`` to ``enough`` less one."""
 

@@ -28,7 +28,7 @@ LANDING_M: Final = 0.6
 
 
 HELD_BACK_M: Final = 0.3
-"""Wheels stay so far in front of a flight, besides their margin."""
+"""Wheels stay this far in front of a flight, besides their margin."""
 
 
 class BuildingRooms(tuple[Room, ...]):
@@ -179,7 +179,7 @@ class BuildingFloor(Environment):
         return self.without(cabins) if cabins else self
 
     def without_flights(self, radius_m: float = 0.0) -> BuildingFloor:
-        """Where robots on wheels may be: on storeys and ramps, and so far from steps besides :data:`HELD_BACK_M`."""
+        """Where wheeled robots may be: on storeys and ramps, off steps by ``radius_m`` plus :data:`HELD_BACK_M`."""
         storeys = [layer for layer in self.layers if not self.building.has_steps[self.number_of(layer)]]
         steps = [
             gate.strip(gate.storey, -HELD_BACK_M - radius_m, OVERLAP_M + 0.01, 0.01 + radius_m)

@@ -38,7 +38,7 @@ from planning.environment.wall_grid import sort_walls
 from planning.space import Space
 
 _SEAM_M = 1e-6
-"""See-through areas overlap the floor by so much, or rounding would leave a wall between them."""
+"""See-through areas overlap the floor by this much, or rounding would leave a wall between them."""
 
 
 @dataclass(frozen=True, init=False, eq=False, repr=False)

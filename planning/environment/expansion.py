@@ -21,7 +21,7 @@ from planning.kernel import borrowing, callee, kernel
 _Values = TypeVar("_Values", Ints, Int32s, Floats)
 
 _ON: Final = 2.0
-"""A place is on a side that is no farther than so many tolerances."""
+"""A place is on a side that is no farther than this many tolerances."""
 
 
 @borrowing

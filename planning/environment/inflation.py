@@ -26,8 +26,10 @@ PIECES_PER_QUARTER = 8
 """Straight pieces in a quarter circle around a reflex vertex."""
 
 _ROUND_UP_TO = 1000
+"""Greatest number of reflex vertices with which a map gets all pieces of a quarter circle."""
+
 _MOST_CORNERS = 4000
-"""Up to so many reflex vertices, a map has all pieces; with more, about so many corners in all."""
+"""Approximate number of corners in all, on a map with more than `_ROUND_UP_TO` reflex vertices."""
 
 _MARGINS = (2.0, 16.0, 128.0, 1024.0, 8192.0)
 """Added to the radius, in tolerances, one after the other until the result has no pinches; the first covers all
@@ -57,7 +59,7 @@ class _Walled(Protocol):
 
 
 def choose_pieces(reflex_vertices: int) -> int:
-    """The straight pieces in a quarter circle that suit a map with so many reflex vertices."""
+    """The straight pieces in a quarter circle that suit a map with this many reflex vertices."""
     return PIECES_PER_QUARTER if reflex_vertices <= _ROUND_UP_TO else max(1, _MOST_CORNERS // reflex_vertices)
 
 

@@ -20,7 +20,7 @@ LONGEST_NAME: Final = 48
 MOST_ROOMS: Final = 2000
 
 _DOORWAY_M: Final = 0.15
-"""A position this near to a room counts as in it. Nobody's centre comes so near from behind a wall."""
+"""A position this near to a room counts as in it. Nobody's centre comes that near from behind a wall."""
 _JOINERS: Final = "\u200c\u200d"
 """The invisible characters that Persian and Indic words need."""
 

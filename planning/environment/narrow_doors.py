@@ -16,7 +16,7 @@ LEAST_M2: Final = 1.0
 """A smaller piece of floor is a corner or a niche, and counts as reached."""
 
 OVERLAP_M: Final = 0.005
-"""The disc sweeps so much farther, so that the swept floor meets the walls despite rounding and polygonal arcs."""
+"""The disc sweeps this much farther, so that the swept floor meets the walls despite rounding and polygonal arcs."""
 
 
 class NarrowDoor(NamedTuple):

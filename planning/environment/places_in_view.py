@@ -24,16 +24,16 @@ SortedPlaces: TypeAlias = tuple[int, Ints, Ints]
 triangle."""
 
 _BESIDE: Final = 4.0
-"""Sight passes corners on their wrong side by so many tolerances."""
+"""Sight passes corners on their wrong side by this many tolerances."""
 
 _NEAR: Final = 16.0
-"""A point so many tolerances from a triangle is in it, too. No more than cells are told of."""
+"""A point within this many tolerances of a triangle is in it, too. No more than cells are told of."""
 
 _MOST_STEPS: Final = 64
 """For each triangle; only corners within some tolerances of each other take more."""
 
 _FEW: Final = 24
-"""So few places are looked at one by one."""
+"""Up to this number, places are looked at one by one."""
 
 
 @callee

@@ -22,7 +22,7 @@ WIDEST_DOOR_M: Final = 2.0
 _SPACING_M: Final = 0.25
 _MOST_POINTS: Final = 100_000
 _WIDER: Final = (1.15, 1.6)
-"""The floor is so many times as wide as a door on the door's narrower side, and on its wider side. A corridor is only
+"""The floor is this many times as wide as a door on the door's narrower side, and on its wider side. A corridor is only
 √2 times as wide at its crossings, so it stays one room."""
 _LEAST_ROOM_M2: Final = 1.5
 _LARGEST_THING_M2: Final = 10.0

@@ -24,7 +24,7 @@ from planning.kernel import borrowing, callee, kernel
 from planning.plane import APART_M, PITCH_M
 
 LANDING_M: Final = 2.5
-"""A position on a storey sees beyond the first metre of a flight only from so near. Chosen, not measured."""
+"""A position on a storey sees beyond the first metre of a flight only within this distance. Chosen, not measured."""
 
 LOWEST_STOREY_M: Final = 2.4
 """Storeys that are less far apart in height lie side by side, as on a split level. They count as a part of a floor."""

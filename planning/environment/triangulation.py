@@ -33,7 +33,7 @@ Triangulation: TypeAlias = tuple[Floats, Int32s, Int32s, Floats, float]
 """
 
 _MARGIN: Final = 16.0
-"""A cell lists the triangles that come within so many tolerances of it."""
+"""A cell lists the triangles that come within this many tolerances of it."""
 
 _CELL: Final = 0.7
 """Side of a cell, as a multiple of the side of a square of a triangle's mean area."""

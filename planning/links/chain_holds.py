@@ -23,7 +23,7 @@ def chain_holds(links: Environment | LinkModel, team: Floats, agents: Floats, bl
         links: the link model, or a map in which every line of sight is a link. Routers count only as members.
         team: (t, k, 2) float, metres, map frame: positions of the k members at each time, all in free space.
         agents: (p, t, 2) float, likewise: positions of an agent on each of p ways.
-        blind: so many members, the last ones, join others, but not the agent.
+        blind: number of members, the last ones, that join others, but not the agent.
 
     Returns:
         (p, t) bool.

@@ -17,7 +17,7 @@ from planning.environment.connectivity import component_labels
 from planning.links.link_model import LinkModel
 
 POINTS: Final = 1600
-"""The bounding box of the floor is judged at about so many points. A building of n storeys gets √n times as many
+"""The bounding box of the floor is judged at about this many points. A building of n storeys gets √n times as many
 for the boxes of all its layers, so that its strips fit into a message."""
 
 MOST_STRIPS: Final = 1024

@@ -24,7 +24,7 @@ AT_WORST: Final = Caution(PLANNED_SHARE, 1.0)
 """Behind such walls, a link still needs a reserve for shadowing: the team plans over no link that it finds weak."""
 
 _HOPELESS_DB: Final = 30.0
-"""A link that lacks so much has no chance. The kernels give margins only above zero, so they get this much more."""
+"""A link that lacks this much has no chance. The kernels give margins only above zero, so they get this much more."""
 
 
 def find_trunk_links(links: LinkModel, sites: Floats, shut_doors: int = 0) -> Bools:

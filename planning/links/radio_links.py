@@ -35,9 +35,9 @@ class Caution(NamedTuple):
     """What is asked of a link."""
 
     share: float
-    """So many of its packets have to arrive …"""
+    """Share of the link's packets that have to arrive."""
     deviations: float
-    """… even if its loss is greater than expected by so many standard deviations."""
+    """That share has to arrive even if the loss is greater than expected by this many standard deviations."""
 
 
 PLANNED: Final = Caution(PLANNED_SHARE, 1.645)
@@ -52,7 +52,7 @@ NOTHING_DB: Final = fading_margin_db(LEAST_SHARE)
 """Of a link that is expected to carry anything at all, and the margin below which none does."""
 
 MOST_CELLS: Final = 10_000_000
-"""Of the grid of places. The largest building has fewer, so only a peer that lies can name places so far apart."""
+"""Most cells of the grid of places. The largest building has fewer, so only a peer that lies can ask for more."""
 
 _ALLOWED, _WALL, _DEVIATIONS, _A, _B, _C, _FLOOR, _FLOOR_DOUBT, _X, _Y, _COLUMNS, _ROWS, _HEAD = range(13)
 

@@ -18,10 +18,10 @@ from planning.arrays import Bools, Floats, Ints
 from planning.environment.connectivity import component_labels
 
 BEAM: Final = 40
-"""So many choices are kept for each number of routers."""
+"""Number of choices that are kept for each number of routers."""
 
 HEIRS: Final = 4
-"""From the second router on, a choice passes on so many extensions. Otherwise near copies of one fill the beam."""
+"""From the second router on, a choice passes on this many extensions. Otherwise near copies of one fill the beam."""
 
 _Choice: TypeAlias = tuple[int, ...]
 

@@ -25,7 +25,7 @@ LEG_M: Final = 0.12
 """A narrower gap between two rays hides nobody. Points stand for a wider one at this spacing."""
 
 BODY_M: Final = 0.3
-"""A gap that is so wide may hide both legs of a walker."""
+"""A gap that is this wide may hide both legs of a walker."""
 
 _STEP_RAD: Final = math.radians(1.0)
 

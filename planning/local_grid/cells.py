@@ -23,7 +23,7 @@ KEPT_S = 30.0
 while echoes come from behind it, for the second while any rays pass it, or for the third while it is hidden."""
 
 STAYS_S: Final = 0.75
-"""Whatever is hit at one place for so long has stayed."""
+"""Whatever is hit at one place for this long has stayed."""
 
 
 @borrowing

@@ -43,8 +43,8 @@ SKEW_RAD: Final = 0.025
 
 EMPTY_SCANS = 2
 SETTLES_S = 1.5
-"""Floor was empty if so many scans have proved it. What comes onto it is fixed only after this time, which tells it
-from somebody who moves at 0.1 m/s."""
+"""Floor was empty if `EMPTY_SCANS` scans have proved it. What comes onto it is fixed only after this time, which
+tells it from somebody who moves at 0.1 m/s."""
 
 
 class Cells(NamedTuple):

@@ -129,7 +129,7 @@ def assign_robots(shifts: Shifts) -> Ints:
 
 
 def man_most(shifts: Shifts, zones: Zones, robots: int) -> Ints:
-    """Man as many lookouts as so many robots can, those near to the base station first, then those with large zones.
+    """Man as many lookouts as the robots can, those near to the base station first, then those with large zones.
 
     Returns:
         (m,) int, from 0: the robot of each lookout; -1 for those left out, with all that they join.

@@ -36,8 +36,8 @@ class TeamSizes:
 
     Attributes:
         needed: fewer robots cannot hold it: there is a place to which no chain of fewer relays reaches.
-        enough: so many robots hold it, if they know where it is; None if no proof was found.
-        standing: so many hold it without moving, however fast it is; None likewise.
+        enough: number of robots that hold it, if they know where it is; None if no proof was found.
+        standing: number of robots that hold it without moving, however fast it is; None likewise.
         lookouts: (m, 2) float, metres: the places that ``enough`` robots man in turn.
         zones: what is looked at from each, metres; the base station sees the rest.
         robots: (m,) int, from 0: which robot mans each lookout.

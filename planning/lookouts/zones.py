@@ -24,7 +24,7 @@ SPACING_M: Final = 0.25
 _TOUCHING_M: Final = 1e-6
 
 _NEAR_M: Final = 1e-3
-"""A point so near to a zone counts as on its border, whatever overlays have rounded."""
+"""A point within this distance of a zone counts as on its border, whatever overlays have rounded."""
 
 _SMALL_M2: Final = 3.0
 """Smaller pieces go to a neighbour that sees them, too."""
@@ -38,7 +38,7 @@ class Zones:
         lookouts: (m,) int: places of an :class:`~planning.lookouts.overview.Overview`.
         parents: (m,) int: the lookout before each one on its chain from the base station, -1 if there is none.
         polygons: what each looks at, metres, map frame; empty if it only joins others.
-        apart: (m, m) float, metres: the agent walks at least so far from where it needs one lookout to where it needs
+        apart: (m, m) float, metres: the agent walks at least this far from where it needs one lookout to where it needs
             the other. It needs those on the chain to whoever looks at it.
     """
 

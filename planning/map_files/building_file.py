@@ -33,7 +33,7 @@ WALL_THICKNESS_M: Final = 0.1
 """What Open-RMF builds in its simulations."""
 
 _DOORWAY_M: Final = 0.45
-"""The doorway of a lift reaches so far to either side of its door, through the walls of cabin and shaft."""
+"""The doorway of a lift reaches this far to either side of its door, through the walls of cabin and shaft."""
 
 MOST_ITEMS: Final = 15_000
 """Of a building: vertices, walls, lanes and others, all levels together. As many make about 20,000 corners at most."""

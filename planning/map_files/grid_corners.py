@@ -21,7 +21,7 @@ import numpy as np
 from planning.arrays import Bools, Bytes, Ints
 
 _BANDS: Final = 8
-"""As a byte has so many bits."""
+"""Number of bands into which a grid is cut: one for each bit of a byte."""
 _HALO: Final = 32
 """Rows above and below a band that are looked at, too; even."""
 
@@ -124,7 +124,7 @@ def _pack(free: Bools) -> Bytes:
 
 
 def _core(free: Bytes, reach: int) -> Bytes:
-    """Cells with nothing but free ones in a square that reaches so far."""
+    """Cells with nothing but free ones in a square that reaches ``reach`` cells to each side."""
     core = np.zeros_like(free)
     full = _runs(_runs(free, 2 * reach + 1, 0), 2 * reach + 1, 1)
     core[reach : reach + len(full), reach : reach + full.shape[1]] = full
@@ -145,7 +145,7 @@ def _solid(free: Bytes, speck: float) -> Bytes:
 
 
 def _runs(cells: Bytes, length: int, axis: int) -> Bytes:
-    """Where runs of so many cells along an axis begin; shorter by ``length - 1``, and empty if there are none."""
+    """Where runs of ``length`` cells along an axis begin; shorter by ``length - 1``, and empty if there are none."""
     have = 1
     cells = np.moveaxis(cells, axis, 0)
     while have < length:

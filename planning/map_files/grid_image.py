@@ -38,7 +38,7 @@ half of the time goes to fetching it anew. It stops doing so for sizes that it h
 _LEAST_SHARE: Final = 0.02
 """An altered grey of unexplored space takes at least this share of the image."""
 _GREYS_ALIKE: Final = 2
-"""An image that was saved again with losses wavers by so many greys."""
+"""An image that was saved again with losses wavers by this many grey levels."""
 _GREYS_APART: Final = 16
 """Floor and unexplored space differ by at least this."""
 
@@ -85,7 +85,7 @@ def read_cells(grid: GridFile) -> GridCells:
         is_free &= ~chosen
         if rule.unexplored is None:
             grid.assumptions.extend(_doubt(np.bincount(greys, counts * is_free, 256) / shades.levels.size, rule))
-    # The system takes longer to hand out memory for so many cells than they take to compare. So that is done in place,
+    # The system takes longer to hand out memory for the cells than they take to compare. So that is done in place,
     # and zeros are not touched, as they need none.
     is_unexplored &= counts > 0
     is_any = bool(is_unexplored.any())

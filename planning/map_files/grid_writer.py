@@ -27,10 +27,10 @@ MOST_CELLS: Final = 16_000_000
 """A larger floor gets cells of a multiple of :data:`CELL_M`."""
 
 MARGIN_M: Final = 1.0
-"""The grid reaches so far beyond the floor."""
+"""The grid reaches this far beyond the floor."""
 
 _OUTSIDE_M: Final = 0.001
-"""Walls are sampled so far outside the floor, so that a wall along the border of a cell leaves that cell free."""
+"""Walls are sampled this far outside the floor, so that a wall along the border of a cell leaves that cell free."""
 
 
 def write_grid(path: Path, floor: shapely.Geometry, unexplored: shapely.Geometry) -> Path:

@@ -21,7 +21,7 @@ _LEAST_ROOM_M2: Final = 2.0
 _MOST_OPEN: Final = 0.3
 """Greatest share of a room's outline that is no wall."""
 _WIDER: Final = 1.25
-"""A hall is so much wider than its gate; a yard between two wings is as wide as its open side."""
+"""A hall is more than this many times as wide as its gate; a yard between two wings is as wide as its open side."""
 _TOUCHING_M: Final = 0.02
 
 

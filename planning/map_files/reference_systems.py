@@ -30,7 +30,7 @@ LARGEST_DEGREES: Final = 0.1
 """No plan in metres is as small as this, and no building in degrees as large: 0.1° of latitude are 11 km."""
 
 FARTHEST_M: Final = 100_000.0
-"""A plan so far from its origin is in some projection."""
+"""A plan this far from its origin is in some projection."""
 
 SCALE_ERROR: Final = 0.01
 """A projection that stretches the ground by no more is taken as it is."""

@@ -19,14 +19,14 @@ THIN = 16
 of unexplored space; it is at a thing that far rays miss."""
 
 PLAN_GATE_M: Final = 0.14
-"""A hit so near to a wall of the plan is that wall: four standard deviations of pose and range, and half a cell."""
+"""A hit this near to a wall of the plan is that wall: four standard deviations of pose and range, and half a cell."""
 
 SEEN_GATE_M: Final = 0.09
 """The same for what scanners have seen before, which was drawn around such hits."""
 
 
 FRONTIER_GATE_M: Final = 0.3
-"""A hit so near to the frontier shows that this is a wall. From afar, rays end well before a wall that they graze."""
+"""A hit this near to the frontier shows that this is a wall. From afar, rays end well before a wall that they graze."""
 
 
 @dataclass(frozen=True, eq=False)

@@ -39,7 +39,7 @@ SMOOTHED_M: Final = 0.07
 """By how much the outline may differ from the cells."""
 
 AT_WALL: Final = 7
-"""An edge is a wall if most of it has occupied cells within a square of so many cells around it."""
+"""An edge is a wall if most of it has occupied cells within a square of this many cells around it."""
 
 
 class FloorPiece(NamedTuple):

@@ -42,14 +42,14 @@ def edges_of(shape: BaseGeometry) -> Floats:
 
 
 def square_of(index: Index, cells: int) -> shapely.Polygon:
-    """The square of a tile or a block that has so many cells along a side, metres."""
+    """The square of a tile or a block that has ``cells`` cells along a side, metres."""
     i, j = index
     side_m = cells * CELL_M
     return shapely.box(i * side_m, j * side_m, (i + 1) * side_m, (j + 1) * side_m)
 
 
 def window_around(shape: BaseGeometry, beyond_m: float) -> tuple[Index, Index]:
-    """Corner and size of the cells that cover a shape's bounds, and so much more."""
+    """Corner and size of the cells that cover a shape's bounds, and ``beyond_m`` around them."""
     x0, y0, x1, y1 = shape.bounds
     i = math.floor((x0 - beyond_m) / CELL_M)
     j = math.floor((y0 - beyond_m) / CELL_M)

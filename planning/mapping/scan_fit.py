@@ -21,27 +21,27 @@ from planning.mapping.scan_matching import match_scan, walls_near, weigh_hits
 from planning.mapping.wall_error import WallError, set_back
 
 RAYS: Final = 360
-"""What the map lets a scanner expect is worked out for so many directions, and so many hits of a scan count at most."""
+"""Number of directions for which the map's expected ranges are worked out, and of a scan's hits that count at most."""
 
 GATE_M: Final = 0.15
-"""A range may differ by so much from those that the walls and their error explain."""
+"""A range may differ by this much from those that the walls and their error explain."""
 
 LEAST_HITS: Final = 20
 """A scan with fewer hits shows nothing."""
 
 HOLDS: Final = 10.0
 HOLDS_SHARE: Final = 0.04
-"""Walls hold a pose in a direction if so many hits lie on walls that face it, and this share of all hits on walls."""
+"""Walls hold a pose in a direction if `HOLDS` hits lie on walls that face it, and this share of all hits on walls."""
 
 FOLLOWS_M: Final = 0.25
 FOLLOWS_RAD: Final = 0.08
-"""Each of the two rounds of a fit moves the pose by at most so much."""
+"""Each of the two rounds of a fit moves the pose by at most this distance and this angle."""
 
 SLIDE_M: Final = 0.05
 """Distance between the poses that are tried along a corridor."""
 
 STRAY_RAYS: Final = 3
-"""So many rays may seem to pass through walls by chance."""
+"""Number of rays that may seem to pass through walls by chance."""
 
 ECHOES: Final = 0.75
 """A wall should give an echo within this share of the scan's longest range."""
@@ -52,7 +52,7 @@ SEARCH_TURNS: Final = np.arange(-28, 29, 4)
 """A better pose is looked for within this distance, in these steps, and with these changes of heading in degrees."""
 
 TRIED: Final = 4
-"""So many of the best poses of that search are fitted."""
+"""Number of the best poses of that search that are fitted."""
 
 _STEP_RAD: Final = math.tau / RAYS
 
@@ -63,7 +63,7 @@ class ScanFit(NamedTuple):
     position: Floats
     """(2,): of the scanner."""
     turn_rad: float
-    """By so much the scan was turned about the scanner, counter-clockwise."""
+    """Angle by which the scan was turned about the scanner, counter-clockwise."""
     held: int
     """In how many directions the walls hold the position: 2 at a corner, 1 in a bare corridor, or 0."""
     along: Floats

@@ -21,7 +21,7 @@ from planning.mapping.expectation import EXPLAINED, FLOOR, FRONTIER, PLAN_WALL, 
 from planning.mapping.raster import CELL_M, FREE, OCCUPIED, TILE, Index
 
 REACH_M: Final = 8.0
-"""Longer rays count only so far: a heading that is wrong by a degree moves their ends out of the gate."""
+"""Longer rays count only up to this range: a heading that is wrong by a degree moves their ends out of the gate."""
 
 TILES: Final = 13
 """Along the grid. The robot is at most one tile from the middle one, so all within reach is on the grid."""
@@ -37,22 +37,24 @@ FREE_UP_TO = -4
 OCCUPIED_FROM = 7
 
 HELD = 7
+"""Number of scans that pass a cell after a hit without making it free."""
+
 THIN_HELD = 30
-"""So many scans pass a cell after a hit without making it free, and so many at a thin thing."""
+"""Number of scans that pass a cell of a thin thing after a hit without making it free."""
 
 VIEWS = 10
 BLANK_REACH_M = 4.0
-"""An unexplored cell is free when rays that may have failed have passed it in so many scans, from within this distance.
+"""An unexplored cell is free when rays that may have failed have passed it in `VIEWS` scans, from within this distance.
 Far surfaces fail too steadily for any number of scans."""
 
 CLEAR: Final = 3
-"""A free cell contradicts a wall or a thing only if all within so many cells are free. Else that is only displaced."""
+"""A free cell contradicts a wall or a thing only if all within this many cells are free. Else it is only displaced."""
 
 JOINED: Final = 5.0
-"""Hits of neighbouring rays that are at most so many cells apart lie on one surface."""
+"""Hits of neighbouring rays that are at most this many cells apart lie on one surface."""
 
 SEAM: Final = 3
-"""So many rays are taken again after the last one, to join the surface at the seam of a full turn."""
+"""Number of rays that are taken again after the last one, to join the surface at the seam of a full turn."""
 
 THIN_REACH: Final = 40.0
 """Cells up to which no thin thing fits between two rays."""
@@ -166,7 +168,7 @@ class ScanGrid:
 
 
 def _shifted(cells: Int8s, tiles: Index) -> Int8s:
-    """The cells in a grid that lies so many tiles farther; new ones are 0."""
+    """The cells in a grid that is shifted by ``tiles``; new ones are 0."""
     moved = np.zeros_like(cells)
     if max(map(abs, tiles)) < TILES:
         to, of = (

@@ -24,15 +24,15 @@ SCALES_M: Final = (0.2, 0.12, 0.07, 0.04, 0.04)
 """For each round, how far from its wall a hit counts half. Hits on things that the map lacks end up counting little."""
 
 INERTIA: Final = 0.5
-"""The pose itself counts as so many hits."""
+"""Weight of the pose itself, as a number of hits."""
 
 MOST_TURN_RAD: Final = 0.05
 
 ON_WALL_M: Final = 0.08
-"""When the normals are weighed, a hit that is so far from its wall counts half."""
+"""When the normals are weighed, a hit that is this far from its wall counts half."""
 
 STRAIGHT_M: Final = 0.08
-"""Hits so near to a line are one straight surface."""
+"""Hits within this distance of a line are one straight surface."""
 
 PARALLEL: Final = math.cos(math.radians(35.0))
 """A surface is a wall of the map only if the cosine between them is at least this."""
@@ -53,7 +53,7 @@ class Alignment(NamedTuple):
 
 
 def walls_near(walls: Floats, position: tuple[float, ...], reach_m: float) -> Floats:
-    """Those of some walls (w, 2, 2) whose boxes meet the square that reaches so far around a position; metres."""
+    """Those of some walls (w, 2, 2) whose boxes meet the square that reaches ``reach_m`` around a position; metres."""
     low = np.subtract(position, reach_m)
     high = np.add(position, reach_m)
     return np.asarray(walls[((walls.min(axis=1) < high) & (walls.max(axis=1) > low)).all(axis=1)])
@@ -68,7 +68,7 @@ def weigh_hits(arms: Floats, walls: Floats, thickness_m: float) -> tuple[Floats,
     Args:
         arms: (m, 2) float: at least two hits, in metres from the scanner, in the order of their bearings.
         walls: (w, 2, 2) float, likewise, with the floor on their left.
-        thickness_m: the walls are set back by so much.
+        thickness_m: distance by which the walls are set back.
 
     Returns:
         A matrix (2, 2) in hits, and for each hit that is near a wall, how many metres it lies before that wall.

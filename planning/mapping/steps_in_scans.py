@@ -21,24 +21,25 @@ LOWEST_M: Final = 0.1
 """No scanner is nearer to the floor."""
 
 RISER_M: Final = 0.2
-"""A step stands out from the even slope of its flight by up to so much, upwards and forwards."""
+"""A step stands out from the even slope of its flight by up to this much, upwards and forwards."""
 
 TILTS_M: Final = 0.4
-"""A robot whose centre is so near to a flight may have feet on it."""
+"""A robot whose centre is within this distance of a flight may have feet on it."""
 
 GAP_M = 0.2
 WIDEST_M = 0.75
 STANDS_OUT_M = 0.3
 LEAST_HITS = 3
-"""A body is a run of hits without a larger gap, and no wider. The scan passes one of its sides by so much."""
+"""A body is a run of at least `LEAST_HITS` hits, without a gap above `GAP_M`, and no wider than `WIDEST_M`.
+The scan passes one of its sides by `STANDS_OUT_M`."""
 
 DEEPER = 2.0
 NOISE_M = 0.06
-"""A run that is so many times as deep as it is wide, beyond this noise, is a step seen from its end, as on winders."""
+"""A run that is `DEEPER` times as deep as it is wide, beyond this noise, is a step seen from its end, as on winders."""
 
 MOVES_M: Final = 0.45
-"""A body is so near to where the scan before has shown it. A robot that tips during a sweep sees a piece of a step like
-a body, but only once."""
+"""A body is this near to where the scan before has shown it. A robot that tips during a sweep sees a piece of a step
+like a body, but only once."""
 
 
 class FloorHits(NamedTuple):

@@ -36,17 +36,17 @@ from planning.mapping.raster import (
 )
 
 LINKED_M: Final = 6.1 * CELL_M
-"""Cells that are at most so far apart belong to one thing. Nothing passes between them, and no later scan could close
+"""Cells that are at most this far apart belong to one thing. Nothing passes between them, and no later scan could close
 a gap of five cells, since the gates of two things hide it."""
 
 SNAPS_M: Final = PLAN_GATE_M + SEEN_GATE_M + 2.5 * CELL_M
-"""A thing that comes so near to a wall reaches to it. The gates around both hide the ends of a shut door."""
+"""A thing that comes this near to a wall reaches to it. The gates around both hide the ends of a shut door."""
 
 LEG_M: Final = 3.5 * CELL_M
 """Cells that span no more are a leg. It reaches to no wall, or it would stop sight."""
 
 GROWN_M: Final = 0.03
-"""A thing reaches so far beyond the centres of its cells."""
+"""A thing reaches this far beyond the centres of its cells."""
 
 DEEPEST_M: Final = 1.6
 """Cells that enclose more than this in every direction are a bent row of things."""

@@ -15,16 +15,16 @@ from scipy import ndimage
 from planning.arrays import Floats
 
 WALL_ERROR_M: Final = 0.15
-"""The walls of a map are taken to be at most so far from the true ones."""
+"""The walls of a map are taken to be at most this far from the true ones."""
 
 NOISE_M: Final = 0.02
-"""A run of hits may miss an exact wall by so much."""
+"""A run of hits may miss an exact wall by this much."""
 
 SHALLOW_M: Final = 0.06
-"""Hits up to so far behind a wall may be noise, and the gates on a ray's range and bearing cover them."""
+"""Hits up to this far behind a wall may be noise, and the gates on a ray's range and bearing cover them."""
 
 RUN: Final = 5
-"""The median of so many neighbouring hits counts, so that noise and stray hits do not."""
+"""The median of this many neighbouring hits counts, so that noise and stray hits do not."""
 
 FORGETS_M: Final = 15.0
 """An error of the walls fades to 1/e over this distance driven."""
@@ -52,7 +52,7 @@ class WallError(NamedTuple):
         return min(max(0.5 * self.thickness_m + self.scatter_m, self.thickness_m), WALL_ERROR_M)
 
     def updated(self, thickness_m: float | None, offsets_m: Floats) -> WallError:
-        """The error after a scan whose hits lie ``offsets_m`` (m,) before the walls, if these are set back so far."""
+        """The error after a scan whose hits lie ``offsets_m`` (m,) before walls set back by ``thickness_m``."""
         if len(offsets_m) < RUN:
             return self
         runs_m = ndimage.median_filter(offsets_m, RUN, mode="mirror")

@@ -1,7 +1,7 @@
 """The legs of a place: reflex vertices that it sees, and past which a shortest path can go on.
 
 A shortest path is *tangent* at each vertex where it bends: it could continue straight without immediately entering a
-wall. So few of the vertices in sight are ends of legs.
+wall. So only a few of the vertices in sight are ends of legs.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ Legs: TypeAlias = tuple[Ints, Ints, Floats]
 ``starts[i + 1]``."""
 
 _NEXT_TO: Final = 4.0
-"""So many tolerances."""
+"""Within this many tolerances of a vertex, a leg to it needs no test of tangency."""
 
 
 @borrowing

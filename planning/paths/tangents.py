@@ -149,7 +149,7 @@ def _look_past(i: int, corners: Floats, triangles: Triangulation, latest: Int32s
 
 @callee
 def _sort_by_triangle(entries: Int32s, starts: Ints, number: int) -> Int32s:
-    """From the triangles of each vertex, entries ``starts[i]`` to ``starts[i + 1]``, the lists of so many triangles."""
+    """From the triangles of each vertex, entries ``starts[i]`` to ``starts[i + 1]``, a list for each triangle."""
     places = np.zeros(number + 1, np.int64)
     for k in range(starts[-1]):
         places[entries[k]] += 1

@@ -18,7 +18,7 @@ from planning.paths.polyline import walk_points
 from planning.plane import PITCH_M
 
 _AT_CORNER_M: Final = 1e-6
-"""A walker so near to a corner has passed it."""
+"""A walker within this distance of a corner has passed it."""
 
 
 @kernel

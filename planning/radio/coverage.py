@@ -91,7 +91,7 @@ class Coverage:
         return self
 
     def delivery(self, margins_db: Floats) -> Floats:
-        """Share of packets that arrive with so much more power than they need: (n,) float, 0 to 1."""
+        """Share of packets that arrive with ``margins_db`` more power than they need: (n,) float, 0 to 1."""
         return surviving_share(margins_db)
 
     def shares(self, p: ArrayLike, q: ArrayLike) -> Floats:

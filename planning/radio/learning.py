@@ -30,12 +30,14 @@ NOISE_DB: Final = 3.5
 """The standard deviation of a reading about the loss of its link. It is mostly fading."""
 
 SHADOW_DB = 4.0
+"""Standard deviation by which furniture shadows a link."""
+
 SHADOW_M = 4.0
-"""Furniture shadows a link by this standard deviation. Two links share 1/e of it if their ends are so far apart in sum.
+"""Two links share 1/e of their shadowing if their ends are this far apart in sum.
 Without that, many readings of nearly one link would pass for much knowledge of walls and places."""
 
 ASTRAY_M: Final = 0.4
-"""A robot may have driven so far since it measured. Near a corner, the link then had more or fewer walls."""
+"""A robot may have driven this far since it measured. Near a corner, the link then had more or fewer walls."""
 
 PLACE_DB: Final = 1.0
 """The scale of a usual place's loss."""
@@ -46,19 +48,19 @@ FREEDOM: Final = 1.0
 ROUNDS: Final = 8
 
 SPARED: Final = 0.02
-"""When places take the loss of a weak link, so much counts it that the other links through them keep their losses."""
+"""Weight of keeping the losses of the other links through some places, when these take the loss of a weak link."""
 
 LEAST_PLACE_DB: Final = 0.3
 """A place with less loss or gain is left out of the map."""
 
 DRIFT_DB: Final = (1.0, 0.5, 0.5)
-"""Offset and wall may differ by so much from those of the part of the building that was measured before."""
+"""Offset and wall may differ by this much from those of the part of the building that was measured before."""
 
 SPREAD_READINGS: Final = 60
-"""The spread that is known counts as much as so many new readings, for neighbouring links share their shadows."""
+"""The spread that is known counts as much as this many new readings, for neighbouring links share their shadows."""
 
 ODD_SPREADS: Final = 2.5
-"""A reading that is so many spreads off the building's loss is put down to a place, and counts as only so far off."""
+"""A reading more than this many spreads off the building's loss is put down to a place, and its error is clipped."""
 
 MOST_COUNTED: Final = 2**40
 """No message holds a greater number of readings."""

@@ -37,7 +37,7 @@ DRAWN_WALL_M = 0.15
 
 FURNITURE_M = (0.3, 2.5)
 FURNITURE_DB_M = 2.0
-"""A free-standing obstacle with sides in this range is furniture, and loses so much in a metre. Both are chosen."""
+"""A free-standing obstacle with sides in `FURNITURE_M` is furniture, and has this loss per metre. Both are chosen."""
 
 NEIGHBOURS: Final = 6
 LIGHT_M_NS: Final = 0.2998

@@ -58,7 +58,7 @@ def fading_margin_db(share: float) -> float:
 
 
 def surviving_share(margin_db: Floats) -> Floats:
-    """Share of packets that arrive with so much more power than they need, on average: exp(-1 / margin).
+    """Share of packets that arrive with ``margin_db`` more power than they need, on average: exp(-1 / margin).
 
     Rayleigh fading: waves come from all sides, so power is distributed exponentially, and a packet is lost whenever it
     is too little. Repetitions come within milliseconds, before a robot has moved on by a part of a wavelength, and

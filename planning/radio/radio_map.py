@@ -19,12 +19,12 @@ PLACE_M: Final = 1.5
 """The side of a place. Its corners are multiples of this in the map frame."""
 
 STEPS_PER_PLACE: Final = 3
-"""The losses of places are added up at so many points of a link for each side of a place."""
+"""The losses of places are added up at this many points of a link for each side of a place."""
 
 MOST_PLACES: Final = 128
 
 LOSSY_DB: Final = 12.0
-"""A place is worth telling of if it loses so much together with its neighbours. Links seldom tell neighbours apart."""
+"""A place is reported if it loses this much together with its neighbours. Links seldom tell neighbours apart."""
 
 OFFSET_DOUBT_DB: Final = 2.0
 """Before anything is measured: the standard deviation of what antennas, bodies and furniture add to every link."""
@@ -92,6 +92,6 @@ class RadioMap:
         return found
 
     def doubt_db(self, walls: int) -> float:
-        """The standard deviation of the loss of a link through so many walls."""
+        """The standard deviation of the loss of a link through the given number of walls."""
         a, b, c = self.variances
         return math.sqrt(max(a + b * walls + c * walls**2, 0.0))

@@ -21,7 +21,7 @@ RAYS: Final = 360
 SPLITS: Final = 5
 
 MOST_WALLS: Final = 100
-"""A ray ends after so many walls, even if it is caught in a corner."""
+"""A ray ends after this many walls, even if it is caught in a corner."""
 
 _MODULUS = 2**31 - 1
 _MULTIPLIER = 48271
@@ -47,7 +47,7 @@ class RayScene(NamedTuple):
     transmitted: Floats
     """Each (a,): shares of power at a wall, for cosines of the angle of incidence, spread evenly over 0 to 1."""
     gains: Floats
-    """(s,): the share of power that arrives after so many steps without walls. Rays end after s steps."""
+    """(s,): the share of power that arrives after each number of steps without walls. Rays end after s steps."""
     least_gain: float
     """Weaker rays end."""
 

@@ -15,7 +15,7 @@ import numpy as np
 from planning.arrays import Floats
 
 CORRELATED_M: Final = 6.0
-"""After a move by so much, 1/e of the correlation is left."""
+"""Distance after which 1/e of the correlation is left."""
 
 WAVES: Final = 128
 

@@ -18,7 +18,7 @@ from planning.radio.path_loss import fading_margin_db
 from planning.radio.radio_model import RadioModel
 
 EDGE_DB: Final = 4.5
-"""Delivery falls from 90 to 10 % within so much signal, as between the fixed nodes of the ORBIT testbed."""
+"""Delivery falls from 90 to 10 % within this span of signal, as between the fixed nodes of the ORBIT testbed."""
 
 
 class TracedCoverage(Coverage):

@@ -36,7 +36,7 @@ ASTRAY: Final = 0.1
 
 
 ALIKE_M: Final = 3.0
-"""Legs whose middles are so near have the same shadows, and count as one."""
+"""Legs whose middles are within this distance have the same shadows, and count as one."""
 
 LEG_SHARE: Final = 0.5
 """What a leg counts for. Neighbouring legs share the errors of the track."""

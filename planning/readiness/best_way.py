@@ -21,10 +21,10 @@ ROUNDED: Final = 0.3
 """Share of a moment by which a leg may be longer than it counts. If all were rounded up, no robot could keep pace."""
 
 STRETCH: Final = 12
-"""A leg is left out if two shorter ones take no longer, but for one moment in so many …"""
+"""A leg is left out if two shorter ones take no longer, but for one moment in this many …"""
 
 NEAREST: Final = 48
-"""… and lead over one of so many placements near its start."""
+"""… and lead over one of this many placements near its start."""
 
 UNREACHED: Final = -1e6
 

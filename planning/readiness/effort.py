@@ -26,7 +26,7 @@ NONE: Final = 1 << 29
 """Stands for infinity among them. The sum of two does not overflow."""
 
 BLOCK: Final = 32
-"""Processors work on so many targets at once, and on a rest one by one. So rows are filled up."""
+"""Processors work on this many targets at once, and on a rest one by one. So rows are filled up."""
 
 
 class ChainEfforts:

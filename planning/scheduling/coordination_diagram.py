@@ -252,6 +252,6 @@ def _cover(limits_i: Floats, limits_j: Floats, boxes: Floats) -> Bools:
 
 
 def _border(limits: int) -> tuple[Ints, Ints]:
-    """The pieces before and after each element of a path with so many limits; at the ends they are the same."""
+    """The pieces before and after each element of a path with this many limits; at the ends they are the same."""
     element = np.arange(2 * limits - 1)
     return np.maximum((element - 1) // 2, 0), np.minimum(element // 2, max(limits - 2, 0))

@@ -20,7 +20,7 @@ from planning.steering.routes import Room, measure_room
 from planning.steering.window import Grid, look_up_way
 
 FADING: Final = 0.92
-"""Each moment counts so much beside the one before."""
+"""Weight of each moment, relative to the moment before."""
 
 IN_MARGIN: Final = 10.0
 """Cutting into its margin slows a robot by more than its rollout shows, because the guard judges stopping tracks."""
@@ -70,7 +70,7 @@ def measure_driving(tracks: Floats, metre: float, radian: float) -> Floats:
 
 @kernel
 def measure_swerving(tracks: Floats, steps: int, before_rad_s: float) -> tuple[Floats, Floats]:
-    """How much each rollout turns to both sides (c,), and how much turning it gains (c,), within so many steps; rad/s.
+    """How much each rollout turns to both sides (c,), and how much turning it gains (c,), in ``steps`` steps; rad/s.
 
     The first is the lesser of its greatest rates to the left and to the right, among which one from before counts.
     Ending a turn adds to neither, or a robot would rather spin for ever.
@@ -90,7 +90,7 @@ def measure_swerving(tracks: Floats, steps: int, before_rad_s: float) -> tuple[F
 
 @kernel
 def find_entries(tracks: Floats, steps: int, discs: Floats) -> Bools:
-    """Which rollouts (c,) enter any of some discs within so many steps. A disc is x, y and radius, metres."""
+    """Which rollouts (c,) enter any of some discs within ``steps`` steps. A disc is x, y and radius, metres."""
     enters = np.zeros(len(tracks), np.bool_)
     for c in range(len(tracks)):
         for d in range(len(discs)):

@@ -15,7 +15,7 @@ from planning.kernel import borrowing, callee, kernel
 from planning.segments import distance_to_capsules, distance_to_segment, gaps_to_capsules
 
 LEEWAY_M: Final = 0.15
-"""Where it is free, a robot is granted so much on either side of its claim, so that it can change its mind."""
+"""Where it is free, a robot is granted this much on either side of its claim, so that it can change its mind."""
 
 LEAST_LEEWAY_M: Final = 0.04
 """With less, a robot with a noisy pose could not use a grant."""

@@ -24,7 +24,7 @@ from planning.steering.window import Grid, interpolate, look_up_way
 
 STEP_S: Final = 0.1
 STEPS: Final = 24
-"""A rollout has so many steps."""
+"""Number of steps of a rollout."""
 
 STEPS_PER_MOMENT: Final = 3
 MOMENTS: Final = STEPS // STEPS_PER_MOMENT
@@ -35,7 +35,7 @@ ALONG_ROUTE: Final = 100.0
 """In place of a heading: pursue the route."""
 
 RIPPLE_M: Final = (0.002, 0.01)
-"""The room of a disc, and that of a box, seems to vary by so much on the grid while it keeps its distance."""
+"""The room of a disc, and that of a box, seems to vary by this much on the grid while it keeps its distance."""
 
 TURN_SHARE: Final = 0.4
 """A robot turns so fast that it takes out this share of the error of its heading in each period, unless it could

@@ -21,18 +21,18 @@ from planning.steering.window import Grid, interpolate
 
 KNOT_M = 0.2
 RELAXATIONS = 60
-"""The band has a knot at this spacing, and each is moved so often."""
+"""The band has a knot every `KNOT_M`, and each knot is moved this many times."""
 
 PUSH = 0.01
 FEELS_M = 0.06
-"""Walls move a knot by this share of the clearance that it lacks. It feels their slope over so far to either side."""
+"""Walls move a knot by the share `PUSH` of the clearance that it lacks. It feels their slope this far to each side."""
 
 TURNS = 0.6
 BRAKES = 0.4
 """A route's speeds use these shares of a robot's turning rate and deceleration. The rest corrects its errors."""
 
 STRAYS_M: Final = 0.06
-"""Those speeds allow for a robot that is so far beside its route."""
+"""Those speeds allow for a robot that is this far beside its route."""
 
 FLANK_M: Final = 0.075
 """A robot's flanks are measured at this spacing at most. A jamb between two points seems farther than the guard finds

@@ -22,7 +22,7 @@ FAR_M: Final = 1000.0
 """The way left from a position that has none."""
 
 TIGHT: Final = 12.0
-"""A metre counts so many times where the robot lacks room."""
+"""Factor on the cost of a metre where the robot lacks room."""
 
 
 @kernel

@@ -12,7 +12,7 @@ from planning.world.corrected_floor import SEAM_M, CorrectedFloor, floor_like
 from planning.world.world import World
 
 GUESSED_M: Final = 3.0
-"""The floor is guessed to go on so far behind its frontier …"""
+"""The floor is guessed to go on this far behind its frontier …"""
 
 WALL_THICK_M: Final = 0.2
 """… except within this distance of its other borders."""

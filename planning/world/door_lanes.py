@@ -31,11 +31,13 @@ SPACING: Final = 0.25
 JITTER_M: Final = 1e-4
 
 SLANTS_RAD: Final = np.radians(np.arange(-45.0, 46.0, 7.5))
+"""A robot may head at these angles to the axis, which has kinks."""
+
 NEAREST: Final = 48
-"""A robot may head at these angles to the axis, which has kinks. It is compared with so many points on the walls."""
+"""Number of the nearest points on the walls with which a robot's shape is compared."""
 
 ROOMY: Final = 1.2
-"""A lane ends so many clear radii from the walls. Inflation takes up to 17 % more than the radius at corners."""
+"""A lane ends this many clear radii from the walls. Inflation takes up to 17 % more than the radius at corners."""
 
 
 @lru_cache(maxsize=16)

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from planning.placements.placement_graph import PlacementGraph
 
 OUTSIDE_M: Final = 0.1
-"""A post that is moved lies so far outside the mouth, because a robot does not stop exactly at its post."""
+"""A post that is moved lies this far outside the mouth, because a robot does not stop exactly at its post."""
 
 _TURNS: Final = np.exp(1.0j * np.radians(sorted(range(-90, 91, 10), key=abs)))
 

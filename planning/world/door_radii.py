@@ -17,7 +17,7 @@ DOOR_MARGIN_M: Final = 0.1
 """The least door margin: 0.05 m for the pose across the door, and as much for tracking at a crawl."""
 
 BEYOND_SIGHT: Final = 1.2
-"""A path keeps so many of the team's margins from walls, so that it lies well inside the map of lines of sight."""
+"""A path keeps this multiple of the team's margin from walls, so that it lies well inside the map of lines of sight."""
 
 OUTLINE_M: Final = 0.06
 """A scanned outline shows a door up to twice this narrower than it is. So robots try a door on scanned floor that seems

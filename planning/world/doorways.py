@@ -20,7 +20,7 @@ THICKEST_M: Final = 0.6
 """The end of a thicker wall is no jamb."""
 
 LEAST_WALL: Final = 1.5
-"""One side of the wall is at least so many times as long as its end. That leaves pillars out."""
+"""One side of the wall is at least this many times as long as its end. That leaves pillars out."""
 
 JUTS_M: Final = 0.3
 """An end that juts out less is a bump in a rough wall, unless a second jamb faces it, as in a door frame."""
@@ -29,7 +29,7 @@ FLANK_M: Final = 0.15
 """How far an end juts out is measured at this distance beside it."""
 
 FACING_M: Final = 0.05
-"""Two jambs face each other if the middles of their gaps are so near."""
+"""Two jambs face each other if the middles of their gaps are within this distance."""
 
 BOX_M = 1.2
 BOX_GAP_M = 1.0
@@ -39,13 +39,13 @@ NARROWEST_M = 0.5
 WIDEST_M = 1.8
 
 BESIDE_M: Final = 0.4
-"""A body whose centre is so near to the gap is in it."""
+"""A body whose centre is within this distance of the gap is in it."""
 
 PASSES_M: Final = 0.55
 """A person gets through a gap of this width."""
 
 LANE_M: Final = 0.7
-"""The lane through a door reaches so far from either side of its wall."""
+"""The lane through a door reaches this far from either side of its wall."""
 
 _WIDTHS_M: Final = np.arange(NARROWEST_M, WIDEST_M + 0.01, 0.05)
 
@@ -62,7 +62,7 @@ class Doors(NamedTuple):
     """(d,): the thickness of its wall."""
 
     def gaps(self, beside_m: float) -> Floats:
-        """The capsules (d, 5) from jamb to jamb that reach so far from either side of the wall."""
+        """The capsules (d, 5) from jamb to jamb that reach ``beside_m`` from either side of the wall."""
         radii_m = 0.5 * self.depths_m + beside_m
         along = np.maximum(0.5 * self.widths_m - radii_m, 0.0)[:, None] * self.across
         return np.column_stack([self.middles - along, self.middles + along, radii_m])
@@ -72,7 +72,7 @@ class Doors(NamedTuple):
         return np.column_stack([self.middles, self.middles, 0.5 * self.depths_m + radius_m + PASSES_M])
 
     def lanes(self, wider_m: float) -> Floats:
-        """The capsules (d, 5) on which one walks through each, with so much more room on either side."""
+        """The capsules (d, 5) on which one walks through each, with ``wider_m`` more room on either side."""
         along = (0.5 * self.depths_m + LANE_M)[:, None] * self.across[:, ::-1] * (-1.0, 1.0)
         return np.column_stack([self.middles - along, self.middles + along, 0.5 * self.widths_m + wider_m])
 

@@ -24,7 +24,7 @@ ROUTER_RADIUS_M: Final = 0.08
 """A router with its battery fits into a disc of this radius."""
 
 WALKS_M: Final = 6.0
-"""A person walks at most so far to a wall. In a wider hall they put the router at their feet."""
+"""A person walks at most this far to a wall. In a wider hall they put the router at their feet."""
 
 METRE = 0.04
 HIDDEN = 0.3

@@ -25,7 +25,7 @@ VIEW_M: Final = 4.0
 """A scanner checks a door from at most this distance."""
 
 BEYOND_M: Final = 0.4
-"""Its rays have to reach so far beyond the door."""
+"""Its rays have to reach this far beyond the door."""
 
 VIEWED_SHARE: Final = 0.6
 """They have to pass this share of the door's width. The jambs hide the rest from a robot that stands to one side."""

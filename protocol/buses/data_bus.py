@@ -33,7 +33,7 @@ MOST_WAITING: Final = 4096
 """Most messages that wait to be read."""
 
 REDIAL_S: Final = 4.5
-"""Programs with zenoh's usual settings dial a peer that has restarted at least so often."""
+"""Programs with zenoh's usual settings dial a peer that has restarted at least once in this time."""
 
 _PRIORITIES: Final = {MAYDAY: zenoh.Priority.DATA, "text": zenoh.Priority.DATA_LOW, "bulk": zenoh.Priority.BACKGROUND}
 """What programs must not miss is published in three lanes, so that a call for help waits behind no picture."""

@@ -46,11 +46,13 @@ ANSWERS_MS: Final = (120, 120, 120, 120, 1000)
 """How long dials wait for an answer, in turn. The short ones get past loss, and the long one past a full channel."""
 
 TCP_AFTER = 8
+"""TCP is tried each time that this many dials over UDP have failed."""
+
 TCP_WITHIN_MS = 700
-"""TCP is tried each time that so many dials over UDP have failed, and for so long."""
+"""Time for which TCP is tried."""
 
 BLOCKED_S: Final = 5.0
-"""UDP counts as blocked if it has failed for so long while TCP works. It is tried again so often."""
+"""UDP counts as blocked if it has failed for this long while TCP works. It is tried again at this interval."""
 
 CLOSED_WITHIN_S: Final = 0.3
 

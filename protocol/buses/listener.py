@@ -33,14 +33,14 @@ LOOK_S: Final = 0.1
 """Time between two looks at the socket's queue."""
 
 STOPPED_LOOKS: Final = 5
-"""A listener has stopped if it reads nothing during so many looks while a datagram waits. Looks are counted, and not
+"""A listener has stopped if it reads nothing during this many looks while a datagram waits. Looks are counted, and not
 seconds, so that a pause of the whole process does not count."""
 
 PEEKED_BYTES: Final = 64
-"""So much of a waiting datagram tells it from the next one."""
+"""Number of bytes of a waiting datagram that tell it from the next one."""
 
 ENDS_WITHIN_S: Final = 3.0
-"""The end of the process waits for a session until so long after its port was freed."""
+"""The end of the process waits for a session until this long after its port was freed."""
 
 
 class Listener:

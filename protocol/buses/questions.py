@@ -49,7 +49,7 @@ class QuestionBus:
         listen: endpoint for others to dial; None: accept no connections.
         connect: endpoints to dial, as of :func:`protocol.buses.zenoh_settings.open_session`.
         identity: whose keys protect the links, and sign; None: nobody is authenticated.
-        lease_ms: a link is given up after so long a silence.
+        lease_ms: a link is given up after a silence of this length.
 
     Raises:
         BusUnavailable: an endpoint is malformed, or the port to listen on is not available.
@@ -134,7 +134,7 @@ class QuestionBus:
         return self._identity.speaker(answer.key, _exchange(question, answer.content), answer.seal) == Speaker(of)
 
     def close(self, within_s: float = CLOSED_WITHIN_S) -> None:
-        """Leave, and wait at most so long for that. zenoh frees the port only when no dial is pending."""
+        """Leave, and wait at most ``within_s`` for that. zenoh frees the port only when no dial is pending."""
         closing = threading.Thread(target=self._close, name="questions end", daemon=True)
         closing.start()
         # A thread that returns from zenoh while the interpreter ends would abort the process.

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from typing import Final
 
 MOST_WAITING: Final = 256
-"""Beyond so many datagrams, the oldest is lost."""
+"""Beyond this many datagrams, the oldest is lost."""
 
 OLDEST_S: Final = 1.0
 """A datagram that has waited for longer is lost, because it would only delay newer ones."""

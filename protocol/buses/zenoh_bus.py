@@ -89,7 +89,7 @@ Take: TypeAlias = Callable[[], Any]
 
 
 def reading_period_s(linked: int, *, passes_on: bool) -> float:
-    """Least time between two reads of a bus that is linked to so many peers, seconds.
+    """Least time between two reads of a bus that is linked to ``linked`` peers, seconds.
 
     To wake a thread costs more than a message. So the more peers publish, the more is read at once. Where messages are
     passed on, every hop may wait for a read: in a chain, with two neighbours, that is short. Among many there are few

@@ -43,7 +43,7 @@ if TYPE_CHECKING:
 LEASE_MS: Final = 1000
 
 ANSWERS_MS: Final = 10_000
-"""A dial that nobody answers for so long is given up, and repeated up to half a second later: zenoh's default."""
+"""A dial that nobody answers for this long is given up, and repeated up to half a second later: zenoh's default."""
 
 REMOTE_ANSWERS_MS: Final = 2000
 """The same at most if other hosts are dialled. The kernel repeats an unanswered dial after ever longer pauses, and a
@@ -84,7 +84,7 @@ def open_session(
             that all peers share, and only the endpoints after ``listen`` in alphabetical order are dialled.
         identity: whose keys protect all links by mutual TLS, ``tcp/`` endpoints included; None: links are plain.
         answers_ms: how long a dial waits for an answer; at most :data:`REMOTE_ANSWERS_MS` if other hosts are dialled.
-        lease_ms: the other ends give a link up after so long a silence. An idle link sends four times meanwhile.
+        lease_ms: the other ends give a link up after this long a silence. An idle link sends four times meanwhile.
 
     Raises:
         BusUnavailable: an endpoint is malformed or cannot be protected by the keys, or the port

@@ -41,14 +41,14 @@ from protocol.carrying.streams import HEAD_BYTES, Inflow, Outflow
 from protocol.keys import AGENT, is_name
 
 LOOK_S: Final = 0.05
-"""While messages wait, it looks so often for a route, and for packets without an answer."""
+"""Time between two looks for a route, and for packets without an answer, while messages wait."""
 
 PROBE_S: Final = 1.0
 PROBE_BYTES: Final = 400
 """Period and padding of the probes between the two ends."""
 
 OVERTAKEN_S: Final = 0.02
-"""A piece is lost if one has arrived that was sent so much later."""
+"""A piece is lost if one has arrived that was sent this much later."""
 
 TEXT_WINDOW_BYTES: Final = PIECE_BYTES
 """Length of the texts of one channel that may be under way."""
@@ -455,7 +455,7 @@ def _lane(packet: Packet) -> Lane:
 
 
 def _lack_of_room(outflow: Outflow, kind: ChannelKind, length: int) -> str:
-    """Why a further message of so many bytes cannot wait in a stream, and what to do; empty if it can."""
+    """Why a further message of ``length`` bytes cannot wait in a stream, and what to do; empty if it can."""
     if len(outflow.waiting) < channels.MOST_WAITING and outflow.waiting_bytes + length <= channels.WAITING_BYTES[kind]:
         return ""
     waits = f"{len(outflow.waiting)} messages with {outflow.waiting_bytes} bytes wait in this channel"

@@ -38,4 +38,4 @@ STALE_S: Final = 1.0
 """An older message of the kind ``latest`` is stale: it is neither sent nor delivered."""
 
 BULK_BIT_S: Final = 4_000_000
-"""Rate of all ``bulk`` and ``latest`` that one peer sends, if the chain has so much to spare."""
+"""Rate of all ``bulk`` and ``latest`` that one peer sends, if the chain has that much to spare."""

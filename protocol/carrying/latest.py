@@ -96,7 +96,7 @@ class LatestOutflow:
         return bool(lost)
 
     def next_piece(self, room_bytes: float, now_s: float) -> LatestPiece | None:
-        """The piece whose turn it is, if its packet fits into so many bytes; from now on it is under way."""
+        """The piece whose turn it is, if its packet fits into ``room_bytes``; from now on it is under way."""
         number, index, datum = next(self._unsent(), (0, 0, None))
         if datum is None:
             return None

@@ -19,10 +19,10 @@ QUEUE_S: Final = 0.02
 MOST_BYTES: Final = 32 * PIECE_BYTES
 
 REMEMBERED_S: Final = 10.0
-"""The least round trip counts for so long. Robots move, so paths change."""
+"""The least round trip counts for this long. Robots move, so paths change."""
 
 LATEST: Final = 4
-"""The least of so many round trips stands for the present one, as a busy host delays some by itself."""
+"""The least of this many round trips stands for the present one, as a busy host delays some by itself."""
 
 PATIENCE_S: Final = (0.25, 2.0)
 """Least and greatest time after which a packet without an answer counts as lost."""
@@ -47,12 +47,12 @@ class Pacer:
         return min(max(3.0 * max(self._latest_s, default=0.0), PATIENCE_S[0]), PATIENCE_S[1])
 
     def sent(self, length: int, now_s: float) -> None:
-        """A piece of so many bytes has left."""
+        """A piece of ``length`` bytes has left."""
         gap_s = 8.0 * length / BULK_BIT_S
         self.next_s = max(self.next_s, now_s - gap_s) + gap_s
 
     def answered(self, round_trip_s: float, confirmed_bytes: int, hops: int, now_s: float) -> None:
-        """An answer over so many links has confirmed some bytes."""
+        """An answer over ``hops`` links has confirmed some bytes."""
         if confirmed_bytes < PIECE_BYTES:
             return  # a short packet is quicker, so its round trip cannot be compared
         if hops != self._hops:

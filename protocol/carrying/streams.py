@@ -17,7 +17,7 @@ from msgspec import structs
 from protocol.carrying.packets import PIECE_BYTES, Acknowledgement, Datum, StreamPiece
 
 AHEAD: Final = 256
-"""No piece is sent, or kept, that is more than so many beyond the first one that is missing."""
+"""No piece is sent, or kept, that is more than this many pieces beyond the first one that is missing."""
 
 HEAD_BYTES: Final = 150
 """About what a packet is longer than its payload."""

@@ -20,7 +20,7 @@ Doubt: TypeAlias = str
 REPLAYED: Final = "it was replayed"
 
 FRESH_S: Final = 10.0
-"""A message may be so old, and so may the votes for the sender of an order. Clocks must agree to that."""
+"""Greatest age of a message, and of the votes for the sender of an order. Clocks must agree to that."""
 
 TOO_OLD: Final = f"it was signed more than {FRESH_S:g} s ago, or by a clock that is wrong"
 

@@ -18,11 +18,11 @@ VOTE_COUNTS_S: Final = 5.0
 queries for a while after its term."""
 
 RENEW_S: Final = VOTE_COUNTS_S / 2
-"""A vote is added to orders for so long before a later one of the same voter takes its place, as listeners check each
-vote only once."""
+"""A vote is added to orders for this long before a later one of the same voter takes its place, as listeners check
+each vote only once."""
 
 INTRODUCE_S: Final = 1.0
-"""Messages under the same key bear an introduction so often, for listeners that have just come."""
+"""Time between two introductions in the messages under one key, for listeners that have just come."""
 
 
 class Signer:

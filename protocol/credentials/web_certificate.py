@@ -24,10 +24,10 @@ from protocol.credentials.holders import KeyFault
 VALID = timedelta(days=365)
 
 CLOCKS_APART = timedelta(days=1)
-"""A certificate counts from so long before it was made. Phones refuse one that is valid for many years."""
+"""A certificate counts from this long before it was made. Phones refuse one that is valid for many years."""
 
 RENEWED = timedelta(days=2)
-"""A kept certificate is replaced so long before its end, so that it does not run out during a mission."""
+"""A kept certificate is replaced this long before its end, so that it does not run out during a mission."""
 
 
 def protect_page(address: str, keep: Path | None = None) -> tuple[ssl.SSLContext, str]:

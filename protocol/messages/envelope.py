@@ -98,7 +98,7 @@ LASTING_KINDS: Final = frozenset(kind for kind, one in TRAFFIC.items() if one.la
 """:class:`~protocol.messages.traffic.Traffic` says what these mean."""
 
 STANDS_FOR_S: Final = 2.0
-"""A standing message that has not been repeated for so long is void. Each standing kind is repeated at least once a
+"""A standing message that has not been repeated for this long is void. Each standing kind is repeated at least once a
 second, unless a mission sets lower rates."""
 
 

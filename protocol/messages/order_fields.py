@@ -21,7 +21,7 @@ SIMILARITY: Final = 0.75
 """Least share of matching letters, by :meth:`difflib.SequenceMatcher.ratio`, at which two names resemble each other."""
 
 LONGEST_NAME: Final = 64
-"""The name of an unknown field is cut to so many characters."""
+"""The name of an unknown field is cut to this many characters."""
 
 _BODY_FIELDS: Final = ("kind", *OperatorOrder.__struct_fields__)
 

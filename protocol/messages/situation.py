@@ -31,10 +31,10 @@ from protocol.messages.wire_types import (
 )
 
 MOST_LIKELY: Final = 4
-"""An estimate gives the chances of so many rooms."""
+"""Greatest number of rooms whose chances an estimate gives."""
 
 MOST_WALKED: Final = 24
-"""An estimate gives so many corners of the path that the person has walked."""
+"""Greatest number of corners that an estimate gives of the path that the person has walked."""
 
 
 class LikelyRoom(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):

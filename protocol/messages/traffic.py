@@ -50,7 +50,7 @@ class Traffic(NamedTuple):
     rate: str
     """Both are words for the manual."""
     others_s: float = math.inf
-    """All other peers get the latest message so often; infinite: never."""
+    """All other peers get the latest message at this interval; infinite: never."""
     is_periodic: bool = False
     """Whether only the latest message matters: it replaces all earlier ones."""
     stands: bool = False
@@ -62,4 +62,4 @@ class Traffic(NamedTuple):
 
 
 PROGRAMS_S: Final = 0.4
-"""A peer that needs a kind only for its programs gets the latest message so often, if only the latest counts."""
+"""A peer that needs a kind only for its programs gets the latest message at this interval, if only that counts."""

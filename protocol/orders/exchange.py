@@ -28,7 +28,7 @@ GAP_S: Final = 0.05
 """Least time between two reports of a voter, and the time that it waits before it answers another digest."""
 
 TURN_S: Final = 0.02
-"""Each voter waits so much longer than the voter before it on the roster before it sends entries."""
+"""Each voter waits this much longer than the voter before it on the roster before it sends entries."""
 
 
 class Exchange:

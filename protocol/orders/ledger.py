@@ -37,14 +37,14 @@ KEPT_AREAS: Final = 1024
 """Entries that are kept of each subject, and of :data:`~protocol.orders.subjects.AREAS`."""
 
 KEPT_RECENT: Final = 256
-"""So many of the latest entries are kept whatever their subjects are. Those of areas do not count."""
+"""Number of the latest entries that are kept whatever their subjects are. Those of areas do not count."""
 
 KEPT_STANDING: Final = 32
 """Most stops or maydays of one subject that are kept because they stand. Several stand only if none knew the others,
 and one is enough to hold a robot. With this bound, the marks of the fullest ledger fit one message."""
 
 NAME_DIGITS: Final = 10
-"""So many digits at the beginning of a mark are the same in all versions of an entry."""
+"""Number of digits at the beginning of a mark that are the same in all versions of an entry."""
 
 
 class Standing(NamedTuple):

@@ -17,7 +17,7 @@ from protocol.relaying.parcels import Handling, Parcel
 from protocol.relaying.routes import Routes
 
 EARLY_S: Final = 0.06
-"""A new message takes a turn that would come so soon. Otherwise the one before it would."""
+"""A new message takes a turn that would come within this time. Otherwise the one before it would."""
 
 FOR_ROUTERS: Final = frozenset({"addresses", "deployment", "map"})
 """Of the kinds that go to all peers, routers get only these. Any other would take airtime for nothing."""

@@ -18,11 +18,11 @@ from protocol.relaying.parcels import Parcel
 from protocol.relaying.routes import Routes
 
 RECENT_S: Final = 1.5
-"""A neighbour may have missed the reports of so long a time before a link has changed."""
+"""A neighbour may have missed the reports from up to this long before a link has changed."""
 
 CROWD = 3
 PAUSE_S = 0.06
-"""A peer that gains so many links within this time pauses for as long. A peer in a chain gains only two."""
+"""A peer that gains `CROWD` links within this time pauses for as long. A peer in a chain gains only two."""
 
 
 @dataclass(slots=True)

@@ -34,10 +34,10 @@ MOST_BYTES: Final = 1500
 """Longer datagrams are dropped unread."""
 
 MOST_PIECES: Final = 1024
-"""The longest parcel has so many pieces."""
+"""Number of pieces of the longest parcel."""
 
 ACKNOWLEDGED: Final = 32
-"""A frame says for so many frames of the neighbour whether they have arrived."""
+"""Number of the neighbour's frames for which a frame says whether they have arrived."""
 
 NO_ANSWER, ANSWER_LATER, ANSWER_SOON = range(3)
 """What a frame asks for. An acknowledgement that may wait mostly travels with something else."""

@@ -14,7 +14,7 @@ from protocol.relaying.members import Peers
 from protocol.relaying.parcels import Consignment, Handling, handling_of
 
 MOST_TERMS: Final = 2048
-"""With so many, a sender begins anew. A receiver keeps twice as many, so it has all that are in use."""
+"""With this many terms, a sender begins anew. A receiver keeps twice as many, so it has all that are in use."""
 
 LINK_S: Final = 0.003
 """What a link adds to the age of a parcel. No two clocks are compared, so that is an estimate."""

@@ -42,31 +42,31 @@ ALIVE_S: Final = 0.22
 """Longest time between two frames on a link that is up."""
 
 QUIET_S: Final = 0.33
-"""A neighbour that has been silent for so long is asked for an answer."""
+"""A neighbour that has been silent for this long is asked for an answer."""
 
 SOON_S = 0.008
 LATER_S = 0.11
 """Longest wait of an acknowledgement, by what the frame asks for."""
 
 DOUBTED_S: Final = 0.2
-"""A link is doubted after so long without an answer, and two round trips."""
+"""A link is doubted after this time without an answer, and two round trips."""
 
 DOUBTED_GAP_S: Final = 0.07
 """Time between two frames on such a link."""
 
 CAREFUL_S: Final = 3.0
-"""A link is careful for so long after a loss."""
+"""A link is careful for this long after a loss."""
 
 PRESSING = Urgency.LEADING
 PRESSING_GAP_S = 0.012
-"""Parcels up to this urgency need no room in the window. Those of this one wait until the last frame is so old."""
+"""Parcels up to `PRESSING` need no room in the window. Those of that urgency wait until the last frame is this old."""
 
 UNHURRIED = Urgency.REPORTS
 UNHURRIED_S = 0.1
-"""Parcels of this urgency wait so long for a frame that goes anyway."""
+"""Parcels of the urgency `UNHURRIED` wait this long for a frame that goes anyway."""
 
 _REMEMBERED: Final = 256
-"""So many frames back, the time of sending is known."""
+"""Number of the latest frames whose time of sending is known."""
 
 
 class _Flight(NamedTuple):

@@ -21,7 +21,7 @@ UNWANTED_S = 0.95
 """Time between two calls of a peer that is urgently wanted, and of any other."""
 
 CALLS_S: Final = 0.05
-"""In a large team, that time is so long for each peer that is urgently wanted, and four times so for each other."""
+"""In a large team, the time between calls is this long per urgently wanted peer, and four times as long per other."""
 
 GREETS_S: Final = 0.03
 """Least time between two answers to the greetings of one process."""
@@ -35,7 +35,7 @@ _COSTS: Final = ((0.88, GOOD), (0.68, FAIR), (0.45, 35), (0.0, 80))
 """The least delivery of each cost."""
 
 UNPROVEN: Final = 6
-"""A link is no better than fair until so many frames have been counted."""
+"""A link is no better than fair until this many frames have been counted."""
 
 
 class Neighbourhood:

@@ -75,7 +75,7 @@ class Outbox:
         self.waiting |= 1 << handling.urgency
 
     def take(self, last: int, room_bytes: int, now_s: float) -> list[tuple[Load, Piece]]:
-        """The next pieces, of urgencies up to ``last``, that fit into so many bytes."""
+        """The next pieces, of urgencies up to ``last``, that fit into ``room_bytes``."""
         taken: list[tuple[Load, Piece]] = []
         while self.waiting and (urgency := (self.waiting & -self.waiting).bit_length() - 1) <= last:
             queue = self._queues[urgency]

@@ -12,13 +12,13 @@ from typing import Final
 from protocol.relaying.frames import ACKNOWLEDGED, MOST_PIECES, Piece
 
 SILENT_S: Final = 1.0
-"""A link over which nothing has come for so long is gone. Neighbours send five frames a second at least."""
+"""A link over which nothing has come for this long is gone. Neighbours send five frames a second at least."""
 
 HOLDS_S: Final = 0.65
-"""A link counts as measured for so long after its last frame."""
+"""A link counts as measured for this long after its last frame."""
 
 COUNTED: Final = 20
-"""The delivery of a link is the share among so many of the neighbour's latest frames."""
+"""The delivery of a link is the share among this many of the neighbour's latest frames."""
 
 MOST_BEGUN = 64
 MOST_UNFINISHED = 2 * MOST_PIECES
@@ -42,7 +42,7 @@ class Reception:
         """The first frame since the link was last gone."""
         self._piece = -1
         self._pieces = 0
-        """The highest number of a piece. Bit n: the piece so far before it has arrived."""
+        """The highest number of a piece. Bit n: the piece n before it has arrived."""
         self._unfinished: dict[int, dict[int, bytes]] = {}
         """Number of a parcel's first piece → index → content."""
 

@@ -56,7 +56,7 @@ LONGEST_S = 0.085
 share its channel, and each frame costs airtime however short it is."""
 
 DETOUR: Final = 8
-"""A parcel may take so many hops more than the team has peers. It goes round in a circle only while routes change."""
+"""A parcel may take this many hops more than the team has peers. It goes in a circle only while routes change."""
 
 MAP_AGAIN_S: Final = 5.0
 """Least time between two sendings of the map."""

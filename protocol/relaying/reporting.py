@@ -15,7 +15,7 @@ LOOK_S: Final = 0.95
 """Time between two looks at what the links cost. A change that changes no route waits for the next one."""
 
 REPEAT_S: Final = 2.8
-"""A report is repeated so often, for peers that have missed it while links changed."""
+"""A report is repeated at this interval, for peers that have missed it while links changed."""
 
 _decode = msgspec.json.Decoder(NeighbourReport).decode
 

@@ -22,13 +22,13 @@ MOST_BYTES = 24 * CONTENT_BYTES
 """The window: its least, its first and its greatest size. One that is less than a frame makes the link pause."""
 
 REMEMBERED_S: Final = 20.0
-"""The least round trip counts for between one and two times so long."""
+"""The least round trip counts for between one and two times this long."""
 
 LONGER_S: Final = 1.0
-"""A round trip that the least window has not shortened for so long is no queue: the way has become longer."""
+"""A round trip that the least window has not shortened for this long is no queue: the way has become longer."""
 
 SLACK_S: Final = 0.012
-"""An answer may be so much later than usual before the link asks again."""
+"""An answer may be this much later than usual before the link asks again."""
 
 
 class RoundTrips:
@@ -41,7 +41,7 @@ class RoundTrips:
         self.usual_s = 0.005
         self._spread_s = 0.002
         self.patience_s = self.usual_s + SLACK_S
-        """An answer that the neighbour gives at once is late after so long."""
+        """An answer that the neighbour gives at once is late after this time."""
         self._latest_s = self._before_s = 0.0
         self._least_s = self._least_before_s = math.inf
         self._tight_s = math.inf

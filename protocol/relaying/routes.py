@@ -19,10 +19,10 @@ from protocol.relaying.members import Members, Peers, numbers_in
 from protocol.relaying.neighbourhood import DOUBTED, FAIR
 
 APART_S: Final = 5.0
-"""A network that routes by itself joins two peers within so long, if a third one has links to both."""
+"""A network that routes by itself joins two peers within this time, if a third one has links to both."""
 
 AD_HOC_S: Final = 60.0
-"""A network counts as ad hoc for so long after it has failed to do that."""
+"""A network counts as ad hoc for this long after it has failed to do that."""
 
 
 class NeighbourReport(msgspec.Struct, frozen=True, omit_defaults=True):

@@ -40,10 +40,10 @@ ROUND_S: Final = 0.25
 """Period at which the leader repeats its ``topology`` message."""
 
 ROUNDS: Final = 8
-"""A proposal is sent at most so often."""
+"""Greatest number of times that a proposal is sent."""
 
 COLLECTING_S: Final = 0.5
-"""A new leader waits at most so long for the trees that the others know."""
+"""A new leader waits at most this long for the trees that the others know."""
 
 REST_S: Final = 1.0
 """Least time between two changes, unless the tree no longer serves."""

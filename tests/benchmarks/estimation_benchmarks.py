@@ -28,7 +28,7 @@ Case = tuple[Any, ...]
 
 
 def ranges_of_a_walk(moved_m: float) -> Iterator[tuple[np.ndarray, float]]:
-    """Without end, from a robot that keeps 5 to 15 m away from a target that stands, or walks so far between ranges."""
+    """Without end, from a robot that keeps 5 to 15 m from a target that stands, or walks ``moved_m`` between ranges."""
     rng = np.random.default_rng(1)
     target = np.array([3.0, 4.0])
     heading = 0.0

@@ -129,7 +129,7 @@ def _cases_of(name: str, environment: Environment, targets_us: tuple[float, floa
 
 
 def _each(number: int, work: Work) -> Callable[[], float]:
-    """The same work, timed for one of so many queries: the least of what fits into 20 ms, as others use the machine."""
+    """The same work, timed for one of ``number`` queries: the least time within 20 ms, as the machine is shared."""
 
     def run() -> float:
         least = math.inf

@@ -42,7 +42,7 @@ def time_case(case: Case, least_s: float = 1.0) -> dict[str, Any]:
 
 
 def _time_runs(work: Work, least: int, least_s: float, most: int = 50) -> list[float]:
-    """Times of at least so many runs, then until ``least_s`` is spent or ``most`` runs are done."""
+    """Times of at least ``least`` runs, then until ``least_s`` is spent or ``most`` runs are done."""
     runs: list[float] = []
     start = time.perf_counter()
     while len(runs) < least or (time.perf_counter() - start < least_s and len(runs) < most):

@@ -36,7 +36,7 @@ from tests.places import ROOT
 
 PATIENCE_S: Final = 180.0
 SETTLED_S: Final = 7.0
-"""After so long the processes have started, and the team has a deployment."""
+"""After this time the processes have started, and the team has a deployment."""
 
 SCENARIO: Final = """
 name = "crowd"
@@ -83,7 +83,7 @@ def busy_s() -> float:
 
 
 def measure(folder: Path, robots: int, seconds: float, keys: bool) -> tuple[float, str, str]:
-    """Cores in use, a row of the table, and a sentence: of so many robots with base station and agent."""
+    """Cores in use, a row of the table, and a sentence: of ``robots`` robots with base station and agent."""
     (folder / "hall.json").write_text(json.dumps(HALL))
     (folder / "crowd.toml").write_text(SCENARIO.format(robots=robots) + '[network]\nkeys = "keys"\n' * keys)
     if keys:

@@ -50,7 +50,7 @@ LIFE: Final = 4000
 STEP_S: Final = 0.01
 """Mission time between two inputs."""
 JOBS_EVERY: Final = 100
-"""After so many inputs one of the jobs that wait is done, whichever it is."""
+"""After this many inputs one of the jobs that wait is done, whichever it is."""
 MOST_JOBS: Final = 8
 """If more wait, the oldest never end, as if the machine were busy."""
 MOST_LINES: Final = 1500
@@ -208,7 +208,7 @@ def fuzz(
     life: int = LIFE,
     heard: Counter[str] | None = None,
 ) -> list[str]:
-    """Give so many inputs to one peer after the other, of one team and the other; what went wrong.
+    """Give the given number of inputs to one peer after the other, of one team and the other; what went wrong.
 
     Args:
         inputs: in all.

@@ -58,7 +58,7 @@ class Case(NamedTuple):
     chain: Sequence[Sequence[float | str]] = CHAIN
     """Where the other robots start."""
     late_s: float = 0.0
-    """The fault strikes so much later than the others."""
+    """The fault strikes this much later than the others."""
     radio: str = 'radio = { model = "sight" }'
 
 

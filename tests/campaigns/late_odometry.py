@@ -42,7 +42,7 @@ from tests.hostile.scenes import FIRST_CORNERED, FIRST_REAL, HostileScene, draw_
 DRIVES_S = 4.0
 
 NAMED_WITHIN_S = 0.2
-"""A named delay may differ by so much from the true one, which includes the time for which the base itself is late."""
+"""A named delay may differ by this much from the true one, which includes the time for which the base is late."""
 
 
 class Outcome(NamedTuple):

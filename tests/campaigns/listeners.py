@@ -40,7 +40,7 @@ NAMES = ("base", "robot1")
 SENDS_S = 0.002
 LONGEST_SILENCE_S = 2.0
 GIVES_UP_S = 60.0
-"""A peer that has received nothing for so long is deaf for good."""
+"""A peer that has received nothing for this long is deaf for good."""
 
 
 class Redials(NamedTuple):
@@ -52,7 +52,7 @@ class Redials(NamedTuple):
 
 
 def redial(times: int) -> Redials:
-    """Replace a session so many times while another thread sends on it."""
+    """Replace a session ``times`` times while another thread sends on it."""
     endpoints = dict(zip(NAMES, free_endpoints(2), strict=True))
     processes = multiprocessing.get_context("spawn")
     ours, theirs = processes.Pipe()
@@ -129,7 +129,7 @@ class RelayingPeer:
 
 
 def stop(times: int, pause_s: float, seed: int = 0) -> list[float]:
-    """Stop a listener so many times, up to ``pause_s`` apart. Return the seconds without a message around each stop."""
+    """Stop a listener ``times`` times, up to ``pause_s`` apart. Return the seconds of silence around each stop."""
     endpoints = dict(zip(NAMES, free_endpoints(2), strict=True))
     silences_s = []
     chance = Random(seed)

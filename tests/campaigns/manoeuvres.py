@@ -53,7 +53,7 @@ def _corridor(half_m: float, end_m: float = 18.0) -> Box:
 
 
 def _room(half_m: float, door_m: float) -> list[Box]:
-    """A room of 6 m by 5 m beside the corridor, and its door, whose middle is so far along the corridor."""
+    """A room of 6 m by 5 m beside the corridor, and its door, whose middle is ``door_m`` along the corridor."""
     wall_m = half_m + WALL_M
     return [
         (door_m - DOOR_M / 2, 0.0, door_m + DOOR_M / 2, wall_m + 1),

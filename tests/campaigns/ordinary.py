@@ -56,7 +56,7 @@ BUILDINGS = {
 DURATION_S = 90.0
 
 DRAWS = 30
-"""A scenario that is refused, as for want of room around the base station, is drawn again so often."""
+"""A scenario that is refused, as for want of room around the base station, is drawn up to this many times."""
 
 
 class Outcome(NamedTuple):

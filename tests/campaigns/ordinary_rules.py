@@ -25,11 +25,11 @@ BREAK_S = 20.0
 WAITS_S = 30.0
 
 BACK_AFTER_S = 5.0
-"""The way back is measured so long after a break began. Whoever goes on beyond that gets no more time."""
+"""The way back is measured this long after a break began. Whoever goes on beyond that gets no more time."""
 
 PROMISE_S = 3.0
 DRIVES_M = 0.2
-"""Some robot has to drive so far within this time before or after a promise."""
+"""Some robot has to drive this far within `PROMISE_S` before or after a promise."""
 
 ELSEWHERE_M = 5.0
 

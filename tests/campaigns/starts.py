@@ -23,12 +23,14 @@ KINDS = {"disc": "", "differential": 'body = "differential"'} | {name: f'profile
 """The lines of ``[robots]`` besides the count. The first has the defaults."""
 
 LEFT_M = 0.3
+"""A robot that has driven this far has left its start."""
+
 JAMMED = 0.5
-"""A robot that has driven so far has left its start. A team is jammed if it waits for itself this share of its time."""
+"""A team is jammed if it waits for itself this share of its time."""
 
 
 def start_team(what: tuple[str, int, float]) -> list[str]:
-    """What goes wrong when a team of a kind and a size follows a person out of a hall for so many seconds."""
+    """What goes wrong when a team of a kind and a size follows a person out of a hall for the given seconds."""
     kind, count, duration_s = what
     with tempfile.TemporaryDirectory() as folder:
         floor = '{"outer": [[0, 0], [30, 0], [30, 30], [27, 30], [27, 14], [0, 14]], "holes": []}'

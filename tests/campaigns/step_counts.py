@@ -28,7 +28,7 @@ MISSING = "no copy of github.com/Oxford-step-counter/DataSet in {}"
 TITLES = ("tuned on", "where the phone is", "logs", "mean absolute error of the count, %", "worst error, %")
 
 BOUNCE_S = 0.7
-"""A foot's switch that closes again so soon has bounced."""
+"""A foot's switch that closes again within this time has bounced."""
 
 
 class Count(NamedTuple):

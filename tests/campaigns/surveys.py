@@ -38,7 +38,7 @@ from tests.places import ROOT
 from tests.yardstick.without_robots import true_radio, walk_alone
 
 SHADOWS = 5
-"""The true coverage is the mean over so many draws of the shadowing."""
+"""The true coverage is the mean over this many draws of the shadowing."""
 
 DURATION_S = 300.0
 

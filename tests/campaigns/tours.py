@@ -31,7 +31,7 @@ MARKS = {"person": "red", "ground": "black", "walls": "gold", "lease": "magenta"
 
 
 def run_one(what: tuple[Path, int, float | None]) -> Toured:
-    """The tour of a scenario with a seed so much higher than its own, for a duration."""
+    """The tour of a scenario whose seed is raised by the given number, for a duration."""
     file, more, duration_s = what
     begun_s = time.process_time()
     scenario, ground = read_with_map(file)

@@ -34,21 +34,21 @@ from tests.faults.light_team import DEPTH_M, RADIUS_M, WIDTH_M, lane
 from tests.launcher.describe.scenario_file.written_timetable import write_timetable
 
 QUIET_S: Final = 8.0
-"""At the end of each mission nothing goes wrong any more, for so long."""
+"""Time at the end of each mission in which nothing goes wrong any more."""
 
 LONGEST_FAULT_S: Final = 6.0
 
 SOON_S: Final = 3.0
-"""Where radio ends at walls, robots go back after so long without a leader."""
+"""Where radio ends at walls, robots go back after this time without a leader."""
 
 WAY_BACK_S: Final = WIDTH_M / 1.2
 """Then they need no longer than this, however far they went."""
 
 ALONE_S: Final = 30.0
-"""There nothing goes wrong for so long at the end: who is cut off has the time to come back."""
+"""There nothing goes wrong for this long at the end: who is cut off has the time to come back."""
 
 RETREATS_AFTER_S: Final = (5.0, 10.0, 86400.0)
-"""Robots go back after so long without a leader; the last of these is never."""
+"""Times without a leader after which robots go back; the last of these is never."""
 
 BLEEDINGS: Final = 0.2
 """Share of the missions in which so many voters die early that with one more there is no majority, and then one more
@@ -66,7 +66,7 @@ SIZES: Final = (56, 22, 11, 6, 5)
 too, mostly, and of these many can be looked at."""
 
 MORE_S: Final = 4.0
-"""By so much missions are longer, on average, than the shortest."""
+"""Mean time by which missions are longer than the shortest."""
 
 PLANNING_PERIODS_S: Final = (0.5, 1.0, 2.0)
 
@@ -164,7 +164,7 @@ class ChaosCase(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields
 
 
 def robot_names(count: int) -> tuple[str, ...]:
-    """Of a team with so many robots."""
+    """The names in a team of ``count`` robots."""
     return tuple(f"robot{number}" for number in range(1, count + 1))
 
 

@@ -25,7 +25,7 @@ GREATEST_M: Final = 0.4
 def draw_crew_case(
     seed: int, robots: tuple[int, int] = (3, MOST_ROBOTS), duration_s: tuple[int, int] = (25, 35), persons: int = 0
 ) -> ChaosCase:
-    """Faults of all kinds, with so many persons or else two to four; most fleets are mixed, and some have batteries."""
+    """Faults of all kinds, with ``persons`` persons or else two to four; most fleets are mixed, some have batteries."""
     chance = Random(f"{seed}/crew")
     case = draw_case(seed, robots, duration_s, clocks=False)
     persons = persons or chance.choices((2, 3, 4), (5, 2, 1))[0]

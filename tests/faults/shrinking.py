@@ -14,7 +14,7 @@ from tests.faults.chaos_mission import ChaosCase, robot_names
 MOST_RUNS: Final = 400
 
 LATER_S: Final = 1.0
-"""In a smaller case the rule may be broken so much later."""
+"""In a smaller case the rule may be broken this much later."""
 
 
 def shrink(case: ChaosCase, run: Callable[[ChaosCase], Verdict], most_runs: int = MOST_RUNS) -> ChaosCase:
@@ -69,7 +69,7 @@ def _ending(case: ChaosCase, verdict: Verdict) -> ChaosCase:
 
 
 def _without_faults(case: ChaosCase, parts: int) -> Iterator[ChaosCase]:
-    """Without each of so many parts of the timetable."""
+    """Without each of the timetable's parts, of which there are ``parts``."""
     faults = case.faults
     size = max(1, -(-len(faults) // parts))
     for begin in range(0, len(faults), size):

@@ -17,7 +17,7 @@ from tests.faults.real_team import MAPS, MOST_ROBOTS, load_environment, start_pl
 FAULTS_UNTIL_S: Final = 20.0
 
 GOAL_M: Final = (7.0, 15.0)
-"""The person's goal is so far from the base station in a straight line, and out of its sight."""
+"""Least and greatest straight distance from the base station to the person's goal, which is out of its sight."""
 
 
 def draw_split_case(seed: int) -> ChaosCase:

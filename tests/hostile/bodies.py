@@ -22,7 +22,7 @@ from tests.hostile.floors import Floor
 from tests.hostile.scenes import Robot, is_within
 
 JUMPS_FASTER: Final = 12.0
-"""Poses jump so much more often than those of the built-in robots: every second or two."""
+"""Poses jump this many times as often as those of the built-in robots: every second or two."""
 
 
 class _Restless(Localisation):

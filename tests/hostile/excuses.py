@@ -51,7 +51,7 @@ OVERDUE_S = 0.35
 """A scan is late if it takes longer than the first time to arrive. After the second, only a crawl is excused."""
 
 STAYS_M: Final = 0.1
-"""A walker stays who keeps so near to one place. The noise of two scans hides that."""
+"""A walker stays who keeps within this distance of one place. The noise of two scans hides that."""
 
 
 class Touch:

@@ -85,7 +85,7 @@ class Floor:
         return position if self.plan.building is None else self.plan.building.settle(position)
 
     def draw_place(self, chance: Random, clear_m: float, *, climbs: bool = True) -> Point:
-        """A position in one of the areas that is so far from all obstacles."""
+        """A position in one of the areas that is ``clear_m`` from all obstacles."""
         plan = self.plan if climbs or self.plan.building is None else self.world.on_wheels
         while True:
             layer, west, south, east, north = chance.choice(self.areas)

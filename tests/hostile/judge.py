@@ -193,7 +193,7 @@ class _Conduct:
                 return
 
     def _during(self, spans: Spans, after_s: float) -> Bools:
-        """The ticks at which one of some spans has lasted for so long without a break, and lasts until the next."""
+        """The ticks at which one of some spans has lasted for ``after_s`` without a break, and lasts until the next."""
         is_in = np.zeros(len(self.times_s), np.bool_)
         for from_s, until_s in spans:
             is_in |= (from_s <= self.times_s) & (self.times_s < until_s)

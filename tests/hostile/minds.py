@@ -30,7 +30,7 @@ from tests.hostile.floors import Floor
 TERM: Final = Term(epoch=1, leader="base", incarnation=0)
 
 ABSENT_S: Final = 1.0
-"""A peer that has not been heard for so long is absent."""
+"""A peer that has not been heard for this long is absent."""
 
 
 class SceneTables:

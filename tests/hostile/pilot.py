@@ -24,7 +24,7 @@ TACTICS: Final = {"body": 6, "obstacle": 2, "corner": 1, "travel": 2, "reverse":
 NONSENSE: Final = (math.nan, math.inf, -math.inf, 1e9, -1e9, 40.0, -3.0, 0.0)
 
 PUSHES_S: Final = 0.5
-"""For so long the pilot goes on pushing when its guard has stopped the robot."""
+"""Time for which the pilot goes on pushing when its guard has stopped the robot."""
 
 CLAIM_PITCH_M = 0.3
 CLAIM_POINTS = 9
@@ -163,7 +163,7 @@ class HostilePilot:
 
 
 def _curve(start: complex, course_rad: float, bearing_rad: float, bend_rad: float) -> np.ndarray:
-    """A path (CLAIM_POINTS, 2) that turns from a course to a bearing, by so much at most at each point."""
+    """A path (CLAIM_POINTS, 2) that turns from a course to a bearing, by ``bend_rad`` at most at each point."""
     points = [start]
     for _ in range(CLAIM_POINTS - 1):
         turn_rad = max(-bend_rad, min(math.remainder(bearing_rad - course_rad, math.tau), bend_rad))

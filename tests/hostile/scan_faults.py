@@ -27,7 +27,7 @@ class ScanFault:
     """Nearer hits give no echo, from the start on."""
 
     def covers(self, bearings_rad: Floats, beside_rad: float = 0.0) -> Bools:
-        """Which directions in the robot's frame lie in the sector, or so near to it."""
+        """Which directions in the robot's frame lie in the sector, or within ``beside_rad`` of it."""
         off_rad = np.abs((bearings_rad - self.middle_rad + math.pi) % math.tau - math.pi)
         return (off_rad < 0.5 * self.width_rad + beside_rad) & bool(self.width_rad)
 

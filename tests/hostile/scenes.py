@@ -84,7 +84,7 @@ SCANNERS: Final = (
 """Those of the faulty scenes. Half of them also lose echoes as real ones do, and see a walker's two legs."""
 
 RETREAT_S: Final = 0.5
-"""A robot whose peers relay messages retreats after so long without a leader. Any other waits longer than a scene."""
+"""A robot whose peers relay messages retreats after this time without a leader. Others wait longer than a scene."""
 
 
 def is_within(spans: Spans, time_s: float) -> bool:
@@ -101,7 +101,7 @@ class Robot:
     kind: Kind
     build: RobotBuild
     late_s: float = 0.0
-    """By so much at most its commands are later than those of a built-in body. Its build allows for that."""
+    """Longest time by which its commands are later than those of a built-in body. Its build allows for that."""
     has_driver: bool = False
     """Whether its scans are late, and it has to tell its layer from poses in the building's frame."""
     unled: Spans = ()

@@ -27,7 +27,7 @@ from tests.hostile.scenes import (
 from tests.hostile.tally import Tally
 
 NEAR_M = {"wall": 0.08, "drop": 0.15, "thing": 0.15, "teammate": 0.35, "person": 0.3, "passer-by": 0.3}
-"""Some robot gets so near to each kind while it drives."""
+"""Some robot gets this near to each kind while it drives."""
 
 TRIED_LIMITS = {one.__name__ for one in LIMITS} - {"odometry"}
 """Late poses have scenes of their own, in :mod:`tests.campaigns.late_odometry`."""

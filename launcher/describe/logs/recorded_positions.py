@@ -28,7 +28,7 @@ _WHO: Final = re.compile(
 """Names of columns that tell several people apart."""
 
 _JUMP: Final = 10.0
-"""A step that is so many times as long as the usual ones was not walked."""
+"""A step that is this many times as long as the usual ones was not walked."""
 
 
 @dataclass(frozen=True, eq=False)

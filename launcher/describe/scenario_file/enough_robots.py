@@ -19,7 +19,7 @@ from planning.trees.deployment import NO_CHAIN
 from protocol.messages import Point
 
 LEAST_RADII: Final = 4.0
-"""A link has to be so many clear radii long, or two robots have no room to move at its ends."""
+"""Least length of a link, in clear radii. Otherwise two robots have no room to move at its ends."""
 
 
 def check_reach(file: Path, mission: Mission) -> None:

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from launcher.describe.scenario_file.preparation import Preparation
 
 MOST_DOORS: Final = 5
-"""So many doors are named for each size."""
+"""Greatest number of doors that are named for each size."""
 
 
 def describe_reach(preparation: Preparation) -> list[str]:

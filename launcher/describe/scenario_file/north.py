@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from agents.mission import GeographicAnchor
 
 AGREE_DEG: Final = 0.5
-"""The two keys may differ by so much, as either may be rounded."""
+"""The two keys may differ by this much, as either may be rounded."""
 
 
 def with_north(

@@ -68,7 +68,7 @@ class Agent(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tru
     pose_options: dict[str, Any] = {}
     """The options of the driver that ``pose_driver`` names."""
     pose_error_m: Error = 0.0
-    """For a robot: an upper bound on the error of the position that it reports. The team's robots keep so much more
+    """For a robot: an upper bound on the error of the position that it reports. The team's robots keep this much more
     distance. Default: ``0``, and **0.3 with** ``pose_driver``."""
     behaviour: Literal["script", "wander", "goals", "replay", "tour", "evade"] = "wander"
     """What the simulated person does. ``"wander"`` explores, ``"tour"`` visits far rooms at random, ``"evade"``

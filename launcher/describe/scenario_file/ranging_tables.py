@@ -102,7 +102,7 @@ def with_tag_bound(table: object) -> object:
 
 
 def denies_walls(table: object) -> str:
-    """Say where the parsed table ``[ranging]`` denies in so many words that its ranges pass walls; empty if nowhere."""
+    """Say where the parsed table ``[ranging]`` explicitly denies that its ranges pass walls; empty if nowhere."""
     if not isinstance(table, dict):
         return ""
     if "tag" in table and table.get("through_walls") is False:

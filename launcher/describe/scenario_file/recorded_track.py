@@ -28,7 +28,7 @@ CRAWL_M_S: Final = 0.02
 """A person who is hardly ever faster has a track with times in a smaller unit."""
 
 IN_WALL_M: Final = 0.15
-"""So far a track may lie within a wall, as neither maps nor trackers are exact."""
+"""Depth to which a track may lie within a wall, as neither maps nor trackers are exact."""
 
 _UNITS: Final = {"m": 1.0, "cm": 0.01, "mm": 0.001}
 

@@ -13,7 +13,7 @@ from agents.scanner_limits import ScannerLimits
 from launcher.describe.scenario_file.robot_tables import ROS_2, Robots, wheel_speed_m_s
 
 FOLLOWER_S: Final = 0.55
-"""Nav2 follows a path for so long after Sightline has died, until ``examples/ros2_follow_path.py`` cancels it."""
+"""Nav2 follows a path for this long after Sightline has died, until ``examples/ros2_follow_path.py`` cancels it."""
 
 
 def wheel_limits_of(robots: Robots, drivers: Sequence[DriverChoice]) -> WheelLimits:

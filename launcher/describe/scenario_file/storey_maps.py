@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from planning.environment import Environment
 
 BEFORE_M: Final = 0.6
-"""Of a map in several parts, a storey is the part that lies so far in front of its first stairs."""
+"""Of a map in several parts, a storey is the part that lies this far in front of its first stairs."""
 
 
 def read_storeys(file: Path, scenario: Scenario) -> Environment:

@@ -28,13 +28,13 @@ from planning.world.world import World
 from protocol.messages import LearnedRadio
 
 SPOTS: Final = 2000
-"""About so many positions stand for the floor."""
+"""Approximate number of positions that stand for the floor."""
 
 MOST_DRAWN: Final = 400_000
 """Positions in the floor's bounding box, of which those on the floor become spots."""
 
 SQUARES: Final = 6400
-"""For a picture, the bounding box of the floor is judged at about so many points."""
+"""Approximate number of points at which the bounding box of the floor is judged for a picture."""
 
 _STRIDES: Final = (0.7548776662466927, 0.5698402909980532)
 """Of Roberts' R2 sequence, which spreads points evenly and, unlike a grid, never lines up with walls."""

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 def draft_scenario(
     ground: Ground, base: Point, start: Point, kind: OfferedKind, radio: OfferedRadio, count: int = 1
 ) -> Scenario:
-    """The first scenario with so many robots. Its map is not read, so positions may be those of a building's plane."""
+    """The first scenario with ``count`` robots. Its map is not read, so positions may be on a building's plane."""
     text = write_scenario(str(ground.file), base, start, kind, count, radio=radio)
     scenario = parse_scenario(text, split_level(ground.file)[0])
     agent = structs.replace(scenario.agent, barometer=ground.environment.building is not None)

@@ -40,7 +40,7 @@ _MISTAKEN_SUFFIXES: Final = (".pgm", ".ppm", ".pbm", ".pnm", ".dwg", ".shp", ".g
 """Of files that are meant as maps. The reader of maps says what to do with them."""
 
 SPARE_ROOM: Final = 12
-"""Where it can, a first scenario has room for so many robots, so that the user can raise their number."""
+"""Where it can, a first scenario has room for this many robots, so that the user can raise their number."""
 
 FARTHEST_START_M: Final = 6.0
 """If that spare room puts the person farther from the base station, as in a narrow corridor, the person starts just

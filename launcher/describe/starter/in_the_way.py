@@ -17,7 +17,7 @@ SWING_M: Final = 1.0
 """A door sweeps the floor within this distance of its posts. Any corner that juts out may be such a post."""
 
 LANDING_M: Final = 1.0
-"""So many metres in front of a flight, and around a lift, are left to those who take it."""
+"""Depth of the floor in front of a flight, and around a lift, that is left to those who take it."""
 
 
 def are_in_swing(floor: Environment, positions: Floats) -> Bools:

@@ -47,10 +47,10 @@ OPEN_SHARE: Final = 0.5
 """A person is hemmed in if the robots at their starts cut off more than this share of the floor."""
 
 MOST_TRIED: Final = 40
-"""So many of the best positions are tried for the base station, and so many others from all over the floor."""
+"""Number of the best positions that are tried for the base station, and of others from all over the floor."""
 
 SAMPLES: Final = 1000
-"""About so many points, evenly spread, stand for the floor when views are compared."""
+"""Approximate number of evenly spread points that stand for the floor when views are compared."""
 
 _STEP_M: Final = 0.25
 """The spacing of the positions that are tried for the person."""

@@ -35,10 +35,10 @@ APART_M: Final = 0.3
 """Between a person's body and the circle that a robot keeps clear."""
 
 SPREAD: Final = 150
-"""About so many spots are spread evenly over each storey."""
+"""Approximate number of spots that are spread evenly over each storey."""
 
 SLACK_M: Final = 0.002
-"""A start keeps so much more room than it needs, because a file has millimetres."""
+"""A start keeps this much more room than it needs, because a file has millimetres."""
 
 LANDING_COST: Final = 0.6
 """What a relay on a landing costs more than another, in robots. So it stands there only if that saves a robot."""

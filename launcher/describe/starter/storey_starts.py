@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 
 def share_robots(count: int, wanted: Mapping[int, int]) -> list[int]:
-    """The storey of each of so many robots, in the ratio of what the storeys want.
+    """The storey of each of ``count`` robots, in the ratio of what the storeys want.
 
     Each storey gets one before any gets two, and a further robot moves no other. Of equals, the earlier comes first.
     """
@@ -42,7 +42,7 @@ def with_starts(scenario: Scenario, ground: Ground, wanted: Mapping[int, int]) -
         wanted: storey → its weight in the sharing.
 
     Raises:
-        ScenarioFault: there is no room for so many linked robots.
+        ScenarioFault: there is no room for the scenario's number of linked robots.
     """
     from launcher.describe.starter.start_spots import StartSpots  # loads compiled code
 

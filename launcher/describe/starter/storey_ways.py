@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from protocol.messages import Point
 
 ARRIVED_M: Final = 0.5
-"""One arrives so far in front of a flight. Every building has floor there."""
+"""Distance in front of a flight at which a walk over it ends. Every building has floor there."""
 
 
 def find_arrivals(building: Building, base: Point, *, by_lift: bool = True) -> dict[int, Point]:

@@ -16,7 +16,7 @@ import { sentence } from "./words.js";
 /** @import {Draft, EditorFrame, Option, Remedy, Step, Tool, Work} from "./drafts.js" */
 /** @import {Answer, Point} from "./types.js" */
 
-/** A refusal is shown for so long, or until the next request. */
+/** A refusal is shown for this long, or until the next request. */
 const NOTE_MS = 10000;
 
 export class Editor {

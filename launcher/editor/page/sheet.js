@@ -10,7 +10,7 @@ import { distance_m } from "./words.js";
 /** A pointer that moves less has clicked. */
 const TAP_PX = 6;
 const KEY_PX = 20;
-/** What is looked at is shown with so much of the plan around it. */
+/** Width of the plan that is shown around what is looked at, both sides together. */
 const AROUND_M = 10;
 
 /** A line that is less askew is made level or upright: the tangent of 2°. */

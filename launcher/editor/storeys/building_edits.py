@@ -37,7 +37,7 @@ from planning.map_files.storeys.drawn_building import DrawnLift, DrawnStairs
 from planning.map_files.storeys.joints import LONGEST_NAME
 
 LEAST_ARM_M: Final = 2.0
-"""A storey is turned by a point that is at least so far from its pin."""
+"""A storey is turned by a point that is at least this far from its pin."""
 
 LEAST_CABIN_M: Final = 0.7
 
@@ -45,7 +45,7 @@ MOST_STRETCH: Final = 0.05
 """If that distance differs by a greater share on the two storeys, a scale or a click is wrong."""
 
 SQUARE_RAD: Final = math.radians(0.5)
-"""An angle that is so near to a right one, or to none, is taken for it. No click is more exact."""
+"""An angle that is this near to a right one, or to none, is taken for it. No click is more exact."""
 
 
 def edit_any(draft: AnyDraft, edit: DraftEdit | StoreyEdit) -> AnyDraft:

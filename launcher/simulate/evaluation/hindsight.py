@@ -58,7 +58,7 @@ class Hindsight:
         hops = shortest_path(self._links.restrict(graph.visible, graph.positions, graph.positions), unweighted=True)
         most = int(hops[np.isfinite(hops)].max())
         self._within = [np.asarray(hops <= relays, dtype=np.float32) for relays in range(most + 1)]
-        """1 for places that see each other over so many others, else 0: (N, N) each."""
+        """For each number of relays: (N, N), 1 for places that see each other over at most that many, else 0."""
         self._lags = self._steps(graph.distances)
 
     def share(self, trace: MissionTrace, from_s: float) -> float:

@@ -25,14 +25,16 @@ HEALS_S: Final = 30.0
 LOOK_S: Final = 0.5
 
 SEARCH_S = 60.0
+"""Extra time that the team gets to find a lost person."""
+
 LOST_M = 4.0
-"""The team gets so much more time to find a person who is so far from where any live member has last seen them."""
+"""A person is lost who is farther than this from where any live member has last seen them."""
 
 HOLDS_S: Final = 4.0
-"""Contact has returned once it has lasted for so long."""
+"""Contact has returned once it has lasted for this long."""
 
 ROOM_M: Final = 0.25
-"""A robot on its way to the chain keeps so much room beside its body."""
+"""A robot on its way to the chain keeps this much room beside its body."""
 
 NEVER_S: Final = 1e6
 

@@ -31,7 +31,7 @@ from protocol.messages import (
 )
 
 REMEMBERED_S: Final = 30.0
-"""Orders are remembered for so long; none can be taken that is older."""
+"""Time for which orders are remembered; none can be taken that is older."""
 
 REMEMBERED: Final = 200
 """Motions."""

@@ -24,7 +24,7 @@ JOBS: Final = 4
 certificate, and the links as their ends judge them."""
 
 PLANNED_S: Final = 1.0
-"""So long after that the robots have a plan, and what these take."""
+"""Time that the robots have to get a plan once all follow a leader, besides the time of the :data:`JOBS`."""
 
 
 class RecoveryRules:

@@ -23,7 +23,7 @@ from planning.space import Space
 from protocol.messages import Envelope, Point
 
 EVERY: Final = 8
-"""One in so many events after which a peer knows of a newer range is looked at: a look costs as much as all else that
+"""One in this many events after which a peer knows of a newer range is looked at: a look costs as much as all else that
 comes of a range."""
 
 LOOK_S: Final = 1.0

@@ -16,7 +16,7 @@ from launcher.simulate.virtual_team import SimulatedTeam
 from launcher.simulate.virtual_team.simulated_peer import SimulatedPeer
 
 NOTICE_S: Final = 1.0
-"""A thing counts when it has been there for so long: a robot needs that time to see it, and to brake."""
+"""A thing counts when it has been there for this long: a robot needs that time to see it, and to brake."""
 
 
 class ThingRules:

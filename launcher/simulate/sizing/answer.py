@@ -34,7 +34,7 @@ class RoughAnswer(Struct, frozen=True, kw_only=True):
     chain: int
     """The robots in the shortest chain that reaches practically all the floor that any chain reaches."""
     reached: tuple[float, ...]
-    """By the number of robots from 0: the share of the person's floor that a standing chain of so many reaches."""
+    """By the number of robots from 0: the share of the person's floor that a standing chain of that many reaches."""
     walkable: float
     """The share of the drawn floor that the person can get to."""
     persons: int

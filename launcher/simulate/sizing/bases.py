@@ -34,7 +34,7 @@ OTHERS: Final = 2
 """Positions that are tried besides the suggested one."""
 
 MOST_RANKED: Final = 200
-"""So many positions are ranked, each by its chains to twice as many spots."""
+"""Number of positions that are ranked, each by its chains to twice as many spots."""
 
 OFF_WALL_M: Final = 0.5
 
@@ -42,7 +42,7 @@ APART_M: Final = 5.0
 """Positions that are nearer to each other are not both tried."""
 
 MOST_REFUSED: Final = 6
-"""After so many positions without room for the team, no further one is looked for."""
+"""After this many positions without room for the team, no further one is looked for."""
 
 
 class BaseSite:

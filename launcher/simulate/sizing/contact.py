@@ -22,7 +22,7 @@ APART_S: Final = 5.0
 """Breaks with less time between them are one outage: a team that has just caught up is likely to fall behind again."""
 
 UNSEEN_S: Final = 5.0
-"""An outage that the tours have missed is taken to last so long, or as long as the longest that they had."""
+"""An outage that the tours have missed is taken to last this long, or as long as the longest that they had."""
 
 
 def sum_up(results: Iterable[TourResult]) -> tuple[TeamContact, ...]:

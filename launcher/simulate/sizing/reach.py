@@ -40,7 +40,7 @@ AHEAD: Final = 2
 """A rule of thumb: the robots besides a chain of sight. One waits at the next corner while the other catches up."""
 
 PASSED_M: Final = 3.0
-"""A tour covers what is in sight of its path and at most so far from it."""
+"""A tour covers what is in sight of its path and at most this far from it."""
 
 
 class ChainReach:
@@ -127,7 +127,7 @@ class ChainReach:
         return RouterPlanner(self._scenario, self._roadmap, self.spots)
 
     def describe_storeys(self, robots: int) -> tuple[StoreyFacts, ...] | UnsetType:
-        """The storeys of a building with a team of so many robots; unset for a single floor."""
+        """The storeys of a building with a team of the given size; unset for a single floor."""
         building = self.floor.building
         scenario = self._scenario
         if building is None or self.chains is None:

@@ -150,7 +150,7 @@ def _curve(search: SizeSearch) -> Iterator[str]:
     ]
     yield "<section><h2>Contact and team size</h2><figure><div class='wide'>"
     yield draw_team_sizes(points, answer.rough.reached, answer.aim)
-    yield "</div><figcaption>Grey steps: the share of the floor that a static chain of so many robots reaches."
+    yield "</div><figcaption>Grey steps: the share of the floor that a static chain of that many robots reaches."
     if answer.rough.standing:
         yield "Robots on wheels may need more, because the chains to different storeys cannot share all their robots."
     if not answer.teams:

@@ -37,13 +37,13 @@ IN_TIME: Final = 0.8
 """The chance t for a robot that keeps up with the person. Chosen. For a slower robot it falls with the speed."""
 
 OFF_STARTS_M: Final = 1.5
-"""No router lies so near to the base station, or to a start that the scenario states."""
+"""No router lies within this distance of the base station, or of a start that the scenario states."""
 
 NO_GAIN: Final = 0.001
 """A share of the floor for which nobody would buy a router."""
 
 SEARCHED_SPOTS: Final = 1000
-"""The search looks at about so many of the spots. The figures of its result are of all spots."""
+"""Approximate number of spots that the search looks at. The figures of its result are of all spots."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -117,7 +117,7 @@ class RouterPlanner:
         return self._plan(scenario.robot_count, members, links.matrix(inside), chances, values)
 
     def place(self, robots: int, routers: int, *, uses_all: bool = False) -> RouterPlan:
-        """The plan for so many routers, or for fewer if the others cannot be joined.
+        """The plan for the given number of routers, or for fewer if the others cannot be joined.
 
         Unless the plan ``uses_all``, it also leaves out the routers that add nothing.
         """
@@ -125,7 +125,7 @@ class RouterPlanner:
         return plans[-1] if uses_all else next(plan for plan in plans if plan.coverage > plans[-1].coverage - NO_GAIN)
 
     def reach_aim(self, robots: int, aim: float) -> RouterPlan | None:
-        """The plan with the fewest routers that covers a share of the floor; None if a team cannot have so many."""
+        """The plan with the fewest routers that covers a share of the floor; None if a team cannot have that many."""
         return next((plan for plan in islice(self._grow(robots), MOST_ROUTERS + 1) if plan.coverage >= aim), None)
 
     def find_needed_doors(self, plan: RouterPlan) -> list[list[Point]]:

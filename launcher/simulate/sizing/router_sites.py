@@ -25,13 +25,13 @@ ROUGH_M: Final = 0.15
 """A smaller bump in a scanned wall is no corner."""
 
 OFF_CORNER_M: Final = 0.15
-"""Where furniture leaves no site that is far from all corners, a router lies so far along its wall from them."""
+"""Where furniture leaves no site that is far from all corners, a router lies this far along its wall from them."""
 
 NEARBY_M: Final = 2.0
 """A site that is far from all corners serves in place of those that it sees within this distance."""
 
 SQUARES: Final = 600
-"""The floor is cut into about so many squares of at least 1 m². Each keeps one site for each way that walls face."""
+"""The floor is cut into about this many squares of at least 1 m². Each keeps one site for each way that walls face."""
 
 
 def find_router_sites(floor: Environment, clear_m: float, margin_m: float) -> Floats:

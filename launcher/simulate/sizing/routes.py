@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from protocol.messages import Point
 
 LEAST_S: Final = 45.0
-"""A tour gets further legs until it lasts so long, so that its start beside the gathered team weighs little."""
+"""A tour gets further legs until it lasts this long, so that its start beside the gathered team weighs little."""
 
 PAUSE_S: Final = 2.0
 """The person's rest at each goal."""

@@ -47,13 +47,13 @@ TELL_S: Final = 0.5
 """Time between two reports of progress."""
 
 MOST_SPARE: Final = 6
-"""No team is tried that has more robots than twice the first guess, and so many."""
+"""No team is tried that has more robots than twice the first guess, plus this number."""
 
 LOADING_S: Final = 300.0
 """Longest wait for the first tours to get under way. A fresh worker of a cluster compiles its kernels meanwhile."""
 
 SETTLED_TOURS: Final = 4
-"""An answer with so many tours lets the deaths go first."""
+"""An answer with this many tours lets the deaths go first."""
 
 MOST_PREPARED: Final = 3
 """Teams whose preparations are kept. On a large floor each takes more than 100 MB."""

@@ -35,10 +35,10 @@ STEP_S: Final = 0.5
 """Mission time between two looks at how far the persons are."""
 
 ARRIVED_M: Final = 0.5
-"""A person who is so near to a goal has reached it."""
+"""A person who is within this distance of a goal has reached it."""
 
 PATIENCE: Final = 1.5
-"""A tour is ended after so many times the time that it should take."""
+"""A tour is ended after this multiple of the time that it should take."""
 
 HEEDING_PATIENCE: Final = 4.0
 """The same for a person who heeds the advice. On unexplored floor, that halves the pace."""
@@ -64,7 +64,7 @@ def compile_for_tours(opened: OpenedScenario, announce: Callable[[str], None]) -
 
 
 def prepare_team(opened: OpenedScenario, robots: int) -> Preparation:
-    """Check the scenario with so many robots, without its faults and the persons' own routes.
+    """Check the scenario with the given number of robots, without its faults and the persons' own routes.
 
     In a building, robots on wheels are shared among the storeys as their chains want.
 

@@ -28,7 +28,7 @@ LONGEST_S: Final = 120.0
 """A walk gets no further goal with which it would take longer. Its first goal may be as far as it is."""
 
 SPARE: Final = 1.1
-"""The mission lasts so many times as long as the shortest paths take."""
+"""Duration of the mission, as a multiple of the time that the shortest paths take."""
 
 SPARE_IF_HEEDING: Final = 2.0
 """The same for a person who waits when the team says so."""

@@ -20,7 +20,7 @@ KINDS: Final = ("state", "grants", "acting_grants")
 LOOK_S: Final = 0.1
 
 JUMP_S: Final = 3.0 * LOOK_S
-"""A robot that is farther away after one look than it can drive in so long a time was carried, or relocalised."""
+"""A robot that is farther away after one look than it can drive in this time was carried, or relocalised."""
 
 
 class GroundAudit:
@@ -52,7 +52,7 @@ class GroundAudit:
         self._pushed_after_s = {
             name: own.braking_s + own.wheel_limits.timeout_s for name, own in builds.items() if has_pushes
         }
-        """A robot that moves so long after its last command has run out is being pushed."""
+        """A robot that moves this long after its last command has run out is being pushed."""
         self._jumps_m = {name: JUMP_S * own.robot_speed_m_s + own.pose_error_m for name, own in builds.items()}
         self._seen = {robot.name: robot.start for robot in mission.robots}
         for robot in mission.robots:

@@ -32,7 +32,7 @@ from planning.arrays import Floats
 from protocol.messages import Point
 
 AWAY_M: Final = 10.0
-"""A thing that is not there waits so far below the ground."""
+"""A thing that is not there waits this far below the ground."""
 
 _SOLIDS: Final = np.isin(np.arange(6), [SOLID_GROUP, CLEAR_GROUP]).astype(np.uint8)
 _SCANNED: Final = np.isin(np.arange(6), [SOLID_GROUP, BODY_GROUP]).astype(np.uint8)

@@ -16,7 +16,7 @@ RATES: Final = ((17.0, 54), (16.0, 48), (12.0, 36), (8.0, 24), (5.0, 18), (3.0, 
 """What each rate needs beyond the lowest, dB, and that rate, Mbit/s (IEEE 802.11-2020, table 17-18)."""
 
 RESERVE_DB: Final = 10.0
-"""A radio keeps so much in reserve against fading before it takes a higher rate. Chosen, not measured."""
+"""Margin that a radio keeps against fading before it takes a higher rate. Chosen, not measured."""
 
 LONGEST_WAIT_S: Final = 0.5
 """A frame that would wait longer is dropped."""
@@ -29,7 +29,7 @@ _SIGNATURE_BYTES = 64
 
 
 def rate_mbit_s(margin_db: float) -> int:
-    """The rate of a link whose signal is so much stronger than the lowest rate needs."""
+    """The rate of a link whose signal is ``margin_db`` stronger than the lowest rate needs."""
     return next((rate for needs_db, rate in RATES if margin_db >= needs_db + RESERVE_DB), RATES[-1][1])
 
 

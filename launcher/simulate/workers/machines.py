@@ -51,7 +51,7 @@ class MissionPool(Protocol[KeyT, ResultT]):
         """Begin a mission. Its last argument is a function, which it tells now and then what share of it is done."""
 
     def wait(self, seconds: float) -> list[tuple[KeyT, ResultT, float]]:
-        """Wait so long, or until a mission ends. Return key, result and seconds taken of those that have ended."""
+        """Wait ``seconds``, or until a mission ends. Return key, result and seconds taken of those that have ended."""
 
 
 class Machines(Protocol):

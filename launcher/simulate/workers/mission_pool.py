@@ -107,7 +107,7 @@ class ForkedMissions(Generic[KeyT, ResultT]):
         self._running[reading] = _Running(key, process, time.monotonic())
 
     def wait(self, seconds: float) -> list[tuple[KeyT, ResultT, float]]:
-        """Wait so long, or until a mission ends. Return key, result and seconds taken of those that have ended.
+        """Wait ``seconds``, or until a mission ends. Return key, result and seconds taken of those that have ended.
 
         Raises:
             Exception: what a mission raised.

@@ -12,7 +12,7 @@ from planning.arrays import Floats
 _DOORS_M: Final = (0.5, 1.5)
 """How wide the leaf of a door is."""
 _HINGE_M: Final = 0.1
-"""So near to the centre of a swing lies a corner of the leaf, or of the wall beside it."""
+"""A corner of the leaf, or of the wall beside it, lies within this distance of the centre of a swing."""
 _ROUND_M: Final = 0.03
 """How exactly a swing is a quarter of a circle."""
 

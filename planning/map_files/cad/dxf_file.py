@@ -53,7 +53,7 @@ _WIDEST_GATE_M: Final = 7.0
 """A wider opening in the outer walls may be a door in a wrong unit."""
 
 _EMPTY: Final = 1.15
-"""A floor is an empty hall if its walls are at most so much longer than its convex hull."""
+"""A floor is an empty hall if its walls are at most this many times as long as its convex hull."""
 
 _MOST_DRAWN: Final = 50_000
 """Lines in the picture of a plan; they take a few seconds."""

@@ -18,7 +18,7 @@ from planning.map_files.ifc.elements import Element, Structure
 from planning.map_files.ifc.meshes import Deck, find_decks, footprint
 
 STEP_M: Final = 0.3
-"""Slabs, rooms and the sills of doors that are so near to the elevation of a level belong to its floor."""
+"""Slabs, rooms and the sills of doors that are this near to the elevation of a level belong to its floor."""
 
 HALL_M2: Final = 20.0
 """A smaller slab between two storeys is a landing."""
@@ -27,8 +27,10 @@ _LEAST_ROOMS_M2: Final = 10.0
 """Less of rooms between two storeys make no level."""
 _LEAST_SLAB_M2: Final = 4.0
 _UNDER_M = 0.6
+"""Greatest depth of a slab under its room. Screed is often not modelled."""
+
 _WITHIN_M = 1.0
-"""The slab of a room lies at most so far under it, as screed is often not modelled, or so far up within it."""
+"""Greatest height of a slab above the bottom of its room."""
 _FLAT_M: Final = 0.02
 
 
@@ -98,7 +100,7 @@ class Levels:
             (nearest.rooms if abs(nearest.elevation_m - room.height_m) <= STEP_M else nearest.strays).append(room)
 
     def at(self, height_m: float, within_m: float = STEP_M) -> list[ModelLevel]:
-        """The levels that are so near to a height, the nearest first."""
+        """The levels that are within ``within_m`` of a height, the nearest first."""
         near = (level for level in self.found.values() if abs(level.elevation_m - height_m) <= within_m)
         return sorted(near, key=lambda level: abs(level.elevation_m - height_m))
 

@@ -81,7 +81,7 @@ class StairRuns:
         self.runs += map(self._make_escalator, escalators)
 
     def _level_at(self, tread: Deck, down_m: float = 0.0) -> ModelLevel | None:
-        """The level that one steps on from a tread, which one expects so far below it."""
+        """The level that one steps on from a tread, which one expects ``down_m`` below it."""
         near = self._levels.at(tread.height_m, NEAR_STOREY_M)
         return min(
             near,

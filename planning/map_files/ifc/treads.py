@@ -19,7 +19,7 @@ from planning.map_files.storeys.shown_joints import Stairway
 from planning.map_files.wall_lines import widen
 
 LANDING_DEPTH_M: Final = 0.7
-"""A tread that is so deep is a landing, and treads whose middles lie so far apart belong to two flights."""
+"""A tread that is this deep is a landing, and treads whose middles lie this far apart belong to two flights."""
 
 _FLAT = 0.01
 _STEEPEST = 1.2
@@ -36,7 +36,7 @@ _PARALLEL: Final = 0.95
 """Least cosine between two legs that run the same way."""
 _STRAY_M: Final = 0.2
 _COVERED: Final = 0.9
-"""A flight and its treads cover this share of each other, if either may stray by so much."""
+"""A flight and its treads cover this share of each other, if either may stray by `_STRAY_M`."""
 
 
 class _End(NamedTuple):

@@ -18,7 +18,7 @@ LARGE_M: Final = 3.0
 _MOST_FRAMES: Final = 4
 """The table under a photographed sheet, the sheet's edge, and a double line."""
 _SIMPLE: Final = 2.2
-"""The lines of a frame and its title block are at most so many times as long as its outline."""
+"""The lines of a frame and its title block are at most this many times as long as its outline."""
 _LEAST_ROOMS: Final = 4
 _BROADEST_FRAME_M: Final = 0.2
 _NEAR_M: Final = 4.0

@@ -28,7 +28,7 @@ WHITE: Final = 230
 """A darker cell is never floor."""
 
 _ALIKE: Final = 6
-"""A flat grey wavers by so much in a picture that was saved with losses."""
+"""A flat grey wavers by this many grey levels in a picture that was saved with losses."""
 
 _DARKER: Final = 16
 """A wall is darker than unexplored space by at least this."""
@@ -124,6 +124,6 @@ def _largest(cells: Bools) -> Bools:
 
 
 def _is_page(edge: Bools, pixels: int) -> bool:
-    """Whether the edge (h, w) at which white meets grey is that of a sheet of paper of so many pixels."""
+    """Whether the edge (h, w) at which white meets grey is that of a sheet of paper of the size ``pixels``."""
     hull = shapely.MultiPoint(np.argwhere(edge)).convex_hull
     return bool(abs(hull.area - pixels) < _PAGE * pixels and np.count_nonzero(edge) > 0.5 * hull.length)

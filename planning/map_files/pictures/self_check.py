@@ -26,7 +26,7 @@ _LEAST_WALL_M: Final = 1.2
 _HEAVY_M: Final = (0.07, 0.1)
 """No thinner line is heavy, and every broader one is."""
 _DOUBLE_M: Final = (0.07, 0.32)
-"""The two lines of a hollow wall are so far apart."""
+"""Least and greatest distance between the two lines of a hollow wall."""
 _ROOM_M: Final = 1.2
 """A room is wider than this, and a door is not."""
 _TREADS_M: Final = (0.14, 0.42)

@@ -30,7 +30,7 @@ _RAYS: Final = 48
 """Directions around a hinge; a quarter of them span a swing."""
 _MOST_HINGES: Final = 20_000
 _OUT_M: Final = (0.02, 0.08, 0.15, 0.24)
-"""A hinge lies so far outside a room."""
+"""Distances outside a room at which a hinge is looked for."""
 _WITHIN: Final = (0.35, 0.45, 0.55, 0.65, 0.75)
 """At these shares of its radius, a swing is paper and a leaf is ink."""
 _AHEAD_M: Final = (0.08, 0.14, 0.2, 0.26)

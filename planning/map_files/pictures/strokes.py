@@ -82,7 +82,7 @@ def _shifts(mask: Bools, width: int, sign: int) -> Iterator[Bools]:
 
 
 def at_least(mask: Bools, width: int) -> Bools:
-    """The strokes that are at least so wide: an opening by a disc, several times as fast as that of scipy."""
+    """The strokes that are at least ``width`` wide: an opening by a disc, several times as fast as that of scipy."""
     core = np.ones_like(mask)
     wide = np.zeros_like(mask)
     for shifted in _shifts(mask, width, 1):
@@ -93,7 +93,7 @@ def at_least(mask: Bools, width: int) -> Bools:
 
 
 def grown(mask: Bools, reach: int) -> Bools:
-    """The mask with all cells that are at most so many rows and columns away."""
+    """The mask with all cells that are at most ``reach`` rows and columns away."""
     return swept(mask, reach, np.logical_or)
 
 
@@ -123,7 +123,7 @@ def swept(values: NDArray[_Value], reach: int, pick: np.ufunc) -> NDArray[_Value
 
 
 def coarse(mask: Bools, step: int) -> Bools:
-    """The mask in cells that are so many times as wide. A cell is set if any part of it is."""
+    """The mask in cells that are ``step`` times as wide. A cell is set if any part of it is."""
     padded = np.pad(mask, [(0, -side % step) for side in mask.shape])
     rows = np.logical_or.reduce([padded[first::step] for first in range(step)])
     return np.asarray(np.logical_or.reduce([rows[:, first::step] for first in range(step)]))

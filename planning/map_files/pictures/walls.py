@@ -39,7 +39,7 @@ _FINE_M: Final = 0.08
 _WINDOWS_M: Final = (0.5, 6.0)
 _SIGN_M: Final = 1.5
 _MARGIN_M: Final = 2.5
-"""Of the sheet around the building, so much is kept."""
+"""Width of the margin of the sheet that is kept around the building."""
 
 
 @dataclass(frozen=True, slots=True)

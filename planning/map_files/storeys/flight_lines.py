@@ -109,7 +109,7 @@ def reach_floors(
 def _measure_gap(
     step: Floats, outward: Floats, longer_m: float, floor: shapely.Geometry, ground: shapely.Geometry, width_m: float
 ) -> float:
-    """By how much a flight has to go on that reaches so far beyond its last step (2,); infinite if it cannot."""
+    """How much a flight has to go on if it reaches ``longer_m`` beyond its last step (2,); infinite if it cannot."""
 
     def strip(from_m: float, to_m: float, share: float) -> shapely.Polygon:
         line = shapely.LineString([step + from_m * outward, step + to_m * outward])

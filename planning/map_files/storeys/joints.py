@@ -22,7 +22,7 @@ RAIL_M: Final = 0.05
 """The thickness of what parts a flight from the floor beside it."""
 
 SILL_M: Final = 0.3
-"""The floor may end so far in front of a flight, as it does where a plan draws the stairs as an obstacle."""
+"""The floor may end this far in front of a flight, as it does where a plan draws the stairs as an obstacle."""
 
 STEEPEST_RAMP: Final = 0.25
 """Rise per run. Chosen: three times that of a ramp for wheelchairs."""
@@ -31,7 +31,7 @@ SHORTEST_M: Final = 2.0 * OVERLAP_M + 0.2
 """A shorter flight would let the floors of two flights above each other meet."""
 
 STRAIGHT_M: Final = 0.7
-"""A flight that turns runs straight for so long behind each gate. A robot heads so far beyond a gate, and the feasible
+"""A flight that turns runs straight this far behind each gate. A robot heads this far beyond a gate, and the feasible
 set grows in shorter strides, so neither meets the turn while it is still in the layer of the storey."""
 
 LEAST_RUN_M: Final = 0.2
@@ -41,7 +41,7 @@ WELL_M: Final = 0.5
 """Two turns share one landing if less lies between their own landings."""
 
 ROUNDING_M: Final = 0.005
-"""A flight that is made longer gets so much more, as its ends are rounded to millimetres."""
+"""A flight that is made longer gets this much more, as its ends are rounded to millimetres."""
 
 LEAST_RISE_M: Final = 0.1
 """Storeys with less between them are at the same height."""
@@ -81,7 +81,7 @@ def number_building(drawn: DrawnBuilding) -> Building:
 
 
 def check_count(storeys: int) -> None:
-    """Raise BadBuilding if no building may have so many storeys."""
+    """Raise BadBuilding if no building may have this many storeys."""
     if not 1 <= storeys <= MOST_STOREYS:
         raise BadBuilding(f"the building has {storeys} storeys; give 1 to {MOST_STOREYS}")
 

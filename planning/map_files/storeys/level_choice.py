@@ -65,5 +65,5 @@ def ground_first(heights: dict[str, float]) -> list[str]:
 
 
 def tell_of_others(choices: Choices, levels: int) -> tuple[str, ...]:
-    """What to say about one level of a file that has so many; nothing if it is the only one."""
+    """What to say about one level of a file that has ``levels`` of them; nothing if it is the only one."""
     return (f"one of {levels} levels; {choices.path.name}#{ALL} gives the building",) if levels > 1 else ()

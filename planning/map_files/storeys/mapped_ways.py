@@ -30,7 +30,7 @@ from planning.map_files.storeys.stacking import LANDING_M
 
 _LONGEST_LANDING_M: Final = 8.0
 _DEEPEST_LANDING_M: Final = 3.0
-"""So much of a stairwell in front of a way is floor."""
+"""Greatest depth of a landing. A stairwell is floor up to this far in front of a way."""
 _MOST_RUNS: Final = 6
 """Of one flight."""
 

@@ -15,7 +15,7 @@ from planning.map_files.storeys.joints import LEAST_RISE_M
 from planning.map_files.storeys.shown_joints import Cabin
 
 WALL_M: Final = 0.05
-"""Of the outline of a shaft, so much is its wall."""
+"""Thickness of the wall inside the outline of a shaft."""
 
 CLOSED_KINDS: Final[Mapping[Climb, LiftKind]] = {
     Climb.STAIRS: "closed stairs",
@@ -26,7 +26,7 @@ CLOSED_KINDS: Final[Mapping[Climb, LiftKind]] = {
 """What a way between levels is called if robots do not take it."""
 
 _THROUGH_WALL_M: Final = 0.45
-"""A doorway reaches so far to either side of its door."""
+"""A doorway reaches this far to either side of its door."""
 _TOUCHING_M: Final = 0.03
 _LEAST_COMMON: Final = 0.5
 """Areas on two levels are one shaft if they have this share of the smaller one in common."""

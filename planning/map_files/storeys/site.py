@@ -30,7 +30,7 @@ _MOST_LOST: Final = 0.25
 """Stairs that would cut off a greater share of a storey are not as they were derived."""
 
 _BESIDE_M: Final = 1.5
-"""What is left out is a doubt of a storey if it lies so near to its floor."""
+"""What is left out is a doubt of a storey if it lies within this distance of its floor."""
 
 
 class Site:

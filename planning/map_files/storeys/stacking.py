@@ -21,7 +21,7 @@ from planning.map_files.wall_lines import close_gaps
 from planning.plane import PITCH_M
 
 LANDING_M: Final = 0.8
-"""There has to be floor up to so far in front of a flight."""
+"""There has to be floor up to this far in front of a flight."""
 
 EYE_M: Final = 1.0
 """A narrower gap between the legs of a flight that turns back is no floor."""

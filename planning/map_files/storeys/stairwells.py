@@ -29,7 +29,7 @@ from planning.map_files.storeys.well_paths import SIDE_M, search_well
 _LANDINGS_M: Final = (1.3, 1.0, 2.0, 2.8)
 """The depths of a landing that are tried."""
 _DOOR_M: Final = 0.6
-"""So much of an entrance has to open onto a landing."""
+"""Least length of an entrance that has to open onto a landing."""
 _OPEN: Final = 0.7
 """An end of a well needs no landing if this share of it is an entrance."""
 _AROUND_M: Final = 0.5
@@ -38,7 +38,7 @@ _RECTANGLE: Final = 0.8
 """A well that fills less of the box around it may be an L."""
 
 _ASKEW_M: Final = 0.6
-"""The far wall of a well may lie so much nearer on one side."""
+"""The far wall of a well may lie this much nearer on one side."""
 _ROUND: Final = 0.9
 """A well that fills more of the circle around it holds a spiral."""
 

@@ -37,7 +37,7 @@ _MOST_DOORS: Final = 4
 _MOST_FITS: Final = 5
 """For each width."""
 _ASKEW_M: Final = 0.08
-"""Walls that are drawn by hand stray so far from a line."""
+"""Walls that are drawn by hand stray this far from a line."""
 
 
 class _Landing(NamedTuple):

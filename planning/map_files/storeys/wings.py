@@ -15,7 +15,7 @@ from planning.building_limits import MOST_STOREYS, WIDEST_M
 from planning.map_files.storeys.shown_joints import Reach
 
 ROOMY_M2: Final = 20.0
-"""A part of a level to which stairs lead is more than a shut stairwell if it is so large."""
+"""A part of a level to which stairs lead is more than a shut stairwell if it is this large."""
 
 
 class FloorPart(NamedTuple):
@@ -28,7 +28,7 @@ class FloorPart(NamedTuple):
 def choose_wings(
     storeys: Sequence[FloorPart], others: Sequence[FloorPart], joints: Sequence[Reach]
 ) -> Iterator[FloorPart]:
-    """Those of the other parts that become storeys, as far as a building may have so many.
+    """Those of the other parts that become storeys, up to the number of storeys that a building may have.
 
     Parts to which a joint leads from a storey come first, the largest first. Then come flats and houses that nothing
     joins to the rest. A small part counts only if one passes it on the way to a roomy one.

@@ -12,7 +12,7 @@ class Costly(Puppet):
 
 
 def started_mind(takes_s, monkeypatch):
-    """Each event takes so long in each of its four parts."""
+    """Each event takes ``takes_s`` in each of its four parts."""
     monkeypatch.setattr("agents.peer.sliced_mind.COSTLY", Costly)
     parts = [Puppet("heartbeat", 9.0), Costly(), Costly(), Puppet()]
     mind = SlicedMind(parts, lambda: takes_s * sum(len(part.events) for part in parts))

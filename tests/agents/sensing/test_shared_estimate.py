@@ -40,7 +40,7 @@ from protocol.messages import (
 from tests.agents.sensing.estimate_team import VOTERS, EstimateTeam, LightCasting, make_mission, settle
 
 HORIZON_S = 8.0
-"""Peers wait so long for ranges here, lest the tests take long."""
+"""Peers wait this long for ranges here, lest the tests take long."""
 
 BAD_LINKS: tuple[Fault, ...] = (
     Loss(at_s=0.0, share=0.3),

@@ -32,7 +32,7 @@ def walking(start, velocity, top_m_s=1.3):
 
 
 def passing(aside_m, hazard, **forecasts):
-    """The costs of rollouts along the x axis, so far beside a hazard at the origin."""
+    """The costs of rollouts along the x axis, ``aside_m`` beside a hazard at the origin."""
     floor = SimpleNamespace(corners=np.zeros((1, 3, 2)))
     scene = scene_of(persons=[hazard])
     return near_blind_corner(rollouts_along_x(aside_m, floor=floor, scene=scene, forecasts=forecasts, clearing=None))

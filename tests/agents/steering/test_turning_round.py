@@ -33,7 +33,7 @@ planning = {{ policy = "{Errand.__module__}:Errand" }}
     ready = prepare(file, lambda _: None)
     build = DifferentialDriver.__init__
 
-    def build_at_corner(body, _start, *others, **options):  # no scenario may start a robot so near to a wall
+    def build_at_corner(body, _start, *others, **options):  # no scenario may start a robot this near to a wall
         build(body, position, *others, **options)
         body._heading_rad = math.radians(heading_deg)
 

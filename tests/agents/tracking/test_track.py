@@ -151,7 +151,7 @@ def test_an_announced_way_is_walked_first_and_then_any():
 
 
 def tracked(way, walked_m):
-    """The course of somebody who has come so far on a way after each half second, and stands now."""
+    """The course of somebody who has come ``walked_m`` along a way after each half second, and stands now."""
     course = None
     for number, place in enumerate(walk(np.array(way), walked_m)):
         course = leave_footprint(course, ParticleTrack(0.5 * number, np.full((9, 2), place), np.zeros((9, 2))))

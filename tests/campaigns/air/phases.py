@@ -16,7 +16,7 @@ from tests.campaigns.air.medium import Medium
 from tests.campaigns.air.team import BULK_BYTES, Team
 
 SETTLES_S = 2.0
-"""No figure counts for so long after the conditions have changed."""
+"""No figure counts for this long after the conditions have changed."""
 
 BEFORE_FADE_S = 3.0
 

@@ -25,10 +25,10 @@ from tests.campaigns.bodies import keys
 from tests.campaigns.break_causes.scenes import Scene, Tables, make_scene
 
 AFTER_S: Final = 10.0
-"""A mission ends so long after contact has broken."""
+"""A mission ends this long after contact has broken."""
 
 CLEAR_S: Final = 2.0
-"""The control has to be in contact for so long before and after a break begins."""
+"""The control has to be in contact for this long before and after a break begins."""
 
 WARNED_S: Final = 1.3
 """A simulated person reacts after 0.7 s, and the team reports a break 0.6 s after it has begun."""

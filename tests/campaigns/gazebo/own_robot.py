@@ -13,7 +13,7 @@ STATES = "navigator.jsonl"
 OPTIONS = {"speed_limit": "speed_limit", "lock": "sightline/lock"}
 
 PASSES_M = 1.2
-"""A robot that comes so near to a goal has reached that part of the floor."""
+"""A robot that comes within this distance of a goal has reached that part of the floor."""
 
 STOPS_S = 2.0
 """The base's timeout of 0.5 s, and the time to brake."""

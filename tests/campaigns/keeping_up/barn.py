@@ -77,7 +77,7 @@ planning = {{ policy = "{Errand.__module__}:Errand" }}
 
 
 def measure_worlds(every: int, picture: Path | None = None) -> Table:
-    """Cross every so many of the worlds. Raises `MissingInput` without their file."""
+    """Cross one world in ``every``. Raises `MissingInput` without their file."""
     if not WORLDS.exists():
         raise MissingInput(f"there is no {WORLDS}; set SIGHTLINE_DATA to the folder above data")
     passages = []
@@ -97,7 +97,7 @@ def measure_worlds(every: int, picture: Path | None = None) -> Table:
 
 def main(arguments: list[str]) -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--every", type=int, default=1, help="take only every so many of the 50 worlds")
+    parser.add_argument("--every", type=int, default=1, help="take only one in this many of the 50 worlds")
     parser.add_argument("--picture", type=Path, help="draw the slowest passages into this file")
     options = parser.parse_args(arguments)
     try:

@@ -38,13 +38,13 @@ from tests.figures.table import Table, conclude, judged, seeded
 WALKS_M_S: Final = 1.3
 
 MORE_S: Final = 14.0
-"""A scene lasts so much longer if its end would cut a hold-up short."""
+"""A scene lasts this much longer if its end would cut a hold-up short."""
 
 OUT_Y_M: Final = 5.4
 """A body is out of the door when its centre has passed this line."""
 
 OUT_S: Final = (6.0, 9.0)
-"""The aim: in the median, the first and the second robot are out so long after the person."""
+"""The aim: in the median, the first and the second robot are out this long after the person."""
 
 USUAL_S = 3.0
 USUAL = 0.95

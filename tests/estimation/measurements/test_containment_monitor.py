@@ -33,7 +33,7 @@ def watch(seed, ranges, true_bound, bound, corrupt=0.0):
 
 @pytest.mark.parametrize("seed", range(5))
 def test_silent_while_the_promise_is_kept(seed):
-    # The grid of candidates is 0.05 m wide: so much is added to the bound.
+    # The grid of candidates is 0.05 m wide: that much is added to the bound.
     assert watch(seed, 400, 0.5, 0.54)[0] is None
     assert watch(seed, 400, 0.5, 0.54, corrupt=0.01)[0] is None
 

@@ -76,7 +76,7 @@ class Team:
     def stand(
         self, name: str, x_m: float, epoch: int, finished: int, *, y_m: float = 0.0, incarnation: int = 1
     ) -> None:
-        """A robot says that it stands there, so far in its plan."""
+        """A robot says that it stands there, and has come to ``finished`` in its plan."""
         self.peers[name].place = (x_m, y_m)
         progress = Progress(epoch=epoch, plan=0, revision=0, finished=finished)
         state = State(position=(x_m, y_m), velocity=(0.0, 0.0), mode="holding", progress=progress)

@@ -18,7 +18,7 @@ def spread(count: int, rng: np.random.Generator) -> Floats:
 
 
 def ways_to_share(count: int) -> Iterator[list[set[int]]]:
-    """All partitions of so many lookouts."""
+    """All partitions of ``count`` lookouts."""
     if count == 0:
         yield []
         return

@@ -21,7 +21,7 @@ def few_cells(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def pdf(unit: float, entry: str, *, packed: bool) -> bytes:
-    """A page whose unit is so many points. If it is packed, its dictionary lies in a compressed stream."""
+    """A page whose unit is ``unit`` points. If it is packed, its dictionary lies in a compressed stream."""
     per_m = 72 / 2.54 / unit
     lines = f"{per_m} 0 0 {per_m} 0 0 cm 0.2 w 3 3 20 10 re S 10 3 m 10 7 l S 10 8 m 10 13 l S".encode()
     page = f"<</Type/Page/Parent 2 0 R/MediaBox[0 0 {26 * per_m} {16 * per_m}]{entry}/Contents 4 0 R>>".encode()

@@ -16,7 +16,7 @@ from planning.scheduling.coordination import collision_boxes
 from planning.scheduling.coordination_diagram import measure_path, place_on_path
 
 BESIDE = 1e-6
-"""Metres of path: boxes are asked for so far beside a point."""
+"""Metres of path: boxes are asked for this far beside a point."""
 
 
 def random_paths(seed: int, robots: int) -> list[Floats]:

@@ -53,7 +53,7 @@ OPEN_FIELD = Environment([(-50, -50), (50, -50), (50, 50), (-50, 50)])
 def team_of(name: str, members: int, number: int) -> tuple[Environment, list[Paths]]:
     """A base station that stands and members near each other, in one network at the start and at their goals.
 
-    On a map of the thesis, their geodesics; drawn until there are so many.
+    On a map of the thesis, their geodesics; drawn until there are ``number`` of them.
     """
     environment = Environment.load(maps.path(name))
     free = environment.inflated(RADIUS)

@@ -21,7 +21,7 @@ class Voters:
         self.chance = Random(seed)
 
     def run(self, for_s, look=lambda: None):
-        """The reports of so many seconds."""
+        """The reports of ``for_s`` seconds."""
         said = []
         for _ in range(round(for_s / 0.02)):
             self.now_s += 0.02

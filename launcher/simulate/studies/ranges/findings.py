@@ -42,7 +42,7 @@ LEARNED_SHARE = 0.2
 USUAL_BOUND_M = 0.2
 """What a team is told of its radios if nobody says anything."""
 FINDS_OUT_S = 10.0
-"""After so long it should have found out what they are like."""
+"""Time after which a team should have found out what its radios are like."""
 
 
 @dataclass(frozen=True)

@@ -25,7 +25,7 @@ from launcher.simulate.studies.ranges.misplaced_beacons import MisplacedBeacon, 
 from planning.arrays import Floats
 
 MOST_NAMED = 5
-"""The summary names so many rejected ranges; all are in ``rejected.csv``."""
+"""Greatest number of rejected ranges that the summary names; all are in ``rejected.csv``."""
 
 PAUSE = 20
 """Ranges that are this many usual intervals apart have a pause between them."""

@@ -49,7 +49,7 @@ TRIES = 2000
 
 
 class NothingToJoin(ValueError):
-    """So few nodes can join hardly any positions on this map. The text names it."""
+    """The nodes are so few that they can join hardly any positions on this map. The text names the map."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -30,7 +30,7 @@ PACE_ERROR: Final = 0.1
 
 FARTHER_M = 0.2
 FARTHER_SHARE = 0.08
-"""A scanner moves if such a share of its steady echoes is so much farther than usual. Walkers shorten rays."""
+"""A scanner moves if this share of its steady echoes is `FARTHER_M` farther than usual. Walkers shorten rays."""
 
 
 def read_bag(path: Path, topic: str | None, options: Ros2Options, *, in_map: bool, start: Place | None) -> LaserLog:

@@ -20,14 +20,16 @@ from planning.arrays import Floats
 
 APART_M = 0.3
 APART_RAD = 0.2
-"""Two scans are compared if the scanner has moved or turned so far between them."""
+"""Two scans are compared if the scanner has moved or turned this far between them."""
 
 MOST_PAIRS = 40
+"""Greatest number of pairs of scans that are compared."""
+
 HITS = 60
-"""So many pairs of scans are compared at most, each by at least so many hits."""
+"""Least number of hits that a scan needs to be compared."""
 
 MISSES_M: Final = 0.25
-"""A hit so far from all hits of the other scan counts as a whole miss, and a nearer one as a part."""
+"""A hit this far from all hits of the other scan counts as a whole miss, and a nearer one as a part."""
 
 CLEARLY: Final = 0.15
 """A pair of scans speaks for a mount that spares it this share of misses."""

@@ -22,7 +22,7 @@ from planning.arrays import Floats
 from planning.guard.scene import NOWHERE, ScanScene
 
 AROUND_M: Final = 4.0
-"""The view shows so much around the drive."""
+"""Width of the margin that the view shows around the drive."""
 
 LEGEND: Final = "Blue: robot. Grey: echoes. Red: passers-by. Violet: unseen floor."
 

@@ -44,7 +44,7 @@ DRIVES_M_S: Final = 0.08
 """A robot drives if it moves forward faster than this."""
 
 HALL_M: Final = 50.0
-"""Without a map, the plan is an empty hall with its walls so far from the drive."""
+"""Without a map, the plan is an empty hall with its walls this far from the drive."""
 
 
 class Answer(NamedTuple):

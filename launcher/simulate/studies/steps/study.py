@@ -25,10 +25,10 @@ from protocol.messages import Point
 
 TURN_RAD: Final = math.radians(45.0)
 TURN_STEPS: Final = 4
-"""The summary counts a turn where the heading changes by that angle within so many steps."""
+"""The summary counts a turn where the heading changes by that angle within this many steps."""
 
 OFF_FLOOR_M: Final = 1.0
-"""A start may lie so far within a wall."""
+"""A start may lie this far within a wall."""
 
 
 class Setting(NamedTuple):

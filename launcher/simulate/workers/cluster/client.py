@@ -215,7 +215,7 @@ class ClusterMissions(Generic[KeyT, ResultT]):
         future.add_done_callback(self._ended.put)
 
     def wait(self, seconds: float) -> list[tuple[KeyT, ResultT, float]]:
-        """Wait so long, or until a mission ends. Return key, result and seconds taken of those that have ended."""
+        """Wait ``seconds``, or until a mission ends. Return key, result and seconds taken of those that have ended."""
         try:
             one = self._running.pop(str(self._ended.get(timeout=seconds).key))
         except Empty:

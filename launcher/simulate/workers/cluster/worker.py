@@ -19,7 +19,7 @@ LOOK_S: Final = 0.25
 """Time between two looks at whether the task is still wanted, and between two reports of its progress."""
 
 IDLE_S: Final = 30.0
-"""A process that gets no job for so long is ended, to free its memory."""
+"""A process that gets no job for this long is ended, to free its memory."""
 
 
 class Parcel(NamedTuple):

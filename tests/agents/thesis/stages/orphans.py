@@ -105,7 +105,7 @@ class Orphans:
 
 
 WIDE_M = 50.0
-"""Robots so wide are in each other's way wherever they are."""
+"""Robots this wide are in each other's way wherever they are."""
 
 
 def on_rows(rows: Lengths, chance: Random, radius_m: float = WIDE_M) -> Orphans:

@@ -19,7 +19,7 @@ SPEED_M_S = 2.0
 
 
 def make_motion(places: Sequence[Point], steps: Sequence[Sequence[float]]) -> OrderedMotion:
-    """Robots that start at ``places`` and go so many metres east in each stage; base stands, and the agent is free."""
+    """Robots that start at ``places`` and go ``steps`` metres east in each stage; base stands, the agent is free."""
     ways = [
         MemberWay(member="base", radius_m=0.0, speed_m_s=1.0, waypoints=((0.0, 0.0),), stages=(0,) * (len(steps) + 1))
     ]

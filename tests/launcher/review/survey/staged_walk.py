@@ -22,7 +22,7 @@ REPORTS = 4
 """A peer reports its links at every fourth position of the walk."""
 
 PACKETS = 8
-"""So many packets are sent in that time. A link holds if at least two arrive."""
+"""Number of packets that are sent in that time. A link holds if at least two arrive."""
 
 
 def stage_walk(

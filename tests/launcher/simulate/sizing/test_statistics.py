@@ -47,7 +47,7 @@ def random_tour(robots: int, tour: int, share: float, chance: np.random.Generato
 
 
 def allocate(run: Callable[[int, int], TourResult], tours: int, sizes: range = range(3, 17)) -> TourAllocation:
-    """Run two tours at a time from a guess of 5 robots, until so many are done or none is wanted."""
+    """Run two tours at a time from a guess of 5 robots, until ``tours`` are done or none is wanted."""
     allocation = TourAllocation(5, sizes, AIM)
     running = []
     for _ in range(tours):
