@@ -23,7 +23,8 @@ from agents.role import Compute, Effect, Event, JobDone, Publish, Woken
 from agents.situation.advice.advice_words import PACES, REACTS_S
 from agents.situation.advice.breaks_ahead import AdviceRequest, BreaksAhead, MemberCourse
 from agents.situation.advice.given_advice import GivenAdvice
-from agents.situation.advice.rules import IDLE_S, STRANDED, choose_advice, headway, steadiness
+from agents.situation.advice.rule_names import RuleName
+from agents.situation.advice.rules import IDLE_S, STRANDED, choose_advice
 from agents.situation.advice.snapshot import AdviceSnapshot
 from agents.situation.advice.stairs_advice import warn_of_robot
 from agents.situation.advice.waiting import CRAWLS
@@ -216,8 +217,8 @@ class Advisor:
             self._warned_s = now_s  # it stays for a while, as the track's velocity wavers
         cornered = (one.position for one in states.values() if one.driving and one.driving.cornered_by == name)
         stops = ("hold",) if gap else ("hold", "meet")
-        is_free = self._advice and PACES[self._advice.what] and self._advice.source != headway.__name__
-        is_slowed = self._advice and self._advice.what == "slow" and self._advice.source != steadiness.__name__
+        is_free = self._advice and PACES[self._advice.what] and self._advice.source != RuleName.HEADWAY
+        is_slowed = self._advice and self._advice.what == "slow" and self._advice.source != RuleName.STEADINESS
         return AdviceSnapshot(
             now_s=now_s,
             breaks=self._tables().breaks[name],
@@ -340,7 +341,7 @@ class Advisor:
 
     def _say(self, advice: Advice, now_s: float) -> Iterable[Effect]:
         """Give an advice in this peer's name, unless its term has ended."""
-        self._given.give("wait" if advice.source == "door" else advice.what, now_s)
+        self._given.give("wait" if advice.source == RuleName.DOOR else advice.what, now_s)
         term = self._allegiance.term
         followed = self._allegiance.followed
         if self._direction is not None and self._direction.acts:

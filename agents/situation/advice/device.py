@@ -16,6 +16,7 @@ from agents.gap_words import CLOSING
 from agents.records import Advised
 from agents.role import Effect, Event, Heard, Publish, Record, Woken
 from agents.situation.advice import advice_words as words
+from agents.situation.advice.rule_names import RuleName
 from planning.radio.coverage import LIVE_SHARE
 from protocol.messages import Advice, Heartbeat, Point, State
 
@@ -40,7 +41,7 @@ WAITS_S: Final = 60.0
 """A person who has had no leader's advice for so long is told that they may leave instead of waiting."""
 
 _ALONE, _STRANDED, _SILENT, _NO_BASE, _UNLED, _LONG_NO_BASE, _LONG_UNLED, _LEAVES, _LEAVES_ALONE = (
-    structs.replace(one, valid_for_s=3.0 * TELLS_S, source="device")
+    structs.replace(one, valid_for_s=3.0 * TELLS_S, source=RuleName.DEVICE.value)
     for one in (
         words.make_advice("back", "the device has no working link", words.OUT_OF_CONTACT),
         words.make_advice("back", "the chain seems to have lost a relay", words.WAY_OUT),
@@ -122,7 +123,8 @@ class Device:
     def waits_at(self) -> Point | None:
         """Where the advice says to wait or to go back to, metres; None if it names no place."""
         advice = self.advice
-        return advice.way[-1] if advice.way and (advice.what == "wait" or advice.source in ("door", "gap")) else None
+        ends_in_wait = advice.what == "wait" or advice.source in (RuleName.DOOR, RuleName.GAP)
+        return advice.way[-1] if advice.way and ends_in_wait else None
 
     def _counts(self, sender: str, advice: Advice, now_s: float) -> bool:
         """The device keeps to one advisor until its advice is void, or a later leader speaks."""
@@ -159,7 +161,7 @@ class Device:
         self._linked_s = self._linked_s if is_alone and self._by_radio else now_s
         if is_alone:
             source = "" if self._given is None else self._given.source
-            is_no_use_back = source == "way_out" or (self._by_radio and source == "gap")
+            is_no_use_back = source == RuleName.WAY_OUT or (self._by_radio and source == RuleName.GAP)
             self._is_sent_out |= is_no_use_back or now_s > self._linked_s + RETRACES_S
             self.advice, ends_s = _STRANDED if self._is_sent_out else _ALONE, math.inf
             self._resumes_s = now_s + RESUMES_S * self._by_radio
@@ -174,7 +176,7 @@ class Device:
             ends_s = silent_s
         else:
             self.advice, ends_s = self._given, min(silent_s, self._void_s)
-        if self._is_leaving() and not words.PACES[self.advice.what] and self.advice.source != "door":
+        if self._is_leaving() and not words.PACES[self.advice.what] and self.advice.source != RuleName.DOOR:
             self.advice = _LEAVES_ALONE if self.advice.text in words.WITHOUT_CONTACT else _LEAVES
         self._is_sent_out &= not words.PACES[self.advice.what]
         effects: list[Effect] = []

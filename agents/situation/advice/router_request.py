@@ -13,6 +13,7 @@ from typing import Final
 import numpy as np
 
 from agents.situation.advice.breaks_ahead import AdviceRequest
+from agents.situation.advice.rule_names import RuleName
 from agents.situation.advice.snapshot import AdviceSnapshot
 from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB
 from planning.arrays import Bools, Floats
@@ -72,7 +73,7 @@ def ask_for_router(now: AdviceSnapshot) -> str:
     if request and request.links.sight.space.is_on_stairs(request.position):
         return ""
     is_placed = request is not None and request.is_placed
-    has_failed = now.before is not None and (now.before.source == "failed_link" or now.before.is_at_limit)
+    has_failed = now.before is not None and (now.before.source == RuleName.FAILED_LINK or now.before.is_at_limit)
     # An escort's path ends at the person, so the map would not show that it follows round the corner ahead.
     robots_follow = now.is_followed and now.spares > 0
     is_weak = margin_db < LOW_DB and not robots_follow

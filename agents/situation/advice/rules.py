@@ -10,7 +10,7 @@ after the first break at a place, if their link is ample and the robots will gai
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Final, TypeAlias
 
 from msgspec import structs
@@ -21,6 +21,7 @@ from agents.situation.advice import advice_words as words
 from agents.situation.advice.advice_words import BY_STRICTNESS, PACES, make_advice
 from agents.situation.advice.pace_choice import choose_pace, choose_pace_by_radio, choose_return
 from agents.situation.advice.router_request import ask_for_router
+from agents.situation.advice.rule_names import RuleName
 from agents.situation.advice.snapshot import AdviceSnapshot
 from agents.situation.advice.stairs_advice import advise_at_stairs
 from agents.situation.advice.stepping_back import COMES_M, find_step_back, list_passing
@@ -230,7 +231,7 @@ def steadiness(now: AdviceSnapshot) -> Iterator[Advice]:
     if before.what == "slow" and now.margin_db is not None:
         until_s = now.slowed_s + (RESTLESS_CALM_S if now.is_restless else CALM_S)
     if now.now_s < until_s:
-        yield make_advice("wait" if before.source == "door" else before.what, before.reason)
+        yield make_advice("wait" if before.source == RuleName.DOOR else before.what, before.reason)
 
 
 def headway(now: AdviceSnapshot, found: Sequence[Advice]) -> Iterator[Advice]:
@@ -238,29 +239,49 @@ def headway(now: AdviceSnapshot, found: Sequence[Advice]) -> Iterator[Advice]:
     has_set_off = now.before is not None and PACES[now.before.what] and now.now_s < now.released_s + HEADWAY_S
     is_failing = not now.in_contact or (now.margin_db is not None and now.margin_db < FAILING_DB)
     holding = [one for one in found if not PACES[one.what]]
-    can_be_put_off = all(one.what == "wait" and one.source in ("failed_link", "forecast") for one in holding)
+    can_be_put_off = all(
+        advice.what == "wait" and advice.source in (RuleName.FAILED_LINK, RuleName.FORECAST) for advice in holding
+    )
     if now.by_radio and has_set_off and not is_failing and holding and can_be_put_off:
         yield make_advice("slow", f"{now.called} has only just set off", words.RISKY)
 
 
-CUT_OFF_RULES: Final[tuple[Rule, ...]] = (door, gap)
-RULES: Final[tuple[Rule, ...]] = (door, crew, failed_link, stairs, contact, margin, forecast, steadiness)
+CUT_OFF_RULES: Final[Mapping[RuleName, Rule]] = {RuleName.DOOR: door, RuleName.GAP: gap}
+RULES: Final[Mapping[RuleName, Rule]] = {
+    RuleName.DOOR: door,
+    RuleName.CREW: crew,
+    RuleName.FAILED_LINK: failed_link,
+    RuleName.STAIRS: stairs,
+    RuleName.CONTACT: contact,
+    RuleName.MARGIN: margin,
+    RuleName.FORECAST: forecast,
+    RuleName.STEADINESS: steadiness,
+}
 """For a person who is cut off, and for any other. If several are equally strict, the first is named."""
 
-RELIEFS: Final[tuple[Relief, ...]] = (leaving, way_out, headway)
+RELIEFS: Final[Mapping[RuleName, Relief]] = {
+    RuleName.LEAVING: leaving,
+    RuleName.WAY_OUT: way_out,
+    RuleName.HEADWAY: headway,
+}
 """The first that applies decides. None overrules ``door``, because a robot in a door bars the person's way too."""
 
 
 def choose_advice(now: AdviceSnapshot) -> Advice | None:
     """The advice of a relief, or else the strictest; None if none applies, so that the device speaks for itself."""
     rules = CUT_OFF_RULES if now.is_cut_off else RULES
-    found = [structs.replace(one, source=rule.__name__) for rule in rules for one in rule(now)]
+    found = [structs.replace(one, source=name.value) for name, rule in rules.items() for one in rule(now)]
     advice = max(found, key=lambda one: BY_STRICTNESS.index(one.what), default=None)
-    if advice is None or advice.source != "door":
-        relieved = (structs.replace(one, source=relief.__name__) for relief in RELIEFS for one in relief(now, found))
+    if advice is None or advice.source != RuleName.DOOR:
+        relieved = (
+            structs.replace(milder, source=name.value)
+            for name, relief in RELIEFS.items()
+            for milder in relief(now, found)
+        )
         advice = next(relieved, advice)
     if advice and advice.what != "back" and not now.warning and (why := ask_for_router(now)):
         return structs.replace(advice, put_down=now.router, reason=f"{now.router} is to be put down: {why}")
-    if advice and now.warning and advice.source not in ("door", "gap"):  # a device shows a time in place of the text
+    if advice and now.warning and advice.source not in (RuleName.DOOR, RuleName.GAP):
+        # The time is dropped, because a device would show it in place of the text with the warning.
         return structs.replace(advice, text=f"{now.warning} {advice.text}", for_s=None)
     return advice

@@ -14,6 +14,7 @@ from agents.naming import PERSON
 from agents.situation.advice import advice_words as words
 from agents.situation.advice.advice_words import make_advice
 from agents.situation.advice.breaks_ahead import AdviceRequest
+from agents.situation.advice.rule_names import RuleName
 from agents.situation.advice.snapshot import AdviceSnapshot
 from planning.paths.polyline import length, walk
 from protocol.messages import Advice, Point
@@ -39,7 +40,7 @@ def leaving(now: AdviceSnapshot, found: Sequence[Advice]) -> Iterator[Advice]:
     way = now.breaks.way_out(now.request.position) if now.request else ()
     if now.is_cut_off or not now.in_contact:
         yield make_advice("go", reason, words.LEAVE_ALONE, way=way)
-    elif any(one.what != "go" and one.source not in ("crew", "failed_link") for one in found):
+    elif any(one.what != "go" and one.source not in (RuleName.CREW, RuleName.FAILED_LINK) for one in found):
         yield make_advice("slow", reason, words.LEAVE_SLOWLY, way=way)
     else:
         yield make_advice("go", reason, words.LEAVE, way=way)
@@ -52,7 +53,7 @@ def way_out(now: AdviceSnapshot, found: Sequence[Advice]) -> Iterator[Advice]:
     """
     if (request := now.request) is None or (before := now.before) is None or now.called != PERSON:
         return
-    if before.source == way_out.__name__:
+    if before.source == RuleName.WAY_OUT:
         way = now.breaks.way_out(request.position)
         guess = request.person.best_guess
         grown_m = _length_m(way) - _length_m(before.way)

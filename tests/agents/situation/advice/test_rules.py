@@ -11,7 +11,8 @@ from agents.peer.composition import Casting
 from agents.policies.covering.demand import find_demand
 from agents.situation.advice.advice_words import AT_THE_END, LATE, LEAVE_ALONE, RISKY, STEP_ASIDE
 from agents.situation.advice.breaks_ahead import AdviceRequest, BreaksAhead, MemberCourse
-from agents.situation.advice.rules import choose_advice
+from agents.situation.advice.rule_names import RuleName
+from agents.situation.advice.rules import CUT_OFF_RULES, RELIEFS, RULES, choose_advice
 from agents.situation.advice.snapshot import AdviceSnapshot
 from agents.team.link_failure import follow_failure, locate_particles
 from agents.tracking.target import Target
@@ -83,6 +84,17 @@ def test_the_person_waits_once_for_the_robot_although_the_link_is_good_again(loo
     assert [look(0.0, 25.0, ROBOT), look(1.0, -math.inf, ROBOT)] == ["go", "back"]
     assert {look(3.0 * x_m, 25.0, (x_m, 1.5), POST, drives=True) for x_m in range(3, 19)} == {"wait"}
     assert look(60.0, 40.0, POST) == "go"
+
+
+def test_each_rule_is_listed_under_its_own_name():
+    listed = [*CUT_OFF_RULES.items(), *RULES.items(), *RELIEFS.items()]
+    assert all(name.value == rule.__name__ for name, rule in listed)
+    assert {name for name, _ in listed} == {*RuleName} - {RuleName.DEVICE}
+
+
+def test_an_advice_names_its_rule_or_relief_by_a_plain_string(advise):
+    sources = [advise(0.0, 25.0, ROBOT).source, advise(1.0, 25.0, ROBOT, is_leaving=True).source]
+    assert sources == ["margin", "leaving"] and {type(source) for source in sources} == {str}
 
 
 def test_a_link_is_called_good_only_if_its_margin_is_measured(advise):
