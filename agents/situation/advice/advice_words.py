@@ -1,4 +1,4 @@
-"""Each piece of advice: the pace that it allows, and its words."""
+"""The four kinds of advice, the pace that each allows, and the texts that the person reads."""
 
 from __future__ import annotations
 
@@ -7,16 +7,19 @@ from typing import Final, Literal, TypeAlias
 from protocol.messages import Advice, ChainReport, Point
 
 Counsel: TypeAlias = Literal["go", "slow", "wait", "back"]
+"""The kind of an advice: its field ``what``."""
 
 BY_STRICTNESS: Final[tuple[Counsel, ...]] = ("go", "slow", "wait", "back")
+"""The kinds of advice, the mildest first."""
 
 PACES: Final[dict[Counsel, float]] = {"go": 1.0, "slow": 0.5, "wait": 0.0, "back": 0.0}
-"""The share of their speed at which a person who heeds gets on."""
+"""The share of their speed at which a person who follows the advice moves forward."""
 
 REACTS_S: Final = 0.7
 """Time from an advice until a person follows it."""
 
 WORDS: Final[dict[Counsel, str]] = {"go": "Go on.", "slow": "Slow down.", "wait": "Wait here.", "back": "Go back."}
+"""The default text of each kind of advice."""
 
 OUT_OF_CONTACT: Final = "Out of contact. Go back the way you came."
 WAY_OUT: Final = "Out of contact. Take the shortest way back to where you came in."
@@ -39,25 +42,28 @@ LONG_NO_BASE: Final = "Wait here, or leave the building. The robots have no cont
 LONG_UNLED: Final = "Wait here, or leave the building. The team gives no advice at present."
 
 OPEN_ENDED: Final = (AT_THE_END, OUT_OF_REACH, LATE, NEEDED_ELSEWHERE)
-"""The leader's waits that may never end."""
+"""The texts of the leader's advice to wait when the wait may never end."""
 
 WITHOUT_CONTACT: Final = (OUT_OF_CONTACT, WAY_OUT, INTERRUPTED, NO_BASE, LONG_NO_BASE, LEAVE_ALONE)
-"""What a device advises by itself for lack of contact."""
+"""The texts that tell the person that they have no contact with the base station."""
 
 
 def denies_contact(what: Counsel, text: str, chain: ChainReport) -> bool:
-    """Whether an advice speaks against the report of its person's chain. One who is given up goes back in contact."""
+    """Whether an advice implies that the person has no contact, whatever the report of their chain says.
+
+    "Go back" implies that, unless the team has given up a person, who is then sent back while still in contact.
+    """
     return text in WITHOUT_CONTACT or (what == "back" and not any(one.state == "given_up" for one in chain.persons))
 
 
 def make_advice(
     what: Counsel, reason: str, text: str = "", for_s: float | None = None, way: tuple[Point, ...] = ()
 ) -> Advice:
-    """An advice that has yet to get its source, term and validity. Without a text, it has the plain words."""
+    """An advice whose source, epoch and validity are set later. Without a text, it gets the default of its kind."""
     text = text or WORDS[what]
     return Advice(epoch=0, what=what, for_s=for_s, way=way[:64], valid_for_s=0.0, text=text, reason=reason)
 
 
 def describe_wait(for_s: float) -> str:
-    """The advice to wait for about so many seconds."""
+    """The text that asks the person to wait for about ``for_s`` seconds."""
     return f"Wait here for about {max(round(for_s), 1)} s."

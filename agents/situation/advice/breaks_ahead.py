@@ -1,8 +1,10 @@
-"""Foresees how long contact would be broken if the person walked on for a moment, and then stood.
+"""Predicts how long contact would be broken if the person walked on for a moment, and then stood still.
 
 An advice can be taken back a moment later. So it is enough that the person stays in contact until they can have
-stopped, and where they then stand. The person's paths are those of the forecast, and the robots drive on as they have
-just done. This is the thesis' governed agent, for a person who reacts late and announces nothing.
+stopped, and at the position where they then stand. The person's paths are those of the forecast, and the robots drive
+on as they have just done. This is the thesis' governed agent, for a person who reacts late and announces nothing.
+
+A *pace* is a share of the person's full speed. The *members* are the base station and the robots.
 """
 
 from __future__ import annotations
@@ -32,49 +34,53 @@ from planning.world.doorways import find_doors
 from protocol.messages import Point
 
 MOMENTS_S: Final = np.array([0.4, 0.8, 1.2, 1.6, 2.2, 3.0, 4.0])
-"""The times ahead at which links are judged."""
+"""The times ahead at which the links are checked."""
 
 STEP_M: Final = 0.1
 """Spacing of the positions on a forecast path."""
 
 PLACED_M: Final = 2.5
-"""A position with a greater error does not tell on which side of a corner the person is."""
+"""Greatest error of a position that still shows on which side of a corner the person is."""
 
 STEPPED_M: Final = 5.0
-"""With steps, so much error is still of use: the forecast weighs both sides of a corner, and knows the heading."""
+"""Greatest error at which a track with steps is still of use. Its forecast knows the heading, and weighs both sides of
+a corner."""
 
 FRONTIER_M: Final = 1.5
-"""Unexplored space that is so near to a person is where their next steps may lead."""
+"""The person's next steps may lead into unexplored space that is within this distance."""
 
 DOOR_M: Final = 0.6
-"""A path that comes so near to the middle of a door leads through it."""
+"""A path that comes this near to the middle of a door leads through that door."""
 
 AROUND_M = 6.0
-MOVED_M = 1.0
-"""A break lies within the first distance of where the person was thought to be. A shorter move than the second gains
-nothing there, whatever the model says."""
+"""A break lies within this walking distance of where the person was thought to be."""
 
-PASSED_M: Final = 2.0
-"""A robot may help on its way to a goal, so its path is judged at this spacing."""
+MOVED_M = 1.0
+"""A robot has to move at least this far to improve the link at a break, whatever the model says."""
+
+PATH_SPACING_M: Final = 2.0
+"""Spacing of the positions at which a robot's path is sampled. A robot may help before it has reached its goal."""
 
 OPEN_M = 2.5
+"""Walking distance around a break within which the margins show whether the break is in the open."""
+
 OPEN_DB = 28.0
-"""A break is in the open if this margin is expected everywhere within this distance."""
+"""A break is *in the open* if at least this margin is expected everywhere within ``OPEN_M``."""
 
 
 class Stride(NamedTuple):
-    """One way to go on: the person keeps their present pace until they react, takes another, and then stands."""
+    """One option for the person: keep the present pace until they react, walk at ``pace`` for ``for_s``, and stop."""
 
     pace: float
-    """Share of their speed."""
+    """The share of the person's full speed."""
     for_s: float
 
 
 class MemberCourse(NamedTuple):
-    """How the base station or a robot moves."""
+    """The predicted motion of the base station or of a robot."""
 
     path: Sequence[Point]
-    """From where it is; only that position if it stands."""
+    """The path from the member's present position; only that position if the member stands."""
     speed_m_s: float = 0.0
 
 
@@ -83,12 +89,13 @@ class AdviceRequest:
     """What the leader knows when it advises. Metres, map frame."""
 
     person: Target
-    """With a track or an announced path."""
+    """The estimate of the person, with a track or an announced path."""
     walked_m: float
-    """How far the person has come since that was true."""
+    """How far the person has walked since the time of that estimate."""
     pace: float
-    """Share of their speed at which they go on until they react."""
+    """The share of their speed at which the person goes on until they react."""
     reacts_s: float
+    """Time from now until the person follows a new advice."""
     robot_speed_m_s: float
     members: Sequence[MemberCourse]
     """The base station first, then the robots that are heard."""
@@ -97,11 +104,11 @@ class AdviceRequest:
 
     @cached_property
     def belief(self) -> LinkBelief:
-        """The margin between any two positions."""
+        """The expected margin between any two positions."""
         return LinkBelief(self.links, self.links.sight, self.margins)
 
     def cover(self, radios: Sequence[Point]) -> float:
-        """The chance that a radio at any of some positions reaches the person."""
+        """The probability that the best of the radios at these positions reaches the person."""
         return float(self.belief.cover(np.array(radios), guess_positions(self.person)).max(axis=0).mean())
 
     @cached_property
@@ -128,11 +135,11 @@ class AdviceRequest:
 class BreaksAhead:
     """Predicts how long contact would break at each pace of the person.
 
-    Its answers depend on their arguments alone, so that jobs can ask for them.
+    The results of its methods depend on their arguments alone, so that background jobs can call them.
 
     Args:
         roadmap: has the persons' shortest paths.
-        person: who is advised.
+        person: the person who is advised.
     """
 
     def __init__(self, roadmap: Roadmap, person: Person) -> None:
@@ -140,21 +147,33 @@ class BreaksAhead:
         self._person = person
 
     def expect_s(self, request: AdviceRequest, strides: Sequence[Stride], head_start_s: float = 0.0) -> list[float]:
-        """The expected seconds without contact for each stride, if the robots drive for some time before.
+        """The expected seconds without contact for each stride, if the robots get a head start of ``head_start_s``.
+
+        At each time t of ``MOMENTS_S``, the person has come this far along each forecast path::
+
+            walked_m + speed_m_s · (request.pace · min(t, reacts_s) + stride.pace · clip(t − reacts_s, 0, stride.for_s))
+
+        ``hidden(t)`` is the total chance of the paths on which no chain reaches the person there. The result is Σ
+        hidden(t) · Δt, where Δt is the time since the previous moment.
 
         Complexity: O(t k (k + s p)) lines of sight, for t moments, k members, s strides and p paths.
         """
         speed_m_s = self._person.speed_m_s
         links = request.links
         reacts_s = request.reacts_s
+
+        # Where the person is at each moment, as an index into the forecast paths: (s, t).
         before_s = request.pace * np.minimum(MOMENTS_S, reacts_s)
         after_s = np.array([one.pace * np.clip(MOMENTS_S - reacts_s, 0.0, one.for_s) for one in strides])
         steps = np.rint((request.walked_m + speed_m_s * (before_s + after_s)) / STEP_M).astype(np.int64)
         paths, chances = self.forecast_paths(request.person, STEP_M * np.arange(steps.max() + 1))
+
+        # Where the members are at each moment: (k, t, 2).
         tracks = np.array(
             [walk(np.array(one.path), one.speed_m_s * (head_start_s + MOMENTS_S)) for one in request.members]
         )
         tracks = pulled_inside(links.sight, tracks.reshape(-1, 2)).reshape(tracks.shape)
+
         hidden = np.empty(steps.shape)
         for moment in range(len(MOMENTS_S)):
             members = tracks[:, moment]
@@ -168,18 +187,26 @@ class BreaksAhead:
     def expect_gains(
         self, request: AdviceRequest | None, failure: LinkFailure, goals: Sequence[Point]
     ) -> tuple[float, float, bool]:
-        """What the weakest spots around a failure have gained, and will gain as robots drive to some goals, dB.
+        """How much the margin at the weakest spots around a failure has risen, and how much more it will rise.
 
-        After a large gain, only what the spots still lack of an ample margin counts as a further one.
-        The third value says that no place explains the failure: it was in the open, or its place is unknown.
+        The weakest spots are the 30 % that had the least expected margin at the time of the failure.
+
+        Returns:
+            The mean gain of these spots since the failure, dB.
+            Their further mean gain as the robots drive to ``goals``, dB. After a large gain, only what the spots still
+                lack of an ample margin counts.
+            Whether the position of the failure does not explain it, because it is in the open or unknown.
         """
         if request is None or failure.place is None:
             return 0.0, 0.0, True
+
         members = [one.path[0] for one in request.members]
         around = self.spots_near(failure.place, AROUND_M)
         routers = request.links.working_routers.values()
         paths = (np.array(one.path) for one in request.members if one.speed_m_s)
-        passed = [(x, y) for path in paths for x, y in walk(path, np.arange(0.0, length(path), PASSED_M)).tolist()]
+        passed = [
+            (x, y) for path in paths for x, y in walk(path, np.arange(0.0, length(path), PATH_SPACING_M)).tolist()
+        ]
 
         def best_db(radios: Sequence[Point], spots: Floats = around) -> Floats:
             return np.asarray(request.belief.predict_db(np.array([*radios, *routers])[:, None], spots).max(axis=0))
@@ -188,15 +215,17 @@ class BreaksAhead:
         now_db = best_db(members)
         soon_db = best_db([*members, *passed, *goals])
         is_weak = then_db <= np.quantile(then_db, 0.3)
+
         has_moved = cdist(members, failure.radios).min(axis=1) >= MOVED_M
         gained_db = float((now_db - then_db)[is_weak].mean()) if has_moved.any() else 0.0
         if gained_db >= AMPLE_DB:  # a smaller gain may not make up for the error of the model, which has failed here
             soon_db = np.minimum(soon_db, np.maximum(now_db, AMPLE_DB))
+
         is_open = best_db(failure.radios, self.spots_near(failure.place, OPEN_M)).min() >= OPEN_DB
         return gained_db, float((soon_db - now_db)[is_weak].mean()), bool(is_open)
 
     def is_at_frontier(self, position: Point) -> bool:
-        """Whether unexplored space is near. It may be the person's own shadow, which lasts while they stand."""
+        """Whether unexplored space is near. The person may hide that space from the scanners as long as they stand."""
         frontier = self._roadmap.world.frontier
         return bool(len(frontier)) and float(frontier_distances_m(frontier, np.array([position]))[0]) < FRONTIER_M
 
@@ -205,12 +234,12 @@ class BreaksAhead:
         return distance(path, find_doors(self._roadmap.world.likely).middles) < DOOR_M
 
     def spots_near(self, position: Point, within_m: float) -> Floats:
-        """A position, and the spots of the floor to which the person has no farther to walk from it: (n, 2) metres."""
+        """A position, and the spots of the floor within a walking distance of it: (n, 2), metres."""
         spots = self._roadmap.destinations
         return np.vstack([position, spots.places[spots.lengths(spots.geodesics.nearest(position)) < within_m]])
 
     def way_back(self, start: Point, end: Point) -> tuple[Point, ...]:
-        """The person's shortest path between the free positions that are nearest to these."""
+        """The person's shortest path between the free positions that are nearest to ``start`` and to ``end``."""
         geodesics = self._roadmap.world.space(self._person.radius_m, self._person.start).geodesics
         path = geodesics.path(geodesics.nearest(start), geodesics.nearest(end))
         return tuple((x, y) for x, y in path.round(2).tolist())

@@ -1,4 +1,4 @@
-"""The advice of the last seconds, from which the leader knows how fast a person who heeds is walking."""
+"""Remembers the advice of the last seconds, so that the leader knows how fast a person who follows it is walking."""
 
 from __future__ import annotations
 
@@ -9,8 +9,10 @@ from typing import Final
 from agents.situation.advice.advice_words import PACES, Counsel
 
 RESTLESS_CHANGES: Final = 3
-LATELY_S: Final = 20.0
-"""The advice is restless if it has changed so often within this time."""
+"""The advice is *restless* if it has changed at least this many times within ``RESTLESS_WINDOW_S``."""
+
+RESTLESS_WINDOW_S: Final = 20.0
+"""Length of the time window in which changes of the advice are counted."""
 
 
 class GivenAdvice:
@@ -21,14 +23,16 @@ class GivenAdvice:
 
     def __init__(self) -> None:
         self.counsel: Counsel = "go"
+        """The advice in force."""
         self.since_s = -math.inf
-        """The advice that stands, and since when."""
+        """When the advice in force was first given."""
         self.released_s = -math.inf
         """When a person who had to wait or go back was last told to walk on, at any pace."""
         self._changes = deque([(self.since_s, 1.0)], maxlen=16)
+        """The time and the new pace of each recent change, the oldest first."""
 
     def give(self, counsel: Counsel, now_s: float) -> None:
-        """Note an advice."""
+        """Note the advice that the person is given now."""
         if counsel != self.counsel:
             if PACES[counsel] and not PACES[self.counsel]:
                 self.released_s = now_s
@@ -37,11 +41,11 @@ class GivenAdvice:
             self._changes.append((now_s, PACES[counsel]))
 
     def is_restless(self, now_s: float) -> bool:
-        """Whether the advice has changed often of late."""
-        return sum(now_s < given_s + LATELY_S for given_s, _ in self._changes) >= RESTLESS_CHANGES
+        """Whether the advice has changed often in the last seconds."""
+        return sum(now_s < given_s + RESTLESS_WINDOW_S for given_s, _ in self._changes) >= RESTLESS_CHANGES
 
     def mean_pace(self, from_s: float, until_s: float) -> float:
-        """The mean share of their speed that was advised during an interval, which is not empty."""
+        """The mean advised pace, as a share of the person's speed, over an interval of positive length."""
         walked_s = 0.0
         end_s = until_s
         for given_s, pace in reversed(self._changes):

@@ -22,9 +22,9 @@ class RouterTaps:
     """Looks for confirmations among the texts of a person's peer.
 
     Args:
-        person: their name.
+        person: the name of the person.
         carried: knows who carries which router, and publishes the reports.
-        texts: returns those that the peer has sent and received.
+        texts: returns the texts that the peer has sent and received.
     """
 
     hears = frozenset[str]()

@@ -1,10 +1,12 @@
-"""The rules of advice. Each is a pure function of one snapshot. The strictest wins, and the advice names it.
+"""The rules that choose the advice for a person: go on, slow down, wait or go back.
 
-A *relief* overrules them: it sees what they have found, and lets a person walk whom they would hold.
+Each rule is a pure function of one snapshot. The strictest rule wins, and the advice names it in ``source``. A *relief*
+sees what the rules have found, and overrules them so that a person may walk whom they would stop.
 
-Two breaks count as being at one place if the uncertainty of the person's position can explain the distance between
-them. After a break, the person waits until the robots have gained there and have arrived. They need not wait for that
-after the first break at a place, if their link is ample and the robots will gain no more.
+Two breaks of a link count as being at the same position if the uncertainty of the person's position can explain the
+distance between them. After a break, the person waits until the robots have improved the margin there and have arrived.
+After the first break at a position, the person need not wait for that arrival if their link is ample and the robots
+will improve it no further.
 """
 
 from __future__ import annotations
@@ -24,8 +26,8 @@ from agents.situation.advice.router_request import ask_for_router
 from agents.situation.advice.rule_names import RuleName
 from agents.situation.advice.snapshot import AdviceSnapshot
 from agents.situation.advice.stairs_advice import advise_at_stairs
-from agents.situation.advice.stepping_back import COMES_M, find_step_back, list_passing
-from agents.situation.advice.waiting import SETTLED_S, await_robots, wait
+from agents.situation.advice.stepping_back import PASSING_AHEAD_M, find_step_back, list_passing
+from agents.situation.advice.waiting import ROBOTS_SETTLED_S, await_robots, wait
 from agents.situation.advice.way_out import leaving, way_out
 from agents.team.link_failure import GAINED_DB
 from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB, LinkFailure
@@ -33,42 +35,50 @@ from planning.paths.polyline import head
 from protocol.messages import Advice, Point
 
 Rule: TypeAlias = Callable[[AdviceSnapshot], Iterator[Advice]]
+"""A rule yields the advice that it asks for, or nothing if it does not apply."""
+
 Relief: TypeAlias = Callable[[AdviceSnapshot, Sequence[Advice]], Iterator[Advice]]
+"""A relief also gets the advice of all rules, and yields the advice that replaces theirs."""
 
 HEADWAY_S: Final = 5.0
-"""By radio, a person who has been told to walk on is stopped within this time only for a pressing cause."""
+"""With radio links, a person who has been told to walk on is stopped within this time only for an urgent cause."""
 
-HOLDS_S: Final = 0.7
-"""No milder advice follows within this time."""
+ADVICE_STANDS_S: Final = 0.7
+"""Least time for which an advice stands before a milder one may follow."""
 
-CALM_S: Final = 2.0
-"""A person with a measured link who has been slowed down walks at full pace only after so long without a cause."""
+SLOWED_S: Final = 2.0
+"""A person with a measured link keeps walking slowly for this long after the last cause to slow down."""
 
-RESTLESS_CALM_S: Final = 6.0
-"""That time while the advice is restless. A link at its edge comes and goes with every step."""
+RESTLESS_SLOWED_S: Final = 6.0
+"""Replaces ``SLOWED_S`` while the advice changes often. A link at the edge of its range comes and goes with every
+step."""
 
 IDLE_S: Final = 1.5
-"""Robots stand when none has moved for this time."""
+"""The robots count as standing when no robot has moved for this long. They also get this long to react to a break."""
 
 UNEXPLAINED_S: Final = 5.0
-"""A gap that nobody can close may close by itself while no robot is missed. A person waits so long for that."""
+"""How long a person waits at a gap that the robots cannot close. If no robot is silent, such a gap may close by itself.
+At stairs, the robots count as coming for this long after the last one has moved."""
 
-COVERED: Final = 0.8
-"""A person waits at a gap only with this chance that the robots still reach them when they have closed it."""
+LEAST_COVER_CHANCE: Final = 0.8
+"""A person waits at a gap only if the robots, once they have closed it, still reach the person with this
+probability."""
 
 PROMISED_DB: Final = 2.0
-"""A person waits for robots that will gain so much more. So they wait once, and not at every step."""
+"""A person keeps waiting for robots that will add at least this margin. So the person waits once, not at every step."""
 
-PASSES_S: Final = 3.0
-"""A failure that no place explains is over when the link has been ample for this time."""
+FAILURE_OVER_S: Final = 3.0
+"""A failure that its position does not explain is over when the link has been ample for this long."""
 
 STRANDED_S = 15.0
-TRIES_S = 6.0
-"""A person who still stands at the limit after ``STRANDED_S`` may have no other way. If their link has failed there
-only briefly, they may try that place again, and have ``TRIES_S`` to reach it."""
+"""A person who still stands at the team's limit after this time may have no other route. If their link has failed there
+only briefly, they may try that position again."""
+
+RETRY_S = 6.0
+"""Time that a stranded person gets to reach the position where their link has failed."""
 
 STRANDED: Final = "link has not broken for long here"
-"""How the reason of that advice ends."""
+"""The end of the reason with which a stranded person is allowed to try again."""
 
 
 def door(now: AdviceSnapshot) -> Iterator[Advice]:
@@ -79,15 +89,17 @@ def door(now: AdviceSnapshot) -> Iterator[Advice]:
 
 
 def gap(now: AdviceSnapshot) -> Iterator[Advice]:
-    """A person waits while a gap is closed. Otherwise they walk towards it, so that fewer robots suffice."""
+    """A person waits while robots close a gap, or else walks back towards the gap, so that fewer robots suffice."""
     if (found := now.gap) is None:
         return
+
     text = advise_at_gap(found)
     for_s = found.closes_in_s if found.closers and not found.is_assumed else None
     request = now.request
+
     if now.is_held:
         yield await_robots(now, name_gap(found))
-    elif request and request.links.radio and for_s and now.goals and request.cover(now.goals) < COVERED:
+    elif request and request.links.radio and for_s and now.goals and request.cover(now.goals) < LEAST_COVER_CHANCE:
         way = now.breaks.way_back(request.position, found.position)
         yield make_advice("back", f"{name_gap(found)}, and may lose {now.called}", words.FOLLOW, way=way)
     elif for_s is not None and not now.drives:
@@ -100,7 +112,7 @@ def gap(now: AdviceSnapshot) -> Iterator[Advice]:
 
 
 def crew(now: AdviceSnapshot) -> Iterator[Advice]:
-    """A person stops or returns if the robots are needed for others."""
+    """A person waits or goes back if the robots are needed for other persons."""
     others = "other persons" if now.called == PERSON else "others"
     if now.branch == "at_risk":
         yield make_advice("wait", f"{others} need the robots", words.NEEDED_ELSEWHERE)
@@ -112,15 +124,18 @@ def failed_link(now: AdviceSnapshot) -> Iterator[Advice]:
     """A person goes back until their link holds. They go on when the robots are better placed, and not before."""
     if (failure := now.failure) is None or (failure.state == "holds" and now.put_down_s > failure.began_s):
         return
+
     is_repeated = len(failure.breaks_s) > 1 and now.in_contact and failure.place is not None
     if not is_repeated and (now.margin_db is None or now.freed_s > failure.stopped_s):
         return
+
     is_stranded = now.before is not None and now.before.is_at_limit and now.now_s >= failure.stopped_s + STRANDED_S
-    if not failure.breaks_s and (is_stranded or now.now_s < now.risked_s + TRIES_S):
+    if not failure.breaks_s and (is_stranded or now.now_s < now.risked_s + RETRY_S):
         if is_stranded or failure.state != "holds":
             whose = "their" if now.called == PERSON else "its"
             yield make_advice("slow", f"{now.called} has not turned back, and {whose} {STRANDED}", words.RISKY)
         return
+
     if failure.state == "failing" and now.margin_db is not None:
         yield make_advice("back", f"{now.called}'s link is failing")
         return
@@ -128,60 +143,64 @@ def failed_link(now: AdviceSnapshot) -> Iterator[Advice]:
 
 
 def _await_gain(now: AdviceSnapshot, failure: LinkFailure, *, is_repeated: bool) -> Iterator[Advice]:
-    """The advice for a person whom a failure has stopped, and whose link holds again; none if they may go on."""
+    """The advice for a person whose link holds again after a failure has stopped them; nothing if they may go on."""
     gained_db, promised_db, is_open = now.breaks.expect_gains(now.request, failure, now.goals)
     margin_db = now.margin_db or 0.0
     is_again = is_repeated or (failure.has_broken and failure.had_broken)
-    has_passed = (is_open or not failure.has_broken) and now.now_s > failure.weak_s + PASSES_S
+    has_passed = (is_open or not failure.has_broken) and now.now_s > failure.weak_s + FAILURE_OVER_S
 
-    # Only a robot that has arrived is reason to try a doubtful place again. Another may be waiting for the person.
+    # A doubtful position is tried again only after the robots have arrived. Until then, one may wait for the person.
     is_doubtful = is_repeated or (is_again and gained_db < AMPLE_DB) or (failure.has_broken and margin_db < AMPLE_DB)
     has_gained = gained_db >= GAINED_DB and not (is_doubtful and now.drives)
     is_mended = (has_gained or (has_passed and not is_repeated)) and margin_db >= GOOD_DB
     if is_mended and not (promised_db >= PROMISED_DB and now.drives) and not _would_meet(now, failure.place):
         return
+
     how = "has broken twice" if is_again else "has broken" if failure.has_broken else "has been weak"
     helps = promised_db >= PROMISED_DB or gained_db >= GAINED_DB
-    # Each dip of a link at its edge begins a new record, which must not begin the wait anew.
+    # Each dip of a weak link begins a new failure record, which must not restart the time of the wait.
     is_waiting = now.before is not None and now.before.what == "wait"
     since_s = min(failure.stopped_s, now.changed_s) if is_waiting else failure.stopped_s
     advice = await_robots(now, f"{now.called}'s link {how} here", since_s, helps=helps)
-    if advice.is_at_limit and not failure.has_broken and now.has_robots:  # the reserve is there to be spent
+    if advice.is_at_limit and not failure.has_broken and now.has_robots:  # a weak link still has some margin
         advice = make_advice("slow", f"{now.called}'s link is weak, and no relay can move up", words.RISKY)
     yield advice
 
 
 def _would_meet(now: AdviceSnapshot, place: Point | None) -> bool:
-    """Whether a person who set off for a place would meet a robot in a door, and stop it there."""
-    if now.request is None or place is None or now.now_s >= now.drove_s + SETTLED_S:
+    """Whether a person who set off for a position would meet a robot in a door, and block that robot."""
+    if now.request is None or place is None or now.now_s >= now.drove_s + ROBOTS_SETTLED_S:
         return False
     paths = list_passing(now.breaks, now.request, now.goals, place).values()
-    return any(now.breaks.passes_door(head(one, COMES_M)) for one in paths)
+    return any(now.breaks.passes_door(head(one, PASSING_AHEAD_M)) for one in paths)
 
 
 def stairs(now: AdviceSnapshot) -> Iterator[Advice]:
-    """A person waits on the landing for robots that climb. By radio, only if the links hold them back anyway."""
+    """A person waits on the landing for robots that climb; with radio links, only if a break is foreseen anyway."""
     if now.warning:
         yield make_advice("slow", "a robot is on the stairs")
     if not (request := now.request) or not (building := request.links.sight.building) or now.climb_m_s is None:
         return
+
     links = request.links
     position = request.position
     robots = [one.path[0] for one in request.members[1:]]
-    comes = now.now_s <= now.moved_s + UNEXPLAINED_S or links.sight.space.is_on_stairs(position)
+    robots_come = now.now_s <= now.moved_s + UNEXPLAINED_S or links.sight.space.is_on_stairs(position)
     climb_m_s = now.climb_m_s if now.drives else None
     found = advise_at_stairs(building, position, now.velocity, robots, climb_m_s, links.direct)
-    can_follow = comes and now.spares >= 0 and not now.is_held
+
+    can_follow = robots_come and now.spares >= 0 and not now.is_held
     if found and can_follow and (links.radio is None or any(one.what != "go" for one in forecast(now))):
         way = now.breaks.way_back(position, found.place)
         yield make_advice("wait", "the robots are slower on the stairs", found.text, found.for_s, way)
 
 
 def contact(now: AdviceSnapshot) -> Iterator[Advice]:
-    """A person without contact waits. One whom no robot sees goes back, once the robots have had their turn."""
+    """A person without contact waits. A person whom no robot ranges goes back, after the robots had time to react."""
     if now.in_contact or (now.request is None and now.margin_db is None):
         return
     yield wait(now, "the chain is broken")
+
     is_astray = now.margin_db is None and now.request and not now.request.person.ranged_by
     if is_astray and now.request and now.failure and now.now_s > now.failure.began_s + IDLE_S:
         chosen = choose_return(now.breaks, now.request, now.failure.place)
@@ -189,7 +208,7 @@ def contact(now: AdviceSnapshot) -> Iterator[Advice]:
 
 
 def margin(now: AdviceSnapshot) -> Iterator[Advice]:
-    """A person walks slowly while their link has little to spare."""
+    """A person walks slowly while the margin of their link is less than ample."""
     if now.margin_db is not None and now.margin_db < AMPLE_DB:
         yield make_advice("slow", f"{now.called}'s link has less than {AMPLE_DB:g} dB to spare")
     elif now.margin_db == math.inf:
@@ -202,40 +221,46 @@ def forecast(now: AdviceSnapshot) -> Iterator[Advice]:
     """A person walks at the fastest pace at which no break is foreseen, and waits only for robots that come."""
     if (request := now.request) is None or not now.in_contact:
         return
+
     has_only_steps = not now.has_robots and request.person.track is not None and request.person.track.is_stepped
     is_beyond_routers = (now.put_down_s > -math.inf or has_only_steps) and now.margin_db is not None
     if is_beyond_routers and not (request.is_placed or request.is_stepped):
         return  # routers range nobody, so beyond them only the measured margin is known
+
     before = now.before.what if now.before else "go"
     if now.margin_db is None:
         counsel, _, is_risky = choose_pace(now.breaks, request, before, now.failure.lost_at if now.failure else None)
     else:
         counsel, _, is_risky = choose_pace_by_radio(now.breaks, request, before, now.margin_db)
+
     reason = "no break is foreseen" if counsel == "go" else "a break is foreseen"
     if counsel != "wait":
         yield make_advice(counsel, reason, words.RISKY if is_risky else "")
     elif not now.is_held and (now.margin_db is not None or (now.spares >= 0 and now.now_s <= now.moved_s + IDLE_S)):
         yield wait(now, reason)
     elif not now.is_held and now.spares + now.breaks.is_at_frontier(request.position) > 0:
-        yield make_advice("slow", reason, words.RISKY)  # if the person moves on, a spare may come, or the floor grow
+        yield make_advice("slow", reason, words.RISKY)  # if the person moves on, a spare may come, or the map may grow
     else:
         yield await_robots(now, reason, now.changed_s, helps=now.spares >= 0)
 
 
 def steadiness(now: AdviceSnapshot) -> Iterator[Advice]:
-    """An advice stands for a moment. A lingering step back from a door would send the person farther than is needed."""
+    """The last advice stays in force for a moment, so that the advice does not flicker.
+
+    A step back from a door turns into a wait, because it would otherwise send the person farther than is needed.
+    """
     if (before := now.before) is None:
         return
 
-    until_s = now.changed_s + HOLDS_S
+    until_s = now.changed_s + ADVICE_STANDS_S
     if before.what == "slow" and now.margin_db is not None:
-        until_s = now.slowed_s + (RESTLESS_CALM_S if now.is_restless else CALM_S)
+        until_s = now.slowed_s + (RESTLESS_SLOWED_S if now.is_restless else SLOWED_S)
     if now.now_s < until_s:
         yield make_advice("wait" if before.source == RuleName.DOOR else before.what, before.reason)
 
 
 def headway(now: AdviceSnapshot, found: Sequence[Advice]) -> Iterator[Advice]:
-    """By radio, a person who has just set off slows down, and does not wait, for a weak link or a foreseen break."""
+    """With radio links, a person who has just set off only slows down for a weak link or a foreseen break."""
     has_set_off = now.before is not None and PACES[now.before.what] and now.now_s < now.released_s + HEADWAY_S
     is_failing = not now.in_contact or (now.margin_db is not None and now.margin_db < FAILING_DB)
     holding = [one for one in found if not PACES[one.what]]
@@ -247,6 +272,8 @@ def headway(now: AdviceSnapshot, found: Sequence[Advice]) -> Iterator[Advice]:
 
 
 CUT_OFF_RULES: Final[Mapping[RuleName, Rule]] = {RuleName.DOOR: door, RuleName.GAP: gap}
+"""The rules for a person who is cut off from the base station. Of equally strict rules, the first wins."""
+
 RULES: Final[Mapping[RuleName, Rule]] = {
     RuleName.DOOR: door,
     RuleName.CREW: crew,
@@ -257,21 +284,26 @@ RULES: Final[Mapping[RuleName, Rule]] = {
     RuleName.FORECAST: forecast,
     RuleName.STEADINESS: steadiness,
 }
-"""For a person who is cut off, and for any other. If several are equally strict, the first is named."""
+"""The rules for a person who is not cut off. Of equally strict rules, the first wins."""
 
 RELIEFS: Final[Mapping[RuleName, Relief]] = {
     RuleName.LEAVING: leaving,
     RuleName.WAY_OUT: way_out,
     RuleName.HEADWAY: headway,
 }
-"""The first that applies decides. None overrules ``door``, because a robot in a door bars the person's way too."""
+"""The reliefs, of which the first that applies decides. No relief overrules ``door``, because a robot in a door blocks
+the person's path too."""
 
 
 def choose_advice(now: AdviceSnapshot) -> Advice | None:
-    """The advice of a relief, or else the strictest; None if none applies, so that the device speaks for itself."""
+    """The advice of a relief, or else of the strictest rule, with a request for a router or a warning added.
+
+    Returns None if no rule applies. The person's device then gives its own advice.
+    """
     rules = CUT_OFF_RULES if now.is_cut_off else RULES
     found = [structs.replace(one, source=name.value) for name, rule in rules.items() for one in rule(now)]
     advice = max(found, key=lambda one: BY_STRICTNESS.index(one.what), default=None)
+
     if advice is None or advice.source != RuleName.DOOR:
         relieved = (
             structs.replace(milder, source=name.value)
@@ -279,6 +311,7 @@ def choose_advice(now: AdviceSnapshot) -> Advice | None:
             for milder in relief(now, found)
         )
         advice = next(relieved, advice)
+
     if advice and advice.what != "back" and not now.warning and (why := ask_for_router(now)):
         return structs.replace(advice, put_down=now.router, reason=f"{now.router} is to be put down: {why}")
     if advice and now.warning and advice.source not in (RuleName.DOOR, RuleName.GAP):

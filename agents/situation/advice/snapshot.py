@@ -1,4 +1,7 @@
-"""All that the rules of advice know at one moment. Positions are metres in the map frame, times are mission time."""
+"""The input of the rules of advice: all that they know at one moment.
+
+Positions are metres in the map frame, and times are mission time.
+"""
 
 from __future__ import annotations
 
@@ -14,29 +17,35 @@ from protocol.messages import Advice, Gap, Point
 
 @dataclass(frozen=True, eq=False, kw_only=True)
 class AdviceSnapshot:
-    """The defaults describe a team whose robots do nothing, and a person without a position."""
+    """The state of one person and of the team at one moment.
+
+    The defaults describe a team whose robots do nothing, and a person whose position is unknown.
+    """
 
     now_s: float
     breaks: BreaksAhead
+    """Predicts breaks of contact, and finds the person's paths."""
     request: AdviceRequest | None = None
-    """Where everybody is heading; None if the person's position is unknown."""
+    """Where the person and the robots are heading; None if the person's position is unknown."""
     called: str = PERSON
-    """What the reasons call the person, or the robot in their place."""
+    """What the reasons call the person, or the robot that is followed instead of a person."""
     velocity: Point = (0.0, 0.0)
+    """The person's velocity, m/s."""
     is_leaving: bool = False
     """Whether the person has said that they are leaving the building."""
     in_contact: bool = True
     by_radio: bool = False
     """Whether links are by radio, and not by sight."""
     margin_db: float | None = None
-    """Of the person's link; None if it is not measured, or is by sight to robots that follow."""
+    """The margin of the person's link; None if it is not measured, or is a line of sight to robots that follow."""
     failure: LinkFailure | None = None
+    """Where and when the person's link has lately become weak or has broken."""
     gap: Gap | None = None
     """The gap that has cut the person off."""
     is_cut_off: bool = False
-    """Whether there is such a gap, or the advisor does not hear the base station."""
+    """Whether a gap has cut the person off, or the advisor does not hear the base station."""
     has_robots: bool = True
-    """False if the mission has none at all, so that waiting gains nothing."""
+    """False if the mission has no robots at all, so that waiting gains nothing."""
     is_held: bool = False
     """Whether an operator keeps the robots from following."""
     branch: str = "kept"
@@ -48,38 +57,42 @@ class AdviceSnapshot:
     late: Sequence[str] = ()
     """The robots that have yet to reach their posts, or the ends of their leashes."""
     goals: Sequence[Point] = ()
-    """Where all robots will then be."""
+    """Where each robot will be when the late robots have arrived."""
     cornered: Point | None = None
-    """Where a robot cannot leave a door until the person steps back."""
+    """The position of a robot that cannot leave a door until the person steps back."""
     climb_m_s: float | None = None
+    """The speed of the robots on stairs; None if they cannot climb."""
     warning: str = ""
-    """Of a robot on the stairs."""
+    """The text that warns of a robot on the stairs ahead; empty if there is none."""
     drives: bool = False
-    """Whether any robot gets on. One that only shuffles does not."""
+    """Whether any robot makes progress. A robot that only shuffles on the spot does not."""
     before: Advice | None = None
-    """The advice that stands."""
+    """The advice in force."""
     changed_s: float = -math.inf
-    """The time of the snapshot that first led to that advice."""
+    """The time of the snapshot that first led to the advice in force."""
     slowed_s: float = -math.inf
     """When a rule last found a cause for the person to slow down."""
     is_restless: bool = False
-    """Whether the advice has changed often of late."""
+    """Whether the advice has changed often in the last seconds."""
     freed_s: float = -math.inf
-    """When the person was last allowed to walk on. A wait that is only put off does not count."""
+    """When the person was last allowed to walk on. A wait that is only postponed does not count."""
     released_s: float = -math.inf
-    """When their last wait, or walk back, has ended."""
+    """When the person's last wait, or walk back, has ended."""
     risked_s: float = -math.inf
-    """When they were last allowed to try a place where their link has failed."""
+    """When the person was last allowed to try a position where their link has failed."""
     promised_s: float = -math.inf
     """When the advice last named a time at which robots will help."""
     moved_s: float = -math.inf
+    """When a robot last intended to move."""
     drove_s: float = -math.inf
+    """When a robot last made progress."""
     late_s: float = -math.inf
-    """When a robot last meant to move, when one last got on, and when one was last late."""
+    """When a robot was last late."""
     hopeful_s: float = -math.inf
-    """When there last was no gap, or one that could be closed."""
+    """The last time at which there was no gap, or a gap that the robots could close."""
     router: str | None = None
     """The router that the person would put down next; None if they carry none."""
     put_down_s: float = -math.inf
+    """When the person last put a router down."""
     unasked_s: float = -math.inf
-    """When the person last put a router down, and when the advice last asked for none."""
+    """The last time at which the advice did not ask for a router."""

@@ -1,9 +1,11 @@
-"""What a person is told who has to wait for the robots: for how long, where, and whether that is of any use.
+"""The advice for a person who has to wait for the robots: for how long, where, and whether waiting helps at all.
 
-The team is *at its limit* only if the person's link, where it is measured, has failed there. If it is only weak, a team
-with robots lets the person go on slowly. A line of sight to an escort has no margin, so a foreseen break is enough if
-no robot is spare. A robot that is late or held up is no limit, and a robot that sets off ends one. An escort that waits
-beside a door for the person to pass does not count as late.
+The team is *at its limit* when it cannot extend the chain any farther. If the person's link is measured, it must have
+failed for that. If it is only weak, a team with robots lets the person go on slowly. A line of sight to an escort has
+no margin, so there a foreseen break is enough if no robot is spare.
+
+A robot is *late* until it has reached its goal. The team is not at its limit while a robot is late or held up, and the
+limit ends when a robot sets off. An escort that waits beside a door for the person to pass does not count as late.
 """
 
 from __future__ import annotations
@@ -22,53 +24,65 @@ from agents.team.link_margins import AMPLE_DB
 from planning.paths.polyline import length
 from protocol.messages import Advice
 
-CRAWLS: Final = 0.15
+STANDING_SHARE: Final = 0.15
 """A person or robot that is no faster than this share of their speed counts as standing."""
 
-WALKS_M_S: Final = 0.5
-"""A person who is told to wait or turn back, and is so fast, has turned back."""
+TURNED_BACK_M_S: Final = 0.5
+"""A person who has been told to wait or turn back, and walks at least this fast, has turned back."""
 
-SETTLED_S = 4.0
+ROBOTS_SETTLED_S = 4.0
+"""The robots have done all that they can when no robot has been late or has made progress for this long."""
+
 OVERDUE_S = 10.0
-"""Robots have done all they can when none has been late or got on for the first time. After the second, a person need
-not wait for robots that gain nothing."""
+"""After this time, a person is told that the robots are late, unless the robots still improve the link."""
 
-ASIDE_M: Final = 0.7
-"""A person who is so near to the place to which they were sent has stepped aside."""
+STEPPED_ASIDE_M: Final = 0.7
+"""A person within this distance of the spot to which they were sent has stepped aside."""
 
 
 def await_robots(now: AdviceSnapshot, reason: str, since_s: float = 0.0, *, helps: bool = False) -> Advice:
-    """For a person who cannot go on since some time. ``helps``: the robots will improve that by reaching their goals.
+    """The advice for a person who cannot go on. Only this function finds the team at its limit.
 
-    Only this function finds the team at its limit. A person who may turn back keeps that choice while robots follow.
+    A person who has been allowed to turn back keeps that choice while robots follow.
+
+    Args:
+        now: the snapshot.
+        reason: why the person cannot go on, in words for the operator.
+        since_s: the mission time since which the person cannot go on.
+        helps: whether the robots will improve the link by reaching their goals.
     """
     was_at_limit = now.before is not None and now.before.is_at_limit
     if not now.has_robots:
-        is_sure = was_at_limit or now.now_s >= since_s + SETTLED_S
+        is_sure = was_at_limit or now.now_s >= since_s + ROBOTS_SETTLED_S
         if not is_sure and (now.margin_db or 0.0) >= AMPLE_DB:  # a router may just have come back
             return make_advice("wait", reason)
         return structs.replace(make_advice("wait", reason, words.OUT_OF_REACH), is_at_limit=True)
+
     if now.is_held:
         return make_advice("wait", f"{reason}, and an operator holds the robots", words.AT_THE_END)
-    if (was_at_limit and not now.late) or now.now_s >= max(since_s, now.late_s, now.drove_s) + SETTLED_S:
+
+    have_robots_settled = now.now_s >= max(since_s, now.late_s, now.drove_s) + ROBOTS_SETTLED_S
+    if (was_at_limit and not now.late) or have_robots_settled:
         advice = make_advice("wait", f"{reason}, and no relay can move up", words.AT_THE_END)
         return structs.replace(advice, is_at_limit=True)
+
     if now.late and (aside := _make_way(now, f"{reason}, and a robot has to pass {now.called}", since_s)):
         return aside
+
     reason += f", and {min(now.late)} has yet to arrive" if now.late else ""
     is_overdue = now.now_s >= max(since_s, now.drove_s if helps else now.promised_s) + OVERDUE_S
     was_late = now.before is not None and now.before.text == words.LATE
-    may_turn = (was_at_limit or was_late) and (not helps or math.hypot(*now.velocity) >= WALKS_M_S)
-    is_restless = now.drives and now.now_s > now.late_s + SETTLED_S  # a robot that has just arrived is not late
+    may_turn = (was_at_limit or was_late) and (not helps or math.hypot(*now.velocity) >= TURNED_BACK_M_S)
+    is_restless = now.drives and now.now_s > now.late_s + ROBOTS_SETTLED_S  # a robot that has just arrived is not late
     if may_turn or (is_overdue and (now.late or was_late or is_restless)):
         return make_advice("wait", reason, words.LATE)
     return wait(now, reason) if helps else make_advice("wait", reason)
 
 
 def wait(now: AdviceSnapshot, reason: str) -> Advice:
-    """The advice to wait. It names a time only while robots get on."""
+    """The advice to wait. While robots make progress, it names the median time that they still have to drive."""
     members = now.request.members if now.request and now.drives else ()
-    crawl_m_s = CRAWLS * now.request.robot_speed_m_s if now.request else 0.0
+    crawl_m_s = STANDING_SHARE * now.request.robot_speed_m_s if now.request else 0.0
     if not (drives_s := [length(np.array(one.path)) / one.speed_m_s for one in members if one.speed_m_s > crawl_m_s]):
         return make_advice("wait", reason)
     for_s = round(float(np.median(drives_s)), 1)
@@ -76,16 +90,22 @@ def wait(now: AdviceSnapshot, reason: str) -> Advice:
 
 
 def _make_way(now: AdviceSnapshot, reason: str, since_s: float) -> Advice | None:
-    """A person does not wait for a robot that they hold up. They step aside, or else they walk on ahead of it."""
+    """The advice for a person who blocks the robot that they wait for; None if they block no robot.
+
+    The person steps aside, or else walks on slowly ahead of the robot.
+    """
     if (request := now.request) is None or not request.is_placed:
         return None
+
     way = now.before.way if now.before and now.before.text == words.STEP_ASIDE else ()
     paths = list_passing(now.breaks, request, now.goals, way[0] if way else request.position)
-    if not paths or (way and math.dist(request.position, way[-1]) <= ASIDE_M):
+    if not paths or (way and math.dist(request.position, way[-1]) <= STEPPED_ASIDE_M):
         return None
+
     speeds_m_s = [request.members[row].speed_m_s for row in paths]
-    is_held_up = min(speeds_m_s) <= CRAWLS * request.robot_speed_m_s
+    is_held_up = min(speeds_m_s) <= STANDING_SHARE * request.robot_speed_m_s
     if way := way or (find_step_aside(now.breaks, request, [*paths.values()]) if is_held_up else ()):
         return make_advice("wait", reason, words.STEP_ASIDE, way=way)
-    has_stood = not any(speeds_m_s) and now.now_s >= since_s + SETTLED_S
+
+    has_stood = not any(speeds_m_s) and now.now_s >= since_s + ROBOTS_SETTLED_S
     return make_advice("slow", reason, words.RISKY) if has_stood else None

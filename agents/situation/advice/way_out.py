@@ -1,6 +1,7 @@
-"""The reliefs that keep the advice from standing between a person and the way out of the building.
+"""Two reliefs that keep the advice from stopping a person on their way out of the building.
 
-The way out is the shortest path to where the person came in. Contact is worth less than getting out.
+A *relief* overrules the rules of advice (:mod:`agents.situation.advice.rules`). The *way out* is the shortest path to
+where the person came in. Getting out matters more than contact.
 """
 
 from __future__ import annotations
@@ -20,22 +21,23 @@ from planning.paths.polyline import length, walk
 from protocol.messages import Advice, Point
 
 HELD_S: Final = 15.0
-"""A person who has been held for so long before the way out may take it. Until then, robots may still come."""
+"""A person who has been stopped on the way out for this long may walk on. Until then, robots may still come."""
 
 AHEAD_S: Final = 1.0
-"""The person's course is followed for this time to see where it leads."""
+"""The person's velocity is extrapolated for this time to see where they are heading."""
 
 AHEAD_M: Final = 1.0
-"""An announced route is followed so far."""
+"""An announced route is followed for this distance to see where the person is heading."""
 
 TURNED_M: Final = 3.0
-"""A person is not taking the way out if it has grown by so much, beyond the error of their position."""
+"""A person has left the way out if it has become longer by this distance plus the error of their position."""
 
 
 def leaving(now: AdviceSnapshot, found: Sequence[Advice]) -> Iterator[Advice]:
     """A person who has said that they are leaving never waits or goes back. They slow down if that keeps contact."""
     if not now.is_leaving:
         return
+
     reason = f"{now.called} is leaving"
     way = now.breaks.way_out(now.request.position) if now.request else ()
     if now.is_cut_off or not now.in_contact:
@@ -47,12 +49,14 @@ def leaving(now: AdviceSnapshot, found: Sequence[Advice]) -> Iterator[Advice]:
 
 
 def way_out(now: AdviceSnapshot, found: Sequence[Advice]) -> Iterator[Advice]:
-    """A person who has said nothing, and is held for long before the way out, may walk through the break on it.
+    """A person who is stopped on the way out for a long time may walk slowly through the break, even without a tap.
 
-    That lasts until the break lies behind them, or they walk farther in. The advice keeps the shortest way out so far.
+    This relief lasts until the break lies behind the person, or they walk farther into the building. The advice carries
+    the shortest way out that the person has had meanwhile.
     """
     if (request := now.request) is None or (before := now.before) is None or now.called != PERSON:
         return
+
     if before.source == RuleName.WAY_OUT:
         way = now.breaks.way_out(request.position)
         guess = request.person.best_guess
@@ -67,11 +71,12 @@ def way_out(now: AdviceSnapshot, found: Sequence[Advice]) -> Iterator[Advice]:
             return
     else:
         return
+
     yield make_advice("slow", "the team cannot cover the way out", words.LEAVE_SLOWLY, way=way)
 
 
 def _find_barred(now: AdviceSnapshot, request: AdviceRequest) -> Point:
-    """The position from which the advice keeps the person: where their link broke, or else just ahead of them."""
+    """The position that the advice keeps the person from reaching: where their link broke, or else just ahead."""
     if now.failure is not None and now.failure.has_broken and now.failure.place is not None:
         return now.failure.place
     if (track := request.person.track) is None:
