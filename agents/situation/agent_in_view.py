@@ -1,4 +1,7 @@
-"""Where the person is, and who sees them, as far as one peer can tell."""
+"""Tells where the person is and which peers see them, as far as one peer knows.
+
+There is one class for a person who announces their position, and one for a person who is located by ranges.
+"""
 
 from __future__ import annotations
 
@@ -34,11 +37,11 @@ class AgentRegion:
     area_m2: float = 0.0
     outline: tuple[tuple[Point, ...], ...] = ()
     storeys: tuple[str, ...] = ()
-    """In a building, the names of those on which the person may be; the first is that of ``center``."""
+    """In a building, the names of the storeys on which the person may be. The first is the storey of ``center``."""
     guesses: Floats | None = field(default=None, compare=False)
-    """(n, 2): equally likely positions within it; None: no position in it is known to be likelier than another."""
+    """(n, 2): equally likely positions within the region; None: no position is known to be likelier than another."""
     error_m: float = 0.0
-    """Of an announced ``center``, which has no outline."""
+    """The error of an announced ``center``. Such a region has no outline."""
 
 
 class AgentInView(Protocol):
@@ -49,13 +52,13 @@ class AgentInView(Protocol):
         """When the person was last ranged or heard; -inf: never."""
 
     def region(self, now_s: float) -> AgentRegion | None:
-        """Where the person may be; None before anything is known. Expensive if only ranges tell."""
+        """Where the person may be; None before anything is known. Expensive if the person is located by ranges."""
 
     def seen_from(self, peer: str, place: Point, now_s: float) -> bool | None:
-        """Whether a peer at a position sees the person; None: that cannot be told."""
+        """Whether a peer at a position sees the person; None if that is unknown."""
 
     def measured_by(self, peer: str, now_s: float) -> bool | None:
-        """Whether a peer's ranges show a link to the person, or their lack shows none; None: they tell nothing."""
+        """True if a peer's ranges show a link to the person, False if their lack shows no link, and else None."""
 
     def answered(self, peer: str, now_s: float) -> float:
         """The share of a peer's recent ranges that the person has answered."""
@@ -93,22 +96,22 @@ class AnnouncedInView:
             place, max(0.0, now_s - spoke_s), storeys=(storey,) if storey else (), error_m=self._place.error_m
         )
 
-    def seen_from(self, peer: str, place: Point, now_s: float) -> bool | None:  # noqa: ARG002 - the place says it all
-        """By the link to that position, unless the person is silent."""
+    def seen_from(self, peer: str, place: Point, now_s: float) -> bool | None:  # noqa: ARG002 - the position alone decides
+        """Whether the link model joins a position to the announced position; None if the person is silent."""
         region = self.region(now_s)
         if region is None or region.age_s > SILENT_S:
             return None
         return self._links().direct(place, region.center)
 
     def measured_by(self, peer: str, now_s: float) -> None:
-        """Nothing."""
+        """Always None, because nobody ranges this person."""
 
     def answered(self, peer: str, now_s: float) -> float:  # noqa: ARG002 - nobody ranges them
-        """None of them."""
+        """Always 0, because nobody ranges this person."""
         return 0.0
 
     def concerns(self, now_s: float) -> list[Concern]:  # noqa: ARG002 - the person says where they are
-        """Nothing."""
+        """No concerns, because no sensor of the team locates this person."""
         return []
 
 
@@ -120,7 +123,7 @@ class RangedInView:
         links: returns the link model on the present map.
         estimate: the shared estimate.
         height: knows the barometers of a building.
-        guesses_in: returns the likely positions within the present set.
+        guesses_in: returns the likely positions within a feasible set.
     """
 
     def __init__(
@@ -136,7 +139,8 @@ class RangedInView:
         self._links = links
         self._estimate = estimate
         self._silent_s = 2.5 / ranging.rate_hz if ranging.tag is None else math.inf
-        """A worn tag may be silent in plain sight, and where the radio for messages still carries."""
+        """Time without any range after which no peer has a link. It is infinite for a worn tag, which may be silent in
+        plain sight, and where the radio for messages still works."""
 
     @property
     def heard_s(self) -> float:
@@ -144,13 +148,14 @@ class RangedInView:
         return self._estimate.newest_s
 
     def region(self, now_s: float) -> AgentRegion | None:
-        """The feasible set."""
+        """The feasible set: all positions that agree with the ranges, and with the barometers if there are any."""
         target = self._estimate.target(now_s)
         if target is None:
             return None
         position = self._estimate.position_in(target)
         guesses = self._guesses_in(target)
         age_s = max(0.0, now_s - target.newest_s)
+
         height = self._height
         if height is None:
             return AgentRegion(position, age_s, target.area_m2, target.rings, guesses=guesses)
@@ -159,7 +164,11 @@ class RangedInView:
         return AgentRegion(position, age_s, area_m2, rings, height.storeys(rings, position, now_s), guesses)
 
     def seen_from(self, peer: str, place: Point, now_s: float) -> bool | None:
-        """By the peer's latest ranges, if walls stop its radio; otherwise by links to the whole region."""
+        """Whether a peer sees the person; None if that is unknown.
+
+        The peer's latest ranges decide if walls block its ranging radio. Otherwise the link model decides, if it gives
+        the same answer for the whole region.
+        """
         if (measured := self.measured_by(peer, now_s)) is not None:
             return measured
         target = self._estimate.recent_target(now_s)
@@ -169,7 +178,10 @@ class RangedInView:
         return True if seen.all() else None if seen.any() else False
 
     def measured_by(self, peer: str, now_s: float) -> bool | None:
-        """By the peer's latest ranges, if walls stop its radio. If all radios have fallen silent, nobody has a link."""
+        """Whether a peer has lately ranged the person; None if its ranges pass through walls, or its radio is deaf.
+
+        If all ranging radios have fallen silent, no peer has a link.
+        """
         estimate = self._estimate
         if -math.inf < estimate.newest_s < now_s - self._silent_s:
             return False
@@ -188,5 +200,5 @@ class RangedInView:
 
 
 def _enclosed_m2(rings: tuple[tuple[Point, ...], ...]) -> float:
-    """The area within the outlines of parts and of their holes."""
+    """The area that some rings enclose, without their holes."""
     return float(shapely.build_area(shapely.union_all([shapely.LinearRing(one) for one in rings if len(one) > 2])).area)

@@ -1,9 +1,11 @@
-"""Which alarms last: none is raised for a moment's concern, none is raised twice while it lasts, and each one ends.
+"""Turns concerns into alarms: a brief concern raises no alarm, no alarm is raised twice, and each alarm ends.
 
-A concern becomes an alarm when it has lasted for as long as it says. It is over when it has been absent for a while, so
-that one that comes and goes is one alarm. Meanwhile the alarm is marked as abated.
+A *concern* is something that is wrong at one moment. It becomes an alarm when it has lasted for its ``patience_s``. The
+alarm is over when the concern has been absent for a while, so a concern that comes and goes makes one alarm. During
+such an absence, the alarm is marked as abated.
 
-A dead relay causes several concerns at once. Its own alarm names them all, and theirs are marked as following from it.
+A dead relay causes several concerns at once. The relay's alarm names them all, and their own alarms are marked as
+following from it.
 """
 
 from __future__ import annotations
@@ -17,16 +19,17 @@ from agents.wording import LONGEST
 from protocol.messages import Alarm
 
 CALM_S: Final = 2.0
-"""An alarm is over when its concern has been absent for so long."""
+"""An alarm is over when its concern has been absent for this long."""
 
 REMEMBERED_S: Final = 10.0
-"""For so long an alarm that is over is told."""
+"""An alarm that is over is still reported for this long."""
 
 TOGETHER_S: Final = 3.0
 """The signs of one failure begin within this time, because links, leases and presence each have their own timeout."""
 
 SILENCES: Final = ("robot_silent", "router_silent")
-"""The causes whose alarm also tells of its effects, if it names a peer."""
+"""The causes that mean a silent relay. If such a concern names a peer, its alarm also lists the effects of the
+silence."""
 
 EFFECTS: Final = {
     "out_of_reach": "the other robots do not reach {}",
@@ -35,7 +38,8 @@ EFFECTS: Final = {
     "nobody_leads": "no elected leader is reachable",
     "few_voters": "one more failure would prevent an election",
 }
-"""What a silent relay can cause, in the words of its alarm. That alarm also has the remedy of the first."""
+"""Cause of a concern that a silent relay can bring about → its words in the relay's alarm. The relay's alarm also takes
+the remedy of the first effect, in this order."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,30 +51,32 @@ class Concern:
     text: str
     remedy: str
     who: str | None = None
-    """The robot that it is about, if it is one."""
+    """The robot, router or person that the concern is about, if any."""
     patience_s: float = 2.0
-    """For how long it has to last before it is worth an alarm."""
+    """How long the concern has to last before it becomes an alarm."""
     follows_from: str | None = None
-    """The silent relay whose alarm tells of this concern too. The book sets it."""
+    """The silent relay whose alarm also reports this concern. :class:`AlarmBook` sets it."""
 
 
 Subject: TypeAlias = tuple[str, str | None]
-"""Cause and robot of a concern."""
+"""What identifies a concern: its ``cause`` and its ``who``."""
 
 
 @dataclass(slots=True)
 class _Entry:
+    """A concern, and its history."""
+
     concern: Concern
     began_s: float
     seen_s: float
-    """When the concern was last there."""
+    """When the concern was last present."""
     returned_s: float
     """When the concern came back after its last absence; at first, when it began."""
     raised: bool = False
 
 
 class AlarmBook:
-    """Raises an alarm for each concern that lasts, and ends it with that concern."""
+    """Raises an alarm for each concern that lasts, and ends the alarm when the concern has gone."""
 
     def __init__(self, naming: Naming = PERSONS) -> None:
         self._naming = naming
@@ -89,10 +95,12 @@ class AlarmBook:
                 entry.returned_s = now_s
             entry.concern = concern
             entry.seen_s = now_s
+
         present = [self._entries[subject] for subject in dict.fromkeys((one.cause, one.who) for one in concerns)]
         for entry in present:
             if entry.concern.cause in SILENCES and entry.concern.who is not None:
                 _take_over(entry, _effects_of(entry, present), now_s, self._naming)
+
         raised = []
         ended = []
         for subject, entry in list(self._entries.items()):
@@ -114,7 +122,7 @@ class AlarmBook:
         return min((entry.began_s + entry.concern.patience_s for entry in waiting), default=math.inf)
 
     def lasting(self, now_s: float) -> tuple[Alarm, ...]:
-        """The alarms that last, the newest first."""
+        """The active alarms, the newest first."""
         entries = sorted((entry for entry in self._entries.values() if entry.raised), key=lambda entry: -entry.began_s)
         return tuple(_alarm(one.concern, now_s - one.began_s, abated=one.seen_s < self._noted_s) for one in entries)
 
@@ -125,12 +133,16 @@ class AlarmBook:
 
 
 def _effects_of(silent: _Entry, present: list[_Entry]) -> list[_Entry]:
-    """The concerns that began or came back with a relay's silence, and the later silence of a person cut off then."""
+    """The concerns that a relay's silence explains.
+
+    These began or came back together with the silence. If they include a broken chain to a person, the later silence of
+    that person counts too.
+    """
     since = [one for one in present if one.returned_s >= silent.began_s - TOGETHER_S and not one.concern.follows_from]
     together = [
-        one
-        for one in since
-        if any(abs(time_s - silent.began_s) <= TOGETHER_S for time_s in (one.began_s, one.returned_s))
+        entry
+        for entry in since
+        if any(abs(time_s - silent.began_s) <= TOGETHER_S for time_s in (entry.began_s, entry.returned_s))
     ]
     effects = [one for cause in EFFECTS for one in together if one.concern.cause == cause]
     unheard = {("agent_unheard", one.concern.who) for one in effects if one.concern.cause == "chain_broken"}
@@ -138,7 +150,7 @@ def _effects_of(silent: _Entry, present: list[_Entry]) -> list[_Entry]:
 
 
 def _take_over(silent: _Entry, effects: list[_Entry], now_s: float, naming: Naming) -> None:
-    """Let a silent relay's alarm tell of its effects. It is raised no later than the first of them."""
+    """Let a silent relay's alarm list its effects. That alarm is raised no later than the alarm of any effect."""
     own = silent.concern
     for one in effects:
         one.concern = replace(one.concern, follows_from=own.who)

@@ -1,8 +1,8 @@
-"""Whether the chain holds, which of its links do, and since when.
+"""Watches whether the chain from the base station to a person holds, which of its links hold, and since when.
 
-What is measured of a link decides (:mod:`agents.team.link_meter`). The map decides only where nothing is measured.
-Where peers relay, the chain holds only while probes come back (:mod:`agents.team.probes`).
-Every voter watches, so that a new leader knows since when the chain is broken.
+A link's measurement decides (:mod:`agents.team.link_meter`). The map decides only where nothing is measured. Where
+peers relay, the chain holds only while probes come back (:mod:`agents.team.probes`). Every voter watches, so that a new
+leader knows since when the chain is broken.
 """
 
 from __future__ import annotations
@@ -21,14 +21,14 @@ from planning.links.link_model import LinkModel
 from protocol.messages import ChainLink, NamedEdge, Point
 
 WHOLE: Final = frozenset[str]()
-"""Key of the chain as a whole, among keys that are links."""
+"""The key of the chain as a whole, in a mapping whose other keys are the ends of links."""
 
 
 class Probed(NamedTuple):
     """What the probes show of the chain to one person."""
 
     peers: Collection[str]
-    """The base station, and those from which a probe has lately come back."""
+    """The base station, and the peers from which a probe has lately come back."""
     has_peer: bool
     """Whether the person carries a peer, which would reply."""
     is_routed: bool
@@ -62,26 +62,26 @@ class ChainWatch:
         self.holds: bool | None = None
         """Whether links join the person to a base station that is heard; None: nobody can tell."""
         self.by_map = True
-        """Whether that depends on a link that nobody measures."""
+        """Whether ``holds`` depends on a link that nobody measures."""
         self.lacks_probe = False
-        """Whether it is broken only because no probe comes back."""
+        """Whether the chain is broken only because no probe comes back."""
         self.links: tuple[ChainLink, ...] = ()
         """The planned links."""
         self.joined: frozenset[str] = frozenset()
         """The members that are joined to the base station, itself included; empty while it is not heard."""
         self.dead: tuple[NamedEdge, ...] = ()
-        """The planned links that are dead."""
+        """The planned links that carry nothing, although their ends see each other."""
         self.silent: tuple[str, ...] = ()
-        """Routers that do not run Sightline, and pass nothing on."""
+        """The routers that do not run Sightline, and have stopped relaying."""
         self._since: dict[frozenset[str], tuple[bool | None, float]] = {}
-        """Link, or :data:`WHOLE`, → what was last found of it, and since when."""
+        """Link, or :data:`WHOLE` → its last state, and since when it has had that state."""
 
     def since_s(self, now_s: float) -> float:
         """How long the chain has held, been broken, or been unknown."""
         return now_s - self._since[WHOLE][1] if WHOLE in self._since else 0.0
 
     def forget(self) -> None:
-        """Count all times anew from the next look: this peer has not watched, and may have missed a break."""
+        """Restart all durations at the next look, because this peer has not watched and may have missed a break."""
         self._since = {}
 
     def look(
@@ -94,12 +94,12 @@ class ChainWatch:
         probed: Probed | None = None,
         unplaced: Sequence[str] = (),
     ) -> bool:
-        """Look at all links; whether anything has changed.
+        """Check all links, and return whether anything has changed.
 
         Args:
             edges: the planned links, from the base station outward.
             places: position of each router and of each member that is heard, metres.
-            sees_agent: says whether a member that is somewhere sees the person.
+            sees_agent: says whether a member at a position sees the person.
             now_s: the present time.
             agent_at: the position that the person announces, if anybody receives it, metres; None: nobody knows.
             probed: what the probes show; None: the team sends none.
@@ -107,6 +107,7 @@ class ChainWatch:
 
         Complexity: O(k) lines of sight for k planned links that hold, else O(n²) for n members.
         """
+        # The planned links by the map, without those that are known to carry nothing.
         known = places if agent_at is None else {**places, self._agent: agent_at}
         found: dict[frozenset[str], bool | None] = {}
         for ends in edges:
@@ -118,6 +119,8 @@ class ChainWatch:
             places = {name: place for name, place in places.items() if name not in self.silent}
         self.dead = tuple(ends for ends in edges if found[frozenset(ends)] and self._is_dead(ends, known, now_s))
         found |= dict.fromkeys(map(frozenset, self.dead), False)
+
+        # The planned links by their measurements.
         findings = self._judge(edges, found, places, now_s)
         found |= {frozenset(ends): False for ends, one in zip(edges, findings, strict=True) if one.holds is False}
         is_whole = bool(edges) and self._agent in edges[-1] and all(one.holds for one in findings)
@@ -126,10 +129,14 @@ class ChainWatch:
             mute = {name for name in places if self._link_watch.is_peer(name) and name not in probed.peers}
             is_whole = is_whole and mute.isdisjoint(near for near, _ in edges)
             places = {name: place for name, place in places.items() if name not in mute}
+
+        # The chain as a whole: the planned chain, or else any other.
         if is_whole:
             self.holds, self.joined = True, frozenset(end for ends in edges for end in ends if end != self._agent)
         else:
             self._search(places, unplaced, known, sees_agent, now_s)
+
+        # The probes overrule the links.
         self.lacks_probe = False
         if probed is not None and probed.has_peer and self.joined:
             if self._agent not in probed.peers:
@@ -139,6 +146,8 @@ class ChainWatch:
             elif probed.is_routed:
                 self.holds = True
                 self.by_map = False
+
+        # Since when each link, and the chain, has been in its state.
         found[WHOLE] = self.holds
         before = self._since
         self._since = {
@@ -150,11 +159,11 @@ class ChainWatch:
                 ends=ends,
                 sees=found[frozenset(ends)],
                 since_s=now_s - self._since[frozenset(ends)][1],
-                holds=one.holds,
-                rests_on=one.rests_on,
-                delivery=one.delivery,
+                holds=finding.holds,
+                rests_on=finding.rests_on,
+                delivery=finding.delivery,
             )
-            for ends, one in zip(edges, findings, strict=True)
+            for ends, finding in zip(edges, findings, strict=True)
         )
         return {what: sees for what, (sees, _) in before.items()} != found
 
@@ -175,9 +184,9 @@ class ChainWatch:
             if found is None or ((near, far) != ends and found.rests_on != "heard"):
                 found = LinkFinding(sees[frozenset(ends)])
             elif near not in places and far not in places:
-                found = LinkFinding(None, found.rests_on)  # it lies beyond a gap, where it may well hold
+                found = LinkFinding(None, found.rests_on)  # the link lies beyond a gap, where it may well hold
             elif found.holds and any(end != self._agent and end not in places for end in (near, far)):
-                found = LinkFinding(None, found.rests_on)  # its last report may be all that is left of a member
+                found = LinkFinding(None, found.rests_on)  # an end is not heard, so the report may be stale
             findings.append(found)
         return findings
 
@@ -189,7 +198,7 @@ class ChainWatch:
         sees_agent: Callable[[str, Point], bool | None],
         now_s: float,
     ) -> None:
-        """Look for any chain, while the planned one is not whole."""
+        """Look for any chain to the person, because the planned chain is not whole."""
         self.joined, surely = self._join(places, unplaced, now_s)
         ends: dict[str, LinkFinding] = {}
         for name in sorted(self.joined):
@@ -200,6 +209,7 @@ class ChainWatch:
                 seen = sees_agent(name, places[name]) and not self._is_dead((name, self._agent), known, now_s)
                 found = found or LinkFinding(seen)
             ends[name] = found
+
         verdicts = {found.holds for found in ends.values()}
         self.holds = True if True in verdicts else None if None in verdicts else False
         measured = {name for name, found in ends.items() if found.rests_on != "map"}
@@ -214,7 +224,7 @@ class ChainWatch:
         """Whether the ends of a link see each other, and are within reach."""
         members = [end for end in ends if end != self._agent]
         if not members or any(end not in places for end in members):
-            return None  # the former is an order of nobody's planner
+            return None  # an end is not heard; no planner orders a link without a member
         if len(members) == 1:
             return sees_agent(members[0], places[members[0]])
         return self._link_model().direct(places[members[0]], places[members[1]])
@@ -228,9 +238,10 @@ class ChainWatch:
     def _join(
         self, places: Mapping[str, Point], unplaced: Sequence[str], now_s: float
     ) -> tuple[frozenset[str], frozenset[str]]:
-        """The members that links join to the base station, and those of them that measured links alone do."""
+        """The members that any links join to the base station, and the members that measured links alone join."""
         if self._base not in places:
             return frozenset(), frozenset()
+
         names = [self._base, *(name for name in places if name != self._base)]
         linked = np.pad(self._link_model().matrix([places[name] for name in names]), (0, len(unplaced)))
         names += unplaced
@@ -244,12 +255,13 @@ class ChainWatch:
                 is_heard = is_heard or found.rests_on == "heard"
                 measured[one, other] = measured[other, one] = holds
             linked[one, other] = linked[other, one] = holds
+
         surely = _with_first(names, measured)
-        # Peers hear each other over routers too, so the map need not be asked what these join.
+        # Peers also hear each other through routers, so the map is not needed to tell which peers the routers join.
         return surely if is_heard else _with_first(names, linked), surely
 
 
 def _with_first(names: Sequence[str], linked: Bools) -> frozenset[str]:
-    """The names that links (n, n) join to the first one."""
+    """The names that the links (n, n) join to the first name."""
     labels = np.asarray(component_labels(linked)).tolist()
     return frozenset(name for name, label in zip(names, labels, strict=True) if label == labels[0])

@@ -1,4 +1,8 @@
-"""What is wrong with a mission at this moment, as an operator should know it, each with what can be done."""
+"""Finds what is wrong with a mission at this moment, and words it for the operator, with a remedy.
+
+Each function returns the *concerns* of one kind. A concern that lasts becomes an alarm
+(:mod:`agents.situation.alarm_book`).
+"""
 
 from __future__ import annotations
 
@@ -49,31 +53,33 @@ from protocol.messages import (
 from protocol.relaying.reception import HOLDS_S
 
 UNPROVEN_S: Final = 2.0
-"""A chain without evidence for so long is worth an alarm."""
+"""A chain causes an alarm when nothing has shown for this long that it holds."""
 
 UNHEARD_S: Final = 5.0
-"""A person who has not been heard of for longer than this causes an alarm."""
+"""A person who has not been ranged or heard for longer than this causes an alarm."""
 
 BESIDE_M: Final = 1.5
 """A person within this distance of a robot that makes no progress is in that robot's way."""
 
-DOUBT_S: Final = 20.0
-"""For so long a doubted wall is worth an alarm."""
+WALL_ALARM_S: Final = 20.0
+"""Duration of the alarm about a wall that measurements contradict."""
 
 BLOCKED_S: Final = 7.0
-"""A robot that says for so long that a teammate blocks it is worth an alarm. It has then stood for about 10 s."""
+"""A robot causes an alarm when it has reported for this long that a teammate blocks it. It has then stood for about 10
+s."""
 
 ACTING_S: Final = 5.0
-"""An acting leader is worth an alarm after so long: a short gap and the election after it are over by then."""
+"""An acting leader causes an alarm after this time. A short gap and the election after it are over by then."""
 
 AT_LIMIT_S: Final = 10.0
-"""The alarm of the team's limit outlasts the advice by so long, so that a person who tries again raises no second."""
+"""The alarm about the team's limit lasts this much longer than the advice, so that a person who tries again raises no
+second alarm."""
 
 MOST_NAMED: Final = 3
-"""An alarm counts robots instead of naming them if there are more."""
+"""Greatest number of robots that an alarm names. If there are more, it gives only their number."""
 
-AT_PLACE_M: Final = 0.5
-"""A robot that is this near to its place is there."""
+AT_GOAL_M: Final = 0.5
+"""A robot within this distance of its goal has arrived."""
 
 OPENS_S: Final = 120.0
 """The time that a person usually needs to open the phone's page. The operator is told of later first steps."""
@@ -96,10 +102,10 @@ def chain_concerns(
     *,
     is_robot: bool = False,
 ) -> list[Concern]:
-    """What is wrong between base station and person.
+    """What is wrong with the chain between the base station and a person.
 
     Args:
-        chain: has looked at the chain just now.
+        chain: the watch of the chain, which has just checked it.
         plan: the last order; None: there has been none.
         agent: what the texts call the person.
         last: where the person was last, and how long ago; None: nothing is known.
@@ -119,6 +125,8 @@ def chain_concerns(
     if chain.silent:
         remedy = "check that it has power; the team avoids it where possible"
         concerns.append(Concern("router_silent", f"no messages arrive via {', '.join(chain.silent)}", remedy))
+
+    # The chain is broken.
     instructions = [one for one in standing if one.agent in (None, agent)]  # a meeting may be another person's
     # A measured link counts as broken only after some silence.
     patience_s = UNPROVEN_S if chain.by_map else UNPROVEN_S - HOLDS_S
@@ -135,6 +143,8 @@ def chain_concerns(
         remedy = f"{ask} towards {near} {where}, which is in contact"
         broken = Concern("chain_broken", f"the chain is {text}", remedy, patience_s=patience_s)
         concerns.append(_under_orders(broken, instructions))
+
+    # The person is not heard.
     searches = plan is not None and plan.why is not None and plan.why.searches
     if last is None or last.age_s > UNHEARD_S:
         known = "yet" if last is None else f"for {describe_time(last.age_s)}"
@@ -155,23 +165,25 @@ def chain_concerns(
         patience_s = UNHEARD_S if last is None else 0.0
         unheard = Concern("agent_unheard", f"no {lacks} {agent} {known}{where}", remedy, patience_s=patience_s)
         concerns.append(_under_orders(unheard, instructions))
-    # A policy may plan its chain to another position, as the thesis' does to the person's goal, and still keep contact.
+
+    # The planned chain does not reach the person. That is no concern while contact holds: a policy may plan its chain
+    # to another position, as the thesis' policy does to the person's goal.
     if plan is None or plan.decision == 0 or plan.serves or searches or chain.holds:
         return concerns
     needed = plan.relays_needed
-    there = len(plan.relays)
-    if needed > there or plan.why is None or not plan.why.meets:
+    available = len(plan.relays)
+    if needed > available or plan.why is None or not plan.why.meets:
         text = f"the planned chain does not reach {agent}"
         remedy = f"ask {agent} to come back"
-        if needed > there:
-            text = f"a chain to {agent} needs {count_relays(needed)}, but the team has {there}"
+        if needed > available:
+            text = f"a chain to {agent} needs {count_relays(needed)}, but the team has {available}"
             remedy += ", or send more robots"
         concerns.append(_under_orders(Concern("out_of_reach", text, remedy), instructions))
     return concerns
 
 
 def unlocated_concerns(chain: ChainWatch, agent: str, nearest: NearestRadio | None, text: str) -> list[Concern]:
-    """As :func:`chain_concerns` for a team without a ranging kit, given the radio that last heard the person best."""
+    """What is wrong with the chain of a team without a ranging kit, given the radio that last heard the person best."""
     if chain.holds is not False:
         return []
     if nearest is None:
@@ -183,24 +195,24 @@ def unlocated_concerns(chain: ChainWatch, agent: str, nearest: NearestRadio | No
 
 
 def track_concerns(agent: str, track: TrackReport | None) -> list[Concern]:
-    """That the team has lost the track of a person with steps."""
+    """A concern if the team has lost the track of a person with steps."""
     if track is None or not track.is_lost:
         return []
     return [Concern("track_lost", f"the team has lost the track of {agent}", _ask_where(agent))]
 
 
 def estimator_concerns(failure: str) -> list[Concern]:
-    """That the scenario's estimator fails, given a sentence on its failure or an empty text."""
+    """A concern if the scenario's estimator fails. ``failure`` is a sentence on that, or empty if it works."""
     remedy = "the built-in track stands in for it; fix the estimator, or remove ranging.estimator"
     return [Concern("estimator_failed", failure, remedy)] if failure else []
 
 
 def late_track_concerns(agent: str, place: LikelyPlace | None, enters_s: float, now_s: float) -> list[Concern]:
-    """That a real person's first steps are overdue, or have come so late that the person may have left their start.
+    """A concern if a real person's first steps are overdue, or came after the person may have left their start.
 
     Args:
         agent: what the person is called.
-        place: by their track; None while they have none.
+        place: where their track says that they are; None while they have no track.
         enters_s: the mission time at which they have entered.
         now_s: the present mission time.
     """
@@ -223,7 +235,7 @@ def _ask_where(agent: str) -> str:
 
 
 def _nearness(place: Point, person: Point, rooms: Sequence[Room]) -> tuple[float, float]:
-    """Sorts places by how near they are to a person: by the height between their storeys, and then by distance."""
+    """A key that sorts positions by nearness to a person: first the height between their storeys, then the distance."""
     if (building := building_of(rooms)) is None:
         return 0.0, math.dist(place, person)
     one_m, other_m = (building.storeys[building.storey_of(one)].elevation_m for one in (place, person))
@@ -233,7 +245,7 @@ def _nearness(place: Point, person: Point, rooms: Sequence[Room]) -> tuple[float
 def limit_concerns(
     agent: str, ago_s: float, instructions: Sequence[Instruction], *, has_robots: bool = True
 ) -> list[Concern]:
-    """Whether a person has come to the team's limit, given how long ago their advice last said so."""
+    """A concern if a person has come to the limit of the team's reach. Their advice last said so ``ago_s`` ago."""
     if ago_s > AT_LIMIT_S:
         return []
     text = f"{agent} has come to the limit of the team's reach, and was advised to wait or turn back"
@@ -243,7 +255,7 @@ def limit_concerns(
 
 
 def priority_concerns(plan: Plan, person: str) -> list[Concern]:
-    """Whether the robots are too few for a person, or will soon be."""
+    """A concern if the robots are too few to follow a person, or will soon be too few."""
     branch = plan.branch(person)
     if branch is None or branch.state not in ("at_risk", "given_up"):
         return []
@@ -256,7 +268,7 @@ def priority_concerns(plan: Plan, person: str) -> list[Concern]:
 
 
 def _under_orders(concern: Concern, instructions: Sequence[Instruction]) -> Concern:
-    """Add to a loss of contact which orders of an operator keep robots from following the person, if any do."""
+    """The concern, extended by any order of an operator that keeps robots from following the person."""
     for_all = {one.what for one in instructions if one.robot is None}
     robots = sorted({one.robot for one in instructions if one.robot is not None})
     if "hold" in for_all:
@@ -281,26 +293,27 @@ def way_concerns(
     rooms: Sequence[Room] = (),
     instructions: Sequence[Instruction] = (),
 ) -> list[Concern]:
-    """Which robots the person keeps from doing what an operator has ordered.
+    """One concern for each robot that the person blocks on its way to where an operator has sent it.
 
     Args:
-        standing: robot that does not get on → its position, metres.
+        standing: robot that makes no progress → its position, metres.
         order: the last order of the leader; None: there has been none.
         agent: what the texts call the person.
         last: where the person was last, and how long ago; None: nothing is known.
         rooms: the named rooms of the map.
-        instructions: the operators' instructions that stand.
+        instructions: the operators' instructions in force.
     """
     if order is None or last is None or last.age_s > UNHEARD_S:
         return []
     goals = {one.robot: one.place for one in instructions if one.robot and one.place}
     if any(one.what == "meet" for one in instructions):
         goals |= {relay.robot: relay.position for relay in order.placements if not relay.spare}
+
     concerns = []
     distance_m = space_of(rooms).distance_m
     for robot, goal in goals.items():
         place = standing.get(robot)
-        if place is None or distance_m(place, goal) < AT_PLACE_M or distance_m(place, last.center) > BESIDE_M:
+        if place is None or distance_m(place, goal) < AT_GOAL_M or distance_m(place, last.center) > BESIDE_M:
             continue
         where = describe_position(place, rooms)
         there = describe_place(goal, rooms)
@@ -312,16 +325,18 @@ def way_concerns(
 def wall_concerns(
     doubted: Sequence[MapArea], now_s: float, rooms: Sequence[Room] = (), naming: Naming = PERSONS
 ) -> list[Concern]:
-    """Where a wall of the plan was lately contradicted, given the areas that are doubted or seen through."""
+    """A concern if measurements have lately contradicted a wall, given the areas that are doubted or seen through."""
     newest = max(reversed(doubted), key=lambda area: area.since_s, default=None)
-    if newest is None or now_s > newest.since_s + DOUBT_S:
+    if newest is None or now_s > newest.since_s + WALL_ALARM_S:
         return []
+
     seen = next(
-        (one for one in doubted if one.kind == "seen_through" and shape_of(one).intersects(shape_of(newest))), None
+        (area for area in doubted if area.kind == "seen_through" and shape_of(area).intersects(shape_of(newest))), None
     )
     outline = (seen or newest).outline
     x, y = (sum(values) / len(values) for values in zip(*outline, strict=True))
     where = describe_place((x, y), rooms)
+
     if seen is None:
         text = f"measurements contradict a wall of the plan near {where}: {naming.the} may be beyond it"
         remedy = "if there is a door, open that area in the map"
@@ -339,13 +354,13 @@ def robot_concerns(
     rooms: Sequence[Room] = (),
     gap: Gap | None = None,
 ) -> list[Concern]:
-    """What is wrong with robots.
+    """One concern for each robot that is silent, not localised, or stuck.
 
     Args:
         last_places: robot → where it was last; None: it has never been heard.
         silent: robots that are not heard, except those that a gap has only cut off.
         lost: robots that do not know where they are.
-        aside: robots that do not get on, so that the team goes on without them.
+        aside: robots that make no progress, so that the team goes on without them.
         rooms: the named rooms of the map.
         gap: what is done about a gap in the chain; None: nothing.
     """
@@ -369,7 +384,7 @@ def robot_concerns(
 
 
 def sensor_concerns(faults: Mapping[str, Sequence[SensorFault]], naming: Naming = PERSONS) -> list[Concern]:
-    """One concern for each peer that has failed sensors, given their faults. These have lasted already."""
+    """One concern for each peer with failed sensors. It becomes an alarm at once, as the faults have already lasted."""
     concerns = []
     for peer, own in faults.items():
         names = " and ".join(one.sensor for one in own)
@@ -396,12 +411,13 @@ def split_concerns(speaker: str, cut_off: Sequence[str], *, drives_in_parts: boo
 def blocked_concerns(
     states: Mapping[str, State], rooms: Sequence[Room] = (), naming: Naming = PERSONS
 ) -> list[Concern]:
-    """Which robots that steer themselves brake badly, are stalled, or do not get past a teammate."""
+    """Concerns about robots that steer themselves and brake badly, are stalled, or cannot get past a teammate."""
     concerns = []
     for robot, state in states.items():
         if state.brakes_m_s2 is not None:
             remedy = "check its floor, its load and its deceleration_m_s2; then restart its peer"
             concerns.append(Concern("robot_slides", describe_braking(robot, state.brakes_m_s2), remedy, robot))
+
         if (driving := state.driving) is None or driving.activity != "blocked":
             continue
         cause = hold_up_of(driving)
@@ -411,6 +427,7 @@ def blocked_concerns(
             remedy = "check what blocks it, and whether its scanner and its radio work; or order it to go elsewhere"
         else:
             continue
+
         why = (
             f"{robot} finds no path to drive" if cause == "choice" else describe_hold_up(robot, driving, naming=naming)
         )
@@ -421,7 +438,7 @@ def blocked_concerns(
 
 
 def _queues_for_person(robot: str, states: Mapping[str, State]) -> bool:
-    """Whether the first robot of the queue in which this one waits gives way to somebody. A ring has no first."""
+    """Whether the head of this robot's queue gives way to a person. A queue that forms a ring has no head."""
     for _ in states:
         if robot not in states or (driving := states[robot].driving) is None:
             break
@@ -432,7 +449,7 @@ def _queues_for_person(robot: str, states: Mapping[str, State]) -> bool:
 
 
 def floor_concerns(left_out: Mapping[str, Point], rooms: Sequence[Room] = ()) -> list[Concern]:
-    """Why some robots get no task, given where they stand: the team's map has no room for them there."""
+    """One concern for each robot that gets no task because the team's map has no room at its position."""
     concerns = []
     for robot, place in left_out.items():
         where = describe_position(place, rooms)
@@ -451,7 +468,16 @@ def voter_concerns(
     drives_in_parts: bool = False,
     acting: str | None = None,
 ) -> list[Concern]:
-    """What is wrong with leading, given the voters of the roster that are there, and the one that acts as a leader."""
+    """A concern if the team has no leader, or if one more failure would prevent an election.
+
+    Args:
+        rates: has the time after which robots without a leader retreat.
+        roster: says which voters are a majority.
+        there: the voters that are reachable.
+        led: whether the team has an elected leader.
+        drives_in_parts: whether robots drive on in a partition that has no elected leader.
+        acting: the name of the acting leader, if there is one.
+    """
     voters = len(roster.voters)
     can_elect = roster.is_majority(there)
     count = f"{len(there)} of {voters} voters are reachable, and a majority is {roster.describe_votes_needed()}"
@@ -462,6 +488,7 @@ def voter_concerns(
             "delivered within a quarter of a second"
         )
     why = f", although {count}" if can_elect else f": {count}"
+
     if drives_in_parts:  # no robot stops for lack of votes, so a narrow majority is worth no alarm
         text = "no elected leader is reachable" if acting is None else f"{acting} acts for lack of an elected leader"
         return [] if led else [Concern("nobody_leads", text + why, f"{remedy}; the robots drive on", None, ACTING_S)]

@@ -1,4 +1,4 @@
-"""Makes the message ``estimate`` of a person's region: the one answer to where the person is."""
+"""Makes the message ``estimate``, the team's one answer to where a person is, from their region and their track."""
 
 from __future__ import annotations
 
@@ -17,17 +17,17 @@ from agents.wording import building_of, space_of
 from planning.environment.named_rooms import Room
 from protocol.messages import EstimateReport, Point, TrackReport
 
-MILLIMETRES: Final = 3
-"""Decimals of coordinates; more would only make messages longer."""
+COORDINATE_DECIMALS: Final = 3
+"""Coordinates are rounded to millimetres. More decimals would only make messages longer."""
 
 
 def report_region(region: AgentRegion, rooms: Sequence[Room], epoch: int = 0, agent: str = "agent") -> EstimateReport:
-    """The estimate of a region.
+    """The message ``estimate`` for a region.
 
     Args:
         region: where the person may be.
         rooms: the named rooms of the map, which know their building.
-        epoch: the latest that the sender knows.
+        epoch: the number of the latest leader's term that the sender knows.
         agent: the name of the person.
     """
     ranked = rank_rooms(region, rooms)
@@ -43,6 +43,7 @@ def report_region(region: AgentRegion, rooms: Sequence[Room], epoch: int = 0, ag
         likely=ranked.likely,
         within_m=region.error_m,
     )
+
     disc = disc_around(report, 0.0, 0.0, building_of(rooms))
     assert disc is not None
     return structs.replace(report, within_m=math.ceil(1e3 * disc.radius_m) / 1e3, text=tell_where(disc))
@@ -68,7 +69,7 @@ def report_track(place: LikelyPlace, rooms: Sequence[Room]) -> TrackReport:
 
 
 def with_track(report: EstimateReport, track: TrackReport, rooms: Sequence[Room]) -> EstimateReport:
-    """An estimate with a track, which then comes first in its words. The rooms know their building."""
+    """The estimate with a track added, and with a text that names the track first. The rooms know their building."""
     building = building_of(rooms)
     disc = disc_around(report, 0.0, 0.0, building)
     likely = likely_around(track, 0.0, 0.0, building)
@@ -76,5 +77,5 @@ def with_track(report: EstimateReport, track: TrackReport, rooms: Sequence[Room]
 
 
 def shortened(place: Point) -> Point:
-    """A position to the millimetre."""
-    return round(place[0], MILLIMETRES), round(place[1], MILLIMETRES)
+    """A position rounded to millimetres."""
+    return round(place[0], COORDINATE_DECIMALS), round(place[1], COORDINATE_DECIMALS)

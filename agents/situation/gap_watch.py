@@ -1,4 +1,8 @@
-"""What one voter can report of a split team: who acts, what is done about the gap, and why robots are unheard."""
+"""Gathers what one voter can report of a split team: the acting leader, the gap, and the unheard robots.
+
+A *gap* is where the chain has lost a relay or a link. An *acting leader* plans for a partition that has no elected
+leader.
+"""
 
 from __future__ import annotations
 
@@ -19,15 +23,15 @@ TOGETHER_S: Final = 2.0
 
 
 class GapWatch:
-    """Reads what the voter's other components know. With robots that drive in stages, nobody acts or is cut off.
+    """Reads what the voter's other components know. Robots that drive in stages never act, or count as cut off.
 
     Args:
         team: has the voters.
-        allegiance: says who is there.
+        allegiance: says which voters are present.
         orders: has the operators' instructions.
         reports: has the last position of each robot.
-        direction: says who acts, and has the gap.
-        silences: knows which voters should be heard; None: no gap stops messages, or nobody keeps that account.
+        direction: says which voter is the acting leader, and has the gap.
+        silences: knows which voters should be heard; None: no gap stops messages, or silences are not followed.
         router_failures_s: returns when each failed router fell silent.
     """
 
@@ -51,7 +55,7 @@ class GapWatch:
         self._router_failures_s = router_failures_s
 
     def acts_for_base(self, now_s: float) -> bool:
-        """Whether this voter acts as the leader of the base station's part."""
+        """Whether this voter is the acting leader of the base station's partition."""
         if not self._direction.acts or self._is_silent(self._team.base):
             return False
         # The election counts the base station as present for longer than a robot waits before it acts.
@@ -63,7 +67,7 @@ class GapWatch:
         return last is not None and last.term.epoch == 0 and now_s < last.given_s + KEPT_S
 
     def gap(self, now_s: float) -> Gap | None:
-        """The gap for which this voter plans. Robots that an operator holds close none."""
+        """The gap for which this voter plans; None if there is no gap, or an operator holds the robots."""
         last = self._direction.last
         is_held = Instruction(what="hold") in self._orders.instructions
         return None if last is None or is_held or not self._direction.directs(now_s) else last.gap
@@ -84,10 +88,14 @@ class GapWatch:
 
 
 def find_cut_off(unheard: Mapping[str, Unheard], router_failures_s: Sequence[float] = ()) -> set[str]:
-    """The unheard voters whose silence a gap explains: they are not missed, and did not fall silent alone."""
-    times_s = [*(one.heard_s for one in unheard.values()), *router_failures_s]
+    """The unheard voters whose silence a gap explains.
+
+    Such a voter fell silent together with another voter or a router, and no member has since been where it should have
+    heard that voter.
+    """
+    times_s = [*(voter.heard_s for voter in unheard.values()), *router_failures_s]
     return {
         name
-        for name, one in unheard.items()
-        if not one.missed_from and sum(abs(time_s - one.heard_s) < TOGETHER_S for time_s in times_s) > 1
+        for name, voter in unheard.items()
+        if not voter.missed_from and sum(abs(time_s - voter.heard_s) < TOGETHER_S for time_s in times_s) > 1
     }

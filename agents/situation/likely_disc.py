@@ -1,4 +1,4 @@
-"""Where a person with steps probably is at some time, by the ``track`` of an estimate. Nothing is guaranteed."""
+"""The disc in which a person with steps probably is, from the ``track`` of an estimate. The disc is no guarantee."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from protocol.messages import LikelyRoom, Point, TrackReport
 class LikelyDisc:
     """A disc that holds the person about 95 times in 100, as seen from above. Metres, map frame.
 
-    The fields without a meaning here are those of :class:`~protocol.messages.TrackReport`.
+    The fields that have no docstring here are explained in :class:`~protocol.messages.TrackReport`.
     """
 
     center: Point
@@ -26,20 +26,20 @@ class LikelyDisc:
     later_s: float = 0.0
     """Time since the estimate; negative for a moment before it."""
     walked_m: float = 0.0
-    """The part of the radius that the person can have walked in that time."""
+    """The part of the radius that the person can have walked during ``later_s``."""
     middle_x_m: float = 0.0
-    """Of the building, in its own frame. It tells the layer of the centre."""
+    """The x of the building's middle, in the building's frame. It is needed to find the layer of the centre."""
 
 
 def likely_around(track: TrackReport, speed_m_s: float, later_s: float, building: Building | None = None) -> LikelyDisc:
-    """The disc some time after a track was reported. Until then, the team has let it grow while steps were missing.
+    """The disc some time after a track was reported. The track's radius already allows for steps missing until then.
 
     Args:
-        track: of the team's estimate.
+        track: the track of the team's estimate.
         speed_m_s: the person's greatest speed.
         later_s: time since the report; negative for a moment before it.
-        building: of a track that names a storey. Without it, the building is taken to lie within 500 m of the origin
-            of its frame.
+        building: needed for a track that names a storey. Without it, the building is taken to lie within 500 m of the
+            origin of its frame.
     """
     walked_m = speed_m_s * abs(later_s)
     return LikelyDisc(

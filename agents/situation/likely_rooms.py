@@ -1,7 +1,17 @@
-"""In which room a person probably is. All views show this one answer, which the message ``estimate`` carries.
+"""Ranks the rooms in which a person may be. All views show this one answer, which the message ``estimate`` carries.
 
-The region says which rooms are possible. With a worn tag it reaches far behind walls, and the tracker's particles say
-which of them are likely. Particles come to agree more than the ranges justify, so the areas keep a part of the weight.
+The *region* holds all positions that agree with the measured ranges, so it says which rooms are possible. With a worn
+tag it reaches far behind walls, and the tracker's particles say which of these rooms are likely. The particles converge
+more than the ranges justify, so the areas keep a part of the weight::
+
+    chance(room) = (1 − trust) · share of the region's area + trust · share of the particles
+    trust = PARTICLE_TRUST · exp(−age_s / TRUST_FADES_S) / (1 + (whole_m2 / HALF_TRUST_M2)²)
+
+For a person with steps, the track's particles alone decide::
+
+    chance(room) = TRACK_TRUST · exp(−radius_m / TRACK_TRUST_FADES_M) · share of the particles
+
+A *place* is a named room, a flight of stairs, or the unnamed floor of one storey.
 """
 
 from __future__ import annotations
@@ -26,23 +36,27 @@ from planning.space import Space
 from protocol.messages import MOST_LIKELY, LikelyRoom, Point
 
 WALL_M: Final = 0.05
-"""A region that reaches no deeper into a room does not touch it. The outlines of rooms run along or within walls."""
+"""A region has to reach deeper than this into a room to touch it. The outlines of rooms run along or within walls."""
 
 DOORWAY_M: Final = 0.3
-"""Floor that is this near to a named room is its doorway, and no place of its own."""
+"""Floor within this distance of a named room is its doorway, and does not count as unnamed floor."""
 
-TRUSTED = 0.9
-VAGUE_M2 = 70.0
-"""The weight of the particles in a small region, and the area at which it has halved. In a large region, few radios
-have measured, and the particles have settled on one of several explanations."""
+PARTICLE_TRUST = 0.9
+"""The weight of the particles in a small region that has just been measured."""
 
-FADES_S: Final = 10.0
-"""Without ranges, that weight falls to 1/e in this time."""
+HALF_TRUST_M2 = 70.0
+"""The area of a region at which the weight of the particles has halved. In a large region, few radios have measured,
+and the particles have settled on one of several explanations."""
 
-TRACK_TRUSTED: Final = 0.97
-VAGUE_M: Final = 40.0
-"""The chances by a track with steps add up to the first at most, and fall to 1/e with a radius of the second. The rest
-stands for the places that no particle has tried."""
+TRUST_FADES_S: Final = 10.0
+"""Without new ranges, the weight of the particles falls to 1/e in this time."""
+
+TRACK_TRUST: Final = 0.97
+"""Greatest sum of the rooms' chances by a track with steps. The rest stands for the places that no particle has
+tried."""
+
+TRACK_TRUST_FADES_M: Final = 40.0
+"""The radius of a track with steps at which the sum of the rooms' chances has fallen to 1/e."""
 
 _Place: TypeAlias = tuple[str, str, bool]
 """The name of a room, which is empty outside named rooms, the name of its level, and whether that is a flight."""
@@ -50,7 +64,7 @@ _Place: TypeAlias = tuple[str, str, bool]
 
 @dataclass(frozen=True, slots=True)
 class RankedRooms:
-    """The fields of the same names in :class:`~protocol.messages.EstimateReport`."""
+    """A region's best point, rooms and storeys. See these fields in :class:`~protocol.messages.EstimateReport`."""
 
     center: Point
     likely: tuple[LikelyRoom, ...]
@@ -59,7 +73,7 @@ class RankedRooms:
 
 
 def rank_rooms(region: AgentRegion, rooms: Sequence[Room]) -> RankedRooms:
-    """The rooms of a region by their chances, and its best point. O(corners of all rooms).
+    """The rooms of a region, sorted by their chances, and the region's best point. O(corners of all rooms).
 
     Args:
         region: where the person may be.
@@ -69,19 +83,23 @@ def rank_rooms(region: AgentRegion, rooms: Sequence[Room]) -> RankedRooms:
     center = region.center
     if not rooms and space.building is None:
         return RankedRooms(center, (), (), ())
+
     areas_m2, near = _divide(region.outline, rooms, space)
     if not areas_m2:
         areas_m2 = {_place_of(room_at(rooms, center), center, space): 1.0}
     whole_m2 = sum(areas_m2.values())
     chances = {place: area_m2 / whole_m2 for place, area_m2 in areas_m2.items()}
+
+    # Mix in the particles, and move the best point into the likeliest place.
     if region.guesses is not None and len(chances) > 1:
         places = _places_of(region.guesses, near, space)
         if counts := Counter(place for place in places if place in chances):
-            trust = TRUSTED * math.exp(-region.age_s / FADES_S) / (1.0 + (whole_m2 / VAGUE_M2) ** 2)
+            trust = PARTICLE_TRUST * math.exp(-region.age_s / TRUST_FADES_S) / (1.0 + (whole_m2 / HALF_TRUST_M2) ** 2)
             chances = {at: (1.0 - trust) * one + trust * counts[at] / counts.total() for at, one in chances.items()}
             first = max(chances, key=chances.__getitem__)
             if counts[first] and _places_of(np.array([center]), near, space) != [first]:
                 center = _middle_one(region.guesses[[place == first for place in places]])
+
     ranked = sorted(chances, key=lambda place: -chances[place])
     names = [*dict.fromkeys(name for name, *_ in ranked if name)]
     if not names and space.building is None:
@@ -98,10 +116,10 @@ def rank_rooms(region: AgentRegion, rooms: Sequence[Room]) -> RankedRooms:
 
 
 def rank_likely_rooms(place: LikelyPlace, rooms: Sequence[Room]) -> tuple[LikelyPlace, tuple[LikelyRoom, ...]]:
-    """The rooms in which a person with steps probably is, and their likely place moved into the first of these.
+    """The likely position of a person with steps, moved into their likeliest room, and the chances of the rooms.
 
     Args:
-        place: by the track.
+        place: where the track says that the person is.
         rooms: the named rooms of the map, which know their building.
     """
     space = space_of(rooms)
@@ -111,11 +129,13 @@ def rank_likely_rooms(place: LikelyPlace, rooms: Sequence[Room]) -> tuple[Likely
     distances_m = shapely.distance([room.polygon for room in rooms], shapely.multipoints(guesses)) if rooms else ()
     near = [room for room, away_m in zip(rooms, distances_m, strict=True) if away_m <= DOORWAY_M]
     near.sort(key=lambda room: room.polygon.area)
+
     *places, own = _places_of(np.vstack([guesses, place.position]), near, space)
     counts = Counter(places).most_common(MOST_LIKELY)
-    trust = TRACK_TRUSTED * math.exp(-place.radius_m / VAGUE_M)
+    trust = TRACK_TRUST * math.exp(-place.radius_m / TRACK_TRUST_FADES_M)
     if own != (first := counts[0][0]):
         place = place.moved_to(_middle_one(guesses[[one == first for one in places]]), space)
+
     if space.building is None and not any(name for (name, *_), _ in counts):
         return place, ()
     return place, tuple(_to_wire(one, trust * count / len(places)) for one, count in counts)
@@ -124,7 +144,7 @@ def rank_likely_rooms(place: LikelyPlace, rooms: Sequence[Room]) -> tuple[Likely
 def _divide(
     outline: Sequence[Sequence[Point]], rooms: Sequence[Room], space: Space
 ) -> tuple[dict[_Place, float], list[Room]]:
-    """The area of a region in each place that it touches, m²; and the rooms near it, the smallest first."""
+    """The area of a region in each place that it touches, m², and the rooms near the region, the smallest first."""
     rings = [shapely.LinearRing(ring) for ring in outline if len(ring) > 2]
     if not rings:
         return {}, []
@@ -165,11 +185,13 @@ def _places_of(positions: Floats, near: Sequence[Room], space: Space) -> list[_P
 
 
 def _middle_one(positions: Floats) -> Point:
+    """The medoid of some positions (n, 2): the position with the least sum of distances to the others."""
     x, y = positions[np.linalg.norm(positions[:, None] - positions, axis=2).sum(axis=1).argmin()].tolist()
     return x, y
 
 
 def _to_wire(place: _Place, chance: float) -> LikelyRoom:
+    """A place and its chance as a part of a message. The chance is rounded down."""
     name, level, is_flight = place
     chance = math.floor(1e3 * chance + 1e-9) / 1e3  # only a certain place has the chance 1
     if is_flight:

@@ -1,4 +1,4 @@
-"""The map as a message, for pictures: as exact as can be drawn, and short enough to be sent."""
+"""Turns the map into a message for pictures: as exact as can be drawn, and short enough to be sent."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ MOST_CORNERS: Final = 30_000
 
 
 def describe_map(environment: Environment) -> MapReport:
-    """The message of a map. The layers of a building share the limit of corners.
+    """The message of a map. The layers of a building (its storeys and flights) share the limit on corners.
 
     Complexity: O(n log n) for n corners, and again each time that the outlines have to be simpler.
     """
@@ -32,12 +32,14 @@ def describe_map(environment: Environment) -> MapReport:
     floors = environment.layers if isinstance(environment, BuildingFloor) else (environment,)
     numbers = [0 if building is None else int(building.layers_of(floor.outer[0])) for floor in floors]
     rings = [_find_rings(floor) for floor in floors]
-    off_m = SIMPLER_M
+
+    tolerance_m = SIMPLER_M
     while True:
-        simpler = [[_simplify(kind, off_m) for kind in own] for own in rings]
+        simpler = [[_simplify(kind, tolerance_m) for kind in own] for own in rings]
         if sum(len(ring) for own in simpler for kind in own for ring in kind) <= MOST_CORNERS:
             break
-        off_m *= 2.0
+        tolerance_m *= 2.0
+
     first, *others = (
         MapLayer(layer=number, outer=outer[0], holes=holes, unexplored=spaces, unexplored_holes=islands)
         for number, (outer, holes, spaces, islands) in zip(numbers, simpler, strict=True)
@@ -65,39 +67,40 @@ def describe_building(building: Building) -> MapBuilding:
         storeys=tuple(MapStorey(name=one.name[:500], elevation_m=one.elevation_m) for one in building.storeys),
         flights=tuple(
             MapFlight(
-                path=placed(one.path, layer),
-                foot=one.foot,
-                head=one.head,
-                width_m=one.width_m,
-                landings_m=one.landings_m,
-                is_ramp=one.is_ramp,
+                path=placed(flight.path, layer),
+                foot=flight.foot,
+                head=flight.head,
+                width_m=flight.width_m,
+                landings_m=flight.landings_m,
+                is_ramp=flight.is_ramp,
             )
-            for layer, one in enumerate(building.flights, len(building.storeys))
+            for layer, flight in enumerate(building.flights, len(building.storeys))
         ),
         lifts=tuple(
-            MapLift(outline=placed(one.outline, one.storeys[0]), storeys=one.storeys, kind=one.kind)
-            for one in building.lifts
+            MapLift(outline=placed(lift.outline, lift.storeys[0]), storeys=lift.storeys, kind=lift.kind)
+            for lift in building.lifts
         ),
         middle_x_m=building.middle_x_m,
     )
 
 
 def rebuild(said: MapBuilding) -> Building:
-    """The building of a message."""
+    """The building that a message describes: the inverse of :func:`describe_building`."""
     storeys = tuple(Storey(one.name, one.elevation_m) for one in said.storeys)
 
     def in_frame(corners: Iterable[Point]) -> tuple[Position, ...]:
         return tuple((round(x, 3), y) for x, y in (beside(corner, (said.middle_x_m, 0.0)) for corner in corners))
 
     flights = tuple(
-        Flight(in_frame(one.path), one.foot, one.head, one.width_m, one.landings_m, one.is_ramp) for one in said.flights
+        Flight(in_frame(flight.path), flight.foot, flight.head, flight.width_m, flight.landings_m, flight.is_ramp)
+        for flight in said.flights
     )
     lifts = tuple(Lift(in_frame(one.outline), one.storeys, one.kind) for one in said.lifts)
     return Building(storeys, flights, lifts, said.middle_x_m)
 
 
 def _find_rings(floor: Environment) -> list[Sequence[Floats]]:
-    """The outer wall of one layer, its holes, its unexplored spaces, and the holes in these."""
+    """The outer wall of one layer, its holes, its unexplored spaces, and the holes in those spaces."""
     hidden = None if floor.unwalled is None else floor.unwalled.polygon.difference(floor.polygon)
     parts = [part for part in shapely.get_parts(hidden) if isinstance(part, shapely.Polygon)] if hidden else []
     unexplored = [shapely.get_coordinates(part.exterior)[:-1] for part in parts]
@@ -106,21 +109,21 @@ def _find_rings(floor: Environment) -> list[Sequence[Floats]]:
 
 
 def _describe_rooms(rooms: Sequence[Room]) -> tuple[MapRoom, ...]:
-    """The rooms, within a limit of their own: many rooms do not make the walls coarser."""
-    off_m = SIMPLER_M
+    """The rooms, with their own limit on corners, so that many rooms do not make the walls coarser."""
+    tolerance_m = SIMPLER_M
     while True:
-        simpler = [(room, ring) for room in rooms[:MOST_ROOMS] for ring in _simplify([room.outline], off_m)]
+        simpler = [(room, ring) for room in rooms[:MOST_ROOMS] for ring in _simplify([room.outline], tolerance_m)]
         if sum(len(ring) for _, ring in simpler) <= MOST_CORNERS // 2:
             return tuple(MapRoom(name=room.name, outline=ring) for room, ring in simpler)
-        off_m *= 2.0
+        tolerance_m *= 2.0
 
 
-def _simplify(rings: Iterable[Floats], off_m: float) -> tuple[Outline, ...]:
-    """Open rings with fewer corners; those that are no larger than what they may be off are left out."""
+def _simplify(rings: Iterable[Floats], tolerance_m: float) -> tuple[Outline, ...]:
+    """The rings with fewer corners, and not closed. A ring that is no larger than the tolerance is left out."""
     simpler = []
     for ring in rings:
-        polygon = shapely.simplify(shapely.Polygon(ring), off_m)
+        polygon = shapely.simplify(shapely.Polygon(ring), tolerance_m)
         corners = np.round(shapely.get_coordinates(polygon)[:-1], 3)
-        if len(corners) > 2 and np.ptp(corners, axis=0).max() > off_m:
+        if len(corners) > 2 and np.ptp(corners, axis=0).max() > tolerance_m:
             simpler.append(tuple((float(x), float(y)) for x, y in corners))
     return tuple(simpler)

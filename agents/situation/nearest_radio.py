@@ -1,6 +1,6 @@
-"""Which fixed radio hears a person best. Without a ranging kit, that is all that a team knows of where they are.
+"""Finds the fixed radio that hears a person best. A team without a ranging kit knows no more about their position.
 
-Walls and the person's body weaken a signal more than some metres do, so no distance is derived from it.
+Walls and the person's body weaken a signal more than a few metres of distance do, so no distance is derived from it.
 """
 
 from __future__ import annotations
@@ -15,7 +15,8 @@ from planning.environment.named_rooms import Room, room_at
 from protocol.messages import EstimateReport, MeasuredLink, NearestRadio, Point
 
 STRONGER_DB: Final = 3.0
-"""Another radio takes over only with so much more signal, so that fading does not make two of them alternate."""
+"""Another radio takes over only if its signal is stronger by this amount, so that fading does not make two radios
+alternate."""
 
 
 def choose_nearest(

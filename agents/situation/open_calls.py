@@ -1,7 +1,7 @@
-"""The calls for help that no operator has ended, and their alarms.
+"""Keeps the calls for help that no operator has ended, and makes their alarms.
 
-The base station reads the calls and their answers from the texts that it keeps, so they survive its restart. It repeats
-them to the robots, because any of those may lead, and then publishes the alarms.
+The base station reads the calls and their answers from the texts that it stores, so the calls survive its restart. It
+repeats them to the robots, because any robot may become the leader, and the leader publishes the alarms.
 """
 
 from __future__ import annotations
@@ -21,9 +21,11 @@ from protocol.keys import AGENT
 from protocol.messages import Alarm, CallReport, OpenCall
 
 REPEAT_S: Final = 1.0
+"""Time between two reports of the open calls."""
 
-QUOTED: Final = 200
-"""So many characters of a call are repeated. The report goes before voice, so it has to be short."""
+MOST_QUOTED_CHARACTERS: Final = 200
+"""Greatest number of characters of a call that are repeated. The report has priority over voice, so it has to be
+short."""
 
 
 class OpenCalls:
@@ -31,7 +33,7 @@ class OpenCalls:
 
     Args:
         team: names the base station and the robots.
-        name: of this voter.
+        name: the name of this voter.
         texts: returns the texts that this voter has sent and received, the oldest first.
     """
 
@@ -47,11 +49,11 @@ class OpenCalls:
         self._repeating = Rhythm(REPEAT_S, 0.0)
 
     def alarms(self, now_s: float) -> tuple[Alarm, ...]:
-        """One alarm for each caller. It stands while the base station is out of reach."""
+        """One alarm for each caller. The alarms remain while the base station is out of reach."""
         return tuple(alarm_of(call, now_s, self._naming) for call in self._calls)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Take in the base station's report, or publish it. An empty one is repeated too: a robot may miss many."""
+        """Take in the base station's report, or publish it. An empty report is repeated too, as robots may miss it."""
         if isinstance(event, Heard):
             if isinstance(event.envelope.body, CallReport) and event.envelope.sender == self._team.base:
                 self._calls = event.envelope.body.calls
@@ -73,7 +75,9 @@ def find_open_calls(texts: Sequence[PastText], robots: Collection[str]) -> tuple
     for text in texts:
         if text.state == "received" and not is_answer(text.text) and not has(text, ending_of):
             caller = text.agent or (text.sender if text.sender in robots else AGENT)
-            quoted = text.text if len(text.text) <= QUOTED else f"{text.text[: QUOTED - 1]}…"
+            quoted = (
+                text.text if len(text.text) <= MOST_QUOTED_CHARACTERS else f"{text.text[: MOST_QUOTED_CHARACTERS - 1]}…"
+            )
             calls[caller] = OpenCall(
                 caller=caller, at_s=text.at_s, text=quoted, is_acknowledged=has(text, acknowledgement_of)
             )
@@ -85,7 +89,9 @@ def alarm_of(call: OpenCall, now_s: float, naming: Naming = PERSONS) -> Alarm:
     who = None if call.caller == AGENT else call.caller
     text = f"MAYDAY from {who or naming.the} at {call.at_s:.1f} s{', acknowledged' * call.is_acknowledged}"
     remedy = "end it in the console when the caller is safe" if call.is_acknowledged else "answer it in the console"
-    words = "".join(sign if sign.isprintable() else " " for sign in call.text[:QUOTED])  # programs print alarms
+    words = "".join(
+        sign if sign.isprintable() else " " for sign in call.text[:MOST_QUOTED_CHARACTERS]
+    )  # programs print alarms
     return Alarm(
         cause="mayday",
         who=who,

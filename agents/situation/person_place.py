@@ -1,4 +1,4 @@
-"""All that a team's estimates say of where one person is at one time, as the views show it."""
+"""Gathers all that the team's estimates say about one person's position at one time, for the views."""
 
 from __future__ import annotations
 
@@ -23,29 +23,30 @@ class PersonPlace:
 
     @property
     def mark(self) -> LikelyDisc | PersonDisc | None:
-        """The disc for a view that has one mark for a person. A track that is lost counts only if nothing else does."""
+        """The disc for a view that has one mark for a person. A lost track is used only if there is no other disc."""
         if self.likely is None or (self.likely.is_lost and self.disc is not None):
             return self.disc
         return self.likely
 
     @property
     def text(self) -> str:
-        """The place in sentences."""
+        """The person's position in sentences."""
         return tell_where(self.disc, self.nearest, self.likely)
 
 
 def place_at(
     told: Sequence[tuple[float, EstimateReport]], at_s: float, speed_m_s: float, building: Building | None = None
 ) -> PersonPlace:
-    """A person's place at a mission time. Each disc is the smaller by the estimates before and after that time.
+    """Where a person is at a mission time. Of the estimates just before and after, the smaller disc is taken.
 
     Args:
-        told: the estimates of one person by mission time, seconds.
+        told: the estimates of one person, each with its mission time in seconds, the oldest first.
         at_s: the time that is asked about.
         speed_m_s: the person's greatest speed.
         building: None on a single floor.
     """
     disc = disc_at([one for one in told if one[1].center is not None], at_s, speed_m_s, building)
+
     tracks = [(time_s, one.track) for time_s, one in told if one.track]
     after = bisect_right(tracks, at_s, key=lambda entry: entry[0])
     around = tracks[max(after - 1, 0) : after + 1]

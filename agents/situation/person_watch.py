@@ -1,4 +1,4 @@
-"""Watches the contact with one person, and says how it stands."""
+"""Watches the contact with one person, and reports it: the state of the chain, the position, and the concerns."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ from protocol.messages import (
     TrackReport,
 )
 
-OF_THE_PERSON: Final = frozenset(
+PERSONAL_CAUSES: Final = frozenset(
     {
         "chain_broken",
         "agent_unheard",
@@ -60,17 +60,17 @@ OF_THE_PERSON: Final = frozenset(
         "estimator_failed",
     }
 )
-"""Causes of which each person of a crew can have an alarm."""
+"""The causes for which each person of a crew can have their own alarm."""
 
 
 class WatchedEstimator(Protocol):
-    """What is reported of a scenario's estimator (:mod:`agents.estimators.plugged_tracker`)."""
+    """The part of a scenario's estimator that is reported (:mod:`agents.estimators.plugged_tracker`)."""
 
     def report(self, now_s: float) -> EstimatorReport | None:
-        """Its latest answer; None unless that is fresh."""
+        """The estimator's latest result; None unless that is fresh."""
 
     def failure(self, now_s: float) -> str:
-        """A sentence on its last failure; empty if it works."""
+        """A sentence on the estimator's last failure; empty if it works."""
 
 
 class PersonWatch:
@@ -78,14 +78,14 @@ class PersonWatch:
 
     Args:
         team: names the voters.
-        person: whose contact is watched.
+        person: the person whose contact is watched.
         links: returns the link model on the present map.
         in_view: what this peer can tell of the person.
-        link_watch: takes what is measured of links.
+        link_watch: knows which links carry nothing, though their ends see each other.
         team_links: what the peers measure of their links; None: nothing.
-        probes: tell from whom probes come back; None: the team sends none.
+        probes: tell from which peers probes come back; None: the team sends none.
         likely_place: returns where a person with steps probably is at a time.
-        estimator: the scenario's own; None without one.
+        estimator: the scenario's own estimator; None if it names none.
     """
 
     def __init__(
@@ -109,7 +109,8 @@ class PersonWatch:
         self._track: TrackReport | None = None
         """Where a person with steps probably was when they were last located."""
         self._last_track: tuple[float, TrackReport] | None = None
-        """The last track of a person whose steps arrived or who was in contact, with its time; None if it was lost."""
+        """The time and the track when the person's steps last arrived, or they were last in contact; None if that track
+        was lost."""
         self._probes = probes
         self._peers = team.peers
         self._routers = team.routers
@@ -125,12 +126,13 @@ class PersonWatch:
         self._is_robot = person.is_robot
         self.chain = ChainWatch(links, self._base, person.name, link_watch, self._measured)
         self._order: DeploymentOrder | None = None
+        """The leader's last order."""
         self._own: DeploymentOrder | None = None
-        """The last order, and this person's part of it."""
+        """The part of the last order that serves this person."""
         self._last: AgentRegion | None = None
         """The person's region when they were last ranged or heard; the region only grows afterwards."""
         self._heard_s = -math.inf
-        """When that was."""
+        """When the person was last ranged or heard."""
         self._route: tuple[str, ...] = ()
         self._has_robots = bool(team.robots)
         self._is_located = person.is_located
@@ -144,13 +146,14 @@ class PersonWatch:
         now_s: float,
         unplaced: Sequence[str] = (),
     ) -> bool:
-        """Look at the chain to the person, as :meth:`ChainWatch.look` does; whether anything has changed."""
+        """Check the chain to the person, as :meth:`ChainWatch.look` does, and return whether anything has changed."""
         if order is not self._order:
             self._order, self._own = order, None if order is None else order.for_person(self.name)
         edges = () if self._own is None else self._own.edges
+
         probed = None
         if self._probes is not None:
-            # A router answers no probe. It counts while it is reached.
+            # A router answers no probe. It counts as long as this peer reaches it.
             peers = [peer for peer in self._peers if peer in self._routers or self._probes.came_back(peer, now_s)]
             probed = Probed(
                 peers, self.name in self._peers, self._team_links is not None and self._team_links.is_routed
@@ -163,7 +166,7 @@ class PersonWatch:
         return self.chain.look(edges, places, sees, now_s, at, probed, unplaced)
 
     def listen(self, radios: Collection[str], places: Mapping[str, Point], now_s: float) -> None:
-        """Note which of some fixed radios hears the person best, unless the team locates them."""
+        """Note which of the given radios hears the person best, unless the team can locate the person."""
         if self._is_located or self._team_links is None:
             return
         reported = self._team_links.reported(now_s) if self.chain.holds else ()
@@ -175,12 +178,13 @@ class PersonWatch:
             self._nearest = structs.replace(self._nearest, age_s=round(max(now_s - self._heard_s, 0.0), 1))
 
     def locate(self, now_s: float) -> AgentRegion | None:
-        """Where the person may be now. That is dear; it also notes where they were last."""
+        """Where the person may be now. This is expensive. It also updates the track and the last known region."""
         self._answer = None if self._estimator is None else self._estimator.report(now_s)
         self._place = self._likely_place(now_s)
         self._track = None if self._place is None else report_track(self._place, self._rooms)
         if self.chain.holds or (self._track is not None and self._track.age_s < OLD_S):
             self._last_track = None if self._track is None or self._track.is_lost else (now_s, self._track)
+
         region = self._in_view.region(now_s)
         heard_s = self._in_view.heard_s
         if region is not None and heard_s > self._heard_s:
@@ -189,7 +193,7 @@ class PersonWatch:
         return region
 
     def report_contact(self, now_s: float) -> PersonContact:
-        """The contact at the last look."""
+        """The state of the contact at the last look."""
         chain = self.chain
         since_s = self.chain.since_s(now_s)
         last = self._last_place(now_s)
@@ -227,7 +231,7 @@ class PersonWatch:
         return bool(self.chain.holds) and self.name not in self._peers
 
     def connect(self, believed: BelievedLinks, now_s: float) -> Connection:
-        """How the person is joined to the base station. The route keeps to the last one and to the plan if it can."""
+        """How the person is joined to the base station. The route prefers its previous links and the planned links."""
 
         def link_of(peer: str, place: Point) -> LinkFinding:
             return self._measured(peer, self.name, now_s) or LinkFinding(self._in_view.seen_from(peer, place, now_s))
@@ -262,9 +266,16 @@ class PersonWatch:
         gap: Gap | None = None,
         at_limit_s: float = -math.inf,
     ) -> Sequence[Concern]:
-        """What is wrong with the contact, given it in words, all positions, and those of the robots that stand.
+        """What is wrong with the contact to this person.
 
-        ``at_limit_s`` is when the person was last told that the team reaches no farther.
+        Args:
+            text: the state of the chain in words.
+            places: the positions of the members and the routers, metres.
+            standing: robot that makes no progress → its position, metres.
+            instructions: the operators' instructions in force.
+            now_s: the present time.
+            gap: the gap for which this peer plans, if any.
+            at_limit_s: when the person was last told that the team reaches no farther.
         """
         last = self._last_place(now_s)
         order = self._order
@@ -273,6 +284,7 @@ class PersonWatch:
         scarce = [] if order is None or own_gap else priority_concerns(order, self.name)
         is_planned = order is not None and not scarce and (not order.branches or order.branch(self.name) is not None)
         plan = self._own if is_planned and not own_gap else None  # the robots that close a gap follow no deployment
+
         if self._is_located:
             found = chain_concerns(
                 self.chain,
@@ -289,6 +301,7 @@ class PersonWatch:
             )
         else:
             found = unlocated_concerns(self.chain, self._called, self._nearest, text)
+
         found += [*scarce, *self._in_view.concerns(now_s), *track_concerns(self._called, self._track)]
         if self._person.has_steps and not self._person.simulated:
             found += late_track_concerns(self._called, self._place, self._person.enters_s, now_s)
@@ -296,11 +309,13 @@ class PersonWatch:
             found += estimator_concerns(self._estimator.failure(now_s))
         if not scarce:
             found += limit_concerns(self._called, now_s - at_limit_s, instructions, has_robots=self._has_robots)
+
         if self._is_named:
-            found = [self._about_person(one) if one.cause in OF_THE_PERSON else one for one in found]
+            found = [self._about_person(one) if one.cause in PERSONAL_CAUSES else one for one in found]
         return [*found, *way_concerns(standing, order, self._called, last, rooms, instructions)]
 
     def _about_person(self, concern: Concern) -> Concern:
+        """The concern with this person's name, so that it differs from those of the other persons of a crew."""
         return replace(
             concern, who=self.name, text=concern.text.replace("the chain is", f"the chain to {self.name} is", 1)
         )
@@ -310,14 +325,14 @@ class PersonWatch:
         return None if self._last is None else replace(self._last, age_s=max(0.0, now_s - self._in_view.heard_s))
 
     def _last_likely(self, now_s: float) -> LikelyDisc | None:
-        """Where a person with steps probably was when they were last heard. Its ``later_s`` is the time since."""
+        """Where a person with steps probably was when they were last heard. ``later_s`` is the time since then."""
         if self._last_track is None:
             return None
         time_s, track = self._last_track
         return likely_around(track, 0.0, now_s - time_s, building_of(self._rooms))
 
     def _measured(self, one: str, other: str, now_s: float) -> LinkFinding | None:
-        """What the peers have measured of a link; for one to the person, else, what ranges tell."""
+        """What the peers have measured of a link. Without that, ranges decide on a voter's link to the person."""
         found = None if self._team_links is None else self._team_links.between(one, other, now_s)
         peer = one if other == self.name else other if one == self.name else ""
         if found is not None or peer not in self._voters:

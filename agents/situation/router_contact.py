@@ -1,4 +1,4 @@
-"""Which of the routers that run Sightline this peer reaches, and which of the others are worth an alarm.
+"""Follows which of the routers that run Sightline this peer reaches, and which silent routers need an alarm.
 
 A router that dies also cuts off the routers behind it. So a silent router is blamed only if one of its last neighbours
 is still reached, and should therefore hear it.
@@ -23,7 +23,7 @@ class RouterContact:
 
     Args:
         team: has the routers.
-        name: of this voter.
+        name: the name of this voter.
         carried: returns the routers that are still carried.
     """
 
@@ -37,7 +37,7 @@ class RouterContact:
         self._neighbours: dict[str, set[str]] = {}
         """Router that has ever been reached → the peers to which it has last reported a link."""
         self._silent_s: dict[str, float] = {}
-        """Peer → about when it last fell silent. Its links hold for a moment longer."""
+        """Peer → about when it last fell silent. A peer counts as gone only ``HOLDS_S`` after that."""
 
     @property
     def relays(self) -> list[str]:
@@ -45,7 +45,7 @@ class RouterContact:
         return [name for name in self._team.routers if name in self._reached and name not in self._carried()]
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Note who comes and goes, and the neighbours of each router."""
+        """Note which peers appear and vanish, and the neighbours of each router."""
         if isinstance(event, Heard):
             sender = event.envelope.sender
             body = event.envelope.body
@@ -61,18 +61,18 @@ class RouterContact:
         return ()
 
     def report(self, positions: Mapping[str, Point], put_down: Sequence[Router] = ()) -> tuple[RouterStatus, ...]:
-        """The state of each router, given the known positions in metres, and the leader's list of those put down."""
+        """The state of each router, given the known positions in metres, and the leader's list of dropped routers."""
         errors_m = {router.name: router.error_m for router in put_down}
         return tuple(
             RouterStatus(
                 name=name,
-                state="carried" if name in self._carried() else "put_down" if one.carried_by else "placed",
+                state="carried" if name in self._carried() else "put_down" if router.carried_by else "placed",
                 is_heard=name in self._reached,
                 position=positions.get(name),
-                carrier=one.carried_by,
+                carrier=router.carried_by,
                 error_m=errors_m.get(name, 0.0),
             )
-            for name, one in self._team.routers.items()
+            for name, router in self._team.routers.items()
         )
 
     def missed(self) -> list[str]:

@@ -1,4 +1,4 @@
-"""What pictures show of a team's coverage, as shapes in metres, map frame."""
+"""The shapes with which pictures show the team's radio coverage. Metres, map frame."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ import shapely
 from planning.radio.radio_map import PLACE_M
 from protocol.messages import CoverageReport, LearnedRadio
 
-SHOWN_DB: Final = 4.0
-"""A place with a smaller loss is not drawn."""
+LEAST_SHOWN_LOSS_DB: Final = 4.0
+"""A cell of the radio map is drawn only if its learned loss is at least this."""
 
 
 def covered_floor(report: CoverageReport, floor: shapely.Geometry) -> shapely.Geometry:
@@ -22,7 +22,7 @@ def covered_floor(report: CoverageReport, floor: shapely.Geometry) -> shapely.Ge
 
 
 def lossy_floor(learned: LearnedRadio) -> shapely.Geometry:
-    """The places that radio passes badly."""
-    x, y = np.reshape([place[:2] for place in learned.places if place[2] >= SHOWN_DB], (-1, 2)).T
+    """The cells of the radio map in which the team has learned that the signal is weakened."""
+    x, y = np.reshape([place[:2] for place in learned.places if place[2] >= LEAST_SHOWN_LOSS_DB], (-1, 2)).T
     half_m = 0.5 * PLACE_M
     return shapely.union_all(shapely.box(x - half_m, y - half_m, x + half_m, y + half_m))

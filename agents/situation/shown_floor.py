@@ -1,4 +1,4 @@
-"""A corrected map as pictures and map files need it: what is floor, what is wall, and what is unexplored."""
+"""Divides a corrected map into floor, walls and unexplored space, for pictures and map files."""
 
 from __future__ import annotations
 
@@ -17,8 +17,9 @@ from protocol.messages import MapArea
 SEEN_WALL_M: Final = 0.1
 """A scanner sees only the face of a wall. The wall is taken to be this thick."""
 
-BEYOND_M: Final = 1.0
-"""Where found floor ends within the plan's walls and no wall was seen, so much beyond it counts as unexplored."""
+UNEXPLORED_DEPTH_M: Final = 1.0
+"""Depth of the strip that counts as unexplored where discovered floor ends inside a wall of the plan, and no scanner
+has seen a wall."""
 
 
 class ShownFloor:
@@ -26,7 +27,7 @@ class ShownFloor:
 
     Args:
         plan: the map that the team was given.
-        areas: of one revision.
+        areas: the corrections of one revision of the map.
     """
 
     def __init__(self, plan: Environment, areas: Collection[MapArea] = ()) -> None:
@@ -36,18 +37,19 @@ class ShownFloor:
         self._possible = (plan.unwalled or plan).polygon
 
     def of_kinds(self, *kinds: str) -> shapely.Geometry:
-        """The union of the areas of some kinds."""
+        """The union of the areas of the given kinds."""
         return shapely.union_all(shapes_of(self.areas, kinds))
 
     @cached_property
     def unexplored(self) -> shapely.Geometry:
-        """What is known neither as floor nor as wall. It may reach hundreds of metres beyond the floor."""
+        """The space that is known neither as floor nor as wall. It may reach hundreds of metres beyond the floor."""
         frontier = np.asarray(shapely.linestrings(self.corrected.frontier))
         is_opened = shapely.dwithin(self.of_kinds("opened"), shapely.centroid(frontier), SEAM_M)  # cut out of a wall
         in_walls = frontier[~shapely.intersects(self._possible, shapely.centroid(frontier)) & ~is_opened]
+
         space: shapely.Geometry = self._possible
         if len(in_walls):
-            beyond = _widened(shapely.MultiLineString(in_walls.tolist()), BEYOND_M)
+            beyond = _widened(shapely.MultiLineString(in_walls.tolist()), UNEXPLORED_DEPTH_M)
             space = shapely.union(space, shapely.difference(beyond, _widened(space, SEEN_WALL_M)))
         if len(self.corrected.seen_walls):
             walls = shapely.line_merge(shapely.MultiLineString(self.corrected.seen_walls.tolist()))
@@ -56,7 +58,7 @@ class ShownFloor:
 
     @cached_property
     def walls(self) -> shapely.Geometry:
-        """The lines at which the floor ends and no unexplored space begins. Found obstacles are not among them."""
+        """The lines at which the floor ends and no unexplored space begins, without the discovered obstacles."""
         border: shapely.Geometry = shapely.boundary(self.corrected.ground)
         if shapely.is_empty(self.unexplored):
             return border

@@ -1,8 +1,9 @@
-"""Tells programs outside the team how the mission stands: messages ``estimate``, ``chain`` and ``alarm``.
+"""Publishes the state of the mission for programs outside the team: the messages ``estimate``, ``chain`` and ``alarm``.
 
-The leader speaks twice a second, and at once when a link breaks or holds again. Operators are at the base
-station. So while that hears no leader, the acting leader of its part speaks, or else the base station itself. It also
-says the ``map``, once. All voters watch, so that whoever speaks next knows since when everything is so.
+The leader publishes twice a second, and at once when a link breaks or holds again. Operators are at the base station.
+So while the base station hears no leader, the acting leader of its partition publishes, or else the base station
+itself. The base station also publishes the ``map``, once. All voters watch the chain, so that the next voter to publish
+knows how long each state has lasted.
 """
 
 from __future__ import annotations
@@ -63,7 +64,7 @@ from protocol.messages import (
 )
 
 LOOK_S: Final = 0.25
-"""Time between two looks at the chain."""
+"""Time between two checks of the chain."""
 
 SPEAK_S: Final = 0.5
 """Time between two reports, if nothing changes. The shared estimate is recorded at the same moments, so that its region
@@ -73,16 +74,16 @@ SELDOM_S: Final = 1.0
 """Time between two estimates of a peer that is short of processor time."""
 
 LISTEN_S: Final = 2.0
-"""Time after which a peer that does not publish reports notes the person's position."""
+"""Time between two updates of the person's position in a peer that does not publish reports."""
 
 LEADERLESS_S: Final = 1.5
-"""The base station speaks when nobody has led for so long. Most elections are over by then."""
+"""The base station publishes when the team has had no leader for this long. Most elections are over by then."""
 
 BEGIN_S: Final = 5.0
-"""A peer's first alarms come so long after its start: the others start, too."""
+"""A peer raises no alarm for this long after its start, because the other peers are starting too."""
 
 BLIND_S: Final = 2.0
-"""A peer that has not looked at the chain for so long, because it hung, no longer knows since when the chain holds."""
+"""A peer that has hung, and has not checked the chain for this long, no longer knows since when the chain holds."""
 
 
 class Leading(Protocol):
@@ -90,27 +91,27 @@ class Leading(Protocol):
 
     @property
     def aside(self) -> Mapping[str, Point]:
-        """Robots that do not get on, and where they stand; empty unless it leads or acts."""
+        """The robots that make no progress, and their positions; empty unless this peer leads or acts."""
 
     @property
     def left_out(self) -> Mapping[str, Point]:
-        """Robots for which the map has no room where they stand, and their positions; likewise."""
+        """The robots for which the map has no room, and their positions; empty unless this peer leads or acts."""
 
     @property
     def battery_concerns(self) -> Sequence[Concern]:
-        """What is wrong with batteries; likewise."""
+        """What is wrong with batteries; empty unless this peer leads or acts."""
 
 
 class ReportedTables(Protocol):
-    """What is used here of the tables of the present map."""
+    """The part of the present map's tables that is used here."""
 
     @property
     def nominal_links(self) -> LinkModel:
-        """The links that are expected to carry anything."""
+        """The link model that includes every link that is expected to carry any packets."""
 
     @property
     def alarming(self) -> Sequence[MapArea]:
-        """The areas whose walls are doubted or seen through."""
+        """The areas in which measurements contradict a wall, or scanners see through it."""
 
 
 class SituationReports:
@@ -118,22 +119,22 @@ class SituationReports:
 
     Args:
         team: the members of the mission.
-        rates: of the control loop.
+        rates: has the rate of the control loop.
         radio: has the routers.
-        tables: returns those of the present map.
-        allegiance: says who leads, and who is there.
+        tables: returns the tables of the present map.
+        allegiance: says which peer leads, and which voters are present.
         orders: the leader's orders.
-        reports: latest reports of the others.
+        reports: the latest reports of the other peers.
         in_view: what this peer can tell of each person.
         leading: this peer's own leadership.
-        body: its own body, if it is a robot.
-        link_watch: takes what is measured of links.
+        body: this peer's own body, if it is a robot.
+        link_watch: knows which links carry nothing, though their ends see each other.
         gaps: what this peer knows of a split team.
         now_s: the present time.
         team_links: what the peers measure of their links; None: nothing.
         is_inside: says whether a person is in the building at a time.
         inform: gives a link model what the team has learned of its radio.
-        probes: tell from whom probes come back; None: the team sends none.
+        probes: tell from which peers probes come back; None: the team sends none.
         maydays: returns the alarms of the open calls for help at a time.
         at_limit_s: returns when this peer last told each person that they are at the team's limit.
         is_short: says whether this peer is short of processor time.
@@ -179,7 +180,7 @@ class SituationReports:
         self._radio = radio
         self._tables = tables
         self._environment = tables().nominal_links.sight
-        """The plan, which has the rooms. Revisions of the map have none."""
+        """The floor plan, which has the rooms. Revisions of the map have no rooms."""
         self._allegiance = allegiance
         self._orders = orders
         self._reports = reports
@@ -225,7 +226,10 @@ class SituationReports:
 
     @property
     def next_s(self) -> float:
-        """At once if a link has come or gone, or when an alarm is due. For all else its body wakes the mind often."""
+        """When this component has to be woken: at once if a link has come or gone, or else when an alarm is due.
+
+        For all other work, the peer is woken often enough anyway.
+        """
         allegiance = self._allegiance
         if allegiance.term is None and allegiance.name != self._base and not self._gaps.acts_for_base(self._looked_s):
             return math.inf
@@ -241,17 +245,20 @@ class SituationReports:
         return self._watches[person].chain.holds
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Look at the chain when that is due, and speak if it is this peer's turn."""
+        """Check the chain when that is due, and publish the reports if this peer is the one that publishes."""
         if not isinstance(event, Woken) or not (self._looking.due(now_s) or now_s >= self.next_s):
             return ()
+
         self._changes = self._count_changes()
         effects: list[Effect] = []
         if not self._begun and self._allegiance.name == self._base:
             effects.append(Publish(describe_map(self._environment.walkable or self._environment)))
         self._begun = True
+
+        # Check the chain to each person in the building.
         is_blind = now_s > self._looked_s + max(BLIND_S, 2.0 / self._rates.control_hz)
         before = self._inside
-        self._inside = [one for one in self._watches.values() if self._is_inside(one.name, now_s)]
+        self._inside = [watch for watch in self._watches.values() if self._is_inside(watch.name, now_s)]
         self._looked_s = now_s
         changed = before != self._inside
         latest = self._orders.latest
@@ -264,9 +271,12 @@ class SituationReports:
             intent = self._reports.intent(watch.name)
             changed |= watch.look(latest, everywhere, None if intent is None else intent.position, now_s, unplaced)
             watch.listen((*everywhere, *unplaced), everywhere, now_s)
+
         due = self._speaking.due(now_s)
         if not due and not changed and now_s < self._alarm_s:
             return effects
+
+        # Every voter keeps its findings up to date, but only one publishes them.
         led = self._allegiance.leads(now_s)
         speaks = led or self._gaps.acts_for_base(now_s) or self._is_alone(now_s)
         locates = (not self._is_short() or self._locating.due(now_s)) if speaks else self._listening.due(now_s)
@@ -275,11 +285,13 @@ class SituationReports:
         contacts = {watch.name: watch.report_contact(now_s) for watch in self._inside}
         gap = None if all(watch.chain.holds for watch in self._inside) else self._gaps.gap(now_s)
         unheard = self._gaps.unheard(now_s)
+
         if speaks:
             for name, (route, members) in self._connect(places, now_s).items():
                 contacts[name] = structs.replace(contacts[name], route=route, indispensable=members)
             persons = [contacts.get(name) or outside(name) for name in self._watches]
             effects.append(Publish(self._report_chain(epoch, persons, gap, unheard, led=led)))
+
         news = self._watch_alarms(contacts, places, gap, unheard, led=led, speaks=speaks, now_s=now_s)
         self._alarm_s = self._alarms.next_s
         effects += news
@@ -291,7 +303,7 @@ class SituationReports:
         return effects
 
     def _is_alone(self, now_s: float) -> bool:
-        """Whether this is the base station, and nobody has led for a while, or a break has cut the leader off."""
+        """Whether this is the base station, and it has had no leader for a while or a break has cut the leader off."""
         if self._allegiance.name != self._base or self._gaps.follows_acting(now_s):
             return False
         followed = self._allegiance.followed
@@ -301,14 +313,14 @@ class SituationReports:
         return now_s > max(self._allegiance.obeyed_until_s, self._begun_s) + LEADERLESS_S
 
     def _places(self) -> dict[str, Point]:
-        """Where the base station and the robots are that are heard."""
+        """The positions of the base station and of the robots, as far as they are heard."""
         base = self._base
         there = base == self._allegiance.name or self._reports.state(base) is not None
         places = {base: self._team.base_position} if there else {}
         return places | {robot: state.position for robot, state in self._states().items()}
 
     def _relaying_routers(self) -> tuple[dict[str, Point], list[str]]:
-        """The routers that are neither carried nor out of reach: those with a known position, and the others."""
+        """The routers that relay: the known positions by name, and the names of the routers without a position."""
         known = self._radio.known_routers(self._orders.latest)
         relays = [] if self._routers is None else self._routers.relays
         placed = {name: at for name, at in known.items() if name in relays or name not in self._team.routers}
@@ -330,6 +342,7 @@ class SituationReports:
         team_links = self._team_links
         if not in_contact or self._base not in places:
             return {}
+
         known, unplaced = self._relaying_routers()
         silent = self._link_watch.routers.silent(now_s).difference(self._team.routers)
         routers = {name: position for name, position in known.items() if name not in silent}
@@ -351,6 +364,7 @@ class SituationReports:
         *,
         led: bool,
     ) -> ChainReport:
+        """The message ``chain``. With several persons, its main fields describe the worst contact."""
         whole = sum_up(persons, self._team.naming) if self._team.named_persons else persons[0]
         latest = self._orders.latest
         known = self._radio.known_routers(latest)
@@ -389,9 +403,10 @@ class SituationReports:
         speaks: bool,
         now_s: float,
     ) -> list[Effect]:
-        """Note what is wrong; whoever speaks records what is new."""
+        """Pass all concerns to the alarm book. The peer that publishes also logs the alarms that begin or end."""
         if now_s < self._begun_s + BEGIN_S:
             return []
+
         allegiance = self._allegiance
         name = self._allegiance.name
         silent = {
@@ -410,11 +425,12 @@ class SituationReports:
         stuck = self._leading.aside.keys() - {order.robot for order in instructed}
         everywhere = {**self._radio.known_routers(latest), **places}
         standing = self._standstill.look(places, now_s)
+
         concerns = [
             *(
-                one
+                concern
                 for watch in self._inside
-                for one in watch.concerns(
+                for concern in watch.concerns(
                     contacts[watch.name].text,
                     everywhere,
                     standing,
@@ -441,16 +457,19 @@ class SituationReports:
                 acting=name if self._gaps.acts_for_base(now_s) else None,
             ),
         ]
+
         raised, ended = self._alarms.note(concerns, now_s)
         if not speaks:
             return []
-        # Without a warning, the summary of a team that has never heard the person would look well.
+
+        # Without a warning, the summary of a mission in which the person was never heard would show no problem.
         lines = [
             LogLine(
-                level="warning" if one.cause == "agent_unheard" else "info", text=f"alarm: {one.text}; {one.remedy}"
+                level="warning" if concern.cause == "agent_unheard" else "info",
+                text=f"alarm: {concern.text}; {concern.remedy}",
             )
-            for one in raised
-            if not one.follows_from
+            for concern in raised
+            if not concern.follows_from
         ]
         lines += [LogLine(level="info", text=f"over: {concern.text}") for concern in ended if not concern.follows_from]
         return [Record(line) for line in lines]

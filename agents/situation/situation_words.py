@@ -1,4 +1,4 @@
-"""The state of the chain in words."""
+"""Describes the state of the chain in words, for the operator."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ from agents.wording import LONGEST, PERSON, building_of, describe_position
 from planning.environment.named_rooms import Room
 from protocol.messages import ChainLink, NamedEdge
 
-SPARED: Final = 120
-"""So many characters of a text are kept for the state of the chain, however long the names of rooms are."""
+RESERVED_CHARACTERS: Final = 120
+"""Number of characters of a text that are reserved for the state of the chain, however long the names of rooms are."""
 
 
 def describe_chain(
@@ -37,24 +37,25 @@ def describe_chain(
     """Whether the chain holds, where it is broken, since when, and where the person was last.
 
     Args:
-        holds: None: nobody can tell.
-        since_s: for how long that has been so, seconds.
-        links: of the plan.
+        holds: whether the chain holds; None: that is unknown.
+        since_s: for how long the chain has been in that state, seconds.
+        links: the planned links.
         agent: name of the person.
         last: where the person was last; None: nothing is known.
         silent: name of the base station, if it is not heard.
-        dead: those of the links whose ends see each other, and do not hear each other.
+        dead: the planned links whose ends see each other, and do not hear each other.
         by_map: whether a link that matters is not measured.
         called: what the text calls the person.
         rooms: the named rooms of the map.
-        lacks_probe: whether it is broken only because no probe comes back.
-        is_only_ranged: whether no message crosses the last link.
+        lacks_probe: whether the chain is broken only because no probe comes back.
+        is_only_ranged: whether only ranges, and no messages, cross the last link.
         likely: where a person with steps probably was when they were last heard.
     """
     where = "" if holds else _describe_last(called, last, likely, rooms)
     since = f"for {describe_time(since_s)}"
     if by_map and holds is not None and silent is None:
         since += ", by the map"
+
     if holds:
         return f"connected {since}{'; the last link is only ranged' * is_only_ranged}"
     if holds is None:
@@ -63,6 +64,8 @@ def describe_chain(
         return f"broken {since}, because {silent} is unreachable{where}"
     if lacks_probe:
         return f"broken {since}, because no probe comes back from {called}{where}"
+
+    # Name the links that are broken, or else those that are in doubt.
     lacking = [link for link in links if not (link.sees or link.holds)]
     gaps = [
         " and ".join(called if end == agent else end for end in link.ends)
@@ -76,12 +79,12 @@ def describe_chain(
 
 
 def _describe_last(called: str, last: AgentRegion | None, likely: LikelyDisc | None, rooms: Sequence[Room]) -> str:
-    """Clauses on where a person was last: first the likely place, and then the region. They leave room for the rest."""
+    """Clauses on where a person was last: the likely position, then the region. Cut to leave room for other text."""
     text = "" if likely is None else f"; {describe_time(likely.later_s)} ago, {called} was {describe_likely(likely)}"
     if last is not None:
         text += f"; {describe_time(last.age_s)} ago, {called} was {'certainly ' * bool(text)}"
         text += describe_region(last, rooms)
-    return text[: LONGEST - SPARED]
+    return text[: LONGEST - RESERVED_CHARACTERS]
 
 
 def describe_region(region: AgentRegion, rooms: Sequence[Room]) -> str:

@@ -1,4 +1,8 @@
-"""Where a person is: the disc that holds them, the rooms in which they may be, and the words that all views use."""
+"""Describes where a person is: the disc that contains them, their possible rooms, and the words that all views use.
+
+A :class:`PersonDisc` is guaranteed to contain the person. A :class:`LikelyDisc` comes from the track of a person with
+steps, and contains them about 95 times in 100.
+"""
 
 from __future__ import annotations
 
@@ -15,25 +19,27 @@ from planning.building import Building
 from planning.plane import beside, step_m
 from protocol.messages import EstimateReport, LikelyRoom, NearestRadio, Point
 
-NEAR_M: Final = 1.0
-"""A person who can have walked farther since the estimate may have left its rooms."""
+SAME_ROOM_M: Final = 1.0
+"""A person who can have walked farther than this since the estimate may have left the rooms that it names."""
 
 MOST_NAMED: Final = 4
-"""Greatest number of rooms, or of storeys, in a text. With more, it names one fewer and counts the others."""
+"""Greatest number of rooms, or of storeys, in a text. If there are more, the text names one fewer and counts the
+rest."""
 
-WORTH_NAMING: Final = 0.05
-"""A room with a lesser chance is not named. The bound still covers it."""
+LEAST_NAMED_CHANCE: Final = 0.05
+"""A room with a smaller chance than this is not named. The disc still covers it."""
 
-A_GUESS: Final = 0.2
-"""If no room has this chance, the words only list the rooms."""
+LEAST_STATED_CHANCE: Final = 0.2
+"""If no room has at least this chance, the text lists the rooms without a chance."""
 
 OLD_S: Final = 2.0
-"""The words say how old the person's steps are, or the estimate is, from this age on."""
+"""From this age on, the text says how old the person's last steps are, or how old the estimate is."""
 
 LOST: Final = "Track lost. Ask the person where they are, and tell the team with the order locate"
+"""The sentences that replace the rooms when the track is lost."""
 
 _NAME_LENGTHS: Final = (40, 20, 8)
-"""Names are cut to the first of these numbers of characters with which a text fits."""
+"""The lengths to which names are cut, in characters. The first length with which the text fits is used."""
 
 _ORDINALS: Final = ("first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth", "tenth")
 _ADJECTIVES: Final = frozenset({"ground", "upper", "lower", "middle", "top", *_ORDINALS})
@@ -50,17 +56,17 @@ class PersonDisc:
     center: Point
     radius_m: float
     rooms: tuple[str, ...] = ()
-    """As in the estimate."""
+    """The names of the rooms in which the person may be, as in the estimate."""
     walked_m: float = 0.0
     """The part of the radius that the person can have walked since the estimate."""
     storeys: tuple[str, ...] = ()
-    """As in the estimate; none on a single floor."""
+    """The names of the storeys on which the person may be, as in the estimate; empty on a single floor."""
     flight: str = ""
     """The name of the flight on which the whole estimate lies, if it does."""
     middle_x_m: float = 0.0
-    """Of the building, in its own frame. It tells the layer of the centre."""
+    """The x of the building's middle, in the building's frame. It is needed to find the layer of the centre."""
     likely: tuple[LikelyRoom, ...] = ()
-    """As in the estimate."""
+    """The likely rooms with their chances, as in the estimate."""
     age_s: float | None = None
     """Time since the last range or announcement; None: unknown."""
     is_announced: bool = False
@@ -89,18 +95,20 @@ def disc_around(
         estimate: the team's report.
         speed_m_s: the person's greatest speed.
         later_s: time since the report; negative for a moment before it.
-        building: of an estimate that names storeys. Without it, no flight is named, and the building is taken to lie
-            within 500 m of the origin of its frame.
+        building: needed for an estimate that names storeys. Without it, no flight is named, and the building is taken
+            to lie within 500 m of the origin of its frame.
     """
     if (center := estimate.center) is None:
         return None
-    # The team lets a region grow until it reports it, but not an announced position.
+
+    # A region has already grown until the time of the report. An announced position has not, so its age counts too.
     walked_m = speed_m_s * abs(later_s + (0.0 if estimate.outline else estimate.age_s or 0.0))
     outline = estimate.outline
     storeys = estimate.storeys
     flight = ""
     if building is not None and building.flight_of(layer := building.layer_of(center)):
         flight = building.name_layer(layer) if all(building.layer_of(ring[0]) == layer for ring in outline) else ""
+
     bound_m = reach_m(center, outline, has_layers=bool(storeys)) if outline else estimate.within_m or 0.0
     return PersonDisc(
         center,
@@ -127,7 +135,7 @@ def disc_at(
     nearest = [told[row] for row in (after - 1, after) if 0 <= row < len(told)]
     discs = [disc_around(one, speed_m_s, at_s - time_s, building) for time_s, one in nearest]
     best = min(filter(None, discs), key=lambda disc: disc.radius_m, default=None)
-    # A range after that time is not the last one before it.
+    # The age comes from the earlier estimate, because the later one may rest on a range after ``at_s``.
     return best and replace(best, age_s=discs[0].age_s if after and discs[0] else None)
 
 
@@ -151,20 +159,21 @@ def tell_where(disc: PersonDisc | None, nearest: NearestRadio | None = None, lik
         parts = [places, _capital(_describe_bound(disc)), _tell_age(disc)]
     else:
         parts = [*_tell_track(likely), f"Guaranteed: {describe_disc(disc)}", _tell_age(disc)]
+
     names = [*(_names_in(likely.likely) if likely else ()), *([nearest.room] if nearest else ())]
     names += (*disc.rooms, *disc.storeys, disc.flight) if disc else ()
     return _fit(f"{'. '.join(filter(None, parts))}.", names, LONGEST)
 
 
 def describe_disc(disc: PersonDisc | None) -> str:
-    """The same within a sentence: "on storey first, in Office 3 or Lab, within 1.3 m of (12.1, 4.0)"."""
+    """A disc as a part of a sentence: "on storey first, in Office 3 or Lab, within 1.3 m of (12.1, 4.0)"."""
     if disc is None:
         return "at an unknown position"
     return ", ".join(filter(None, (_list_places(disc), _describe_bound(disc))))
 
 
 def describe_likely(likely: LikelyDisc) -> str:
-    """A likely place within a sentence: "probably on storey first, in Lab, within 2.1 m of (12.1, 4.0)"."""
+    """A likely disc as a part of a sentence: "probably on storey first, in Lab, within 2.1 m of (12.1, 4.0)"."""
     return _fit(f"probably {describe_disc(_without_chances(likely))}", _names_in(likely.likely), LONGEST // 3)
 
 
@@ -193,11 +202,11 @@ def _tell_age(disc: PersonDisc) -> str:
 
 
 def _has_chances(disc: PersonDisc | LikelyDisc) -> bool:
-    return bool(disc.likely) and disc.likely[0].chance >= A_GUESS and disc.walked_m <= NEAR_M
+    return bool(disc.likely) and disc.likely[0].chance >= LEAST_STATED_CHANCE and disc.walked_m <= SAME_ROOM_M
 
 
 def _worth_naming(likely: Sequence[LikelyRoom]) -> list[LikelyRoom]:
-    return [*likely[:1], *(one for one in likely[1:] if one.chance >= WORTH_NAMING)]
+    return [*likely[:1], *(one for one in likely[1:] if one.chance >= LEAST_NAMED_CHANCE)]
 
 
 def _names_in(likely: Sequence[LikelyRoom]) -> list[str]:
@@ -205,7 +214,7 @@ def _names_in(likely: Sequence[LikelyRoom]) -> list[str]:
 
 
 def _fit(text: str, names: Iterable[str], most: int) -> str:
-    """A text of at most so many characters. Long names are cut first, so that the figures after them stay."""
+    """The text cut to ``most`` characters. Long names are cut first, so that the figures after them stay."""
     longest_first = sorted(set(names), key=lambda name: (-len(name), name))
     fitted = text
     for length in _NAME_LENGTHS:
@@ -218,7 +227,7 @@ def _fit(text: str, names: Iterable[str], most: int) -> str:
 
 
 def _tell_likely(likely: Sequence[LikelyRoom], storeys: Sequence[str] = ()) -> str:
-    """The likely places. The chance of the first is rounded down, and left out if it is certain."""
+    """The likely rooms in words. The chance of the first is rounded down to 5 %, and left out if it is certain."""
     first, *others = _worth_naming(likely)
     has_names = any(one.name and not one.is_flight for one in likely)
 
@@ -228,9 +237,10 @@ def _tell_likely(likely: Sequence[LikelyRoom], storeys: Sequence[str] = ()) -> s
     text = ", ".join(filter(None, (_name_storey(first.storey), first.name or name(first))))
     text = text if text == first.name and not first.is_flight else _capital(text)  # a room keeps its spelling
     text += f" ({max(5 * math.floor(20.0 * first.chance), 1)} %)" if first.chance < 1.0 else ""
-    for one in others:
-        storey = _name_storey(one.storey, "the ") if one.storey != first.storey else ""
-        text += f", or {' on '.join(filter(None, (name(one), storey)))}"
+    for room in others:
+        storey = _name_storey(room.storey, "the ") if room.storey != first.storey else ""
+        text += f", or {' on '.join(filter(None, (name(room), storey)))}"
+
     unnamed = [storey for storey in storeys if not any(_is_on(one, storey) for one in (first, *others))]
     if unnamed:
         text += f". Perhaps on {_either([_name_storey(storey, 'the ') for storey in unnamed], 'storeys')}"
@@ -238,7 +248,7 @@ def _tell_likely(likely: Sequence[LikelyRoom], storeys: Sequence[str] = ()) -> s
 
 
 def _is_on(place: LikelyRoom, storey: str) -> bool:
-    """The name of a flight has both its storeys."""
+    """Whether a room is on a storey. A flight is on both storeys that its name contains."""
     if place.is_flight:
         return f"from {storey} to " in place.name or place.name.endswith(f" to {storey}")
     return place.storey == storey
@@ -253,7 +263,10 @@ def _name_storey(name: str, article: str = "") -> str:
 
 
 def _without_chances(disc: LikelyDisc) -> PersonDisc:
-    """A likely disc in the shape that lists of places are worded from. It is no guarantee, and stays in this module."""
+    """A likely disc as a :class:`PersonDisc`, so that the same functions can list its rooms.
+
+    The result is no guarantee, and must not leave this module.
+    """
     places = _worth_naming(disc.likely)
     rooms = tuple(dict.fromkeys(f"the {one.name}" if one.is_flight else one.name for one in places))
     storeys = tuple(dict.fromkeys(filter(None, (disc.storey, *(one.storey for one in places)))))
@@ -263,8 +276,8 @@ def _without_chances(disc: LikelyDisc) -> PersonDisc:
 
 
 def _list_places(disc: PersonDisc) -> str:
-    """All storeys and rooms that the region touches."""
-    is_old = disc.walked_m > NEAR_M
+    """All storeys and rooms that the region touches, in words."""
+    is_old = disc.walked_m > SAME_ROOM_M
     parts = []
     if disc.storeys:
         layer = f"the {disc.flight}" if disc.flight else f"storey {_either(disc.storeys, 'storeys')}"
@@ -276,7 +289,7 @@ def _list_places(disc: PersonDisc) -> str:
 
 
 def _describe_bound(disc: PersonDisc) -> str:
-    """Rounding keeps the bound."""
+    """The disc's radius and centre in words. The radius is rounded up, and includes the rounding of the centre."""
     center = disc.in_frame
     x, y = (round(value, 1) + 0.0 for value in center)
     bound_m = max(math.ceil(10.0 * (disc.radius_m + math.dist(center, (x, y))) - 1e-9), 1) / 10.0
@@ -284,6 +297,7 @@ def _describe_bound(disc: PersonDisc) -> str:
 
 
 def _either(names: Sequence[str], plural: str) -> str:
+    """The names joined as "A, B or C". If there are too many, the last ones are only counted."""
     if len(names) > MOST_NAMED:
         names = [*names[: MOST_NAMED - 1], f"{len(names) - MOST_NAMED + 1} other {plural}"]
     return " or ".join(filter(None, (", ".join(names[:-1]), names[-1])))
