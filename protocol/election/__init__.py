@@ -1,7 +1,7 @@
-"""Who leads, and why never two?
+"""Which peer leads the team, and why can there never be two leaders?
 
-Pure state machines. Start with :mod:`protocol.election.election`; :mod:`protocol.election.obedience` decides until when
-a peer obeys an order.
+The modules are state machines without I/O. Start with :mod:`protocol.election.election`.
+:mod:`protocol.election.obedience` decides until when a peer obeys an order.
 """
 
 from protocol.election.election import Election, ElectionEffect, ElectionEvent, Leads, LeadsNoMore

@@ -1,8 +1,9 @@
 """Counts the votes for one term and derives the leader's lease from them.
 
-Every round of requests has a correlation. A vote with that correlation counts from the moment *before* the round was
-sent. The lease starts at the m-th latest of the voters' last votes, where m is the majority: since then a majority has
-voted. Votes of different rounds add up, so that loss costs little.
+A candidate requests votes in *rounds*. Each round has an identifier, its *correlation*, which the votes repeat. A vote
+counts from the moment *before* its round was sent. The lease starts at the m-th latest of the voters' last votes, where
+m is the size of a majority: since then a majority has voted. Votes of different rounds add up, so a lost message costs
+little.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ after it heard the request. The lease ends first as long as d <= (1 - CAUTION) /
 """
 
 CLOCK_DRIFT: Final = 0.05
-"""The drift that :data:`CAUTION` allows for. Ordinary clocks drift by 0.01 %."""
+"""Greatest relative drift of a clock that :data:`CAUTION` allows for. Ordinary clocks drift by 0.01 %."""
 
 
 class Ballot:
@@ -30,8 +31,8 @@ class Ballot:
 
     Args:
         term: the term that the candidate asks votes for.
-        roster: says who has a vote.
-        lease_s: how long a promise runs.
+        roster: lists the voters.
+        lease_s: duration of a lease, for which a vote binds its voter.
     """
 
     def __init__(self, term: Term, roster: Roster, lease_s: float) -> None:
@@ -39,7 +40,9 @@ class Ballot:
         self._roster = roster
         self._lease_s = lease_s
         self._asked_s: dict[str, float] = {}
+        """Correlation → the time at which that round was sent."""
         self._voted_s: dict[str, float] = {}
+        """Voter → the time from which its latest vote counts."""
 
     def ask(self, correlation: str, now_s: float) -> None:
         """Remember a round that is about to be sent; forget rounds that are older than a lease."""
@@ -53,7 +56,7 @@ class Ballot:
             self.count_from(voter, asked_s)
 
     def count_from(self, voter: str, time_s: float) -> None:
-        """Count a vote that was given at or after this time."""
+        """Count a vote that was given at or after ``time_s``."""
         self._voted_s[voter] = max(time_s, self._voted_s.get(voter, -math.inf))
 
     @property

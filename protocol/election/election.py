@@ -2,20 +2,24 @@
 
 A voter promises its vote for one lease (:mod:`protocol.election.voter`). A candidate derives its lease from the votes
 (:mod:`protocol.election.ballot`). Every peer decides by its own clock whom to obey
-(:mod:`protocol.election.obedience`). This module joins them and implements the states of
-:mod:`protocol.election.election_states`. ``docs/design/election.md`` says why it is safe, and
+(:mod:`protocol.election.obedience`). This module joins these three parts and implements the states of
+:mod:`protocol.election.election_states`. ``docs/design/election.md`` explains why the election is safe, and
 tests/protocol/election/election_exploration.py searches every history of three voters for a counterexample.
+
+A *term* names a leader's process and an *epoch*, a number that rises with each candidacy. *Canvassing* is a pre-vote,
+which binds no voter. A *warrant* is the fencing token in a leader's order.
 
 Sources: leases after C. Gray and D. Cheriton, "Leases", SOSP 1989, doi:10.1145/74850.74870, and for a majority of
 voters without a common clock M. Trencseni et al., "PaxosLease", 2012, arXiv:1209.4187; epochs, and promises written to
 disk before they are sent, after L. Lamport, "The part-time parliament", 1998, doi:10.1145/279227.279229.
 
-How a role uses it: it passes in :class:`~protocol.core.PeerSaid` votes and requests, :class:`~protocol.core.Written`
-and :class:`~protocol.core.Tick`, and carries out the effects. It adds :meth:`Election.warrant` to every order that it
-gives, and gives none if that is None. It passes every order that it hears to :meth:`Obedience.take
+The caller passes in votes and requests as :class:`~protocol.core.PeerSaid`, and also :class:`~protocol.core.Written`
+and :class:`~protocol.core.Tick`. It carries out the effects. It adds :meth:`Election.warrant` to every order that it
+gives, and gives no order if the warrant is None. It passes every order that it receives to :meth:`Obedience.take
 <protocol.election.obedience.Obedience.take>`.
 
-A candidate may give promises back early, because it has never led in that epoch and never will. A leader never does.
+A candidate may release the voters from their promises early, because it has never led in that epoch and never will. A
+leader never releases them.
 """
 
 from __future__ import annotations
@@ -47,12 +51,13 @@ from protocol.election.voter import Voter
 from protocol.messages import LastHeard, Term, Vote, VoteRequest, Warrant
 
 LARGEST_LEAP: Final = 1 << 32
-"""Greatest credible leap to a higher epoch. A greater one is damage; following it would use up all epochs at once."""
+"""Greatest credible increase of the epoch. A message with a greater increase is taken as corrupt, because it could use
+up all epochs at once."""
 
 
 @dataclass(frozen=True, slots=True)
 class Leads:
-    """From now on this peer leads, in this term. Repeated when it moves on to a higher epoch."""
+    """From now on this peer leads, in this term. The effect is repeated when the leader moves to a higher epoch."""
 
     term: Term
 
@@ -69,14 +74,14 @@ ElectionEffect: TypeAlias = Say | Persist | TickAt | Note | Leads | LeadsNoMore 
 
 
 class Election:
-    """One peer's part in the election. Times are seconds on its own clock.
+    """One peer's state machine for the election. Times are seconds on that peer's clock.
 
     Args:
-        roster: of the team. Peers without a vote take part to learn whom to obey.
-        team, name, incarnation: of this peer. Never use an incarnation twice; 0 means that this is the first process of
-            that name.
-        promise: the result of :func:`protocol.election.promises.decode_promise`.
-        seed: of the waiting times.
+        roster: the peers of the team. Peers without a vote take part to learn whom to obey.
+        team, name, incarnation: identify this process. Never use an incarnation twice; 0 means that this is the first
+            process of that name.
+        promise: the last promise on disk, from :func:`protocol.election.promises.decode_promise`.
+        seed: seeds the random election timeouts.
         now_s: the present time.
     """
 
@@ -84,46 +89,53 @@ class Election:
         self, roster: Roster, *, team: str, name: str, incarnation: int, promise: Term | None, seed: int, now_s: float
     ) -> None:
         self.standing = Standing.RESTING if name in roster.voters else Standing.OBSERVING
-        """Its state."""
+        """The state of this peer."""
         self.term: Term | None = None
-        """The term in which it leads; None while it does not lead."""
-        votes = name in roster.voters
+        """The term in which this peer leads; None while it does not lead."""
+        has_vote = name in roster.voters
         self._voter = Voter(promise, LEASE_S, now_s, first=incarnation == 0)
-        self.obedience = Obedience(name, incarnation, LEASE_S, self._voter if votes else None)
+        self.obedience = Obedience(name, incarnation, LEASE_S, self._voter if has_vote else None)
         """Decides which orders to obey, this peer's own included."""
         self.lease_until_s = -math.inf
-        """When its lease ends; minus infinity while it holds none."""
+        """When this peer's lease ends; minus infinity while it holds no lease."""
         self.load: float | None = None
-        """The share of its time for which this peer is at work, if the caller knows it. A busier voter stands later."""
+        """The share of the time in which this peer is busy, if known. A busier voter waits longer to be a candidate."""
+
         self._roster = roster
         self._team = team
         self._name = name
         self._incarnation = incarnation
         self._chance = Random(f"{seed}/{name}/{incarnation}/election")
+
         self._ballot: Ballot | None = None
         self._canvass: Ballot | None = None
         self._highest_epoch = promise.epoch if promise else 0
         self._marks: dict[str, tuple[str, float]] = {}
-        """Peer → its latest mark, and when that arrived."""
+        """Peer → its latest mark (:mod:`protocol.election.obedience`), and when that mark arrived."""
+
         self._rounds = self._token = 0
         self._reply_to: tuple[str, str] = ("", "")
         """Candidate and correlation of the request whose promise is being written."""
         self._withdrawn_epoch = -1
+
         self._outdated = self._failing = False
         self._leader_heard_s = self._silent_until_s = -math.inf
         if name != roster.voters[0]:
             # When a team starts, the others give the base station a lease to start too.
             self._leader_heard_s = now_s
+
         self._waiting_since_s = self._patience_s = self._candidate_until_s = self._next_round_s = math.inf
         self._slower = 1
-        """Factor of the times between attempts, in a large team that has tried in vain."""
+        """Back-off factor for the times between attempts. It exceeds 1 only in a large team whose attempts fail."""
         self._candidacy_s = CANDIDACY_S
-        """Doubles with each candidacy that runs out, or slow peers would never get their votes in."""
+        """Time limit of a candidacy. It doubles whenever it runs out, so that slow peers can collect their votes."""
+
         self._effects: list[ElectionEffect] = []
 
     def handle(self, event: ElectionEvent, now_s: float) -> list[ElectionEffect]:
-        """Effects of one event; the last of them says when to send the next :class:`~protocol.core.Tick`."""
+        """The effects of one event. The last effect gives the time of the next :class:`~protocol.core.Tick`."""
         self._keep_time(now_s)
+
         match event:
             case PeerSaid(peer, incarnation, VoteRequest() as request):
                 if peer in self._roster.voters and peer != self._name:
@@ -134,6 +146,7 @@ class Election:
             case Written(token, failure):
                 if token == self._token and self._voter.writing is not None:
                     self._write_failed(failure, now_s) if failure else self._promised(self._voter.writing, now_s)
+
         self._keep_time(now_s)
         effects = self._effects
         self._effects = []
@@ -141,7 +154,7 @@ class Election:
         return effects
 
     def hasten(self, now_s: float) -> None:
-        """A voter has come, so a majority may be there again: end the longer pauses after attempts in vain.
+        """End the back-off after failed attempts. Call this when a voter appears, as a majority may exist again.
 
         The caller sends a :class:`~protocol.core.Tick` next.
         """
@@ -155,7 +168,7 @@ class Election:
         return self.term is not None and now_s < self.lease_until_s
 
     def warrant(self, now_s: float) -> Warrant | None:
-        """The warrant for an order given now; None: this peer may give no order."""
+        """The warrant for an order that is given now; None if this peer may give no order."""
         if not self.leads(now_s):
             return None
         marks = {**self._marks, self._name: (self.obedience.mark(now_s), now_s)}
@@ -163,22 +176,25 @@ class Election:
         return Warrant(lease_s=_cut(self.lease_until_s - now_s), marks=tuple(heard))
 
     def _answer(self, term: Term, request: VoteRequest, now_s: float) -> None:
-        """Answer a vote request; take note if its sender leads."""
+        """Answer a vote request. If its sender leads already, also check the sender's warrant."""
         if term.epoch > self._highest_epoch + LARGEST_LEAP:
             return
         voter = self._voter
         if request.withdrawn:
             voter.release(term, now_s)
             return
+
         free = self.standing in (Standing.WAITING, Standing.CANVASSING, Standing.FOLLOWING)
         if request.canvass:
             self._say_vote(term.leader, request.correlation, free and voter.may_promise(term, now_s), now_s)
             return
+
         if request.warrant is not None:
             self._leader_heard_s = now_s
             self._slower = 1
             self._candidacy_s = CANDIDACY_S
         self._make_way(term.leader, request.warrant is not None, now_s)
+
         free = self.standing in (Standing.WAITING, Standing.CANVASSING, Standing.FOLLOWING)
         granted = free and voter.renew(term, now_s)
         if granted:
@@ -190,12 +206,16 @@ class Election:
             self._reply_to = (term.leader, request.correlation)
             self._write(term, now_s)
             return
+
         self._say_vote(term.leader, request.correlation, granted, now_s)
         if request.warrant is not None:
             self.obedience.heed(term, request.warrant, now_s)
 
     def _make_way(self, peer: str, leads: bool, now_s: float) -> None:
-        """End the candidacy if the other peer leads or is listed earlier, unless the decisive vote is being written."""
+        """End this peer's pre-vote if ``peer`` leads, and its candidacy if ``peer`` leads or is listed earlier.
+
+        A candidate goes on while it writes its own vote, which completes the majority.
+        """
         if self.standing is Standing.CANVASSING and leads:
             self._go(ElectionOccurrence.OUTRANKED, now_s)
         elif self.standing is Standing.CANDIDATE and self._voter.writing is None:
@@ -211,22 +231,24 @@ class Election:
         if self._canvass is not None and granted:
             self._canvass.count(peer, vote.correlation)
             self._use_canvass(now_s)
+
         promise = vote.promise
         ballot = self._ballot
         if promise is None or promise.epoch > self._highest_epoch + LARGEST_LEAP:
             return
         self._highest_epoch = max(self._highest_epoch, promise.epoch)
+
         if granted:
             if ballot is not None and promise == ballot.term:
                 ballot.count(peer, vote.correlation)
                 self._use_votes(now_s)
             elif self._canvass is None and now_s >= self._silent_until_s and self._is_withdrawn(promise):
-                self._say_withdrawn(now_s)  # the voter has missed it; it is not just under way
+                self._say_withdrawn(now_s)  # the voter has missed the withdrawal, which has had time to arrive
         elif ballot is not None and promise != ballot.term and promise.epoch >= ballot.term.epoch:
             self._outdated = True
 
     def _use_votes(self, now_s: float) -> None:
-        """Prolong the lease; or cast this peer's own vote if only that is missing; or start to lead."""
+        """Extend the lease, or cast this peer's own vote if only that vote is missing, or start to lead."""
         ballot = self._ballot
         assert ballot is not None
         if ballot.term == self.term:
@@ -250,13 +272,14 @@ class Election:
             self._go(ElectionOccurrence.ELECTED, now_s)
 
     def _write(self, term: Term, now_s: float) -> None:
+        """Make a promise, and ask the caller to write it to disk."""
         self._voter.begin(term, now_s)
         self._token += 1
         content = encode_promise(term, team=self._team, voter=self._name, incarnation=self._incarnation)
         self._effects.append(Persist(content, self._token))
 
     def _promised(self, term: Term, now_s: float) -> None:
-        """A promise is on disk: send it, or count it as this peer's own vote."""
+        """Send a promise that has been written to disk, or count it as this peer's own vote."""
         self._voter.finish(now_s)
         self._highest_epoch = max(self._highest_epoch, term.epoch)
         self._failing = False
@@ -270,11 +293,13 @@ class Election:
             self._voter.release(term, now_s)  # the write took too long: the candidacy is over
 
     def _write_failed(self, failure: str, now_s: float) -> None:
+        """Stop voting for a while after a failed write, and give up any candidacy or term."""
         self._voter.fail(now_s + REST_AFTER_FAILURE_S)
         if not self._failing:
             self._failing = True
             text = f"{self._name} does not vote, because it cannot store its votes on disk ({failure})"
             self._effects.append(Note("error", f"{text}; it keeps trying: free disk space, or make the file writable"))
+
         if self.standing is Standing.CANDIDATE:
             self._withdraw(now_s)
         elif self.standing is Standing.LEADING:
@@ -282,7 +307,7 @@ class Election:
         self._go(ElectionOccurrence.WRITE_FAILED, now_s)
 
     def _keep_time(self, now_s: float) -> None:
-        """Carry out everything that is due."""
+        """Handle the timeouts that have passed, and send the rounds that are due."""
         if self.standing is Standing.RESTING and now_s >= self._voter.rests_until_s:
             self._go(ElectionOccurrence.RESTED, now_s)
         elif self.standing is Standing.FOLLOWING and self._voter.is_free(now_s):
@@ -294,6 +319,7 @@ class Election:
         elif self.standing is Standing.LEADING and now_s >= self.lease_until_s:
             self._end_term("no majority renewed the leader lease")
             self._go(ElectionOccurrence.LEASE_ENDED, now_s)
+
         if self.standing is Standing.WAITING and self._voter.is_free(now_s) and now_s >= self._stands_at_s:
             self._next_round_s = now_s
             self._go(ElectionOccurrence.PATIENCE_ENDED, now_s)
@@ -301,16 +327,18 @@ class Election:
             self._ask_who_would(now_s)
         if self.standing in (Standing.CANDIDATE, Standing.LEADING) and now_s >= self._next_round_s:
             self._ask(now_s)
+
         self._effects += self.obedience.changes(now_s)
 
     def _ask_who_would(self, now_s: float) -> None:
-        """Send a round of canvassing."""
+        """Send a round of the pre-vote."""
         term = self._term(self._highest_epoch + 1)
         if self._canvass is None or self._canvass.term != term:
             self._canvass = Ballot(term, self._roster, LEASE_S)
         correlation = self._next_correlation()
         self._canvass.ask(correlation, now_s)
         self._effects.append(Say(VoteRequest(epoch=term.epoch, correlation=correlation, canvass=True)))
+
         self._next_round_s = now_s + ROUND_S * self._slower
         self._slower = min(2 * self._slower, max(1, len(self._roster.voters) - SMALL_TEAM + 1))
         self._use_canvass(now_s)
@@ -325,17 +353,20 @@ class Election:
             self._go(ElectionOccurrence.ENCOURAGED, now_s)
 
     def _ask(self, now_s: float) -> None:
-        """Send a round of vote requests; votes for it count from now."""
+        """Send a round of vote requests. Votes for that round count from now."""
         if self._outdated:
-            self._open_ballot()  # somebody has promised this epoch to another, or a higher one
+            self._open_ballot()  # a voter has promised this epoch to another peer, or has promised a higher epoch
+
         ballot = self._ballot
         assert ballot is not None
         if ballot.is_cast_by(self._name) and self._voter.renew(ballot.term, now_s):
             ballot.count_from(self._name, now_s)
+
         correlation = self._next_correlation()
         ballot.ask(correlation, now_s)
         warrant = self.warrant(now_s) if ballot.term == self.term else None
         self._effects.append(Say(VoteRequest(epoch=ballot.term.epoch, correlation=correlation, warrant=warrant)))
+
         urgent = self.term is not None and self.lease_until_s - now_s < CAUTION * LEASE_S / 2
         self._next_round_s = now_s + (URGENT_ROUND_S if urgent else ROUND_S)
         if warrant is not None:
@@ -352,7 +383,10 @@ class Election:
         self._ballot = Ballot(self._term(self._highest_epoch), self._roster, LEASE_S)
 
     def _withdraw(self, now_s: float) -> None:
-        """Release the promises of others. Never done once it leads: robots may obey it until the lease ends."""
+        """End this peer's candidacy, and release the voters from their promises.
+
+        A leader never withdraws, because robots may obey it until its lease ends.
+        """
         assert self._ballot is not None
         self._withdrawn_epoch = self._ballot.term.epoch
         self._voter.release(self._ballot.term, now_s)
@@ -365,6 +399,7 @@ class Election:
         self._effects.append(Say(VoteRequest(epoch=self._withdrawn_epoch, correlation=correlation, withdrawn=True)))
 
     def _is_withdrawn(self, promise: Term) -> bool:
+        """Whether a promise is for a candidacy that this process has withdrawn."""
         return promise == self._term(promise.epoch) and promise.epoch <= self._withdrawn_epoch
 
     def _end_term(self, reason: str) -> None:
@@ -380,6 +415,7 @@ class Election:
         )
 
     def _go(self, occurrence: ElectionOccurrence, now_s: float) -> None:
+        """Change the state as the table says, and draw a new election timeout if the peer now waits."""
         self.standing = TRANSITIONS[self.standing][occurrence]
         if self.standing is not Standing.CANVASSING:
             self._canvass = None
@@ -393,9 +429,11 @@ class Election:
 
     @property
     def _stands_at_s(self) -> float:
+        """When this peer starts a pre-vote, unless a leader or a candidate asks for its vote before then."""
         return max(self._waiting_since_s, self._leader_heard_s + LEASE_S) + self._patience_s
 
     def _next_wake_s(self, now_s: float) -> float:
+        """The earliest time at which a timeout passes or a round is due."""
         wake_s = self.obedience.until_s if self.obedience.obeyed(now_s) else math.inf
         match self.standing:
             case Standing.RESTING:
@@ -417,5 +455,5 @@ class Election:
 
 
 def _cut(time_s: float) -> float:
-    """A time of a warrant in few digits. It is rounded down, so the order runs out no later."""
+    """A time rounded down to 0.1 ms, which keeps a warrant short and never extends its order."""
     return math.floor(1e4 * time_s) / 1e4 if math.isfinite(time_s) else time_s

@@ -1,13 +1,14 @@
-"""Which peers of the roster are present, judged by liveliness tokens *and* messages, as neither alone suffices.
+"""Tracks which peers of the roster are present, by their liveliness tokens *and* their messages.
 
-A process whose role hangs still holds its token. A cut link hides the token of a peer whose messages may still
-arrive. The end of a process shows within milliseconds by its token, but only after a while by its silence.
+Neither sign suffices alone. A process that hangs still holds its token. A cut link hides the token of a peer whose
+messages may still arrive. When a process ends, its token vanishes within milliseconds, but its silence takes a while
+to notice.
 
 ============  ===============  ======================  ====================================================
-state         token            heard lately            that is
+state         token            recent message          meaning
 ============  ===============  ======================  ====================================================
 ``unknown``   never seen       never                   not started yet, or a replacement kept in reserve
-``present``   held or lost     yes                     lives, whatever its token says
+``present``   held or lost     yes                     alive, with or without a token
 ``silent``    held             no                      starts, hangs, or is stopped: may go on at any moment
 ``gone``      lost             no                      has ended, or is cut off
 ============  ===============  ======================  ====================================================
@@ -28,17 +29,19 @@ from protocol.core import Note, PeerSaid, Tick, TickAt
 from protocol.election.roster import Roster
 
 SILENT_AFTER: Final = 3.5
-"""Heartbeats that a peer may miss before it counts as silent: three lost ones, and a late one."""
+"""A peer that holds its token counts as silent after this many heartbeat periods without a message. That allows for
+three lost heartbeats and a late one."""
 
 GONE_AFTER: Final = 1.5
-"""A peer that has lost its token counts as gone after this many heartbeats of silence …"""
+"""A peer that has lost its token counts as gone after this many heartbeat periods without a message."""
 
 LAST_WORDS: Final = 1.0
-"""… but not before so many heartbeats after the loss: what it said before may be on its way still."""
+"""Least time between the loss of a peer's token and the state ``gone``, in heartbeat periods. The peer's last messages
+may still be in transit."""
 
 
 class Presence(Enum):
-    """State of a peer as another sees it; people see the value."""
+    """The state of a peer as another peer sees it. Users see the value."""
 
     UNKNOWN = "unknown"
     PRESENT = "present"
@@ -70,26 +73,28 @@ MembershipEffect: TypeAlias = Changed | Restarted | Note | TickAt
 
 @dataclass(slots=True)
 class _Known:
+    """What is known of one other peer."""
+
     presence: Presence = Presence.UNKNOWN
     incarnation: int = -1
     token: bool = False
     quiet_at_s: float = math.inf
-    """When its silence will have lasted too long; infinite once that has been noticed."""
+    """When the peer will count as silent or gone unless a message arrives; infinite once that time has passed."""
 
 
 class Membership:
-    """One peer's view of all others. Times are seconds on its own clock.
+    """One peer's view of all other peers. Times are seconds on that peer's clock.
 
     Args:
-        roster: of the team.
-        name: of this peer, which is always present.
+        roster: the peers of the team.
+        name: the name of this peer, which is always present.
         heartbeat_s: time between two heartbeats. Any other message counts as a heartbeat too.
     """
 
     def __init__(self, roster: Roster, name: str, heartbeat_s: float) -> None:
         self._routers = roster.routers
         self.strangers = 0
-        """Events of peers that are not on the roster."""
+        """Number of events from peers that are not on the roster."""
         self._roster = roster
         self._name = name
         self._heartbeat_s = heartbeat_s
@@ -98,7 +103,7 @@ class Membership:
         self._known = {peer: _Known() for peer in roster.names if peer != name}
 
     def handle(self, event: MembershipEvent, now_s: float) -> list[MembershipEffect]:
-        """Effects of one event; the last says when to send the next :class:`~protocol.core.Tick`."""
+        """The effects of one event. The last effect gives the time of the next :class:`~protocol.core.Tick`."""
         effects: list[MembershipEffect] = []
         late_s = now_s - self.due_s
         for peer, known in self._known.items():
@@ -107,20 +112,22 @@ class Membership:
                 known.quiet_at_s += late_s + self._heartbeat_s
             if now_s >= known.quiet_at_s:
                 effects += self._fall_quiet(peer, known)
+
         if not isinstance(event, Tick) and event.peer != self._name:
-            known_one = self._known.get(event.peer)
-            if known_one is None:
+            sender = self._known.get(event.peer)
+            if sender is None:
                 effects += self._meet_stranger(event.peer)
             else:
-                effects += self._learn(known_one, event, now_s)
+                effects += self._learn(sender, event, now_s)
+
         self.due_s = min((known.quiet_at_s for known in self._known.values()), default=math.inf)
         effects.append(TickAt(self.due_s))
         return effects
 
     def refresh(self, peer: str, incarnation: int, now_s: float) -> bool:
-        """Fast path for a message of a peer that is present already; False: pass the event to :meth:`handle`.
+        """Fast path for a message of a peer that is present already. If False, pass the event to :meth:`handle`.
 
-        Equals :meth:`handle` wherever that would only change :attr:`due_s`. Usually O(1).
+        The result equals that of :meth:`handle` wherever that method would only change :attr:`due_s`. Usually O(1).
         """
         known = self._known.get(peer)
         if (
@@ -130,13 +137,14 @@ class Membership:
             or now_s >= self.due_s
         ):
             return False
+
         before_s = known.quiet_at_s
         known.quiet_at_s = now_s + (SILENT_AFTER if known.token else GONE_AFTER) * self._heartbeat_s
         if before_s > self.due_s:
             self.due_s = min(self.due_s, known.quiet_at_s)
         else:
             due_s = math.inf
-            for other in self._known.values():  # for each message: a loop is faster than min()
+            for other in self._known.values():  # this runs for each message, and a loop is faster than min()
                 if other.quiet_at_s < due_s:
                     due_s = other.quiet_at_s
             self.due_s = due_s
@@ -150,13 +158,14 @@ class Membership:
         return known.presence if known is not None else Presence.UNKNOWN
 
     def is_there(self, peer: str, incarnation: int) -> bool:
-        """Whether another peer is present, and this is its latest incarnation."""
+        """Whether another peer is present, and ``incarnation`` is its latest incarnation."""
         known = self._known.get(peer)
         return known is not None and known.presence is Presence.PRESENT and known.incarnation == incarnation
 
     def _learn(
         self, known: _Known, event: PeerSaid | PeerAppeared | PeerVanished, now_s: float
     ) -> list[MembershipEffect]:
+        """Update the state of a peer from an event of that peer."""
         match event:
             case PeerAppeared(peer):
                 known.token = True
@@ -181,6 +190,7 @@ class Membership:
         return []
 
     def _fall_quiet(self, peer: str, known: _Known) -> list[MembershipEffect]:
+        """Mark a peer whose messages have stopped as silent or gone."""
         known.quiet_at_s = math.inf
         if known.token:
             quiet_s = SILENT_AFTER * self._heartbeat_s
@@ -195,6 +205,7 @@ class Membership:
         return [Changed(peer, before, presence, reason)] if presence is not before else []
 
     def _meet_stranger(self, peer: str) -> list[MembershipEffect]:
+        """Count an event of a peer that is not on the roster, and warn the first time."""
         if peer in self._routers:
             return []
         self.strangers += 1

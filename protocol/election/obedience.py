@@ -1,14 +1,14 @@
 """Decides whom a peer obeys, and until when by its own clock, so that it refuses orders that arrive too late.
 
 Clocks of different machines share no origin, so a time stamp does not tell the age of an order. Instead, every peer
-sends a *mark* with each vote and remembers when it did. A leader's :class:`~protocol.messages.Warrant` returns the
-latest mark heard of each peer, the mark's age since the leader heard it, and the rest of the leader's lease. The lease
-ends exactly age + rest after the leader *heard* the mark. The receiver obeys until age + rest after it *sent* the mark,
-which is earlier.
+sends a unique string, its *mark*, with each vote, and remembers when it sent that mark. A leader's
+:class:`~protocol.messages.Warrant` returns the latest mark of each peer, the *age* of the mark since the leader
+received it, and the *rest* of the leader's lease. The lease ends exactly age + rest after the leader *received* the
+mark. The peer obeys until age + rest after it *sent* the mark, which is earlier.
 
-Two clocks measure that time; :data:`~protocol.election.ballot.CAUTION` covers their difference, up to
-:data:`protocol.election.ballot.CLOCK_DRIFT`. So nobody obeys an order after the end of the lease in which it was given,
-however long the order was under way. Hence at any moment, all peers that obey anybody obey the same leader.
+Two different clocks measure age + rest. :data:`~protocol.election.ballot.CAUTION` covers their difference, up to
+:data:`protocol.election.ballot.CLOCK_DRIFT`. So no peer obeys an order after the end of the lease in which it was
+given, however long the order was in transit. Hence at any moment, all peers that obey a leader obey the same leader.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from protocol.election.voter import Voter
 from protocol.messages import Authority, Term, Warrant
 
 MARK_EVERY_S: Final = 0.01
-"""Votes sent in quicker succession share one mark, so that a flood of requests does not fill the memory."""
+"""Votes that are sent within this time share one mark, so that a flood of requests does not fill the memory."""
 
 OrderRefusal: TypeAlias = Literal[
     "",
@@ -32,7 +32,7 @@ OrderRefusal: TypeAlias = Literal[
     "its epoch is older than that of the last leader",
     "a newer order has already been accepted",
 ]
-"""Why an order is refused; empty: it is accepted."""
+"""Why an order is refused; empty if the order is accepted."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,33 +44,35 @@ class Obeys:
 
 @dataclass(frozen=True, slots=True)
 class ObeysNobody:
-    """No order is in force any more: hold the position."""
+    """No order is in force any more, so a robot has to hold its position."""
 
     reason: str
 
 
 class Obedience:
-    """One peer's judgement of orders. Times are seconds on its own clock.
+    """Decides which orders one peer obeys. Times are seconds on that peer's clock.
 
     Args:
-        name, incarnation: of this peer.
-        lease_s: how long a promise runs.
-        voter: its promises; None if it has no vote. A voter obeys only the peer to which it made its last promise, so
-            the epoch that it obeys is on its disk.
+        name, incarnation: identify this process.
+        lease_s: duration of a lease.
+        voter: holds this peer's promises; None if it has no vote. A voter obeys only the peer to which it made its last
+            promise, so the epoch that it obeys is on its disk.
     """
 
     def __init__(self, name: str, incarnation: int, lease_s: float, voter: Voter | None) -> None:
         self.last: Term | None = None
-        """The term that it obeyed last."""
+        """The term that this peer obeyed last."""
         self.until_s = -math.inf
-        """Until when it obeys; later orders extend this."""
+        """Until when this peer obeys the term :attr:`last`. Later orders extend this time."""
         self._name = name
         self._incarnation = incarnation
         self._most_s = CAUTION * lease_s
         self._voter = voter
         self._marks = 0
         self._said_s: dict[str, float] = {}
+        """Mark → when this peer first sent it."""
         self._taken: dict[str, tuple[int, int]] = {}
+        """Kind of message → epoch and sequence number of the newest accepted order."""
         self._told: Term | None = None
 
     def mark(self, now_s: float) -> str:
@@ -85,7 +87,7 @@ class Obedience:
         return mark
 
     def obeyed(self, now_s: float) -> Term | None:
-        """The term whose orders are in force; None: hold the position."""
+        """The term whose orders are in force; None if there is none, so that a robot has to hold its position."""
         return self.last if now_s < self.until_s else None
 
     def heed(self, term: Term, warrant: Warrant, now_s: float) -> OrderRefusal:
@@ -95,6 +97,7 @@ class Obedience:
         until_s = self._end_s(warrant)
         if now_s >= until_s:
             return "stale: its fencing token has expired, or was not issued for this process"
+
         if self.last is None or term.epoch > self.last.epoch:
             self.last = term
             self.until_s = until_s
@@ -111,16 +114,18 @@ class Obedience:
         Args:
             kind: of the message. A newer order replaces older ones of its kind; orders of different kinds may overtake
                 each other.
-            authority: of the order.
-            term: the term in which it was given: epoch of the authority, sender and incarnation of the envelope.
+            authority: the epoch, leader and sequence number that the order names.
+            term: the term in which the order was given: the authority's epoch, and the envelope's sender and
+                incarnation.
             warrant: the order's warrant.
-            now_s: when it arrived.
+            now_s: when the order arrived.
         """
         if authority.leader != term.leader:
             return "its sender is not the leader that it names"
         refusal = self.heed(term, warrant, now_s)
         if refusal:
             return refusal
+
         order = (authority.epoch, authority.sequence)
         if order <= self._taken.get(kind, (-1, -1)):
             return "a newer order has already been accepted"
@@ -128,12 +133,12 @@ class Obedience:
         return ""
 
     def given_after_s(self, warrant: Warrant) -> float:
-        """When this peer sent the mark in a warrant, so that the order was given later; -inf if it is forgotten."""
+        """When this peer sent its mark in a warrant; -inf if that is forgotten. The order was given after this time."""
         marks = (heard.mark for heard in warrant.marks if heard.peer == self._name)
         return max((self._said_s.get(mark, -math.inf) for mark in marks), default=-math.inf)
 
     def changes(self, now_s: float) -> list[Obeys | ObeysNobody]:
-        """Changes since the last call."""
+        """The effect that reports a change of the obeyed term since the last call, if there is a change."""
         before = self._told
         self._told = self.obeyed(now_s)
         if self._told == before:
@@ -143,6 +148,7 @@ class Obedience:
         return [ObeysNobody(f"leader lease expired (last leader: {before.leader})")] if before is not None else []
 
     def _end_s(self, warrant: Warrant) -> float:
+        """When a warrant expires by this peer's clock; -inf if the warrant has no mark that this peer remembers."""
         for heard in warrant.marks:
             if heard.peer == self._name:
                 rest_s = min(CAUTION * (warrant.lease_s + heard.age_s), self._most_s)

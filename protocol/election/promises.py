@@ -1,12 +1,12 @@
-"""The voter's file: keeps a voter's last promise, and what operators have ordered, beyond the end of its process.
+"""Encodes the file in which a voter keeps its last promise and the operators' orders across restarts.
 
-Two lines of text::
+The file has two lines of text::
 
     {"schema":1,"team":"demo","voter":"robot1","incarnation":2,"promise":{"epoch":3,"leader":"base","incarnation":0}}
     crc32 5d3ab1f0
 
-Schema 1 has the orders as the leader's instructions, in ``instructed``. Schema 2 has the entries of the ledger, in
-``ledger``, and has no promise if the voter has never voted. A voter writes schema 2 once it has a ledger.
+Schema 1 stores the orders as the leader's instructions, in ``instructed``. Schema 2 stores the entries of the ledger of
+orders, in ``ledger``, and has no promise if the voter has never voted. A voter writes schema 2 once it has a ledger.
 
 The first line is JSON, the second its checksum. This module only encodes and decodes the bytes; they are written as
 :class:`protocol.core.Persist` demands, so that a file is never half written. If a file is damaged nevertheless, by the
@@ -25,7 +25,7 @@ from protocol.messages import Count, Instructed, LedgerEntry, Name, Term
 from protocol.orders.ledger import Ledger
 
 MAXIMUM_BYTES: Final = 1 << 26
-"""A longer file is not a voter's file. The fullest ledger takes less."""
+"""Greatest size of a voter's file. A file with the largest possible ledger is smaller."""
 
 StoredOrders: TypeAlias = Ledger | Instructed
 """What operators have ordered, from a file of schema 2 or 1."""
@@ -40,19 +40,19 @@ class _Content(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     team: Name
     voter: Name
     incarnation: Count
-    """Of the process that wrote the file."""
+    """The incarnation of the process that wrote the file."""
     promise: Term | None
     instructed: Instructed | msgspec.UnsetType = msgspec.UNSET
     ledger: tuple[LedgerEntry, ...] | msgspec.UnsetType = msgspec.UNSET
 
 
 def encode_promise(promise: Term | None, *, team: str, voter: str, incarnation: int) -> bytes:
-    """Content of a voter's file."""
+    """The content of a voter's file that holds a promise, and no orders."""
     return _encode(_Content(team=team, voter=voter, incarnation=incarnation, promise=promise))
 
 
 def add_instructions(content: bytes, instructed: StoredOrders) -> bytes:
-    """A file of :func:`encode_promise`, with what operators have ordered."""
+    """The content that :func:`encode_promise` has returned, with the operators' orders added."""
     if isinstance(instructed, Ledger):
         return _encode(structs.replace(_read(content), schema=2, ledger=instructed.entries))
     return _encode(structs.replace(_read(content), instructed=instructed))
@@ -69,15 +69,15 @@ def read_instructions(content: bytes | None) -> StoredOrders | None:
 
 
 def decode_promise(content: bytes | None, *, file: str, team: str, voter: str, incarnation: int) -> Term | None:
-    """The last promise of a voter.
+    """The last promise in a voter's file; None if there is no file, or no promise in it.
 
     Args:
-        content: of the file; None if there is none. A voter without a file has never made a promise or has lost its
-            disk; it cannot tell which.
-        file: its name, for error messages.
-        team: of the process that will vote.
-        voter: its name.
-        incarnation: of that process.
+        content: the bytes of the file; None if there is no file. A voter without a file has never made a promise or
+            has lost its disk; it cannot tell which.
+        file: the name of the file, for error messages.
+        team: the team of the process that will vote.
+        voter: the name of that process.
+        incarnation: the incarnation of that process.
 
     Raises:
         VoterFileFault: the file is cut short or damaged, belongs to another team, voter or version, or was written by a
@@ -85,18 +85,21 @@ def decode_promise(content: bytes | None, *, file: str, team: str, voter: str, i
     """
     if content is None:
         return None
-    anew = (
+
+    remedy = (
         f"restore it, or delete it if no copy is left: {voter} then joins without it and waits a lease before it votes"
     )
     line, newline, checksum = content.partition(b"\n")
     if not newline or len(checksum) < len(_checksum(line)):
-        raise VoterFileFault(f"{file} is truncated after {len(content)} bytes; {anew}")
+        raise VoterFileFault(f"{file} is truncated after {len(content)} bytes; {remedy}")
     if len(content) > MAXIMUM_BYTES or checksum != _checksum(line):
-        raise VoterFileFault(f"{file} is damaged, its checksum is wrong; {anew}")
+        raise VoterFileFault(f"{file} is damaged, its checksum is wrong; {remedy}")
+
     try:
         found = _read(content)
     except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as problem:
-        raise VoterFileFault(f"{file} was written by another version of Sightline ({problem}); {anew}") from problem
+        raise VoterFileFault(f"{file} was written by another version of Sightline ({problem}); {remedy}") from problem
+
     if (found.team, found.voter) != (team, voter):
         raise VoterFileFault(
             f"{file} holds the votes of {found.voter} of team {found.team}, not those of {voter} of team {team}; "

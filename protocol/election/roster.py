@@ -28,10 +28,10 @@ class Roster:
     voters: tuple[str, ...]
     """Base station and robots, in the order in which they are preferred as leaders: the base station first."""
     others: tuple[str, ...] = ()
-    """Peers without a vote: the agent."""
+    """Peers without a vote, such as the person."""
     breaks_ties: bool = False
-    """Whether of two equal halves the one without the first voter counts as a majority. Any two such halves share a
-    voter, and so does each with every true majority."""
+    """Whether exactly half of the voters count as a majority, if the first voter is not among them. Any two such halves
+    share a voter, and each half shares a voter with every true majority."""
     routers: tuple[str, ...] = ()
     """Peers that only pass messages on. Election and membership ignore them."""
 
@@ -57,18 +57,21 @@ class Roster:
 
     @property
     def majority(self) -> int:
-        """So many votes always make a leader: more than half of all listed voters, present or not.
+        """The number of votes that always elects a leader: more than half of all listed voters, present or not.
 
-        Where ties are broken, one vote less may do. So ask :meth:`is_majority` about given voters.
+        If :attr:`breaks_ties` is set, one vote less may suffice. So use :meth:`is_majority` to judge given voters.
         """
         return len(self.voters) // 2 + 1
 
     def is_majority(self, voters: Collection[str]) -> bool:
-        """Whether some voters, each named once, can elect a leader."""
+        """Whether the given voters, each named once, can elect a leader."""
         return self.reached_by_majority(dict.fromkeys(voters, 0.0)) == 0.0
 
     def reached_by_majority(self, numbers: Mapping[str, float]) -> float:
-        """The greatest number that all voters of some majority have reached; minus infinity if too few have one."""
+        """The greatest number that all voters of some majority have reached.
+
+        ``numbers`` maps voters to a time or a sequence number. The result is minus infinity if it holds no majority.
+        """
         ignored = self._ignored
         counted = sorted((number for voter, number in numbers.items() if voter != ignored), reverse=True)
         needed = self.majority - (ignored is not None)

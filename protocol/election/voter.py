@@ -1,13 +1,13 @@
 """What one voter may promise: the rules that keep two leaders from holding a lease at once.
 
 A *promise* names a term: an epoch, a leader and its incarnation. It *runs* for one lease, by the voter's own clock,
-from each vote that the voter sends for it. While it runs, the voter promises nothing to anybody else.
+from each vote that the voter sends for it. While it runs, the voter promises nothing to any other process.
 
-=========  =======================================================================================
-renew      the term of the last promise, at any time: the promise runs anew; nothing is written
-promise    a higher epoch, if the last promise has run out, or was made to the same process
-rest       nothing at all for one lease after a restart: a forgotten promise may still be running
-=========  =======================================================================================
+The voter follows three rules:
+
+* It may *renew* its last promise at any time. The promise then runs anew, and nothing is written to disk.
+* It may *promise* a higher epoch if its last promise has run out, or was made to the same process.
+* It *rests* for one lease after a restart, and gives no vote, because a promise of its last process may still run.
 
 A voter sends a promise only once it is on disk. The promise binds the voter already while it is being written.
 """
@@ -20,11 +20,11 @@ from protocol.messages import Term
 
 
 class Voter:
-    """The promises of one peer. Times are seconds on its own clock.
+    """The promises of one peer. Times are seconds on that peer's clock.
 
     Args:
-        promise: the last one on disk; None if there is no file.
-        lease_s: how long a promise runs.
+        promise: the last promise on disk; None if there is no file.
+        lease_s: the time for which a promise runs.
         now_s: when the process began.
         first: whether this is the first process of that name, so that no promise can exist.
     """
@@ -41,16 +41,16 @@ class Voter:
         self._lease_s = lease_s
 
     def is_free(self, now_s: float) -> bool:
-        """Whether it may promise its vote for a higher epoch to any peer."""
+        """Whether the voter may promise its vote for a higher epoch to any peer."""
         return self.writing is None and now_s >= self.rests_until_s and now_s >= self.runs_until_s
 
     def has_promised(self, term: Term) -> bool:
-        """Whether its last promise is to the leader of this term, for this epoch or a later one."""
+        """Whether the voter's last promise is to the leader of this term, for this epoch or a later one."""
         last = self.promise
         return last is not None and _is_same_process(last, term) and term.epoch <= last.epoch
 
     def renew(self, term: Term, now_s: float) -> bool:
-        """Let the last promise run anew if it names this term. Returns whether it does."""
+        """Let the last promise run anew if it names this term. Returns whether the promise was renewed."""
         if self.writing is not None or term != self.promise or now_s < self.rests_until_s:
             return False
         self.runs_until_s = now_s + self._lease_s
@@ -71,18 +71,18 @@ class Voter:
         self.runs_until_s = now_s + self._lease_s
 
     def finish(self, now_s: float) -> None:
-        """The promise is on disk and may be sent now."""
+        """Note that the promise is on disk, so that it may be sent now."""
         self.promise = self.writing
         self.writing = None
         self.runs_until_s = now_s + self._lease_s
 
     def fail(self, rests_until_s: float) -> None:
-        """The write has failed: the promise may or may not be on disk. It is never sent, and the voter rests."""
+        """Note that the write has failed. The promise may be on disk, but it is never sent, and the voter rests."""
         self.writing = None
         self.rests_until_s = rests_until_s
 
     def release(self, term: Term, now_s: float) -> None:
-        """The candidate of this term has withdrawn: promises to it, up to this epoch, bind no longer."""
+        """End the promise to a candidate that has withdrawn, unless that promise is for a later epoch than ``term``."""
         last = self.writing or self.promise
         if last is not None and _is_same_process(last, term) and last.epoch <= term.epoch:
             self.runs_until_s = min(self.runs_until_s, now_s)
