@@ -1,8 +1,9 @@
-"""Sends a spare to see whether a shut door has opened again, if that would shorten a person's chain or way.
+"""Sends a spare to see whether a shut door has opened, if the door would shorten a person's chain or path.
 
-The spare only drives to where its scanner faces the door. If the door is open, its scans revise the map as any others
-do. Each plan asks anew whether the robot can be spared, and the leash follows. :mod:`agents.policies.robot_modes` has
-the timers. Positions are metres in the map frame.
+A *spare* is a robot that the chain does not need. It only drives to a position from which its scanner faces the door.
+If the door is open, its scans revise the map as any other scans do. Each plan checks again whether the robot can be
+spared, and the leash (:mod:`agents.leading.planner.leash`) may still hold it back. :mod:`agents.policies.robot_modes`
+has the timers. Positions are metres in the map frame.
 """
 
 from __future__ import annotations
@@ -36,16 +37,17 @@ from planning.world.world import World
 from protocol.messages import Plan, Point
 
 SHORTER_M: Final = 5.0
-"""A door is worth a check if it would shorten a way by so much."""
+"""Least distance that an open door has to save a person for the door to be checked."""
 
 SAME_DOOR_M: Final = 1.0
-"""A revision may move the middle of a door by so much."""
+"""Greatest distance by which a revision of the map may move the middle of a door that still counts as the same door."""
 
 PASSES_PERSON_M: Final = 1.5
-"""A spare takes no path that brings it so near to a person. It would wait there for room, and be in their way."""
+"""Least distance between a spare's path and a person. Nearer than that, the spare would wait, and obstruct the
+person."""
 
 STEP_M: Final = 0.5
-"""A path is sampled at this spacing."""
+"""Spacing of the points at which a path is sampled."""
 
 
 class DoorCheck:
@@ -67,6 +69,7 @@ class DoorCheck:
         """The result of a plan, with the doors' timers, and with the task of the spare that checks a door, if any."""
         if not self._roadmap.has_default_policy or not (self._doors or result.memory.doors):
             return result
+
         timers = {door: _recall(door, request) for door in self._doors}
         task = None
         checks = request.in_mode(Mode.CHECKING_DOOR)
@@ -75,13 +78,14 @@ class DoorCheck:
             with suppress(InvalidEnvironment, NothingLeft):
                 task, timers[door] = self._go_on(checks[0], door, timers[door], request, result)
         elif due := [door for door, timer in timers.items() if timer.due_s <= request.time_s]:
-            door = min(due, key=lambda one: timers[one].due_s)  # only one, because each costs another floor's tables
+            door = min(due, key=lambda one: timers[one].due_s)  # one door per plan, as each needs a new map's tables
             with suppress(InvalidEnvironment, NothingLeft):
                 task = self._begin(door, request, result)
             timer = timers[door]
             timers[door] = _wait(replace(timer, checks=timer.checks + (task is not None), seen_s=math.inf), request)
+
         tasks = result.tasks
-        if task is not None:  # it has the least right of way
+        if task is not None:  # the spare comes last, so it has the least right of way
             tasks = close_files([*(one for one in tasks if one.robot != task.robot), task], self._team.naming)
         return replace(result, tasks=tasks, memory=replace(result.memory, doors=tuple(timers.values())))
 
@@ -104,33 +108,36 @@ class DoorCheck:
         """The task of a robot that has been checking a door, or None if the check is over; and the door's timer."""
         now_s = request.time_s
         goal = np.array([check.goal])
-        if not door.is_seen_from(goal)[0]:  # its door has left the map, and this is another one
+        if not door.is_seen_from(goal)[0]:  # the checked door has left the map, and this is another door
             return None, timer
+
         timer = _wait(timer, request)
         is_spare = check.robot in self._list_spares(request, result)
         if not (is_spare and self._has_link(check.goal, request, result.plan)):
             return None, timer
+
         if door.is_seen_from(np.array([request.onset.places[check.robot]]))[0]:
             timer = replace(timer, seen_s=min(timer.seen_s, now_s))
         is_over = now_s >= min(timer.seen_s + LOOKS_S, check.since_s + CHECKS_S)
         return None if is_over else assign(check.robot, Transition.DOOR_SHUT, check.goal), timer
 
     def _list_spares(self, request: PlanRequest, result: PlanResult) -> list[str]:
-        """The robots with scanners of which the chain and the persons can do without any one."""
+        """The robots with scanners that can be spared. The chain and the persons can do without any one of them."""
         plan = result.plan
         targets = request.targets
         is_served = all(one.is_located and not one.has_called and is_linked(one, request) for one in targets)
         if not (plan.serves and is_served) or self._team.base in request.unheard:
             return []
+
         able = [one for one in result.tasks if one.mode in (Mode.DEPLOYED, Mode.AT_POST, Mode.ESCORTING)]
         needed = {*plan.second, *(one.robot for one in plan.relays)}
         spares = [
-            one.robot
-            for one in able
-            if one.robot not in needed
-            and not one.is_first_escort
-            and request.robots[one.robot].scanner
-            and all(target.ranged_by != {one.robot} for target in targets)
+            task.robot
+            for task in able
+            if task.robot not in needed
+            and not task.is_first_escort
+            and request.robots[task.robot].scanner
+            and all(target.ranged_by != {task.robot} for target in targets)
         ]
         return spares if spares and sum(map(self._count_relays_soon, targets)) < len(able) else []
 
@@ -147,7 +154,10 @@ class DoorCheck:
     def _list_drives(
         self, robot: str, door: ShutDoor, request: PlanRequest, result: PlanResult
     ) -> Iterator[tuple[float, str, Point]]:
-        """Length in metres, robot and goal of a robot's shortest drive to a view of a door that keeps its link."""
+        """Yield a robot's shortest drive to a view of a door, if any drive keeps the links and avoids the persons.
+
+        The drive is given as its length in metres, the robot's name, and the goal.
+        """
         roadmap = self._roadmap
         start = request.onset.places[robot]
         kind = roadmap.fleet[robot]
@@ -155,6 +165,7 @@ class DoorCheck:
         taken = np.array([self._team.base_position, *(one.goal for one in result.tasks if one.robot != robot)])
         is_free = kind.graph.free.contains(spots) & (cdist(spots, taken) > roadmap.apart_m).all(axis=1)
         goals = [(x, y) for x, y in spots[is_free & ~roadmap.mouths.contain(spots)].tolist()]
+
         persons = np.array([*map(locate, request.targets)])
         least_m = np.minimum(PASSES_PERSON_M, cdist([start], persons) - STEP_M)
         for way_m, goal in sorted((drive_m(kind, start, goal, request.blocked), goal) for goal in goals):
@@ -167,7 +178,7 @@ class DoorCheck:
                 return
 
     def _has_link(self, spot: Point, request: PlanRequest, plan: Plan) -> bool:
-        """Whether a position has a sure link to a member of the chain, planned or measured."""
+        """Whether a position has a reliable link to a member of the planned chain or of a measured route."""
         names = {self._team.base, *(one.robot for one in plan.relays), *_find_forwarders(request)}
         names -= {one.robot for one in request.in_mode(Mode.CHECKING_DOOR)}
         members = (at for name, at in request.onset.places.items() if name in names)
@@ -175,7 +186,7 @@ class DoorCheck:
         return bool(request.belief.between(np.array([spot]), chain).holds.any())
 
     def _would_shorten(self, door: ShutDoor, target: Target, request: PlanRequest) -> bool:
-        """Whether the open door would shorten a person's way to the base station or to their goal, or their chain."""
+        """Whether the open door would shorten a person's chain, or their path to the base station or to their goal."""
         shut = door.world
         opened = door.opened
         person = locate(target)
@@ -192,11 +203,13 @@ class DoorCheck:
         return paths.length(paths.nearest(start), paths.nearest(end))
 
     def _count_links(self, world: World, person: Point, request: PlanRequest) -> float:
-        """The fewest links to a person over the present placements, in a world; inf if no chain reaches them."""
+        """The fewest links of a chain to a person over the roadmap's placements; inf if ``world`` has no chain."""
         links = replace(request.links, sight=world.sight(self._roadmap.briefing.radio.margin_m))
         last = np.array([self._team.base_position])
         left = self._roadmap.graph.positions
         end = pulled_inside(links.sight, np.array([person]))
+
+        # Breadth-first search: ``last`` has the positions that were reached last, and ``left`` those not yet reached.
         count = 1
         while len(last) and not links.linked(last, end).any():
             is_next = links.linked(last, left).any(axis=0)
@@ -212,12 +225,13 @@ def _find_forwarders(request: PlanRequest) -> set[str]:
 
 
 def _recall(door: ShutDoor, request: PlanRequest) -> DoorTimer:
-    """The timer of a door, which begins now if this leader has not known that door."""
+    """The timer of a door. A new timer starts now if this leader has not known that door."""
     known = (one for one in request.memory.doors if math.dist(one.middle, door.middle) < SAME_DOOR_M)
     return next(known, DoorTimer(door.middle, request.time_s + DOOR_WAITS_S))
 
 
 def _wait(timer: DoorTimer, request: PlanRequest) -> DoorTimer:
+    """The timer with the time of the next check. The wait doubles with each check."""
     return replace(timer, due_s=request.time_s + DOOR_WAITS_S * 2.0**timer.checks)
 
 

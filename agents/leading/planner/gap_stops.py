@@ -1,4 +1,15 @@
-"""The stops among which a gap is closed, their links, and how long each robot needs to each."""
+"""Finds the quickest chain that closes a gap, among candidate positions called *stops*.
+
+The stops are the positions of the team's members, and the placements of the roadmap. A *post* is a stop that is
+assigned to a robot, and a *closer* is a robot that drives to a post. Costs are in square seconds::
+
+    cost of a post  = drive_s² + RELAY_S2 + (DOOR_S2 if the robot has to move to a post in a door)
+    cost of a chain = Σ cost of its posts + (DOUBT_S_DB * doubt_db)² + LACKING_S2 * lacking + SHORT_S2_M * end_m
+
+``drive_s`` is the robot's driving time, and ``doubt_db`` is the uncertainty of the chain's last link. The last two
+terms apply only to a chain that falls short: it lacks ``lacking`` links, and stops ``end_m`` metres before its end.
+:mod:`planning.trees.quickest_chain` does the search.
+"""
 
 from __future__ import annotations
 
@@ -25,49 +36,56 @@ from planning.world.doorways import find_doors
 from protocol.messages import Point
 
 SETS_OFF_S: Final = 0.8
-"""What a robot loses by setting off."""
+"""Time that a robot needs to set off, which is added to each drive."""
 
 HELD_UP_S: Final = 10.0
-"""A robot that does not get on counts as so much slower, so that another takes its post."""
+"""Time that is added to each drive of a robot that makes no progress, so that another robot takes its post."""
 
 RELAY_S2 = 1.0
-DOOR_S2 = 9.0
-"""One more robot in a chain costs so many square seconds, and a post in a wide door so many more."""
+"""Cost of each robot in a chain, in square seconds."""
 
-LOSES_S2: Final = 25.0
-"""A lone closer's post costs so many square seconds if the person has to walk back to reach it."""
+DOOR_S2 = 9.0
+"""Extra cost of a post in a wide door, in square seconds."""
+
+NO_PERSON_LINK_S2: Final = 25.0
+"""Extra cost of a lone closer's post that has no link to the person, who then has to walk back; square seconds."""
 
 DOUBT_S_DB: Final = 1.0
-"""Each decibel of doubt about the link across the gap counts as so long a drive. A closer stops as soon as its route is
-good, so a surer post in the same direction costs nothing, while a link that fails costs a second drive."""
+"""Driving time that counts as much as one decibel of doubt about the link across the gap. A closer stops as soon as its
+route is good, so a surer post in the same direction costs nothing, while a link that fails costs a second drive."""
 
 BESIDE_S: Final = SETS_OFF_S + 1.0
-"""A stop lies beyond a break if the path over the break takes at most so much longer than the shortest."""
+"""A stop lies beyond the point where a link breaks if a detour over that point takes at most this much extra time."""
 
 AT_POST_M: Final = 0.3
-"""A robot that is so near to its post has taken it."""
+"""A robot within this distance of its post has arrived."""
 
-KEPT: Final = 0.85
-"""The post that a robot already has counts as this share of its distance, so that it does not waver."""
+KEPT_POST_FACTOR: Final = 0.85
+"""Factor on the driving time to the post that a robot already has, so that its post does not change back and forth."""
 
 LACKING_S2 = 1e6
-SHORT_S2_M = 1e3
-"""A chain that does not reach its end pays so much for each link that it lacks, and for each metre."""
+"""Cost of each link that a chain lacks to reach its end, in square seconds."""
 
-_AROUND: Final = np.array([(0.35 * x, 0.35 * y) for x in range(-6, 7) for y in range(-6, 7) if 1 < x * x + y * y <= 36])
-"""Metres."""
+SHORT_S2_M = 1e3
+"""Cost of each metre by which a chain falls short of its end, in square seconds."""
+
+_GRID_OFFSETS_M: Final = np.array(
+    [(0.35 * x, 0.35 * y) for x in range(-6, 7) for y in range(-6, 7) if 1 < x * x + y * y <= 36]
+)
+"""Offsets (n, 2) of the extra stops around a missed robot."""
 
 
 class GapChain(NamedTuple):
-    """Some robots at their posts. Positions are metres in the map frame."""
+    """A chain of robots at their posts. Positions are metres in the map frame."""
 
     posts: dict[str, Point]
-    """From the beginning of the chain to its end."""
+    """Robot → its post, from the beginning of the chain to its end."""
     drives_s: dict[str, float]
-    """How long each of those needs that have to move."""
+    """Robot → its driving time to its post. Only robots that have to move are listed."""
     end: Point
-    """The position that it is to reach."""
+    """The position that the chain is to reach."""
     is_whole: bool
+    """Whether the chain reaches that position."""
 
     @property
     def takes_s(self) -> float:
@@ -76,12 +94,12 @@ class GapChain(NamedTuple):
 
 
 class GapStops:
-    """The n stops of one plan: the positions of some members, then the placements.
+    """The n stops of one plan, with their links and the robots' driving times.
 
     Args:
         roadmap: the tables of the map.
-        request: has the belief about links, and the ground that is blocked.
-        heard: the positions of this part's members, metres. A weak link between them counts, since it carries.
+        request: has the belief about links, and the blocked areas.
+        heard: the positions of this partition's members, metres. A weak link between them counts, since it delivers.
         others: all further positions that may become a stop or an end.
     """
 
@@ -90,6 +108,8 @@ class GapStops:
         self._request = request
         graph = roadmap.graph
         links = request.links
+
+        # The stops come in this order: members, other known positions, the grid around missed robots, placements.
         points = [*dict.fromkeys([*heard, *others, *_around_missed(roadmap, request)])]
         members = len({*heard})
         known = len({*heard, *others})
@@ -98,6 +118,7 @@ class GapStops:
         self._rows = {place: row for row, place in reversed([*enumerate(self._places)])}
         stops = np.vstack([own, graph.positions])
         count = len(own)
+
         direct = np.empty((len(stops), len(stops)), np.bool_)
         direct[count:, count:] = links.restrict(graph.visible, graph.positions, graph.positions)
         # A closer learns only at its post whether its link holds, so it keeps the whole reserve.
@@ -107,17 +128,18 @@ class GapStops:
         self._doubts_db = np.where(direct[:known], believed.doubts_db, math.inf)
         self._carries = believed.sure_db[:, :known] >= FAILING_DB
         direct[:members, :members] |= self._carries[:members, :members]
-        if links.radio is not None and roadmap.team.base in request.unheard:  # whatever the model says
+        if links.radio is not None and roadmap.team.base in request.unheard:  # silence overrules the model
             base = self._rows[roadmap.team.base_position]
             direct[:members, base] = direct[base, :members] = False
         self._linked = links.add_routers(request.belief.drop_failed(direct, stops), stops, stops)
         self._stops = stops
+
         doors = find_doors(request.world.likely).gaps(roadmap.apart_m)
         self._door_s2 = DOOR_S2 * _within(stops, doors, 0.0)
         self._drives_s = cache_method(self._find_drives_s, None)
 
     def joined(self, first: Point, others: Mapping[str, Point]) -> list[str]:
-        """Those of some members that are joined to a position over each other, if weak links count too."""
+        """The names of those ``others`` that are joined to ``first``, directly or over each other. Weak links count."""
         rows = [self._rows[one] for one in (first, *others.values())]
         linked = self._linked[np.ix_(rows, rows)] | self._carries[np.ix_(rows, rows)]
         hops = count_links(linked, np.arange(len(rows)) == 0)
@@ -131,10 +153,16 @@ class GapStops:
         kept: Mapping[str, Point],
         within_m: float = math.inf,
     ) -> GapChain | None:
-        """The quickest chain from any of some positions to any of some others; None if no links join these.
+        """The quickest chain from any of ``begins`` to any of ``ends``; None if no links can join them.
 
-        If the robots are too few, the chain reaches as far as they can. ``kept`` has the posts that they had so far,
-        and ``within_m`` is the greatest length of the last link.
+        If the robots are too few, the chain reaches as far as they can.
+
+        Args:
+            begins: the positions at which the chain may begin.
+            ends: the positions at which the chain may end.
+            robots: the robots that may move, and their positions.
+            kept: the posts that the robots have had up to now.
+            within_m: the greatest length of the last link.
         """
         first = self._linked_with(begins)
         last = self._linked_with(ends, within_m)
@@ -143,6 +171,7 @@ class GapStops:
         lacking = count_links(self._linked, last)
         if not (first & (lacking >= 0)).any():
             return None
+
         names = [*robots]
         end_m = self._distances_m(ends)
         begin_m = self._distances_m(begins)
@@ -150,7 +179,9 @@ class GapStops:
         costs = np.square(drives_s) + RELAY_S2 + self._door_s2 * (drives_s > 0.0)
         for row, name in enumerate(names):
             if name in kept:
-                costs[row, self._rows[kept[name]]] *= KEPT**2
+                costs[row, self._rows[kept[name]]] *= KEPT_POST_FACTOR**2
+
+        # The search needs the order of the robots along the chain, so it tries three likely orders.
         rows = [self._rows[one] for one in robots.values()]
         orders = [np.argsort(ranks[rows]).tolist() for ranks in (begin_m, -end_m, begin_m - end_m)]
         short = np.where(lacking > 0, LACKING_S2 * lacking + SHORT_S2_M * end_m, np.where(lacking < 0, math.inf, 0.0))
@@ -158,6 +189,7 @@ class GapStops:
         found = self._keep_links(robots, costs, lambda: quickest_chain(self._linked, first, short, costs, orders))
         if found is None:
             return GapChain({}, {}, self.nearest(begins[0], ends), False)
+
         stop = found.posts[-1][1]
         reached = [one for one in ends if last[stop] and self._linked[stop, self._rows[one]]]
         return GapChain(
@@ -170,19 +202,22 @@ class GapStops:
     def _keep_links(
         self, robots: Mapping[str, Point], costs: Floats, search: Callable[[], QuickChain | None]
     ) -> QuickChain | None:
-        """The first chain of a search that the leash would permit; if there is none, the first of all.
+        """The quickest chain that the leash would permit. If a few searches find none, the quickest chain of all.
 
-        Between two searches, the stops beyond the break get an infinite cost in the robot's row of ``costs`` (k, n).
+        If a robot's drive would break a link, the stops beyond that break get an infinite cost in the robot's row of
+        ``costs`` (k, n), and ``search`` runs again.
         """
         names = [*robots]
         quickest = search()
         found = quickest
+
         for _ in range(TRIES if self._request.links.radio is not None else 0):
             if found is None:
                 break
             posts = {names[row]: self._places[stop] for row, stop in found.posts}
             if (barred := find_break(self._roadmap, self._request, posts)) is None:
                 return found
+
             drives_s = self._drives_s(barred.robot, robots[barred.robot])
             onward_s = self._find_drives_s(barred.robot, barred.beyond)
             over_break_s = onward_s[self._rows[robots[barred.robot]]] + onward_s
@@ -192,7 +227,7 @@ class GapStops:
         return quickest
 
     def resume(self, posts: Mapping[str, Point], end: Point, robots: Mapping[str, Point]) -> GapChain | None:
-        """An earlier chain, with the times that robots at some positions still need; None if its links are gone."""
+        """An earlier chain, with the driving times from the robots' present positions; None if its links are gone."""
         rows = [self._rows[one] for one in (*posts.values(), end)]
         if not self._linked[rows[:-1], rows[1:]].all():
             return None
@@ -210,34 +245,36 @@ class GapStops:
         within_m: float,
         persons: Sequence[Point] = (),
     ) -> Point | None:
-        """The stop that a robot reaches first among those with a link to any of some positions; None if none.
+        """The stop with a link to any of ``ends`` that a robot reaches first; None if there is no such stop.
 
-        The robot drives a little farther for a stop that also has a link to one of the ``persons``.
+        The stop keeps clear of the positions ``taken``, and its link is shorter than ``within_m``. The robot drives a
+        little farther for a stop that also has a link to one of the ``persons``.
         """
         discs = np.array([(*one, *one, self._roadmap.apart_m) for one in taken]).reshape(-1, 5)
         is_fit = self._linked_with(ends, within_m) & ~_within(self._stops, discs, 0.0)
         costs = np.square(self._drives_s(robot, position)) + self._door_s2 + self._price_doubt(ends)
-        costs += LOSES_S2 * ~self._linked_with(persons)
+        costs += NO_PERSON_LINK_S2 * ~self._linked_with(persons)
         costs[~is_fit] = math.inf
         return self._places[int(costs.argmin())] if costs.min() < math.inf else None
 
     def _price_doubt(self, ends: Sequence[Point]) -> Floats:
-        """The square seconds (n,) that each stop costs for the doubt of its direct link to any of some positions."""
+        """The cost (n,) of each stop for the doubt about its direct link to any of ``ends``, in square seconds."""
         rows = [row for one in ends if (row := self._rows[one]) < len(self._doubts_db)]
         doubts_db = np.nan_to_num(self._doubts_db[rows].min(axis=0, initial=math.inf), posinf=0.0)
         return np.asarray(np.square(DOUBT_S_DB * doubts_db))
 
     def _linked_with(self, places: Sequence[Point], within_m: float = math.inf) -> Bools:
+        """Which stops (n,) have a link shorter than ``within_m`` to any of ``places``."""
         rows = [self._rows[one] for one in places]
         return np.asarray((self._linked[rows] & (cdist(self._stops[rows], self._stops) < within_m)).any(axis=0))
 
     def nearest(self, place: Point, others: Sequence[Point]) -> Point:
-        """That of some positions to which the shortest path leads from another."""
+        """The position in ``others`` that has the shortest path from ``place``."""
         geodesics = self._roadmap.graph.geodesics
         return min(others, key=lambda one: geodesics.length(geodesics.nearest(place), geodesics.nearest(one)))
 
     def _distances_m(self, places: Sequence[Point]) -> Floats:
-        """How far each stop (n,) is from the nearest of some positions, for the smallest robot."""
+        """The length (n,) of the smallest robot's path from each stop to the nearest of ``places``."""
         graph = self._roadmap.graph
         own = np.array([graph.geodesics.nearest(one) for one in self._own])
         starts = (graph.geodesics.nearest(one) for one in places)
@@ -245,10 +282,11 @@ class GapStops:
         return np.asarray(np.minimum(np.min(lengths_m, axis=0), 1e3))
 
     def _find_drives_s(self, robot: str, position: Point) -> Floats:
-        """How long a robot needs to each stop (n,); inf where it cannot stand, or cannot go."""
+        """A robot's driving time (n,) to each stop; inf where it cannot stand, or cannot go."""
         kind = self._roadmap.fleet[robot]
         blocked = self._request.blocked
         geodesics = kind.graph.geodesics
+
         lengths_m = np.full(len(self._stops), math.inf)
         x, y = geodesics.nearest(position).tolist()
         own = np.array([geodesics.nearest(one) for one in self._own])
@@ -261,12 +299,17 @@ class GapStops:
             lengths_m[len(own) :] = detours.to_placements_m((x, y))
         if isinstance(kind.graph, WiderPlacements):
             lengths_m[len(own) :][~kind.graph.alike] = math.inf
+
+        # Stairs count as longer, because the robot is slower on them.
         if (building := kind.graph.free.building) is not None and building.flights:
             rises_m = np.abs(building.elevations_m(self._stops) - building.elevations_m([position])[0])
             lengths_m += kind.stretch * building.run_per_rise * rises_m
+
+        # No robot stops in a blocked area, or where a lost robot may be.
         lengths_m[_within(self._stops, np.reshape(blocked, (-1, 5)), kind.clear_radius_m)] = math.inf
         for path in self._request.lost.values():
             lengths_m[_within(self._stops, np.array([[*path[0], *path[-1], 0.0]]), self._roadmap.apart_m)] = math.inf
+
         drives_s = lengths_m / kind.speed_m_s + SETS_OFF_S
         drives_s += HELD_UP_S * (robot in self._request.held_up)
         if position in self._rows:
@@ -276,12 +319,15 @@ class GapStops:
 
 
 def _around_missed(roadmap: Roadmap, request: PlanRequest) -> list[Point]:
-    """A fine grid around the latest robots that are missed. No placement may have the links that they had."""
+    """A fine grid of stops around the two missed robots that were heard last.
+
+    The links that those robots had may exist at none of the roadmap's placements.
+    """
     missed = sorted((one for one in request.unheard.values() if one.missed_from), key=lambda one: -one.heard_s)
-    points = np.concatenate([_AROUND[:0], *(one.position + _AROUND for one in missed[:2])])
+    points = np.concatenate([_GRID_OFFSETS_M[:0], *(one.position + _GRID_OFFSETS_M for one in missed[:2])])
     return [(x, y) for x, y in points[roadmap.graph.free.contains(points)].tolist()]
 
 
 def _within(points: Floats, capsules: Floats, margin_m: float) -> Bools:
-    """Which points (n, 2) are nearer to some capsules (c, 5) than a margin."""
+    """Which points (n, 2) are nearer than ``margin_m`` to any of the capsules (c, 5)."""
     return np.asarray(~find_clear(points, np.ascontiguousarray(capsules, dtype=np.float64), margin_m))

@@ -1,8 +1,9 @@
-"""The robots of a route that has failed return to where they were when it was good.
+"""Sends the robots of a failed route back to where they were when that route was last good.
 
-Both sides of a break do that from their own belief, so they restore the link without a word. It is of no use if a relay
-has died, and so it is done only if driving explains the failure. The robots of an agent's route then wait there for the
-agent, whom the device sends back.
+A *route* is the measured chain of links from the base station to a robot or a person (an *agent*). Both sides of a
+break go back by their own belief, so they restore the link without exchanging messages. Going back is of no use if a
+relay has died, so it is done only if driving explains the failure. The robots of a person's route then wait there,
+while the person's device tells the person to go back.
 """
 
 from __future__ import annotations
@@ -28,33 +29,37 @@ from planning.paths.polyline import walk
 from protocol.messages import Point
 
 RETURNS_M: Final = 4.0
-"""The robots of a failed route get the time for so long a drive, beside a fixed time."""
+"""The robots of a failed route get the time to drive this distance, in addition to ``RETURNS_S``."""
 
 BEYOND_M: Final = 1.0
-"""A robot returns to a place that is so much farther from the base station only if its relay returns too."""
+"""A robot does not return to a position that is more than this distance farther from the base station than it is now,
+unless it has a link to a person who has lost contact."""
 
 FADES_M: Final = 1.0
-"""A robot that is cut off by radio so near to its last good place returns so much farther."""
+"""A robot that has lost its radio route within this distance of its last good position returns beyond that position, by
+the same distance towards the base station."""
 
 
 def send_back(robot: str, why: Transition, goal: Point, lost: str, naming: Naming = PERSONS) -> Assignment:
-    """The task of a robot that goes back for the route of some member, which may be itself."""
+    """The task of a robot that goes back to restore the route of the member ``lost``, which may be the robot itself."""
     whose = "its own link" if lost == robot else f"the link of {naming.call(lost)}"
     return assign(robot, why, goal, whose, insists=True)
 
 
 def find_good_place(roadmap: Roadmap, request: PlanRequest, robot: str) -> Point:
-    """Where a robot returns to whose own route has failed; metres, map frame."""
+    """The position to which a robot returns when its own route has failed; metres, map frame."""
     position = request.onset.places[robot]
     base = roadmap.team.base_position
     kind = roadmap.fleet[robot]
     goal = request.margins.good_places.get(robot, position)
     paths = kind.graph.geodesics
     is_cut_off = request.links.radio is not None and roadmap.team.base in request.unheard
-    # Relays return for a person whom this robot has taken with it.
+
+    # If this robot has a link to a person who has lost contact, the relays go back too, so its old position is good.
     has_person = any(request.margins.of(robot).get(name, -math.inf) >= FAILING_DB for name in _list_lost(request))
     if not has_person and drive_m(kind, goal, base, ()) > drive_m(kind, position, base, ()) + BEYOND_M:
         goal = position
+
     if is_cut_off and math.dist(goal, position) < FADES_M and paths.joins(goal, base):
         x, y = walk(paths.path(paths.nearest(goal), paths.nearest(base)), np.array([FADES_M]))[0].tolist()
         return x, y
@@ -62,14 +67,16 @@ def find_good_place(roadmap: Roadmap, request: PlanRequest, robot: str) -> Point
 
 
 def has_driven_out(request: PlanRequest, member: str) -> bool:
-    """Whether driving explains why a robot's route has failed. It does not on an ample link that stays in sight."""
+    """Whether driving explains why a member's route has failed. An ample link that stays in sight is no explanation."""
     places = {**request.onset.places, **{name: one.position for name, one in request.unheard.items()}}
     if (route := request.margins.good_routes.get(member)) is None:  # nothing is known of its links
         return math.dist(places[member], request.margins.good_places.get(member, places[member])) > MOVED_M
+
     then = np.array([*route.stops.values()])
     now = np.array([places.get(name, at) for name, at in route.stops.items()])
     has_moved = np.hypot(*(now - then).T) > MOVED_M
     beyond = now + 0.5 * (now - then)  # a robot drives on after its last report
+
     in_sight = request.belief.drawn.in_sight
     is_safe = np.greater_equal(route.margins_db, AMPLE_DB) & np.isfinite(route.margins_db)
     is_safe &= in_sight.direct(now[:-1], now[1:]) & in_sight.direct(beyond[:-1], beyond[1:])
@@ -77,7 +84,10 @@ def has_driven_out(request: PlanRequest, member: str) -> bool:
 
 
 def go_back(roadmap: Roadmap, request: PlanRequest, tasks: Sequence[Assignment]) -> tuple[Assignment, ...]:
-    """Some tasks of a part that hears the base station, in which the robots of a route that has just failed go back."""
+    """The tasks, changed so that the robots of a route that has just failed go back.
+
+    This applies to a partition that hears the base station. Of several failed routes, the shortest is restored.
+    """
     routes = request.margins.good_routes
     present = (one.name for one in request.targets if one.name in routes and not one.is_meeting_place)
     agents = [name for name in present if _needs_return(request, name)]
@@ -87,11 +97,13 @@ def go_back(roadmap: Roadmap, request: PlanRequest, tasks: Sequence[Assignment])
         return tuple(tasks)
 
     free = {one.robot for one in tasks} - request.sent.keys() - request.homeward.keys()
-    if not _list_lost(request) and lost not in agents:  # the others serve a person
+    if not _list_lost(request) and lost not in agents:  # the other robots serve a person
         free &= {lost}
     elif lost in agents:
+        # The robots that serve a person with a higher priority stay.
         for agent in takewhile(lambda one: one.name != lost, request.targets):
             free -= {*request.margins.fewest_hops.get(agent.name, ())}
+
     back = {
         name: send_back(
             name,
@@ -107,11 +119,15 @@ def go_back(roadmap: Roadmap, request: PlanRequest, tasks: Sequence[Assignment])
 
 
 def _list_lost(request: PlanRequest) -> list[str]:
+    """The persons who have no working route to the base station."""
     return [one.name for one in request.targets if request.margins.routes_db.get(one.name, -math.inf) < FAILING_DB]
 
 
 def _needs_return(request: PlanRequest, agent: str) -> bool:
-    """Whether an agent has lost contact. Robots that are on their way back do not stop at the edge of the link."""
+    """Whether a person has lost contact.
+
+    While robots drive back, only a good route counts as contact, so that they do not stop at the edge of the link.
+    """
     route = request.margins.good_routes[agent]
     returns = (one for one in request.in_mode(Mode.RETURNING) if one.robot in route.robots)
     least_db = GOOD_DB if any(is_driving(one, request) for one in returns) else FAILING_DB
@@ -119,7 +135,7 @@ def _needs_return(request: PlanRequest, agent: str) -> bool:
 
 
 def _is_robot_awaited(roadmap: Roadmap, request: PlanRequest, robot: str) -> bool:
-    """Whether the robots go back for one of them now. A silent one matters only if it has taken a person's contact."""
+    """Whether robots go back now for a robot's route. An unheard robot counts only while a person lacks contact."""
     route = request.margins.good_routes[robot]
     speeds_m_s = [*map(roadmap.team.speed_of, route.robots)]
     passed_s = request.time_s - route.failed_s
@@ -135,7 +151,7 @@ def _is_robot_awaited(roadmap: Roadmap, request: PlanRequest, robot: str) -> boo
 
 
 def _is_left(roadmap: Roadmap, request: PlanRequest, agent: Target) -> bool:
-    """Whether the robots go back for an agent who has lost contact: one of them has driven away from that agent.
+    """Whether the robots go back for a person who has lost contact because one of them has driven away.
 
     A robot that has followed or moved up does not explain the break, and is of more use where it is going.
     """
@@ -150,5 +166,5 @@ def _is_left(roadmap: Roadmap, request: PlanRequest, agent: Target) -> bool:
 
 
 def _is_returning(request: PlanRequest, member: str) -> bool:
-    """Whether a robot of a member's route has been sent back. Once it is there, nothing shows that it had moved."""
+    """Whether a robot of a member's route has been sent back. Once it has arrived, its position shows no movement."""
     return any(one.robot in request.margins.good_routes[member].robots for one in request.in_mode(Mode.RETURNING))

@@ -1,4 +1,7 @@
-"""Lets robots follow their tasks only as far as the team stays joined, and the persons covered."""
+"""The *leash*: holds a robot back before its drive cuts off a teammate, or leaves a person without coverage.
+
+The next metres of each robot's path are sampled in *steps*, which :mod:`agents.policies.kept_links` judges.
+"""
 
 from __future__ import annotations
 
@@ -20,19 +23,21 @@ from planning.paths.polyline import walk
 from protocol.messages import Point
 
 LOST_COVER: Final = 0.25
-"""A step may lower the chance that the person is covered by so much."""
+"""Greatest amount by which a robot's drive may lower the probability that a person is covered."""
 
 
 def hold_on_leash(
     roadmap: Roadmap, request: PlanRequest, tasks: Sequence[Assignment], relays: Collection[str], *persons: Floats
 ) -> tuple[Assignment, ...]:
-    """The tasks, in which a robot that would lose a link has the place where it must wait.
+    """The tasks, in which a robot that would lose a link has as its goal the position where it must wait.
 
     Args:
         roadmap: has the robots' paths.
         request: has the belief about links.
-        tasks: by falling right of way. Those of robots that are sent somewhere, or go back, stay as they are.
-        relays: the planned ones. They, the present ones and the first escorts keep the doubt as a reserve.
+        tasks: sorted by falling right of way. The tasks of robots that are sent somewhere, or go back, stay as they
+            are.
+        relays: the planned relays. These, the present relays and the first escorts keep an extra link margin for the
+            uncertainty of the belief.
         persons: groups of positions (g, 2) that must stay covered; metres, map frame.
     """
     links = KeptLinks(roadmap, request, relays)
@@ -41,11 +46,13 @@ def hold_on_leash(
     names = links.names
     rows = np.arange(len(links.places))
     covers = [belief.cover(links.places, one) for one in persons]
+
     for task in tasks:
         if task.robot not in names or task.robot in request.sent or task.mode is Mode.RETURNING:
             continue
         if not task.escorts and links.regains_route(task.robot, task.goal):
             continue
+
         ahead = _look_ahead(roadmap, request, task)
         trial = links.try_steps(task.robot, ahead, carries=task.is_first_escort)
         uncovers = np.zeros(len(ahead), bool)
@@ -54,6 +61,8 @@ def hold_on_leash(
         for person, cover in () if task.escorts else zip(persons, covers, strict=True):
             kept = np.maximum((others[:, :, None] * cover).max(axis=1), belief.cover(ahead, person)).mean(axis=1)
             uncovers |= kept < kept[0] - LOST_COVER
+
+        # The robot waits before the first step that is not permitted, or where a person's only route would end.
         steps = trial.count_permitted(uncovers)
         tie_end = links.find_tie_end(task.robot, _find_goal(request, task), task.escorts)
         if tie_end is not None and tie_end[0] < steps:
@@ -91,6 +100,6 @@ def _look_ahead(roadmap: Roadmap, request: PlanRequest, task: Assignment) -> Flo
 
 
 def _find_wait(roadmap: Roadmap, robot: str, permitted: Floats) -> Point:
-    """The last of the permitted steps (n, 2) of a robot's path that bars no door, or else the nearest way out."""
+    """The last of the steps ``permitted`` (n, 2) that blocks no door, or else the nearest position outside the door."""
     x, y = permitted[np.flatnonzero(~roadmap.mouths.contain(permitted)).max(initial=0)].tolist()
     return roadmap.park(robot, (x, y))

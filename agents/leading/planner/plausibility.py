@@ -1,4 +1,7 @@
-"""Takes out of a plan request what cannot be true. Robots and earlier leaders may have said anything."""
+"""Removes impossible positions from a plan request, because robots and earlier leaders may report anything.
+
+The request's *onset* is the start state of the plan: it has the positions of the robots.
+"""
 
 from __future__ import annotations
 
@@ -18,7 +21,8 @@ from planning.placements.placement_graph import PlacementGraph
 from protocol.messages import Plan, Point
 
 ComingClear: TypeAlias = Callable[[Onset, Mapping[str, Floats]], tuple[Onset, dict[str, Point]]]
-"""An onset, and where lost robots may be → an onset at which no robot touches anything, and the robots left out."""
+"""A function that moves touching robots apart. It takes the onset and the possible positions of lost robots. It returns
+an onset at which no robot touches anything, and the robots that have no room to come clear."""
 
 
 class PlausibleRequest(NamedTuple):
@@ -57,20 +61,23 @@ def make_plausible(request: PlanRequest, roadmap: Roadmap, clear: ComingClear | 
             left_out[name] = position
         else:
             positions[name] = position if clear is not None and request.onset.kept is None else inside
+
     lost = {}
     for name, path in {**request.lost, **{name: np.array([at]) for name, at in left_out.items()}}.items():
-        # What a revision has at a robot's position may be that very robot, so it needs its room all the same.
+        # An obstacle that a revision of the map shows at a robot's position may be that robot. So keep the position.
         if request.world.is_revised and request.world.possible.contains(path).all():
             lost[name] = path
         elif name not in left_out and (
             free := [found for x, y in path.tolist() if (found := nearest_free(graph_of(name), (x, y))) is not None]
         ):
             lost[name] = np.array(free)
+
     onset = replace(request.onset, places=positions)
     hemmed_in = dict[str, Point]()
     if clear is not None:
         onset, hemmed_in = clear(onset, lost)
     lost |= {name: np.array([position]) for name, position in hemmed_in.items()}
+
     links = request.links
     if routers := links.routers:
         links = replace(links, routers=tuple(router for router in routers if links.sight.contains([router[1]])[0]))

@@ -1,4 +1,4 @@
-"""What the planning job answers."""
+"""The result of the leader's planning job."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ class Option:
     goals: Mapping[str, Point]
     """The goal of each robot that takes part."""
     ends: Sequence[str]
-    """Last relays of the deployments before and after; fewer where there are none."""
+    """The last relay of the deployment before the motion, and of the deployment after it, if they have relays."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -27,15 +27,15 @@ class PlannedMotion:
     """A motion in stages that can be ordered."""
 
     motion: OrderedMotion
-    """From its onset on, behind the released stages of the motion under way."""
+    """The motion from its start state on. It follows the released stages of the motion that is under way."""
     option: Option
-    """The goals to which it leads."""
+    """The goals to which the motion leads."""
     arrives: bool
-    """Whether all robots reach them."""
+    """Whether all robots reach their goals."""
     reason: str = ""
-    """A sentence that says why some do not arrive, or lose sight of each other."""
+    """A sentence that says why some robots do not arrive, or lose sight of each other."""
     barred: tuple[str, str] | None = None
-    """Two members that cannot get past each other, if that is why some do not arrive."""
+    """Two members that cannot get past each other, if that is why some robots do not arrive."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -44,28 +44,30 @@ class PlanResult:
 
     plan: Plan
     motion: PlannedMotion | None
-    """None if the motion under way leads there already, or none was found."""
+    """The new motion in stages; None if the motion under way leads to the plan already, or no motion was found."""
     failure: str = ""
     """Why no motion was found; empty if one was, or none is needed."""
     left_out: Mapping[str, Point] = field(default_factory=dict)
-    """Robots that say that they are where no robot can be, and where that is."""
+    """The robots that report a position where no robot can be, and those positions."""
     hemmed_in: Mapping[str, Point] = field(default_factory=dict)
-    """Robots that touch somebody or a wall and have no room to come clear, and where they are."""
+    """The robots that touch a body or a wall and have no room to come clear, and their positions."""
     short_moves: bool = False
-    """Whether the plan is for the next seconds only, and cannot wait for its tree to have rested."""
+    """Whether the plan covers only the next seconds, so that it cannot wait for the pause between changes of the
+    tree."""
     costs: Mapping[str, Mapping[str, float]] = field(default_factory=dict)
     """Robot → name of each cost term → its cost of the chosen move; empty if the policy names no costs."""
     in_sight_s: float = 0.0
-    """How long after the onset the last relay, standing still, keeps seeing the person wherever they go; at most a
+    """Time for which the last relay, standing at its start position, is sure to keep seeing the person; at most a
     minute."""
     memory: PlanMemory = field(default_factory=PlanMemory)
-    """For the next request."""
+    """What this plan hands on to the next request."""
     tasks: tuple[Assignment, ...] = ()
-    """For robots that steer themselves, in place of a motion."""
+    """The tasks of robots that steer themselves. They take the place of :attr:`motion`."""
     paths: Mapping[str, tuple[Point, ...]] = field(default_factory=dict)
-    """The shortest path of each such robot to its goal."""
+    """Robot with a task → its shortest path to its goal."""
     gap: Gap | None = None
-    """The gap that the tasks are to close. Then no policy was asked, and ``plan`` is the one before."""
+    """The gap that the tasks are to close, if any. With a gap, no policy was asked, and ``plan`` is the previous
+    plan."""
 
 
 def with_sent_robots(plan: Plan, sent: Mapping[str, Point]) -> Plan:

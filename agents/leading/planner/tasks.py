@@ -1,9 +1,10 @@
 """Makes the tasks of robots that steer themselves from the goals of any policy.
 
-Somebody is always with each person: the nearest robot escorts them, unless the policy needs it elsewhere or it cannot
-keep up. Further robots that the policy leaves near the person follow in a file. All others drive to their goals.
-A person who announces routes needs no escort while they stand, and none at all where links are by radio. Nor does a
-person whom the policy attends to.
+Each person gets an *escort*: the nearest robot follows them, unless the policy needs it elsewhere or it cannot keep up.
+Further robots that the policy leaves near the person follow in single *file*. All other robots drive to their goals.
+
+A person who announces routes needs no escort while they stand, and none at all where links are by radio. A person
+beside whom the policy posts robots itself needs no escort either.
 """
 
 from __future__ import annotations
@@ -27,16 +28,16 @@ from agents.wording import AS_SPARE
 from protocol.messages import Plan, Point, RobotTask
 
 NEAR_M: Final = 4.0
-"""A spare follows a person if its goal is so near to them."""
+"""A spare follows a person if its goal is within this distance of the person, along its path."""
 
 FILE_M: Final = 2.0
-"""Its goal may be so much farther for each escort before it."""
+"""Distance that is added to :data:`NEAR_M` for each escort ahead of the spare."""
 
 SOON_S: Final = 0.4
-"""Tasks reach the robots so long after the estimate that they are made from."""
+"""Time between the estimate of a person's position and the arrival of the tasks at the robots."""
 
-LOYAL_M: Final = 0.6
-"""A robot keeps its place in the file until another is so much nearer."""
+RANK_HYSTERESIS_M: Final = 0.6
+"""A robot keeps its rank in the file until another robot is nearer to the person by this distance."""
 
 
 def make_tasks(
@@ -53,16 +54,17 @@ def make_tasks(
 
     Args:
         plan: has a goal for each robot that takes part.
-        request: that it answers.
+        request: the request that the plan answers.
         fleet: the kinds of the robots.
         speeds_m_s: the greatest speed of each person.
         sent: the robots that operators, or empty batteries, have sent somewhere.
         attended: the persons beside whom the policy posts robots itself.
         source: the transition of the robots that simply drive to their goals, or the name of their planner.
-        naming: of the agents, for the reasons.
+        naming: how the reasons of the tasks refer to the persons.
     """
     goals = {one.robot: one.position for one in plan.placements}
     escorts: dict[str, Assignment] = {}
+
     # Some robots are needed at their posts: for a second chain, or as relays of a person with a higher priority.
     needed = set(plan.second)
     if plan.second and all(not one.spare or one.robot in plan.second for one in plan.placements):
@@ -78,16 +80,19 @@ def make_tasks(
         if not target.ranged_by and any(one.may_escort == target.name for one in request.unheard.values()):
             busy |= {one.robot for one in plan.relays}  # a relay that left its post would only be cut off too
         able = [
-            one.robot
-            for one in own.placements
-            if one.robot not in busy and _can_follow(one.robot, target, speeds_m_s[target.name], request, fleet)
+            placement.robot
+            for placement in own.placements
+            if placement.robot not in busy
+            and _can_follow(placement.robot, target, speeds_m_s[target.name], request, fleet)
         ]
         relays = {one.robot for one in plan.relays}
         escorts |= {one.robot: one for one in _line_up(target, able, relays, goals, request, fleet, naming)}
+
     places = request.onset.places
     if any(one.robot not in escorts and math.dist(places[one.robot], one.position) > AT_POST_M for one in plan.relays):
         # The policy has planned without the robots that are to charge, so they keep their posts until it has a chain.
         goals |= {name: places[name] for name in sent if name in request.homeward}
+
     others = (
         send(name, goal, request)
         if name in sent or name in request.homeward
@@ -95,13 +100,14 @@ def make_tasks(
         for name, goal in goals.items()
         if name not in escorts
     )
-    # Relays come from the base station outward, and those farther out have less time.
+
+    # The plan lists relays from the base station outward. Those farther out have less time, so they get right of way.
     relays_last = sorted(others, key=lambda one: (one.insists, one.robot in {relay.robot for relay in plan.relays}))
     return (*sorted(escorts.values(), key=lambda one: one.behind), *reversed(relays_last))
 
 
 def send(robot: str, goal: Point, request: PlanRequest) -> Assignment:
-    """The task of a robot that its battery or an operator sends somewhere."""
+    """The task of a robot that is sent to charge, or that an operator has sent somewhere."""
     if robot in request.homeward:
         return assign(robot, Transition.BATTERY_LOW, goal)
     why = Transition.BATTERY_OVERDUE if robot in request.recalled else Transition.ORDERED
@@ -109,23 +115,23 @@ def send(robot: str, goal: Point, request: PlanRequest) -> Assignment:
 
 
 def follow(robot: str, goal: Point, person: str | None, behind: int, naming: Naming = PERSONS) -> Assignment:
-    """The task of an escort that has so many others before it."""
+    """The task of an escort. ``behind`` is the number of other escorts between it and the person."""
     whom = AS_SPARE if behind else naming.the
     return assign(robot, Transition.PERSON_NEAR, goal, whom, escorts=person, behind=behind)
 
 
 def close_files(tasks: Sequence[Assignment], naming: Naming = PERSONS) -> tuple[Assignment, ...]:
-    """Some tasks, in which escorts have moved up in place of those that have left their files."""
+    """The tasks, with the escorts renumbered so that they fill the ranks of robots that have left their files."""
     return tuple(
-        follow(one.robot, one.goal, one.escorts, sum(other.escorts == one.escorts for other in tasks[:row]), naming)
-        if one.escorts
-        else one
-        for row, one in enumerate(tasks)
+        follow(task.robot, task.goal, task.escorts, sum(other.escorts == task.escorts for other in tasks[:row]), naming)
+        if task.escorts
+        else task
+        for row, task in enumerate(tasks)
     )
 
 
 def name_member(name: str, naming: Naming = PERSONS) -> str:
-    """A member of the team as a task's reason calls them."""
+    """The name by which the reason of a task refers to a member of the team."""
     return naming.call(name)
 
 
@@ -136,6 +142,7 @@ def _deploy(robot: str, goal: Point, source: Transition | str, reason: str) -> A
 
 
 def _explain(robot: str, plan: Plan, naming: Naming) -> str:
+    """The reason for a robot's goal, as operators read it."""
     if served := [far for near, far in plan.edges if near == robot]:
         return f"relays to {name_member(served[0], naming)}"
     if robot in plan.second:
@@ -146,7 +153,7 @@ def _explain(robot: str, plan: Plan, naming: Naming) -> str:
 
 
 def choose_escort(target: Target, robots: Collection[str], request: PlanRequest, roadmap: Roadmap) -> Assignment | None:
-    """The task of that one of some robots which is to stay with a person; None if none can, or none is needed."""
+    """The task of the robot among ``robots`` that is to escort a person; None if no robot can, or none is needed."""
     if not roadmap.runs("escort"):
         return None
 
@@ -164,7 +171,7 @@ def _needs_escort(target: Target, request: PlanRequest) -> bool:
 
 
 def _can_follow(robot: str, target: Target, speed_m_s: float, request: PlanRequest, fleet: Fleet) -> bool:
-    """Whether a robot is fast enough, and can get to a person. One on wheels cannot if stairs lie between."""
+    """Whether a robot is fast enough to follow a person, and can get to them. Stairs stop a robot on wheels."""
     kind = fleet[robot]
     position = request.onset.places[robot]
     if kind.speed_m_s < KEEPS_UP * speed_m_s:
@@ -194,7 +201,11 @@ def _line_up(
     fleet: Fleet,
     naming: Naming,
 ) -> list[Assignment]:
-    """The tasks of those of some robots that escort a person."""
+    """The tasks of the robots that escort a person, the nearest first.
+
+    The nearest of ``robots`` always escorts. Each further robot does so if it is no relay, and its goal is near the
+    person.
+    """
     person = locate(target)
     before = {one.robot: one.behind for one in request.tasks if one.escorts == target.name}
 
@@ -203,7 +214,8 @@ def _line_up(
 
     file: list[Assignment] = []
     for name in sorted(
-        robots, key=lambda one: away_m(one, request.onset.places[one]) + LOYAL_M * before.get(one, len(before))
+        robots,
+        key=lambda one: away_m(one, request.onset.places[one]) + RANK_HYSTERESIS_M * before.get(one, len(before)),
     ):
         if not file or (name not in relays and away_m(name, goals[name]) < NEAR_M + FILE_M * len(file)):
             file.append(follow(name, goals[name], target.name, len(file), naming))

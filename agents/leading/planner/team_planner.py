@@ -1,8 +1,8 @@
 """The leader's planning job: where every robot should stand, and how it gets there.
 
-The job runs beside the control loop, and walks the list :data:`STEPS`. The first *planner* of that list that has goals
-gives them to all robots. Each *pass* after the planners then changes what it has been given. A scenario can switch off
-the steps that overrule the policy (:mod:`agents.optional_planners`).
+The job runs beside the control loop, and goes through the list :data:`STEPS`. The first *planner* in that list that has
+goals gives them to all robots. Each *pass* after the planners then changes these goals or the tasks. A scenario can
+switch off the steps that overrule the policy (:mod:`agents.optional_planners`).
 
 The first paragraph of each step's docstring is published in the manual (:mod:`agents.leading.planner.mode_reference`).
 """
@@ -58,16 +58,17 @@ LONGEST_SIGHT_S: Final = 60.0
 """Longest time in sight that the leader reports."""
 
 NO_PLAN: Final = Plan(placements=(), edges=(), cost=0.0, relays_needed=0)
+"""The empty plan, which stands in until a planner has given goals."""
 
 
 @dataclass(frozen=True, eq=False)
 class Draft:
-    """A plan in the making, which each step hands to the next."""
+    """An unfinished plan, which each step hands to the next."""
 
     situation: Situation
     """The robots that planners may place, and the request."""
     sent: Mapping[str, Point]
-    """The goals of the other robots, which operators or batteries have sent somewhere."""
+    """The goals of the robots that an operator or a low battery has sent somewhere."""
     rung: Rung | None
     """The state of the ladder."""
     result: PlanResult
@@ -75,7 +76,8 @@ class Draft:
     has_goals: bool = False
     """Whether a planner has given the goals, so that no further planner is asked."""
     posts: PlannedPosts | None = None
-    """The answer of that planner. None for the ladder and the mender, which give whole tasks."""
+    """The result of the planner that has given the goals. None for the ladder and the mender, which give whole
+    tasks."""
     escorted: Collection[str] = ()
     """The persons who may get escorts."""
 
@@ -90,7 +92,7 @@ class Draft:
 
 
 def climb_ladder(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Leads robots that do not hear the base station back to it. It tries the mender first."""
+    """Leads robots that do not hear the base station back to it. This step tries the mender first."""
     if planner.roadmap.team.base not in draft.request.unheard:
         return draft
 
@@ -117,7 +119,7 @@ def search_person(planner: TeamPlanner, draft: Draft) -> Draft:
 
 
 def take_posts(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Places a team that cannot spare an escort. It stands in only for the default policy."""
+    """Gives posts to a team that cannot spare an escort. This step replaces only the default policy."""
     if not (draft.situation.robots and are_posts_due(planner.roadmap, draft.request)):
         return draft
 
@@ -127,7 +129,7 @@ def take_posts(planner: TeamPlanner, draft: Draft) -> Draft:
 
 
 def follow_policy(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Asks the policy."""
+    """Asks the policy for the goals."""
     moves_kept_goals = planner.roadmap.runs("swap")
     posts = ask_policy(planner.policy, planner.site, draft.situation, moves_kept_goals=moves_kept_goals)
     return _take_posts(planner, draft, replace(posts, why=Transition.POLICY_PLANS), of_policy=posts.memory)
@@ -145,7 +147,7 @@ def swap_goals(planner: TeamPlanner, draft: Draft) -> Draft:
 
 
 def call_escorts(_: TeamPlanner, draft: Draft) -> Draft:
-    """Lets the nearest robots follow each person whom the policy does not attend to. Their tasks are made next."""
+    """Marks each person whom the policy does not attend to, so that the next step lets the nearest robots follow."""
     if draft.posts is None:
         return draft
 
@@ -154,7 +156,7 @@ def call_escorts(_: TeamPlanner, draft: Draft) -> Draft:
 
 
 def obey_orders(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Makes the tasks. No step takes or holds a robot that an operator or an overdue battery has sent."""
+    """Makes the tasks. No step redirects or holds a robot that an operator or an overdue battery has sent."""
     request = draft.request
     if draft.posts is None:
         ordered = (send(name, goal, request) for name, goal in draft.sent.items())
@@ -170,21 +172,21 @@ def obey_orders(planner: TeamPlanner, draft: Draft) -> Draft:
 
 
 def check_door(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Sends a spare of the default policy to a shut door. It takes no robot that goes to charge."""
+    """Sends a spare of the default policy to check a shut door. A robot that goes to charge is not sent."""
     if draft.posts is None or is_search_due(planner.roadmap, draft.request):
         return draft
     return replace(draft, result=planner.door_check.send_spare(draft.request, draft.result))
 
 
 def return_to_route(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Sends the robots of a failed route back. It takes no robot that goes to charge."""
+    """Sends the robots of a failed route back. A robot that goes to charge is not sent back."""
     if not _are_links_checked(planner.roadmap, draft):
         return draft
     return draft.with_tasks(go_back(planner.roadmap, draft.request, draft.result.tasks))
 
 
 def hold_back(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Holds a robot before it loses a link. It holds no robot that returns, but may hold one with a low battery."""
+    """Holds a robot before it loses a link. A returning robot is never held, but a robot with a low battery may be."""
     if not _are_links_checked(planner.roadmap, draft):
         return draft
 
@@ -195,7 +197,7 @@ def hold_back(planner: TeamPlanner, draft: Draft) -> Draft:
 
 
 def finish_mending(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Lets a robot that has closed a gap drive on until its route is good. It takes no robot that goes to charge."""
+    """Lets a robot that has closed a gap drive on until its route is good, unless the robot goes to charge."""
     if not _are_links_checked(planner.roadmap, draft):
         return draft
     return draft.with_tasks(finish_closing(draft.request, draft.result.tasks))
@@ -205,9 +207,9 @@ class Step(NamedTuple):
     """One planner or pass of the leader."""
 
     name: str
-    """By this name, ``without`` switches off a step that is one of the optional planners."""
+    """The name by which the scenario key ``without`` switches the step off, if it is an optional planner."""
     run: Callable[[TeamPlanner, Draft], Draft]
-    """Returns the draft as it is if the step has nothing to do."""
+    """The function of the step. It returns the draft unchanged if the step has nothing to do."""
     transitions: tuple[Transition, ...] = ()
     """The transitions that the step decides on."""
     is_planner: bool = False
@@ -237,14 +239,14 @@ STEPS: Final = (
     Step("leash", hold_back, (Transition.LINK_AT_RISK,)),
     Step("mender", finish_mending, (Transition.GAP_UNFINISHED,)),
 )
-"""In the order in which they run."""
+"""The steps of a plan, in the order in which they run."""
 
 
 class TeamPlanner:
     """Answers the plan requests for one world. Every result is a function of the request alone.
 
-    Its methods take long at first, so jobs call them. They raise ValueError if the map cannot be planned on, and
-    building the policy may raise anything.
+    The first call of a method takes long, so the methods are called in jobs. They raise ValueError if the map cannot be
+    planned on. Building the policy may raise any exception.
 
     Args:
         roadmap: the tables of that world.
@@ -291,7 +293,7 @@ class TeamPlanner:
         return replace(self._conclude(draft), left_out=left_out, hemmed_in=hemmed_in)
 
     def _conclude(self, draft: Draft) -> PlanResult:
-        """The result of a draft that has passed all steps. It tells each robot whether to mind links as it steers."""
+        """The result of a draft that has passed all steps. Each task says whether its robot ignores links."""
         request = draft.request
         tasks = draft.result.tasks
         if _are_links_checked(self.roadmap, draft):
@@ -301,7 +303,7 @@ class TeamPlanner:
         keeps_links = has_leash and request.links.radio is not None and self._team.base not in request.unheard
         if not has_leash:
             tasks = tuple(structs.replace(one, ignores_links=True) for one in tasks)
-        elif keeps_links:  # a first escort still minds its sight of the person, for the ranges
+        elif keeps_links:  # a first escort still keeps the person in sight, for the ranges
             tasks = tuple(structs.replace(one, ignores_links=not one.is_first_escort) for one in tasks)
 
         tasks = date_modes(tasks, request.assignments, request.time_s)
@@ -313,7 +315,7 @@ class TeamPlanner:
         return self._situate(self._look(self._make_plausible(request).request))[0]
 
     def object_to(self, place: Point, robot: str | None = None) -> str:
-        """Why a robot cannot be sent to a position, or no robot if none is named; empty if it can."""
+        """Why ``robot`` cannot be sent to a position; empty if it can. Without ``robot``: why no robot can."""
         where = describe_place(place, self.roadmap.graph.free.rooms)
         if nearest_free(self.roadmap.graph, place) is None:
             return f"no robot can reach {where}: it is inside a wall, or no path leads there"
@@ -327,18 +329,22 @@ class TeamPlanner:
         return make_plausible(request, self.roadmap)
 
     def _look(self, request: PlanRequest) -> PlanRequest:
-        """The request with what the team knows from the silence of its peers, which are where they will be."""
+        """The request with updated search maps, and with the time of each person's last contact.
+
+        A search map holds where a person can be, given that the peers do not range them.
+        """
         heard = {one.name: request.time_s for one in request.targets if one.name in request.margins.routes_db}
         memory = replace(request.memory, contact_s={**request.memory.contact_s, **heard})
         maps = {
-            one.name: found
-            for one in request.targets
-            if (found := self._search(request, one, memory.search_maps.get(one.name, memory.search_map)))
+            person.name: found
+            for person in request.targets
+            if (found := self._search(request, person, memory.search_maps.get(person.name, memory.search_map)))
         }
         only = maps.get(self._team.first_person.name) if len(self._team.persons) == 1 else None
         return replace(request, memory=replace(memory, search_map=only, search_maps=maps))
 
     def _search(self, request: PlanRequest, target: Target, known: SearchMap | None) -> SearchMap | None:
+        """The updated search map of one person; None if the person has announced a path, or is ranged."""
         if target.announced_path:
             return None
         excused = {*target.without_radio, *request.unheard}
@@ -355,6 +361,7 @@ class TeamPlanner:
             if name in positions and name in fleet
         }
         sent = {name: goal for name, goal in asked.items() if goal is not None}
+
         robots = {name: position for name, position in positions.items() if name not in {self._team.base, *sent}}
         obstacles = [*sent.values(), *((x, y) for path in request.lost.values() for x, y in path.tolist())]
         whereabouts = partial(expect_whereabouts, self.roadmap, request)
@@ -365,6 +372,7 @@ class TeamPlanner:
         return Situation(whereabouts, robots, request.previous, obstacles, notes, request, space), sent
 
     def _find_paths(self, tasks: Sequence[RobotTask], request: PlanRequest) -> dict[str, tuple[Point, ...]]:
+        """Robot → its shortest path to the goal of its task. A robot without a path is left out."""
         paths = {}
         for task in tasks:
             kind = self.roadmap.fleet[task.robot]
@@ -376,7 +384,7 @@ class TeamPlanner:
 
 
 def _take_mending(draft: Draft, mending: Mending | None) -> Draft:
-    """The draft with the tasks that close a gap, if there are any. Its plan stays the one before."""
+    """The draft with the tasks that close a gap, if there are any. The draft then keeps the previous plan."""
     if mending is None:
         return draft
 
@@ -406,13 +414,16 @@ def _has_posts(draft: Draft) -> bool:
 
 
 def _are_links_checked(roadmap: Roadmap, draft: Draft) -> bool:
-    """Whether the passes that keep links apply: while the base station is heard, and by sight only to posts."""
+    """Whether the passes that keep links apply. They apply only while the base station is heard.
+
+    With radio links, every plan is checked. With links by sight, only the goals of the step ``posts`` are checked.
+    """
     request = draft.request
     return roadmap.team.base not in request.unheard and (request.links.radio is not None or _has_posts(draft))
 
 
 def _time_in_sight(roadmap: Roadmap, plan: Plan, request: PlanRequest, target: Target) -> float:
-    """How long after the onset the end of the chain keeps seeing the person, who may go anywhere from now on."""
+    """For how many seconds the last relay, standing at its start position, sees the person wherever they go."""
     speed_m_s = roadmap.team.person_speed_m_s
     possible = np.array(target.announced_path[:1]) if target.region is None else _hull(target.region.samples)
     if not len(possible):

@@ -1,4 +1,7 @@
-"""Keeps robots from blocking passages, and gives the posts of any planner to the robots that can reach them."""
+"""Swaps goals between robots, so that each robot can reach its goal, and no two have to pass in a narrow passage.
+
+The *heir* of a robot is the robot that takes over its goal.
+"""
 
 from __future__ import annotations
 
@@ -20,28 +23,36 @@ from planning.arrays import Floats
 from planning.paths.polyline import length, walk
 from protocol.messages import Plan, Point, RobotTask
 
-NEVER_M: Final = 1e4
+UNREACHABLE_M: Final = 1e4
+"""Path length that stands in for an unreachable goal, because the assignment needs finite costs."""
 
-SPARE: Final = 0.01
-"""The goal of a spare counts so much beside that of a relay."""
+SPARE_WEIGHT: Final = 0.01
+"""Weight of a spare's goal in the assignment, where a relay's goal has the weight 1."""
 
 ALONG_M = 0.25
+"""Spacing of the sample points along a path."""
+
 ACROSS_M = 0.05
-"""The width of a passage is sampled at these spacings."""
+"""Spacing of the sample points across a path, which measure the width of a passage."""
 
 NARROW_POINTS: Final = 6
-"""A passage counts if it is narrow at so many points in a row. At a door, one robot can wait for the other."""
+"""Number of narrow sample points in a row that make a passage. A door is shorter, and one robot can wait there."""
 
 GAIN_M: Final = 0.2
-"""A swap has to shorten the drives by so much, so that the noise of poses does not undo it."""
+"""Least distance that a swap has to save, so that the noise of poses does not undo the swap."""
 
 
 def hand_over_posts(plan: Plan, request: PlanRequest, fleet: Fleet) -> Plan:
-    """The plan in which no robot is sent where it cannot go. A robot for which no goal is left stays where it is."""
+    """The plan with its goals reassigned, if a blocked area keeps a robot from its goal.
+
+    The assignment minimises Σ weight * length_m², over the paths of all robots. A robot for which no reachable goal is
+    left stays where it is.
+    """
     names = [one.robot for one in plan.placements]
     places = request.onset.places
     if not any(find_detours(fleet[name], request.blocked) for name in names):
         return plan
+
     lengths_m = np.array(
         [
             [drive_m(fleet[name], places[name], one.position, request.blocked) for one in plan.placements]
@@ -50,12 +61,13 @@ def hand_over_posts(plan: Plan, request: PlanRequest, fleet: Fleet) -> Plan:
     )
     if np.diag(lengths_m).max() < math.inf:
         return plan
-    weights = [SPARE if one.spare else 1.0 for one in plan.placements]
-    posts, rows = linear_sum_assignment((np.square(np.minimum(lengths_m, NEVER_M)) * weights).T)
+
+    weights = [SPARE_WEIGHT if one.spare else 1.0 for one in plan.placements]
+    posts, rows = linear_sum_assignment((np.square(np.minimum(lengths_m, UNREACHABLE_M)) * weights).T)
     heirs = {names[post]: names[row] for post, row in zip(posts, rows, strict=True)}
     placements = (
-        one if lengths_m[row, post] < math.inf else structs.replace(one, position=places[names[row]])
-        for post, (one, row) in enumerate(zip(plan.placements, rows, strict=True))
+        placement if lengths_m[row, post] < math.inf else structs.replace(placement, position=places[names[row]])
+        for post, (placement, row) in enumerate(zip(plan.placements, rows, strict=True))
     )
     return _with_heirs(structs.replace(plan, placements=tuple(placements)), heirs)
 
@@ -70,9 +82,9 @@ def swap_posts(plan: Plan, request: PlanRequest, fleet: Fleet) -> Plan:
 
 
 def find_task_swaps(tasks: Sequence[RobotTask], request: PlanRequest, fleet: Fleet) -> dict[str, str]:
-    """The same for the tasks that close a gap: each robot that gives its task away → the robot that takes it.
+    """The swaps among the tasks that close a gap: each robot that gives its task away → the robot that takes it.
 
-    An escort's goal is its person. Nobody swaps if an escort would hand over to a slower robot.
+    An escort's goal is its person. No robots swap if an escort would hand over to a slower robot.
     """
     persons = {one.name: locate(one) for one in request.targets if one.position}
     heirs = _find_heirs({one.robot: persons.get(one.escorts or "", one.goal) for one in tasks}, request, fleet)
@@ -81,7 +93,11 @@ def find_task_swaps(tasks: Sequence[RobotTask], request: PlanRequest, fleet: Fle
 
 
 def _find_heirs(goals: Mapping[str, Point], request: PlanRequest, fleet: Fleet) -> dict[str, str]:
-    """Each robot that gives its goal away → the robot that takes it."""
+    """Each robot that gives its goal away → the robot that takes it.
+
+    Two robots swap if they would meet in a narrow passage, each fits at the other's goal, and the swap lowers the root
+    of the sum of their squared path lengths by more than :data:`GAIN_M`.
+    """
     places = request.onset.places
     owners = {name: name for name in goals if name not in request.homeward}
     paths = {name: _sample_path(fleet[name], places[name], goals[name], request.blocked) for name in owners}
@@ -89,16 +105,16 @@ def _find_heirs(goals: Mapping[str, Point], request: PlanRequest, fleet: Fleet) 
     def drives_m(*pairs: tuple[str, str]) -> float:
         return math.hypot(*(drive_m(fleet[a], places[a], goals[owners[b]], request.blocked) for a, b in pairs))
 
-    for one, other in [*permutations(owners, 2)] * 2:  # one swap can call for another
-        swapped = ((one, other), (other, one))
-        apart_m = fleet[one].clear_radius_m + fleet[other].clear_radius_m
-        if (
-            _meet_in_passage(fleet[one], paths[one], paths[other], apart_m)
-            and all(fleet[a] is fleet[b] or fleet[a].graph.free.contains([goals[owners[b]]])[0] for a, b in swapped)
-            and drives_m(*swapped) < drives_m((one, one), (other, other)) - GAIN_M
-        ):
-            owners[one], owners[other] = owners[other], owners[one]
-            for name in (one, other):
+    for robot, other in [*permutations(owners, 2)] * 2:  # two passes, as one swap can call for another
+        swapped = ((robot, other), (other, robot))
+        apart_m = fleet[robot].clear_radius_m + fleet[other].clear_radius_m
+        if not _meet_in_passage(fleet[robot], paths[robot], paths[other], apart_m):
+            continue
+
+        both_fit = all(fleet[a] is fleet[b] or fleet[a].graph.free.contains([goals[owners[b]]])[0] for a, b in swapped)
+        if both_fit and drives_m(*swapped) < drives_m((robot, robot), (other, other)) - GAIN_M:
+            owners[robot], owners[other] = owners[other], owners[robot]
+            for name in (robot, other):
                 paths[name] = _sample_path(fleet[name], places[name], goals[owners[name]], request.blocked)
     return {owner: name for name, owner in owners.items() if owner != name}
 
@@ -113,12 +129,14 @@ def _sample_path(kind: RobotKind, start: Point, goal: Point, blocked: Blocked) -
 
 
 def _meet_in_passage(kind: RobotKind, path: Floats, other: Floats, apart_m: float) -> bool:
-    """Whether a path (n, 2) runs along another (m, 2) where the centres of two robots cannot be so far apart."""
+    """Whether a path (n, 2) runs along another (m, 2) where two robots' centres cannot be ``apart_m`` apart."""
     if len(path) <= NARROW_POINTS:
         return False
     is_narrow = cdist(path[1:], other).min(axis=1) < math.hypot(apart_m, 0.5 * NARROW_POINTS * ALONG_M)
     if is_narrow.sum() < NARROW_POINTS:
         return False
+
+    # Where the paths are close, measure the free width across the first path.
     lefts = np.diff(path, axis=0)[is_narrow, ::-1] * (-1.0, 1.0) / ALONG_M
     beside = path[1:][is_narrow] + np.arange(-apart_m, apart_m + 2.0 * ACROSS_M, ACROSS_M)[:, None, None] * lefts
     free_m = ACROSS_M * kind.graph.free.contains(beside.reshape(-1, 2)).reshape(beside.shape[:2]).sum(axis=0)
@@ -127,7 +145,7 @@ def _meet_in_passage(kind: RobotKind, path: Floats, other: Floats, apart_m: floa
 
 
 def _with_heirs(plan: Plan, heirs: Mapping[str, str]) -> Plan:
-    """The plan in which each of some robots has left its post, its links and its branch to another."""
+    """The plan in which each robot in ``heirs`` has left its post, its links and its branch to its heir."""
     return structs.replace(
         plan,
         placements=tuple(structs.replace(one, robot=heirs.get(one.robot, one.robot)) for one in plan.placements),

@@ -1,4 +1,8 @@
-"""When the mender, the search and the posts are due. :mod:`agents.leading.planner.team_planner` has their order."""
+"""Decides when the mender, the search or the step ``posts`` plans in place of the policy.
+
+The mender closes gaps in the chain. The step ``posts`` places a team that cannot spare an escort.
+:mod:`agents.leading.planner.team_planner` has the order of these planners.
+"""
 
 from __future__ import annotations
 
@@ -15,19 +19,19 @@ from agents.policies.robot_modes import HELD_S, HELD_WITH_SPARE_S, STAYS_BY_SIGH
 from agents.tracking.constants import SEARCH
 
 SMALL_TEAM: Final = 3
-"""The posts of a team with at most this many robots close a gap by themselves."""
+"""In a team with at most this many robots, the step ``posts`` closes a gap without the mender."""
 
 
 def is_mending_due(roadmap: Roadmap, request: PlanRequest) -> bool:
-    """Whether the mender is asked. Where the base station is unheard, the ladder has done that, unless it is off."""
+    """Whether the mender is to plan. If the base station is unheard, the ladder asks the mender, unless it is off."""
     team = roadmap.team
     if team.base in request.unheard:
         return not roadmap.runs("ladder")
     if not request.unheard:
         return False
 
-    # Posts by radio reach from the base station towards the person, and so they close a gap by themselves.
-    # In a larger team, fast robots beyond the gap count on those before it to stay.
+    # With radio links, the posts reach from the base station towards the person, so they close a gap by themselves.
+    # But in a larger team, fast robots beyond the gap count on the robots of this side to stay where they are.
     posts_close_gap = request.links.radio is not None and are_posts_due(roadmap, request)
     return not (posts_close_gap and (len(team.robots) <= SMALL_TEAM or team.is_outpaced))
 
@@ -43,7 +47,7 @@ def are_posts_due(roadmap: Roadmap, request: PlanRequest) -> bool:
 
 
 def _wants_posts(request: PlanRequest) -> bool:
-    """Whether posts have been needed lately, and every person has a position for them."""
+    """Whether posts have been needed lately, and every person has a track or an announced path to plan posts for."""
     are_located = all(not one.is_meeting_place and (one.track or one.announced_path) for one in request.targets)
     return request.time_s < request.memory.posts_until_s and are_located
 
@@ -65,7 +69,7 @@ def is_sought(roadmap: Roadmap, view: PlanRequest) -> bool:
 
 
 def is_long_missed(roadmap: Roadmap, view: PlanRequest) -> bool:
-    """Whether the relays may search too, unless they carry the person's contact."""
+    """Whether the person has been lost for long enough that relays may search too, unless they carry the contact."""
     patience_s = SEARCH.leave_s if view.target.track is None else roadmap.abilities.pursues_s
     return roadmap.briefing.planning.leave_chain_to_find and view.lost_for_s >= patience_s
 
@@ -78,6 +82,7 @@ def note_need_of_posts(covering: Covering, request: PlanRequest, robots: Collect
     is_inherited = bool(request.in_mode(Mode.AT_POST)) and memory.posts_until_s == -math.inf
     is_broken = had_posts and any(now_s < one.heard_s + STAYS_S for one in request.unheard.values())
     held_s = min(memory.held_s, now_s) if not had_posts and _is_escort_held(request) else math.inf
+
     if is_inherited or is_broken:
         need = Transition.POSTS_KEPT
     elif now_s > held_s + (HELD_WITH_SPARE_S if _is_spare_coming(request) else HELD_S):
@@ -86,6 +91,7 @@ def note_need_of_posts(covering: Covering, request: PlanRequest, robots: Collect
         need = Transition.NO_SPARE_ESCORT
     else:
         need = None
+
     if need is None or not covering.has_posts:
         return replace(memory, posts_why=Transition.POSTS_KEPT, held_s=held_s)
     stays_s = STAYS_BY_SIGHT_S if request.links.radio is None else STAYS_S
@@ -99,5 +105,6 @@ def _is_escort_held(request: PlanRequest) -> bool:
 
 
 def _is_spare_coming(request: PlanRequest) -> bool:
+    """Whether a spare of the previous plan is driving to its goal."""
     spares = {one.robot for one in (request.previous.placements if request.previous else ()) if one.spare}
     return any(one.robot in spares and is_driving(one, request) for one in request.tasks)
