@@ -1,6 +1,7 @@
-"""The term of a voter that acts as the leader of its part (:mod:`agents.team.direction`).
+"""The term of an acting leader, which plans for a partition of the team without an elected leader.
 
-It plans as a leader does. But it decides on no tree and drops no nodes, since those have to be unique in the team.
+An acting leader (:mod:`agents.team.direction`) plans as an elected leader does. But it decides on no tree of links, and
+has no routers dropped, because the whole team has to agree on those decisions.
 """
 
 from __future__ import annotations
@@ -12,7 +13,7 @@ from protocol.messages import Plan
 
 
 class ActingTerm(SteeredTerm):
-    """Takes the arguments of its base."""
+    """The term of an acting leader. It takes the arguments of :class:`~agents.leading.steered_term.SteeredTerm`."""
 
     def _mind_tree(self, now_s: float) -> None:
         pass

@@ -1,4 +1,4 @@
-"""What the planner has to avoid of the robots that take no part: those that are silent, lost, stuck or held."""
+"""Finds the areas that the planner has to avoid because silent, lost, stuck or held robots may stand there."""
 
 from __future__ import annotations
 
@@ -15,16 +15,21 @@ from protocol.messages import Capsule, Holding, Point
 
 
 class InTheWay(NamedTuple):
-    """The fields of these names of a plan request. Positions are metres in the map frame."""
+    """The fields ``lost`` and ``blocked`` of a plan request. Positions are metres in the map frame."""
 
     lost: dict[str, Floats]
+    """Robot that takes no part in the plan → the positions (m, 2) where it may be."""
     blocked: Blocked
+    """The capsules through which no robot can drive."""
 
 
 def find_by_ground(
     team: Team, standing: Mapping[str, Point], holdings: Iterable[Holding], available: Collection[str]
 ) -> InTheWay:
-    """For a team that needs a majority. A silent robot keeps all its ground, wherever on it that robot stands."""
+    """The areas to avoid in a team that drives only under an elected leader.
+
+    A silent robot blocks all of its reserved area, because it may stand anywhere in that area.
+    """
     held = [one for one in holdings if one.robot not in available and one.robot not in standing]
     lost = {one.robot: np.reshape(one.within[:4], (2, 2)) for one in held}
     blocked = (*(one.within for one in held if one.silent), *_discs(team, standing))
@@ -34,9 +39,10 @@ def find_by_ground(
 def find_by_sight(
     team: Team, standing: Mapping[str, Point], unheard: Mapping[str, Unheard], counted: Collection[str]
 ) -> InTheWay:
-    """For a team that may drive in parts. An unheard robot may have driven on, so it blocks only where it is seen.
+    """The areas to avoid in a team whose partitions may drive without an elected leader.
 
-    The robots in ``counted`` are not lost unless they are seen: they still take part, or an operator has excused them.
+    An unheard robot may have driven on, so it blocks only the position where a scanner has seen it. The robots in
+    ``counted`` are not lost unless they are seen: they still take part, or an operator has excused them.
     """
     robots = {name: one for name, one in unheard.items() if name in team.robots}
     seen = {name: one.sighting.position for name, one in robots.items() if one.sighting and one.sighting.position}

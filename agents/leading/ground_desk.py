@@ -1,4 +1,7 @@
-"""The leader's granting of ground: a part of every voter, idle while another one leads."""
+"""Lets the leader grant *ground*: the reserved areas in each of which only one robot may drive.
+
+Every voter runs this component, which is idle while another peer leads.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +22,7 @@ from planning.building import Building
 from protocol.messages import Authority, GroundReport, State, Term
 
 IDLE_S: Final = 0.5
-"""Time between two messages while nobody claims anything."""
+"""Time between two ``grants`` messages while no robot asks for an area."""
 
 
 class GroundDesk:
@@ -27,11 +30,12 @@ class GroundDesk:
 
     Args:
         team: has the voters, and the robots' traits.
-        rates: of the control loop.
-        allegiance: says whether this peer leads.
-        orders: has the tasks, and so the right of way.
-        held: takes this peer's own messages, which it does not hear.
+        rates: has the rate of the control loop.
+        allegiance: tells whether this peer leads.
+        orders: has the tasks, whose order is the right of way.
+        held: is given this peer's own grants, which the peer does not receive from the network.
         own_report: returns this peer's own last report; None before the first.
+        building: the storeys and stairs; None on a single floor.
     """
 
     hears = frozenset({"state"})
@@ -60,7 +64,7 @@ class GroundDesk:
         self._granted_s = -math.inf
         self._own: GroundReport | None = None
         self._unbounded: list[str] = []
-        """The robots for which the log says that all others wait."""
+        """The silent robots for which the log has already warned that no robot may drive."""
 
     @property
     def next_s(self) -> float:
@@ -70,7 +74,7 @@ class GroundDesk:
         return math.inf if self._book is None else self._rhythm.next_s
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Enter reports in the book, and answer the claims."""
+        """Enter the robots' reports in the book, and answer their requests for areas."""
         allegiance = self._allegiance
         term = self._allegiance.term
         if term is not self._term and term != self._term:
@@ -82,6 +86,7 @@ class GroundDesk:
                 self._book = GroundBook(authority, self._needs, self._team.voters, now_s, self._building)
         if term is None or (book := self._book) is None:
             return ()
+
         if isinstance(event, Heard) and isinstance(state := event.envelope.body, State):
             if state.ground is not None and event.envelope.sender in self._voters:
                 book.hear(event.envelope.sender, event.envelope.incarnation, state.ground, now_s)
@@ -94,6 +99,7 @@ class GroundDesk:
         return ()
 
     def _grant(self, book: GroundBook, term: Term, now_s: float) -> Iterable[Effect]:
+        """Publish the next grants, and warn of each silent robot that keeps all others from driving."""
         orders = self._orders.in_force(now_s)
         self._granted_s = now_s
         tasks = () if orders is None else orders.tasks
@@ -101,6 +107,7 @@ class GroundDesk:
         grants = book.grant([task.robot for task in tasks], now_s, freed)
         self._held.take(grants, term, now_s)
         effects: list[Effect] = [Publish(grants)]
+
         unbounded = [robot for robot in book.unbounded if book.is_silent(robot, now_s)]
         told = self._unbounded
         for robot in (robot for robot in unbounded if robot not in told):

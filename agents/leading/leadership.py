@@ -1,12 +1,13 @@
-"""Leading the team: a part of every peer that has a vote, idle while another one leads.
+"""Starts and ends a peer's terms as the leader, and runs the planning jobs of those terms.
 
-Each term has a :class:`~agents.leading.term_of_office.TermOfOffice`, which is dropped whole when the term ends.
-What was planned for it is ignored, and the next leader begins from what it has heard itself
+Every voter runs this component, which is idle while another peer leads. Each term has a
+:class:`~agents.leading.term_of_office.TermOfOffice`, which is discarded when the term ends. A plan that was requested
+in an ended term is ignored. The next leader starts from the reports that it has received itself
 (:mod:`agents.team.latest_reports`).
 
-Every peer prepares its planner beside its control loop as soon as it starts. A leader that is elected earlier has the
-team hold until the planner is ready. That takes a moment where the map has been compiled before, and the election need
-not know what leading needs.
+Every peer prepares its planner beside its control loop as soon as it starts. If a peer is elected before its planner is
+ready, the team holds until it is ready. That takes only a moment if the map has been compiled before. So the election
+need not know whether a planner is ready.
 """
 
 from __future__ import annotations
@@ -38,28 +39,30 @@ from agents.team.topology import TeamTree
 from protocol.messages import Mayday, Point, Term
 
 PREPARING: Final = "preparing to plan"
+"""Name of the job that prepares the planner beside the control loop."""
+
 PLANNING: Final = "planning"
-"""Names of the jobs beside the control loop."""
+"""Name of the job that makes a plan beside the control loop."""
 
 GRACE_S: Final = 1.5
 """How long the first plan waits for robots that have not been heard, counted from when this peer started."""
 
 
 class Planner(Protocol):
-    """The part of a team planner that is used here. Pure, so that jobs can run it."""
+    """The methods of a team planner that the leader calls. They are pure, so jobs can run them."""
 
     def prepare(self) -> None:
         """Build or load all that planning needs."""
 
     def object_to(self, place: Point, robot: str | None = None) -> str:
-        """Why a robot cannot be sent to a position, or no robot if none is named; empty if it can."""
+        """Why ``robot`` cannot be sent to a position; empty if it can. Without ``robot``: why no robot can."""
 
     def plan(self, request: PlanRequest) -> PlanResult:
-        """Where everybody should stand, and how everybody gets there."""
+        """The goal of each robot, and the task or motion that takes it there."""
 
 
 class Auctions(Protocol):
-    """The part of an auctioneer that is used here."""
+    """The methods of an auctioneer that the leader calls."""
 
     @property
     def busy(self) -> bool:
@@ -69,7 +72,7 @@ class Auctions(Protocol):
         """Open an auction for a request."""
 
     def take(self) -> Bids | None:
-        """The outcome of the auction that has just closed, once; else None."""
+        """The outcome of the auction that has just closed, which is returned only once; otherwise None."""
 
 
 class Steering(NamedTuple):
@@ -85,17 +88,18 @@ class Leadership:
 
     Args:
         briefing: has the team, the rates, and the choices for planning.
-        allegiance: says whether this peer leads.
-        tree: negotiates the team's tree.
-        orders: takes this peer's own orders.
-        reports: latest reports of the others.
-        requests: gathers what this peer believes.
-        planner: returns that of the present map.
-        auctioneer: holds an auction before each plan; None: the leader plans alone.
+        allegiance: tells whether this peer leads.
+        tree: negotiates the team's tree of links.
+        orders: is given this peer's own orders.
+        reports: has the latest reports of the other peers.
+        requests: builds the plan requests.
+        planner: returns the planner of the present map.
+        auctioneer: holds an auction before each plan; None if the leader plans alone.
         body: this peer's own body, if it is a robot.
         now_s: the present time.
-        relief: says which robots are to charge; None: none ever is.
-        motion: what the terms need if robots steer themselves; else the class of the terms, as for stages.
+        relief: decides which robots are to charge; None if no robot is ever sent to charge.
+        motion: the extra arguments of a term, if robots steer themselves. Otherwise the class of the terms, such as the
+            class for motion in stages.
     """
 
     hears = frozenset({"state", "intent"})
@@ -134,6 +138,7 @@ class Leadership:
         self._asked: TermOfOffice | None = None
         """The term whose request the planning job answers."""
         self._calling: list[str] = []
+        """The persons whose maydays have yet to be entered as instructions."""
 
     @property
     def _term(self) -> Term | None:
@@ -141,7 +146,7 @@ class Leadership:
 
     @property
     def next_s(self) -> float:
-        """When leading needs attention next."""
+        """When :meth:`handle` has to be called next."""
         term = self._term
         leading = self._leading
         if leading is None:
@@ -150,21 +155,21 @@ class Leadership:
 
     @property
     def aside(self) -> Mapping[str, Point]:
-        """Robots that take no part in the plan as they do not get on, and where they stand; empty unless it leads."""
+        """The stuck robots, which take no part in the plan, and their positions; empty unless this peer leads."""
         return {} if self._leading is None else self._leading.aside
 
     @property
     def left_out(self) -> Mapping[str, Point]:
-        """Robots for which the map has no room where they stand, and their positions; empty unless it leads."""
+        """The robots that stand where the map has no room for them, and their positions. Only a leader has any."""
         return {} if self._leading is None else self._leading.left_out
 
     @property
     def battery_concerns(self) -> Sequence[Concern]:
-        """What is wrong with batteries; empty unless it leads."""
+        """The present alarms about batteries; empty unless this peer leads."""
         return () if self._relief is None else self._relief.concerns
 
     def note_mayday(self, call: Mayday) -> None:
-        """Take a call for help that this peer has received itself. :meth:`handle` dates it."""
+        """Note a call for help that this peer has received itself. The next :meth:`handle` gives the call its time."""
         self._calling += call.agents
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
@@ -174,21 +179,25 @@ class Leadership:
             self._calling = []
         if self._prepared and self._leading is None and self._asked is None and self._term is None:
             return ()
+
         effects: list[Effect] = []
         if not self._prepared:
             self._prepared = True
             effects.append(Compute(PREPARING, self._planner().prepare))
+
         term = self._term
         if term is None:
             self._leading = None
         elif self._leading is None or self._leading.term != term:
             self._leading = self._begin(term, now_s)
         leading = self._leading
+
         if isinstance(event, JobDone) and event.job == PLANNING:
             asked = self._asked
             self._asked = None
             if leading is not None and leading is asked:
                 leading.take(event, now_s)
+
         if leading is not None:
             leading.lead(now_s)
             request = self._ask(leading, now_s, effects)
@@ -220,14 +229,15 @@ class Leadership:
         return begun
 
     def _direct(self, request: PlanRequest | None) -> PlanRequest | None:
-        """The request with the robots that are to charge."""
+        """The request, with the robots that are to charge added."""
         return request if request is None or self._relief is None else self._relief.direct(request)
 
     def _ask(self, leading: TermOfOffice, now_s: float, effects: list[Effect]) -> PlanRequest | None:
-        """The request to plan now. With auctions, one has to close first."""
+        """The request to plan now, if any. With auctions, a request is returned only when an auction closes."""
         busy = self._asked is not None
         if self._auctioneer is None or isinstance(leading, ActingTerm):
             return self._direct(leading.ask(now_s, busy=busy))
+
         bids = None if busy else self._auctioneer.take()
         if bids is not None:
             request = self._direct(leading.ask_now(now_s))

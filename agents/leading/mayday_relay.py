@@ -1,4 +1,4 @@
-"""The part of the base station that announces a call for help, and has a crew's caller kept first."""
+"""Lets the base station announce a person's call for help. In a crew, the caller then gets the first priority."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ from protocol.messages import Instruction, Mayday
 
 
 class MaydayRelay:
-    """Publishes each call of a person, and enters it in the ledger unless it stands there.
+    """Publishes each mayday, and enters it in the ledger of orders unless the ledger has it already.
 
     Args:
-        persons: those who can call.
-        instructions: returns the instructions that stand.
-        tell_own: enters a call of a crew's person in this voter's ledger, from where it spreads.
+        persons: the names of the persons who can call.
+        instructions: returns the instructions in force.
+        tell_own: enters the mayday of a crew member in this voter's ledger, from where it spreads to the other voters.
     """
 
     hears = frozenset[str]()
@@ -32,7 +32,7 @@ class MaydayRelay:
         self._tell_own = tell_own
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002
-        """Note a call, and tell programs of it."""
+        """Enter a mayday in the ledger, and publish it for other programs."""
         if not isinstance(event, Called) or event.person not in self._persons:
             return ()
         mayday = Mayday(agents=(event.person,))

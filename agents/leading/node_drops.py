@@ -1,9 +1,11 @@
-"""The leader's list of the routers that have been put down, and its decision that a robot drops one.
+"""Keeps the leader's list of dropped routers (*nodes*), and decides when a robot drops one.
 
-A router does what a standing relay does. So when the plan has no robot left to follow the person, the relay next to
-the fixed radios drops a router, and the next plan sends that robot on. So does a relay that has been sent on, and would
-have to wait for another to take over its post. Plans count on a router once its carrier has reported it down.
-Orders name all these routers, so the next leader knows them.
+A router can replace a standing relay. So when the plan has no robot left to follow the person, the relay next to the
+base station or to a router drops a router, and the next plan sends that robot on. A relay also drops a router if it has
+a new goal, but would have to wait for another robot to take over its post.
+
+Plans count on a router once its carrier has reported that it is down. Each order lists all dropped routers, so the next
+leader knows them.
 """
 
 from __future__ import annotations
@@ -28,39 +30,44 @@ from planning.world.router_spots import ROUTER_RADIUS_M, WALKS_M, bars_path, cho
 from protocol.messages import DeploymentOrder, Plan, Point, Router
 
 STANDING_RELAY_M: Final = 0.5
-"""A relay that is so near to its goal stands, so a router may take its place."""
+"""A relay within this distance of its goal counts as standing, so a router may replace it."""
 
 APART_M: Final = 2.0
-"""A router is not dropped nearer to another one."""
+"""Least distance of a dropped router from the base station and from any other router."""
 
 STRETCHED_DB: Final = AMPLE_DB + 8.0
-"""A relay whose link has more margin can still move up, so a router in its place would be wasted."""
+"""Greatest link margin at which a relay drops a router, unless that is urgent. With more margin the relay can still
+move on, so the router would be wasted."""
 
 RELIEF_S: Final = 3.0
-"""A relay does not wait longer for the robot that is to take over its post."""
+"""Longest time for which a relay waits for the robot that is to take over its post, instead of dropping a router."""
 
-ANSWERS_S = 3.0
+DROP_TIMEOUT_S = 3.0
+"""Time within which a robot has to report a drop. After that, the order to drop is withdrawn."""
+
 RETRY_S = 30.0
-"""A robot that has not reported a drop within the first time is not asked again for the second."""
+"""Least time between two orders to drop the same router."""
 
-OBEYS_S: Final = 20.0
-"""A person who confirms a router so soon after the request began has not walked on meanwhile."""
+CONFIRMATION_S: Final = 20.0
+"""A person who confirms a router within this time after the request began is taken not to have walked on."""
 
-EXACT_M = 0.3
-UNKNOWN_M = 10.0
-"""The least error of the position at which a person has put a router down, and the greatest that is of any use."""
+LEAST_ERROR_M = 0.3
+"""Least error that is assumed for the position of a router that a person has put down."""
+
+GREATEST_ERROR_M = 10.0
+"""Greatest useful error of a router's position. Plans ignore a router whose position is less certain."""
 
 REACH_M: Final = 0.7
-"""A person puts a router down at most so far from where they stand."""
+"""Greatest distance between a person and the router that they put down."""
 
 
 class NodeDrops:
-    """Keeps the list, and decides on drops. Positions are metres in the map frame.
+    """Keeps the list of dropped routers, and decides on drops. Positions are metres in the map frame.
 
     Args:
         briefing: has the team, and the routers that were placed beforehand.
-        requests: has what this peer believes of floor, persons and routers.
-        order: the last one, of whatever leader.
+        requests: has this peer's belief about the floor, the persons and the routers.
+        order: the last order of any leader.
     """
 
     def __init__(self, briefing: Briefing, requests: RequestMaker, order: DeploymentOrder) -> None:
@@ -72,12 +79,13 @@ class NodeDrops:
         self._nodes = order.nodes
         self._known = {node.name for node in order.nodes}
         self._drops: Router | None = None
+        """The router that a robot is told to drop at present."""
         self._asked_s: dict[str, float] = {}
         """Router → when its robot was last told to drop it."""
 
     @property
     def news(self) -> dict[str, Any]:
-        """What orders have to say of routers."""
+        """The fields of the leader's order that describe routers."""
         return {"nodes": self._nodes, "drops": self._drops}
 
     @property
@@ -95,21 +103,25 @@ class NodeDrops:
         }
 
     def look(self, now_s: float) -> bool:
-        """Take in the routers that are down; return whether there is something new to order."""
+        """Add newly dropped routers to the list. Returns whether the routers in the leader's order have changed."""
         before = self._nodes, self._drops
         for name in sorted(self._carried.down.keys() - self._known):
             self._known.add(name)
             self._nodes += (node,) if (node := self._place(name, now_s)) else ()
-        if self._drops and (self._drops.name in self._known or now_s > self._asked_s[self._drops.name] + ANSWERS_S):
+        if self._drops and (
+            self._drops.name in self._known or now_s > self._asked_s[self._drops.name] + DROP_TIMEOUT_S
+        ):
             self._drops = None
         return before != (self._nodes, self._drops)
 
     def _place(self, name: str, now_s: float) -> Router | None:
-        """A router that is down, at the position of its carrier; None if that is unknown."""
+        """A dropped router, at the position where its carrier put it down; None if that position is unknown."""
         down_s, position = self._carried.down[name]
         carrier = self._carried.carriers[name]
         if position is not None:
             return Router(name=name, position=position)
+
+        # A person reports no position, so the estimate of their position has to do.
         person = self._requests.tracker.latest(carrier, now_s) if carrier in self._team.persons else None
         if person is None or (guess := person.best_guess) is None:
             return None
@@ -117,37 +129,43 @@ class NodeDrops:
         walked_m = abs((person.track.time_s if person.track else now_s) - down_s) * self._team.person_speed_m_s
         if person.track is not None and person.track.is_stepped:
             return self._place_by_steps(name, person.track, walked_m)
+
         error_m += walked_m
-        is_sure = bool(person.announced_path) or (len(person.ranged_by) >= 2 and error_m <= 2.0 * EXACT_M)
+        is_sure = bool(person.announced_path) or (len(person.ranged_by) >= 2 and error_m <= 2.0 * LEAST_ERROR_M)
         error_m = error_m if is_sure else math.hypot(error_m, WALKS_M)
-        if not is_sure and (asked := self._carried.asked.get(name)) and down_s < asked.time_s + OBEYS_S:
+        if not is_sure and (asked := self._carried.asked.get(name)) and down_s < asked.time_s + CONFIRMATION_S:
             # Without good ranges the track walks on while the person stops, so the estimate at the request is better.
             spots = choose_spots(self._requests.world.likely, np.array([asked.position]), asked.trail)
             x, y = spots.positions[0].tolist()
             error_m = math.hypot(asked.error_m, WALKS_M)
-        if error_m > UNKNOWN_M:
+
+        if error_m > GREATEST_ERROR_M:
             return None
-        return Router(name=name, position=(round(x, 2), round(y, 2)), error_m=round(max(error_m, EXACT_M), 1))
+        return Router(name=name, position=(round(x, 2), round(y, 2)), error_m=round(max(error_m, LEAST_ERROR_M), 1))
 
     def _place_by_steps(self, name: str, track: ParticleTrack, walked_m: float) -> Router | None:
-        """The same for a person whose steps have shown their way to the wall, and who may have walked on since."""
+        """A router that a person has put down whose steps are tracked; None if its position is too uncertain.
+
+        The steps show the person's path to the wall. The person may have walked ``walked_m`` since the drop.
+        """
         floor = self._requests.world.likely
         position = track.middle
         error_m = math.hypot(state_radius_m(position, track.places, floor.space), REACH_M) + walked_m
         spots = list_wall_spots(floor, position, error_m).positions
         spots = spots[np.asarray(floor.line_of_sight(position, spots))] if len(spots) else spots
         x, y = spots[np.hypot(*(spots - position).T).argmin()].tolist() if len(spots) else position
-        if error_m > UNKNOWN_M:
+        if error_m > GREATEST_ERROR_M:
             return None
         return Router(name=name, position=(round(x, 2), round(y, 2)), error_m=round(error_m, 1))
 
     def consider(self, request: PlanRequest, plan: Plan, tasks: Sequence[Assignment], now_s: float) -> None:
-        """Have a robot drop a router if a new plan, made for a request, needs that robot elsewhere."""
+        """Tell a robot to drop a router if a new plan needs that robot elsewhere. ``plan`` answers ``request``."""
         if not self._carried.names or self._drops or dict(request.links.routers) != self.routers:
             return
         is_urgent = not plan.serves or any(one.mode is Mode.HELD for one in tasks) or _has_weak_link(request)
         if not is_urgent and not any(is_left_behind(request, one) for one in request.targets):
             return
+
         for robot in self._list_needed(request, plan, tasks):
             name = self._carried.next_of(robot)
             if name is None or now_s < self._asked_s.get(name, -math.inf) + RETRY_S:
@@ -163,9 +181,13 @@ class NodeDrops:
         goals = {one.robot: one.position for one in plan.relays} | {one.robot: one.goal for one in tasks}
         left_m = {robot: math.dist(goal, places[robot]) for robot, goal in goals.items() if robot in places}
         standing = {robot for robot, way_m in left_m.items() if way_m <= STANDING_RELAY_M}
+
+        # Without a spare, the relay next to the base station or to a router is needed.
         if not any(one.spare for one in plan.placements):
             fixed = {self._team.base, *self.routers}
             yield from (far for near, far in plan.edges if near in fixed and far in standing)
+
+        # A held relay is needed if the robot that is to take over its post would arrive late.
         late = [goals[robot] for robot, way_m in left_m.items() if way_m > RELIEF_S * self._team.speed_of(robot)]
         for task in (one for one in tasks if one.mode is Mode.HELD and one.robot in standing):
             if any(math.dist(task.goal, goal) < APART_M for goal in late):
@@ -178,14 +200,17 @@ class NodeDrops:
         fixed = [team.base_position, *request.links.working_routers.values()]
         if any(math.dist(position, one) < APART_M for one in fixed):
             return False
+
         link_db = request.belief.between(np.array(fixed), np.array([position])).margins_db.max()
         if link_db < GOOD_DB or (request.links.radio and link_db > STRETCHED_DB and not is_urgent):
             return False
+
         clear_m = team.envelope.clear_radius_m
         free = request.world.space(clear_m, team.starts[robot]).free
         return not free.space.is_on_stairs(position) and not bars_path(free, position, ROUTER_RADIUS_M + clear_m)
 
 
 def _has_weak_link(request: PlanRequest) -> bool:
+    """Whether the measured link of any person to the chain has less than an ample margin."""
     links_db = (request.margins.joining_db(one.name) for one in request.targets)
     return any(link_db is not None and link_db < AMPLE_DB for link_db in links_db)

@@ -1,6 +1,7 @@
-"""What the operators' instructions mean for a plan, and the instructions that the team gives by itself.
+"""Applies the operators' instructions to a plan, and gives the instructions that the team issues by itself.
 
-The desk keeps nothing and needs no term: it reads and writes the voter's ledger (:mod:`agents.team.order_book`).
+The desk has no state and needs no term. It reads and writes the voter's ledger of orders
+(:mod:`agents.team.order_book`).
 """
 
 from __future__ import annotations
@@ -16,7 +17,7 @@ from protocol.messages import Instruction, Point
 from protocol.orders.subjects import stops_robots
 
 HOLD: Final = Instruction(what="hold")
-"""Everybody is to hold."""
+"""The instruction that stops all robots."""
 
 MET_M: Final = 2.0
 """A person within this distance of the meeting place has arrived."""
@@ -26,11 +27,11 @@ FRESH_S: Final = 1.0
 
 
 class OperatorDesk:
-    """The standing instructions, as a voter that plans needs them.
+    """The instructions in force, in the form that planning needs.
 
     Args:
         team: the members of the mission.
-        planning: says how many chains a meeting place gets.
+        planning: gives the number of chains to a meeting place.
         orders: has the instructions.
     """
 
@@ -48,47 +49,49 @@ class OperatorDesk:
 
     @property
     def excused(self) -> tuple[str, ...]:
-        """Robots that take part in no plan."""
+        """The robots that an instruction has stopped, and that therefore take part in no plan."""
         return tuple(one.robot for one in self.standing if one.robot and stops_robots(one))
 
     @property
     def sent(self) -> dict[str, Point]:
-        """Robots that are to go somewhere, and where to."""
+        """Robot → the position to which an operator has sent it."""
         return {order.robot: order.place for order in self.standing if order.robot and order.place}
 
     def expect(self, persons: tuple[Target, ...], now_s: float) -> tuple[Target, ...]:
-        """What to make the chains to: each person, or a meeting place to which that person has yet to come.
+        """The targets of the chains: each person, or a meeting place at which that person has yet to arrive.
 
-        A person who has come ends the meeting.
+        The meeting ends when the person has arrived.
 
         Args:
-            persons: those of whom anything is known, by falling priority.
+            persons: the persons of whom anything is known, the highest priority first.
             now_s: the present time.
         """
         meeting = next((order for order in self.standing if order.what == "meet"), None)
         if meeting is None or meeting.place is None:
             return persons
+
         name = meeting.agent or self._agent
         if any(person.name == name and _is_at(person, meeting.place, now_s) for person in persons):
             self._book.finish(self._book.ledger.live("meet"))
             return persons
+
         place = Target(name=name, announced_path=(meeting.place,), is_meeting_place=True, chains=self._chains)
         return tuple(({one.name: one for one in persons} | {name: place}).values())
 
     def note(self, what: Literal["mayday", "leave"], persons: Iterable[str], now_s: float) -> None:
-        """Give an instruction for some persons of the crew without an operator."""
+        """Give an instruction without an operator, for each of ``persons`` who belongs to the crew."""
         for person in persons:
             if person in self._crew:
                 self._book.give(Instruction(what=what, agent=person), now_s)
 
     def note_return(self, robots: Collection[str]) -> None:
-        """Let freed robots that report a position again keep their ground, also when they next fall silent."""
+        """End the order ``free`` for robots that report again, so that a later silence keeps their areas reserved."""
         for order, entry in self._book.ledger.standing:
             if order.what == "free" and order.robot in robots:
                 self._book.finish([entry])
 
 
 def _is_at(agent: Target, place: Point, now_s: float) -> bool:
-    """Whether the person is surely near a place."""
+    """Whether a recent position of the person is within :data:`MET_M` of ``place``."""
     fresh = agent.is_heard if agent.region is None else now_s < agent.region.newest_s + FRESH_S
     return fresh and agent.position is not None and math.dist(agent.position, place) < MET_M

@@ -1,4 +1,4 @@
-"""How a plan becomes an order, and when it is a new decision."""
+"""Turns a plan into the leader's order, and tells whether the plan is a new *decision* on links or relay positions."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ UnorderedLinks = set[frozenset[object]]
 
 
 def first_order(leader: str) -> DeploymentOrder:
-    """The order before the first plan: hold."""
+    """The order before the first plan, by which all robots hold."""
     return DeploymentOrder(
         authority=Authority(epoch=0, leader=leader, sequence=0),
         warrant=Warrant(lease_s=0.0, marks=()),
@@ -31,7 +31,10 @@ def first_order(leader: str) -> DeploymentOrder:
 def renew(
     order: DeploymentOrder, plan: Plan, *, decides: bool, rooms: Sequence[Room] = (), naming: Naming = PERSONS
 ) -> DeploymentOrder:
-    """The order with another plan, as a new decision or the old one. Motion and authority follow when it is given."""
+    """The order with another plan, which is a new decision if ``decides``.
+
+    The motion and the authority are filled in when the order is given.
+    """
     news = {name: getattr(plan, name) for name in Plan.__struct_fields__}
     if decides:
         reason = describe_plan(plan, rooms, naming)
@@ -40,7 +43,7 @@ def renew(
 
 
 def is_decision(plan: Plan, before: Plan | None) -> bool:
-    """Whether a plan changes links or places of relays, or begins or ends a search. Places of spares do not count."""
+    """Whether a plan changes links or relay positions, or begins or ends a search. Positions of spares do not count."""
     return before is None or _choice(plan) != _choice(before)
 
 
@@ -54,11 +57,12 @@ def changes_topology(plan: Plan, before: Plan | None) -> bool:
 
 
 def _choice(plan: Plan) -> tuple[object, ...]:
+    """The parts of a plan whose change makes a new decision."""
     return plan.edges, plan.relays, plan.why is not None and plan.why.searches
 
 
 def _links(plan: Plan) -> tuple[UnorderedLinks, UnorderedLinks]:
-    """The links between names, and the same links between places."""
+    """The links of a plan as pairs of names, and as pairs of positions."""
     places = {placement.robot: placement.position for placement in plan.placements}
     return (
         {frozenset(edge) for edge in plan.edges},
@@ -67,6 +71,6 @@ def _links(plan: Plan) -> tuple[UnorderedLinks, UnorderedLinks]:
 
 
 def has_heard(state: State, authority: Authority) -> bool:
-    """Whether a robot says that it has heard this order or a later one."""
+    """Whether a robot reports that it has received the order with this authority, or a later order."""
     heard = state.obeying
     return heard is not None and (heard.epoch, heard.sequence) >= (authority.epoch, authority.sequence)

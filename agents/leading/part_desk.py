@@ -1,4 +1,7 @@
-"""The granting of ground in a team that may drive in parts: a part of every voter, idle unless it leads or acts."""
+"""Grants *ground* (reserved areas) in a team whose partitions may drive without an elected leader.
+
+Every voter runs this component, which is idle unless the voter is the leader or an acting leader.
+"""
 
 from __future__ import annotations
 
@@ -21,15 +24,15 @@ from protocol.messages import ActingGrants, Authority, Grants, GroundReport, Sta
 class PartDesk:
     """Keeps a :class:`~agents.steering.part_book.PartBook`, and publishes it each control period.
 
-    The holder of the lease publishes it as ``grants``, and an acting leader as ``acting_grants``.
+    An elected leader publishes the book as ``grants``, and an acting leader as ``acting_grants``.
 
     Args:
         team: has the robots' traits.
-        rates: of the control loop.
-        direction: says whether this peer leads or acts, and has the tasks.
-        held: takes this peer's own messages, which it does not hear.
+        rates: has the rate of the control loop.
+        direction: tells whether this peer is the leader or an acting leader, and has the tasks.
+        held: is given this peer's own grants, which the peer does not receive from the network.
         own_report: returns this peer's own last report; None before the first.
-        building: if the floor has storeys.
+        building: the storeys and stairs; None on a single floor.
     """
 
     hears = frozenset({"state"})
@@ -53,7 +56,7 @@ class PartDesk:
         self._book: PartBook | None = None
         self._own: GroundReport | None = None
         self._reports: dict[str, tuple[int, GroundReport, float]] = {}
-        """The last of each robot, with which a new book begins."""
+        """Robot → its incarnation, its last report, and when that arrived. A new book starts from these reports."""
 
     @property
     def next_s(self) -> float:
@@ -63,15 +66,16 @@ class PartDesk:
         return self._rhythm.next_s
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Enter reports in the book, and answer the claims."""
+        """Enter the robots' reports in the book, and answer their requests for areas."""
         if isinstance(event, Heard):
-            said = event.envelope
-            if isinstance(said.body, State) and said.body.ground is not None and said.sender in self._needs:
-                self._reports[said.sender] = report = said.incarnation, said.body.ground, now_s
+            envelope = event.envelope
+            if isinstance(envelope.body, State) and envelope.body.ground is not None and envelope.sender in self._needs:
+                self._reports[envelope.sender] = report = envelope.incarnation, envelope.body.ground, now_s
                 if self._book is not None:
-                    self._book.hear(said.sender, *report)
+                    self._book.hear(envelope.sender, *report)
         if not isinstance(event, Woken):
             return ()
+
         if (term := self._direction.term) is None:
             self._book = None
             return ()
@@ -82,6 +86,7 @@ class PartDesk:
             self._own = None
             for robot, report in self._reports.items():
                 book.hear(robot, *report)
+
         if not (self._rhythm.due(now_s) and self._direction.directs(now_s)):
             return ()
         if (own := self._own_report()) is not None and own is not self._own:
@@ -89,6 +94,7 @@ class PartDesk:
             book.hear(term.leader, term.incarnation, own, now_s)
         if not (book.is_wanted or now_s >= self._granted_s + IDLE_S):
             return ()
+
         current = self._direction.current(now_s)
         self._granted_s = now_s
         holdings = book.grant([] if current is None else [task.robot for task in current[0].tasks], now_s)

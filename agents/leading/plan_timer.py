@@ -1,6 +1,6 @@
-"""When the leader plans: every period in which something has changed, and less often on a slow host.
+"""Decides when the leader plans: in every period in which something has changed, and less often on a slow host.
 
-The plan of a steady policy, such as the default, depends only on where the persons and the robots are. So the leader
+The plan of a *steady* policy, such as the default, depends only on where the persons and the robots are. So the leader
 skips a period if the persons have hardly moved and are ranged by the same peers. Other policies are asked every period.
 """
 
@@ -14,7 +14,8 @@ from agents.rhythm import EARLY_S, Rhythm
 from agents.tracking.target import Glance
 
 MOVED_M: Final = 0.4
-"""A person who has moved so far since the last plan needs another one. One who cannot have does not, while in sight."""
+"""Distance that a person has to move to need a new plan. A change of their estimate is ignored until they can have
+walked this distance."""
 
 DRIVING_S: Final = 1.0
 """Longest time between two plans while a robot drives. A move lasts about twice as long."""
@@ -25,27 +26,30 @@ older track."""
 
 
 QUICK_S: Final = 0.1
-"""Plans that take no longer need no allowance."""
+"""Longest planning time that needs no allowance (:func:`allow_for_s`)."""
 
 SLOWEST_S: Final = 0.6
-"""The greatest allowance: one long search says little of the next plan."""
+"""Greatest allowance for slow planning. One long search does not mean that the next plan is slow too."""
 
 OVERRUNS = 3
+"""Number of the recent plans that have to overrun the period before the host counts as too slow. A single plan, such as
+the first of a term, may overrun."""
+
 RECENT_PLANS = 10
-"""A host is too slow if so many of the recent plans cost a period. A single one, such as a term's first, may do so."""
+"""Number of recent plans among which overruns are counted."""
 
 
 def allow_for_s(planning_s: float) -> float:
-    """How much more to release, seconds, after a plan that took so long.
+    """The *allowance* after a plan that took ``planning_s``: the extra seconds of motion to release to the robots.
 
-    Nothing is released while the leader plans, nor until all have accepted the result. So a slow leader releases more
-    beforehand, and plans less often: else robots would stand for most of the time.
+    No motion is released while the leader plans, nor until all robots have accepted the result. So a slow leader
+    releases more motion beforehand, and plans less often. Otherwise robots would stand for most of the time.
     """
     return min(max(planning_s - QUICK_S, 0.0), SLOWEST_S)
 
 
 class PlanTimer:
-    """The timer of one term. Times are mission time, seconds.
+    """Times the plans of one term. Times are mission time, in seconds.
 
     Args:
         period_s: least time between two plans that are not urgent.
@@ -58,15 +62,15 @@ class PlanTimer:
         self._period_s = period_s
         self._person_m_s = person_m_s
         self._skips = skips
-        # At multiples of the period, as then the set of the person is worked out for the reports anyway.
+        # Plan at multiples of the period, when the person's feasible set is computed for the reports anyway.
         self._rhythm = Rhythm(period_s, period_s * math.floor(now_s / period_s))
         self._planned_s = -math.inf
         self._glance: Glance | None = None
         self._overran: deque[bool] = deque(maxlen=RECENT_PLANS)
         self.slow_s = 0.0
-        """By how much the last plan took too long."""
+        """The allowance for the last plan: the time by which it exceeded :data:`QUICK_S`, up to a limit."""
         self.rests_until_s = now_s
-        """Until then only urgent plans are made."""
+        """Until this time, only urgent plans are made."""
 
     @property
     def next_s(self) -> float:
@@ -74,14 +78,14 @@ class PlanTimer:
         return self._rhythm.next_s
 
     def begins_period(self, now_s: float) -> bool:
-        """Whether a period begins now in which the leader has time to plan. True once for each."""
+        """Whether a period begins now in which the leader has time to plan. This is true only once in each period."""
         return self._rhythm.due(now_s) and now_s >= self.rests_until_s
 
     def has_changed(self, glance: Glance | None, now_s: float, *, driving: bool) -> bool:
         """Whether enough has changed since the last plan.
 
         Args:
-            glance: at the person now.
+            glance: a summary of what is known of the persons now.
             now_s: the present time.
             driving: whether a robot drives, or waits to drive on.
         """
@@ -91,17 +95,17 @@ class PlanTimer:
             return True
         if passed_s >= (DRIVING_S if driving else STANDING_S) - EARLY_S:
             return True
-        if self._person_m_s * passed_s < MOVED_M:  # though the middle of a set may have jumped
+        if self._person_m_s * passed_s < MOVED_M:  # even if the centre of a feasible set has jumped
             return False
         return glance.differs(before, MOVED_M)
 
     def note_request(self, glance: Glance | None, now_s: float) -> None:
-        """A plan is being made for the person as they are now."""
+        """Note that a plan is being made for the persons as ``glance`` shows them."""
         self._glance = glance
         self._planned_s = now_s
 
     def note_result(self, planning_s: float, now_s: float) -> str:
-        """A plan has taken so long; returns a sentence if the leader keeps missing its period, else nothing."""
+        """Note how long a plan took. Returns a warning if the leader keeps missing its period; else empty."""
         self.slow_s = allow_for_s(planning_s)
         self.rests_until_s = now_s + 2.0 * self.slow_s
         self._overran.append(planning_s + 2.0 * self.slow_s > self._period_s)

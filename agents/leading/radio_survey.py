@@ -1,4 +1,8 @@
-"""The leader's learning of radio in the building: a part of every voter, idle while another leads."""
+"""Lets the leader learn the building's radio losses from measured links, and publish the covered floor.
+
+Every voter runs this component, which is idle while another peer leads. The measurements are collected in a *book*
+(:mod:`agents.leading.reading_book`). What is learned from them is the *radio map*.
+"""
 
 from __future__ import annotations
 
@@ -34,46 +38,51 @@ LEARNING: Final = "learning the radio"
 """Name of the job beside the control loop."""
 
 PERIOD_S: Final = 2.0
+"""Time between two runs of the learning job."""
 
 MOST_READINGS: Final = 160
-"""With so many, the book is closed. Its map is what the next one begins with."""
+"""Number of readings at which the book is emptied. The radio map learned from them is the prior for the next
+readings."""
 
 CHANGED_DB: Final = 1.5
-"""A new map replaces the one in force only if it judges a measured link by so much otherwise. Each costs new tables."""
+"""Least change in the predicted loss of a measured link for which a new radio map is adopted. Each new radio map makes
+the planners compute new tables."""
 
 NEWS_DB: Final = 3.0
-"""The log tells of the loss of a wall when it has changed by so much."""
+"""Least change in the learned loss of a wall or a floor that is logged."""
 
 SURPRISE_DB = 12.0
+"""Least unexpected loss for which the log reports a link that plans now avoid."""
+
 SAME_PLACE_M = 4.0
-"""It also tells of a link that is given up for losing so much more, unless it has told of one with ends so near."""
+"""A link is not logged if both of its ends are within this distance of those of a link that was logged before."""
 
 
 class Surveyed(NamedTuple):
-    """What the job beside the control loop finds."""
+    """The result of the learning job."""
 
     known: RadioMap
-    """The map that is to be in force."""
+    """The radio map to adopt."""
     strips: Strips
-    """The floor that the team covers by it."""
+    """The floor that the team covers according to that radio map."""
     surprises: Sequence[tuple[Point, Point, float]]
-    """The ends of each link that this map gives up, metres, and what that link loses beyond what was expected, dB."""
+    """For each link that the new radio map rules out: its ends in metres, and its unexpected loss in dB."""
 
 
 class RadioSurvey:
     """Learns from the peers' reports of their links, and publishes the coverage.
 
-    It needs no wake-ups of its own: every body wakes its mind often.
+    The survey needs no timer of its own, because every peer is woken often.
 
     Args:
         team: has the voters.
-        radio: the team's.
-        allegiance: says whether this peer leads.
-        known: holds the map in force.
-        meter: of this peer's own links.
-        links: returns the links that plans rely on, on the present map, with the routers and nodes.
+        radio: the team's radio settings.
+        allegiance: tells whether this peer leads.
+        known: holds the radio map in force.
+        meter: measures this peer's own links.
+        links: returns the links that plans rely on, on the present map, with the placed and the dropped routers.
         floor: returns the present map as it is drawn, on which the walls of a measured link are counted.
-        position_of: says where a robot or a person who announces is; None if it is absent or lost.
+        position_of: returns the position of a robot, or of a person who announces it; None if absent or lost.
     """
 
     hears = frozenset({"links"})
@@ -103,7 +112,7 @@ class RadioSurvey:
         self._learning = Rhythm(PERIOD_S, 0.0)
         self._is_busy = False
         self._before = self._published = known.map
-        """The map that the book's readings are added to, and the last one that this peer has put into force."""
+        """The prior to which the book's readings are added, and the radio map that this peer has adopted last."""
         self._closes = False
         self._told_odd = set[str]()
         self._told_wall_db = known.map.wall_db
@@ -111,7 +120,7 @@ class RadioSurvey:
         self._told_links = deque[tuple[Point, Point]](maxlen=32)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Note reports; learn from them once a period, and put the result into force."""
+        """Collect link reports, learn from them once a period, and adopt the result."""
         if isinstance(event, JobDone) and event.job == LEARNING:
             return self._finish(event, now_s)
         self._measured.handle(event, now_s)
@@ -124,7 +133,7 @@ class RadioSurvey:
         return ()
 
     def _disown_odd(self) -> Iterator[Effect]:
-        """The book may hold false signals of a radio that has just been found out."""
+        """Warn of each radio whose signal strengths have just proved false, and empty the book, which may hold them."""
         for peer in sorted(self._book.signals.odd - self._told_odd):
             self._told_odd.add(peer)
             self._book.begin_anew()
@@ -139,21 +148,24 @@ class RadioSurvey:
         return self._position_of(name) if is_located else None
 
     def _begin(self, now_s: float) -> Effect:
+        """Start the learning job with the present readings."""
         links = self._known.inform(self._links())
         book = self._book
-        if self._known.map is not self._published:  # another voter knew more
+        if self._known.map is not self._published:  # another voter's radio map has been adopted
             self._before = self._published = self._known.map
             book.begin_anew()
         floor = self._floor()
         if self._counted_on is not None and self._counted_on is not floor:
             book.follow_map(self._counted_on, floor)
         self._counted_on = floor
+
         book.note(self._allegiance.name, self._meter.links.values(), has_routers=bool(links.routers))
         readings = book.readings[-2 * MOST_READINGS :]
         self._is_busy = True
         self._closes = len(readings) >= MOST_READINGS
         if self._closes:
             book.begin_anew()
+
         members = {name: place for name in (self._team.base, *self._team.robots) if (place := self._locate(name))}
         reached = self._find_reached(members | links.working_routers, now_s)
         arguments = links, floor, self._before, readings, [*members.values()], self._closes, reached
@@ -162,18 +174,20 @@ class RadioSurvey:
     def _find_reached(self, relays: Mapping[str, Point], now_s: float) -> list[Point]:
         """The positions of those relays that measured links join to the base station."""
         reached = [self._team.base]
-        for one in reached:
+        for peer in reached:
             for other in [name for name in relays if name not in reached]:
-                link = self._measured.between(one, other, now_s)
+                link = self._measured.between(peer, other, now_s)
                 if link is not None and (link.delivery or 0.0) >= LIVE_SHARE:
                     reached.append(other)
         return [relays[name] for name in reached[1:]]
 
     def _finish(self, done: JobDone, now_s: float) -> Iterator[Effect]:
+        """Adopt and publish the result of the learning job, unless it has failed or is out of date."""
         self._is_busy = False
         term = self._allegiance.term
         if done.failure or term is None or self._known.map is not self._published:
             return
+
         known, strips, surprises = done.result
         self._known.adopt(known, now_s)
         self._published = self._known.map
@@ -184,13 +198,14 @@ class RadioSurvey:
         yield from (Record(LogLine(level="info", text=text)) for text in self._find_news(known, surprises))
 
     def _find_news(self, known: RadioMap, surprises: Sequence[tuple[Point, Point, float]]) -> Iterator[str]:
-        """Nobody else says why relays move while the person stands."""
+        """Log lines on what has been learned. They explain why relays move while the person stands."""
         if abs(known.wall_db - self._told_wall_db) >= max(NEWS_DB, 2.0 * known.wall_doubt_db):
             yield f"a wall costs the radio about {known.wall_db:.0f} dB, not {self._told_wall_db:.0f}"
             self._told_wall_db = known.wall_db
         if abs(known.floor_db - self._told_floor_db) >= max(NEWS_DB, 2.0 * known.floor_doubt_db):
             yield f"a floor costs the radio about {known.floor_db:.0f} dB, not {self._told_floor_db:.0f}"
             self._told_floor_db = known.floor_db
+
         rooms = self._floor().rooms if self._floor().building else ()
         for p, q, beyond_db in surprises:
             if all(max(math.dist(p, one), math.dist(q, other)) > SAME_PLACE_M for one, other in self._told_links):
@@ -208,35 +223,39 @@ def survey(
     closes: bool,
     reached: Sequence[Point],
 ) -> Surveyed:
-    """Learn from the readings.
+    """Learn a radio map from the readings, and compute the floor that the team covers.
 
     Args:
-        links: by radio, with the map in force.
+        links: the link model by radio, with the radio map in force.
         floor: the map as it is drawn.
-        before: the map without the readings.
-        readings: of the book.
+        before: the radio map without the readings.
+        readings: the readings in the book.
         members: the positions of the base station and then of the robots, metres.
-        closes: whether the readings will be forgotten.
+        closes: whether the book forgets these readings, so that the learned radio map has to be adopted.
         reached: the positions of the robots and routers that measured links join to the base station, metres.
     """
     assert links.radio is not None
     known = links.radio.known
     boxes = [layer.bounds for layer in floor.layers]
     # A peer may claim to be anywhere, and the work grows with the length of a link.
+
     readings = [
-        one
-        for one in readings
-        if all(any(x0 <= x <= x1 and y0 <= y <= y1 for x0, y0, x1, y1 in boxes) for x, y in (one.p, one.q))
+        reading
+        for reading in readings
+        if all(any(x0 <= x <= x1 and y0 <= y <= y1 for x0, y0, x1, y1 in boxes) for x, y in (reading.p, reading.q))
     ]
+
     if readings:
         learned = learn(links.radio.radio, floor, before, readings)
         if closes or _differ(links.radio, floor, learned, readings):
             known = replace(learned, readings=max(learned.readings, known.readings))  # the book may have forgotten some
+
     surprises = () if known is links.radio.known else _find_surprises(replace(links, sight=floor), known, readings)
     return Surveyed(known, find_covered(links.knowing(known), members, reached), surprises)
 
 
 def _find_surprises(links: LinkModel, known: RadioMap, readings: Sequence[Reading]) -> list[tuple[Point, Point, float]]:
+    """The measured links that the radio map ``known`` newly rules out, and that lose far more than was expected."""
     assert links.radio is not None
     radio = links.radio.radio
     ends = (np.array([one.p for one in readings]), np.array([one.q for one in readings]))
@@ -247,6 +266,7 @@ def _find_surprises(links: LinkModel, known: RadioMap, readings: Sequence[Readin
 
 
 def _differ(links: RadioLinks, floor: Environment, learned: RadioMap, readings: Sequence[Reading]) -> bool:
+    """Whether the learned radio map changes the cautious loss of any measured link by :data:`CHANGED_DB` or more."""
     ends = np.array([one.p for one in readings]), np.array([one.q for one in readings])
     old_db, new_db = (
         expected_loss_db(links.radio, floor, one, *ends) + links.caution.deviations * one.doubt_db(1)

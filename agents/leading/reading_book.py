@@ -1,4 +1,7 @@
-"""Turns the peers' reports of their links into readings of the loss, one for each pair of places."""
+"""Turns the peers' link reports into *readings*: lower and upper bounds on the path loss between two positions.
+
+The floor is divided into square cells of side ``PLACE_M``. The book keeps one reading for each pair of cells.
+"""
 
 from __future__ import annotations
 
@@ -21,18 +24,20 @@ from planning.radio.radio_map import PLACE_M
 from planning.radio.radio_model import RadioModel
 from protocol.messages import MeasuredLink, Point
 
-SILENCES: Final = 2
-"""A link has failed once each end has said so that often in a row. A peer that has died or restarted does not."""
+SILENT_REPORTS: Final = 2
+"""Number of reports in a row without any delivery, from each end, after which a link counts as failed. A peer that has
+died or restarted sends no such reports."""
 
 UNHEARD_DB: Final = 15.0
-"""A signal that is so much weaker than a packet needs contradicts any delivery."""
+"""A reported signal that is this far below the receiver's sensitivity is ignored: no packet could have arrived with
+it."""
 
-AVERAGED: Final = 4
-"""A measured loss is the mean of about so many reports. That evens out fading."""
+AVERAGED_REPORTS: Final = 4
+"""Approximate number of reports over which a loss is averaged, to even out fading."""
 
 JUMP_DB: Final = 12.0
-"""A loss that has grown by so much may be a door that has shut, somewhere along the link. Earlier readings of that
-link, and of those that pass near it, would deny that."""
+"""Rise of a link's loss that suggests that a door has shut somewhere along the link. Older readings of that link, and
+of links that pass near it, would contradict the door, so they are discarded."""
 
 
 class ReadingBook:
@@ -40,12 +45,12 @@ class ReadingBook:
 
     Args:
         radio: has the power that is sent, and the power that a packet needs.
-        position_of: says where a peer is now, metres; None if that is not known.
+        position_of: returns where a peer is now, metres; None if that is not known.
     """
 
     def __init__(self, radio: RadioModel, position_of: Callable[[str], Point | None]) -> None:
         self._entries: dict[frozenset[tuple[int, int]], tuple[Reading, int]] = {}
-        """The places of a link's ends → its reading, and the number of reports that this is the mean of."""
+        """The cells of a link's ends → its reading, and the number of reports that the reading averages."""
         self._radio = radio
         self._position_of = position_of
         self.signals = SignalCheck()
@@ -53,7 +58,7 @@ class ReadingBook:
 
     @property
     def readings(self) -> list[Reading]:
-        """In the order in which their links were first measured."""
+        """The readings, in the order in which their links were first measured."""
         return [reading for reading, _ in self._entries.values()]
 
     def begin_anew(self) -> None:
@@ -61,7 +66,7 @@ class ReadingBook:
         self._entries = {}
 
     def follow_map(self, before: Environment, now: Environment) -> None:
-        """Forget the links that have another number of walls on a new map. They may have been measured without."""
+        """Forget the links that cross another number of walls on a new map, as their readings may be outdated."""
         if self._entries:
             ends = [one.p for one in self.readings], [one.q for one in self.readings]
             self._keep(walls_crossed(before, *ends) == walls_crossed(now, *ends))
@@ -70,7 +75,7 @@ class ReadingBook:
         self._entries = dict(compress(self._entries.items(), kept))
 
     def note(self, peer: str, links: Iterable[MeasuredLink], *, has_routers: bool) -> None:
-        """Take a report that has just been made. A link counts only if the positions of both ends are known."""
+        """Enter a peer's fresh report of its links. A link counts only if the positions of both ends are known."""
         here = self._position_of(peer)
         for link in links if here is not None else ():
             assert here is not None
@@ -80,33 +85,43 @@ class ReadingBook:
                 self._enter(Reading(here, there, *bounds))
 
     def _enter(self, new: Reading) -> None:
+        """Store a reading. An exact loss is averaged with earlier exact losses; mere bounds replace the old reading."""
         key = frozenset((math.floor(x / PLACE_M), math.floor(y / PLACE_M)) for x, y in (new.p, new.q))
         old, count = self._entries.get(key, (new, 0))
-        if count == AVERAGED and new.least_db > old.most_db + JUMP_DB:
+        if count == AVERAGED_REPORTS and new.least_db > old.most_db + JUMP_DB:
             lines = shapely.linestrings([(one.p, one.q) for one in self.readings])
             self._keep(~shapely.dwithin(lines, shapely.LineString([new.p, new.q]), 0.5 * PLACE_M))
             count = 0
-        count = min(count + 1, AVERAGED) if old.least_db == old.most_db and new.least_db == new.most_db else 1
+
+        count = min(count + 1, AVERAGED_REPORTS) if old.least_db == old.most_db and new.least_db == new.most_db else 1
         if count > 1:
             mean_db = old.least_db + (new.least_db - old.least_db) / count
             new = Reading(new.p, new.q, mean_db, mean_db)
         self._entries[key] = new, count
 
     def _bound_db(self, peer: str, link: MeasuredLink, *, is_direct: bool) -> tuple[float, float] | None:
-        """The least and the greatest loss. What is heard over routers shows only that the direct link is no better."""
+        """The least and the greatest loss of a link in dB; None if the report tells nothing about the loss.
+
+        Unless ``is_direct``, packets may have come over routers. Their delivery then shows only that the direct link is
+        no better.
+        """
         radio = self._radio
         silences = self._silences
         silences[peer, link.to] = 0 if link.delivery else silences.get((peer, link.to), 0) + 1
-        # A radio may go on telling the last signal of a lost link, and some tell 0 for none.
+
+        # A radio may keep reporting the last signal of a lost link, and some radios report 0 for no signal.
         if link.signal_dbm and link.delivery:
             self.signals.note(peer, link.to, link.signal_dbm)
             if peer in self.signals.odd:
-                return None  # the other end tells more than this one's delivery
+                return None  # the other end's signal is a better measurement than this end's delivery
             if link.signal_dbm > radio.sensitivity_dbm - UNHEARD_DB:
                 return radio.power_dbm - link.signal_dbm, radio.power_dbm - link.signal_dbm
+
         if not link.delivery:
-            has_failed = min(silences[peer, link.to], silences.get((link.to, peer), 0)) >= SILENCES
+            has_failed = min(silences[peer, link.to], silences.get((link.to, peer), 0)) >= SILENT_REPORTS
             return (radio.budget_db - fading_margin_db(LEAST_SHARE), math.inf) if has_failed else None
+
+        # Without a usable signal strength, the loss follows from the share of packets that were delivered.
         loss_db = radio.budget_db - fading_margin_db(min(link.delivery, WHOLE_SHARE))
         if link.delivery >= WHOLE_SHARE:
             return (-math.inf, loss_db) if is_direct else None

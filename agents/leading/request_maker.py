@@ -1,4 +1,4 @@
-"""Gathers what a peer believes about floor, links, person and robots into the values of a plan request."""
+"""Builds plan requests from a peer's belief about the floor, the links, the persons and the robots."""
 
 from __future__ import annotations
 
@@ -26,16 +26,16 @@ from protocol.messages import Point
 class RequestMaker:
     """Builds the plan request from what this peer believes.
 
-    It outlasts the terms of a leader.
+    The request maker is kept from one term to the next.
 
     Args:
         team: has the robots' traits.
         radio: gives the links that plans rely on.
         world: returns the floor as the team believes it to be at present.
-        tracker: follows the persons.
+        tracker: estimates the persons' positions.
         link_watch: knows which links and routers were measured to carry nothing.
         margins: returns what is measured of the links at present.
-        carried: knows which routers have been put down; None: none ever is.
+        carried: knows which routers have been put down; None if no router is carried.
     """
 
     def __init__(
@@ -67,7 +67,7 @@ class RequestMaker:
     def make(
         self, targets: tuple[Target, ...], onset: Onset, routers: Mapping[str, Point], now_s: float
     ) -> PlanRequest:
-        """A request for a team without a history. ``routers`` are those on the map and the nodes left behind."""
+        """A request without earlier plans or tasks. ``routers`` has both the placed and the dropped routers."""
         if (sight := self.world.sight(self._margin_m)) is not self._links.sight:
             self._links = replace(self._links, sight=sight)
         self._links = self._link_watch.measure(self._links, routers, now_s)
@@ -88,15 +88,15 @@ class RequestMaker:
         return self._world().free.rooms
 
     def explain(self, links: LinkModel) -> Iterator[Effect]:
-        """Log what the next plan does without, and the one before did not: nobody else says why a chain moves."""
+        """Log the routers and links that the next plan newly avoids. These lines explain why a chain moves."""
         before = self._explained
         self._explained = links
         for router in sorted(links.silent_routers - before.silent_routers):
             yield _warning(f"no messages arrive via {router}: plans avoid it where possible")
         rooms = links.sight.rooms if links.sight.building else ()
-        for one, other in links.dead:
-            if (one, other) not in before.dead:
-                places = f"{describe_place(one, rooms)} and {describe_place(other, rooms)}"
+        for end, other in links.dead:
+            if (end, other) not in before.dead:
+                places = f"{describe_place(end, rooms)} and {describe_place(other, rooms)}"
                 despite = "despite line of sight" if links.radio is None else "although the radio should carry"
                 yield _warning(f"no radio contact between {places} {despite}: plans avoid this link where possible")
 

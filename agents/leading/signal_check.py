@@ -1,4 +1,7 @@
-"""Finds the radios whose signal strengths cannot be true. A link loses the same in both directions."""
+"""Finds the radios that report false signal strengths, by comparing the two directions of each link.
+
+A link has the same loss in both directions, so its two ends should report about the same signal strength.
+"""
 
 from __future__ import annotations
 
@@ -8,8 +11,10 @@ ODD_DB: Final = 10.0
 """Two ends disagree if their signals differ by more than this on average."""
 
 LEAST_PAIRS = 3
+"""Least number of pairs of readings, one from each end, by which a link is judged."""
+
 MOST_PAIRS = 10
-"""The average needs so many pairs of readings, and is that of about so many."""
+"""Approximate number of pairs of readings over which the difference is averaged."""
 
 
 class SignalCheck:
@@ -20,19 +25,22 @@ class SignalCheck:
         """The peers that disagree with at least two others."""
         self._unpaired_dbm: dict[tuple[str, str], float] = {}
         self._differences: dict[tuple[str, str], tuple[float, int]] = {}
-        """Both ends in the order of their names → by how much the first hears more, dB, and the number of pairs."""
+        """The ends of a link, sorted by name → the mean excess of the first end's signal in dB, and the number of
+        pairs."""
 
     def note(self, peer: str, other: str, signal_dbm: float) -> None:
-        """Take the strength with which a peer hears another."""
+        """Note the signal strength with which ``peer`` receives ``other``."""
         if (back_dbm := self._unpaired_dbm.pop((other, peer), None)) is None:
             self._unpaired_dbm[peer, other] = signal_dbm
             return
+
         ends, new_db = (
             ((peer, other), signal_dbm - back_dbm) if peer < other else ((other, peer), back_dbm - signal_dbm)
         )
         mean_db, pairs = self._differences.get(ends, (0.0, 0))
         pairs = min(pairs + 1, MOST_PAIRS)
         self._differences[ends] = mean_db + (new_db - mean_db) / pairs, pairs
+
         disagreeing = [
             end
             for both, (mean_db, pairs) in self._differences.items()

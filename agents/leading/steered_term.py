@@ -1,8 +1,8 @@
 """One leader's term in a team whose robots steer themselves: plan, give tasks, and have each new tree confirmed.
 
-The tasks of a plan count at once, so nobody waits for the leader or for a teammate. The plan's links become a
-*decision* only when their ends have confirmed them (:mod:`agents.team.topology`). Until then the order names the tree
-before.
+The tasks of a plan take effect at once, so no robot waits for the leader or for a teammate. The plan's tree of links
+becomes a *decision* only when the ends of the links have confirmed them (:mod:`agents.team.topology`). Until then, the
+leader's order names the previous tree.
 """
 
 from __future__ import annotations
@@ -31,16 +31,17 @@ from agents.team.silences import Silences
 from protocol.messages import MemberWay, OrderedMotion, Plan, Point, RobotTask, State
 
 RETRY_S: Final = 5.0
-"""A stuck robot gets no task for so long, and is then tried again."""
+"""Time for which a stuck robot gets no task before it is tried again. A robot that is blocked on its way to a gap
+counts as held up for the same time."""
 
 
 class SteeredTerm(TermOfOffice):
-    """Takes the arguments of its base, and these.
+    """The term of a leader whose robots steer themselves. It takes the arguments of its base class, and three more.
 
     Args:
-        held: has the ground of silent robots from the last ``grants``.
-        direction: has the tasks that this voter has followed so far.
-        silences: knows who is unheard.
+        held: has the reserved areas of silent robots, from the last ``grants`` message.
+        direction: has the tasks that this voter has followed up to now.
+        silences: knows which voters are unheard.
     """
 
     def __init__(
@@ -59,7 +60,7 @@ class SteeredTerm(TermOfOffice):
         self._planned_on = self._requests.world
         before = direction.last or self._order
         self._tasks = tuple(rebuild(one, now_s) for one in before.tasks)
-        """The state of each robot. The robots go on with the tasks of the leader before."""
+        """The task and mode of each robot. At first these are the tasks of the previous leader."""
         self._gap = before.gap
         self._paths = dict[str, tuple[Point, ...]]()
         self._latest: Plan | None = self._plan
@@ -67,15 +68,16 @@ class SteeredTerm(TermOfOffice):
         self._states: dict[str, State] = {}
         """The latest report of each robot that is heard."""
         self._stuck_s: dict[str, float] = {}
-        """Robot → until when it rests, because it was stuck."""
+        """Stuck robot → until when it gets no task."""
         self._held_up_s: dict[str, float] = {}
-        """Robot → until when others go to a gap in its place."""
+        """Blocked robot → until when other robots are preferred for closing a gap."""
         self._facts: object = None
-        """All whose change calls for a plan at once."""
+        """The available robots, the silent voters, the person's goal and the map. Any change triggers a plan at
+        once."""
 
     @property
     def next_s(self) -> float:
-        """When the term needs attention next."""
+        """When :meth:`lead` has to be called next."""
         return min(self._timer.next_s, self._order_at_s)
 
     @property
@@ -84,34 +86,39 @@ class SteeredTerm(TermOfOffice):
         return {name: state.position for name, state in self._states.items() if name in self._stuck_s}
 
     def lead(self, now_s: float) -> None:
-        """Take in what is new, and give the order that is due."""
+        """Read the new reports and instructions, and give the order if it is due."""
         self._desk.note("leave", self._requests.tracker.attendance.departed(now_s), now_s)
         self._call_roll(now_s)
         self._desk.note_return(self._states)
+
         if self._desk.standing != self._instructions:
             self._instructions = self._desk.standing
             self._urgent = True
             self._order_at_s = now_s
+
         facts = self._available(now_s), self._silences.news(now_s), self._requests.tracker.goal(), self._requests.world
         self._facts, self._urgent = facts, self._urgent or facts != self._facts
+
         self._mind_tree(now_s)
         if now_s >= self._order_at_s - EARLY_S:
             self._give_order(now_s)
 
     def inherit(self, before: SteeredTerm) -> None:
-        """Go on with what this voter knew in a term that has just ended, as when its lease has lapsed."""
+        """Take over the state of this voter's previous term, which has just ended, for example with its lease."""
         self._latest = before._latest
         self._memory = before._memory
         self._planned_on = before._planned_on
         self._stuck_s = before._stuck_s
 
     def _mind_tree(self, now_s: float) -> None:
+        """Note newly dropped routers, and follow the negotiation of the pending tree."""
         if self._nodes.look(now_s):
             self._urgent = True
             self._order_at_s = now_s
         self._settle(now_s)
 
     def _call_roll(self, now_s: float) -> None:
+        """Update the state of each robot, and note which robots are stuck, or held up on their way to a gap."""
         for name in self._team.robots:
             own = self._body if name == self.term.leader else None
             state = self._reports.state(name) if own is None else own.state
@@ -120,17 +127,19 @@ class SteeredTerm(TermOfOffice):
             elif state is not self._states.get(name):
                 self._states[name] = state
                 activity = None if state.driving is None else state.driving.activity
+
                 if activity == "blocked" and self._gap is not None and state.driving and not state.driving.escorts:
                     self._held_up_s[name] = now_s + RETRY_S
                 elif activity == "driving" and self._gap is not None and name in self._gap.closers:
                     self._held_up_s.pop(name, None)
+
                 if activity == "stuck" and now_s > self._stuck_s.get(name, -math.inf):
                     self._stuck_s[name] = now_s + RETRY_S
                 elif name in self._stuck_s and now_s > self._stuck_s[name] + RETRY_S and activity != "blocked":
                     del self._stuck_s[name]
 
     def _list_closers(self, available: Collection[str], now_s: float) -> Iterator[Assignment]:
-        """The tasks of robots that have driven into hearing, to a goal that their own part gave them."""
+        """Tasks for robots that have come into contact while driving to a goal that another partition gave them."""
         tasked = {one.robot for one in self._tasks}
         for name in (one for one in available if one not in tasked and self._direction.drives_in_parts):
             state = self._states[name]
@@ -159,21 +168,24 @@ class SteeredTerm(TermOfOffice):
     draft = ask
 
     def _has_changed(self, now_s: float) -> bool:
+        """Whether a new plan is needed: a tree, a gap or the ladder is unsettled, or the timer sees a change."""
         driving = any(state.mode != "arrived" for state in self._states.values())
         is_open = self._latest is not self._plan or self._gap is not None or self._memory.rung is not None
         return is_open or self._timer.has_changed(self._requests.tracker.glance(now_s), now_s, driving=driving)
 
     def ask_now(self, now_s: float) -> PlanRequest | None:
-        """The request to plan, with the positions of now."""
+        """The request to plan with the present positions, whether it is due or not; None if there is no target."""
         missing = (name for name in self._team.robots if name not in self._states)
         targets = self._find_targets(missing, now_s)
         if not targets:
             return None
+
         self._urgent = False
         self._timer.note_request(self._requests.tracker.glance(now_s), now_s)
         if (world := self._requests.world) is not self._planned_on:
             self._planned_on = world
             self._memory = self._memory.on_another_map
+
         team = self._team
         available = self._available(now_s)
         places = {team.base: team.base_position, **{name: _soon(self._states[name]) for name in available}}
@@ -184,6 +196,7 @@ class SteeredTerm(TermOfOffice):
             lost, blocked = find_by_sight(team, standing, unheard, (*available, *self._desk.excused))
         else:
             lost, blocked = find_by_ground(team, standing, grants.holdings if grants else (), available)
+
         return replace(
             self._requests.make(targets, Onset(0, 0, 0, places), self._nodes.routers, now_s),
             previous=self._latest,
@@ -198,13 +211,14 @@ class SteeredTerm(TermOfOffice):
         )
 
     def take(self, done: JobDone, now_s: float) -> None:
-        """Act on the result of a planning job: give its tasks, and decide on its tree or propose that."""
+        """Give the tasks of a finished planning job. Decide on its tree if that is in force, or else propose it."""
         if (result := self._read(done, now_s)) is None:
             return
         changes = describe_changes(result.tasks, self._tasks, now_s)
         self._effects += (Record(LogLine(level="debug", text=one)) for one in changes)
         self._tasks, self._paths, self._gap = result.tasks, dict(result.paths), result.gap
         self._complain("info", "", "" if result.gap is None else name_gap(result.gap))
+
         if result.gap is None:
             self._latest = result.plan
             self._adopt(result.plan, done.duration_s, now_s)
@@ -220,7 +234,10 @@ class SteeredTerm(TermOfOffice):
             self._propose(plan, None, planning_s, now_s)
 
     def _settle(self, now_s: float) -> None:
-        """Decide on the pending plan if its tree is in force; withdraw the tree if it has no future."""
+        """Decide on the pending plan once its tree is in force. Forget the plan if the negotiation has failed.
+
+        The proposal is withdrawn if it needs the answer of the base station, which can no longer answer.
+        """
         pending = self._pending
         if pending is None:
             return
@@ -234,7 +251,10 @@ class SteeredTerm(TermOfOffice):
         self._pending = None
 
     def _tasks_to_give(self, now_s: float) -> tuple[RobotTask, ...]:
-        """A robot that has fallen silent keeps its task until the next plan, and needs it if it is heard again."""
+        """The tasks for the next order, without those of stuck robots and robots that an operator has stopped.
+
+        A robot that has fallen silent keeps its task until the next plan, and needs it if it is heard again.
+        """
         held = {*self._desk.excused, *(name for name, until_s in self._stuck_s.items() if now_s <= until_s)}
         tasks = () if HOLD in self._instructions else self._tasks
         return tuple(one.message for one in tasks if one.robot not in held)
@@ -246,7 +266,7 @@ class SteeredTerm(TermOfOffice):
             self._effects += [Publish(self._order), *self._tree.look(now_s)]
 
     def _expected_motion(self, tasks: tuple[RobotTask, ...]) -> OrderedMotion | None:
-        """The paths that the leader expects, for programs that watch. They schedule and certify nothing."""
+        """The paths that the leader expects, for display. They are neither a schedule nor checked for collisions."""
         ways = []
         for task in tasks:
             own = self._team.robots[task.robot]
@@ -261,6 +281,7 @@ class SteeredTerm(TermOfOffice):
                     scheduled=False,
                 )
             )
+
         if not ways:
             return None
         return OrderedMotion(

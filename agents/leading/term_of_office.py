@@ -1,9 +1,9 @@
-"""What a leader does in its term however the robots drive: it decides on plans, and gives and repeats its order.
+"""The base class of a leader's term: it decides on plans, and gives and repeats the leader's order.
 
-A *decision* is a choice of links and relay places. The leader repeats its order while a decision stands, each time with
-a higher authority sequence. The number of the decision rises only when links or relay places change, or a search begins
-or ends, and goes on from that of the leader before. A plan with another tree is no decision yet: first the peers
-negotiate its tree (:mod:`agents.team.topology`).
+A *decision* is a choice of links and relay positions. The leader repeats its order while a decision is in force, each
+time with a higher sequence number. The number of the decision rises only when links or relay positions change, or a
+search begins or ends. It continues from the number of the previous leader. A plan with another tree of links is no
+decision yet: first the peers negotiate its tree (:mod:`agents.team.topology`).
 """
 
 from __future__ import annotations
@@ -37,7 +37,8 @@ from protocol.election.membership import Presence
 from protocol.messages import Authority, Instruction, OrderedMotion, Plan, Point, RobotTask, Term
 
 REPEAT_S: Final = 0.4
-"""Time between two repetitions of an order. Peers that come late, or lose some, hear it within a second."""
+"""Time between two repetitions of an order. A peer that joins late or loses a message gets the order within a
+second."""
 
 PACE_S: Final = 0.04
 """Least time between two orders."""
@@ -49,20 +50,20 @@ class PendingPlan(NamedTuple):
     plan: Plan
     planning_s: float
     base_answers: bool
-    """Whether the base station could answer when the tree was proposed; then its answer is needed."""
+    """Whether the base station could answer when the tree was proposed. If so, its answer is needed."""
 
 
 class TermOfOffice(ABC):
-    """The base of the terms of both kinds of motion.
+    """What all terms share, whether the robots steer themselves or drive in stages.
 
     Args:
         briefing: has the team, the rates, and the choices for planning.
         term: epoch and leader.
         allegiance: gives the warrants for orders.
         tree: negotiates the team's tree.
-        orders: takes the leader's own orders, like those of any leader; the last one tells how the team stands.
-        reports: latest reports of the others.
-        requests: gathers what this peer believes.
+        orders: has the last order of any leader, from which the term starts, and is given this leader's orders.
+        reports: has the latest reports of the other peers.
+        requests: builds the plan requests.
         body: the leader's own body, if it is a robot.
         desk: has the operators' instructions.
         now_s: the present time.
@@ -95,6 +96,7 @@ class TermOfOffice(ABC):
         self._desk = desk
         self._body = body
         self._complete_by_s = complete_by_s
+
         last = first_order(term.leader) if orders.latest is None else orders.latest
         self._order = structs.replace(last, authority=Authority(epoch=term.epoch, leader=term.leader, sequence=0))
         """The last order given, or the next one."""
@@ -105,11 +107,13 @@ class TermOfOffice(ABC):
         self._pending: PendingPlan | None = None
         self._instructions: tuple[Instruction, ...] = ()
         """The operators' instructions that the leader plans with."""
+
         skips = abilities_of(briefing.planning).is_steady
         self._timer = PlanTimer(briefing.rates.planning_period_s, self._team.person_speed_m_s, now_s, skips=skips)
         self._urgent = True
         self._order_at_s = now_s
         self._ordered_s = -math.inf
+
         self._complaints: dict[str, str] = {}
         """Subject → last complaint about it, so that the log has each complaint once."""
         self._left_out: dict[str, Point] = {}
@@ -118,16 +122,16 @@ class TermOfOffice(ABC):
     @property
     @abstractmethod
     def next_s(self) -> float:
-        """When the term needs attention next."""
+        """When :meth:`lead` has to be called next."""
 
     @property
     @abstractmethod
     def aside(self) -> Mapping[str, Point]:
-        """Robots that take no part in the plan as they do not get on, and where they stand."""
+        """The robots that take no part in the plan because they are stuck, and their positions."""
 
     @abstractmethod
     def lead(self, now_s: float) -> None:
-        """Take in what is new, and give the order that is due."""
+        """Read the new reports and instructions, and give the order if it is due."""
 
     @abstractmethod
     def ask(self, now_s: float, *, busy: bool) -> PlanRequest | None:
@@ -139,7 +143,7 @@ class TermOfOffice(ABC):
 
     @abstractmethod
     def ask_now(self, now_s: float) -> PlanRequest | None:
-        """The request to plan, with the positions of now."""
+        """The request to plan with the present positions, whether it is due or not."""
 
     @abstractmethod
     def take(self, done: JobDone, now_s: float) -> None:
@@ -157,7 +161,11 @@ class TermOfOffice(ABC):
         return effects
 
     def _find_targets(self, missing: Iterable[str], now_s: float) -> tuple[Target, ...]:
-        """What to plan for; nothing without robots, while an operator holds them, or missing ones may yet be heard."""
+        """The targets to plan for.
+
+        There are none if the team has no robots, while an operator holds all robots, and while the first plan waits for
+        ``missing`` robots.
+        """
         if now_s < self._complete_by_s and any(self._allegiance.presence(one) is not Presence.GONE for one in missing):
             return ()
         if HOLD in self._instructions or not self._team.robots:
@@ -171,10 +179,12 @@ class TermOfOffice(ABC):
         self._complain("error", "planning failed, so the last deployment stays in force: ", done.failure)
         if done.failure:
             return None
+
         result: PlanResult = done.result
         self._memory, costs = result.memory, {robot: dict(terms) for robot, terms in result.costs.items()}
         self._effects.append(Record(Planned(planning_s=done.duration_s, in_sight_s=result.in_sight_s, costs=costs)))
-        # The first position of each robot stands for all, or the noise of its pose would fill the log.
+
+        # Keep the first position of each excluded robot. Otherwise the noise of its pose would fill the log.
         self._left_out = {name: self._left_out.get(name, place) for name, place in result.left_out.items()}
         self._complain("warning", "excluded from the plan: ", describe_left_out(self._left_out, self._requests.rooms))
         if result.gap is None and self._requests.last is not None:
@@ -193,7 +203,7 @@ class TermOfOffice(ABC):
         )
 
     def _decide(self, plan: Plan, planning_s: float) -> None:
-        """Make a plan the one that stands."""
+        """Put a plan into force, and record it if it is a new decision."""
         before = self._plan
         self._plan = plan
         if plan.serves != (before is None or before.serves):
@@ -204,6 +214,7 @@ class TermOfOffice(ABC):
                 "info" if is_routine else "warning",
                 describe_plan(plan, self._requests.rooms, self._briefing.team.naming),
             )
+
         decides = is_decision(plan, before)
         self._order = renew(
             self._order, plan, decides=decides, rooms=self._requests.rooms, naming=self._briefing.team.naming
@@ -214,11 +225,15 @@ class TermOfOffice(ABC):
             self._effects.append(Record(decision))
 
     def _take_next_order(self, motion: OrderedMotion | None, tasks: tuple[RobotTask, ...], now_s: float) -> bool:
-        """Renew the order under the next authority; whether the lease allows that, and this peer itself takes it."""
+        """Renew the order with the next sequence number.
+
+        Returns False, and keeps the old order, if the lease has expired or this peer itself refuses the new order.
+        """
         self._order_at_s = now_s + PACE_S
         warrant = self._allegiance.warrant(now_s)
         if warrant is None:
             return False
+
         authority = structs.replace(self._order.authority, sequence=self._order.authority.sequence + 1)
         order = structs.replace(
             self._order,
@@ -231,6 +246,7 @@ class TermOfOffice(ABC):
         )
         if self._standing.give(order, now_s):
             return False
+
         self._order = order
         self._ordered_s = now_s
         self._order_at_s = now_s + REPEAT_S

@@ -1,4 +1,4 @@
-"""Publishes a robot's own battery, and remembers what each robot has last said of its battery."""
+"""Publishes the state of a robot's own battery, and remembers the last battery report of each robot."""
 
 from __future__ import annotations
 
@@ -14,22 +14,22 @@ from agents.role import Effect, Event, Heard, Publish, Record, Woken
 from protocol.messages import BatteryReport
 
 REPORT_S: Final = 1.0
-"""Time between two reports."""
+"""Time between two battery reports of a robot."""
 
 
 class HeardBattery(NamedTuple):
-    """A robot's last report, and the mission time at which it came."""
+    """A robot's last battery report, and the mission time at which it arrived."""
 
     report: BatteryReport
     time_s: float
 
 
 class BatteryWatch:
-    """A part of every voter, so that a new leader knows all batteries at once.
+    """Collects the battery reports. Every voter runs this component, so a new leader knows all batteries at once.
 
     Args:
-        robots: by name, with the figures of their batteries.
-        name: of this voter.
+        robots: the traits of each robot by its name, with the figures of its battery.
+        name: the name of this voter.
     """
 
     hears = frozenset({"battery"})
@@ -37,19 +37,20 @@ class BatteryWatch:
 
     def __init__(self, robots: Mapping[str, RobotTraits], name: str) -> None:
         self.heard: dict[str, HeardBattery] = {}
-        """By the robot's name."""
+        """Robot → its last battery report."""
         self._name = name
         self._robots = robots
         self._own = robots.get(name)
         self._rhythm = Rhythm(REPORT_S, 0.0)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Remember a report, or publish one. A robot wakes ten times a second anyway."""
+        """Remember a report, or publish this robot's own. No timer is needed, as a robot wakes ten times a second."""
         if isinstance(event, Woken) and event.battery is not None and self._own and self._rhythm.due(now_s):
             report = _report(event.battery, self._own)
             self.heard[self._name] = HeardBattery(report, now_s)
             charge = Charge(charge=report.charge, endurance_s=report.endurance_s, charging=report.charging)
             return Publish(report), Record(charge)
+
         if isinstance(event, Heard) and event.envelope.sender in self._robots:
             assert isinstance(event.envelope.body, BatteryReport)
             self.heard[event.envelope.sender] = HeardBattery(event.envelope.body, now_s)
@@ -57,7 +58,7 @@ class BatteryWatch:
 
 
 def _report(battery: Battery, own: RobotTraits) -> BatteryReport:
-    """What the driver says, completed by the scenario's figures if that gives ``battery_s``."""
+    """The driver's reading of the battery, completed by the scenario's figures if the scenario gives ``battery_s``."""
     endurance_s = battery.endurance_s
     full_in_s = None
     if own.battery_s is not None:

@@ -1,4 +1,4 @@
-"""What operators read about batteries: the outlook, the log, and the alarms."""
+"""The texts that operators read about batteries: the forecast, the lines of the log, and the alarms."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from protocol.messages import Point, RobotDuty
 
 
 def describe_outlook(outlook: str, lasts_s: float | None) -> str:
-    """The outlook of a ``relief`` message in words."""
+    """A sentence on how long the batteries can keep up the chain, from the fields of a ``relief`` message."""
     if lasts_s is not None:
         return f"the batteries can hold the present relay positions for about {describe_time(round(lasts_s))}"
     if outlook == "for_good":
@@ -33,7 +33,7 @@ def describe_duty(one: RobotDuty) -> str:
 
 
 def no_relief(robot: str, leaves_in_s: float, naming: Naming = PERSONS) -> Concern:
-    """A relay has to leave its relay position, and no robot has taken over."""
+    """The alarm for a relay that has to leave its position to charge, although no robot has taken over."""
     when = f"in about {describe_time(round(leaves_in_s))}" if leaves_in_s >= 1.0 else "now"
     text = f"{robot} has to leave its relay position {when} to charge, and no robot has taken over"
     return Concern(
@@ -42,18 +42,18 @@ def no_relief(robot: str, leaves_in_s: float, naming: Naming = PERSONS) -> Conce
 
 
 def held_low(robot: str) -> Concern:
-    """An operator's order keeps a robot from driving home."""
+    """The alarm for a robot that has to charge, but is held by an operator's order."""
     text = f"{robot} has to drive home to charge, but an operator's order keeps it where it is"
     return Concern("battery_low", text, "order it to go on, or fetch it later", robot, 0.0)
 
 
 def not_charging(robot: str, position: Point, rooms: Sequence[Room] = ()) -> Concern:
-    """A robot stands at home, and its charge does not rise."""
+    """The alarm for a robot that stands at its charging position, but whose charge does not rise."""
     text = f"{robot} waits {describe_position(position, rooms)}, but does not charge"
     return Concern("battery_low", text, "connect it to its charger, or change its battery", robot, 0.0)
 
 
 def empty(robot: str, position: Point, rooms: Sequence[Room] = ()) -> Concern:
-    """A robot cannot drive any more."""
+    """The alarm for a robot whose battery is empty."""
     text = f"the battery of {robot} is empty {describe_position(position, rooms)}"
     return Concern("battery_empty", text, "fetch it, or change its battery; the others continue without it", robot, 0.0)

@@ -1,6 +1,8 @@
-"""The leader's work on batteries: once a second it calls the roll, applies the rota, and publishes the duties.
+"""Lets the leader decide once a second which robots are to charge, and publishes each robot's duty.
 
-Every voter hears the duties, so a new leader goes on with them.
+A *roll* is a snapshot of the robots and their batteries. The *rota* (:mod:`agents.leading.batteries.rota`) turns a roll
+into *duties*, such as "in use" or "going home". *Home* is where a robot charges, near the base station. Every voter
+receives the duties, so a new leader continues with them.
 """
 
 from __future__ import annotations
@@ -36,33 +38,36 @@ ROLL_S: Final = 1.0
 """Time between two rolls."""
 
 RECENT_ROLLS: Final = 30
-"""Posts that were needed within so many rolls will probably be needed again."""
+"""Number of past rolls whose need for relays is remembered. Posts that were needed then will probably be needed
+again."""
 
 ASSUMED_S: Final = 600.0
-"""A battery of unknown endurance is planned as if it lasted only so long. The outlook then stays unknown."""
+"""Driving time on a full charge that is assumed if a robot reports no endurance. The forecast then stays unknown."""
 
 AT_CHARGER_M: Final = 0.8
-"""A robot that is this near to its charging position has arrived."""
+"""A robot within this distance of its charging position has arrived."""
 
 MOVED_M: Final = 0.2
-"""A robot that has moved so far between two rolls drives."""
+"""A robot that has moved farther than this distance between two rolls counts as driving."""
 
 PLUGGED_S: Final = 60.0
-"""A robot whose charge has not risen for so long at home is worth an alarm."""
+"""An alarm is raised if the charge of a robot at home has not risen for this time."""
 
 
 class ReliefDesk:
-    """A part of every voter, idle unless the voter leads or acts, and a robot has said its charge.
+    """Manages the batteries. Every voter has a desk, which is idle unless the voter is the leader or an acting leader.
+
+    The desk is also idle until some robot has reported its charge.
 
     Args:
         team: has the robots.
-        allegiance: says whether this peer leads.
-        orders: has the standing plan, and the operators' instructions.
-        batteries: what each robot has last said.
-        position_of: where a robot is; None if it is absent or lost.
-        roadmap: gives that of the map in force.
+        allegiance: tells whether this peer is the leader.
+        orders: has the plan in force, and the operators' instructions.
+        batteries: has the last battery report of each robot.
+        position_of: returns the position of a robot; None if the robot is absent or lost.
+        roadmap: returns the roadmap of the present map.
         rooms: the named rooms of the map.
-        direction: says whether this peer acts; None: only a leader sends robots home.
+        direction: tells whether this peer is an acting leader. If None, only an elected leader sends robots home.
     """
 
     hears = frozenset({"relief"})
@@ -80,7 +85,7 @@ class ReliefDesk:
         direction: Direction | None = None,
     ) -> None:
         self.concerns: list[Concern] = []
-        """What is wrong with batteries; empty unless this peer leads."""
+        """The present alarms about batteries; empty unless this peer leads."""
         self._team = team
         self._orders = orders
         self._heard = batteries.heard
@@ -94,9 +99,9 @@ class ReliefDesk:
         self._rota = Rota({})
         self._epoch = 0
         self._duties: dict[str, RobotDuty] = {}
-        """As last published, by whichever leader."""
+        """Robot → its duty as last published by any leader."""
         self._posts: deque[int] = deque(maxlen=RECENT_ROLLS)
-        """The relays that were needed at the last rolls."""
+        """The number of relays that were needed at each of the last rolls."""
         self._were: dict[str, Point] = {}
         """Where the robots were at the last roll."""
         self._risen: dict[str, tuple[float, float]] = {}
@@ -106,11 +111,13 @@ class ReliefDesk:
         """Remember another leader's duties, or begin or end a roll."""
         if not self._heard:
             return ()
+
         term = self._office.term
         if term != self._term:
             self._term = term
             self.concerns = []
             self._rota = Rota({name: one.duty for name, one in self._duties.items()})
+
         if isinstance(event, Heard) and isinstance(report := event.envelope.body, ReliefReport):
             if term is None and report.epoch >= self._epoch:
                 self._epoch = report.epoch
@@ -125,25 +132,28 @@ class ReliefDesk:
         return ()
 
     def direct(self, request: PlanRequest) -> PlanRequest:
-        """The request with the robots that are to charge.
+        """The plan request, with the robots that are to charge added.
 
-        A policy may weigh their way home against the chain. If it does not, and during a search, these robots
-        are sent as an operator would send them. So is a robot that is overdue. Only
-        that one insists: the others are ``homeward`` too, and wait until the new relays are at their posts.
+        These robots are listed in ``homeward``, so that the policy can weigh their drive home against the chain. If the
+        policy cannot do that, or during a search, they are also listed in ``sent``, like robots that an operator has
+        sent. They still wait until the new relays are at their posts. An overdue robot is only in ``sent``, so it
+        drives home even if links break.
         """
         if not any(one.place for one in self._duties.values()):
             return request
+
         why = None if request.previous is None else request.previous.why
         weighs = self._roadmap().abilities.batteries and not (why is not None and why.searches)
         homeward = {}
         sent = dict(request.sent)
-        for name, one in self._duties.items():
-            if one.place is None:
+        for name, duty in self._duties.items():
+            if duty.place is None:
                 continue
             if name not in self._rota.overdue and name not in sent:
-                homeward[name] = one.place
+                homeward[name] = duty.place
             if not weighs or name not in homeward:
-                sent[name] = one.place
+                sent[name] = duty.place
+
         recalled = frozenset(name for name, one in self._duties.items() if one.place and name not in homeward)
         return replace(request, homeward=homeward, sent=sent, recalled=recalled, must_arrive=bool(self._rota.overdue))
 
@@ -151,18 +161,21 @@ class ReliefDesk:
         return {name: position for name in self._team.robots if (position := self._position_of(name)) is not None}
 
     def _call_roll(self, found: HomeSurvey, term: Term, now_s: float) -> Iterator[Effect]:
+        """Apply the rota to the present team, update the duties and the alarms, and publish the duties."""
         positions = self._positions()
         order = self._orders.latest
         instructions = [one for one in self._orders.instructions if one.agent is None]
         held = {one.robot for one in instructions if one.what in ("hold", "leave", "free")}
         heard = {name: self._heard[name] for name in positions if name in self._heard}
         empty = {name for name, (report, _) in heard.items() if report.charge == 0.0 and not report.charging}
+
         homes_s = {name: length_m / self._team.robots[name].speed_m_s for name, length_m in found.lengths_m.items()}
         reserves = {name: self._reserve(name, heard[name], homes_s.get(name, 0.0), now_s) for name in heard}
         sent = {one.robot for one in instructions if one.robot and one.place}
         posts = order.relays_needed if order is not None and order.decision else len(positions)
         if order is not None and order.decision:
             self._posts.append(posts)
+
         roll = Roll(
             reserves={name: one for name, one in reserves.items() if name not in held | empty | found.stranded},
             others=len(positions.keys() - (heard.keys() - (found.stranded - empty)) - held - sent),
@@ -176,13 +189,15 @@ class ReliefDesk:
         )
         self._rota.update(roll)
         self._were = positions
+
         before = self._duties
         self._duties = {}
         self._epoch = max(term.epoch, self._epoch)
         places = self._choose_places(found.positions, before, positions)
+
         for name, (report, _) in heard.items():
             duty: Duty = "empty" if name in empty else self._rota.duties.get(name, "in_use")
-            self._duties[name] = one = RobotDuty(
+            self._duties[name] = entry = RobotDuty(
                 robot=name,
                 charge=report.charge,
                 endurance_s=report.endurance_s,
@@ -192,7 +207,9 @@ class ReliefDesk:
             )
             was = before[name].duty if name in before else "in_use"
             if duty != was and not {duty, was} <= {"in_use", "ready"}:
-                yield Record(LogLine(level="warning" if duty == "empty" else "info", text=words.describe_duty(one)))
+                yield Record(LogLine(level="warning" if duty == "empty" else "info", text=words.describe_duty(entry)))
+
+        # An instruction that names no robot holds all robots.
         halted = reserves.keys() if None in held else held - {one.robot for one in instructions if one.what != "hold"}
         self.concerns = [
             *(words.empty(name, positions[name], self._rooms) for name in sorted(empty)),
@@ -203,15 +220,15 @@ class ReliefDesk:
             ),
             *(
                 words.held_low(name)
-                for name, one in reserves.items()
-                if name in halted and one.due_in_s <= 0.0 and name not in {*empty, *roll.at_home}
+                for name, reserve in reserves.items()
+                if name in halted and reserve.due_in_s <= 0.0 and name not in {*empty, *roll.at_home}
             ),
             *(words.not_charging(name, positions[name], self._rooms) for name in self._find_unplugged(now_s)),
         ]
         yield Publish(self._report(roll, positions.keys() - heard.keys()))
 
     def _reserve(self, name: str, heard: HeardBattery, home_s: float, now_s: float) -> Reserve:
-        """A robot that has not said its charge lately is taken to have driven since."""
+        """The reserve of a robot. If its last report is old, the robot is assumed to have driven since that report."""
         report, heard_s = heard
         build = self._team.robots[name]
         endurance_s = report.charge * ASSUMED_S
@@ -223,17 +240,18 @@ class ReliefDesk:
         return Reserve(endurance_s=endurance_s, battery_s=battery_s, charge_s=build.charge_s, home_s=home_s)
 
     def _is_home(self, name: str, position: Point) -> bool:
+        """Whether a robot charges, or stands where it can charge."""
         known = self._duties.get(name)
         if self._heard[name].report.charging:
             return True
-        if known is not None and known.duty == "charging":  # it may be making way for somebody
+        if known is not None and known.duty == "charging":  # it may have moved aside for another robot
             return math.dist(position, self._team.base_position) <= NEAR_M + AT_CHARGER_M
         return known is not None and known.place is not None and math.dist(position, known.place) <= AT_CHARGER_M
 
     def _choose_places(
         self, spots: tuple[Point, ...], before: Mapping[str, RobotDuty], positions: Mapping[str, Point]
     ) -> dict[str, Point]:
-        """A charging position for each robot that is away. A robot keeps the one that it has."""
+        """A charging position for each robot that is to charge. A robot keeps the position that it has."""
         away = [name for name, duty in self._rota.duties.items() if duty in AWAY]
         places = {name: place for name in away if name in before and (place := before[name].place) in spots}
         apart_m = 2.0 * self._team.envelope.clear_radius_m
@@ -246,17 +264,21 @@ class ReliefDesk:
         return places
 
     def _find_unplugged(self, now_s: float) -> list[str]:
-        """The robots whose charge has not risen for long, although they are home to charge."""
+        """The robots that are at home to charge, but whose charge has not risen for :data:`PLUGGED_S`."""
         before = self._risen
         self._risen = {}
-        for name, one in self._duties.items():
-            if one.duty == "charging" and not self._heard[name].report.charging:
+        for name, duty in self._duties.items():
+            if duty.duty == "charging" and not self._heard[name].report.charging:
                 known = before.get(name)
-                self._risen[name] = (one.charge, now_s) if known is None or one.charge > known[0] else known
+                self._risen[name] = (duty.charge, now_s) if known is None or duty.charge > known[0] else known
         return [name for name, (_, since_s) in self._risen.items() if now_s >= since_s + PLUGGED_S]
 
     def _report(self, roll: Roll, untold: Iterable[str]) -> ReliefReport:
-        """The duties, with the outlook. A built-in robot that tells of no battery drives for ever."""
+        """The ``relief`` message, with the duties and the forecast of how long the batteries last.
+
+        ``untold`` names the robots that report no battery. Such a robot is taken to drive for ever if it is a built-in
+        robot. If it has a driver, the forecast is unknown.
+        """
         reports = [self._heard[name].report for name in roll.reserves]
         outlook: Literal["for_good", "limited", "unknown"] = "unknown"
         lasts_s = None
@@ -264,6 +286,7 @@ class ReliefDesk:
         if all(one.full_in_s is not None for one in reports) and not is_untold:
             found_s = self._rota.lasts_s(roll)
             outlook, lasts_s = ("for_good", None) if found_s == math.inf else ("limited", round(found_s, 1))
+
         return ReliefReport(
             epoch=self._epoch,
             robots=tuple(self._duties.values()),

@@ -1,4 +1,7 @@
-"""The time that one robot has left. All times are seconds, and assume that the robot drives without a pause."""
+"""Computes when a robot has to be relieved, and when it has to drive home to charge.
+
+All times are in seconds, and assume that the robot drives without a pause. A *post* is the position of a relay.
+"""
 
 from __future__ import annotations
 
@@ -6,67 +9,73 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 DETOUR: Final = 1.5
-"""A robot needs up to so many times its shortest drive: it turns, waits for others, and stays linked."""
+"""Greatest ratio of a robot's driving time to that on its shortest path. It turns, waits for others, and keeps
+links."""
 
 RESERVE_S: Final = 10.0
+"""Driving time that a robot has left when it arrives home."""
+
 RESERVE_SHARE: Final = 0.05
-"""A robot comes home with so many seconds left, and so much of a full charge besides."""
+"""Share of a full charge that a robot has left when it arrives home, in addition to :data:`RESERVE_S`."""
 
 HANDOVER_S: Final = 10.0
-"""Time that a relief takes beside the drive of the robot that takes over."""
+"""Time that a relief takes, in addition to the drive of the robot that takes over."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reserve:
-    """One robot's battery, and its way home."""
+    """The state of one robot's battery, and the time that the robot needs to drive home."""
 
     endurance_s: float
-    """How long it can drive from now on."""
+    """How long the robot can drive from now on."""
     battery_s: float
-    """How long it drives on a full charge."""
+    """How long the robot drives on a full charge."""
     charge_s: float
-    """How long its empty battery takes to charge."""
+    """How long the battery takes to charge from empty to full."""
     home_s: float
-    """Its shortest drive to the base station."""
+    """How long the robot needs for its shortest path to the base station."""
 
     @property
     def charge(self) -> float:
-        """From 0 to 1."""
+        """The charge of the battery, from 0 (empty) to 1 (full)."""
         return self.endurance_s / self.battery_s
 
     @property
     def way_s(self) -> float:
-        """The time allowed for the drive between its post and the base station."""
+        """The time allowed for the drive between the robot's post and the base station."""
         return DETOUR * self.home_s
 
     @property
     def relief_s(self) -> float:
-        """The time allowed for a robot from the base station to take over its post."""
+        """The time allowed for another robot to come from the base station, and take over the post."""
         return self.way_s + HANDOVER_S
 
     @property
     def leaves_in_s(self) -> float:
-        """When it has to drive home at the latest, relieved or not."""
+        """The time until the robot has to drive home, whether it is relieved or not."""
         return self.endurance_s - self.way_s - RESERVE_S - RESERVE_SHARE * self.battery_s
 
     @property
     def due_in_s(self) -> float:
-        """When its relief has to begin at the latest."""
+        """The time until the robot is *due*: its relief has to begin then at the latest."""
         return self.leaves_in_s - self.relief_s
 
     def can_serve(self, post_s: float) -> bool:
-        """Whether it can take a post that is so far from the base station, and is not due as soon as it is there."""
+        """Whether the robot has charge enough to take a post ``post_s`` seconds from the base station.
+
+        The robot must not be due as soon as it has taken over that post.
+        """
         there = replace(self, home_s=max(post_s, self.home_s))
         return there.due_in_s > there.relief_s
 
     def full_in_s(self, leaves_s: float) -> float:
-        """When it is full again if it sets off for home in ``leaves_s``."""
+        """The time until the battery is full again, if the robot sets off for home in ``leaves_s``."""
         arrives_s = leaves_s + self.way_s
         left_s = max(self.endurance_s - arrives_s, 0.0)
         return arrives_s + self.charge_s * max(1.0 - left_s / self.battery_s, 0.0)
 
 
 def least_battery_s(post_s: float) -> float:
-    """The ``battery_s`` with which a full robot is due just as it reaches a post so far from the base station."""
+    """The ``battery_s`` with which a full robot is due just as it reaches a post ``post_s`` seconds from home."""
     without_battery = Reserve(endurance_s=-post_s, battery_s=0.0, charge_s=0.0, home_s=post_s)
     return -without_battery.due_in_s / (1.0 - RESERVE_SHARE)
