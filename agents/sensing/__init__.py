@@ -1,4 +1,4 @@
-"""Where can the person be, given ranges and walls?
+"""Works out where the person can be, from ranges and walls.
 
 Start with :mod:`agents.sensing.shared_estimate`.
 """

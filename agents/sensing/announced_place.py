@@ -1,6 +1,7 @@
-"""Where a person who announces their path was at their last message.
+"""Keeps the last position of a person who announces their path.
 
-No clocks are compared. A message counts as old as the time by which it came later than the fastest one of its sender.
+The clocks of the two peers need not agree. The age of a message is the time by which it took longer to arrive than the
+fastest message of the same sender.
 """
 
 from __future__ import annotations
@@ -22,8 +23,8 @@ class AnnouncedPlace:
 
     Args:
         agent: name of the person.
-        pose_error_m: of this peer's own position.
-        error_m: of the announced position.
+        pose_error_m: greatest error of this peer's own position.
+        error_m: greatest error of the announced position.
     """
 
     hears = frozenset({"intent"})
@@ -35,7 +36,7 @@ class AnnouncedPlace:
         self._agent = agent
         self._place: Point | None = None
         self.velocity: Point = (0.0, 0.0)
-        """As last announced, m/s."""
+        """The velocity that the person has last announced, m/s."""
         self._spoke_s = -math.inf
         """The time of the person's last message, by their clock."""
         self._ahead_s = math.inf
@@ -64,7 +65,7 @@ class AnnouncedPlace:
         return None if self._place is None else (self._place, self._spoke_s + self._ahead_s)
 
     def where(self, now_s: float) -> tuple[WalkedRegion, float] | None:  # noqa: ARG002 - no more is known by now
-        """The announced position and its time, for a robot that gives way."""
+        """The region around the announced position, and its time; None before the first announcement."""
         known = self.latest
         if known is None:
             return None
@@ -72,13 +73,17 @@ class AnnouncedPlace:
         return WalkedRegion(lambda: _shape(place, self.error_m), circle=(place, self.error_m)), time_s
 
     def is_out_of_sight(self, now_s: float) -> bool:  # noqa: ARG002 - nobody looks for an announcing person
-        """Always false: a person who announces their path can only be unheard."""
+        """Always false: no radio ranges a person who announces their path, so sight plays no role."""
         return False
 
     def receding(self, position: Point, now_s: float) -> Receding | None:
-        """Judge by the announced position and velocity, for a robot at a position; None until the person is heard."""
+        """The gap to a robot at ``position``, and how fast the person widens it, by the last announcement.
+
+        None before the first announcement, or if the two positions coincide.
+        """
         if (known := self.latest) is None or (apart_m := math.dist(known[0], position)) == 0.0:
             return None
+
         (x, y), time_s = known
         u, v = self.velocity
         away_m_s = (u * (x - position[0]) + v * (y - position[1])) / apart_m
@@ -87,5 +92,5 @@ class AnnouncedPlace:
 
 @lru_cache(maxsize=16)
 def _shape(place: Point, error_m: float) -> shapely.Geometry:
-    """All robots of a simulation give way to the same person."""
+    """The disc of possible positions. It is cached, since all robots of a simulation ask for the same disc."""
     return shapely.Point(place).buffer(error_m) if error_m else shapely.Point(place)

@@ -1,14 +1,15 @@
-"""What two barometers differ by at the same height: their offset, in metres of height.
+"""Estimates the offset between two barometers: their difference at the same height, in metres of height.
 
-The offset is measured where the team knows the storey. It does not stay: a sensor drifts with its temperature (a BMP280
-by 1.5 Pa/K), and the door of a pressurised stairwell adds as much as a storey does. So there are two offsets:
+The offset is measured where the team knows the storey. It is not constant: a sensor drifts with its temperature (a
+BMP280 by 1.5 Pa/K), and the door of a pressurised stairwell adds as much as a storey does. So there are two offsets:
 
 - The *calibrated* offset takes every change of pressure for a change of height.
-- The *followed* offset takes up each change that no walk explains: one that is quicker than a climb, one that is
-  slower, and one that leads over stairs which the feasible set does not cover.
+- The *followed* offset absorbs each change of pressure that no walk explains: a jump that is quicker than a climb, a
+  drift that is slower, and a change that would lead over stairs outside the feasible set (the positions that agree with
+  the ranges).
 
-Either may be the wrong one, so the person is anywhere between the two heights that they give. If the set contradicts
-both, the barometers count for nothing until they have followed the person from one known storey to another.
+Either offset may be wrong, so the person is anywhere between the two heights that they give. If the feasible set
+contradicts both, the barometers are ignored until they have followed the person from one known storey to another.
 """
 
 from __future__ import annotations
@@ -23,33 +24,38 @@ WITHIN_M: Final = 1.2
 """The bound of the error of a height: three standard deviations of a reading and of the offset together."""
 
 KNOWN_READINGS = 120
-LEAST_READINGS = 3
-"""The calibrated offset is the median of readings on a known storey: at most and at least so many."""
+"""The calibrated offset is the median of at most this many readings on a known storey."""
 
-CLIMBS_M_S = 0.7
+LEAST_READINGS = 3
+"""Least number of readings that calibrate the offset, or that refute it."""
+
+CLIMB_SPEED_M_S = 0.7
+"""Greatest vertical speed of a person on stairs."""
+
 NOISE_M = 0.7
+"""A change of height that exceeds a climb by more than this is a jump of the pressure."""
+
 RECENT_S = 3.0
-"""On stairs, a height changes at most so fast. A change that exceeds this by more than the noise, within so long, is a
-jump of the pressure."""
+"""Length of the time window in which a jump of the pressure is looked for."""
 
 SETTLES_S: Final = 1.1
-"""Changes belong to a jump for so long after it is noticed."""
+"""For this long after a jump is noticed, further changes count as part of that jump."""
 
-DRIFTS_M_S: Final = 0.1
+MOST_DRIFT_M_S: Final = 0.1
 """The quickest drift that is followed near stairs: 1.2 Pa/s, or a BMP280 that warms by 0.8 K/s."""
 
 LEVEL_M: Final = 0.9
-"""A height that is so near to a storey is taken for that storey's."""
+"""A height within this distance of a storey's elevation counts as being on that storey."""
 
 GAP_S: Final = 2.0
-"""Between readings that are farther apart, the person may have taken stairs unnoticed."""
+"""If two readings are farther apart than this, the person may have taken stairs unnoticed."""
 
 
 class Reach(NamedTuple):
-    """What the feasible set says of the person's height."""
+    """The elevations that the feasible set allows, and whether it covers stairs or a lift."""
 
     spans_m: Sequence[tuple[float, float]]
-    """The lowest and the highest elevation of each part."""
+    """The lowest and the highest elevation of each part of the set."""
     has_stairs: bool = False
     has_lift: bool = False
 
@@ -68,7 +74,7 @@ class BarometerOffset:
         self._recent: deque[tuple[float, float]] = deque()
         """The times of the last readings, and their elevations by the followed offset."""
         self._drawn_m = 0.0
-        """What has been taken up as drift since the height was last level with a storey."""
+        """The change that has been absorbed as drift since the height was last level with a storey."""
         self._jumped_s = -math.inf
         self._contradictions = 0
         self._proven_m: set[float] | None = None
@@ -87,7 +93,7 @@ class BarometerOffset:
         return self._height_m - self._calibrated_m, self._height_m - self._followed_m
 
     def note(self, height_m: float, reach: Reach, now_s: float) -> None:
-        """Take the height of the person above the base station that the barometers say, offset included."""
+        """Update both offsets with the person's barometric height above the base station, offset included."""
         self._height_m = height_m
         if not math.isnan(self._calibrated_m):
             if not reach.has_lift:
@@ -95,10 +101,13 @@ class BarometerOffset:
             if self._is_contradicted(reach):
                 self._remember(now_s)
                 return
+
+        # The storey is known if the whole set lies at one elevation.
         if not reach.has_stairs and len(levels_m := {low_m for low_m, _ in reach.spans_m}) == 1:
             self._calibrate(*levels_m)
         if math.isnan(self._calibrated_m):
             return
+
         if self._recent:
             self._take_up_drift(now_s - self._recent[-1][0])
         if reach.spans_m and not reach.has_lift:
@@ -116,22 +125,26 @@ class BarometerOffset:
             self._proven_m.add(elevation_m)
 
     def _take_up_jump(self, now_s: float) -> None:
+        """Absorb a change of height that is quicker than a climb into the followed offset."""
         elevation_m = self._height_m - self._followed_m
-        excess_m, before_m = max((abs(elevation_m - m) - CLIMBS_M_S * (now_s - at_s), m) for at_s, m in self._recent)
+        excess_m, before_m = max(
+            (abs(elevation_m - m) - CLIMB_SPEED_M_S * (now_s - at_s), m) for at_s, m in self._recent
+        )
         if now_s < self._jumped_s + SETTLES_S:
             before_m = self._recent[-1][1]
         elif excess_m > NOISE_M:
             self._jumped_s = now_s
         else:
             return
+
         self._followed_m = self._height_m - before_m
         self._recent = deque([(now_s, before_m)])
 
     def _take_up_drift(self, passed_s: float) -> None:
-        """Draw a height towards a near storey. If it leaves that storey anyway, a climb has begun: undo that."""
+        """Pull the height towards a nearby storey. If it leaves that storey anyway, a climb has begun: undo that."""
         off_m = min((self._height_m - self._followed_m - storey_m for storey_m in self._storeys_m), key=abs)
         if abs(off_m) <= LEVEL_M:
-            step_m = math.copysign(min(abs(off_m), DRIFTS_M_S * passed_s), off_m)
+            step_m = math.copysign(min(abs(off_m), MOST_DRIFT_M_S * passed_s), off_m)
             self._followed_m += step_m
             goes_on = step_m != off_m and step_m * self._drawn_m >= 0.0
             self._drawn_m = self._drawn_m + step_m if goes_on else 0.0
@@ -143,7 +156,10 @@ class BarometerOffset:
             self._recent = deque((at_s, elevation_m + back_m) for at_s, elevation_m in self._recent)
 
     def _keep_to_set(self, reach: Reach, now_s: float) -> None:
-        """A person cannot skip the elevations that the set lacks, unless readings were missing meanwhile."""
+        """Shift the followed offset so that the height stays within the elevations of the feasible set.
+
+        A person cannot skip elevations that the set lacks, unless readings were missing meanwhile.
+        """
         elevation_m = self._height_m - self._followed_m
         before_m = self._recent[-1][1] if self._recent and now_s < self._recent[-1][0] + GAP_S else elevation_m
         low_m, high_m = min(_joined(reach.spans_m), key=lambda span_m: max(span_m[0] - before_m, before_m - span_m[1]))
@@ -151,12 +167,13 @@ class BarometerOffset:
         self._followed_m = self._height_m - min(max(elevation_m, low_m - slack_m), high_m + slack_m)
 
     def _is_contradicted(self, reach: Reach) -> bool:
-        """Whether no part of the set is at the height. If that lasts, the offsets are measured anew."""
+        """Whether no part of the set lies at the measured height. If that lasts, the offsets are calibrated anew."""
         low_m, high_m = sorted((self._height_m - self._calibrated_m, self._height_m - self._followed_m))
         agrees = any(low <= high_m + WITHIN_M and low_m - WITHIN_M <= high for low, high in reach.spans_m)
         self._contradictions = 0 if agrees or reach.has_lift or not reach.spans_m else self._contradictions + 1
         if self._contradictions < LEAST_READINGS:
             return self._contradictions > 0
+
         self._known_m.clear()
         self._calibrated_m = math.nan
         self._proven_m = set()
@@ -173,7 +190,7 @@ class BarometerOffset:
 
 
 def _joined(spans_m: Sequence[tuple[float, float]]) -> list[tuple[float, float]]:
-    """The same elevations in spans that are more than a few steps apart."""
+    """Merge spans of elevation that overlap, or that are only a few stair steps apart."""
     joined: list[tuple[float, float]] = []
     for low_m, high_m in sorted(spans_m):
         if joined and low_m <= joined[-1][1] + NOISE_M:

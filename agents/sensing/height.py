@@ -1,8 +1,11 @@
-"""How high a person is, from their barometer and that of the base station.
+"""Estimates a person's height in a building, from their barometer and the barometer of the base station.
 
-Two barometers differ by what many metres of height would cause, and weather moves both alike. So the height follows
-from their difference, less what that difference was where the team knew the storey: at the person's start, and whenever
-the feasible set lies on one storey alone. Such a height is good to 0.29 m (arXiv 2601.02184).
+Two barometers side by side may differ by the equivalent of many metres, but weather moves both alike. So::
+
+    elevation_m = (base_pa - pressure_pa) / PA_PER_M - offset_m
+
+The offset is measured where the team knows the storey: at the person's start, and whenever the feasible set (the
+positions that agree with the ranges) lies on one storey alone. Such a height is good to 0.29 m (arXiv 2601.02184).
 
 The height only narrows down what the set allows, and is ignored where it agrees with no part of the set.
 :mod:`agents.sensing.barometer_offset` allows for drift and for jumps of the pressure. Every working barometer is noisy,
@@ -30,25 +33,25 @@ from planning.space import Space
 from protocol.messages import AirPressure, Point
 
 PA_PER_M: Final = 11.8
-"""Air of 20 °C at sea level loses so much pressure with each metre of height."""
+"""Loss of pressure for each metre of height, in air of 20 °C at sea level."""
 
 PERIOD_S: Final = 0.5
-"""Between two readings of a barometer."""
+"""Time between two readings of a barometer."""
 
 RISES_M_S: Final = 1.5
 """How fast a person's height may change after the last reading, in a lift."""
 
 BASE_HOLDS_S: Final = 30.0
-"""For so long a reading of the base station stands for the weather."""
+"""A reading of the base station serves as the reference pressure for this long."""
 
 AT_START_S: Final = 2.0
-"""A person who has just come in is taken to be at the height of their start for so long."""
+"""A person who has just come in is taken to be at the height of their start for this long."""
 
 FROZEN_S: Final = 4.0
-"""A barometer that repeats itself for so long is reported."""
+"""A barometer that repeats one value for this long is reported as faulty."""
 
 APART_M: Final = 1.8
-"""Barometers whose two offsets differ by so much are reported. Noise alone makes 0.4 m."""
+"""A fault is reported if the calibrated and the followed offset differ by more than this. Noise alone makes 0.4 m."""
 
 
 class BarometerFault(NamedTuple):
@@ -60,7 +63,7 @@ class BarometerFault(NamedTuple):
 
 
 class _Repeats:
-    """Tells the new readings of one barometer from those that a frozen one repeats."""
+    """Tells the new readings of one barometer from the values that a frozen sensor repeats."""
 
     def __init__(self) -> None:
         self._last_pa: deque[float] = deque(maxlen=2)  # a frozen sensor's last digit may still flicker
@@ -86,7 +89,7 @@ class Barometer:
 
     Args:
         read: returns the pressure at a position and a time, pascals; None if there is no reading.
-        tell: takes each reading with its time, for the parts of the same peer.
+        tell: takes each reading with its time, for the other components of the same peer.
     """
 
     hears = frozenset[str]()
@@ -114,7 +117,7 @@ class Barometer:
 
 
 class HeightWatch:
-    """What one voter knows of the height of one person.
+    """Follows the height of one person, for one voter (the base station or a robot).
 
     Args:
         building: in which the person walks.
@@ -141,7 +144,7 @@ class HeightWatch:
         self._read_s = -math.inf
         self._repeats = {base: _Repeats(), person.name: _Repeats()}
         self._reached: tuple[object, Reach] = None, Reach(())
-        """The rings of the last set, and what they say of the height."""
+        """The outlines of the last feasible set, and the elevations that they allow."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take the readings of both barometers."""
@@ -162,6 +165,7 @@ class HeightWatch:
         base_pa, base_s = self._at_base
         if not self._repeats[person.name].is_new(pressure_pa, now_s) or now_s >= base_s + BASE_HOLDS_S:
             return
+
         is_at_start = now_s < person.enters_s + AT_START_S + LEAST_READINGS * PERIOD_S
         reach = self._reach_of([[person.start]]) if is_at_start else self._reach()
         self._offset.note((base_pa - pressure_pa) / PA_PER_M, reach, now_s)
@@ -173,12 +177,14 @@ class HeightWatch:
         called = name if self._person.is_named else PERSON
         whose = f"the barometer of {called}"
         ask = f"ask {called} for the storey"
+
         frozen = [peer for peer, repeats in self._repeats.items() if repeats.is_frozen(now_s)]
         for peer in frozen:
             text = f"the barometer of {called if peer == name else peer} repeats one value, and is ignored"
             yield BarometerFault(peer, text, f"{ask}; restart or replace the barometer")
         if frozen or now_s > self._read_s + FROZEN_S:
             return
+
         if self._offset.is_refuted:
             text = f"{whose} has contradicted the ranges, and is ignored until it follows a change of storey"
             yield BarometerFault(name, text, f"{ask}; check that air reaches the barometer")
@@ -207,14 +213,17 @@ class HeightWatch:
         return lie_between(self.building, *self.bounds_m(now_s), positions)
 
     def narrow(self, rings: Sequence[Sequence[Point]], now_s: float) -> list[tuple[Sequence[Point], float, float]]:
-        """The rings of a set in the layers that agree with the barometers, each with the elevations left to it."""
+        """The outlines of a set that agree with the barometers, each with its lowest and highest remaining elevation.
+
+        If no outline agrees, all are returned with their whole span.
+        """
         spans = [(ring, *self._span_m(ring)) for ring in rings]
         low_m, high_m = self._to_storeys(*self.bounds_m(now_s))
         left = [one if self._is_in_lift(one[0]) else (one[0], max(one[1], low_m), min(one[2], high_m)) for one in spans]
         return [one for one in left if one[1] <= one[2]] or spans
 
     def storeys(self, rings: Sequence[Sequence[Point]], likeliest: Point, now_s: float) -> tuple[str, ...]:
-        """The names of the storeys that a set and the barometers allow; first that of the likeliest position."""
+        """The names of the storeys that a set and the barometers allow. The storey of ``likeliest`` comes first."""
         building = self.building
         found = [self.building.storey_of(likeliest)]
         for ring, low_m, high_m in self.narrow(rings, now_s):
@@ -227,7 +236,7 @@ class HeightWatch:
         return tuple(building.storeys[storey].name for storey in dict.fromkeys(found))
 
     def _to_storeys(self, low_m: float, high_m: float) -> tuple[float, float]:
-        """Bounds that reach the storeys around a height which is level with none.
+        """Widen the bounds to the storeys below and above, if the height is level with no storey.
 
         The person is then on stairs, or lies on the floor, or has entered a pressurised stairwell unnoticed.
         """
@@ -237,6 +246,7 @@ class HeightWatch:
         storeys_m = self._storeys_m
         if any(abs(followed_m - storey_m) <= LEVEL_M for storey_m in storeys_m):
             return low_m, high_m
+
         below_m = max((storey_m for storey_m in storeys_m if storey_m < followed_m), default=-math.inf)
         above_m = min((storey_m for storey_m in storeys_m if storey_m > followed_m), default=math.inf)
         return min(low_m, below_m), max(high_m, above_m)
@@ -251,7 +261,7 @@ class HeightWatch:
         return Reach([self._span_m(ring) for ring in rings], has_stairs, any(map(self._is_in_lift, rings)))
 
     def _is_in_lift(self, ring: Sequence[Point]) -> bool:
-        """A person in a lift may be at another storey before the next reading."""
+        """Whether an outline touches a lift's cabin, which may be at another storey before the next reading."""
         return bool(self._cabins and len(ring) > 2 and shapely.intersects(self._cabins, shapely.Polygon(ring)).any())
 
     def _span_m(self, ring: Sequence[Point]) -> tuple[float, float]:

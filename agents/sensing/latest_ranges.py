@@ -1,4 +1,7 @@
-"""The team's last ranges, as they are read with what is known of the radios."""
+"""Reads the team's latest ranges, corrected for the known errors of the radios.
+
+The *anchor* of a range is the position of the radio that measured it. Its *bound* is its greatest error.
+"""
 
 from __future__ import annotations
 
@@ -11,10 +14,10 @@ from planning.space import ONE_FLOOR, Space
 from protocol.messages import Point
 
 LATEST_S: Final = 1.0
-"""For so long somebody walks about straight."""
+"""Greatest age of a range that counts as one of the latest. A person walks about straight for this long."""
 
 OUTLIER_BOUNDS: Final = 4.0
-"""The errors of three ranges put the newest no more than so many bounds beyond what the other two suggest."""
+"""A range is an outlier if it exceeds the prediction from the two ranges before it by more than this many bounds."""
 
 
 class ReadRange(NamedTuple):
@@ -32,7 +35,7 @@ class LatestRanges(NamedTuple):
 
     ranges: tuple[ReadRange, ...] = ()
     prove_sight: bool = True
-    """Whether walls stop them, for all that is known."""
+    """Whether the ranges prove a line of sight, because none is known to have passed a wall."""
 
     @property
     def anchors(self) -> tuple[Point, ...]:
@@ -41,12 +44,13 @@ class LatestRanges(NamedTuple):
 
 
 class Gap(NamedTuple):
-    """How far, at least, the person at one time was from where a robot's body was at another."""
+    """A lower bound on the distance between the robot's body at one time and the person at another time."""
 
     least_m: float
     body_s: float
-    """That time of the body, or an earlier one."""
+    """The time at which the body was at that position, or an earlier time."""
     agent_s: float
+    """The time at which the person was at that distance."""
 
 
 class Receding(NamedTuple):
@@ -54,49 +58,53 @@ class Receding(NamedTuple):
 
     gap: Gap
     away_m_s: float
-    """The person's own speed away from the robot; below 0 if they came nearer. Measured, and no bound."""
+    """The person's own speed away from the robot; below 0 if they came nearer. It is a measurement, not a bound."""
 
 
 def read_receding(own: Sequence[TimedRange], age_s: float, radios: LearnedBounds, space: Space = ONE_FLOOR) -> Receding:
-    """What a robot's last three ranges say, oldest first, if it drives straight at the person.
+    """The gap to the person and their speed away, from the last three ranges of a robot that drives straight at them.
 
-    The newest range may be an outlier, so it counts as no longer than the two before it suggest, plus its bound. One
-    that is longer by more than :data:`OUTLIER_BOUNDS` adds nothing to what they suggest.
+    The newest range may be an outlier, so it is capped at the prediction from the two ranges before it, plus its bound.
+    If it exceeds the prediction by more than :data:`OUTLIER_BOUNDS` bounds, the prediction replaces it.
 
     Args:
-        own: the three ranges.
-        age_s: how long before its time the robot was at the anchor of the newest.
-        radios: what is known of their errors.
+        own: the three ranges, oldest first.
+        age_s: the time from when the robot was at the newest range's anchor until that range's time.
+        radios: what is known of the radios' errors.
         space: of the anchors.
     """
-    first_m, second_m, third_m = least_m = [read_least(one, radios) for one in own]
+    first_m, second_m, third_m = least_m = [read_least(earlier, radios) for earlier in own]
     newest = own[-1]
     bound_m = (max(newest.bound_m) if isinstance(newest.bound_m, tuple) else newest.bound_m) - radios.pose_error_m
+
     expected_m = second_m + min(0.0, second_m - first_m)
     third_m = expected_m if third_m > expected_m + OUTLIER_BOUNDS * bound_m else min(third_m, expected_m + bound_m)
+
     away_m_s = min(
-        (third_m - before_m + space.from_above_m(one.anchor, newest.anchor)) / max(newest.time_s - one.time_s, 1e-3)
-        for one, before_m in zip(own[:-1], least_m, strict=False)
+        (third_m - before_m + space.from_above_m(earlier.anchor, newest.anchor))
+        / max(newest.time_s - earlier.time_s, 1e-3)
+        for earlier, before_m in zip(own[:-1], least_m, strict=False)
     )
     return Receding(Gap(third_m, newest.time_s - age_s, newest.time_s), away_m_s)
 
 
 def read_latest(log: Iterable[TimedRange], radios: LearnedBounds, since_s: float) -> LatestRanges:
-    """The ranges of a log from some time on."""
+    """The corrected ranges of a log from ``since_s`` on."""
     ranges = []
-    for one in log:
-        if one.time_s >= since_s:
-            peer = one.peer.rpartition(".")[0]
-            stated_m = one.bound_m if isinstance(one.bound_m, tuple) else (one.bound_m, one.bound_m)
-            range_m, bounds_m = radios.read(peer, one.range_m, stated_m)
-            ranges.append(ReadRange(peer, one.time_s, one.anchor, range_m, min(bounds_m)))
+    for record in log:
+        if record.time_s >= since_s:
+            peer = record.peer.rpartition(".")[0]
+            stated_m = record.bound_m if isinstance(record.bound_m, tuple) else (record.bound_m, record.bound_m)
+            range_m, bounds_m = radios.read(peer, record.range_m, stated_m)
+            ranges.append(ReadRange(peer, record.time_s, record.anchor, range_m, min(bounds_m)))
     return LatestRanges(tuple(ranges), not radios.through_walls)
 
 
 def read_least(own: TimedRange, radios: LearnedBounds) -> float:
     """The least distance, metres, between the person at the time of a range and the body that measured it.
 
-    The pose error is taken out of the bound again: it moves no body. With a worn tag, this holds only in sight.
+    The pose error is taken out of the bound again, because it does not change the true distance. With a worn tag, the
+    result holds only if the person was in sight.
     """
     stated_m = own.bound_m if isinstance(own.bound_m, tuple) else (own.bound_m, own.bound_m)
     range_m, (below_m, _) = radios.read(own.peer.rpartition(".")[0], own.range_m, stated_m, radios.stopped_by_walls)

@@ -1,10 +1,11 @@
-"""Whether a person may be lying on the floor, so that robots keep a body's length from the tag.
+"""Decides whether a person may be lying on the floor, so that robots keep a body's length from the tag.
 
 A person may be lying if they have called mayday, or if ranges are too short for a tag at its stated height. The voter
-that finds that tells the others. Each voter ends it by itself, when it sees the person walk faster than anybody crawls.
+(the base station or a robot) that detects this tells the others. Each voter ends this state by itself, when it sees the
+person walk faster than anybody crawls.
 
-From farther away, ranges do not tell a low tag from a high one. So a robot without a scanner takes everybody for lying
-who does not walk, and whose tag is near enough in space for the body to be in its way.
+From farther away, ranges cannot tell a low tag from a high one. So a robot without a scanner treats a person as lying
+if they do not walk, and their tag is near enough for their body to be in the robot's path.
 """
 
 from __future__ import annotations
@@ -21,36 +22,44 @@ from planning.space import ONE_FLOOR, Space
 from protocol.messages import LyingReport, Point, Slant
 
 BODY_M: Final = 1.6
-"""The body of a person who lies reaches so far from the tag, besides their radius."""
+"""Greatest distance that the body of a lying person reaches from the tag, in addition to their radius."""
 
-WALKS_M_S = 0.5
+LEAST_WALKING_M_S = 0.5
+"""Least speed at which a person counts as walking."""
+
 WALKED_S = 4.0
-"""A person walks who has got on at this speed in each part of so long a time. One leap of the estimate is no walk."""
+"""A person has to keep up the walking speed in each part of this time. A single jump of the estimate is no walk."""
 
 SLOW_PACE: Final = 0.8
 """A slow person walks at this share of their top speed."""
 
 CALLED_S: Final = 120.0
-"""A person who walks on after a mayday may still collapse within so long."""
+"""A person who walks on after a mayday may still collapse within this time."""
 
 SETTLES_S: Final = 2.0
-"""For so long after a call, the estimate may still catch up with a person who has fallen, and overshoot."""
+"""For this long after a call, the estimate may still catch up with a person who has fallen, and overshoot."""
 
 SHORTER_M = 0.1
+"""A range is too short if it is this much shorter than the range to a person who stands against the robot."""
+
 SHORT_IN_A_ROW = 2
-"""A tag is low if so many ranges are so much shorter than that to a person who stands against the robot."""
+"""A tag counts as low after this many ranges in a row that are too short."""
 
 WARY_M = 1.0
+"""A robot without a scanner assumes a lying person from this distance beyond the reach of their body."""
+
 WARY_S = 1.0
-"""A robot without a scanner is wary from so far beyond a body's reach, and for so long after a range."""
+"""A robot without a scanner keeps assuming a lying person for this long after a near range."""
 
 LOOK_S = 0.25
+"""Time between two checks of whether the person walks."""
+
 AGAIN_S = 1.0
-"""Times between two looks at the person, and between two reports."""
+"""Time between two reports that the person may be lying."""
 
 
 class LyingWatch:
-    """One voter's view of one person. It needs no wake-ups of its own: every body wakes its mind often.
+    """Watches one person for one voter. It needs no wake-ups of its own, because its peer is woken often anyway.
 
     Args:
         person: whom it watches.
@@ -73,12 +82,12 @@ class LyingWatch:
         self._position = position
         self._apart_m = space.from_above_m
         self._touch_m = 0.0 if robot is None else robot.radius_m + person.radius_m
-        self._walks_m_s = min(WALKS_M_S, SLOW_PACE * person.speed_m_s)
+        self._walks_m_s = min(LEAST_WALKING_M_S, SLOW_PACE * person.speed_m_s)
         self._is_blind = robot is not None and not robot.scanner
         self._until_s = -math.inf
         """The person may be lying until they have walked after this time."""
         self._called_until_s = -math.inf
-        """The same by maydays alone."""
+        """After a mayday, the person counts as having called until they have walked after this time."""
         self._walked_s = self._looks_s = self._tells_s = self._near_s = self._slant_s = -math.inf
         self._own: LyingReport | None = None
         self._shorts = 0
@@ -95,13 +104,15 @@ class LyingWatch:
         return not self._walks and self._walked_s < self._called_until_s
 
     def note_slant(self, slant: Slant | None, now_s: float) -> None:
-        """Take this voter's distance to the tag; None if its range is horizontal, and so says nothing of heights."""
+        """Take this voter's 3D distance to the tag; None if the range is horizontal, and so says nothing of heights."""
         if slant is None:
             return
         if self._is_blind:
             self._slant_s = now_s
             self._near_s = now_s if slant.range_m < self._touch_m + BODY_M + WARY_M else self._near_s
-        self._shorts = self._shorts + 1 if slant.range_m < math.hypot(self._touch_m, slant.rise_m) - SHORTER_M else 0
+
+        is_too_short = slant.range_m < math.hypot(self._touch_m, slant.rise_m) - SHORTER_M
+        self._shorts = self._shorts + 1 if is_too_short else 0
         if self._shorts >= SHORT_IN_A_ROW:
             self._find(LyingReport(agent=self._person, why="low_tag", since_s=now_s))
 
@@ -126,7 +137,7 @@ class LyingWatch:
         return ()
 
     def _note_call(self, until_s: float) -> None:
-        """The walk up to a new call proves nothing: people call as they fall."""
+        """Note a mayday. The walk before a new call proves nothing, because people call as they fall."""
         if until_s > self._called_until_s:
             self._called_until_s = until_s
             self._walks = False
@@ -138,6 +149,7 @@ class LyingWatch:
             self._until_s = until_s
 
     def _tell(self, now_s: float) -> Iterable[Effect]:
+        """Publish this voter's own finding when that is due. Log it too, unless it was repeated lately."""
         if self._own is None or now_s < self._tells_s:
             return ()
         is_news = now_s > self._tells_s + AGAIN_S
@@ -146,14 +158,17 @@ class LyingWatch:
         return (Publish(self._own), *([Record(LogLine(level="info", text=text))] if is_news else []))
 
     def _look(self, now_s: float) -> None:
+        """Add the person's position to the trail, and decide from the trail whether they walk."""
         trail = self._trail
         if now_s < self._called_until_s - CALLED_S + SETTLES_S or (position := self._position(now_s)) is None:
             return
+
         while trail and trail[0][0] < now_s - 1.25 * WALKED_S:
             trail.popleft()
         trail.append((now_s, position))
         if now_s < trail[0][0] + WALKED_S:
             return
+
         first, middle, lately, last = (trail[round(share * (len(trail) - 1))] for share in (0.0, 0.5, 0.8, 1.0))
         legs = (first, middle), (middle, last), (first, last), (lately, last)
         self._walks = all(
@@ -165,11 +180,11 @@ class LyingWatch:
 
 
 def describe_lying(person: str, why: str) -> str:
-    """The line of the log, by which a review finds a low tag."""
+    """The log line for a person who may be lying. A review of the mission finds a low tag by this text."""
     reason = "has called mayday" if why == "mayday" else "has a low tag"
     return f"{person} {reason}, so robots keep a body's length until the person walks"
 
 
 def _until_s(report: LyingReport, now_s: float) -> float:
-    """A report from the future counts from now."""
+    """The time after which a walk ends a report's effect. A report dated in the future counts from now."""
     return min(report.since_s, now_s) + CALLED_S * (report.why == "mayday")

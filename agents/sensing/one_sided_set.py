@@ -1,17 +1,20 @@
-"""The feasible set of a person whose tag answers through walls and through their body, and then reads too long.
+"""Keeps the feasible set of a person whose tag answers through walls and through their body, and then reads too long.
 
-A range z from a radio says two things. The person is no farther from the radio than z plus the bound. And the person is
-either hidden from the radio, or no nearer than z less the bound and what the tag adds in sight
+The *feasible set* holds all positions that agree with the ranges. The *anchor* of a range is the position of the radio
+that measured it. Its *bound* is the most by which it can be too short.
+
+A range z from a radio gives two constraints. The person is no farther from the radio than z plus the bound. And the
+person is either hidden from the radio, or no nearer than z less the bound and what the tag adds in sight
 (:attr:`agents.briefing.Ranging.longer_m`). So a range keeps a disc, less the part of a smaller disc that the radio
 surely sees. A range of many metres also removes a disc that is smaller by :data:`WALLS_M`, whatever walls are in it. An
-answer proves no sight, and silence changes nothing. Things that the plan lacks hide the person too, so the smaller disc
-ends at the nearest of those (:mod:`agents.sensing.things_between`).
+answer proves no sight, and silence changes nothing. Obstacles that the floor plan lacks hide the person too, so the
+smaller disc ends at the nearest such obstacle (:mod:`agents.sensing.things_between`).
 
 Most hidden positions agree with such ranges. They stay out of the set only because the person cannot have walked there.
 So the set is one region of free space, which grows around walls at every step, and never through them.
 
-These errors have no strict bound. A range that leaves nothing because it is too long is left out. The set begins again
-if that keeps happening, or if a range is too short for all of it.
+These errors have no strict bound. A range that is too long for the whole set counts only as an upper bound. The set
+begins again if that keeps happening, or if a range is too short for all of it.
 """
 
 from __future__ import annotations
@@ -35,12 +38,12 @@ from planning.environment.certain_sight import pulled_inside
 from planning.environment.visible_region import visible_region
 from protocol.messages import Point
 
-KEPT: Final = 1024
-"""Cached steps and walks. A peer replays its last ranges when it folds them, and the peers of a simulation replay the
-same ranges one after another."""
+CACHE_SIZE: Final = 1024
+"""Size of the caches of steps and walks. A peer replays its last ranges when it folds them into its log's base, and the
+peers of a simulation replay the same ranges one after another."""
 
 WALLS_M: Final = 4.5
-"""Walls add at most so much more to a range. The longest of 6,473 published ranges out of sight is 5.1 m too long."""
+"""Walls add at most this much more to a range. The longest of 6,473 published ranges out of sight is 5.1 m too long."""
 
 STRIDE_M: Final = 0.5
 """A walk is computed in steps of this length, short enough not to lead through walls."""
@@ -52,27 +55,33 @@ SIMPLER_M: Final = 0.01
 """Tolerance by which the outline is simplified before each step of a walk. The step is longer by as much."""
 
 LONG_WALK_M = 60.0
-SHORT_WALK_M = 1.5
-"""A longer walk leads through walls, which hardly matter any more. The second limit applies when time is short."""
+"""A walk that is longer than this is computed without regard to walls, which then hardly matter any more."""
 
-SLIVER = 0.25
+SHORT_WALK_M = 1.5
+"""Replaces :data:`LONG_WALK_M` while the host is short of processor time."""
+
+SLIVER_SHARE = 0.25
+"""A lower bound is left out if it would keep less than this share of the set, and less than :data:`SLIVER_M2`."""
+
 SLIVER_M2 = 0.5
-"""A lower bound is left out if it would keep less than this share of the set, and less than this area. The range is
-then more likely an outlier, and a set that has missed a person at top speed takes long to reach them again."""
+"""Greatest area of a sliver. A range that leaves only a sliver is more likely an outlier, and a set that has missed a
+person at top speed takes long to reach them again."""
 
 MISFITS = 3
-LATELY = 0xFFFF
-"""The set begins again when so many of the last sixteen ranges, one bit each, were too long for all of it."""
+"""The set begins again when this many of the last sixteen ranges were too long for all of it."""
+
+MISFIT_MASK = 0xFFFF
+"""Bit mask that keeps the last sixteen ranges in :attr:`RangedRegion.misfits`."""
 
 _SIDES: Final = 48
 _CIRCLE: Final = np.array([(math.cos(n * math.tau / _SIDES), math.sin(n * math.tau / _SIDES)) for n in range(_SIDES)])
 AROUND: Final = 1.0 / math.cos(math.pi / _SIDES)
-"""A polygon in a circle of this radius contains the unit circle."""
+"""Factor on the radius by which the polygon of :func:`disc` contains the circle, and is not inscribed in it."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
 class RangedRegion:
-    """What the ranges so far have left. It is never changed, so its identity serves as a cache key."""
+    """The positions that agree with the ranges. It is never changed, so its identity serves as a cache key."""
 
     shape: shapely.Geometry
     """Polygons in free space; metres, map frame."""
@@ -88,7 +97,7 @@ class OneSidedSteps:
     Args:
         room: where the centre of the person can be.
         certain: where lines of sight hold although poses are uncertain.
-        margin_m: by how much that is smaller than the map.
+        margin_m: by how much ``certain`` is smaller than the map.
         stated: has the bounds of a range, and the error of the poses.
     """
 
@@ -99,29 +108,37 @@ class OneSidedSteps:
         self._margin_m = margin_m
         self._stated_m = stated.bound_m + stated.pose_error_m
         self._longer_m = stated.longer_m
-        self.taken = lru_cache(KEPT)(self._taken)
-        """A region, the walk since, a range, its bound, and how far its view is clear → the next region, and the walk
-        that it has to grow by."""
-        self._strides = lru_cache(KEPT)(self._stride)
-        self.walk = lru_cache(KEPT)(self._walk)
+        self.taken = lru_cache(CACHE_SIZE)(self._taken)
+        """Cached :meth:`_taken`: takes one range into a region."""
+        self._strides = lru_cache(CACHE_SIZE)(self._stride)
+        self.walk = lru_cache(CACHE_SIZE)(self._walk)
         """A region and a length → where the person can be after a walk of at most this length from there."""
-        self.sketch = lru_cache(KEPT)(lambda held, walked_m: describe(self.walk(held, walked_m)))
+        self.sketch = lru_cache(CACHE_SIZE)(lambda held, walked_m: describe(self.walk(held, walked_m)))
 
     def _taken(
         self, held: RangedRegion | None, walked_m: float, anchor: Point, range_m: float, bound_m: float, clear_m: float
     ) -> tuple[RangedRegion | None, float]:
+        """The region after a range, and the length of the walk by which it has yet to grow.
+
+        ``walked_m`` is how far the person may have walked since ``held``. The other arguments are those of
+        :meth:`OneSidedSet.measure`.
+        """
         if held is None:
             return self._begin(anchor, range_m, bound_m, clear_m, 0), 0.0
+
+        # Grow the region by the walk. Then cut it by the range's upper bound, and by its lower bound.
         shape, left_m = (held.shape, walked_m) if walked_m < LEAST_WALK_M else (self.walk(held, walked_m), 0.0)
-        misfits = held.misfits << 1 & LATELY
+        misfits = held.misfits << 1 & MISFIT_MASK
         within = self._within(shape, anchor, range_m + bound_m, left_m)
         if not shapely.is_empty(within):
             rest = self._without_near(within, anchor, range_m, bound_m + left_m, clear_m)
             if not shapely.is_empty(rest):
-                is_sliver = shapely.area(rest) < min(SLIVER_M2, SLIVER * shapely.area(within))
+                is_sliver = shapely.area(rest) < min(SLIVER_M2, SLIVER_SHARE * shapely.area(within))
                 return RangedRegion(within if is_sliver else rest, misfits, held.restarts), left_m
             if (misfits | 1).bit_count() < MISFITS:
                 return RangedRegion(within, misfits | 1, held.restarts), left_m
+
+        # The range contradicts the region.
         begun = self._begin(anchor, range_m, bound_m, clear_m, held.restarts + 1)
         return (held, walked_m) if begun is None else (begun, 0.0)
 
@@ -136,15 +153,15 @@ class OneSidedSteps:
         return None if shapely.is_empty(shape) else RangedRegion(shape, 0, restarts)
 
     def _floor_within(self, anchor: Point, most_m: float) -> shapely.Geometry:
-        """All positions at which a range from an anchor can have been no longer than this."""
+        """All free positions within ``most_m`` of an anchor."""
         return areas(self._room.free_part(disc(anchor, AROUND * most_m)))
 
     def _within(self, shape: shapely.Geometry, anchor: Point, most_m: float, moved_m: float) -> shapely.Geometry:
-        """The part of a region at such positions, or within ``moved_m`` of them."""
+        """The part of a region within ``most_m`` of an anchor, or within ``moved_m`` of such a position."""
         return within_disc(shape, anchor, most_m + moved_m)
 
     def as_met(self, shape: shapely.Geometry) -> shapely.Geometry:
-        """A region as robots that keep clear of it need it."""
+        """The region in the form that robots keep clear of. On a single floor it is unchanged."""
         return shape
 
     def _without_near(
@@ -155,10 +172,14 @@ class OneSidedSteps:
         moved_m = max(bound_m - self._stated_m, 0.0)
         if least_m <= 0.0 or not shapely.dwithin(shape, shapely.points(anchor), least_m):
             return shape
+
+        # Even walls cannot make a range from the innermost disc this long.
         if least_m > WALLS_M and shapely.dwithin(shape, shapely.points(anchor), least_m - WALLS_M):
             shape = areas(shapely.difference(shape, disc(anchor, least_m - WALLS_M)))
         if (least_m := min(least_m, clear_m - moved_m)) <= 0.0:
             return shape
+
+        # In the rest of the disc, only positions that the radio surely sees are excluded.
         x, y = pulled_inside(self._certain, [anchor])[0].tolist()
         if math.dist(anchor, (x, y)) > self._margin_m + SIMPLER_M:
             return shape  # the radio is in unexplored space, whose walls nobody knows
@@ -169,6 +190,7 @@ class OneSidedSteps:
         near = areas(shapely.intersection(shape, inner))
         if shapely.is_empty(near):
             return shape
+
         # The person may have answered from a hidden position, and have stepped into sight since.
         answered = self._room.free_part(
             shapely.box(*(shapely.bounds(near) + moved_m * np.array([-1.0, -1.0, 1.0, 1.0])))
@@ -197,7 +219,7 @@ class OneSidedSteps:
 
 
 class _Sight(Protocol):
-    """The part of :class:`agents.sensing.sighted_set.AgentSight` that a set reads."""
+    """The attributes of :class:`agents.sensing.sighted_set.AgentSight` that a set reads."""
 
     since_s: float
     room: Environment
@@ -206,10 +228,10 @@ class _Sight(Protocol):
 
 
 class OneSidedSet:
-    """The set of one peer. Its methods are those that shared ranges replay.
+    """The feasible set of one peer. The log of shared ranges calls its methods to replay ranges.
 
     Args:
-        sight: of the map.
+        sight: has the map, and the cached steps on it.
         held: the region to start from; None before the first range.
         walked_m: how far the person may have walked since.
     """
@@ -224,11 +246,11 @@ class OneSidedSet:
 
     @property
     def radios(self) -> LearnedBounds:
-        """What is stated of the radios. Errors that belong to the place tell nothing of a radio."""
+        """The stated errors of the radios. None are learned, since they depend on the position, not the radio."""
         return self._sight.stated
 
     def doubt_walls(self, sight: _Sight) -> None:
-        """Begin again with fewer walls, unless the set has these or later ones: a wrong wall may have made it false."""
+        """Begin again on a newer map that lacks some doubted walls: a wrong wall may have made the set false."""
         if sight.since_s > self._sight.since_s:
             self._sight = sight
             self.held = None
@@ -247,7 +269,7 @@ class OneSidedSet:
             anchor_xy: (2,), where it was measured; map frame.
             range_m: its length.
             bound_m: by how much it may be too short.
-            clear_m: beyond this distance, a thing that the plan lacks may hide the person.
+            clear_m: beyond this distance, an obstacle that the floor plan lacks may hide the person.
         """
         x, y = np.asarray(anchor_xy, dtype=np.float64).tolist()
         most_m = max(bound_m) if isinstance(bound_m, tuple) else bound_m
@@ -260,7 +282,7 @@ class OneSidedSet:
             self.walked_m += distance_m
 
     def hurry(self) -> None:
-        """Let all but a short walk since the last range lead through walls: a larger region, for much less work."""
+        """Save processor time: grow the region through walls, unless the walk since the last range is short."""
         if self.held is not None and self.walked_m > SHORT_WALK_M:
             self.held = self._sight.one_sided.leap(self.held, self.walked_m)
             self.walked_m = 0.0
@@ -279,6 +301,7 @@ class OneSidedSet:
         # Each step of a walk adds its tolerance, and rounds outwards.
         reach_m = 1.1 * (self.walked_m + 2.0 * SIMPLER_M)
         circle = (0.5 * (x0 + x1), 0.5 * (y0 + y1)), 0.5 * math.hypot(x1 - x0, y1 - y0) + reach_m
+
         steps = self._sight.one_sided
         walked_m = self.walked_m
         if self._sight.room.building is not None:  # a walk may lead into another layer, which no circle holds

@@ -1,9 +1,9 @@
-"""Ranges to team members tell how wrong a radio is, for their places are known.
+"""Measures the errors of a radio by its ranges to team members, whose positions are known.
 
-The built-in radio measures one of them with each question to the person (:mod:`agents.simulated.teammate_ranges`). A
-real one reports what it likes (:class:`agents.driver.Ranged`). Only members that stand count: the position of a driving
-member is old when it is received. Nor does a range through unexplored space count, for nobody knows whether walls are
-in it.
+The built-in radio ranges one member with each range request to the person (:mod:`agents.simulated.teammate_ranges`). A
+real radio reports whichever ranges it has (:class:`agents.driver.Ranged`). Only members that stand still count, because
+the position of a driving member is out of date when it is received. A range through unexplored space does not count
+either, because walls may be in that space.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ class RadioChecks:
         radio: says how far they reach.
         name: of this peer.
         floor: returns the present map.
-        state_of: the last report of a peer; None if it is absent.
+        state_of: returns the last report of a peer; None if that peer is absent.
     """
 
     def __init__(
@@ -57,29 +57,32 @@ class RadioChecks:
         return None
 
     def judge(self, other: str, anchor: Point, range_m: float | None) -> Check | None:
-        """Compare a range to a team member with the distance; None if its place is not known, or what is between.
+        """Compare a range to a team member with the true distance; None if the comparison would prove nothing.
 
         Args:
-            other: its name.
+            other: the member's name.
             anchor: where this peer was.
-            range_m: what its radio read, metres; None: it got no answer.
+            range_m: what this peer's radio read, metres; None if it got no answer.
         """
         place = self._place(other)
         if place is None:
             return None
+
         floor = self._floor()
         hidden = not floor.line_of_sight(anchor, place)
         unwalled = floor.unwalled
         if hidden and unwalled is not None and unwalled.line_of_sight(anchor, place):
             return None
-        if range_m is None:  # it tells that walls stop the radio, unless the distance or an unknown wall may be why
+
+        if range_m is None:  # silence shows that walls stop the radio, unless distance or an unknown wall explains it
             distance_m = math.dist(anchor, place)
-            return (
-                Check(0.0, distance_m, hidden=True, answered=False) if hidden and distance_m <= self._reach_m else None
-            )
+            is_stopped_by_wall = hidden and distance_m <= self._reach_m
+            return Check(0.0, distance_m, hidden=True, answered=False) if is_stopped_by_wall else None
+
         read_m, _ = self._ranging.corrected(self._name, range_m, 0.0)
         return Check(read_m, math.dist(anchor, place), hidden)
 
     def _place(self, other: str) -> Point | None:
+        """The position of a team member that stands still; None if it drives or is absent."""
         state = self._state_of(other)
         return None if state is None or state.velocity != (0.0, 0.0) else state.position

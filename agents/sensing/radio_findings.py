@@ -1,4 +1,4 @@
-"""Says in words what the team has learned of its radios."""
+"""Describes the errors that the team has found in its radios, as sentences for the log."""
 
 from __future__ import annotations
 
@@ -9,33 +9,36 @@ import numpy as np
 from estimation.measurements.learned_bounds import LearnedBounds, Span
 
 NOTABLE_M: Final = 0.02
-"""A smaller offset is not worth a word."""
+"""A smaller offset of a radio is not mentioned."""
 
 
 def findings(known: LearnedBounds, peer: str, speaks_for_all: bool) -> dict[str, str]:
-    """What breaks the stated bound, a sentence for each subject.
+    """Subject → a sentence, for each way in which the radios exceed their stated error bound.
 
     Args:
-        known: what the ranges so far tell.
-        peer: whose radio is spoken of.
-        speaks_for_all: whether to say what concerns all radios, too.
+        known: what has been learned from the ranges.
+        peer: the peer whose radio is described.
+        speaks_for_all: whether to add the findings that concern all radios.
     """
-    said = {}
+    sentences = {}
     own = dict(known.spans).get(peer)
     if own is not None:
-        said["own"] = f"{peer}'s ranges {_describe(own)}"
+        sentences["own"] = f"{peer}'s ranges {_describe(own)}"
+
     if speaks_for_all and known.through_walls and not known.told_of_walls:
-        said["walls"] = "ranges pass through walls or contradict each other, so a range no longer proves line of sight"
+        sentences["walls"] = (
+            "ranges pass through walls or contradict each other, so a range no longer proves line of sight"
+        )
     if speaks_for_all and known.wall_span is not None:
-        said["late"] = f"ranges through walls {_describe(known.wall_span)}"
+        sentences["late"] = f"ranges through walls {_describe(known.wall_span)}"
     if speaks_for_all and known.common is not None:
         error_m = known.correction.error_m(float(np.mean(known.common.distances_m)))
         if abs(error_m) > known.correction.wider_m:
-            said["common"] = (
+            sentences["common"] = (
                 f"all ranges to the person read {_off(error_m)}, as if the person's radio were biased; "
                 "the estimate allows for this"
             )
-    return said
+    return sentences
 
 
 def _describe(span: Span) -> str:

@@ -1,4 +1,4 @@
-"""Converts what is known of the radios between messages and the shared log."""
+"""Converts what is known of the radios' errors between messages and the shared log of ranges."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ from estimation.measurements.learned_bounds import Check, LearnedBounds, Span
 from protocol.messages import KnownRadios, RadioErrors, RangeCheck, SharedError
 
 ROUNDING_M: Final = 1e-6
-"""Spans may be so much narrower than they are meant to be."""
+"""A received error interval may be this much narrower than the stated one, through rounding."""
 
-ROUNDING: Final = 1e-6
-"""Covariances may be so much off, relative to their largest number."""
+COVARIANCE_TOLERANCE: Final = 1e-6
+"""Tolerance for the symmetry and the eigenvalues of a received covariance, relative to its largest entry."""
 
 
 def checks_to_wire(checks: tuple[Check, ...]) -> tuple[RangeCheck, ...]:
-    """The message of checks."""
+    """Convert checks (ranges to team members at known distances) to their form in a message."""
     return tuple(RangeCheck(**one._asdict()) for one in checks)
 
 
@@ -29,7 +29,7 @@ def checks_of(said: tuple[RangeCheck, ...]) -> tuple[Check, ...]:
 
 
 def radios_to_wire(known: LearnedBounds) -> KnownRadios:
-    """The message of what is known; exact."""
+    """Convert what is known of the radios to a message, without loss."""
     errors = dict(known.errors)
     spans = dict(known.spans)
     return KnownRadios(
@@ -65,29 +65,31 @@ def _common_to_wire(common: CommonError) -> SharedError:
 def _common_of(said: SharedError) -> CommonError:
     covariance = np.array(said.covariance).reshape(6, 6)
     largest = float(np.abs(covariance).max())
-    if np.abs(covariance - covariance.T).max() > ROUNDING * largest or said.scatter_m2 <= 0.0:
+    if np.abs(covariance - covariance.T).max() > COVARIANCE_TOLERANCE * largest or said.scatter_m2 <= 0.0:
         raise ValueError("the covariance is not symmetric, or the scatter is not positive; ignore this message")
-    if np.linalg.eigvalsh(covariance)[0] < -ROUNDING * largest:
+    if np.linalg.eigvalsh(covariance)[0] < -COVARIANCE_TOLERANCE * largest:
         raise ValueError("the covariance has a negative variance; ignore this message")
+
     remainders = tuple(Remainder(*one) for one in said.remainders_m)
     return CommonError(said.time_s, np.array(said.mean), covariance, said.scatter_m2, remainders, said.surprises)
 
 
 def radios_of(said: KnownRadios | None, stated: LearnedBounds) -> LearnedBounds:
-    """What a message says is known.
+    """What is known of the radios according to a message.
 
     Args:
         said: the message; None: nothing is known but what the mission states.
-        stated: that.
+        stated: what the mission states of the radios.
 
     Raises:
-        ValueError: the message narrows the stated bound, or has no covariance. No honest peer says so.
+        ValueError: the message narrows the stated bound, or its covariance is invalid. No correct peer sends that.
     """
     if said is None:
         return stated
     spans = (*(one.span_m for one in said.radios), said.hidden_span_m)
     if any(span is not None and not span[1] - span[0] >= 2.0 * stated.bound_m - ROUNDING_M for span in spans):
         raise ValueError("an error interval is narrower than the stated bound; ignore this message")
+
     return replace(
         stated,
         errors=tuple((one.owner, one.errors_m) for one in said.radios),

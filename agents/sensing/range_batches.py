@@ -1,8 +1,8 @@
-"""Takes the ranges of one period into the set together, and keeps the result for all readers of a peer.
+"""Takes the ranges of one period into the person's feasible set together, and keeps the result for a peer's readers.
 
-A *batch* opens with the first new range. It closes when everybody who ranged in the period before has been heard again,
-or after half a period. Only then does the set change. So ranges seldom come out of order, which would cost a replay,
-and the set is worked out once a period, however many readers ask how often.
+A *batch* opens with the first new range. It closes when every peer that ranged in the period before has sent a new
+range, or after half a period. Only then does the set change. So ranges seldom come out of order, which would cost a
+replay, and the set is worked out once a period, however often it is read.
 
 Readers get the *snapshot*, the set after the last batch, and never wait for newer ranges. A set that lacks some ranges
 is larger, and still contains the person. So a peer whose host is *short* of processor time rests between two batches,
@@ -20,30 +20,33 @@ from agents.sensing.sighted_set import PersonSet
 from agents.sensing.walked_region import WalkedRegion
 from estimation.measurements.shared_ranges import SharedRanges
 
-AT_ONCE: Final = 4
-"""Ranges that are taken into the set at one wake-up."""
+RANGES_PER_WAKE: Final = 4
+"""Greatest number of ranges that are taken into the set at one wake-up."""
 
 BREATH_S: Final = 0.002
-"""If more are left, it goes on so much later, after the messages that have come meanwhile."""
+"""Pause before the next ranges of a batch are taken, so that the peer can handle waiting messages."""
 
 LATE_S: Final = 0.05
-"""A peer that wakes so late twice within :data:`SHORT_S` is short of processor time. It takes one range at a time."""
+"""A peer that wakes this late twice within :data:`SHORT_S` is short of processor time, and takes one range at a
+time."""
 
 SHORT_S: Final = 4.0
-"""It counts as short for so long afterwards."""
+"""A peer counts as short of processor time for this long after its second late wake-up."""
 
 REST_S: Final = 0.4
-"""Time between two batches on such a host."""
+"""Time between two batches on a host that is short of processor time."""
 
 STEP_S: Final = 0.5
-"""There the snapshot grows ahead of time, in such steps, so that its readers share one outline."""
+"""On a host that is short of processor time, the snapshot grows ahead in steps of this time, so that its readers share
+one outline."""
 
 FRESH_PERIODS: Final = 2.5
-"""For so long after the last range, readers widen its region themselves. Later it is widened here, along the walls."""
+"""For this many ranging periods after the last range, readers widen the snapshot's region themselves. Later it is
+widened here, around the walls."""
 
 
 class RangeBatches:
-    """The snapshot of one peer. Times are mission time by its clock, seconds.
+    """Keeps the snapshot of one peer. Times are mission time by that peer's clock, seconds.
 
     Args:
         ranges: the peer's log.
@@ -69,12 +72,13 @@ class RangeBatches:
         self._where: tuple[WalkedRegion, float] | None = None
 
     def note(self, peer: str, time_s: float, now_s: float) -> None:
-        """A new range of a peer has entered the log."""
+        """Note that a new range of a peer has entered the log. It may open a batch, or complete one."""
         if self.next_s == math.inf:
             since_s = now_s - 1.75 * self._period_s
             until_s = now_s - 0.5 * self._period_s
             self._awaited = {name for name, last_s in self.ranged_s.items() if since_s < last_s < until_s}
             self.next_s = max(now_s + 0.5 * self._period_s, self._rests_until_s)
+
         if time_s > self.ranged_s.get(peer, -math.inf):
             self.ranged_s[peer] = time_s
         self._awaited.discard(peer)
@@ -86,7 +90,7 @@ class RangeBatches:
         self.next_s = min(self.next_s, max(now_s, self._rests_until_s))
 
     def woke(self, due_s: float, now_s: float) -> None:
-        """The peer has woken for work that was due at a time."""
+        """Note how late the peer has woken for work that was due at ``due_s``, and update :attr:`is_short`."""
         if now_s > due_s + LATE_S:
             if now_s < self._late_at_s + SHORT_S:
                 self._short_until_s = now_s + SHORT_S
@@ -97,12 +101,15 @@ class RangeBatches:
         """Take the batch into the set, or a part of it, if that is due."""
         if now_s < self.next_s:
             return
+
         if self.is_short and self._until_s == math.inf:
             self._ranges.thin_out()
             self._until_s = now_s  # or new ranges would keep the batch open for ever
-        if not self._ranges.follow(self._until_s, 1 if self.is_short else AT_ONCE):
+        if not self._ranges.follow(self._until_s, 1 if self.is_short else RANGES_PER_WAKE):
             self.next_s = now_s + BREATH_S
             return
+
+        # The batch is complete.
         self._rests_until_s = now_s + REST_S if self.is_short else -math.inf
         self.next_s = math.inf if self._until_s == math.inf else now_s + REST_S
         self._until_s = math.inf
@@ -123,6 +130,7 @@ class RangeBatches:
         """Everywhere that the person may have been at a recent time, and that time; None before the first range."""
         if self.time_s == -math.inf:
             return None
+
         time_s = min(self.time_s, now_s)  # another peer's clock may be ahead
         if now_s > time_s + FRESH_PERIODS * self._period_s:
             time_s = min(self._period_s * math.floor(now_s / self._period_s), now_s)

@@ -1,7 +1,10 @@
 """Converts ranges, digests and bases between messages and the shared log, and drops those that cannot be true.
 
-A received message may be wrong in any way. It is dropped if it has a name without a vote, a place outside the map, a
-time that no clock shows yet, or a number higher than a process can have counted since the mission began.
+A *digest* lists the ranges that a peer has. A *base* is the feasible set after all ranges up to some time, and replaces
+those ranges in the log.
+
+A received message may be wrong in any way. It is dropped if it names a peer that is no voter, a position outside the
+map, a time that no clock shows yet, or a range number higher than a process can have counted since the mission began.
 """
 
 from __future__ import annotations
@@ -36,12 +39,12 @@ MOST_SOURCES: Final = 128
 MOST_BEYOND: Final = 256
 """Most numbers that a digest lists for a source beyond its first gap; further ones are left out."""
 
-UNCOUNTED: Final = 16
-"""A source's numbers may exceed those that follow from its clock and rate by so many."""
+NUMBER_SLACK: Final = 16
+"""A source's range numbers may exceed the count that follows from its clock and rate by this many."""
 
 
 BEFORE_S: Final = 10.0
-"""Processes begin at most so long before mission time zero."""
+"""Processes begin at most this long before mission time zero."""
 
 
 def source_of(owner: str, start: int) -> str:
@@ -83,7 +86,10 @@ def digest_to_wire(digest: Digest) -> RangeDigest:
 
 
 def base_to_wire(base: LogBase[PersonSet]) -> RangeBase:
-    """The message of a base; exact, unless its last range was doubted and left out: then the walk since is slack."""
+    """The message of a base. It is exact, unless the last range was doubted and left out.
+
+    The walk since the range before is then added to ``slack_m``.
+    """
     time_s, source, number = base.key
     owner, start = _parts(source)
     message = partial(
@@ -95,10 +101,12 @@ def base_to_wire(base: LogBase[PersonSet]) -> RangeBase:
         heard=_heard_to_wire(base.heard),
         fingerprint=base.fingerprint,
     )
+
     if isinstance(state := base.state, OneSidedSet):
         region = region_to_wire(state.held)
         origin, box = box_around(state.region)
         return message(origin=origin, pieces=(box,), rings=(), rejections=0, slack_m=state.walked_m, region=region)
+
     held = state.tight.snapshot()
     seen = state.seen
     return message(
@@ -113,12 +121,12 @@ def base_to_wire(base: LogBase[PersonSet]) -> RangeBase:
 
 
 class Vetting:
-    """Converts others' messages, and rejects those that cannot be true.
+    """Converts the messages of other peers, and rejects messages that cannot be true.
 
     Args:
         voters: the names of the peers that measure.
         ranging: has the rate, and the greatest difference of clocks.
-        sight: of the map.
+        sight: has the map.
     """
 
     def __init__(self, voters: Collection[str], ranging: Ranging, sight: AgentSight) -> None:
@@ -126,6 +134,7 @@ class Vetting:
         self._voters = frozenset(voters)
         self._rate_hz = ranging.rate_hz
         self._clock_bound_s = ranging.clock_bound_s
+
         self._box = sight.environment.bounds
         x0, y0, x1, y1 = self._box
         self._across_m = self._longest_m = math.hypot(x1 - x0, y1 - y0)
@@ -174,12 +183,13 @@ class Vetting:
         )
         if not fits:
             return None
+
         key: RangeKey = (said.time_s, source_of(said.owner, said.start), said.number)
         state = self._state(said)
         return None if state is None else LogBase(key, state, self._heard(said.heard, said.time_s), said.fingerprint)
 
     def _state(self, said: RangeBase) -> PersonSet | None:
-        """The set of a base; None if it is no set."""
+        """The feasible set in a base's message; None if it is invalid."""
         sight = self._sight
         if not sight.has_regions:
             known = sight.recall(said) or self._read(said)
@@ -190,19 +200,21 @@ class Vetting:
         return None if held is None or said.slack_m > self._across_m else OneSidedSet(sight, held, said.slack_m)
 
     def _read(self, said: RangeBase) -> SightedState | None:
-        """The state of a base; None if it is no set."""
+        """The state of a :class:`SightedSet` in a base's message; None if it is invalid."""
         held = TightSnapshot(
             said.origin,
             tuple(TightPiece(piece.corners, piece.checked_m) for piece in said.pieces),
             tuple((*ring.center, ring.inner_m, ring.outer_m) for ring in said.rings),
             said.rejections,
         )
+
         tight = TightSet()
         try:
             tight.restore(held)
             radios = radios_of(said.known, self._sight.stated)
         except ValueError:
             return None
+
         proves_sight = not radios.through_walls
         agrees = said.anchor is not None if proves_sight else said.rejections == 0
         seen = Sighting(tight, said.anchor, said.slack_m) if agrees else None
@@ -221,8 +233,8 @@ class Vetting:
         return -BEFORE_S <= time_s <= now_s + self._clock_bound_s
 
     def _counted(self, number: int, time_s: float) -> bool:
-        """Whether a process can have measured so many ranges by this time."""
-        return number <= self._rate_hz * max(time_s + self._clock_bound_s, 0.0) + UNCOUNTED
+        """Whether a process can have measured this many ranges by this time."""
+        return number <= self._rate_hz * max(time_s + self._clock_bound_s, 0.0) + NUMBER_SLACK
 
     def _is_near(self, place: Point, margin_m: float) -> bool:
         x0, y0, x1, y1 = self._box

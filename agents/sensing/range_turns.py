@@ -1,8 +1,8 @@
-"""Which ranges the set does without.
+"""Decides which ranges are *spare*: the feasible set leaves them out, to save processor time.
 
 Every range costs every peer a step of the set, so n peers that see the person would take n² steps a period. A peer that
-stands looks from the same side as before, and adds little to what the others have just measured. So where many see the
-person, those that stand take turns. A range that is left out can only make the set larger.
+stands looks from the same side as before, and adds little to what the others have just measured. So where many peers
+see the person, the standing peers take turns. A range that is left out can only make the set larger.
 """
 
 from __future__ import annotations
@@ -14,14 +14,14 @@ from typing import Final
 from estimation.measurements.learned_bounds import WINDOW, LearnedBounds
 from protocol.messages import Point
 
-MANY: Final = 4
-"""With fewer peers that see the person, all ranges count."""
+LEAST_PEERS: Final = 4
+"""Peers take turns only if at least this many see the person."""
 
 AT_A_TIME: Final = 2
-"""Of the others, so many have their turn in each period."""
+"""Number of peers that have their turn in each period."""
 
-LATELY: Final = 0xFF
-"""Bits of the last eight ranges among the contradictions."""
+RECENT_MASK: Final = 0xFF
+"""Bit mask of the last eight ranges in ``LearnedBounds.contradictions``."""
 
 
 class RangeTurns:
@@ -38,10 +38,10 @@ class RangeTurns:
         self._period_s = period_s
         self._pose_error_m = pose_error_m
         self._anchor: Point = (math.inf, math.inf)
-        """Where it measured the last range that counted."""
+        """Where this peer measured its last range that was not spare."""
 
     def is_spare(self, anchor: Point, seen_by: Collection[str], radios: LearnedBounds, now_s: float) -> bool:
-        """Whether the set can do without a new range of this peer. All count while the radios are in doubt.
+        """Whether the set can do without a new range of this peer. All ranges count while the radios are in doubt.
 
         Args:
             anchor: where it was measured, metres, map frame.
@@ -49,9 +49,9 @@ class RangeTurns:
             radios: what the ranges so far tell of the radios.
             now_s: mission time.
         """
-        settled = radios.counted >= WINDOW and not radios.contradictions & LATELY
+        settled = radios.counted >= WINDOW and not radios.contradictions & RECENT_MASK
         stands = math.dist(anchor, self._anchor) <= 2.0 * self._pose_error_m
-        if settled and stands and len(seen_by) >= MANY and self._name in seen_by:
+        if settled and stands and len(seen_by) >= LEAST_PEERS and self._name in seen_by:
             first = AT_A_TIME * round(now_s / self._period_s)
             if (sorted(seen_by).index(self._name) - first) % len(seen_by) >= AT_A_TIME:
                 return True

@@ -1,24 +1,24 @@
-"""Two-way ranging over the bus, in place of a radio: a peer's :class:`Ranger` asks, the person answers.
+"""Simulates a ranging radio over the bus: a peer's :class:`Ranger` sends a range request, and the person answers.
 
-The asker sends its position. If no wall is between and the radio reaches so far, the person's process answers with the
-distance, whose error is bounded; else it does not answer. It reveals nothing else about the person's position.
-:mod:`agents.simulated.transponder` is the component that answers.
+The asker sends its position. If no wall is between and the person is within the radio's reach, the person's process
+answers with the distance, whose error is bounded; else it does not answer. It reveals nothing else about the person's
+position. :mod:`agents.simulated.transponder` is the component that answers.
 
-*Both may move* while a question and its answer travel. The range refers to the position that the asker sent, wherever
-the asker is by now. The person measures at some moment between question and answer. So when the answer arrives, the
+*Both may move* while a request and its answer travel. The range refers to the position that the asker sent, wherever
+the asker is by now. The person measures at some moment between request and answer. So when the answer arrives, the
 person has moved by at most their speed times the round trip. The range is stamped with the time of arrival, and its
-bound is widened by this distance. Answers later than :data:`LATE_S` are worth little and ignored.
+bound is widened by this distance. Answers later than :data:`LATE_S` are ignored, because their bound would be too wide.
 
 An asker that does not know exactly where it is widens the bound by its pose error, too.
 
 In virtual time the built-in radio reads the distance off the true world (:mod:`agents.simulated.person_ranges`). A
-question is sent only during a fault of the person's process or link. A live run on one machine reads the true world
-too, while its answers come late.
+request is sent only during a fault of the person's process or link. A live run on one machine reads the true world too,
+while its answers come late.
 
-With each question the built-in radio also ranges a team member (:mod:`agents.sensing.radio_checks`). What that tells of
-its errors goes with the next range.
+With each request the built-in radio also ranges a team member (:mod:`agents.sensing.radio_checks`). The result shows
+the radio's errors, and is sent with the next range.
 
-A real radio measures by itself and reports through :meth:`agents.driver.RobotDriver.ranges`; the questions then remain
+A real radio measures by itself and reports through :meth:`agents.driver.RobotDriver.ranges`; the requests then remain
 unanswered.
 """
 
@@ -41,14 +41,14 @@ if TYPE_CHECKING:
     from agents.sensing.radio_checks import RadioChecks
 
 LATE_S: Final = 0.3
-"""Later answers are ignored."""
+"""Answers that take longer than this are ignored."""
 
 AHEAD: Final = 0.25
-"""All peers range at the same moments, so that their ranges enter the set as one batch. These moments are this share of
-a period before its multiples, at some of which the leader plans."""
+"""All peers range at the same moments, so that their ranges enter the set as one batch. They range this share of a
+period before each multiple of the period, because the leader plans at some of those multiples."""
 
 MOST_OPEN: Final = 8
-"""Most questions that wait for an answer."""
+"""Greatest number of requests that wait for an answer."""
 
 
 class Ranger:
@@ -79,12 +79,13 @@ class Ranger:
         self._checks = checks
         self._simulated: deque[Check] = deque(maxlen=MOST_CHECKS)
         self._real: deque[Check] = deque(maxlen=MOST_CHECKS)
-        """Kept apart from the others: a peer with a radio of its own learns nothing from the built-in one."""
+        """The checks of a real radio. They are kept apart, since the built-in radio says nothing of a real one's
+        errors."""
         self._robot = robot
         self._person = person
         self._estimate = estimate
         self.note_slant: Callable[[Slant | None, float], None] = lambda *_: None
-        """Is told each distance in space to the person, and the time."""
+        """Callback that takes each 3D distance to the person, and the time."""
         period_s = 1.0 / ranging.rate_hz
         self._asking = Rhythm(period_s, -AHEAD * period_s)
         self._reading: tuple[float | None, float] | None = None
@@ -98,11 +99,11 @@ class Ranger:
 
     @property
     def next_s(self) -> float:
-        """When the next question is due."""
+        """When the next range request is due."""
         return self._asking.next_s if self._is_answered else math.inf
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Ask when it is time; take the answers to the last questions, and the ranges of this body's own radio."""
+        """Ask when it is time; take the answers to the last requests, and the ranges of this peer's real radio."""
         match event:
             case Ranged(anchor, range_m, _, to) if to and to != self._person.name:
                 if self._checks is not None and (check := self._checks.judge(to, anchor, range_m)) is not None:
@@ -114,7 +115,7 @@ class Ranger:
                 reading = self._reading
                 self._reading = None
                 if lost:
-                    return ()  # a range from an unknown place tells nothing
+                    return ()  # a range from an unknown position tells nothing
                 if reading is None:
                     return (self._ask(position, now_s),)
                 if reading[0] is not None:
@@ -131,12 +132,12 @@ class Ranger:
         self._is_answered = False
 
     def member_to_range(self, now_s: float) -> tuple[str, Point] | None:
-        """The team member that the built-in radio is to range with the question that is due; None if none is."""
+        """The team member that the built-in radio is to range with the request that is due; else None."""
         is_due = now_s >= self.next_s - EARLY_S
         return self._checks.next_member() if self._checks is not None and is_due else None
 
     def take_reading(self, range_m: float | None, age_s: float = 0.0) -> None:
-        """Take the built-in radio's range to the person, metres, in place of the next question; None: silence."""
+        """Take the built-in radio's range to the person, metres, in place of the next request; None: silence."""
         self._reading = range_m, age_s
 
     def take_check(self, other: str, anchor: Point, range_m: float | None) -> None:
@@ -159,12 +160,13 @@ class Ranger:
         if not 0.0 <= round_trip_s <= LATE_S:
             self.answered_late_s = now_s
             return ()
+
         range_m, bound_m = self._level(reply.range_m, reply.bound_m, now_s)
         bound_m += self._person.speed_m_s * round_trip_s
         return self._share(anchor, range_m, bound_m, self._simulated, now_s, round_trip_s)
 
     def _level(self, range_m: float, bound_m: float, now_s: float) -> tuple[float, float]:
-        """A range of the built-in radio and its bound, along the floor."""
+        """Project a range of the built-in radio onto the floor. Returns the horizontal range and its bound."""
         if (tag_m := self._person.tag_height_m) is None:
             return range_m, bound_m
         level = horizontal(range_m, bound_m, USUAL_ANTENNA_M, tag_m, self._ranging.longer_m)

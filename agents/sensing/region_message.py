@@ -1,4 +1,7 @@
-"""Converts the region of a set with one-sided errors between messages and the shared log."""
+"""Converts the region of a set with one-sided errors between messages and the shared log.
+
+The set is that of :mod:`agents.sensing.one_sided_set`.
+"""
 
 from __future__ import annotations
 
@@ -45,7 +48,7 @@ def region_of(said: OneSidedRegion, room: Environment) -> RangedRegion | None:
 
 
 def box_around(shape: shapely.Geometry | None) -> tuple[Point, ConvexPiece]:
-    """An origin and a piece that contain a region, for programs that read only the pieces of a base."""
+    """An origin and a rectangular piece that contain a region, for programs that read only a ``RangeBase``'s pieces."""
     x0, y0, x1, y1 = (0.0, 0.0, 0.0, 0.0) if shape is None else shapely.bounds(shape).tolist()
     wide_m = x1 - x0
     high_m = y1 - y0

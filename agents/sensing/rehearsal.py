@@ -9,7 +9,7 @@ from protocol.messages import Point
 
 
 def rehearse(sight: AgentSight, places: list[Point], target: Point) -> None:
-    """Run every step of the estimation once, with ranges from some places, so that its code is loaded."""
+    """Run every step of the estimation once, with ranges from some positions, so that its code is loaded."""
     held = sight.begin()
     for place in places * 3:
         held.measure(place, math.dist(place, target), 0.2)

@@ -1,12 +1,13 @@
-"""The component that shares the estimate of an independent person with the other voters.
+"""Shares the ranges to a person among the voters, and keeps the feasible set: all positions that agree with them.
 
 Peers exchange ranges, not estimates (:mod:`estimation.measurements.shared_ranges`). Each peer publishes a new range at
-once, and a digest of all its ranges once a second. Peers that lack ranges receive them
-(:mod:`protocol.shared_estimate`), or, if nobody keeps these any more, the set that they left. Whatever is lost,
-duplicated or late, every peer's set contains the person. Peers with the same ranges have the same set, to the last bit.
+once, and once a second a *digest*, which lists all ranges that it has. Peers that lack ranges receive them
+(:mod:`protocol.shared_estimate`), or, if nobody keeps these any more, a *base*: the set after those ranges. Whatever is
+lost, duplicated or late, every peer's set contains the person. Peers with the same ranges have the same set, to the
+last bit.
 
-A process that starts again numbers its ranges under a new name. It sends a digest as soon as it hears one that names
-some ranges, and not only when its next one is due. So it has what the others have a moment after its first link.
+A process that starts again numbers its ranges under a new name. It sends a digest out of turn as soon as it receives a
+digest that lists any ranges. So it has caught up with the others a moment after its first link.
 """
 
 from __future__ import annotations
@@ -54,7 +55,7 @@ DIGEST_S: Final = 1.0
 
 CALM_DIGEST_S: Final = 2.5
 """While no messages get lost and a peer knows of no range that it lacks, only programs that watch get each digest. The
-other peers get one after so long."""
+other peers get a digest at this interval."""
 
 SELDOM_S: Final = 1.9
 """The least time between two records of the set, for a peer that stands by or is short of processor time."""
@@ -63,20 +64,20 @@ FLIGHT_S: Final = 0.3
 """Ranges younger than this at the time of a digest may still have been on their way to its sender."""
 
 KEPT_S: Final = 3.0
-"""Ranges stay in the log at least so long, even if everybody has them, for comparisons between peers."""
+"""Ranges stay in the log at least this long, even if every peer has them, so that logs can be compared."""
 
 SETTLED_S: Final = 2.0
 """Ranges of this age should have reached everybody, so that logs up to then can be compared."""
 
 HORIZON_S: Final = 30.0
-"""A peer waits so long for missing ranges, and keeps ranges so long for peers that lack them. A peer that was away for
-longer receives a base."""
+"""A peer waits this long for missing ranges, and keeps ranges this long for peers that lack them. A peer that was away
+for longer receives a base."""
 
 MOST_CHECKS: Final = 8
-"""Most ranges to team members that go with one to the person: the last ones."""
+"""Greatest number of ranges to team members that are sent with one range to the person. The latest are kept."""
 
 REPEATED: Final = 3
-"""Number of last ranges in each message with a new one: a lost range makes the set larger until the next digest."""
+"""Number of a peer's latest ranges in each message, since a lost range enlarges the set until the next digest."""
 
 
 class SharedEstimate:
@@ -88,12 +89,12 @@ class SharedEstimate:
         ranging: has the rate, and the greatest difference of clocks.
         name: of this peer.
         incarnation: of its process; each process numbers its ranges from 0.
-        sight: returns that of the present map.
+        sight: returns the :class:`AgentSight` of the present map.
         seed: decides whose turn it is to answer.
         begun_s: mission time when its process began. Records are due from then on: processes begin one after the other,
-            and each takes some 20 ms to work out the set, so together they would keep one another from their bodies.
+            and each takes some 20 ms to work out the set, so together they would delay one another's control loops.
         is_calm: tells at a mission time whether messages have lately all arrived.
-        things: returns the shapes (n,) of the present map that stop sight, and that the plan lacks.
+        things: returns the shapes (n,) of the obstacles that block sight, and that the floor plan lacks.
         is_relayed: whether peers relay. Their links repeat what is lost, so a calm team sends each range once.
     """
 
@@ -126,8 +127,9 @@ class SharedEstimate:
         self._things = things
         self._speed_m_s = person.speed_m_s
         self._sights = [first]
-        self._vetting = Vetting(voters, ranging, first)
         """The walls that ranges are read with, each from its time on."""
+        self._vetting = Vetting(voters, ranging, first)
+
         self._ranges: SharedRanges[PersonSet] = SharedRanges(
             name,
             voters,
@@ -140,6 +142,7 @@ class SharedEstimate:
         )
         self._batches = RangeBatches(self._ranges, 1.0 / ranging.rate_hz, person.speed_m_s)
         self._turns = RangeTurns(name, 1.0 / ranging.rate_hz, team.envelope.pose_error_m)
+
         self._voters = frozenset(voters)
         others = [voter for voter in voters if voter != name]
         self._debts = Debts(others, f"{seed}/{name}/{incarnation}/turns")
@@ -149,23 +152,26 @@ class SharedEstimate:
         self._is_relayed = is_relayed
         self._digested_s = -math.inf
         self._joining = True
+        """Whether this peer has yet to receive a digest that lists any ranges."""
         self._asks_s = math.inf
+        """When to send a digest out of turn."""
         self._shown: dict[str, tuple[float, Mapping[str, KnownRanges]]] = {}
-        """When each peer's digest has come since this peer's last one, and what it has shown."""
-        """Whether it has yet to hear a digest of another peer; when to send a digest out of turn."""
+        """Peer → arrival time and content of its digest, if that has come since this peer's last digest."""
         self._recording = Rhythm(RECORD_S, begun_s)
         self.recorded: TargetSet | None = None
         """The set as it was last recorded; readers that need no newer one save the work."""
         self.is_wanted: Callable[[float], bool] = lambda _: True
-        """Says whether the set is recorded at a time. That of a person who has left would only grow."""
+        """Says whether the set is recorded at a time. The set of a person who has left would only grow."""
         self.stands_by: Callable[[float], bool] = lambda _: False
         """Says at a time whether other peers plan with the set and report it. The guard reads the present set."""
         self.follows: Callable[[float], bool] = lambda _: False
         """Says at a time whether this peer is a robot that obeys another peer."""
         self.position_in: Callable[[TargetSet], Point] = lambda target: target.center
-        """Returns the position that is reported with the present set. A tracker may know a likelier one."""
+        """Returns the position that is reported with the present set. A tracker may know a likelier position than its
+        centre."""
         self.storeys_of: Callable[[Sequence[Sequence[Point]], Point, float], tuple[str, ...]] = lambda *_: ()
-        """Returns the names of the storeys that the rings of a set allow at a time, given that position."""
+        """Returns the names of the storeys that a set allows, given its outlines, the reported position and the
+        time."""
         self._own: deque[TimedRange] = deque(maxlen=REPEATED)
         self._ages_s: deque[float] = deque(maxlen=2)
         self.newest_s = -math.inf
@@ -185,7 +191,7 @@ class SharedEstimate:
         next_s = self._digest.next_s
         debts_s = self._debts.next_s
         recording_s = self._recording.next_s
-        if self._asks_s < next_s:  # after every message: comparing takes a quarter of the time of `min`
+        if self._asks_s < next_s:  # this runs after every message, and `min` takes four times as long
             next_s = self._asks_s
         if self._batches.next_s < next_s:
             next_s = self._batches.next_s
@@ -216,20 +222,19 @@ class SharedEstimate:
         self._look_at_walls()
         self._batches.woke(min(self._batches.next_s, self._recording.next_s if self.recorded else math.inf), now_s)
         self._batches.take(now_s)
+
         if self._digest.due(now_s) or now_s >= self._asks_s:
             yield from self._sum_up(now_s)
         yield from self._answer(now_s)
-        if (
-            self._recording.due(now_s)
-            and not self._is_spared(now_s)
-            and self.is_wanted(now_s)
-            and (target := self.target(now_s)) is not None
-        ):
+
+        should_record = self._recording.due(now_s) and not self._is_spared(now_s) and self.is_wanted(now_s)
+        if should_record and (target := self.target(now_s)) is not None:
             self.recorded = target
             yield Record(self._describe(target, now_s))
             yield from self._report_radios()
 
     def _is_spared(self, now_s: float) -> bool:
+        """Whether this peer may skip a record: it has a recent one, and stands by or is short of processor time."""
         is_recent = self.recorded is not None and now_s < self.recorded.time_s + SELDOM_S
         return is_recent and (self.is_short or self.stands_by(now_s))
 
@@ -239,14 +244,15 @@ class SharedEstimate:
             self._sights, self._vetting = [*self._sights[-3:], sight], Vetting(self._voters, self._ranging, sight)
 
     def record_from(self, time_s: float) -> None:
-        """Record the set then and every :data:`RECORD_S` from then on, in place of when the process began.
+        """Record the set at ``time_s`` and then every :data:`RECORD_S`, instead of counting from the process's start.
 
-        Peers of one process do so at the same moments: most have the same set then, and it is worked out only once.
+        The peers of one process record at the same moments. Most have the same set then, and it is worked out only
+        once.
         """
         self._recording = Rhythm(RECORD_S, time_s)
 
     def checked(self, checks: Iterable[Check]) -> None:
-        """Note what this peer's radio has read to known places. It goes with the next range that is not spare."""
+        """Note this peer's ranges to team members. They go with the next range to the person that is not spare."""
         self._checks = (*self._checks, *checks)[-MOST_CHECKS:]
 
     def measured(
@@ -259,11 +265,12 @@ class SharedEstimate:
             range_m: distance to where the person is now, metres.
             bound_m: greatest error of that distance, metres.
             now_s: this peer's mission time.
-            age_s: how long ago, at most, the peer was at that place.
+            age_s: how long ago, at most, the peer was at ``anchor``.
         """
         if not self._vetting.is_measure(range_m, bound_m):  # a foreign or damaged answer
             self._refused += 1
             return ()
+
         self._said_s = max(now_s, self._said_s)
         spare = self._turns.is_spare(anchor, self.seen_by(now_s), self.radios, now_s)
         checks, self._checks = ((), self._checks) if spare else (self._checks, ())
@@ -273,17 +280,19 @@ class SharedEstimate:
         self._ages_s.append(age_s)
         self.newest_s = max(self.newest_s, self._said_s)
         self._batches.note(self._name, self._said_s, now_s)
+
         said = (own,) if self._is_relayed and self._is_calm(now_s) else self._own
         return (Publish(Ranges(ranges=tuple(map(range_to_wire, said)), agent=self.agent)),)
 
     def _find_clear_m(self, anchor: Point, range_m: float, bound_m: float, now_s: float) -> float:
-        """How far the view of the person is clear of things. Only a worn tag is known to answer through them."""
+        """How far the view of the person is clear of obstacles. Only a worn tag is known to answer through them."""
         if self._ranging.tag is None:
             return math.inf
         if self._own and range_m > self._own[-1].range_m + self._ranging.longer_m:
             return 0.0  # something has just come between, and a set that loses a walker may not catch up with them
         if not len(things := self._things()):
             return math.inf
+
         region, since_s = self.where(now_s) or (None, now_s)
         least_m = range_m - bound_m - self._ranging.longer_m
         walked_m = self._speed_m_s * (now_s - since_s)
@@ -304,7 +313,7 @@ class SharedEstimate:
         return None if sketch is None else replace(sketch, time_s=now_s, newest_s=self.newest_s)
 
     def recent_target(self, now_s: float) -> TargetSet | None:
-        """As :meth:`target`, but a follower, whose findings nobody is told, may take the recorded set."""
+        """As :meth:`target`, but a robot that obeys another peer may get the recorded set, to save processor time."""
         return self.recorded if self._is_spared(now_s) and self.follows(now_s) else self.target(now_s)
 
     @property
@@ -321,17 +330,17 @@ class SharedEstimate:
         return self._batches.where(now_s)
 
     def is_out_of_sight(self, now_s: float) -> bool:
-        """Whether nobody has had a range for so long that all have asked in vain, twice."""
+        """Whether the team has had no range for two ranging periods."""
         return now_s - self.newest_s > self._unseen_s
 
     def has_asked(self, now_s: float) -> bool:
-        """Whether this peer has had its pose for long enough to ask twice."""
+        """Whether this peer has had its pose for long enough to send two range requests."""
         return now_s - self._lost_s > self._unseen_s
 
     def sees(self, now_s: float) -> bool | None:
-        """Whether this peer has not asked in vain twice. Before it has a motion to drive, it has asked more often.
+        """Whether this peer has had a range within the last two ranging periods.
 
-        None if it may have no radio: only the built-in one is always there.
+        None if the peer may have no radio: it has never had a range, and does not use the built-in radio.
         """
         if not (self._own or self._asks):
             return None
@@ -347,24 +356,27 @@ class SharedEstimate:
         return self._own[-1] if self._own else None
 
     def gaps(self, now_s: float) -> tuple[Gap, ...]:
-        """What this peer's last two ranges say, one of which may be an outlier; nothing if that is of no use."""
+        """The least distances to the person by this peer's last two ranges, one of which may be an outlier.
+
+        Empty if those ranges are old or missing, or if poses are exact.
+        """
         last = [*self._own][-2:]
         if len(last) < 2 or not self._sights[-1].pose_error_m or now_s - last[0].time_s > 1.5 * self._unseen_s:
-            return ()  # with exact poses the set tells as much
+            return ()  # with exact poses, the set is as precise as the ranges
         radios = self.radios
         return tuple(
-            Gap(read_least(one, radios), one.time_s - age_s, one.time_s)
-            for one, age_s in zip(last, self._ages_s, strict=True)
+            Gap(read_least(record, radios), record.time_s - age_s, record.time_s)
+            for record, age_s in zip(last, self._ages_s, strict=True)
         )
 
     def receding(self, position: Point, now_s: float) -> Receding | None:  # noqa: ARG002 - ranges have their anchors
-        """What this peer's last three ranges say; None unless they came in a row, and lately."""
+        """The gap and the person's speed away, by this peer's last three ranges; None unless all three are recent."""
         if len(self._own) < REPEATED or now_s - self._own[0].time_s > 2.5 * self._unseen_s:
             return None
         return read_receding([*self._own], self._ages_s[-1], self.radios, self._sights[-1].environment.space)
 
     def seen_by(self, now_s: float) -> frozenset[str]:
-        """The peers that have not asked the person in vain twice."""
+        """The peers that have had a range within the last two ranging periods."""
         return frozenset(name for name, time_s in self._batches.ranged_s.items() if now_s - time_s <= self._unseen_s)
 
     def ranged_s(self, peer: str) -> float:
@@ -380,7 +392,7 @@ class SharedEstimate:
 
     @property
     def deaf(self) -> frozenset[str]:
-        """The peers that may have no radio: they have never ranged the person, and only the built-in radio is sure."""
+        """The peers that may have no radio. With real radios, these are the peers that have never ranged the person."""
         return self._radioless if self._is_simulated else self._voters - self._batches.ranged_s.keys()
 
     @property
@@ -397,7 +409,7 @@ class SharedEstimate:
         state.take(record, bound_m)
 
     def _report_radios(self) -> Iterator[Effect]:
-        """Say once what is wrong with this peer's radio; the base station speaks for all radios, too."""
+        """Log each fault of this peer's radio once. The base station also logs what concerns all radios."""
         for subject, text in findings(self.radios, self._name, self._speaks_for_all).items():
             if subject not in self._reported:
                 self._reported.add(subject)
@@ -408,10 +420,13 @@ class SharedEstimate:
         self._said_s = max(now_s, self._said_s)
         self._ranges.fold(now_s, KEPT_S if self._batches.next_s == math.inf else KEPT_S + now_s - self._batches.time_s)
         digest = self._ranges.digest(self._said_s)
+
+        # This peer asks for ranges if it has just joined, or knows of some that it lacks.
         asks = self._joining or self._asks_s < math.inf or any(have.beyond for have in digest.heard.values())
-        # The last range of a source leaves no gap. One that a digest has only just shown may still be on its way.
+        # A source's lost last range leaves no gap, so only other digests reveal it. It may still be on its way.
         asks = asks or any(misses(digest.heard, has) for at_s, has in self._shown.values() if at_s < now_s - FLIGHT_S)
         self._shown.clear()
+
         repeats = not asks and now_s < self._digested_s + CALM_DIGEST_S and self._is_calm(now_s)
         self._asks_s = math.inf
         self._digested_s = self._digested_s if repeats else now_s
@@ -440,31 +455,33 @@ class SharedEstimate:
 
     def _receive(self, said: Ranges, now_s: float) -> None:
         log = self._ranges.log
-        for one in said.ranges:
-            source = source_of(one.owner, one.start)
+        for shared in said.ranges:
+            source = source_of(shared.owner, shared.start)
             known = log.known_of(source)
-            if known is None or one.number not in known:  # most are repetitions
-                record = self._vetting.range(one, now_s)
+            if known is None or shared.number not in known:  # most are repetitions
+                record = self._vetting.range(shared, now_s)
                 if record is None or (known is None and len(log.heard) >= MOST_SOURCES):
                     self._refused += 1
                     continue
                 if self._ranges.receive((record,), now_s):
                     self.newest_s = max(self.newest_s, record.time_s)
-                    self._batches.note(one.owner, record.time_s, now_s)
-            self._debts.settle(((source, one.number),))
+                    self._batches.note(shared.owner, record.time_s, now_s)
+            self._debts.settle(((source, shared.number),))
 
     def _compare(self, peer: str, start: int, said: RangeDigest, now_s: float) -> None:
-        """Owe a peer the ranges that its digest lacks."""
+        """Compare a peer's digest with the log, and queue the ranges that the peer lacks."""
         digest = self._vetting.digest(said, peer, start, now_s)
         if digest is None:
             self._refused += 1
             return
+
         self._ranges.note(digest)
         self._shown[peer] = now_s, digest.heard
         if self._joining and digest.heard:
             # This peer may have sent its first digest before it was linked with anybody who has what it lacks.
             self._joining = False
             self._asks_s = now_s
+
         lacks: list[tuple[str, int]] = [BASE] if self._ranges.needs_base(digest) else []
         lacks += [
             (record.peer, record.number)
@@ -484,13 +501,14 @@ class SharedEstimate:
             self._batches.close(now_s)
 
     def _answer(self, now_s: float) -> Iterator[Effect]:
-        """Send what others lack, if it is this peer's turn."""
+        """Send what other peers lack, if it is this peer's turn."""
         owed = self._debts.pay(now_s, MOST_RANGES)
         if BASE in owed and (base := self._ranges.base()) is not None:
             said_base = structs.replace(base_to_wire(base), agent=self.agent)
             if isinstance(base.state, SightedSet):
                 self._sights[-1].remember(said_base, base.state.value)
             yield Publish(said_base)
+
         if owed:
             held = {(record.peer, record.number): record for record in self._ranges.log}
             said = [range_to_wire(held[record]) for record in owed if record in held]

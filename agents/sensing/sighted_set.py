@@ -1,9 +1,12 @@
-"""The feasible set from ranges and map: the person is in sight of each peer they answer, and walks through no walls.
+"""Keeps the person's feasible set, given that they are in sight of each peer they answer, and walk through no walls.
+
+The *feasible set* holds all positions that agree with the ranges and the map. The *tight set* is a union of convex
+pieces that agrees with the ranges alone. The *anchor* of a range is the position of the radio that measured it.
 
 A range alone cannot tell the person from their mirror image behind a wall. But most radios that measure well reach
 along lines of sight only. So, until the mission or the ranges say otherwise, each range removes two kinds of pieces
-from the tight set: those that the place of measuring does not see, and those that the person cannot have walked to
-since the previous range.
+from the tight set: pieces that the anchor does not see, and pieces that the person cannot have walked to since the
+previous range.
 
 The result is a region of free space: what the last range left in sight, widened by what the person can have walked
 since, around walls. A tight set alone would grow through walls: after ten seconds without a range, the person would
@@ -41,12 +44,14 @@ from planning.environment.visible_region import seen_from_near, visible_region
 from protocol.messages import Point, RangeBase
 
 KEPT_REGIONS: Final = 512
-"""Cached regions in sight: relays measure from the same place for long, and all peers of a simulation from the same
-places."""
+"""Number of cached visible regions. Relays measure from one position for long, and all peers of a simulation replay the
+same anchors."""
 
-POSES_ALIKE: Final = 3.0
-LEAST_PITCH_M: Final = 0.05
-"""Poses are rounded to that part of their error, but no finer than this, when it is asked what is seen from there."""
+CELLS_PER_POSE_ERROR: Final = 3.0
+"""To look up what is visible from a pose, the pose is rounded to a grid with this many cells per pose error."""
+
+LEAST_SPACING_M: Final = 0.05
+"""Least spacing of the grid to which poses are rounded."""
 
 KEPT_STEPS: Final = 1024
 """Cached steps from one set to the next. A peer replays its last ranges again when it folds them, some seconds later,
@@ -56,7 +61,7 @@ KEPT_WALKS: Final = 512
 """Cached walked regions: a walk is continued, and all peers of a simulation look at the same set."""
 
 KEPT_BASES: Final = 16
-"""Sent bases that are remembered."""
+"""Number of sent bases (snapshots of the set for peers that lack old ranges) that are remembered."""
 
 STRIDE_M: Final = 0.5
 """A walk is computed in steps of this length, short enough not to lead through walls."""
@@ -66,10 +71,11 @@ HIDDEN_M: Final = 0.5
 sight than range errors explain. The team knows once the whole set is hidden from a peer that ranges the person."""
 
 LONG_WALK_M: Final = 60.0
-"""After a longer walk the tight set gives the region: walls hardly matter any more."""
+"""After a walk that is longer than this, the tight set gives the region, since walls hardly matter any more."""
 
 SHORT_WALK_M: Final = 1.5
-"""The limit that applies instead when time is short. Each stride of a larger region takes as long as several ranges."""
+"""Replaces :data:`LONG_WALK_M` while the host is short of processor time. Each stride of a larger region costs as much
+as several ranges."""
 
 
 class AgentSight:
@@ -78,12 +84,12 @@ class AgentSight:
     Args:
         environment: the walls that block sight.
         room: where the centre of the person can be.
-        pose_error_m: greatest distance between a place of measuring and where a peer takes it to be.
+        pose_error_m: greatest distance between the true and the reported position of a radio.
         ranging: what is known of the radios.
         speed_m_s: greatest speed of the person.
         certain: where lines of sight hold although poses are uncertain (:func:`planning.environment.certain_sight`);
             ``environment`` if not given.
-        margin_m: by how much that is smaller.
+        margin_m: by how much ``certain`` is smaller than ``environment``.
         since_s: mission time of the first range that these walls hold for.
     """
 
@@ -102,7 +108,7 @@ class AgentSight:
         self.since_s = since_s
         self._certain = certain or environment
         self.pose_error_m = pose_error_m
-        self._pitch_m = max(pose_error_m / POSES_ALIKE, LEAST_PITCH_M) if pose_error_m else 0.0
+        self._pitch_m = max(pose_error_m / CELLS_PER_POSE_ERROR, LEAST_SPACING_M) if pose_error_m else 0.0
         self._blur_m = pose_error_m + self._pitch_m * math.sqrt(0.5)
         """How far a peer may be from its rounded pose."""
         self.room = room
@@ -120,11 +126,11 @@ class AgentSight:
         )
         """What is known of the radios before the first range."""
         self.taken = lru_cache(maxsize=KEPT_STEPS)(self._taken)
-        """What is known, moves that the set has yet to grow by, a range and its bound → what is known then."""
+        """A state, the moves that the set has yet to grow by, a range and its bounds → the next state."""
         self.hidden = lru_cache(maxsize=KEPT_REGIONS)(partial(hidden_ground, room, self._certain, margin_m))
         """Anchor position and tile → where the person may be hidden from that position."""
         self._regions = lru_cache(maxsize=KEPT_REGIONS)(self._region)
-        """Place → everything that is seen from there, or from anywhere within the pose error."""
+        """Position → everything that is seen from there, or from anywhere within the pose error."""
         self.step = lru_cache(maxsize=KEPT_STEPS)(self._step)
         """Set and step → the next set."""
         self.clip = lru_cache(maxsize=KEPT_WALKS)(lambda held: self.ground.clip(held.polygons))
@@ -145,20 +151,23 @@ class AgentSight:
                 room, self._certain, margin_m, self.stated, self.region if ranging.needs_sight else None, ranging.rise_m
             )
         )
-        """The steps of the set if the person wears a :attr:`tag`."""
+        """The steps of the set if :attr:`has_regions` is true."""
 
     def begin(self) -> PersonSet:
         """The set before the first range."""
         return OneSidedSet(self) if self.has_regions else SightedSet(self)
 
     def remember(self, base: RangeBase, value: SightedState) -> None:
-        """Remember what a base says that a peer of this process has sent."""
+        """Remember the state behind a base that a peer of this process has sent."""
         if len(self._sent) >= KEPT_BASES:
             del self._sent[next(iter(self._sent))]
         self._sent[base] = value
 
     def recall(self, base: RangeBase) -> SightedState | None:
-        """What a received base says, if a peer of this process has sent it: the very same, so that steps are shared."""
+        """The state behind a received base, if a peer of this process has sent it; else None.
+
+        It is the sender's own object, so that both peers share the cached steps.
+        """
         return self._sent.get(base)
 
     def _taken(
@@ -171,7 +180,7 @@ class AgentSight:
     def region(self, place: Point) -> shapely.Geometry:
         """Everything that may be seen from where a peer takes itself to be.
 
-        Poses waver, even of a peer that stands. So those that are near to each other share one region.
+        Poses waver, even of a peer that stands. So poses that are near to each other share one region.
         """
         pitch_m = self._pitch_m
         if pitch_m == 0.0:
@@ -193,7 +202,7 @@ class AgentSight:
         return self.ground.walked(region, rest_m) if rest_m > 0.0 else region
 
     def where(self, seen: Sighting, distance_m: float) -> WalkedRegion:
-        """What :attr:`walk` gives, if it is needed."""
+        """The region that :attr:`walk` gives, in a form that computes it only when it is needed."""
         strides = int(distance_m / STRIDE_M)
         return WalkedRegion(
             partial(self.walk, seen, distance_m),
@@ -205,11 +214,14 @@ class AgentSight:
         )
 
     def _follow(self, seen: Sighting, strides: int) -> shapely.Geometry:
+        """Where the person can be after a number of strides from a sighting."""
         if strides:
             return self.ground.walked(self._strides(seen, strides - 1), STRIDE_M)
+
         region = self.clip(seen.held)
         if seen.anchor is None:
             return region
+
         corners = shapely.get_coordinates(region)
         if self._distances_m(seen.anchor, (corners, np.arange(len(corners) + 1)), seen.slack_m).max() <= seen.slack_m:
             return region  # at most the narrow shadow of a pillar could be left out
@@ -231,6 +243,8 @@ class AgentSight:
                 if after.started and after.rejections == 0:
                     pieces = after.corners
                     kept = np.ones(len(pieces[1]) - 1, dtype=np.bool_)
+
+                    # Keep the pieces that the anchor may see, and that the person can have walked to.
                     if not through_walls:
                         distances_m = self._distances_m(anchor, pieces, sight_m)
                         kept = distances_m <= sight_m
@@ -242,7 +256,7 @@ class AgentSight:
         return after, unseen
 
     def is_open(self, anchor: Point, held: TightSet, moved_m: float) -> bool:
-        """Whether a place sees all of a set, and what is within ``moved_m`` of it."""
+        """Whether an anchor sees all of a set, and everything within ``moved_m`` of it."""
         corners, _ = held.corners
         free = self.room.contains(corners)
         if free.any() and is_open_to(self._certain, anchor, corners, moved_m):  # else :attr:`clip` may lie elsewhere
@@ -252,7 +266,7 @@ class AgentSight:
         return sees_all(self._certain, anchor, self.clip(held), moved_m)
 
     def is_followed_from(self, anchor: Point, common: CommonError, time_s: float) -> bool:
-        """Whether a position sees all positions at which the filter of the common error puts the person."""
+        """Whether an anchor sees all positions at which the filter for the radios' common error puts the person."""
         return bool(sees(self._certain, anchor, common.outline(time_s, self.stated.speed_m_s)).all())
 
     def _distances_m(self, anchor: Point, pieces: JoinedPolygons, slack_m: float) -> Floats:
@@ -261,12 +275,12 @@ class AgentSight:
 
 
 class SightedSet:
-    """A tight set that each range reduces to the pieces in sight. Its methods are those that shared ranges replay.
+    """A tight set that each range reduces to the pieces in sight. The shared log calls its methods to replay ranges.
 
     Args:
-        sight: of the map.
-        tight: to start from; nobody may change it any more.
-        seen: what the last range has left of it; None if that range contradicted it.
+        sight: has the map, and the cached steps on it.
+        tight: the set to start from; nobody may change it any more.
+        seen: the sighting of the last range; None if that range contradicted the set.
         radios: what the ranges so far tell of the radios.
         walked_m: how far the person may have walked since the last range.
         moves_m: moves that the tight set has yet to grow by.
@@ -285,12 +299,12 @@ class SightedSet:
         self._tight = tight or sight.nothing
         self._moves_m = moves_m
         self.seen = seen
-        """What the last range has left; None before the first one, and after one that contradicts the set."""
+        """The sighting of the last range; None before the first range, and after a range that contradicts the set."""
         self.radios = radios or sight.stated
         """What the ranges so far tell of the radios; read only."""
         self._walked_m = walked_m
         self._unseen = False
-        """Whether the last range came from a place that sees nothing of the set."""
+        """Whether the last range came from an anchor that sees nothing of the set."""
 
     def __deepcopy__(self, memo: object) -> SightedSet:
         twin = SightedSet.__new__(SightedSet)  # in a fifth of the time that `copy` takes
@@ -298,7 +312,7 @@ class SightedSet:
         return twin
 
     def doubt_walls(self, sight: AgentSight) -> None:
-        """Begin again with fewer walls, unless the set has these or later ones: a wrong wall may have made it false."""
+        """Begin again on a newer map that lacks some doubted walls: a wrong wall may have made the set false."""
         if sight.since_s > self._sight.since_s:
             self._sight = sight
             self.tight = sight.nothing
@@ -330,18 +344,22 @@ class SightedSet:
         return SightedState(self.tight, self.seen, self.radios, self._walked_m)
 
     def learn_from(self, record: TimedRange, bounds_m: tuple[float, float]) -> None:
-        """Do what :meth:`take` does, which looks first whether a peer of the same process has done it.
+        """Take a range into account, and learn from it about the radios. :meth:`take` is the cached form of this.
 
-        If the range changes how ranges are read, those before were read wrongly: the set begins again from this one.
+        If the range changes how ranges are read, the earlier ranges were read wrongly, so the set begins again from it.
         """
         radio = record.peer.rpartition(".")[0]
         if record.checks:
             self._learn(self.radios.checked(radio, record.checks, 2.0 * self._sight.pose_error_m))
+
+        # Find out whether a wall can have been between the radio and the person.
         moved_m = max(0.0, max(bounds_m) - self.radios.bound_m)
         stopped = self.radios.stopped_by_walls
         in_sight = stopped or (self.tight.started and self._sight.is_open(record.anchor, self.tight, moved_m))
         common = self.radios.common
         followed = in_sight or (common and self._sight.is_followed_from(record.anchor, common, record.time_s))
+
+        # Cut the set. Undo the cut if the range is doubted, unless it contradicts the set.
         walked_m = max(0.0, moved_m - self._sight.pose_error_m)
         placed = AnchoredRange(record.time_s, *record.anchor, record.range_m, walked_m)
         settled = followed and self.tight.started and self.tight.rejections == 0
@@ -351,6 +369,8 @@ class SightedSet:
         contradicts = self.seen is None
         if before is not None and not contradicts:
             self.tight, self.seen, _, self._walked_m = before
+
+        # Learn from the range. If that resets the set, cut again with the new reading.
         self.radios = freed(self.tight, self.radios)
         judged = self.radios.common is not None and record.time_s >= self.radios.next_s
         middle = middle_of(self.tight) if judged else middle_to_begin(self.tight, self.radios)
@@ -386,8 +406,8 @@ class SightedSet:
     ) -> None:
         """Take a range into account, and that the anchor saw the person.
 
-        The bound covers the person's motion since the measurement. So places farther than this from the region that the
-        anchor sees are excluded.
+        The bound covers the person's motion since the measurement. So positions farther than this from the region that
+        the anchor sees are excluded.
 
         Args:
             anchor_xy: (2,) float, where it was measured, metres.
@@ -410,6 +430,7 @@ class SightedSet:
             walk if walk is not None and self._walked_m >= STRIDE_M else None,
             through_walls,
         )
+
         self.tight, self._unseen = self._sight.step(self.tight, step)
         accepted = self.tight.started and self.tight.rejections == 0
         self.seen = Sighting(self.tight, None if through_walls else (x, y), sight_m) if accepted else None
@@ -422,7 +443,7 @@ class SightedSet:
             self._walked_m += distance_m
 
     def hurry(self) -> None:
-        """Let all but a short walk since the last range lead through walls: a larger region, for much less work."""
+        """Save processor time: let the region grow through walls, unless the walk since the last range is short."""
         if self._walked_m > SHORT_WALK_M:
             self._walked_m += LONG_WALK_M
 
@@ -450,4 +471,4 @@ class SightedSet:
 
 
 PersonSet: TypeAlias = SightedSet | OneSidedSet
-"""The feasible set of one peer, for errors on both sides or on one."""
+"""The feasible set of one peer: for range errors that are bounded on both sides, or only on one side."""

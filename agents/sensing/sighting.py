@@ -1,4 +1,8 @@
-"""The inputs of the person's feasible sets, as values that serve as cache keys."""
+"""The inputs of the person's feasible sets, as values that serve as cache keys.
+
+They belong to :mod:`agents.sensing.sighted_set`. A *tight set* is a union of convex polygons that holds all positions
+which agree with the ranges.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +17,7 @@ from protocol.messages import Point
 
 @dataclass(frozen=True, slots=True)
 class Sighting:
-    """What the last range has left. Tight sets are never changed once made, so they can serve as cache keys."""
+    """The tight set after the last range. Tight sets are never changed once made, so they can serve as cache keys."""
 
     held: TightSet
     anchor: Point | None
@@ -24,19 +28,20 @@ class Sighting:
 
 @dataclass(frozen=True, slots=True)
 class AgentMoved:
-    """The person may have moved by this distance, metres."""
+    """A step of the set: the person may have moved by ``distance_m``."""
 
     distance_m: float
 
 
 @dataclass(frozen=True, slots=True)
 class Seen:
-    """A range from a position in the person's sight."""
+    """A step of the set: a range that was measured at ``anchor``, presumably in sight of the person."""
 
     anchor: Point
     read: Reading
+    """How to read the range if no wall was between."""
     hidden: Reading | None
-    """How to read the range if a wall was between; None if none can have been."""
+    """How to read the range if a wall was between; None if no wall can have been between."""
     moved_m: float
     """How far the person can be from where they were when they answered."""
     sight_m: float
@@ -48,7 +53,7 @@ class Seen:
 
 
 class SightedState(NamedTuple):
-    """All that ranges and walks have left, as a value that serves as a cache key: equal ranges lead to the same one."""
+    """The whole state of a set, as a value that serves as a cache key. Equal ranges lead to the same state."""
 
     tight: TightSet
     seen: Sighting | None

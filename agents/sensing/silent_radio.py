@@ -1,20 +1,20 @@
-"""Tells a radio that has failed from one that is out of sight.
+"""Tells whether the person's radio has failed, or is merely out of sight.
 
-Both are silent. But the team knows where the person can have walked since the last answer, and what the peers see that
-ranged the person until then. If hardly any of that ground is hidden from all of them, they should have been answered:
-the radio has failed, and the person may still stand in front of a robot that hears nothing. A radio that is heard
-through walls has failed wherever it falls silent, unless its reach ends somewhere. A worn tag fades with walls and
-distance, so it has failed only if it was near to a radio when it fell silent, and no ceiling was between them. On
-stairs that turn, the ceiling comes between them within a few metres. There the verdict is lifted while the barometers
-put the person at the far end of the flight.
+The radio is silent in both cases. But the team knows where the person can have walked since the last answer, and what
+the *witnesses* see: the peers that ranged the person until then. If hardly any of that area is hidden from all
+witnesses, they should have got an answer. Then the radio has failed, and the person may still stand in front of a robot
+that gets no range. A radio that is heard through walls has failed wherever it falls silent, unless its reach ends
+somewhere. A worn tag fades with walls and distance, so it has failed only if it was near to a radio when it fell
+silent, and no ceiling was between them. On stairs that turn, the ceiling comes between them within a few metres. There
+the tag no longer counts as failed while the barometers put the person at the far end of the flight.
 
-A robot that nobody hears may be cut off because its own radio sends nothing. So its silence proves nothing either while
-others range the person: it goes by their ranges.
+A robot that nobody hears may be cut off because its own radio sends nothing. So while others range the person, that
+robot's lack of ranges does not prove the person hidden, and it relies on their ranges.
 
-Ranges also end when the peers that measured them are cut off, as an escort is that hurries through a door. That says
-nothing of the person's radio, and the robots behind have to drive on to close the gap.
+Ranges also end when the peers that measured them are cut off, as an escort is that hurries through a door. Such silence
+says nothing of the person's radio, and the robots behind have to drive on to close the gap.
 
-A wall that no map has, such as a closed door, looks the same. So this is believed for some time only.
+A wall that no map has, such as a closed door, looks like a failure. So a failure is assumed only for :data:`FAILED_S`.
 """
 
 from __future__ import annotations
@@ -53,15 +53,15 @@ HiddenGround: TypeAlias = Callable[[Point, Tile], shapely.Geometry]
 
 
 class SilentRadio:
-    """The person's radio, as one robot sees it.
+    """Judges the silence of the person's radio, for one robot.
 
     Args:
         ranging: has the rate of ranges.
-        radio: says how far they reach.
+        radio: says how far ranges reach.
         name: of this robot.
-        hidden: returns what tells the hidden ground on the present map.
+        hidden: returns the function that gives the hidden area on the present map.
         estimate: knows who ranged the person, and when.
-        place_of: where another peer was last; None: unknown.
+        place_of: returns where another peer was last; None if that is unknown.
         is_heard: says whether the team hears this robot at a time.
         building: None on a single floor.
         heights_m: returns the lowest and the highest elevation that the barometers allow at a time; None without any.
@@ -97,12 +97,13 @@ class SilentRadio:
         self._hidden = hidden
         self._failed = False
         self._judged: tuple[float, HiddenGround] | None = None
-        """The time of the last range, and the map, of the last verdict."""
+        """The time of the last range and the map, as they were when the silence was last judged."""
         self._turning_m: tuple[float, float] | None = None
-        """If the tag fell silent on stairs that turn: the elevations of the radios' end of them, and of the other."""
+        """If the tag fell silent on stairs that turn: the elevations of their end near the radios, and their far
+        end."""
 
     def has_failed(self, position: Point, now_s: float) -> bool:
-        """Whether the radio has failed; judged as soon as all have asked in vain twice.
+        """Whether the radio has failed. This is judged once the team has had no range for two ranging periods.
 
         Args:
             position: where this robot is.
@@ -115,13 +116,14 @@ class SilentRadio:
             return not self._is_heard(now_s) and not self._estimate.sees(now_s)
         if now_s - newest_s > FAILED_S:
             return False
+
         if self._judged != (newest_s, self._hidden()):  # another revision of the map may explain the silence
             self._judged = newest_s, self._hidden()
             self._failed = self._judge(position, newest_s, now_s)
         return self._failed and not self._has_passed_turn(now_s) and not self._lacks_witness(newest_s, now_s)
 
     def _lacks_witness(self, newest_s: float, now_s: float) -> bool:
-        """Whether all who ranged the person have themselves fallen silent before they can have asked in vain twice."""
+        """Whether all witnesses have stopped reporting within two ranging periods of the last range."""
         if now_s <= newest_s + GONE_S or not self._is_heard(now_s):
             return False
         witnesses = self._estimate.seen_by(newest_s)
@@ -129,19 +131,24 @@ class SilentRadio:
         return bool(is_gone) and all(is_gone)
 
     def _judge(self, position: Point, newest_s: float, now_s: float) -> bool:
+        """Whether the person should have answered since the last range, at ``newest_s``."""
         if self._has_tag:
             near = [
-                one.anchor for one in self._estimate.latest(newest_s, self._unseen_s).ranges if one.range_m < NEAR_M
+                latest.anchor
+                for latest in self._estimate.latest(newest_s, self._unseen_s).ranges
+                if latest.range_m < NEAR_M
             ]
             near = [anchor for anchor in near if not self._is_beyond_ceiling(anchor, now_s)]
             self._turning_m = self._find_turning_m(near, now_s)
             return bool(near)
+
         state = self._estimate.state_at(now_s)
         if state.region is None:
             return False
         if state.radios.through_walls and not state.radios.distrusted and self._reach_m == math.inf:
             return True
         witnesses = self._estimate.seen_by(newest_s)
+
         places = (position if name == self._name else self._place_of(name) for name in witnesses)
         return self._hidden_m2(state.region, [place for place in places if place is not None]) < HIDDEN_M2
 
@@ -155,7 +162,7 @@ class SilentRadio:
         )
 
     def _find_turning_m(self, anchors: list[Point], now_s: float) -> tuple[float, float] | None:
-        """The elevations of both ends of a turning flight that the person is probably on, first that of all anchors."""
+        """The elevations of both ends of a turning flight that the person is probably on; the anchors' end first."""
         if (building := self._building) is None or (position := self._find_likeliest(now_s)) is None:
             return None
         return building.turning_ends_m(position, anchors)
@@ -173,7 +180,7 @@ class SilentRadio:
         return low_m <= far_m <= high_m and not low_m <= near_m <= high_m
 
     def _hidden_m2(self, region: shapely.Geometry, places: Iterable[Point]) -> float:
-        """How much of a region is perhaps hidden from all of some places, or beyond their reach."""
+        """The area of a region that may be hidden from all of some positions, or beyond the reach of radios there."""
         hidden = region
         for place in places:
             unheard = self._hidden()(place, tile_around(region))

@@ -1,7 +1,7 @@
 """Feeds batches of raw readings to the step detector, in mission time.
 
-A phone or a sensor stamps its readings by a clock of its own, which may begin anywhere, drift, stop or jump. That clock
-counts as behind by the least time that any of its latest batches has taken to arrive.
+A phone or a sensor stamps its readings by a clock of its own, which may begin anywhere, drift, stop or jump. The offset
+of that clock is estimated as the least difference between arrival and sending among its latest batches.
 """
 
 from __future__ import annotations
@@ -16,19 +16,19 @@ from estimation.steps.detector import StepDetector
 from estimation.steps.step import MotionReading, Strides
 
 LATE_S: Final = 20.0
-"""Readings may arrive so late. That covers a stall of the phone's Wi-Fi, and the page's new connection after it."""
+"""Readings may arrive this late. That covers a stall of the phone's Wi-Fi, and the page's new connection after it."""
 
 BATCHES: Final = 12
-"""The offset of a clock rests on so many batches."""
+"""Number of latest batches from which the offset of a clock is estimated."""
 
 SLACK_S: Final = 0.1
 """The offset changes only by more than this, so that jitter does not disturb the times between readings."""
 
 TURN_S: Final = 2.0
-"""A source that has been silent for so long leaves the counting to a later one."""
+"""When the counted source has been silent for this long, the next source is counted instead."""
 
 MOST_SOURCES: Final = 8
-"""So many sources are remembered. Each reload of the page is a new one."""
+"""Number of sources that are remembered. Each reload of the phone's page is a new source."""
 
 
 @dataclass(slots=True)
@@ -54,7 +54,7 @@ class StepCounter:
     def __init__(self) -> None:
         self._detector = StepDetector()
         self._sources: dict[str, _Source] = {}
-        """In the order of their first batches."""
+        """Name → source, in the order of their first batches."""
         self._counted: _Source | None = None
         self._fed_s = -math.inf
         self._is_regripped = False
@@ -73,10 +73,12 @@ class StepCounter:
         source.note(sent_s, now_s)
         if len(self._sources) > MOST_SOURCES:
             del self._sources[min(self._sources, key=lambda one: self._sources[one].heard_s)]
+
         if source is not next(one for one in self._sources.values() if now_s < one.heard_s + TURN_S):
             return False
         self._is_regripped |= self._counted is not None and self._counted is not source
         self._counted = source
+
         fresh = []
         for reading in readings:
             if self._fed_s < (time_s := reading.time_s + source.offset_s) and reading.time_s <= sent_s:
@@ -87,13 +89,13 @@ class StepCounter:
         return True
 
     def take(self) -> list[Strides]:
-        """What has been found since the last call, in mission time."""
+        """The steps that have been found since the last call, in mission time."""
         found = self._found
         self._found = []
         return found
 
     def _flagged(self, strides: Strides) -> Strides:
-        """Mark the first step of another source, as that may point elsewhere on the body."""
+        """Mark the first step after a change of source, because the new sensor may point in another direction."""
         if not (self._is_regripped and strides.steps):
             return strides
         self._is_regripped = False

@@ -1,6 +1,7 @@
-"""The part of a person's peer that publishes their steps.
+"""The component of a person's peer that publishes their steps.
 
-Steps are late, but never lost. Each message repeats the path since the last mark that an ``estimate`` has confirmed.
+Steps may arrive late, but are never lost. A *mark* is a point of the dead-reckoned path, with its time. Each message
+repeats the path since the last mark that an ``estimate`` message has confirmed.
 """
 
 from __future__ import annotations
@@ -17,30 +18,32 @@ from estimation.steps.step import Strides
 from protocol.messages import MOST_MARKS, EstimateReport, Point, StepMark, Steps
 
 WALKING_S: Final = 0.5
+"""Time between two messages while the person walks."""
+
 STANDING_S: Final = 1.0
-"""The time between two messages while the person walks, and while they stand."""
+"""Time between two messages while the person stands."""
 
 DARK_S: Final = 2.0
-"""A sensor whose readings are older is dark."""
+"""A sensor counts as *dark* (it delivers nothing) if its last reading is older than this."""
 
 HISTORY_S: Final = 120.0
 """After a longer break, the team learns only the last part of the path."""
 
 WITHIN_M: Final = 0.2
-"""The marks of a message stay so near to the path, unless that takes too many."""
+"""Greatest distance between the path and its thinned form in a message, unless that would take too many marks."""
 
 
 class StepReporter:
-    """Adds one person's steps up, and publishes the path. It needs no wake-ups: every body wakes its mind often.
+    """Adds up one person's steps, and publishes the path. It needs no wake-ups: its peer is woken often anyway.
 
     Args:
         person: the name.
-        read: given the body's position and the mission time, returns what the sensor has found since the last call.
-            Its times are mission time.
+        read: given the body's position and the mission time, returns what the sensor has found since the last call. Its
+            times are mission time.
         now_s: the present time.
-        late_s: by how much the sensor's findings may be late. It counts as dark only after so long.
-        waits: whether nothing is published before the sensor's first reading, however late that comes. The team's
-            track then begins with that reading.
+        late_s: by how much the sensor's findings may be late. The sensor counts as dark only after this time.
+        waits: whether nothing is published before the sensor's first reading, however late that comes. The team's track
+            then begins with that reading.
     """
 
     hears = frozenset({"estimate"})
@@ -59,7 +62,7 @@ class StepReporter:
         self._read = read
         self._reckoning = DeadReckoning(now_s)
         self._marks = [Mark(now_s, 0.0, 0.0)]
-        """From the last one that the team has confirmed."""
+        """The marks of the path, from the last mark that the team has confirmed."""
         self._sent_s = -math.inf
         self._read_s = now_s
         self._late_s = late_s
@@ -74,6 +77,7 @@ class StepReporter:
             return ()
         if not isinstance(event, Woken):
             return ()
+
         found = self._read(event.position, now_s)
         if self._waits:
             if not found:
@@ -82,12 +86,14 @@ class StepReporter:
             self._waits = False
             self._reckoning = DeadReckoning(begun_s)
             self._marks = [Mark(begun_s, 0.0, 0.0)]
+
         reckoning = self._reckoning
         for strides in found:
             self._marks += reckoning.add(strides)
             self._read_s = max(self._read_s, strides.until_s)
         if now_s < self._sent_s + (STANDING_S if reckoning.stands else WALKING_S) - EARLY_S:
             return ()
+
         if now_s > self._read_s + self._late_s:
             self._marks += reckoning.miss(now_s - DARK_S)
         self._forget_before(now_s - HISTORY_S)
@@ -97,7 +103,7 @@ class StepReporter:
         return (Publish(said),)
 
     def _forget_before(self, time_s: float) -> None:
-        """Keep the marks after a time, and the one before them."""
+        """Keep the marks after a time, and the last mark before that time."""
         del self._marks[: max(bisect_right(self._marks, time_s + 0.01, key=lambda mark: mark.time_s) - 1, 0)]
 
 

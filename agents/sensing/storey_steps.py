@@ -1,12 +1,15 @@
-"""The feasible set in a building: it grows through gates and lifts, and ranges bound it in every layer.
+"""Grows and cuts the person's feasible set in a building: through gates and lifts, and by ranges in every layer.
+
+A *layer* is a storey or a flight of stairs. A *gate* is the line across the first or the last step of a flight
+(:mod:`planning.building`). The *anchor* of a range is the position of the radio that measured it.
 
 A range z says that the person is no farther away in space than z plus the bound, whatever ceilings are between. So each
 layer keeps a disc, which is smaller the farther the layer is above or below the radio. A range bounds the distance from
 below only in the radio's own layer, and on the straight run of a flight that the radio looks along.
 
-If the radios are known to end at walls, an answer also proves a line of sight.
+If the radios are known to be stopped by walls, an answer also proves a line of sight.
 
-A region has each position once, in the layer on its side of a gate.
+Layers overlap at a gate. A region holds each position only once, in the layer on whose side of the gate it lies.
 """
 
 from __future__ import annotations
@@ -29,17 +32,17 @@ from planning.environment.sight_across import LANDING_M
 from protocol.messages import Point
 
 ANTENNAS_M: Final = 1.5
-"""The heights of a radio and of a tag above their floors differ by at most so much, unless more is stated."""
+"""The heights of a radio and of a tag above their floors differ by at most this much, unless more is stated."""
 
 SEAM_M: Final = 1e-3
-"""The part of a region in a layer reaches so far beyond a gate, so that rounding loses nobody who stands on it."""
+"""The part of a region in a layer reaches this far beyond a gate, so that rounding loses nobody who stands on it."""
 
 
 class StoreySteps(OneSidedSteps):
     """The steps from one region to the next in a building.
 
     Args:
-        room, certain, margin_m, stated: as for one floor.
+        room, certain, margin_m, stated: as for :class:`OneSidedSteps`.
         seen_from: returns all that a radio near a position may see in its layer; None if ranges pass walls.
         rise_m: as :attr:`agents.briefing.Ranging.rise_m`.
     """
@@ -73,8 +76,11 @@ class StoreySteps(OneSidedSteps):
         """A region with all floor within a distance of it as seen from above, in every layer that it can get to."""
         parts = self._by_layer(held.shape)
         near = widened(
-            shapely.convex_hull(shapely.union_all([self._moved(one, -k) for k, one in parts.items()])), distance_m
+            shapely.convex_hull(shapely.union_all([self._moved(part, -index) for index, part in parts.items()])),
+            distance_m,
         )
+
+        # Search the layers that gates and lifts within that distance lead to.
         reached = set(parts)
         onward = list(parts)
         while onward:
@@ -92,6 +98,7 @@ class StoreySteps(OneSidedSteps):
                 )
             onward += [other for other in dict.fromkeys(nexts) if other not in reached]
             reached.update(nexts)
+
         floors = [(self._moved(near, layer), self._floors[layer]) for layer in sorted(reached & self._floors.keys())]
         return replace(held, shape=self._settle(_joined([shapely.intersection(*pair) for pair in floors])))
 
@@ -104,7 +111,7 @@ class StoreySteps(OneSidedSteps):
         return areas(shapely.union_all([grown, *ridden])) if ridden else grown
 
     def _settle(self, shape: shapely.Geometry) -> shapely.Geometry:
-        """A region with what has grown across a gate moved into the layer there."""
+        """Move the parts of a region that have grown across a gate into the layer on the other side."""
         crossed = []
         for layer, part in self._by_layer(shape).items():
             for gate, other in self._gates_of(layer):
@@ -137,13 +144,14 @@ class StoreySteps(OneSidedSteps):
         return _joined(kept)
 
     def _in_sight(self, part: shapely.Geometry, layer: int, anchor: Point, moved_m: float) -> shapely.Geometry:
-        """What a radio that ends at walls may see of the part of a region in a layer."""
+        """The share of a region's ``part`` in a layer that a radio may see, if walls stop its signal."""
         assert self._seen_from is not None
         own = self._building.layer_of(anchor)
         if layer == own:
             return areas(shapely.intersection(part, widened(self._seen_from(anchor), moved_m + self._stated_m)))
         if np.ptp([*self._building.heights_m(own), *self._building.heights_m(layer)]) < ANTENNAS_M:
             return part  # a few steps need not hide anybody
+
         gates = self._building.gates_of
         seen = []
         for near in gates[own]:
@@ -161,11 +169,13 @@ class StoreySteps(OneSidedSteps):
         inside_m, left_m = gate.measure(anchor, self._building.layer_of(anchor))
         looks_m = LANDING_M + self._stated_m if inside_m > OVERLAP_M + self._stated_m else CLEAR_M
         half_m = 0.5 * gate.width_m
+
         corners = [(-2.0 * looks_m, 0.0)]
-        for side in (1.0, -1.0):  # each post, and far along the outermost ray that passes it
+        for side in (1.0, -1.0):  # each end of the gate, and a point far along the outermost ray that passes it
             ray_rad = math.atan2(max(half_m + self._stated_m - side * left_m, 0.0), max(inside_m - self._stated_m, 0.0))
             far = -2.0 * looks_m * math.cos(ray_rad), side * (half_m + 2.0 * looks_m * math.sin(ray_rad))
             corners += [(0.0, side * half_m), far]
+
         wedge = shapely.convex_hull(shapely.multipoints([gate.at(gate.storey, *corner) for corner in corners]))
         return widened(shapely.intersection(wedge, disc(gate.at(gate.storey), AROUND * looks_m)), moved_m + SIMPLER_M)
 
@@ -178,6 +188,8 @@ class StoreySteps(OneSidedSteps):
         if own in parts:
             level_m = self._level_m(own, range_m - slack_m, is_straight=False) + slack_m
             parts[own] = super()._without_near(parts[own], anchor, level_m, bound_m, clear_m)
+
+        # The radio may also look along the first run of a flight.
         for gate, flight in self._gates_of(own):
             least_m = self._level_m(flight, range_m - slack_m, is_straight=True)
             if own == gate.storey and flight in parts and least_m > 0.0 and (view := self._look_along(gate, anchor)):
@@ -186,12 +198,14 @@ class StoreySteps(OneSidedSteps):
         return _joined([*parts.values()])
 
     def _level_m(self, layer: int, range_m: float, *, is_straight: bool) -> float:
-        """The least that a range along a layer is as seen from above. ``is_straight``: it passes no turn."""
+        """The least horizontal distance that a range along a layer allows. ``is_straight``: it passes no turn."""
         if (flight := self._building.flight_of(layer)) is None or range_m <= 0.0:
             return range_m
+
         rise_m = float(np.diff(self._building.heights_m(layer))[0])
         # The range has lost the antennas' rise h already. Steps that rise by r add r² + 2 r h to its square.
         level_m = math.sqrt(max(range_m**2 - rise_m * (rise_m + 2.0 * self._rise_m), 0.0))
+
         # Over a level distance d, r is at most slope * d, plus the steps that a line saves by cutting across turns.
         slope = self._building.slope_of(layer)
         saved_m = 0.0 if is_straight else slope * (len(flight.path) - 2) * flight.width_m
@@ -208,12 +222,16 @@ class StoreySteps(OneSidedSteps):
         half_m = 0.5 * gate.width_m - self._margin_m - SIMPLER_M
         if half_m <= 0.0 or inside_m > 0.0 or math.hypot(inside_m, left_m) > LANDING_M - self._margin_m:
             return None
+
         eye = pulled_inside(self._certain, [anchor])[0]
         if not np.all(self._certain.line_of_sight(eye, [gate.at(gate.storey, 0.0, side * half_m) for side in (-1, 1)])):
             return None
+
         run_m = self._building.straight_m(gate) - 0.5 * gate.width_m * (len(flight.path) > 2)
         if abs(left_m) <= half_m:
             return gate.strip(gate.flight, -SEAM_M, run_m + SEAM_M)
+
+        # From beside the flight, the radio sees a fan through the gate.
         spread = run_m / max(-inside_m, SEAM_M)
         corners = [(0.0, -half_m), (0.0, half_m)]
         corners += [(run_m, side_m + spread * (side_m - left_m)) for side_m in (half_m, -half_m)]
@@ -221,7 +239,7 @@ class StoreySteps(OneSidedSteps):
         return shapely.intersection(fan, gate.strip(gate.flight, -SEAM_M, run_m, SEAM_M))  # not the run beside it
 
     def _moved(self, shape: shapely.Geometry, layers: int) -> shapely.Geometry:
-        """A region so many layers farther on. Rounding may let its outline touch itself, which is mended."""
+        """Shift a region by a number of layers. Rounding may let its outline touch itself, which is repaired."""
         moved = shapely.transform(shape, lambda points: points + self._building.place((0.0, 0.0), layers))
         return moved if shapely.is_valid(moved) else areas(shapely.make_valid(moved, method="structure"))
 
@@ -238,6 +256,6 @@ class StoreySteps(OneSidedSteps):
 
 
 def _joined(shapes: list[shapely.Geometry]) -> shapely.Geometry:
-    """One region of some that do not overlap."""
+    """Join regions that do not overlap into one geometry."""
     parts = [part for shape in shapes for part in shapely.get_parts(areas(shape)) if not part.is_empty]
     return parts[0] if len(parts) == 1 else shapely.MultiPolygon(parts)

@@ -1,8 +1,9 @@
-"""The part of the person's peer that passes on the ranges of a tag which measures them itself.
+"""The component of the person's peer that publishes the ranges which the tag measures itself.
 
-Many kits give the ranges at the tag, and range only a few radios at a time. The leader says which
-(:mod:`agents.leading.radio_choice`). Without its word the tag keeps the radios that answer, and tries the others in
-turn. The peer does not know where the radios are: each one adds its own position (:mod:`agents.sensing.told_ranger`).
+Many kits give the ranges at the tag, and range only a few radios at a time. The leader chooses those radios
+(:mod:`agents.leading.radio_choice`). Without a message from the leader, the tag keeps the radios that answer, and tries
+the others in turn. The peer does not know where the radios are: each radio's peer adds its own position
+(:mod:`agents.sensing.told_ranger`).
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ from agents.role import Effect, Event, Heard, Publish, Ranged, Woken
 from protocol.messages import MOST_TAG_RANGES, TagRadios, TagRange, TagRanges
 
 TURN_PERIODS: Final = 3.0
-"""Without a leader, the tag tries other radios after so many ranging periods."""
+"""Without a leader, the tag tries other radios after this many ranging periods."""
 
 
 class TagSide:
@@ -27,7 +28,7 @@ class TagSide:
         team: names the radios.
         ranging: has the rate, and how many radios the tag ranges at a time.
         person: who wears the tag.
-        looks_s: time between two looks at the tag's driver; None: the peer is woken whenever the tag has measured.
+        looks_s: time between two polls of the tag's driver; None if the peer is woken whenever the tag has measured.
     """
 
     hears = frozenset({"tag_radios"})
@@ -74,12 +75,13 @@ class TagSide:
         return ()
 
     def _obey(self, said: TagRadios, now_s: float) -> None:
+        """Take a leader's choice of radios, unless the choice of a later leader still holds."""
         radios = tuple(radio for radio in dict.fromkeys(said.radios) if radio in self._queue)
         if radios and (said.epoch >= self._epoch or now_s >= self._void_s):
             self.radios, self._epoch, self._void_s = radios[: self._most], said.epoch, now_s + said.valid_for_s
 
     def _take_turn(self, now_s: float) -> None:
-        """Without a leader, give the places of silent radios to others. At least one place changes hands."""
+        """Without a leader, replace the silent radios with others. At least one radio is replaced."""
         answered = self._answered
         self._answered = set()
         if now_s >= self._void_s and self._most < len(self._queue):

@@ -1,4 +1,7 @@
-"""Where a person who announces nothing may be, in the form that planning and pictures need."""
+"""Describes the person's feasible set by samples and outlines, the form that planning and pictures need.
+
+The *feasible set* holds all positions that agree with the measured ranges.
+"""
 
 from __future__ import annotations
 
@@ -13,28 +16,29 @@ from planning.arrays import Floats
 from protocol.messages import Point
 
 MOST_CORNERS: Final = 40
-"""Most samples taken from the outline; among more corners, those far from each other are chosen."""
+"""Greatest number of samples from the outline. If it has more corners, widely spread ones are chosen."""
 
 GRID_POINTS: Final = 32
-"""Approximate number of samples inside."""
+"""Approximate number of samples inside the set."""
 
-LEAST_PITCH_M: Final = 0.1
-"""Least pitch of the grid; a finer one adds nothing."""
+LEAST_SPACING_M: Final = 0.1
+"""Least spacing of the grid of samples; a finer grid adds nothing."""
 
-SLIVER: Final = 0.1
+SLIVER_SHARE: Final = 0.1
 """A part of a set is taken for a sliver if its area is less than this share of the largest part's."""
 
 RECORD_S: Final = 0.5
 """Period at which each peer records its set."""
 
 MISSED_S: Final = 2.0
-"""The set of a worn tag, whose errors have no strict bound, may miss the person for so long. Longer is a failure."""
+"""The set of a worn tag, whose errors have no strict bound, may miss the person for this long. Longer is a failure."""
 
 SIMPLER_M: Final = 0.01
 """Tolerance by which the outline is simplified before it is sampled and drawn."""
 
 WIDE_M: Final = 500.0
-"""In a wider region, each part gets a grid of its own: one grid would have nearly all its points between the parts."""
+"""In a region wider than this, each part gets a grid of its own: one grid would have nearly all its points between the
+parts."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,7 +66,7 @@ def describe(region: shapely.Geometry) -> TargetSet:
     """Samples and outlines of a region that is not empty, metres, map frame.
 
     Args:
-        region: all places where the person may be.
+        region: all positions where the person may be.
 
     Returns:
         The set; the caller fills in its times, which are NaN.
@@ -76,11 +80,13 @@ def describe(region: shapely.Geometry) -> TargetSet:
         if isinstance(part, shapely.Polygon)
         for ring in (part.exterior, *part.interiors)
     ]
+
     likely = _without_slivers(simple)
     corners = np.array(sorted(set(_points(shapely.get_coordinates(likely)))))  # `np.unique` takes ten times as long
     samples = np.concatenate([_spread(corners, MOST_CORNERS), _grid(likely)])
     between = np.hypot(*(samples[:, None] - samples[None]).transpose(2, 0, 1))
     places = _points(samples)
+
     return TargetSet(
         time_s=math.nan,
         center=places[int(np.argmin(between.max(axis=1)))],
@@ -97,11 +103,11 @@ def _without_slivers(region: shapely.Geometry) -> shapely.Geometry:
     if len(parts) == 1:
         return region
     areas_m2 = shapely.area(parts)
-    return shapely.union_all(parts[areas_m2 >= SLIVER * areas_m2.max()])
+    return shapely.union_all(parts[areas_m2 >= SLIVER_SHARE * areas_m2.max()])
 
 
 def _spread(points: Floats, most: int) -> Floats:
-    """At most ``most`` of the points: the first, then repeatedly the one farthest from those taken."""
+    """At most ``most`` of the points: the first, then repeatedly the one farthest from the points taken."""
     if len(points) <= most:
         return points
     taken = [0]
@@ -115,7 +121,7 @@ def _spread(points: Floats, most: int) -> Floats:
 
 def _grid(region: shapely.Geometry) -> Floats:
     """Points of a square grid inside the region."""
-    pitch = max(math.sqrt(float(shapely.area(region)) / GRID_POINTS), LEAST_PITCH_M)
+    pitch = max(math.sqrt(float(shapely.area(region)) / GRID_POINTS), LEAST_SPACING_M)
     x0, _, x1, _ = shapely.bounds(region).tolist()
     if x1 - x0 > WIDE_M and len(parts := shapely.get_parts(region)) > 1:
         return np.concatenate([_lay_grid(part, pitch) for part in parts])

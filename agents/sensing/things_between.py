@@ -1,8 +1,9 @@
-"""Finds the things between a radio and the person that the plan lacks, such as furniture.
+"""Finds obstacles between a radio and the person that the floor plan lacks, such as furniture (``things`` in the code).
 
-A range through such a thing reads too long, as through a wall, although the plan shows sight. Scanners find the things,
-but peers learn of them at different times, and the sets of all peers have to be equal. So the peer that measures a
-range looks them up, and says with the range how far its view of the person is clear.
+A range through such an obstacle reads too long, as through a wall, although the floor plan shows a line of sight.
+Scanners find the obstacles, but peers learn of them at different times, and the feasible sets of all peers have to be
+equal. So the peer that measures a range looks the obstacles up, and sends with the range how far its view of the person
+is clear.
 """
 
 from __future__ import annotations
@@ -20,7 +21,7 @@ from agents.sensing.walked_region import WalkedRegion
 from protocol.messages import Point
 
 UNSCANNED_M: Final = 0.1
-"""A thing may reach so far beyond its outline on the map, since scanners seldom see all of its sides."""
+"""An obstacle may reach this far beyond its outline on the map, since scanners seldom see all of its sides."""
 
 NO_THINGS: Final[NDArray[np.object_]] = np.empty(0, dtype=np.object_)
 
@@ -33,10 +34,10 @@ def find_clear_m(
     region: WalkedRegion | None,
     walked_m: float,
 ) -> float:
-    """The distance from a radio to the nearest thing that may hide the person. Metres, map frame.
+    """The distance from a radio to the nearest obstacle that may hide the person. Metres, map frame.
 
     Args:
-        things: (n,) shapes that stop sight, and that the plan lacks.
+        things: (n,) shapes that stop sight, and that the floor plan lacks.
         anchor: the position of the radio.
         pose_error_m: the greatest error of that position.
         least_m: the least distance that the range allows in sight. Farther positions agree with it anyway.
@@ -44,12 +45,15 @@ def find_clear_m(
         walked_m: how far the person may have walked since.
 
     Returns:
-        The distance, rounded down to centimetres; infinite if no thing hides a position that the range would exclude.
+        The distance, rounded down to centimetres; infinite if no obstacle hides a position that the range would
+        exclude.
     """
     slack_m = UNSCANNED_M + pose_error_m
     away_m = np.maximum(shapely.distance(things, shapely.points(anchor)) - slack_m, 0.0)
     things = things[away_m < least_m]
     away_m = away_m[away_m < least_m]
+
+    # Keep the obstacles that lie between the radio and a part of the region that the range would exclude.
     if len(things) and region is not None:
         too_near = shapely.intersection(widened(region.shape, walked_m), disc(anchor, AROUND * least_m))
         parts = shapely.get_parts(too_near)

@@ -1,8 +1,8 @@
 """Takes the ranges that a person's tag has measured to this peer's radio, and shares them as this peer's own.
 
-The person's peer says when a range held, by its clock. This peer adds where it was then. The bound grows by what the
-person can have walked since, and by what both can have moved within the difference of the two clocks. So the set, the
-track and the rule for the person need not know on which side a range was measured.
+The person's peer reports the time of each range, by its own clock. This peer adds where it was then. The bound grows by
+what the person can have walked since, and by what both can have moved within the difference of the two clocks. So the
+set, the track and the guard's limit for the person need not know on which side a range was measured.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from protocol.messages import TagRange, TagRanges
 
 
 class ToldRanger(Ranger):
-    """A ranger that never asks. Its arguments are those of any ranger, and how fast this peer moves at most."""
+    """A ranger that sends no requests. It takes a :class:`Ranger`'s arguments, and this peer's greatest speed."""
 
     hears = frozenset({"tag_ranges"})
 
@@ -55,14 +55,18 @@ class ToldRanger(Ranger):
         return super().handle(event, now_s)
 
     def _place(self, told: TagRange, time_s: float, now_s: float) -> Iterable[Effect]:
+        """Share a range that the tag measured at ``time_s``, with this peer's position at that time as its anchor."""
         clocks_s = self._ranging.clock_bound_s
         if not self._trail or not self._robot.ranges or not -clocks_s <= now_s - time_s <= LATE_S:
             return ()
+
         times_s, xs, ys = zip(*self._trail, strict=True)
         anchor = float(np.interp(time_s, times_s, xs)), float(np.interp(time_s, times_s, ys))
+
         unplaced_s = clocks_s + max(times_s[0] - time_s, time_s - times_s[-1], 0.0)
         age_s = now_s - time_s + clocks_s
         bound_m = max(told.bound_m, self._robot.range_bound_m)
         bound_m += self._person.speed_m_s * age_s + self._speed_m_s * unplaced_s
+
         self.note_slant(told.slant, now_s)
         return self._share(anchor, told.range_m, bound_m, self._real, now_s, age_s)

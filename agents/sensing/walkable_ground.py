@@ -1,6 +1,6 @@
-"""Where a walker can be in free space: clips regions to the walls, and finds what can be reached from them.
+"""Clips regions to free space, and finds the positions that a person can walk to from a region.
 
-Regions are shapely geometries, metres, map frame. All rounding is outwards: no reachable place is left out.
+Regions are shapely geometries, metres, map frame. All rounding is outwards: no reachable position is left out.
 """
 
 from __future__ import annotations
@@ -21,10 +21,10 @@ ROUNDING_M: Final = 1e-4
 """Outlines of pieces are widened by this before they are joined, so that slivers remain polygons."""
 
 SEGMENTS: Final = 4
-"""Segments that approximate a quarter of a circle."""
+"""Number of segments that approximate a quarter of a circle."""
 
 OUTWARDS: Final = 1.0 / math.cos(math.pi / (4 * SEGMENTS))
-"""A polygon of so many segments, inscribed in a circle of this radius, contains the unit circle."""
+"""Factor on the radius by which a polygon with :data:`SEGMENTS` segments per quarter contains the circle."""
 
 
 class WalkableGround:
@@ -39,7 +39,7 @@ class WalkableGround:
         self.polygon = room.polygon
 
     def clip(self, pieces: Sequence[Floats]) -> shapely.Geometry:
-        """The part of convex pieces, (n, 2) float each, in free space; if none, the free point nearest to the first."""
+        """The part of convex pieces, (n, 2) each, in free space; if none, the free point nearest to the first piece."""
         around = outlines(pieces)
         region: shapely.Geometry = shapely.union_all(around)
         if not self._room.surrounds(region):
@@ -49,9 +49,9 @@ class WalkableGround:
         return region
 
     def unclipped(self, pieces: JoinedPolygons) -> JoinedPolygons | None:
-        """The pieces, which hold what :meth:`clip` leaves of them, but for rounding; None if that is not sure."""
+        """The pieces themselves if they surely contain the result of :meth:`clip`, apart from rounding; else None."""
         if not self._room.contains(pieces[0]).any():
-            return None  # perhaps nothing is left, and the nearest place counts
+            return None  # perhaps nothing is left, and the nearest free point counts
         return pieces
 
     def walked(self, region: shapely.Geometry, distance_m: float) -> shapely.Geometry:

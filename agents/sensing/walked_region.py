@@ -1,7 +1,7 @@
-"""Where a walker may be by now, worked out only as far as a question needs.
+"""The region that a person can have walked to by now, computed only as far as a query needs it.
 
 A robot asks at every step whether the person may be near. Mostly they are clearly far away or clearly near, and both
-can be told from where they began to walk. The exact region round the walls costs a hundred times as much.
+can be decided from where they began to walk. The exact region round the walls costs a hundred times as much.
 """
 
 from __future__ import annotations
@@ -19,11 +19,11 @@ from planning.environment.piece_distance import JoinedPolygons, shortest_line
 from protocol.messages import Point
 
 SURE_M: Final = 1e-6
-"""Two answers that differ by less may be due to rounding: then the exact region decides."""
+"""Distances that differ by less than this may differ through rounding alone. The exact region then decides."""
 
 
 def can_walk(walls: Environment, room: Environment, anchor: Point | None, start: Point, end: Point) -> bool:
-    """Whether the way between two places, metres, is free in a room, and begins in sight of the anchor, if any."""
+    """Whether the straight path from ``start`` to ``end`` is free in ``room``, and begins in sight of any anchor."""
     return room.line_of_sight(start, end) and (anchor is None or walls.line_of_sight(anchor, start))
 
 
@@ -31,13 +31,15 @@ class WalkedRegion:
     """A region of free space, metres, map frame, that may be computed later.
 
     Args:
-        find: computes it.
-        begin: computes where the walk began, which is inside; None: that is not known.
+        find: computes the region.
+        begin: computes the region in which the walk began, which lies inside the result; None if it is not known.
         walked_m: greatest length of the walk.
-        hull: contains all places where the walk may have begun; None: not known.
+        hull: convex pieces that contain all positions where the walk may have begun; None if they are not known.
         hull_walked_m: greatest length of the walk from there.
         circle: centre and radius of a circle around the region; None: that of the hull, if there is one.
-        can_walk: whether a walk may have begun at a place of the hull, and led straight to another; None: not known.
+        can_walk: says whether a walk may have begun at a position of the hull, and led straight to another position;
+            None if that is not known.
+        may_jump: whether the region may reach into another layer of a building, outside of the circle.
     """
 
     def __init__(
@@ -80,7 +82,7 @@ class WalkedRegion:
         return self._circle
 
     def is_near(self, distance_m: float, place: Point) -> bool:
-        """Whether any of its places is within a distance of another place. Mostly the circle tells."""
+        """Whether any position of the region is within a distance of ``place``. Mostly the circle decides that."""
         if not self._may_jump and (circle := self.circle) is not None:
             centre, radius_m = circle
             gap_m = math.dist(centre, place)
@@ -88,6 +90,7 @@ class WalkedRegion:
                 return False
             if gap_m < distance_m - radius_m - SURE_M:
                 return True
+
         sure = self._by_hull(distance_m, place)
         return self._is_within(distance_m, shapely.points(place)) if sure is None else sure
 
@@ -111,7 +114,7 @@ class WalkedRegion:
         return bool(shapely.dwithin(self.shape, other, distance_m))
 
     def _walk_towards(self, start: Point, end: Point) -> Point | None:
-        """How near a straight walk from a place of the hull gets to another place; None if there may be none."""
+        """The position nearest to ``end`` that a straight walk from ``start`` reaches; None if it may be blocked."""
         length_m = math.dist(start, end)
         if length_m > self._hull_walked_m:
             share = self._hull_walked_m / length_m

@@ -1,9 +1,9 @@
-"""Takes ranges into account that may have passed a wall, although nobody knows whether radios are heard through walls.
+"""Cuts the feasible set by a range that may have passed a wall, while it is unknown whether walls stop the radios.
 
-Such a range reads longer than the stated bound allows (:mod:`estimation.measurements.learned_bounds`). To widen the
-bound of each would cost area with honest radios, too. But only places that the anchor does not see can be behind a
-wall. So the set keeps what agrees with the range as it is read in sight, and of the rest that a wall would explain only
-what is hidden.
+Such a range reads longer than the stated bound allows (:mod:`estimation.measurements.learned_bounds`). A wider bound
+for every range would enlarge the set even if walls do stop the radios. But only positions that the *anchor*, the
+position of the radio, does not see can be behind a wall. So the set keeps the positions that agree with the range as it
+is read in sight. Of the further positions that a wall would explain, it keeps only the hidden ones.
 """
 
 from __future__ import annotations
@@ -33,40 +33,40 @@ from protocol.messages import Point
 
 
 class Reading(NamedTuple):
-    """A range as it is understood, metres."""
+    """A corrected range with its error bounds, metres."""
 
     range_m: float
     bound_m: tuple[float, float]
-    """By how much it may be too long and too short."""
+    """By how much the range may be too long, and by how much too short."""
 
     @property
     def least_m(self) -> float:
-        """The shortest distance that agrees with it."""
+        """The shortest distance that agrees with the range."""
         return max(0.0, self.range_m - self.bound_m[0])
 
     @property
     def most_m(self) -> float:
-        """The longest one."""
+        """The longest distance that agrees with the range."""
         return self.range_m + self.bound_m[1]
 
 
 def sees_all(certain: Environment, anchor: Point, region: shapely.Geometry, moved_m: float) -> bool:
-    """Whether a place sees all of a region and what is within ``moved_m`` of it, so that no wall can be between.
+    """Whether an anchor sees all of a region and everything within ``moved_m`` of it, so that no wall can be between.
 
     Args:
         certain: where lines of sight hold although poses are uncertain.
-        anchor: the place, metres.
+        anchor: the position of the radio, metres.
         region: in free space.
-        moved_m: metres.
+        moved_m: how far the person may be outside the region.
     """
     corners = shapely.get_coordinates(shapely.buffer(region, moved_m + ROUNDING_M, quad_segs=2))
     return bool(sees(certain, anchor, corners).all())
 
 
 def is_open_to(certain: Environment, anchor: Point, corners: Floats, moved_m: float) -> bool:
-    """Whether nothing at all is between a place and some corners, (n, 2) metres, nor between these.
+    """Whether no wall is between an anchor and some corners, (n, 2) metres, nor between those corners.
 
-    Then :func:`sees_all` holds of every region that has no others.
+    Then :func:`sees_all` holds for every region that has no other corners.
     """
     return is_view_open(*anchor, corners, moved_m + 3.0 * ROUNDING_M, certain.triangles)
 
@@ -79,9 +79,9 @@ def hidden_ground(
     Args:
         room: where the centre of the person can be.
         certain: as for :func:`sees_all`.
-        margin_m: how much smaller it is than the map.
+        margin_m: how much smaller ``certain`` is than the map.
         anchor: the position, metres.
-        tile: nothing outside of it is asked for.
+        tile: the result is limited to this part of the map.
     """
     (x, y) = pulled_inside(certain, [anchor])[0].tolist()
     seen = shapely.buffer(visible_region(certain, (x, y)), margin_m + ROUNDING_M, quad_segs=4)
@@ -104,9 +104,10 @@ def cut(
         before: the set before; it stays as it is.
         certain: as for :func:`sees_all`.
         anchor: where the range was measured, metres.
-        in_sight: how to read it if no wall was between.
-        hidden: how to read it otherwise; allows for all that ``in_sight`` does. None: no wall was between.
-        ground: place and tile → :func:`hidden_ground`.
+        in_sight: how to read the range if no wall was between.
+        hidden: how to read the range otherwise; it allows all distances that ``in_sight`` does. None: no wall was
+            between.
+        ground: anchor and tile → :func:`hidden_ground`.
     """
     after = deepcopy(before)
     if hidden is None:
@@ -116,6 +117,8 @@ def cut(
         after.reset()
         after.measure(anchor, *hidden)
         return after
+
+    # Add the hidden positions that are nearer or farther than the reading in sight allows.
     for least_m, most_m in ((hidden.least_m, in_sight.least_m), (in_sight.most_m, hidden.most_m)):
         part = _hidden_part(before, certain, anchor, least_m, most_m, ground)
         if part is None:
@@ -135,13 +138,14 @@ def _hidden_part(
     most_m: float,
     ground: Callable[[Point, Tile], shapely.Geometry],
 ) -> TightSet | None:
-    """What is hidden from the anchor of a set between two distances; None if all is in sight."""
+    """The part of a set that lies between two distances from the anchor, and is hidden from it; None if empty."""
     half_m = 0.5 * (most_m - least_m)
     if half_m <= 0.0:
         return None
     part = deepcopy(before)
     if part.measure(anchor, least_m + half_m, half_m).empty:
         return None
+
     pieces = part.polygons
     begins = np.cumsum([0, *map(len, pieces[:-1])])
     hidden = ~np.logical_and.reduceat(sees(certain, anchor, np.concatenate(pieces)), begins)
@@ -151,7 +155,7 @@ def _hidden_part(
 
 
 def _narrowed(held: TightSet, which: NDArray[np.bool_], within: Callable[[Tile], shapely.Geometry]) -> TightSet | None:
-    """Hulls of what lies on some ground of these pieces of a set; None if nothing does."""
+    """Reduce a set to the convex hulls of what the chosen pieces share with an area; None if they share nothing."""
     indices = np.flatnonzero(which)
     polygons = held.polygons
     around = outlines([polygons[index] for index in indices.tolist()])
@@ -159,6 +163,7 @@ def _narrowed(held: TightSet, which: NDArray[np.bool_], within: Callable[[Tile],
     meeting = np.flatnonzero(shapely.intersects(ground, around))
     if len(meeting) == 0:
         return None
+
     state = held.snapshot()
     origin = np.array(state.origin)
     pieces = []
@@ -174,6 +179,7 @@ def _narrowed(held: TightSet, which: NDArray[np.bool_], within: Callable[[Tile],
             pieces.append(piece)
         elif len(corners) >= 3:
             pieces.append(TightPiece(tuple((x, y) for x, y in corners.tolist()), piece.checked_m))
+
     if not pieces:
         return None
     if len(pieces) > MOST_PIECES:
@@ -184,6 +190,6 @@ def _narrowed(held: TightSet, which: NDArray[np.bool_], within: Callable[[Tile],
 
 
 def sees(certain: Environment, anchor: Point, corners: Floats) -> NDArray[np.bool_]:
-    """Which points, (n, 2) metres, a place sees wherever within its pose error it is; see :func:`sees_all`."""
+    """Which points, (n, 2) metres, an anchor sees from anywhere within its pose error; see :func:`sees_all`."""
     places = pulled_inside(certain, np.vstack((anchor, corners)))
     return np.asarray(certain.line_of_sight(places[0], places[1:]))
