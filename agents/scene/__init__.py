@@ -1,4 +1,5 @@
-"""What is around a robot? Its senses become the scene of its guard (:mod:`planning.guard`) here.
+"""Turns a robot's map and sensor data into the *scene*: all that its guard (:mod:`planning.guard`) knows.
 
-:mod:`agents.scene.scene_maker` puts the parts together. Nothing here knows what the robot's pilot wishes.
+:mod:`agents.scene.scene_maker` puts the parts together. Nothing here knows the commands that the robot's pilot (its
+local planner) proposes.
 """

@@ -1,11 +1,15 @@
-"""The hazards of a person who announces their position.
+"""Finds the hazards of a person who announces their position.
 
-In sight, the person may turn round as hard as people can from the velocity that they have announced. Out of sight, they
+A *hazard* is a group of positions from which the person may walk at the robot. To *creep* is to drive on slowly
+although a hazard would stop the robot (:mod:`agents.scene.hazards`).
+
+In sight, the person starts at the announced velocity, and may turn round as quickly as people can. Out of sight, they
 come round the corners that hide them. A person who is lost in a radio shadow may be anywhere that they can have walked
 to. A robot there may creep, but not into where they last stood. Robots elsewhere drive on.
 
-An agent that is a robot also falls silent when its pose stops. If no shadow explains that, no robot creeps.
-Otherwise robots crawl at the corners where it was last heard, because it may come back there.
+The followed agent may itself be a robot, which also falls silent when its pose updates stop. If no radio shadow
+explains the silence, no robot creeps. Otherwise robots crawl at the corners where it was last heard, because it may
+come back there.
 """
 
 from __future__ import annotations
@@ -30,19 +34,20 @@ from planning.guard.scene import Hazard
 from protocol.messages import Point
 
 SAME_M: Final = 0.35
-"""A body in a scan that is so near to the announced position is the person. The centre of anybody else is farther."""
+"""A body in a scan within this distance of the announced position is the person. Anybody else's centre is farther."""
 
 SWEPT_S: Final = 0.05
-"""A body in a scan is about so much older than the scan."""
+"""Typical time by which the hits on a body are older than their scan."""
 
 LEFT_BY_M: Final = 2.0
-"""An agent that has fallen silent has left by a corner that is so near to its last position."""
+"""An agent that has fallen silent has left by a corner within this distance of its last position."""
 
 _RING: Final = np.column_stack([f(np.linspace(0.0, math.tau, 24, endpoint=False)) for f in (np.cos, np.sin)])
+"""(24, 2): points on the unit circle."""
 
 
 class AnnouncedHazards(HazardFinder):
-    """Takes the arguments of its base, and these.
+    """Finds the hazards of one announcing person. It takes the arguments of :class:`HazardFinder`, and two more.
 
     Args:
         source: has the last announcement.
@@ -59,8 +64,9 @@ class AnnouncedHazards(HazardFinder):
         self._verdict = -math.inf, False
         """The time of the last report before a silence, and whether that silence began in plain sight."""
         self._body: Mover | None = None
+        """The person's body in the last scan; None if the scan does not show them."""
         self._scanned_s = -math.inf
-        """The person in the scan of that time."""
+        """The time of the scan in which the person's body was last looked for."""
 
     def _find(self, near: Vicinity, body: Body, now_s: float, scans: ScanView | None) -> PersonHazards:
         latest = self._source.latest
@@ -72,6 +78,7 @@ class AnnouncedHazards(HazardFinder):
             return PersonHazards((*self._unheard(position, now_s), *self._coming_back(near, body, now_s)))
         if latest is None:
             return PersonHazards((self._walking(position + AROUND, 0.0),))
+
         place = latest[0]
         age_s = now_s - latest[1]
         places = np.array([place])
@@ -102,7 +109,7 @@ class AnnouncedHazards(HazardFinder):
         return said is not None and may_have_walked_onto(building, gate, said[0], now_s - said[1], self._speed_m_s)
 
     def _find_body(self, scans: ScanView, place: Point, time_s: float) -> Mover | None:
-        """The person in the last scan, given where they were at a time. Two who walk side by side are not the person.
+        """The person's body in the last scan, given their position at a time. Two people side by side do not count.
 
         This is decided once for each scan. Later, the person may have walked to where somebody else was.
         """
@@ -117,6 +124,7 @@ class AnnouncedHazards(HazardFinder):
         """Whether an agent that is a robot has lately fallen silent nearby, with nowhere to hide from this robot."""
         if not self._person.is_robot or (latest := self._source.latest) is None or now_s > latest[1] + FAILED_S:
             return False
+
         place, said_s = latest
         floor = near.floor.possible
         if self._verdict[0] != said_s:
@@ -135,6 +143,7 @@ class AnnouncedHazards(HazardFinder):
         return near.space.from_above_m(latest[0], near.position) <= reach_m
 
     def _unheard(self, position: Point, now_s: float) -> tuple[Hazard, ...]:
+        """The hazards of a silent person: they may be on any side of the robot, or still where they last stood."""
         latest = self._source.latest
         anywhere = self._walking(position + AROUND, 0.0, creep_m_s=self._creep_m_s)
         if latest is None or (receding := self._source.receding(position, now_s)) is None or receding.away_m_s:
@@ -142,7 +151,7 @@ class AnnouncedHazards(HazardFinder):
         return anywhere, self._walking(np.array([latest[0]]), 0.0, away_m_s=0.0)
 
     def _coming_back(self, near: Vicinity, body: Body, now_s: float) -> tuple[Hazard, ...]:
-        """An agent that is a robot may return round the corner behind which it fell silent."""
+        """The hazard of an agent that is a robot, and may return round the corner behind which it fell silent."""
         if not self._person.is_robot or (latest := self._source.latest) is None or now_s < latest[1] + GONE_S:
             return ()
         corners = near.blind_corners(self._reach_m(body, self._period_s))

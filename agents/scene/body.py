@@ -1,4 +1,4 @@
-"""What the scenario and the driver say of a robot's body: how it moves, and how much room it needs."""
+"""Describes a robot's body from the scenario and the driver: how it moves, and how much room it needs."""
 
 from __future__ import annotations
 
@@ -12,11 +12,11 @@ from planning.guard.body import Body, Dynamics
 from planning.guard.limits import CRAWL_M_S, UNSEEN_M_S
 from planning.world.door_radii import SAME_M, DoorRadii
 
-REVERSE: Final = 0.4
-"""A robot that is told velocities reverses at up to this share of its speed."""
+REVERSE_SHARE: Final = 0.4
+"""A robot whose driver takes velocities reverses at up to this share of its top speed."""
 
 LASTS_PERIODS: Final = 1.3
-"""A velocity is usually obeyed for so many control periods. The robot has to be able to stop after that."""
+"""A velocity is usually obeyed for this many control periods. The robot has to be able to stop after that."""
 
 PATH_PERIODS: Final = 2.0
 """A path is obeyed for this many control periods, since it may pass through another process."""
@@ -25,31 +25,32 @@ WALKS_M_S: Final = 1.5
 """The greatest speed of a passer-by."""
 
 SWEEPS: Final = 2.0
-"""A scanner needs so many sweeps to show that somebody moves."""
+"""A scanner needs this many sweeps to show that somebody moves."""
 
 KEEPS_PATH_S: Final = 0.6
-"""A robot whose driver takes paths claims ground for so much longer, so that the driver can keep each for a while."""
+"""A robot whose driver takes paths reserves its area for this much more driving time, so that the driver can keep each
+path for a while."""
 
 PATH_SLACK_M: Final = 0.02
-"""Paths may come so much nearer to walls than routes do, or none would be found through the narrowest door."""
+"""Paths may come this much nearer to walls than routes do, or no path would be found through the narrowest door."""
 
 LEAST_SPARE_M: Final = 0.03
-"""Even an exact robot holds so much more ground than its disc."""
+"""Even a robot without errors of pose or tracking reserves this much more than its radius."""
 
-CORNERING: Final = 0.6
+CORNERING_SHARE: Final = 0.6
 """A body that brakes badly may slide. Its turns use at most this share of the grip that its braking has shown."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SteeredBody(Body):
-    """A body with what its pilot and its scanner need besides. Distances are metres from its centre."""
+    """A body with the further values that its pilot and its scanner need. Distances are metres from its centre."""
 
     tracking_m: float
     """Greatest distance from a path that it follows."""
     clear_m: float
     """The distance from walls that routes keep."""
     door_m: float
-    """That of its disc from walls at a crawl; ``wall_m`` for a robot without a door margin."""
+    """The distance from walls that the robot's centre keeps at a crawl in a door; ``wall_m`` without a door margin."""
     unsure_s: float = 0.0
     """By how much sooner or later than usual its driver may obey a velocity. A built-in body is always on time."""
     may_lag: bool = False
@@ -68,6 +69,8 @@ class SteeredBody(Body):
         top_m_s = robot.speed_m_s
         period_s = 1.0 / rates.control_hz
         limits = wheels or robot.wheel_limits
+
+        # The kind of command, the acceleration and the delay follow from the stated braking.
         takes: Literal["velocities", "paths", "steps"] = "steps"
         gain_m_s2 = math.inf
         late_s = 0.0
@@ -82,11 +85,13 @@ class SteeredBody(Body):
             gain_m_s2 = min(gain_m_s2, limits.gain_m_s2)
             usual_s = limits.latency_s or usual_s
             unsure_s = robot.has_driver * (max(late_s - usual_s, 0.0) if limits.latency_s else usual_s)
+
         # A velocity begins at the robot's pose, so only half of the tracking error can build up until it stands.
         slack_m = 0.5 * robot.tracking_error_m
         wall_m = robot.clear_radius_m - (min(slack_m, PATH_SLACK_M) if takes == "paths" else slack_m)
         door_m = door_radii.least_m(robot.clear_radius_m) + (robot.radius_m - robot.box.side_m)
         ground_m = robot.clear_radius_m if takes == "paths" else wall_m
+
         top_m_s = limits.within_wheels(top_m_s, 0.0)[0]
         turning_rad_s = limits.within_wheels(0.0, limits.turning_rad_s)[1]
         lasts_s = (PATH_PERIODS if takes == "paths" else lasts_periods) * period_s
@@ -96,7 +101,7 @@ class SteeredBody(Body):
             takes=takes,
             dynamics=Dynamics(
                 float(top_m_s),
-                REVERSE * top_m_s * reverses,
+                REVERSE_SHARE * top_m_s * reverses,
                 float(gain_m_s2),
                 float(gain_m_s2),
                 float(turning_rad_s),
@@ -121,18 +126,23 @@ class SteeredBody(Body):
             outline=robot.box if takes == "velocities" and not robot.box.is_disc else None,
             ground_m=max(ground_m, robot.radius_m + LEAST_SPARE_M),
         )
+
+        # A scanner's reach limits the speed, and its field of view limits reversing.
         if (scanner := robot.scanner_limits) is None:
             return body
         top_m_s = min(body.top_m_s, body.sighted_m_s(scanner.reach_m, scanner.rate_hz))
-        reverse_m_s = REVERSE * top_m_s * reverses
+        reverse_m_s = REVERSE_SHARE * top_m_s * reverses
         dynamics = body.dynamics._replace(top_m_s=top_m_s, reverse_m_s=reverse_m_s if scanner.sees_behind else 0.0)
         return replace(body, dynamics=dynamics, backs_m_s=0.0 if scanner.sees_behind else min(reverse_m_s, UNSEEN_M_S))
 
     def sighted_m_s(self, reach_m: float, scan_hz: float) -> float:
-        """The greatest speed at which it stands before it meets a passer-by who appears at a scanner's reach.
+        """The greatest speed at which the robot stops before it meets a passer-by who appears at a scanner's reach.
 
-        It solves (v + w) t + (v / 2 + w) v / b = room for the robot's speed v, with the passer-by's speed w. The result
-        is a crawl at least.
+        The result is the speed v that solves the following, but at least a crawl::
+
+            (v + w) unaware_s + (v / 2 + w) v / brake_m_s2 = reach_m - clear_m
+
+        Here w is the passer-by's speed :data:`WALKS_M_S`, and ``unaware_s`` is the time until the robot brakes.
         """
         unaware_s = self.unaware_s + SWEEPS / scan_hz
         brake_m_s2 = self.dynamics.brake_m_s2
@@ -146,15 +156,15 @@ class SteeredBody(Body):
         return KEEPS_PATH_S if self.takes == "paths" else 0.0
 
     def braking_at(self, brake_m_s2: float) -> SteeredBody:
-        """The same body with weaker brakes. It is so much slower that it stops within the same distance."""
+        """The same body with weaker brakes. Its top speed is lowered so that it stops within the same distance."""
         stated = self.dynamics
         unaware_s = self.unaware_s
         room_m = self.stopping_m(stated.top_m_s)
         top_m_s = brake_m_s2 * (math.sqrt(unaware_s**2 + 2.0 * room_m / brake_m_s2) - unaware_s)
         weakened = stated._replace(
             top_m_s=top_m_s,
-            reverse_m_s=min(stated.reverse_m_s, REVERSE * top_m_s),
+            reverse_m_s=min(stated.reverse_m_s, REVERSE_SHARE * top_m_s),
             brake_m_s2=brake_m_s2,
-            turning_rad_s=min(stated.turning_rad_s, CORNERING * brake_m_s2 / top_m_s),
+            turning_rad_s=min(stated.turning_rad_s, CORNERING_SHARE * brake_m_s2 / top_m_s),
         )
         return replace(self, dynamics=weakened)

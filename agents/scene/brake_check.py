@@ -1,7 +1,8 @@
 """Notices a body that brakes worse than its scenario says, as on a slippery floor or with a load.
 
 A body that brakes as stated cannot get farther than its commands allow. If its poses keep showing that it has, the
-braking is taken as so much weaker that it explains them. Only a hard stop shows that, and nothing shows a recovery.
+assumed deceleration is lowered until it explains the poses. Only a hard stop reveals weak brakes, and a recovery is
+never detected.
 """
 
 from __future__ import annotations
@@ -17,27 +18,29 @@ from planning.space import Space
 from protocol.messages import Point
 
 WATCHED_S: Final = 2.0
-"""A pose is compared with those of so long a time before."""
+"""Each pose is compared with the poses of this time before it."""
 
-ERRORS = 1.5
+POSE_ERROR_FACTOR = 1.5
+"""Two poses may be farther apart than the body has moved, by this multiple of the pose error."""
+
 ROUNDING_M = 0.03
-"""Two poses may be farther apart than the body was by so many times their error, and by so much besides."""
+"""Further tolerance on the distance between two poses."""
 
 IN_A_ROW: Final = 2
-"""So many poses in a row have to be too far ahead."""
+"""Number of poses in a row that have to be too far ahead before a slide is assumed."""
 
 SLIDES_S: Final = 0.5
-"""What moves a body later than this after it should stand is a push."""
+"""Motion later than this after the body should stand is taken for a push, not a slide."""
 
-WEAKER: Final = 0.93 ** np.arange(1, 45)
-"""The shares of the present braking that are tried. A move that the last does not explain was a push, too."""
+BRAKING_SHARES: Final = 0.93 ** np.arange(1, 45)
+"""The shares of the present deceleration that are tried. A move that even the least does not explain was a push."""
 
 
 class _Seen(NamedTuple):
     time_s: float
     position: Point
     allowed_m: float
-    """How far its commands have allowed the body to get, since any beginning."""
+    """How far the commands have allowed the body to travel, counted from an arbitrary start."""
 
 
 class _Slide(NamedTuple):
@@ -46,11 +49,11 @@ class _Slide(NamedTuple):
     first: _Seen
     noticed_s: float
     before_m_s2: float
-    """The braking that was counted on until then."""
+    """The deceleration that was assumed until the slide was noticed."""
 
 
 class BrakeCheck:
-    """Holds one robot's poses against its commands.
+    """Compares one robot's poses with its commands.
 
     Args:
         log: has the commands, and the body as it is believed now.
@@ -65,16 +68,19 @@ class BrakeCheck:
         self._slide: _Slide | None = None
 
     def see(self, position: Point, now_s: float) -> float | None:
-        """Take the pose of a period, metres. Returns the braking, m/s², if the pose has changed what is known of it."""
+        """Take the position of a control period, metres. Returns the deceleration, m/s², if it was estimated anew."""
         log = self._log
         body = self._log.body
         seen = self._seen
         brake_m_s2 = body.dynamics.brake_m_s2
         fastest_m_s = log.fastest_m_s(now_s, brake_m_s2, body.late_s)
+
         while seen and seen[0].time_s < now_s - WATCHED_S:
             seen.popleft()
         if not (fastest_m_s or log.fastest_m_s(now_s - SLIDES_S, brake_m_s2, body.late_s)):
             seen.clear()
+
+        # The overrun is how much farther the body is from an earlier pose than its commands allow.
         allowed_m = 0.0
         if seen:
             allowed_m = seen[-1].allowed_m + log.farthest_m(seen[-1].time_s, now_s)
@@ -83,7 +89,8 @@ class BrakeCheck:
         if overrun_m > body.top_m_s * WATCHED_S:  # it has crossed a gate
             overrun_m = max(self._apart_m(one.position, position) + one.allowed_m for one in seen) - allowed_m
         seen.append(_Seen(now_s, position, allowed_m))
-        self._overruns = self._overruns + 1 if overrun_m > ERRORS * body.pose_error_m + ROUNDING_M else 0
+
+        self._overruns = self._overruns + 1 if overrun_m > POSE_ERROR_FACTOR * body.pose_error_m + ROUNDING_M else 0
         if self._overruns >= IN_A_ROW:
             first = max(seen, key=lambda one: self._apart_m(one.position, position) + one.allowed_m)
             self._slide = _Slide(first, now_s, brake_m_s2)
@@ -92,15 +99,16 @@ class BrakeCheck:
         return None if self._slide is None else self._explain(self._slide, position, now_s)
 
     def _explain(self, slide: _Slide, position: Point, now_s: float) -> float | None:
-        """The strongest braking that allows a slide so far; None if none does.
+        """The greatest deceleration that explains a slide until now; None if none does.
 
-        Its first few centimetres are mostly noise, and make the brakes seem weaker than they are. So it is followed to
-        its end, unless the robot is told to drive on.
+        The first few centimetres of a slide are mostly noise, and make the brakes seem weaker than they are. So a slide
+        is followed to its end, unless the robot is told to drive on.
         """
         log = self._log
         times_s = np.linspace(slide.first.time_s, now_s, 25)
         gone_m = self._apart_m(slide.first.position, position) + log.body.pose_error_m + 0.5 * ROUNDING_M
-        for brake_m_s2 in (slide.before_m_s2 * WEAKER).tolist():
+
+        for brake_m_s2 in (slide.before_m_s2 * BRAKING_SHARES).tolist():
             speeds_m_s = [log.fastest_m_s(time_s, brake_m_s2, log.body.usual_s) for time_s in times_s.tolist()]
             if np.trapezoid(speeds_m_s, times_s) >= gone_m:
                 self._overruns = 0

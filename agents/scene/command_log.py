@@ -1,4 +1,4 @@
-"""What a robot's last commands can have made of its body. Times are seconds of the peer's clock."""
+"""Keeps a robot's latest commands, and predicts its motion from them. Times are seconds of the peer's clock."""
 
 from __future__ import annotations
 
@@ -11,16 +11,17 @@ from planning.guard.body import Body, BodyState, next_speed
 from protocol.messages import Point
 
 STEP_S: Final = 0.05
+"""Greatest time step with which the motion of the wheels is integrated."""
 
 KEPT_S: Final = 2.5
-"""A command is remembered for so long after the body should stand."""
+"""A command is remembered for this long after the body should stand."""
 
 RECKONED_S: Final = 1.0
-"""The body's motion is remembered for so long."""
+"""The body's motion is remembered for this long."""
 
 
 class Told(NamedTuple):
-    """One command. The body obeys it between two times, both later by its delay."""
+    """One command. The body obeys it from ``from_s`` to ``until_s``, both shifted by the body's delay."""
 
     from_s: float
     until_s: float
@@ -29,7 +30,7 @@ class Told(NamedTuple):
 
 
 class _Step(NamedTuple):
-    """What the wheels do during a short time, on average."""
+    """The mean speed and turning rate of the body during one time step."""
 
     end_s: float
     for_s: float
@@ -38,10 +39,10 @@ class _Step(NamedTuple):
 
 
 class CommandLog:
-    """Keeps a robot's commands, and follows a body that obeys them as the scenario says.
+    """Keeps a robot's commands, and simulates a body that obeys them as the scenario says.
 
     Args:
-        body: stands at first.
+        body: the robot's body, which stands still at first.
     """
 
     def __init__(self, body: Body) -> None:
@@ -51,9 +52,11 @@ class CommandLog:
         """The time of the last command that had a speed."""
         self._told: deque[Told] = deque()
         self._time_s = -math.inf
+        """The time up to which the body has been simulated, without its delay."""
         self._speed_m_s = 0.0
+        """The speed that the body will have when a command given at ``_time_s`` takes effect."""
         self._turning_rad_s = 0.0
-        """What the wheels will do when a command of that time takes effect."""
+        """The turning rate that the body will have when a command given at ``_time_s`` takes effect."""
         self._steps: deque[_Step] = deque()
 
     def tell(self, speed_m_s: float, turning_rad_s: float, for_s: float, now_s: float) -> None:
@@ -75,12 +78,12 @@ class CommandLog:
         return last.speed_m_s, last.turning_rad_s, last.until_s - time_s
 
     def turnings_rad_s(self, since_s: float) -> float:
-        """By how much the turning rates differ that have been told since a time, standing included."""
+        """The spread (greatest less least) of the turning rates commanded since a time, with zero included."""
         rates_rad_s = [0.0, *(one.turning_rad_s for one in self._told if one.until_s > since_s)]
         return max(rates_rad_s) - min(rates_rad_s)
 
     def fastest_m_s(self, time_s: float, brake_m_s2: float, late_s: float) -> float:
-        """The greatest speed at a time of a body that gains speed at once, and loses it so fast and so late."""
+        """The greatest speed at a time, if the body accelerates at once, and brakes ``late_s`` late."""
         fastest_m_s = 0.0
         for from_s, until_s, speed_m_s, _ in reversed(self._told):
             lost_m_s = brake_m_s2 * (time_s - until_s - late_s) if time_s > until_s + late_s else 0.0
@@ -91,7 +94,7 @@ class CommandLog:
         return fastest_m_s
 
     def farthest_m(self, from_s: float, until_s: float) -> float:
-        """How far such a body gets between two recent times, if it brakes as believed and as late as it may."""
+        """The longest travel between two recent times, if the body accelerates at once, and brakes late."""
         body = self.body
         steps = max(round((until_s - from_s) / self.body.period_s), 1)
         step_s = (until_s - from_s) / steps
@@ -120,6 +123,7 @@ class CommandLog:
         self._live(now_s)
         from_s = since_s - self.body.usual_s
         until_s = now_s - self.body.usual_s
+
         moved = 0j
         for end_s, for_s, speed_m_s, turning_rad_s in reversed(self._steps):
             if (for_s := min(end_s, until_s) - max(end_s - for_s, from_s)) > 0.0:
@@ -128,13 +132,15 @@ class CommandLog:
         return moved
 
     def foresee(self, position: Point, heading_rad: float, now_s: float) -> BodyState:
-        """The state of a body on wheels when a command of now takes effect; metres and radians, map frame."""
+        """The state of a body on wheels when a command given now takes effect; metres and radians, map frame."""
         self._live(now_s)
         x, y = position
         since_s = now_s - self.body.usual_s
         while self._steps and self._steps[0].end_s <= since_s - RECKONED_S:
             self._steps.popleft()
-        for end_s, for_s, speed_m_s, turning_rad_s in (one for one in self._steps if one.end_s > since_s):
+
+        # Add the motion that is commanded, but still delayed.
+        for end_s, for_s, speed_m_s, turning_rad_s in (step for step in self._steps if step.end_s > since_s):
             for_s = min(for_s, end_s - since_s)
             middle_rad = heading_rad + 0.5 * for_s * turning_rad_s
             x = x + for_s * speed_m_s * math.cos(middle_rad)
@@ -143,19 +149,25 @@ class CommandLog:
         return BodyState(x, y, heading_rad, self._speed_m_s, self._turning_rad_s)
 
     def _live(self, now_s: float) -> None:
+        """Simulate a body that takes velocities up to the present time, as if it had no delay."""
         if self.body.takes != "velocities":
             return
+
         dynamics = self.body.dynamics
         time_s = max(self._time_s, now_s - 2.0 * self.body.stands_after_s)
         _, until_s, told_m_s, told_rad_s = self._told[-1] if self._told else Told(-math.inf, -math.inf, 0.0, 0.0)
         while time_s < now_s and (time_s < until_s or self._speed_m_s or self._turning_rad_s):
             obeys = time_s < until_s
             for_s = min(now_s, time_s + STEP_S, until_s if obeys else math.inf) - time_s
+
             before_m_s = self._speed_m_s
             before_rad_s = self._turning_rad_s
-            most = dynamics.turn_gain_rad_s2 * for_s
+            most_change_rad_s = dynamics.turn_gain_rad_s2 * for_s
             self._speed_m_s = next_speed(before_m_s, obeys * told_m_s, dynamics.gain_m_s2, dynamics.brake_m_s2, for_s)
-            self._turning_rad_s = max(before_rad_s - most, min(obeys * told_rad_s, before_rad_s + most))
+            self._turning_rad_s = max(
+                before_rad_s - most_change_rad_s, min(obeys * told_rad_s, before_rad_s + most_change_rad_s)
+            )
+
             time_s = min(now_s, time_s + STEP_S, until_s if obeys else math.inf)
             means = 0.5 * (before_m_s + self._speed_m_s), 0.5 * (before_rad_s + self._turning_rad_s)
             self._steps.append(_Step(time_s, for_s, *means))

@@ -1,8 +1,9 @@
 """Keeps a robot clear of the routers on the floor. They lie below its scanner, so it goes by their stated positions.
 
 The position is exact if the scenario has placed the router, or a robot has dropped it. A router that a person has put
-down may lie at any wall near their estimated position, or at that position in a hall. What would bar a passage is made
-smaller or left out, because a robot that can never pass costs more contact than a router that it may touch.
+down may lie at any wall near their estimated position, or at that position in a hall. A router's obstacle that would
+block a passage is made smaller or left out, because a robot that can never pass costs more contact than a router that
+it may touch.
 """
 
 from __future__ import annotations
@@ -25,10 +26,10 @@ ARM_M: Final = 1.0
 """A router lies within this distance of where the person stood when they put it down."""
 
 WIDEST_M: Final = 1.0
-"""In a hall, a robot allows for so much of the estimate's error."""
+"""In a hall, a robot allows for at most this error in a router's estimated position."""
 
 ROOM_M: Final = 0.05
-"""A passage or a goal has so much more room than a route needs."""
+"""Clearance that a passage or a goal keeps in addition to what a route needs."""
 
 _ANGLES_RAD: Final = np.linspace(0.0, math.tau, 16, endpoint=False)
 _SHIFTS: Final = np.vstack(
@@ -38,7 +39,7 @@ _SHIFTS: Final = np.vstack(
 
 
 class _Stack:
-    """Joins two arrays of capsules. The result is the same object while they are, so that a robot keeps its course."""
+    """Joins two arrays of capsules. The same arrays give the same object, so that a robot keeps its planned path."""
 
     def __init__(self) -> None:
         self._first = self._second = self._both = NO_CAPSULES
@@ -52,10 +53,10 @@ class _Stack:
 
 
 class FloorRouters:
-    """The obstacles that the routers are to one robot. Positions are metres in the map frame.
+    """Turns the routers on the floor into obstacles for one robot. Positions are metres in the map frame.
 
     Args:
-        routers: returns those that have been placed or put down.
+        routers: returns the routers that have been placed or put down.
     """
 
     def __init__(self, routers: Callable[[], Sequence[Router]]) -> None:
@@ -72,6 +73,7 @@ class FloorRouters:
         if self._made_of[0] != routers or self._made_of[1] is not free:
             self._made_of = routers, free
             self._discs = np.vstack([NO_CAPSULES, *(d for one in routers for d in _list_discs(one, floor, free, body))])
+
         # A robot has to be able to drive off a router that it has just dropped.
         minded = self._discs[np.hypot(*(self._discs[:, :2] - position).T) > self._discs[:, 4] + body.box.side_m]
         if not np.array_equal(minded, self._minded):
@@ -80,11 +82,11 @@ class FloorRouters:
             self._islands = minded[is_island]
 
     def add_to(self, walls: Floats) -> Floats:
-        """Some walls (w, 5) together with all that the routers may fill."""
+        """The given walls (w, 5), and all discs in which a router may lie."""
         return self._walls.of(walls, self._minded)
 
     def add_islands_to(self, obstacles: Floats) -> Floats:
-        """Some capsules (o, 5) that paths lead round, together with the routers that lie in the open."""
+        """The given obstacles (o, 5), and the discs of the routers that lie away from walls."""
         return self._ground.of(obstacles, self._islands)
 
     def move_off(self, goal: Point, free: Environment, body: SteeredBody) -> Point:
@@ -97,7 +99,7 @@ class FloorRouters:
 
 
 def _list_discs(router: Router, floor: Environment, free: Environment, body: SteeredBody) -> Iterator[Floats]:
-    """Groups of discs (n, 5) that a router may fill."""
+    """Groups of discs (n, 5) in which a router may lie."""
     if router.error_m:
         positions, normals = list_wall_spots(floor, router.position, router.error_m + ARM_M)
         # The opposite wall has such discs too.

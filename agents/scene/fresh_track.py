@@ -14,13 +14,13 @@ from planning.guard.stopping import STANDS_M_S
 from protocol.messages import Point
 
 FRESH_S: Final = 10.0
-"""A position is forgotten so long after the robot has reached it."""
+"""A position is forgotten this long after the robot has reached it."""
 
-PITCH_M: Final = 0.05
+SPACING_M: Final = 0.05
 """The least distance between two points of the track."""
 
 ROLLS_S: Final = 0.5
-"""The pose of a robot that has stopped may still move on for so long, because it comes late."""
+"""The pose of a robot that has stopped may still move on for this long, because poses arrive late."""
 
 
 class FreshTrack:
@@ -41,20 +41,23 @@ class FreshTrack:
         points = self._points
         if abs(speed_m_s) > STANDS_M_S:
             self._drove_s = now_s if speed_m_s > 0.0 else -math.inf
+
+        # Reversing uses the track up, and driving forwards extends it.
         if speed_m_s < -STANDS_M_S:
             while len(points) > 2 and math.dist(position, points[2][0]) < math.dist(points[1][0], points[2][0]):
                 points.popleft()
         elif now_s <= self._drove_s + ROLLS_S:
-            if not points or math.dist(position, points[0][0]) >= PITCH_M:
+            if not points or math.dist(position, points[0][0]) >= SPACING_M:
                 points.appendleft((position, now_s))
             self._points = points = _cut(points, position)
+
         while points and now_s > points[-1][1] + FRESH_S:
             points.pop()
         return np.array([point for point, _ in points]).reshape(-1, 2)
 
 
 def _cut(points: deque[tuple[Point, float]], position: Point) -> deque[tuple[Point, float]]:
-    """A track without what lies too far behind a position. The guard lets a robot overrun its end a little."""
+    """Cut a track to the length that a robot may back out. The guard lets the robot overrun the end a little."""
     left_m = BACKS_M - ON_TRACK_M
     for row, (point, time_s) in enumerate(points):
         if (step_m := math.dist(position, point)) > left_m:

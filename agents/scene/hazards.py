@@ -1,14 +1,15 @@
-"""From where a person may come in front of a robot. The limit ``person`` keeps the robot able to stand before that.
+"""Finds *hazards*: the positions from which a person may walk in front of a robot.
 
-This is what the finders of both kinds of person have in common: :mod:`agents.scene.announced_hazards` and
-:mod:`agents.scene.ranged_hazards`. Some hazards let a robot *creep*, which is no guarantee: without that, no robot
-could follow round a corner, or search. No guarantee rests on particles. They tell at which corners to creep, and how
+The guard's limit ``person`` keeps the robot able to stop before such a person reaches it. This module has what
+:mod:`agents.scene.announced_hazards` and :mod:`agents.scene.ranged_hazards` share. Some hazards let a robot *creep*: it
+may drive on slowly, without the guarantee that it stops in time. Otherwise no robot could follow round a corner, or
+search. No guarantee rests on the particles of the person's track. They only decide at which corners to creep, and how
 slowly.
 
 At the default rate of ranges, a robot creeps past a corner at about these speeds:
 
-- 0.3 m/s where it expects a lost person. A robot with a scanner does so only within about 3 m of the expected
-  position, and otherwise slows to 0.8 m/s.
+- 0.3 m/s where it expects a lost person. A robot with a scanner does so only within about 3 m of the expected position,
+  and otherwise slows to 0.8 m/s.
 - 0.3 m/s where an agent that is a robot was last heard, from 3 s after that.
 - 0.4 m/s where the person was last ranged, if it has no scanner (:mod:`agents.scene.last_place`).
 - 0.8 m/s at other corners that a lost person can have reached, if it has no scanner, or has lost them for over 20 s.
@@ -40,29 +41,31 @@ from planning.guard.scene import Hazard
 from protocol.messages import Point
 
 PITCH_M: Final = 0.1
-"""Between the points that stand for the outline of a region."""
+"""Spacing of the points that stand for the outline of a region."""
 
 LOST_M: Final = 2.5
-"""A person who may be anywhere within this width is lost to a robot that does not see them."""
+"""A person counts as lost to a robot that does not see them if the region in which they may be is wider than this."""
 
 CREEP_M: Final = 0.2
-"""A robot that creeps covers so much between two of its ranges; near a person who may be gone, until it stands."""
+"""Distance that a creeping robot covers in one ranging period. Near a person who may have turned round, this distance
+includes the robot's stop."""
 
 GONE_S: Final = 3.0
-"""A person whom a robot has not seen for so long may stand right behind any corner."""
+"""A person whom a robot has not seen for this long may stand right behind any corner."""
 
 SHADOW_M: Final = np.array([0.0, 0.15, 0.3, 0.5, 0.8, 1.2, 1.8])
-"""From a corner to the points that stand for the edge of its shadow."""
+"""Distances from a corner to the points that stand for the edge of its shadow."""
 
-ASIDE: Final = 1.4
-"""Points so far to both sides of a tag, as a share of its distance, leave a robot only the way straight back."""
+ASIDE_RATIO: Final = 1.4
+"""Distance of two extra hazard points to either side of a lying person's tag, relative to the tag's distance from the
+robot. They leave the robot only the path straight back."""
 
 AROUND: Final = PITCH_M * np.array([(1.0, 0.0), (0.0, 1.0), (-1.0, 0.0), (0.0, -1.0)])
-"""From a robot to where somebody is who may be on any side of it."""
+"""(4, 2): offsets from a robot to the points that stand for a person who may be on any side of it."""
 
 
 class PersonHazards(NamedTuple):
-    """What one robot makes of one person."""
+    """The hazards of one person for one robot, and the person's body in its scans."""
 
     hazards: tuple[Hazard, ...] = ()
     """Empty if the person cannot get near."""
@@ -74,8 +77,8 @@ class HazardFinder(ABC):
     """The hazards of one person for one robot. Positions are metres in the map frame.
 
     Args:
-        robot: its traits.
-        person: whom it minds.
+        robot: the robot's traits.
+        person: the person to keep clear of.
         ranging: has the rate of ranges.
     """
 
@@ -102,7 +105,7 @@ class HazardFinder(ABC):
 
     @abstractmethod
     def _find(self, near: Vicinity, body: Body, now_s: float, scans: ScanView | None) -> PersonHazards:
-        """Those of a person who stands."""
+        """The hazards of the person, assuming that they are upright."""
 
     @abstractmethod
     def may_be_within(self, distance_m: float, near: Vicinity, now_s: float) -> bool:
@@ -113,7 +116,7 @@ class HazardFinder(ABC):
         """Whether the person may be on the first steps behind a gate, for a robot at a position in front of it."""
 
     def _reach_m(self, body: Body, age_s: float) -> float:
-        """A person who was farther away so long ago cannot touch the robot before it stands."""
+        """The distance beyond which a person, located ``age_s`` ago, cannot touch the robot before it has stopped."""
         touch_m = self._touch_m + BODY_M * self._lies
         return touch_m + body.stopping_m(body.top_m_s) + self._speed_m_s * (body.stands_after_s + age_s)
 
@@ -125,28 +128,31 @@ class HazardFinder(ABC):
         creep_m_s: float = 0.0,
         away_m_s: Floats | float = -math.inf,
     ) -> Hazard:
-        """A person who was so far behind some places (n, 2) so long ago. By default they come at full speed."""
+        """The hazard of a person who was ``behind_m`` behind some points (n, 2), ``age_s`` ago.
+
+        By default, the person walks at the robot at full speed.
+        """
         touch_m, away = np.empty((2, len(places)))
         touch_m[:], away[:] = self._touch_m - behind_m, np.maximum(away_m_s, -self._speed_m_s)
         return Hazard(self._person.name, places, touch_m, away, max(age_s, 0.0), self._speed_m_s, creep_m_s)
 
     def _standing(self, places: Floats, behind_m: Floats | float, creep_m_s: float) -> Hazard:
-        """A person who stays so far behind some places (n, 2)."""
+        """The hazard of a person who stays ``behind_m`` behind some points (n, 2)."""
         return self._walking(places, 0.0, behind_m, creep_m_s, 0.0)._replace(top_m_s=0.0)
 
     def _turning_round(
         self, corners: Floats, behind_m: Floats | float, body: Body, is_expected: Bools | bool = True
     ) -> Hazard:
-        """A person so far behind some corners (n, 2), who may have turned round by now.
+        """The hazard of a person ``behind_m`` behind some corners (n, 2), who may have turned round by now.
 
-        A robot that merely creeps would not stand before they are at it, so it slows further.
+        A robot that merely creeps would not have stopped before the person reaches it, so it slows further.
         """
         stops_s = self._period_s + body.stopping_m(0.5 * self._creep_m_s) / (0.5 * self._creep_m_s)
         nearest_m = np.asarray(behind_m - self._speed_m_s * stops_s * is_expected, dtype=np.float64)
         return self._standing(corners, nearest_m, CREEP_M / stops_s)
 
     def _round_corners(self, near: Vicinity, hidden: Floats, reach_m: float, age_s: float) -> Hazard:
-        """A person who walks at the robot from any of some hidden places (n, 2).
+        """The hazard of a person who walks at the robot from any of some hidden positions (n, 2).
 
         They come into sight on the edge of a corner's shadow. That is at the corner only for a robot that stays in
         front of it.
@@ -168,10 +174,11 @@ def _lying(upright: Hazard, position: Point) -> Hazard:
     touch_m = upright.touch_m + BODY_M
     arms = places - position
     lengths_m = np.hypot(*arms.T)
+
     if not upright.creep_m_s and (is_within := lengths_m < touch_m).any():
         near = places[is_within]
-        aside = ASIDE * arms[is_within, ::-1] * (-1.0, 1.0)
-        beside_m = math.hypot(1.0, ASIDE) * lengths_m[is_within] + PITCH_M
+        aside = ASIDE_RATIO * arms[is_within, ::-1] * (-1.0, 1.0)
+        beside_m = math.hypot(1.0, ASIDE_RATIO) * lengths_m[is_within] + PITCH_M
         places = np.vstack([places, near + aside, near - aside])
         touch_m = np.concatenate([touch_m, beside_m, beside_m])
     return Hazard(upright.who, places, touch_m, np.zeros(len(places)), 0.0, 0.0, upright.creep_m_s)

@@ -1,12 +1,12 @@
-"""The *last place*: where a person stood when their ranges ended. Their radio may have failed there.
+"""Finds the *last place*: where a person stood when their ranges ended. Their radio may have failed there.
 
 A radio that needs sight falls silent whenever the person walks round a corner, so that silence proves no failure
 (:mod:`agents.sensing.silent_radio`). But the radio may also have failed at that corner. A robot without a scanner
 therefore passes the last place only at a crawl, for as long as nobody ranges the person. That place has two parts:
 
-- The *shadow* is the part of the feasible set that was hidden from all radios when they asked in vain. The robot can
-  always slow to a crawl before it. That costs little time, because a robot that rounds the corner widely gets a range
-  before it has to brake.
+- The *shadow* is the part of the feasible set that was hidden from all radios at their first unanswered request. The
+  robot can always slow to a crawl before it. That costs little time, because a robot that rounds the corner widely gets
+  a range before it has to brake.
 - The *rim* is the floor within a step of the shadow. A radio that works would have answered from there. So the rim
   counts only once the robot has looked into the shadow, and has still got no range.
 """
@@ -53,7 +53,7 @@ class LastPlace:
         self._anchors: tuple[Point, ...] = ()
         """Where the radios stood that ranged the person last."""
         self._region: tuple[WalkedRegion, float] | None = None
-        """The feasible set when those radios asked in vain, and its time."""
+        """The feasible set at the first unanswered request of those radios, and its time."""
         self._parts: tuple[Floats, Floats] | None = None
         """The shadow (s, 2) and the rim (r, 2) of that set, once a robot has needed them."""
         self._looked_s = math.inf

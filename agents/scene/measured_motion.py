@@ -1,8 +1,8 @@
-"""How a robot's body moves, by its poses. Commands only ever add to that.
+"""Estimates how a robot's body moves, from its poses and its commands. The faster of the two motions counts.
 
 Two poses give a speed that is noisy and late. So the poses are compared with a body that obeys its commands as the
-scenario says (:mod:`agents.scene.command_log`). Where they show more motion than that, beyond their error, the excess
-counts. Where they show less, the body may be stuck or slipping, and may grip again at any moment. Or the
+scenario says (:mod:`agents.scene.command_log`). Where the poses show more motion than that body, beyond their error,
+the excess counts. Where they show less, the body may be stuck or slipping, and may grip again at any moment. Or the
 poses are late (:mod:`agents.scene.odometry_check`).
 """
 
@@ -21,21 +21,22 @@ from planning.guard.scene import Motion
 from planning.space import ONE_FLOOR, Space
 from protocol.messages import Point
 
-OVER_S: Final = 0.35
-"""The speed is measured between two poses that are at least so far apart."""
+SPEED_WINDOW_S: Final = 0.35
+"""Least time between the two poses from which the speed is measured."""
 
 ROUNDING_M: Final = 0.02
-"""They may differ by so much besides the error of a pose, since no body obeys at exactly the usual delay."""
+"""Tolerance between measured and commanded travel besides the pose error, since no body obeys at exactly the usual
+delay."""
 
 
 class _Step(NamedTuple):
-    """From one pose to the next; metres along the heading, and to the left of it."""
+    """The move from one pose to the next: metres along the heading, and to the left of it."""
 
     from_s: float
     forth_m: float
     left_m: float
     told_m: float
-    """What the commands explain of ``forth_m``."""
+    """The travel along the heading that the commands explain."""
 
 
 class MotionWatch:
@@ -49,16 +50,16 @@ class MotionWatch:
     def __init__(self, body: SteeredBody, space: Space = ONE_FLOOR) -> None:
         self._space = space
         self.body = self._stated = body
-        """The body as it has shown itself to be."""
+        """The body as measured: its brakes may be weaker than stated."""
         self.log = CommandLog(body)
-        """Has to be told every command."""
+        """The log of commands. The caller has to enter every command in it."""
         self.odometry = OdometryCheck(self.log)
         self._brakes = BrakeCheck(self.log, self._space)
         self._last: tuple[Point, float, float] | None = None
         """Position, heading and time of the last pose."""
         self._steps: deque[_Step] = deque()
         self._rolls_m = 0.0
-        """How far from its last pose a robot without one may stand."""
+        """While the robot has no pose: how far it may have rolled from its last pose."""
 
     @property
     def brakes_badly(self) -> bool:
@@ -66,7 +67,7 @@ class MotionWatch:
         return self.body is not self._stated
 
     def restate(self, body: SteeredBody) -> None:
-        """Take the same body with commands of another duration. Brakes that have shown to be weak stay so."""
+        """Take the same body with commands of another duration. Brakes that were found weak stay weak."""
         self.body = self.log.body = body.braking_at(self.body.dynamics.brake_m_s2) if self.brakes_badly else body
         self._stated = body
 
@@ -88,10 +89,13 @@ class MotionWatch:
         self._rolls_m = 0.0
         if self.body.takes == "steps":  # an ideal disc has no inertia
             return Motion(BodyState(*position, heading_rad, 0.0, 0.0))
+
         if self.odometry.trusted_m_s < math.inf:  # motion that arrives late would look like a slide
             self._brakes = BrakeCheck(self.log, self._space)
         elif (brake_m_s2 := self._brakes.see(pose, now_s)) is not None:
             self.body = self.log.body = self._stated.braking_at(brake_m_s2)
+
+        # Compare the travel that the latest poses show with the commanded travel.
         self._note_step(pose, heading_rad, now_s)
         forth_m, left_m, told_m = (sum(step[part] for step in self._steps) for part in (1, 2, 3))
         over_s = now_s - self._steps[0].from_s if self._steps else math.inf
@@ -99,12 +103,17 @@ class MotionWatch:
         if self.body.takes == "paths":
             more_m = math.hypot(forth_m, left_m) - told_m
             return self._on_path(position, heading_rad, more_m / over_s if more_m > error_m else 0.0, now_s)
+
+        # Add the motion that the commands do not explain to the state that they predict.
         state = self.log.foresee(position, heading_rad, now_s)
         more_m_s = 0.0
-        if forth_m * told_m < 0.0 and abs(forth_m) > error_m:
+        opposes_commands = forth_m * told_m < 0.0 and abs(forth_m) > error_m
+        exceeds_commands = abs(forth_m) > abs(told_m) + error_m and forth_m * state.speed_m_s >= 0.0
+        if opposes_commands:
             more_m_s = forth_m / over_s - state.speed_m_s
-        elif abs(forth_m) > abs(told_m) + error_m and forth_m * state.speed_m_s >= 0.0:
+        elif exceeds_commands:
             more_m_s = (forth_m - told_m) / over_s
+
         sideways_m_s = left_m / over_s if abs(left_m) > error_m else 0.0
         if more_m_s or sideways_m_s:
             slid = self.body.usual_s * complex(more_m_s, sideways_m_s) * complex(*_unit(heading_rad))
@@ -117,7 +126,10 @@ class MotionWatch:
         )
 
     def _astray_m(self, state: BodyState, now_s: float) -> float:
-        """A turn that ends at another time than usual leaves another heading for the whole stopping track."""
+        """How far the body may stray from its stopping track, beyond its margin, because its delay is uncertain.
+
+        A turn that ends sooner or later than usual leaves another heading for the whole stopping track.
+        """
         if not (body := self.body).unsure_s:
             return 0.0
         off_rad = body.unsure_s * self.log.turnings_rad_s(now_s - body.late_s - body.lasts_s)
@@ -138,6 +150,7 @@ class MotionWatch:
         steps = self._steps
         if last is None or now_s <= last[2]:
             return
+
         x, y = self._space.project(last[0], position)
         from_s = last[2]
         turn_rad = math.remainder(heading_rad - last[1], math.tau)
@@ -148,12 +161,13 @@ class MotionWatch:
         else:
             u, v = _unit(last[1] + 0.5 * turn_rad)
             told_m = self.log.driven_m(from_s, now_s)
+
         dx = position[0] - x
         dy = position[1] - y
         steps.append(_Step(from_s, dx * u + dy * v, dy * u - dx * v, told_m))
         if self.body.may_lag:
             self.odometry.see(steps[-1].forth_m, turn_rad, now_s)
-        while len(steps) > 1 and steps[1].from_s <= now_s - OVER_S:
+        while len(steps) > 1 and steps[1].from_s <= now_s - SPEED_WINDOW_S:
             steps.popleft()
 
 

@@ -1,6 +1,7 @@
-"""What may be within a scanner's least range, where an obstacle gives no echo. Metres in the map frame.
+"""Follows what may be in a scanner's *near zone*: within its least range, where an obstacle gives no echo.
 
-A ray with an echo has passed that zone, so it is empty there. Along any other ray it is unknown.
+A ray with an echo has passed through the zone, so the zone is empty along that ray. Along any other ray, its content is
+unknown. Positions are metres in the map frame.
 """
 
 from __future__ import annotations
@@ -19,25 +20,27 @@ from planning.guard.scene import NOWHERE
 from planning.local_grid.blank_rays import LEG_M, sample_gaps
 from planning.mapping.moved_hits import find_near
 
-UNTOLD_M: Final = 1.0
-"""A scanner that hides its failures and tells no least range sees from here on, or from its nearest echo so far."""
+ASSUMED_LEAST_M: Final = 1.0
+"""Least range that is assumed for a scanner that hides its failures and states none, until it returns a nearer echo."""
 
 RIM_M: Final = 0.06
-"""The error of a range. So far beyond the least range, an obstacle may already give no echo."""
+"""The error of a range. This far beyond the least range, an obstacle may already give no echo."""
 
-BESIDE: Final = math.cos(math.radians(10.0))
-"""A shadow reaches from the robot to the least range, in all directions that have this cosine with its own."""
+SHADOW_COSINE: Final = math.cos(math.radians(10.0))
+"""Cosine of the angle by which a walker's shadow is widened to each side. It reaches from the robot to the least
+range."""
 
 
 class NearZone:
-    """The zone of one scanner, on a robot of this radius."""
+    """The near zone of one scanner, on a robot with the radius ``radius_m``."""
 
     def __init__(self, radius_m: float) -> None:
-        self.least_m = UNTOLD_M
+        self.least_m = ASSUMED_LEAST_M
         self.unknown = NOWHERE
-        """(u, 2): points all over those parts of a zone that the scanner has told of which could hold a leg."""
+        """(u, 2): points all over the parts of the zone that could hide a leg; only if the scanner states its least
+        range."""
         self.walkers = NOWHERE
-        """(w, 2): where those may be who have walked into the zone."""
+        """(w, 2): the possible positions of people who have walked into the zone."""
         self._radius_m = radius_m
         self._time_s = -math.inf
         self._origin = 0.0, 0.0
@@ -48,9 +51,9 @@ class NearZone:
         """Take a scan.
 
         Args:
-            scan: the new one.
-            movers: (m, 2): the hits of the scan before on those movers that the new one does not show.
-            things: (t, 2): its hits on unmapped obstacles, each of which may be somebody who sets off.
+            scan: the new scan.
+            movers: (m, 2): the previous scan's hits on the moving bodies that the new scan does not show.
+            things: (t, 2): the previous scan's hits on unmapped obstacles, each of which may be somebody who sets off.
             time_s: of the new scan.
         """
         echoes = np.isfinite(scan.ranges_m)
@@ -59,15 +62,19 @@ class NearZone:
             self.least_m = scan.least_m
         else:
             self.least_m = float(scan.ranges_m.min(initial=self.least_m, where=echoes)) * scan.hides_failures
+
         passed_s = time_s - self._time_s
         self._time_s = time_s
         self._origin = scan.origin
         self._echoes_m = np.zeros(DEGREES)
         self._echoes_m[in_degrees(scan.angles_rad[echoes])] = scan.ranges_m[echoes]
+
         inside_m = max(self._radius_m - math.hypot(*scan.centre_at), 0.0)
         if self.least_m < inside_m + LEG_M:
             self.unknown = self.walkers = NOWHERE
             return
+
+        # Somebody may be in those parts of the zone that no ray with an echo has passed.
         blank = sample_gaps(scan.origin, scan.angles_rad[echoes], inside_m, self.least_m)
         blank = blank[np.hypot(*(blank - scan.centre).T) > self._radius_m - 1e-6]
         if scan.least_m is not None:
@@ -80,10 +87,13 @@ class NearZone:
             self._follow_shadows(blank, movers, may_spread, LEG_M + WALKS_M_S * min(passed_s, SILENT_S))
 
     def _follow_shadows(self, blank: Floats, entered: Floats, may_spread: Bools, step_m: float) -> None:
-        """A walker in the zone shows only as a shadow, which may move on into some directions (DEGREES,)."""
+        """Update :attr:`walkers`. A walker in the zone shows only as a *shadow*: a sector of rays without an echo.
+
+        ``may_spread`` (DEGREES,) has the directions into which a shadow may move on.
+        """
         degrees = self._degrees_of(blank)
         is_new = find_near(blank, entered, step_m) | (may_spread[degrees] & find_near(blank, self.walkers, step_m))
-        joined = blank[(np.cos(np.radians(degrees[:, None] - degrees[is_new])) > BESIDE).any(axis=1)]
+        joined = blank[(np.cos(np.radians(degrees[:, None] - degrees[is_new])) > SHADOW_COSINE).any(axis=1)]
         stayed = self.walkers[self.hides(self.walkers) & find_near(self.walkers, blank, 2.0 * LEG_M)]
         self.walkers = np.vstack([stayed, joined[~find_near(joined, stayed, 0.5 * LEG_M)]])
 
@@ -93,7 +103,7 @@ class NearZone:
         return np.asarray((away_m < self.least_m + RIM_M) & (self._echoes_m[self._degrees_of(points)] < away_m + LEG_M))
 
     def shift(self, by: Floats) -> None:
-        """Move all by a vector (2,), because the robot's frame has jumped."""
+        """Shift all points by a vector (2,), because the robot's frame has jumped."""
         self.unknown = self.unknown + by
         self.walkers = self.walkers + by
 

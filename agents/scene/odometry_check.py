@@ -12,12 +12,21 @@ does not arrive            is blocked. It makes a trial step, and waits again
 =========================  ===========================================================================
 
 Wheels that slip also show less than was commanded. So each possible delay is fitted with a gain of its own, by least
-squares, and missing travel counts only if a long delay explains the poses much better than any permitted one.
+squares. Travel and turn are fitted separately, each less its mean::
+
+    due(t) = told(t - delay)
+    gain   = clip(Σ due · shown / Σ due², GAINS)
+    error  = Σ (shown - gain · due)²
+
+Here ``told`` is the commanded motion, and ``shown`` the motion of the poses. A delay is *permitted* if it is within the
+robot's latency. Unless the poses show hardly any motion, missing travel counts only if a longer delay explains the
+poses much better than any permitted one.
 
 A missing turn counts by how far it moves the end of the stopping track.
 
 A robot that inches through a door is told to go and to stop in turn. A *hesitant* base gets each command to go a little
-late, and so loses most of its speed. Poses that do not hang count only if they also lack the motion of such a base.
+late, and so loses most of its speed. So unless the poses are frozen, travel counts as missing only if even a hesitant
+base would have made it.
 """
 
 from __future__ import annotations
@@ -33,14 +42,16 @@ from planning.arrays import Bools, Floats
 from planning.guard.limits import UNSEEN_M_S
 
 LONGEST_S: Final = 5.0
-"""The longest delay that is looked for. A robot also pauses for so long before a trial step."""
+"""The longest delay that is looked for. A robot also pauses for this long before a trial step."""
 
 DELAYS_S: Final = np.arange(0.0, LONGEST_S, 0.05)
+"""The delays that are fitted."""
 
 WATCHED_S: Final = 2.0
-"""A robot that drives is judged by the poses of so long a time."""
+"""A driving robot is judged by its poses within this time."""
 
 KEPT_S: Final = 3.0 * LONGEST_S
+"""Time for which commands and poses are kept."""
 
 GAINS: Final = (0.5, 1.2)
 """The least and the greatest share of its commanded motion that a sound body makes."""
@@ -48,43 +59,46 @@ GAINS: Final = (0.5, 1.2)
 LEAST_SHARE: Final = 0.3
 """Poses that show a smaller share of the commanded motion have not answered it."""
 
-BETTER: Final = 3.0
-"""A long delay has to leave so many times less squared error than every permitted one."""
+ERROR_RATIO: Final = 3.0
+"""A long delay counts only if its squared error is smaller than that of every permitted delay by this factor."""
 
-ROUNDING: Final = (0.02, 0.05)
-"""An error of so many metres of travel, or radians of turn, is no evidence."""
+TOLERANCES: Final = (0.02, 0.05)
+"""Errors of travel (m) and of turn (rad) up to these values are no evidence of a delay."""
 
-UNEXPLAINED: Final = 0.1
+UNEXPLAINED_SHARE: Final = 0.1
 """A delay is named only if it leaves at most this share of the poses' variance."""
 
 LEAST_MARGIN_M: Final = 0.1
-"""Even an exact robot may have so much unconfirmed travel."""
+"""Even a robot without errors of pose or tracking may have this much unconfirmed travel."""
 
 STILL_S: Final = 0.3
+"""Time over which the poses have to stand still before a motion counts as over."""
+
 STILL_M: Final = 0.03
-"""Motion is over when the poses have moved less far within that time."""
+"""Poses stand still if they move at most this far within :data:`STILL_S`."""
 
 HESITATES_S: Final = 0.03
-"""A command to go may reach the base so much later than one to stop, since the peer takes longer to choose it."""
+"""A command to go may reach the base this much later than a command to stop, since the peer takes longer to choose
+it."""
 
 HANGING_SHARE: Final = 0.02
-"""Poses that show a smaller share of the commanded motion hang. Not even a hesitant base is so slow."""
+"""Poses that show a smaller share of the commanded motion are frozen. Not even a hesitant base is this slow."""
 
 UNANSWERED_S: Final = 1.4
-"""A robot counts as stuck so long after it was stopped. That is about 2 s after it set off, as for jammed wheels."""
+"""A robot counts as stuck this long after it was stopped. That is about 2 s after it set off, as for jammed wheels."""
 
 
 _Series: TypeAlias = deque[tuple[float, float, float]]
-"""Times, each with the travel (m) and the turn (rad) since any beginning."""
+"""Times, each with the travel (m) and the turn (rad) since an arbitrary start."""
 
 
 class _Fit(NamedTuple):
     """How some poses follow the commands. Each last axis has the travel (m) and the turn (rad)."""
 
     shown: Floats
-    """(n, 2): by the poses."""
+    """(n, 2): the motion that the poses show."""
     due: Floats
-    """(p, n, 2): by the commands, with each permitted delay."""
+    """(p, n, 2): the motion that the commands ask for, with each permitted delay."""
     errors: Floats
     """(d, 2): the sum of squares that each of :data:`DELAYS_S` leaves. The permitted ones come first."""
 
@@ -94,7 +108,7 @@ class _Fit(NamedTuple):
         return np.abs(self.due[:, -1:] - self.due).min(axis=0), np.abs(self.shown[-1] - self.shown)
 
     def missing_m(self, share: float) -> float:
-        """The most travel that is missing since a pose after which less than this share of it has been shown."""
+        """The most travel that is missing since any pose after which less than ``share`` of it was shown."""
         due, shown = self.until_now
         return float(((due - shown) * (shown < share * due))[:, 0].max())
 
@@ -102,11 +116,13 @@ class _Fit(NamedTuple):
     def is_late(self) -> Bools:
         """(2,): whether no permitted delay explains the poses."""
         permitted, longer = np.split(self.errors, [len(self.due)])
-        return np.asarray(permitted.min(axis=0) > BETTER * longer.min(axis=0, initial=math.inf) + np.square(ROUNDING))
+        return np.asarray(
+            permitted.min(axis=0) > ERROR_RATIO * longer.min(axis=0, initial=math.inf) + np.square(TOLERANCES)
+        )
 
 
 class OdometryCheck:
-    """Holds the poses of one robot that takes velocities against its commands.
+    """Compares the poses of one robot that takes velocities with its commands.
 
     Args:
         log: has the commands, and the body as it is believed now.
@@ -117,11 +133,16 @@ class OdometryCheck:
         """The measured time from a command until the poses show it; None unless that exceeds the robot's latency."""
         self._log = log
         self._phase: Literal["drives", "waits", "pauses", "tries"] = "drives"
-        self._since_s = self._moved_s = self._doubted_s = -math.inf
-        """When the phase began, when the commands last moved the body, and since when the robot has been held back."""
+        self._since_s = -math.inf
+        """When the phase began."""
+        self._moved_s = -math.inf
+        """When the commands last moved the body."""
+        self._doubted_s = -math.inf
+        """Since when the robot has been held back."""
         self._told: _Series = deque()
+        """The commanded motion, without any delay."""
         self._shown: _Series = deque()
-        """The motion by the commands without a delay, and by the poses."""
+        """The motion that the poses show."""
         self._hesitant_log = CommandLog(log.body)
         self._hesitant = _Series()
         self._asked_s = -math.inf
@@ -162,6 +183,7 @@ class OdometryCheck:
         self._moved_s = now_s if told_m or told_rad else self._moved_s
         _extend(self._told, told_m, told_rad, now_s)
         _extend(self._shown, forth_m, turn_rad, now_s)
+
         if self._phase == "drives":
             has_moved = now_s < self._moved_s + self._log.body.late_s + WATCHED_S
             if has_moved and self._lacks_motion(now_s):
@@ -214,6 +236,7 @@ class OdometryCheck:
         return float(max(lacks_m, frozen_m) + lacks_rad * (body.radius_m + body.stopping_m(speed_m_s)))
 
     def _wait(self, now_s: float) -> None:
+        """While the robot waits for its motion, decide whether it drives on, pauses, or makes a trial step."""
         due_s = self._moved_s + self._log.body.late_s + STILL_S
         if now_s > max(self._moved_s, self._since_s) + LONGEST_S + STILL_S:
             self._phase = "tries"
@@ -224,7 +247,8 @@ class OdometryCheck:
             errors = fit.errors @ weights
             variance = len(fit.shown) * fit.shown.var(axis=0) @ weights
             best = int(errors.argmin())
-            is_explained = errors <= UNEXPLAINED * variance
+            is_explained = errors <= UNEXPLAINED_SHARE * variance
+
             if best >= len(fit.due) and fit.is_late.any():
                 if is_explained[best] and now_s >= self._moved_s + DELAYS_S[best]:
                     self._phase = "pauses"
@@ -252,12 +276,14 @@ class OdometryCheck:
         return float(np.ptp(motion, axis=0) @ (1.0, self._log.body.radius_m))
 
     def _fit(self, commanded: _Series, from_s: float) -> _Fit:
+        """Fit the poses since ``from_s`` to the commanded motion, with each of :data:`DELAYS_S`."""
         poses = _since(self._shown, from_s)
         told = np.array(commanded)
         times_s = poses[:, 0] - DELAYS_S[:, None]
         shown = poses[:, 1:] - poses[:, 1:].mean(axis=0)
         due = np.stack([np.interp(times_s, told[:, 0], told[:, part]) for part in (1, 2)], axis=2)
         due -= due.mean(axis=1, keepdims=True)
+
         gains = ((due * shown).sum(axis=1) / np.maximum(np.square(due).sum(axis=1), 1e-12)).clip(*GAINS)
         errors = np.square(shown - gains[:, None] * due).sum(axis=1)
         return _Fit(shown, due[: np.searchsorted(DELAYS_S, self._log.body.late_s - 1e-6) + 1], errors)

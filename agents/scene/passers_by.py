@@ -1,15 +1,17 @@
 """Finds whatever may move in a robot's scans, and follows it from scan to scan.
 
-1. Hits are *fresh* until the local grid knows something fixed at their place.
-2. Fresh hits may be somebody if they stand alone and are slim, or if they lie on floor that was empty.
-3. Such runs of hits are one body as far as they fit into a stride. That body is a *mover*.
-4. A mover that has travelled is a walker, and leaves no trace in the grid. Any other ends when its hits are fixed.
+1. *Hits*, the points of a scan, are *fresh* until the local grid has a fixed obstacle at their position.
+2. A *run* is a group of neighbouring hits. A run of fresh hits may be somebody if it stands alone and is slim, or if it
+   lies on floor that was empty.
+3. Such runs are one body as far as they fit into a stride. That body is a *mover*.
+4. A mover that has travelled is a *walker*, and leaves no trace in the grid. Any other mover is dropped when its hits
+   have become fixed.
 
 Positions are metres in the map frame.
 
-A walker who stops keeps the right of way for 10 s. One who leaves the field of view may stop behind the robot. If their
-next second of walking leads within 0.5 m of its disc, a robot with a footprint neither turns on the spot nor backs
-towards them for 10 s, or until it has driven away.
+A walker who stops keeps the right of way for 10 s. A walker who leaves the field of view may stop behind the robot. If
+their next second of walking leads within 0.5 m of its disc, a robot with a footprint neither turns on the spot nor
+backs towards them for 10 s, or until it has driven away.
 """
 
 from __future__ import annotations
@@ -30,47 +32,58 @@ from planning.segments import find_clear
 from protocol.messages import Point
 
 GAP_M = 0.2
+"""Greatest gap between neighbouring hits of one run."""
+
 STRIDE_M = 1.0
-"""The hits of a run have no larger gap, and both legs of a walker fit into this width."""
+"""Both legs of a walker fit into this width."""
 
 FEWEST_HITS: Final = 2
+"""Least number of hits that make a new mover."""
 
 DEPTH_M: Final = 0.15
-"""The centre of a body lies so far behind its hits."""
+"""The centre of a body lies this far behind its hits."""
 
 GATE_M: Final = 0.65
-"""A run belongs to a mover if it is so near to where that was heading."""
+"""A run belongs to a mover if it is within this distance of the mover's predicted position."""
 
-OVER_S: Final = 0.55
-"""A velocity is measured over so long a time, which is about one step."""
+VELOCITY_WINDOW_S: Final = 0.55
+"""Time over which a mover's velocity is measured: about one step."""
 
 STEP_M = 0.15
+"""A body counts as having moved once it has travelled this far."""
+
 WALKED_M = 0.5
-"""A body has moved when it has come the first distance, and is a walker after the second."""
+"""A body counts as a walker once it has travelled this far."""
 
 MISSED_S = 0.5
+"""A walker who is missing from the scans is kept for this long."""
+
 COASTS_S = 1.0
-"""A walker who is missing from the scans is kept for the first time, and beside a teammate for the second."""
+"""A walker who is missing beside a teammate is kept for this long. A walker's path is also predicted this far ahead."""
 
 LINGERS_S: Final = 10.0
-"""A passer-by who has stopped may set off again at any moment. After so long they are an obstacle like any other."""
+"""A passer-by who has stopped may set off again at any moment. After this time they are an obstacle like any other."""
 
 JOINED_M = 0.12
+"""Greatest gap between neighbouring hits on one teammate."""
+
 SMEAR_M = 0.25
-"""The hits on a teammate have no larger gap. Noise and its motion during a sweep make a body seem so much wider."""
+"""Noise and motion during a sweep make a body seem this much wider."""
 
 ANKLE_M = 0.05
+"""Least width of a leg."""
+
 STANCE_M = 0.5
-"""A leg is at least so wide, and two that stand side by side at most so wide."""
+"""Greatest width of two legs that stand side by side."""
 
 
 class TeamBodies(NamedTuple):
     """Where the other t robots may be in a scan."""
 
     discs: Floats
-    """(t, 5): each contains one of them."""
+    """(t, 5): one disc for each robot, which contains it."""
     radii_m: Floats
-    """(t,): of their bodies."""
+    """(t,): the radii of the robots' bodies."""
 
 
 @dataclass(eq=False)
@@ -78,40 +91,41 @@ class Mover:
     """One body that has moved, or may be moving."""
 
     hits: Floats
-    """(h, 2): those of the last scan that showed it."""
+    """(h, 2): the mover's hits in the last scan that showed it."""
     first: Point
+    """Where the mover was found."""
     stepped: Point
-    """Where it was found, and where it was last seen to move."""
+    """Where the mover was last seen to move."""
     found_s: float = -math.inf
     moved_s: float = -math.inf
     centres: deque[tuple[float, Point]] = field(default_factory=deque)
-    """Where it was at the times of the latest scans."""
+    """Time and centre of the mover in each of the latest scans."""
     has_walked: bool = False
     is_new: bool = False
-    """Whether no scan has shown yet that it stays."""
+    """Whether the mover's hits are still fresh, and it is no walker yet."""
     has_set_off: bool = False
-    """Whether it has come two steps, and has left nothing behind. A track that slides along furniture has not."""
+    """Whether the mover has come two steps, and left no hits behind. A track that slides along furniture has not."""
     is_person: bool = False
-    """Whether it has been taken for a person whom the team knows of."""
+    """Whether the mover has been taken for a person whom the team knows of."""
 
     @property
     def seen_s(self) -> float:
-        """The time of the last scan that showed it."""
+        """The time of the last scan that showed the mover."""
         return self.centres[-1][0]
 
     @property
     def centre(self) -> Point:
-        """Where it was then."""
+        """The mover's centre in the last scan that showed it."""
         return self.centres[-1][1]
 
     @property
     def stands(self) -> bool:
-        """Whether it had stopped moving by then, or has never been seen to move."""
+        """Whether the mover had stopped when it was last seen, or has never been seen to move."""
         return self.seen_s > self.moved_s + STAYS_S
 
     @property
     def velocity(self) -> Point:
-        """Its mean velocity during the latest scans, m/s; zero if it stands."""
+        """The mover's mean velocity during the latest scans, m/s; zero if it stands."""
         from_s, (x, y) = self.centres[0]
         until_s, (u, v) = self.centres[-1]
         if self.stands or until_s == from_s:
@@ -119,46 +133,47 @@ class Mover:
         return (u - x) / (until_s - from_s), (v - y) / (until_s - from_s)
 
     def expected(self, time_s: float) -> Point:
-        """Where it is at a later time if it goes on."""
+        """The mover's position at a later time if it keeps its velocity."""
         x, y = self.centre
         u, v = self.velocity
         passed_s = time_s - self.seen_s
         return x + u * passed_s, y + v * passed_s
 
     def foresee(self) -> Floats:
-        """Positions (p, 2) along its next steps, at any of which it may stop."""
+        """Positions (p, 2) along the mover's next steps, at any of which it may stop."""
         return np.asarray(self.centre + np.outer(np.linspace(0.0, COASTS_S, 11), self.velocity))
 
     def may_return(self, time_s: float) -> bool:
-        """Whether it has come some steps without being a walker, so that its trace still looks fixed at a time."""
+        """Whether the mover has set off without being a walker, so that its trace still looks fixed at ``time_s``."""
         return self.has_set_off and not self.has_walked and time_s < self.moved_s + GONE_S
 
     def is_leaving(self, position: Point) -> bool:
-        """Whether it walks away from a position."""
+        """Whether the mover walks away from a position."""
         return bool(np.subtract(self.centre, position) @ self.velocity > 0.0)
 
     def is_one_person(self, radius_m: float) -> bool:
-        """Whether its hits can all lie on one body of a radius, or on two legs."""
+        """Whether the mover's hits can all lie on one body of this radius, or on two legs."""
         if width_m(self.hits) <= 2.0 * radius_m + SMEAR_M:
             return True
         runs = split(self.hits, GAP_M)
         return len(runs) == 2 and all(width_m(self.hits[rows]) <= SMEAR_M for rows in runs)
 
     def note(self, hits: Floats, centre: Point, time_s: float, *, is_fresh: bool, has_left: bool) -> None:
-        """Take its hits (h, 2) in a new scan. ``has_left`` says that nothing is hit any more where it was found."""
+        """Take the mover's hits (h, 2) in a new scan. ``has_left`` says that no other hit lies where it was found."""
         if (is_fresh or self.is_new or not self.stands) and math.dist(centre, self.stepped) > STEP_M:
             self.stepped = centre
             self.moved_s = time_s
             self.has_walked |= has_left and len(self.centres) > 1 and math.dist(self.first, centre) > WALKED_M
         if has_left and len(self.centres) > 1 and len(hits) >= 2 * FEWEST_HITS:  # fewer may graze a shelf
             self.has_set_off |= math.dist(self.first, centre) > 2.0 * STEP_M
+
         self.hits, self.is_new = hits, is_fresh and not self.has_walked
         self.centres.append((time_s, centre))
-        while len(self.centres) > 2 and self.centres[1][0] <= time_s - OVER_S:
+        while len(self.centres) > 2 and self.centres[1][0] <= time_s - VELOCITY_WINDOW_S:
             self.centres.popleft()
 
     def shift(self, by: Floats) -> None:
-        """Move it by a vector (2,), because the robot's frame has jumped."""
+        """Shift the mover by a vector (2,), because the robot's frame has jumped."""
         dx, dy = by.tolist()
         self.hits, self.centres = self.hits + by, deque((at_s, (x + dx, y + dy)) for at_s, (x, y) in self.centres)
         self.first, self.stepped = ((x + dx, y + dy) for x, y in (self.first, self.stepped))
@@ -167,7 +182,7 @@ class Mover:
 def follow(
     movers: list[Mover], origin: Point, hits: Floats, cells: Cells, mapped: Bools, team: TeamBodies, time_s: float
 ) -> list[Mover]:
-    """The movers after a scan from an origin. It changes those before.
+    """The movers after a new scan from ``origin``. The given ``movers`` are updated in place.
 
     ``hits`` (h, 2) lie on no wall and no teammate. ``cells`` is the grid at them, and ``mapped`` (h,) says which the
     map explains.
@@ -178,6 +193,8 @@ def follow(
         is_fresh |= (cells.hit_s < time_s - STAYS_S) & ~mapped & find_near(hits, np.array(ahead_of), WALKED_M)
     runs = _find_fresh_runs(hits, is_fresh, cells.was_empty)
     bodies = _share_out(runs, hits, movers, origin, time_s)
+
+    # Update the movers that have fresh runs.
     is_left = np.ones(len(hits), np.bool_)
     kept = []
     for mover, rows in bodies.items():
@@ -185,6 +202,8 @@ def follow(
         has_left = not find_near(np.array([mover.first]), np.delete(hits, rows, axis=0), 2.0 * DEPTH_M)[0]
         mover.note(hits[rows], centre_of(hits[rows], origin), time_s, is_fresh=True, has_left=has_left)
         kept.append(mover)
+
+    # The other movers may still be among the remaining hits. A missing mover is kept for a short time.
     for mover in (one for one in movers if one not in bodies):
         ahead = mover.hits + np.subtract(mover.expected(time_s), mover.centre)
         if (is_same := is_left & find_near(hits, np.vstack([mover.hits, ahead]), STEP_M)).any():
@@ -194,6 +213,7 @@ def follow(
         if is_same.any():
             is_left &= ~is_same
             mover.note(hits[is_same], centre_of(hits[is_same], origin), time_s, is_fresh=False, has_left=False)
+
         is_at_team = not find_clear(np.array([mover.expected(time_s)]), team.discs, DEPTH_M)[0]
         is_somebody = mover.has_walked or (is_at_team and mover.is_new) or not mover.stands or mover.may_return(time_s)
         if is_somebody and time_s <= mover.seen_s + (COASTS_S if is_at_team else MISSED_S):
@@ -202,7 +222,7 @@ def follow(
 
 
 def find_emerged(movers: list[Mover], origin: Point, hits: Floats, hidden: Floats, time_s: float) -> list[Mover]:
-    """New walkers for those hits (h, 2) that belong to no mover, and lie beside places (p, 2) that hid a walker."""
+    """New walkers for the hits (h, 2) that belong to no mover, and lie beside ``hidden`` walkers (p, 2)."""
     if not len(hidden):
         return []
     hits = hits[find_near(hits, hidden, WALKED_M)]
@@ -219,13 +239,13 @@ def _find_fresh_runs(hits: Floats, is_fresh: Bools, was_empty: Bools) -> list[In
         come = rows[was_empty[rows]]
         if width_m(hits[rows]) <= STRIDE_M and 2 * np.count_nonzero(is_fresh[rows]) > len(rows):
             runs.append(rows)
-        elif len(come) >= FEWEST_HITS:  # somebody who sets off, or is beside a thing; or a cart
+        elif len(come) >= FEWEST_HITS:  # somebody who sets off, or is beside an obstacle; or a cart
             runs.append(rows[find_near(hits[rows], hits[come], 2.0 * GAP_M)])
     return runs
 
 
 def _share_out(runs: list[Ints], hits: Floats, movers: list[Mover], origin: Point, time_s: float) -> dict[Mover, Ints]:
-    """The rows of each mover's hits. Walkers choose first, and the runs that are left begin new movers."""
+    """Assign runs to movers: mover → the rows of its hits. Walkers choose first. Runs left over begin new movers."""
     left = {row: centre_of(hits[rows], origin) for row, rows in enumerate(runs)}
     bodies: dict[Mover, Ints] = {}
 
@@ -239,6 +259,7 @@ def _share_out(runs: list[Ints], hits: Floats, movers: list[Mover], origin: Poin
     for mover, row, apart_m in sorted(pairs, key=lambda pair: (not pair[0].has_walked, pair[2])):
         if apart_m < max(GATE_M, WALKS_M_S * (time_s - mover.seen_s) * (len(mover.centres) == 1)):
             take(mover, row)
+
     for row, centre in [*left.items()]:
         for mover in [*bodies, Mover(hits[runs[row]], centre, centre, time_s)]:
             take(mover, row)
@@ -246,20 +267,21 @@ def _share_out(runs: list[Ints], hits: Floats, movers: list[Mover], origin: Poin
 
 
 def find_teammates(hits: Floats, origin: Point, team: TeamBodies, walkers: list[Point]) -> Bools:
-    """Which hits (h, 2) lie on teammates. Each takes the nearest runs that fit its body, and are no walker's."""
+    """Which hits (h, 2) lie on teammates. Each takes the nearest runs that fit its body, unless a walker is nearer."""
     is_taken = np.zeros(len(hits), np.bool_)
     for disc, radius_m in zip(team.discs, team.radii_m.tolist(), strict=True):
         if not len(near := np.flatnonzero(~is_taken & ~find_clear(hits, disc[None], 0.0))):
             continue
-        said = disc[:2].tolist()
+
+        reported = disc[:2].tolist()
         own = near[:0]
         runs = [(centre_of(hits[near[rows]], origin), near[rows]) for rows in split(hits[near], JOINED_M)]
-        for centre, rows in sorted(runs, key=lambda one: math.dist(one[0], said)):
-            if all(math.dist(centre, said) <= math.dist(centre, walker) for walker in walkers):
+        for centre, rows in sorted(runs, key=lambda one: math.dist(one[0], reported)):
+            if all(math.dist(centre, reported) <= math.dist(centre, walker) for walker in walkers):
                 if width_m(hits[with_it := np.append(own, rows)]) <= 2.0 * radius_m + SMEAR_M:
                     own = with_it
-                elif not len(own):  # it touches somebody, or a thing
-                    own = near[np.hypot(*(hits[near] - said).T) <= radius_m + 0.5 * SMEAR_M]
+                elif not len(own):  # the teammate touches somebody, or an obstacle
+                    own = near[np.hypot(*(hits[near] - reported).T) <= radius_m + 0.5 * SMEAR_M]
                     break
         is_taken[own] = True
     return is_taken
@@ -278,7 +300,7 @@ def find_legs(hits: Floats, others: Floats, origin: Point) -> Bools:
 
 
 def split(hits: Floats, gap_m: float, wanted: Bools | slice = slice(None)) -> list[Ints]:
-    """The rows of each run of some hits (h, 2) that has no larger gap, and has one of the wanted hits."""
+    """Group hits (h, 2) into runs without a gap above ``gap_m``. Returns the rows of each run that has a wanted hit."""
     groups = group(hits, gap_m)
     return [np.flatnonzero(groups == first) for first in sorted({*groups[wanted].tolist()})]
 

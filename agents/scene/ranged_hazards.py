@@ -1,32 +1,37 @@
-"""The hazards of a person whom the team only ranges. They rest on the feasible set, and on the robot's own senses.
+"""Finds the hazards of a person whom the team only ranges, from the feasible set and the robot's own sensors.
+
+A *hazard* is a group of positions from which the person may walk at the robot. To *creep* or *crawl* is to drive on
+slowly although a hazard would stop the robot (:mod:`agents.scene.hazards`). The *feasible set* holds all positions that
+agree with the team's ranges. A *gate* is the line across the first or the last step of a flight.
 
 ====================================  ============================================================================
 the robot                             takes the person
 ====================================  ============================================================================
-sees the person in its scans          to be there, and to turn round as hard as people can from the speed it sees
+sees the person in its scans          to be there, and to turn round as quickly as people can from the seen speed
 has just ranged the person            to be anywhere in the set, but no nearer than its own ranges allow, and to
                                       turn round likewise from the speed that these show
 does not range them, but others do    to walk at it at full speed, from the set round the corners that hide them
 has just seen them walk out of sight  to stand behind the corner; it may always creep
 ranges nobody, and they are lost      to come round any corner that the set is near; it may always creep. A robot
-                                      with a scanner minds only the corners at which its track expects them
+                                      with a scanner heeds only the corners at which its track expects them
 has no scanner, and nobody ranges     to stand where they were last ranged (:mod:`agents.scene.last_place`); it
                                       may always crawl
 cannot trust its radio's silence      to walk at it from anywhere in the set, also in plain sight
 ====================================  ============================================================================
 
-A worn tag answers through walls, and may be silent in sight. So the robot minds both parts of its set at once. In
-sight, the person is no nearer than its own ranges allow, less the most that the tag reads too long there. Out of sight,
-the person comes round the corners, past which the robot may creep. While it ranges the tag nearby on a level floor,
-it crawls past all of them. It creeps into the part in sight only if it hears nothing, and the person is lost.
-With a scanner, it then minds every body that it sees, but only the hiding places that its track suggests.
+A worn tag answers through walls, and may be silent in sight. So the robot keeps clear of the visible and the hidden
+part of the set at once. In sight, the person is no nearer than the robot's own ranges allow, less the most that the tag
+reads too long there. Out of sight, the person comes round the corners, past which the robot may creep. While the robot
+ranges the tag nearby on a level floor, it crawls past all corners. It creeps into the part in sight only if it gets no
+range, and the person is lost. With a scanner, it then keeps clear of every body that it sees, but only of the hiding
+places that its track suggests.
 
 A scanner that has shown the person before rules out the floor that the local grid shows free, and the hiding places
 that the person cannot have reached unseen. Two ranges to a worn tag rule out nearer furniture, and nearer hiding places
 unless the person can have stepped into them from behind a corner.
 
 In a building, no wall protects the robot from the part of the set that lies beyond a gate, unless its scanner has shown
-the person. Near stairs, that scanner never rules out the places at the steps and behind them.
+the person. Near stairs, that scanner never rules out the positions at the steps and behind them.
 """
 
 from __future__ import annotations
@@ -64,53 +69,55 @@ from protocol.messages import Point
 TAG_LOST_M: Final = 8.0
 """Takes the place of :data:`~agents.scene.hazards.LOST_M` for a person with a worn tag, whose set is wider."""
 
-MISSED: Final = 1.3
-"""A question was in vain if the last answer is older than so many ranging periods."""
+MISSED_PERIODS: Final = 1.3
+"""A range request has gone unanswered if the last answer is older than this many ranging periods."""
 
-SPARSE: Final = 5.0
-"""Where a robot's ranges do not come in a row, the shortest one of so many periods counts."""
+SPARSE_PERIODS: Final = 5.0
+"""If a robot's ranges have gaps, the shortest range within this many ranging periods counts."""
 
 LEFT_S: Final = 2.5
-"""For so long after walking out of sight, a person is not expected back."""
+"""For this long after walking out of sight, a person is not expected back."""
 
 FOLLOWED_S: Final = 20.0
-"""A track does not tell where to expect a person whom nobody has ranged for longer."""
+"""The track no longer tells where to expect a person whom nobody has ranged for longer than this."""
 
-UNANSWERED: Final = (4.0, 12.0)
-"""Nobody is near a radio that has had no answer for so many periods: without a worn tag, and with one."""
+UNANSWERED_PERIODS: Final = (4.0, 12.0)
+"""The person is not near a radio that has had no answer for this many periods: without a worn tag, and with one."""
 
 ABOVE_M: Final = 1.5
-"""Whoever is so far above or below a robot is at least two metres away, even on a flight."""
+"""A person this far above or below a robot is at least two metres away, even on a flight."""
 
-LEVEL: Final = 0.7
-"""On the steepest stairs, this share of a range is level."""
+HORIZONTAL_SHARE: Final = 0.7
+"""Horizontal share of a range along the steepest stairs."""
 
 
 class _Case(NamedTuple):
-    """The feasible set, as one robot meets it in one control period."""
+    """The feasible set and the situation of one robot, in one control period."""
 
     near: Vicinity
     body: Body
     region: WalkedRegion
     age_s: float
+    """The age of the region."""
     reach_m: float
+    """The distance beyond which the person cannot touch the robot before it has stopped."""
     is_level: bool
-    """Whether no stairs are within that reach."""
+    """Whether no stairs are within ``reach_m``."""
     beyond: Floats
-    """(k, 2): the points of its outline that lie beyond a gate and within reach, where they truly are."""
+    """(k, 2): the points of the set's outline beyond a gate and within reach, unfolded onto the robot's level."""
     is_silent: bool
-    """Whether this robot would range the person if it saw them."""
+    """Whether this robot's silence is evidence: it would range the person if it saw them."""
     has_scans: bool
-    """Whether its scanner would show them. Near stairs it may look at the steps, or over heads."""
+    """Whether the robot's scanner would show the person. Near stairs it may look at the steps, or over heads."""
     now_s: float
 
 
 class RangedHazards(HazardFinder):
-    """Takes the arguments of its base, and these.
+    """Finds the hazards of one ranged person. It takes the arguments of :class:`HazardFinder`, and four more.
 
     Args:
         estimate: has the set, and this robot's ranges.
-        radio: the person's; None if its silence always counts.
+        radio: tells whether the person's radio has failed; None if its silence always counts.
         height: has what the barometers say; None on a single floor.
         track: returns this robot's latest track of the person, if it has one.
     """
@@ -137,8 +144,10 @@ class RangedHazards(HazardFinder):
         self._scanned = ScannedPerson(person, estimate, has_tag=self._has_tag)
         self._last_place = None if robot.scanner or self._has_tag else LastPlace(estimate, self._period_s)
         self._outlined: tuple[WalkedRegion, Floats] | None = None
-        self._ranged_s = self._left_s = -math.inf
-        """The time of this robot's last range, and of its last sight of the person if they were walking away then."""
+        self._ranged_s = -math.inf
+        """The time of this robot's last range."""
+        self._left_s = -math.inf
+        """The time of this robot's last sight of the person, if they were walking away then."""
 
     def _find(self, near: Vicinity, body: Body, now_s: float, scans: ScanView | None) -> PersonHazards:
         position = near.position
@@ -151,9 +160,11 @@ class RangedHazards(HazardFinder):
             return PersonHazards(
                 self._creeping(corners, np.zeros(len(corners)), body, now_s) if is_silent else anywhere
             )
+
         self._note_leaving(near, now_s)
         if self._last_place is not None:
             self._last_place.follow(*known, now_s)
+
         region = known[0]
         age_s = now_s - known[1]
         is_level = near.is_level(reach_m := self._reach_m(body, age_s))
@@ -161,13 +172,17 @@ class RangedHazards(HazardFinder):
         beyond = np.empty((0, 2)) if is_level else near.beyond_gates(self._outline(region), reach_m)
         has_scans = is_level and scans is not None and scans.latest is not None
         case = _Case(near, body, region, age_s, reach_m, is_level, beyond, is_silent, has_scans, now_s)
+
+        # If the scans show the person, they take the place of the set.
         at_stairs = None if is_level else beyond
         if scans is not None and (mover := self._scanned.identify(scans, region, age_s, now_s, at_stairs)) is not None:
             if self._has_tag:
                 self._left_s = mover.seen_s if mover.is_leaving(position) else -math.inf
             shown = self._scanned.hazards_of(mover, scans, position, now_s)
             return PersonHazards(shown if is_level else (*shown, *self._if_mistaken(case, mover, scans)), mover)
-        if not (len(beyond) or region.is_near(reach_m, position)) or self._is_on_other_storey(position, now_s):
+
+        is_within_reach = len(beyond) > 0 or region.is_near(reach_m, position)
+        if not is_within_reach or self._is_on_other_storey(position, now_s):
             return PersonHazards()
         found = self._of_tag(case, scans) if self._has_tag else self._of_sight(case, scans)
         return PersonHazards(tuple(one for one in found if len(one.places)))
@@ -202,6 +217,7 @@ class RangedHazards(HazardFinder):
         now_s = case.now_s
         outline = self._outline(case.region)
         is_inside = bool(shapely.contains_xy(region.shape, *near.position))
+
         left = self._narrow(case, scans) if self._has_fresh_range(now_s) else None
         if left is not None and len(left):  # a range proves that they are in sight somewhere
             ranged = self._ranged(case, left, is_inside=False)
@@ -209,6 +225,8 @@ class RangedHazards(HazardFinder):
             ranged = self._ranged(case, np.vstack([outline, case.beyond]), is_inside=is_inside)
         if ranged is not None:
             return (ranged,)
+
+        # The robot has no fresh range of its own.
         if case.is_silent and (now_s < self._left_s + LEFT_S or self._is_lost(region, now_s)):
             return *self._hidden(case, outline), *self._at_last_place(case)
         if not case.is_silent and is_inside:
@@ -232,10 +250,12 @@ class RangedHazards(HazardFinder):
         outline = self._outline(case.region)
         seen = near.sees(outline)
         hidden = () if seen.all() else self._hidden(case, outline[~seen])
+
         is_lost = self._is_lost(region, now_s) if self._is_asked else self._estimate.is_out_of_sight(now_s)
         creeps = case.is_silent and not self._estimate.sees(now_s) and is_lost
         is_followed = creeps and case.has_scans and now_s <= self._estimate.newest_s + FOLLOWED_S
         left = self._narrow(case, scans, only_expected=is_followed)
+
         beyond = case.beyond if left is None else case.beyond[:0]
         is_inside = left is None and bool(shapely.contains_xy(region.shape, *near.position))
         places = outline[seen] if left is None else left
@@ -245,9 +265,10 @@ class RangedHazards(HazardFinder):
         return self._walking(places, case.age_s, creep_m_s=creeps * self._creep_m_s), *hidden
 
     def _narrow(self, case: _Case, scans: ScanView | None, *, only_expected: bool = False) -> Floats | None:
-        """Where the last scan leaves the person in sight, on any level: (k, 2). None if it proves nothing.
+        """Where (k, 2) in sight, on any level, the last scan allows the person to be; None if it proves nothing.
 
-        Lost echoes leave hiding places all around. ``only_expected`` keeps those at which the track expects the person.
+        Lost echoes leave hiding places all around. ``only_expected`` keeps only the hiding places at which the track
+        expects the person.
         """
         if scans is None or (bodies := self._scanned.find_bodies(scans, case.region, case.age_s, case.now_s)) is None:
             return None
@@ -261,18 +282,18 @@ class RangedHazards(HazardFinder):
         return np.vstack([bodies, unshown])
 
     def _is_too_near(self, places: Floats, now_s: float) -> Bools:
-        """Which places (n, 2) a person in sight cannot have reached, by each of this robot's last two ranges."""
+        """Which positions (n, 2) are too near for a person in sight, by both of this robot's last two ranges."""
         own = self._estimate.own_ranges[-2:]
         is_too_near = np.full(len(places), len(own) == 2)
-        for one in own:
-            least_m = read_least(one, self._estimate.radios) - self._speed_m_s * (now_s - one.time_s)
-            is_too_near &= np.hypot(*(places - one.anchor).T) < least_m - self._pose_error_m
+        for record in own:
+            least_m = read_least(record, self._estimate.radios) - self._speed_m_s * (now_s - record.time_s)
+            is_too_near &= np.hypot(*(places - record.anchor).T) < least_m - self._pose_error_m
         return is_too_near
 
     def _is_beside_shadow(self, places: Floats, case: _Case) -> Bools:
-        """Which places (n, 2) a person can have reached whom a corner hid at this robot's last range.
+        """Which positions (n, 2) the person can have reached if a corner hid them at this robot's last range.
 
-        A wall lengthens a range by any amount, so that range rules out none of them.
+        A wall lengthens a range by any amount, so that range rules out none of these positions.
         """
         last = self._estimate.own_ranges[-1]
         walked_m = self._speed_m_s * (case.now_s - last.time_s) + self._pose_error_m
@@ -287,10 +308,10 @@ class RangedHazards(HazardFinder):
 
     def _has_fresh_range(self, now_s: float) -> bool:
         own = self._estimate.own_ranges
-        return bool(own) and now_s <= own[-1].time_s + MISSED * self._period_s
+        return bool(own) and now_s <= own[-1].time_s + MISSED_PERIODS * self._period_s
 
     def _has_ranged_nearby(self, now_s: float) -> bool:
-        since_s = now_s - SPARSE * self._period_s
+        since_s = now_s - SPARSE_PERIODS * self._period_s
         return any(one.time_s > since_s and one.range_m < EXPECTED_M for one in self._estimate.own_ranges)
 
     def _ranged(self, case: _Case, points: Floats, *, is_inside: bool) -> Hazard | None:
@@ -304,32 +325,38 @@ class RangedHazards(HazardFinder):
         own = estimate.own_ranges
         if not self._has_fresh_range(now_s):
             return None
+
         last = own[-1]
         receding = estimate.receding(position, now_s)
         space = case.near.space
         anchor = space.project(last.anchor, position)
-        level = 1.0 if case.near.is_level(last.range_m) else LEVEL
+        level = 1.0 if case.near.is_level(last.range_m) else HORIZONTAL_SHARE
         arms = points - anchor
         lengths_m = np.maximum(np.hypot(*arms.T), 1e-6)
         walked_m = self._speed_m_s * abs(last.time_s - (now_s - case.age_s))
         least_m = np.zeros(len(arms)) if is_inside else lengths_m - self._pose_error_m - walked_m
+
+        # The robot's own ranges may put the person farther away than the set does, and show how fast they leave.
         away_m_s: Floats | float = -math.inf
         if receding is not None and receding.gap.least_m > 0.0:
             least_m = np.maximum(least_m, level * receding.gap.least_m)
             there = anchor + arms * (receding.gap.least_m / lengths_m)[:, None]
             rates = [
-                (np.hypot(*(there - space.project(one.anchor, position)).T) - read_least(one, estimate.radios))
-                / max(last.time_s - one.time_s, 1e-3)
-                for one in own[:-1]
+                (np.hypot(*(there - space.project(record.anchor, position)).T) - read_least(record, estimate.radios))
+                / max(last.time_s - record.time_s, 1e-3)
+                for record in own[:-1]
             ]
             away_m_s = np.min(rates, axis=0)
         elif self._has_tag and case.is_silent and case.near.unfolding is not None:
-            # Through a ceiling, few answers arrive. A tag that is near and in sight would not have left any out.
+            # Through a ceiling, few answers arrive. A tag that is near and in sight would have answered every request.
             lately_m = min(
-                read_least(one, estimate.radios) for one in own if one.time_s > now_s - SPARSE * self._period_s
+                read_least(record, estimate.radios)
+                for record in own
+                if record.time_s > now_s - SPARSE_PERIODS * self._period_s
             )
             least_m = np.maximum(least_m, level * min(lately_m, NEAR_M))
-        # Places at the anchor would all lie behind a robot whose pose has moved on. Nobody is nearer than a touch.
+
+        # Points at the anchor would all lie behind a robot whose pose has moved on. Nobody is nearer than a touch.
         closest_m = min(PITCH_M + math.dist(anchor, position), self._touch_m - self._pose_error_m)
         places = anchor + arms * (np.maximum(least_m, closest_m) / lengths_m)[:, None]
         # An error of the pose has moved both the anchor and the robot, so it does not count.
@@ -342,11 +369,14 @@ class RangedHazards(HazardFinder):
         behind_m[shapely.intersects_xy(case.region.shape, *corners.T) & (not self._has_tag)] = 0.0
         corners = np.vstack([corners, case.beyond])
         behind_m = np.append(behind_m, np.zeros(len(case.beyond)))
+
         if self._has_tag and self.has_called() and not case.has_scans and self._has_ranged_nearby(case.now_s):
             # A caller's legs may lie round the corner. No crawl is slow enough for a robot that cannot see them.
             return self._standing(corners, behind_m, 0.0), *self._creeping(corners, behind_m, case.body, case.now_s)
         if case.now_s < self._left_s + LEFT_S:
             return (self._standing(corners, behind_m, self._creep_m_s),)
+
+        # Choose the corners at which the robot slows further (``rows``), and those at which it expects the person.
         if self._has_tag and case.is_level and self._has_ranged_nearby(case.now_s):  # the track may be wrong
             rows = is_expected = np.ones(len(corners), np.bool_)
         elif case.now_s > self._estimate.newest_s + FOLLOWED_S:  # no corner is likelier than another
@@ -358,6 +388,7 @@ class RangedHazards(HazardFinder):
             rows = is_expected | (not case.has_scans)
             if case.has_scans:  # it crawls only for somebody who can be at the corner before it stands
                 is_expected &= self._is_expected_at(corners, case, case.reach_m)
+
         nearest_m = behind_m[rows] - self._speed_m_s * case.age_s
         elsewhere = self._standing(corners[~rows], behind_m[~rows], self._creep_m_s)
         return elsewhere, *self._creeping(corners[rows], nearest_m, case.body, case.now_s, is_expected[rows])
@@ -365,7 +396,7 @@ class RangedHazards(HazardFinder):
     def _creeping(
         self, corners: Floats, behind_m: Floats, body: Body, now_s: float, is_expected: Bools | bool = True
     ) -> tuple[Hazard, ...]:
-        """The hazards of a lost person, who is at least so far behind each of some corners (n, 2)."""
+        """The hazards of a lost person, who is at least ``behind_m`` behind each of some corners (n, 2)."""
         behind_m = np.maximum(behind_m, 0.0)
         creep_m_s = self._creep_m_s
         walking = self._walking(corners, self._period_s, behind_m, creep_m_s)
@@ -388,12 +419,15 @@ class RangedHazards(HazardFinder):
     def _read_own_m(self, position: Point, now_s: float) -> list[float] | None:
         """The least distance that each recent range of the robot allows; None if its silence proves nothing."""
         estimate = self._estimate
-        since_s = now_s - UNANSWERED[self._has_tag] * self._period_s
+        since_s = now_s - UNANSWERED_PERIODS[self._has_tag] * self._period_s
         least_m = [read_least(one, estimate.radios) for one in estimate.own_ranges if one.time_s >= since_s]
         return least_m if least_m or (self._is_asked and self._is_silent(position, now_s)) else None
 
     def _note_leaving(self, near: Vicinity, now_s: float) -> None:
-        """Also from afar: a robot that lags would otherwise creep up to each corner, and never catch up."""
+        """Note whether the robot's newest range shows the person walking away.
+
+        This is also done from afar. A robot that lags would otherwise creep up to each corner, and never catch up.
+        """
         own = self._estimate.own_ranges
         position = near.position
         space = near.space

@@ -1,4 +1,9 @@
-"""Puts a robot's scans into its local grid, and keeps the movers and the last sweep."""
+"""Puts a robot's scans into its local grid, and keeps the movers and the last sweep.
+
+A *hit* is a point of a scan, and a *sweep* is a scan with all that follows from it. A *mover* is a body in the scans
+that may move, and a *walker* is a mover that has travelled (:mod:`agents.scene.passers_by`). A ray that has shown no
+floor for long is *suspect*, and a wide sector of rays that show none is an *outage* (:mod:`agents.hardware.ray_watch`).
+"""
 
 from __future__ import annotations
 
@@ -25,29 +30,37 @@ from planning.space import Space
 from protocol.messages import Point
 
 SCATTER_M = 0.06
+"""The error of a scanner's range: three standard deviations."""
+
 ON_WALL_M = 0.1
-"""The error of a range, as three standard deviations. A hit within the second distance of a wall is that wall."""
+"""A hit within this distance of a wall belongs to that wall."""
 
 MOST_HITS: Final = 500
-"""Movers are looked for among no more hits."""
+"""Greatest number of hits among which movers are looked for."""
 
 FOLLOWED_M = 5.0
+"""Movers are followed at least up to this distance."""
+
 NOTICES_S = 0.8
-"""Movers are followed from this distance, or from so long before the robot has to brake for them."""
+"""Movers are followed from at least this long before the robot has to brake for them."""
 
 SWEEP_S = 0.25
+"""A sweep is taken to last until the next scan, but at most this long, unless the scanner's stated rate is lower."""
+
 DRIVER_S = 0.1
-"""A sweep lasts until the next scan, and at most the first time unless its stated rate is lower. A driver's scan that
-has no time may be older by the second."""
+"""A driver's scan without a time stamp may be older by this much."""
 
 NEAR_M = 4.0
+"""Unmapped obstacles within this distance are remembered between scans."""
+
 RECENT_S = 0.35
+"""A remembered obstacle is kept for this long without a new hit. Floor also counts as seen for this long."""
+
 HIDDEN_S = 2.0
-"""An obstacle so near stays one for the first time without a new hit, and for the second while no ray passes it. Floor
-counts as seen for the first."""
+"""A remembered obstacle is kept for this long while no ray passes through its position."""
 
 JUMPED_HITS: Final = 8
-"""A step of the pose is a jump of the localiser if so many more hits then lie on fixed obstacles."""
+"""A step of the pose is a jump of the localiser if this many more hits then lie on fixed obstacles."""
 
 
 class Sweep(NamedTuple):
@@ -57,20 +70,24 @@ class Sweep(NamedTuple):
     """When its last ray was measured."""
     origin: Point
     hits: Floats
+    """(h, 2): the positions of the hits."""
     mapped: Bools
+    """(h,): which hits the map explains."""
     known: Bools
-    """(h, 2), and the arguments (h,) of :meth:`ScanMemory.see`."""
+    """(h,): which hits are on teammates or persons."""
     loose: Floats
     """(l, 2): the hits nearby that lie on no wall and no teammate."""
     things: Floats
     """(t, 3): position and time of the recent hits that are neither on the map nor on a known or moving body."""
     telling_rad: Floats
+    """The directions of the rays that show any free floor."""
     live_rad: Floats
-    """The directions of the rays that show any floor, and of all that are not dead."""
+    """The directions of the rays that are not dead. A dead ray never returns an echo."""
     has_dead: bool
     field_rad: float
+    """The scan's field of view."""
     reach_m: float | None
-    """Those of the scan."""
+    """The scan's greatest range; None if the scan does not state it."""
     cover: Floats
     """(c, 2): from the origin to where failed rays may hide a walker who can have got there unseen."""
     at_rear: Floats
@@ -80,10 +97,10 @@ class Sweep(NamedTuple):
 
 
 class ScanMemory:
-    """What one robot's scanner has shown. Positions are metres in the map frame.
+    """Remembers what one robot's scanner has shown. Positions are metres in the map frame.
 
     Args:
-        robot: its traits.
+        robot: the robot's traits.
         space: of the positions.
     """
 
@@ -96,7 +113,8 @@ class ScanMemory:
         self.movers: list[Mover] = []
         self._gone_behind: list[Mover] = []
         self._rear_m = robot.radius_m + WALKED_M
-        """A corner may touch somebody who is foreseen so near. The edge of the field of view distorts their track."""
+        """A corner of the robot may touch somebody whose predicted path comes within this distance. It is wide, because
+        the edge of the field of view distorts their track."""
         self.latest: Sweep | None = None
         self._robot = robot
         self.space = space
@@ -127,7 +145,7 @@ class ScanMemory:
             now_s: the present time.
             mapped: (h,): which hits the map explains.
             known: (h,): which are on teammates or persons.
-            walls: (w, 5): those of the plan, without any things.
+            walls: (w, 5): the walls of the floor plan, without any other obstacles.
             team: the other robots.
             floor_m: (r,): the ranges of the rays that were left out because they end on steps; NaN for all others.
         """
@@ -157,7 +175,7 @@ class ScanMemory:
             self._watched = origin, hits[rows], near, time_s
             self.watch(self._anybody)
         rows = rows[:: 1 + len(rows) // MOST_HITS]
-        walkers = [one.expected(time_s) for one in self.movers if one.has_walked]
+        walkers = [mover.expected(time_s) for mover in self.movers if mover.has_walked]
         stays[rows] = ~find_teammates(hits[rows], origin, team, walkers)
         rows = rows[stays[rows]]
         movers = self.movers
@@ -166,7 +184,7 @@ class ScanMemory:
         self.near_zone.see(scan, *self._list_earlier_hits(movers), time_s)
 
         # All but teammates and walkers enter the grid.
-        for walker in (one for one in self.movers if one.has_walked and not one.stands):
+        for walker in (mover for mover in self.movers if mover.has_walked and not mover.stands):
             stays &= ~find_near(hits, walker.hits, SCATTER_M)
         self.grid.add_hits(origin, hits[stays], time_s)
 
@@ -191,7 +209,7 @@ class ScanMemory:
         )
 
     def watch(self, walker: HiddenWalker) -> bool:
-        """Let a hidden walker on this grid follow the last scan. False if that tells it nothing new."""
+        """Let a hidden walker on this grid follow the last scan. Returns False if there is no new scan for it."""
         if self._watched is None or walker.time_s == self._watched[-1]:
             return False
         walker.follow(*self._watched)
@@ -205,19 +223,20 @@ class ScanMemory:
     def _follow_movers(
         self, scan: Scanned, loose: Floats, mapped: Bools, team: TeamBodies, fails: Bools, is_out: Bools, time_s: float
     ) -> None:
-        """A new walker's trace leaves the grid. One whom failed rays (r,) hide is kept until those are suspect.
+        """Update the movers with a scan, and remove the trace of each new walker from the grid.
 
-        A mover that has not moved yet is mostly dark furniture, so it is kept only in an outage (r,).
+        A mover that is hidden by failed rays (``fails``, (r,)) is kept until those rays are suspect. A mover that has
+        not moved yet is mostly dark furniture, so it is kept only in an outage (``is_out``, (r,)).
         """
-        had_walked = {one: one.has_walked for one in self.movers}
+        had_walked = {mover: mover.has_walked for mover in self.movers}
         self.movers = follow(self.movers, scan.origin, loose, self.grid.read(loose, time_s), mapped, team, time_s)
-        for one in had_walked:
-            if one.has_walked and not had_walked[one]:
-                self.grid.forget_hits(0.5 * np.add(one.first, one.centre), WALKED_M, one.found_s)
-            elif one not in self.movers and time_s <= one.seen_s + SUSPECT_S + SWEEP_S:
-                hides = fails if one.has_walked or not one.stands else is_out
-                if hides[_find_rays(scan, np.array([one.expected(time_s)]))[0]]:
-                    self.movers.append(one)
+        for mover in had_walked:
+            if mover.has_walked and not had_walked[mover]:
+                self.grid.forget_hits(0.5 * np.add(mover.first, mover.centre), WALKED_M, mover.found_s)
+            elif mover not in self.movers and time_s <= mover.seen_s + SUSPECT_S + SWEEP_S:
+                hides = fails if mover.has_walked or not mover.stands else is_out
+                if hides[_find_rays(scan, np.array([mover.expected(time_s)]))[0]]:
+                    self.movers.append(mover)
 
     def _follow_behind(self, before: list[Mover], scan: Scanned, time_s: float) -> Floats:
         """Where (a, 2) passers-by may stand at the robot's rear, given the movers of the scan before."""
@@ -228,21 +247,22 @@ class ScanMemory:
         return np.vstack([NOWHERE, *places.values()])
 
     def _list_earlier_hits(self, movers: list[Mover]) -> tuple[Floats, Floats]:
-        """The hits (n, 2) of the sweep before: on those movers that have moved and are now missing, and on things."""
+        """The hits (n, 2) of the previous sweep: on movers that have moved and are now missing, and on obstacles."""
         if (sweep := self.latest) is None:
             return NOWHERE, NOWHERE
         missing = (one.hits for one in movers if one.seen_s == sweep.time_s and one.moved_s > -math.inf)
         return np.vstack([NOWHERE, *missing]), sweep.things[sweep.things[:, 2] == sweep.time_s, :2]
 
     def _find_cover(self, scan: Scanned, silent_s: Floats, is_out: Bools, walls: Floats, time_s: float) -> Floats:
-        """Where (c, 2) failed rays may hide a walker who is no mover: anywhere along those that are suspect.
+        """Where (c, 2) failed rays may hide a walker who is no mover: anywhere along the suspect rays.
 
-        The floor of a younger outage has just been seen, so a walker has to come onto it from a hiding place. The
-        floor before a dark piece of wall borders on none.
+        The floor of a younger outage has just been seen, so a walker has to come onto it from a hiding place. The floor
+        in front of a dark piece of wall borders on no hiding place.
         """
         cover = find_cover(scan.origin, scan.angles_rad, silent_s > SUSPECT_S, walls, self._followed_m)
         if not (is_young := is_out & (silent_s <= SUSPECT_S)).any():
             return cover
+
         hidden = self.grid.find_hiding_places(scan.origin, self._followed_m + 2.0 * WALKED_M, time_s - SUSPECT_S)
         hidden = hidden[find_clear(hidden, walls, BODY_M)]
         floor = find_cover(scan.origin, scan.angles_rad, is_out, walls, self._followed_m)
@@ -266,6 +286,7 @@ class ScanMemory:
         reach_m = self._longest_m = float(ranges_m.max(initial=self._longest_m, where=np.isfinite(ranges_m)))
         if not self._robot.has_driver or (limits is not None and reach_m):
             reach_m = max(reach_m, (limits or BUILT_IN_SCANNER).reach_m)
+
         if scan.hides_failures and reach_m:
             # The failure itself may be why no echo has come from as far as the scenario says.
             due_m = max(reach_m, (limits or BUILT_IN_SCANNER).reach_m)
@@ -273,23 +294,28 @@ class ScanMemory:
         return np.minimum(ranges_m, min(reach_m, told_m))
 
     def _remember(self, things: Floats, scan: Scanned, time_s: float) -> Floats:
-        """:attr:`Sweep.things`, given those (t, 2) among the hits of a new scan. Thin things miss some scans."""
+        """The new :attr:`Sweep.things`: the unmapped hits (t, 2) of a new scan, and the earlier ones that are kept.
+
+        Earlier hits are kept because some scans miss a thin obstacle.
+        """
         for mover in (one for one in self.movers if not one.stands):
             things = things[~find_near(things, mover.hits, SCATTER_M)]
+
         if len(earlier := np.empty((0, 3)) if self.latest is None else self.latest.things):
             places = earlier[:, :2].copy()
             hit_s = earlier[:, 2]
             kept_s = np.where(self.grid.read(places, time_s).free_s > hit_s, RECENT_S, HIDDEN_S)
             stays = (time_s < hit_s + kept_s) & ~find_near(places, scan.hits, SCATTER_M)
+
             is_hidden = self.near_zone.hides(places) | self._is_at_rear(places, scan, 2.0 * self._robot.radius_m)
-            if len(hidden := np.flatnonzero(is_hidden)):  # one in each small cell is enough
+            if len(hidden := np.flatnonzero(is_hidden)):  # one hit in each small cell is enough
                 cells = np.round(2.0 * places[hidden] / SCATTER_M) @ (1.0, 1.0j)
                 stays[hidden[np.unique(cells, return_index=True)[1]]] = True
             earlier = earlier[stays]
         return np.vstack([np.column_stack([things, np.full(len(things), time_s)]), earlier])
 
     def _is_at_rear(self, places: Floats, scan: Scanned, within_m: float) -> Bools:
-        """Which places (p, 2) within a distance are outside the field of view of a robot that has corners."""
+        """Which positions (p, 2) within a distance are outside the field of view of a robot that has corners."""
         arms = (places - scan.origin) @ (1.0, 1.0j)
         middle_rad = scan.angles_rad[len(scan.angles_rad) // 2]
         is_near = (np.abs(arms) < within_m) & bool(self._robot.footprint)
@@ -301,6 +327,7 @@ class ScanMemory:
         """Move the grid with a jump of the localiser. All furniture would otherwise seem to have moved."""
         if (before := self.latest) is None:
             return
+
         step = np.subtract(scan.origin, before.origin)
         passed_s = time_s - before.time_s
         if math.hypot(*(jump := step - passed_s * self._velocity)) > self.grid.margin_m:

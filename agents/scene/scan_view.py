@@ -1,4 +1,6 @@
-"""What a robot's guard asks of its local grid: where obstacles are, who moves, and which floor is unseen.
+"""Answers the guard's queries about a robot's scans: where obstacles are, who moves, and which floor is unseen.
+
+A *hit* is a point of a scan. A *mover* is a body in the scans that may move (:mod:`agents.scene.passers_by`).
 
 - A scan that is older than 0.35 s shows no free floor, and after 0.6 s the robot stops. Both times are longer if the
   scanner runs below 4 Hz, or the control loop below 5 Hz. A scan without any echo shows no free floor either.
@@ -36,23 +38,25 @@ from planning.space import Space
 from protocol.messages import Point
 
 OVERHANG_M: Final = 0.15
-"""The body of somebody who stands reaches so far beyond their shins."""
+"""The body of somebody who stands reaches this far beyond their shins."""
 
 WEARER_M: Final = 7.0
-"""A robot follows movers so far if the person wears a tag. Up to about this range it has to crawl past every door,
-unless its scanner shows that the person is not behind one."""
+"""A robot follows movers up to this distance if the person wears a tag. Up to about this range it has to crawl past
+every door, unless its scanner shows that the person is not behind one."""
 
 BLIND_RAD: Final = 0.6
-"""A robot does not drive into a sector of dead rays that is so wide."""
+"""A robot does not drive into a sector of dead rays that is at least this wide."""
 
 SHALLOW_M = 0.05
+"""Hits that are this far from a wall may lie on an obstacle along that wall. The wall's margin covers nearer hits."""
+
 SHALLOW_HITS = 5
-"""Something stands along a wall if most of so many hits in a row are so far from it. The wall's margin covers less."""
+"""An obstacle stands along a wall if most of this many hits in a row are :data:`SHALLOW_M` from the wall."""
 
-NOISY_STEP: Final = 6.0
-"""Two poses of a robot that stands differ by at most so many standard deviations of their noise."""
+NOISE_SIGMAS: Final = 6.0
+"""Two poses of a robot that stands differ by at most this many standard deviations of their noise."""
 
-SLIPS: Final = 0.1
+SLIP_SHARE: Final = 0.1
 """A body may end beside where its commands lead, by this share of the distance."""
 
 
@@ -71,7 +75,7 @@ class ScanReading(NamedTuple):
 
 
 class ScanView(ScanMemory):
-    """Takes the arguments of its base, and these.
+    """Reads one robot's scans for its guard. It takes the arguments of :class:`ScanMemory`, and two more.
 
     Args:
         needs_scans: whether the robot may not drive before its first scan, nor with a narrow scanner.
@@ -85,7 +89,7 @@ class ScanView(ScanMemory):
         self._least_followed_m = WEARER_M if ranges_tag else FOLLOWED_M
         self._rate_hz = (robot.scanner_limits or BUILT_IN_SCANNER).rate_hz
         self._read: tuple[Sweep, Floats, ScanReading] | None = None
-        """A scan, the walls of a map, and what follows from them."""
+        """The cache of :meth:`read`: a sweep, the walls of a map, and their reading."""
         self._shared = NO_CAPSULES
         self._shared_s = -math.inf
 
@@ -100,7 +104,10 @@ class ScanView(ScanMemory):
         self._shared_s = now_s
 
     def shared_door(self, now_s: float) -> Floats:
-        """That disc, or none (0, 5) if the two are done. Mapped there, the stranger would shut the door for good."""
+        """The disc of :meth:`share_door`, or no disc (0, 5) once the two robots are done.
+
+        If the stranger were entered in the map within that disc, it would block the door for good.
+        """
         return self._shared if now_s < self._shared_s + SILENT_S else NO_CAPSULES
 
     def correct(self, pose: Point, heading_rad: float, log: CommandLog, now_s: float) -> Point:
@@ -115,14 +122,17 @@ class ScanView(ScanMemory):
         is_matched = robot.steers_by_walls and log.body.takes == "velocities"
         if sweep is None or not (robot.pose_noise_m and is_matched) or now_s > sweep.time_s + SILENT_S:
             return self.shift
+
+        # Compare the pose's move since the scan with the commanded move since the end and the middle of the sweep.
         moved = complex(*(np.add(pose, self.shift) - sweep.origin - sweep.to_centre))
         middle_s = sweep.time_s - 0.5 * self._older_s
         least, most = (log.reckon(heading_rad, at_s, now_s) for at_s in (sweep.time_s, middle_s))
         share = min(max(((moved - least) / (most - least)).real, 0.0), 1.0) if most != least else 0.0
         off = moved - least - share * (most - least)
-        excess_m = abs(off) - SLIPS * abs(most)
-        if not 0.0 < excess_m <= min(NOISY_STEP * robot.pose_noise_m + MATCHED_M, 2.0 * robot.pose_error_m):
+        excess_m = abs(off) - SLIP_SHARE * abs(most)
+        if not 0.0 < excess_m <= min(NOISE_SIGMAS * robot.pose_noise_m + MATCHED_M, 2.0 * robot.pose_error_m):
             return self.shift
+
         shift = complex(*self.shift) - off * excess_m / abs(off)
         return shift.real, shift.imag
 
@@ -159,6 +169,8 @@ class ScanView(ScanMemory):
 
     def _read_sweep(self, sweep: Sweep, walls: Floats, body: SteeredBody) -> ScanReading:
         walls, slack_m, plug = self._door.look(walls, sweep.origin, sweep.hits[~sweep.known], body)
+
+        # Obstacles: unmapped hits, fixtures along walls, a door's leaf, and possible legs.
         things = sweep.things[:, :2]
         is_leaf = self._door.find_leaf(sweep.things[:, :2])
         fringes = _list_discs(sweep, things, np.full(len(things), _fringe_m(body)), body)
@@ -170,6 +182,8 @@ class ScanView(ScanMemory):
         hits = np.vstack([hits, _list_discs(sweep, things[is_leg], np.full(is_leg.sum(), _leg_m(body)), body)])
         wider_m = np.where(is_leg[~is_leaf], _leg_m(body) - _thing_m(body), 0.0)
         things = _list_for_pilot(things[~is_leaf], wider_m, fixtures, slack_m)
+
+        # Floor that the scanner does not show.
         gaps = sample_gaps(sweep.origin, sweep.telling_rad, body.wall_m, _reach_m(body) + body.radius_m)
         gaps = np.vstack([gaps, self.near_zone.unknown])
         unseen = gaps[self.grid.read(gaps, sweep.time_s).free_s < sweep.time_s - RECENT_S]
@@ -190,6 +204,7 @@ class ScanView(ScanMemory):
             return ScanScene(math.inf) if self._needs_scans else None
         if self.is_narrow and self._needs_scans:
             return ScanScene(math.inf)
+
         hazards = [self._hazard_of(one, now_s) for one in self.passers_by(persons, now_s)]
         sweep = self.latest
         age_s = self.age_s(self.latest.time_s, now_s)
@@ -201,6 +216,7 @@ class ScanView(ScanMemory):
         if len(sweep.at_rear):
             touch_m = np.full(len(sweep.at_rear), self._rear_m)
             hazards.append(Hazard(None, sweep.origin + sweep.at_rear, touch_m, np.zeros(len(touch_m)), 0.0, 0.0))
+
         due_s = sweep.time_s + DRIVER_S + max(SWEEP_S, 1.0 / self._rate_hz)
         return ScanScene(
             now_s - sweep.time_s,
@@ -216,24 +232,24 @@ class ScanView(ScanMemory):
         )
 
     def passers_by(self, persons: Collection[Mover], now_s: float) -> list[Mover]:
-        """The movers that have the right of way, but for these persons."""
+        """The movers that have the right of way, except for the given ``persons``."""
         return [one for one in self.movers if one not in persons and (one.is_new or now_s < one.moved_s + LINGERS_S)]
 
     def age_s(self, seen_s: float, now_s: float) -> float:
-        """The greatest age of a hit of the scan of a time."""
+        """The greatest present age of a hit in the scan of the time ``seen_s``."""
         return now_s - seen_s + self._older_s
 
     def touch_m(self) -> float:
-        """The robot touches a body when its centre is so near to a hit on it."""
+        """The distance between the robot's centre and a hit on a body at which the robot touches that body."""
         return self._robot.radius_m + SCATTER_M + 0.5 * min(self._robot.pose_error_m, MATCHED_M)
 
     def _hazard_at(self, places: Floats, age_s: float) -> Hazard:
-        """Somebody unseen, who may come at any speed from any of some places (n, 2)."""
+        """The hazard of somebody unseen, who may come at full speed from any of some positions (n, 2)."""
         each = np.ones(len(places))
         return Hazard(None, places, self.touch_m() * each, -WALKS_M_S * each, age_s, WALKS_M_S)
 
     def _hazard_of(self, mover: Mover, now_s: float) -> Hazard:
-        """Somebody who moves may come at any speed at once. Somebody who stands has to gain it."""
+        """The hazard of a mover. A moving body may come at full speed at once, but a standing one has to accelerate."""
         is_still = mover.stands and not mover.is_new
         each = np.ones(len(mover.hits))
         away_m_s = 0.0 if is_still else -WALKS_M_S
@@ -252,17 +268,17 @@ def _reach_m(body: Body) -> float:
 
 
 def _fringe_m(body: SteeredBody) -> float:
-    """From a hit to the centre of a robot that cannot touch it, even if it strays and its pose jumps."""
+    """The distance from a hit at which a robot's centre is safe, even if the robot strays and its pose jumps."""
     return body.radius_m + 0.5 * SCATTER_M + body.pose_error_m + 0.5 * body.tracking_m
 
 
 def _thing_m(body: SteeredBody) -> float:
-    """From a hit to the robot's centre. A greater margin than a wall's would block paths that the planner allows."""
+    """The distance that the robot's centre keeps from a hit. More than a wall's margin would block planned paths."""
     return min(_fringe_m(body), body.wall_m - 0.5 * SCATTER_M)
 
 
 def _leg_m(body: SteeredBody) -> float:
-    """From a hit that may lie on a leg to the centre of a robot that keeps clear of the body above."""
+    """The distance that the robot's centre keeps from a hit that may lie on a leg, to clear the body above it."""
     return max(_thing_m(body), body.radius_m + OVERHANG_M + 0.5 * SCATTER_M)
 
 
@@ -273,6 +289,7 @@ def _find_shallow(sweep: Sweep, walls: Floats, body: SteeredBody) -> Floats:
     rows = np.flatnonzero(np.hypot(*(hits - sweep.origin).T) < within_m)
     if len(rows) < SHALLOW_HITS:
         return NOWHERE
+
     near = walls[gaps_to_capsules(*sweep.origin, *sweep.origin, walls) < within_m + SHALLOW_M]
     stands_out = find_clear(hits[rows], near, SHALLOW_M)
     is_run = 2 * np.convolve(stands_out, np.ones(SHALLOW_HITS), "same") > SHALLOW_HITS
@@ -280,9 +297,10 @@ def _find_shallow(sweep: Sweep, walls: Floats, body: SteeredBody) -> Floats:
 
 
 def _list_for_pilot(things: Floats, wider_m: Floats, fixtures: Floats, slack_m: float) -> Floats:
-    """Discs (n, 5) around both kinds of hits (h, 2), of which a pilot has to keep as clear as of walls with a slack.
+    """Discs (n, 5) around the hits on obstacles (``things``) and on ``fixtures`` along walls, for the pilot.
 
-    ``wider_m`` (h,) is added to the radius of each of the things.
+    The pilot keeps as clear of these discs as of walls, less a door's slack ``slack_m``. ``wider_m`` has an extra
+    radius for each of the ``things``.
     """
     if not len(points := np.vstack([things, fixtures])):
         return NO_CAPSULES
@@ -301,7 +319,7 @@ def _list_obstacles(sweep: Sweep, body: SteeredBody) -> Floats:
 
 
 def _list_discs(sweep: Sweep, points: Floats, radii_m: Floats, body: Body) -> Floats:
-    """Those (n, 5) of the discs around some points (p, 2) that a body may reach on one scan."""
+    """The discs (n, 5) around some points (p, 2), as far as a body may reach them on one scan."""
     return np.asarray(
         np.column_stack([points, points, radii_m])[np.hypot(*(points - sweep.origin).T) < _reach_m(body) + radii_m]
     )

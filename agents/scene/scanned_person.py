@@ -1,8 +1,10 @@
 """Finds a ranged person in a robot's own scans, which show them far more exactly than a range does.
 
-After a wrong guess the person counts as a passer-by, and has the right of way as such. Near stairs, a scan may not show
-them, so the robot also minds the places where it would not.
-Positions are metres in the map frame.
+After a wrong guess the person counts as a passer-by, and has the right of way as such. Near stairs, a scan may miss the
+person, so the robot also keeps clear of the positions at which its scanner would not show them.
+
+A *mover* is a body in the scans that may move (:mod:`agents.scene.passers_by`). The *set* is the feasible set: all
+positions that agree with the team's ranges. Positions are metres in the map frame.
 """
 
 from __future__ import annotations
@@ -31,25 +33,25 @@ OVER_HEADS_M: Final = 1.0
 """Up to this distance, even the steepest stairs take no scanner's plane over the head of somebody who walks."""
 
 FRESH_S: Final = 0.45
-"""An older scan does not say where the person is, or is not."""
+"""A scan that is older than this does not say where the person is, or is not."""
 
 RANGED_S: Final = 1.0
-"""A body is taken for the person only with a range that is no older."""
+"""A new body is taken for the person only if the robot's last range is no older than this."""
 
 SLACK_M: Final = 0.25
-"""The centre of a body in a scan is so exact."""
+"""Greatest error of the centre of a body in a scan."""
 
 CONFINES_S: Final = 0.55
-"""Where the person can have got unseen is compared with the feasible set once in this time."""
+"""The area that the person can have reached unseen is clipped to the feasible set once in this time."""
 
 AHEAD_S: Final = np.array([-0.1, 0.1, 0.3])
-"""The robot also keeps from where the person is at these times from now, if they go on straight."""
+"""The robot also keeps clear of where the person is at these times from now, if they go on straight."""
 
 UNSURE_M_S: Final = 0.2
-"""So much of the speed at which the scans show the person leaving may be noise."""
+"""This much of the speed at which the scans show the person leaving may be noise."""
 
 BEHIND_RAD: Final = 0.6
-"""A place is behind a body if its direction differs by no more."""
+"""A position is behind a body if their directions from the robot differ by less than this."""
 
 
 class ScannedPerson:
@@ -58,7 +60,7 @@ class ScannedPerson:
     Args:
         person: whom it looks for.
         estimate: has the robot's own ranges to them.
-        has_tag: whether they wear a tag. That answers through walls, so the body in sight may be a passer-by's.
+        has_tag: whether they wear a tag. A tag answers through walls, so the body in sight may be a passer-by's.
     """
 
     def __init__(self, person: Person, estimate: SharedEstimate, *, has_tag: bool) -> None:
@@ -67,34 +69,35 @@ class ScannedPerson:
         self._top_m_s = max(float(person.speed_m_s), WALKS_M_S * has_tag)
         self._mover: Mover | None = None
         self._is_proven = False
-        """Whether the set has shown that no body near stairs is the person but that mover."""
+        """Whether the set has shown that the chosen mover is the person, near stairs."""
         self._checked_s = -math.inf
-        """The time of the scan that the guess is from."""
+        """The time of the scan in which the mover was last chosen."""
         self._is_visible = False
-        """Whether the scanner has ever shown the person. It shows none who is simulated among real robots."""
+        """Whether the scanner has ever shown the person. A real scanner never shows a simulated person."""
         self._hidden: HiddenWalker | None = None
         self._confined_s = -math.inf
 
     def identify(
         self, scans: ScanView, region: WalkedRegion, age_s: float, now_s: float, beyond: Floats | None
     ) -> Mover | None:
-        """The only body that has walked, lies in the set of that age, and fits the robot's last range; else None.
+        """The only body that has walked, lies in the set, and fits the robot's last range; else None.
 
-        Once found, a body stays the person for as long as it fits. ``beyond`` is None on a level floor. Near stairs it
-        has the points (k, 2) of the set's outline beyond a gate. Steps hide a person now and then, so a body that is
-        very near only has to move there.
+        ``age_s`` is the age of the set ``region``. Once found, a body stays the person for as long as it fits.
+        ``beyond`` is None on a level floor. Near stairs it has the points (k, 2) of the set's outline beyond a gate.
+        Steps hide a person now and then, so a body that is very near only has to move there.
         """
         if (sweep := scans.latest) is None or now_s > sweep.time_s + FRESH_S:
             return None
+
         if sweep.time_s != self._checked_s:
             self._checked_s = sweep.time_s
             slack_m = SLACK_M + self._person.speed_m_s * max(age_s, FRESH_S)
             fitting = [
-                one
-                for one in scans.movers
-                if (one.seen_s == sweep.time_s or one is self._mover) and self._fits(one, now_s)
-                if one.has_walked or (beyond is not None and _stirs_nearby(one, sweep))
-                if region.is_near(slack_m, one.centre) or (beyond is not None and _is_at(one, beyond, slack_m))
+                mover
+                for mover in scans.movers
+                if (mover.seen_s == sweep.time_s or mover is self._mover) and self._fits(mover, now_s)
+                if mover.has_walked or (beyond is not None and _stirs_nearby(mover, sweep))
+                if region.is_near(slack_m, mover.centre) or (beyond is not None and _is_at(mover, beyond, slack_m))
             ]
             if self._mover not in fitting:
                 self._mover = fitting[0] if len(fitting) == 1 else None
@@ -103,10 +106,10 @@ class ScannedPerson:
         return self._mover
 
     def if_mistaken(self, mover: Mover, scans: ScanView, unshown: Floats, position: Point) -> Floats:
-        """Where the person may be near stairs if the mover is somebody else, of the ``unshown`` places (u, 2).
+        """The ``unshown`` positions (u, 2) near stairs at which the person may be, if the mover is somebody else.
 
-        Once no such place was left, the mover is the person until another body moves. A robot that retreats from the
-        mover also retreats from the places behind it.
+        Once no such position is left, the mover counts as the person until another body walks. Positions behind the
+        mover are left out, because a robot that retreats from the mover also retreats from them.
         """
         arms = (unshown - position) @ (1.0, 1.0j)
         arm = complex(*np.subtract(mover.centre, position))
@@ -119,13 +122,14 @@ class ScannedPerson:
         """The hazards of the person as the scans show them, for a robot at a position."""
         arms = mover.hits - position
         away_m_s = arms @ mover.velocity / np.maximum(np.hypot(*arms.T), 1e-6) - UNSURE_M_S * (not mover.stands)
-        if not mover.is_one_person(self._person.radius_m):  # somebody else may be in it, and walk another way
+        if not mover.is_one_person(self._person.radius_m):  # somebody else may be in it, and walk in another direction
             away_m_s[:] = -self._top_m_s
         touch_m = np.full(len(arms), scans.touch_m())
         age_s = scans.age_s(mover.seen_s, now_s)
         seen = Hazard(self._person.name, mover.hits, touch_m, away_m_s, age_s, self._top_m_s)
         if mover.stands:
             return (seen,)
+
         seen = seen._replace(overtakes=_passes(mover, position, scans.touch_m() + DEPTH_M))
         # Somebody who walks round the robot is no longer behind it, where the scan has them.
         heading = mover.centre + np.outer(age_s + AHEAD_S, mover.velocity)
@@ -142,7 +146,7 @@ class ScannedPerson:
         age_s: float,
         now_s: float,
     ) -> Floats:
-        """The places (k, 2) in the robot's sight and within a reach at which its last scan would not show the person.
+        """The positions (k, 2) in the robot's sight and within reach at which its last scan would not show the person.
 
         These lie at the edge of the floor that the scan shows free, or on the set's outline (n, 2) beyond that edge.
         The person must have been able to get there unseen. The free floor shrinks with its age. Beyond a gate, a
@@ -154,17 +158,20 @@ class ScannedPerson:
         walker = self._follow_hidden(scans, region, age_s, now_s)
         edge = edge[walker.may_be_at(edge)]
         edge = edge[near.sees(edge)]
+
+        # Since the scan, the person may have walked onto the free floor.
         arms = edge - sweep.origin
         walked_m = self._person.speed_m_s * scans.age_s(sweep.time_s, now_s)
         nearer = edge - arms * np.minimum(walked_m / np.maximum(np.hypot(*arms.T), DEPTH_M), 0.5)[:, None]
         edge = np.vstack([edge, nearer])
         is_in_set = shapely.contains_xy(region.shape, *near.space.settle_all(edge).T)
+
         beyond = near.beyond_gates(outline, reach_m, is_straight=True)
         hidden = outline[near.sees(outline) & ~scans.shows_free(outline, 0.0) & walker.may_be_at(outline)]
         return np.vstack([edge[is_in_set], hidden, beyond[np.hypot(*(beyond - near.position).T) > OVER_HEADS_M]])
 
     def _follow_hidden(self, scans: ScanView, region: WalkedRegion, age_s: float, now_s: float) -> HiddenWalker:
-        """Where the person can have got unseen, without leaving the feasible sets. The present one has some age."""
+        """Update where the person can have got unseen without leaving the feasible sets. ``age_s`` is the set's age."""
         walker = self._hidden = self._hidden or HiddenWalker(scans.grid, self._top_m_s)
         if scans.watch(walker) and now_s >= self._confined_s + CONFINES_S:
             self._confined_s = now_s
@@ -173,7 +180,7 @@ class ScannedPerson:
         return walker
 
     def find_bodies(self, scans: ScanView, region: WalkedRegion, age_s: float, now_s: float) -> Floats | None:
-        """The places (k, 2) just behind the hits in a set of some age; None if the last scan proves nothing."""
+        """The centres (k, 2) of possible bodies behind the hits, within the set; None if the scan proves nothing."""
         if not self._is_visible or (sweep := scans.latest) is None or now_s > sweep.time_s + FRESH_S:
             return None
         arms = sweep.loose - sweep.origin
@@ -184,6 +191,7 @@ class ScannedPerson:
         )
 
     def _fits(self, mover: Mover, now_s: float) -> bool:
+        """Whether a mover agrees with the robot's last range. Without a recent range, only the chosen mover does."""
         own = self._estimate.own_range()
         if own is None or now_s > own.time_s + RANGED_S:
             return mover is self._mover
@@ -206,7 +214,7 @@ def _is_at(mover: Mover, points: Floats, within_m: float) -> bool:
 
 
 def _passes(mover: Mover, position: Point, apart_m: float) -> bool:
-    """Whether somebody who walks on straight will pass a robot. One who walks at it must find it free to retreat."""
+    """Whether a mover that walks on straight will pass a robot. A robot that it walks at must stay free to retreat."""
     x, y = mover.centre
     u, v = mover.velocity
     dx = position[0] - x

@@ -1,4 +1,4 @@
-"""Makes one robot's scene in each control period, from its pose, its map, its senses and its leader's word."""
+"""Makes one robot's *scene*, the input of its guard, in each control period: from its pose, map, sensors and orders."""
 
 from __future__ import annotations
 
@@ -20,11 +20,12 @@ from planning.segments import NO_CAPSULES
 from planning.unfolding import Unfolding
 
 GATE_M: Final = 6.0
-"""A robot minds the stairs from so near. Neither its rollouts nor its stopping tracks reach farther."""
+"""A robot takes stairs into account within this distance. Neither its rollouts nor its stopping tracks reach
+farther."""
 
 
 class MindedPerson(NamedTuple):
-    """How one robot minds one person."""
+    """One person whom a robot keeps clear of."""
 
     hazards: HazardFinder
     is_near: Callable[[float], bool] = lambda _: True
@@ -32,11 +33,11 @@ class MindedPerson(NamedTuple):
 
 
 class Surroundings(NamedTuple):
-    """A scene, and what was found on the way that only a pilot needs."""
+    """A scene, with further findings that only the pilot needs."""
 
     scene: Scene
     things: Floats = NO_CAPSULES
-    """(t, 5): the hits that are neither on the map nor on a known or moving body."""
+    """(t, 5): discs around the scan points that are neither on the map nor on a known or moving body."""
     passers_by: tuple[Mover, ...] = ()
     barred: Mapping[Gate, str] = {}
     """Each gate that the robot must not pass → the person who may be on the first steps behind it."""
@@ -47,9 +48,9 @@ class SceneMaker:
 
     Args:
         scans: has the robot's last scan.
-        persons: by name.
-        climb_m_s: the robot's pace on stairs; None if it takes none. Its map then has a wall in front of them,
-            and it takes ramps at the usual pace.
+        persons: the persons to keep clear of, by name.
+        climb_m_s: the robot's pace on stairs; None if it takes none. Its map then has a wall in front of them, and it
+            takes ramps at the usual pace.
     """
 
     def __init__(self, scans: ScanView, persons: Mapping[str, MindedPerson], climb_m_s: float | None) -> None:
@@ -58,7 +59,7 @@ class SceneMaker:
         self._climb_m_s = climb_m_s
 
     def surround(self, bare: Scene, body: SteeredBody, near: Vicinity, now_s: float) -> Surroundings:
-        """The whole scene, given one that has only the body, its motion, its lease and its ground."""
+        """The whole scene, given one that has only the body, its motion, its lease and its reserved area."""
         scans = self._scans
         present = {name: one.hazards for name, one in self._persons.items() if one.is_near(now_s)}
         scans.follow_into(near.position)
@@ -67,6 +68,7 @@ class SceneMaker:
         persons = [one.body for one in found if one.body is not None]
         for mover in persons:
             mover.is_person = True
+
         scene = replace(
             bare,
             walls=reading.walls,
@@ -94,14 +96,17 @@ def _with_stairs(
     is_climbing = building.flight_of(layer) is not None
     body = around.scene.body
     reach_m = body.stopping_m(body.top_m_s) + body.wall_m if is_climbing else GATE_M
+
     entries = []
     barred = dict[Gate, str]()
     pace_m_s = climb_m_s or CLIMB_M_S
     for gate in unfolding.gates_within(reach_m):
         is_taken = climb_m_s is not None or not building.has_steps[gate.flight]
-        if is_taken and (gate.storey == layer or (is_climbing and gate.flight != layer)):
+        is_entry = gate.storey == layer or (is_climbing and gate.flight != layer)
+        if is_taken and is_entry:
             who = next((name for name, one in persons.items() if one.may_be_on(building, gate, position, now_s)), None)
             entries.append(FlightEntry(gate.at(layer), gate.inward, gate.width_m, pace_m_s, who))
             barred |= {} if who is None else {gate: who}
+
     scene = replace(around.scene, flights=entries, pace_m_s=pace_m_s if is_climbing else math.inf)
     return around._replace(scene=scene, barred=barred)

@@ -1,4 +1,4 @@
-"""The floor around one robot in one control period: what it sees, and round which corners somebody may come."""
+"""Answers queries about the floor around one robot: what it sees, and round which corners somebody may come."""
 
 from __future__ import annotations
 
@@ -23,11 +23,11 @@ class WalledFloor(Protocol):
 
     @property
     def possible(self) -> Environment:
-        """All that is not known to be wall. Furniture and doors never shrink where a person may be."""
+        """All floor that is not known to be wall. Furniture and doors never shrink where a person may be."""
 
     @property
     def corners(self) -> Floats:
-        """(r, 3, 2): its reflex vertices, each between its neighbours."""
+        """(r, 3, 2): the reflex vertices of :attr:`possible`, each between its neighbours."""
 
 
 class Vicinity:
@@ -40,7 +40,7 @@ class Vicinity:
 
     @cached_property
     def unfolding(self) -> Unfolding | None:
-        """None on a single floor."""
+        """The building unfolded onto the position's level; None on a single floor."""
         building = self.floor.possible.building
         return None if building is None else Unfolding(building, self.position)
 
@@ -58,7 +58,10 @@ class Vicinity:
         return find_blind_corners(*self.position, reach_m, self.floor.corners, self.floor.possible.triangles)
 
     def jambs_of_gates(self, reach_m: float) -> Floats:
-        """Both ends (c, 2) of each gate within a distance. The layer of a flight has no corners there."""
+        """Both ends (c, 2) of each gate within a distance.
+
+        A *gate* is the line across the first or the last step of a flight. The layer of a flight has no corners there.
+        """
         if (around := self.unfolding) is None:
             return np.empty((0, 2))
         gates = around.gates_within(reach_m)
@@ -73,7 +76,7 @@ class Vicinity:
         return np.column_stack([corners, ends, np.zeros(len(corners))])
 
     def walks_m(self, corners: Floats, places: Floats, reach_m: float) -> Floats:
-        """No walk from any of some places (n, 2) to each corner (c, 2) is shorter: (c,), and at most a reach."""
+        """A lower bound (c,) on the walk from any of some positions (n, 2) to each corner, capped at ``reach_m``."""
         return measure_walks(corners, places, reach_m, self.floor.corners, self.floor.possible.triangles)
 
     def beyond_gates(self, points: Floats, reach_m: float, *, is_straight: bool = False) -> Floats:
