@@ -1,9 +1,15 @@
-"""Tight sets for parts of what a common error can be.
+"""Keeps one tight set for each slice of the interval in which the common error lies.
 
-If all ranges have an error in common that is known to 0.5 m, each of them may be off by so much, but not each in its
-own way. A single set with a bound that is wider by 0.5 m forgets that. So what the error can be is cut into slices.
-Each has a set of its own, whose bound is wider by half a slice only, and the target is in one of them. Slices that
-ranges contradict drop out. Until then a false one may wander off, so that the single set still counts, too.
+The *common error* is the error that all ranges share (:mod:`estimation.measurements.common_error`). If it is known to
+0.5 m, each range may be off by that much, but all ranges are off alike. A single set whose bound is 0.5 m wider does
+not use that. So the interval of the common error is cut into slices. Each slice has its own set, whose bound is wider
+by only half a slice, and the target is in one of these sets. A slice that the ranges contradict is dropped. Until then
+the set of a wrong slice may drift away, so the single set is still needed, too.
+
+Let the common error of a range lie within ±``uncertain``, and the rest of its error within ±``own``. Slice i of n then
+allows for the errors
+
+    uncertain · (2i + 1 − n) / n ± (uncertain / n + own),  clipped to the bound of the single set.
 """
 
 from __future__ import annotations
@@ -15,21 +21,21 @@ from typing import Final
 from numpy.typing import ArrayLike
 
 from estimation.exact_sets.tight_set import TightSet
-from estimation.measurements.common_error import CERTAIN, CommonError
+from estimation.measurements.common_error import CERTAIN_SIGMAS, CommonError
 
 SLICES: Final = 3
-"""More cost as much more time, and make the sets hardly smaller."""
+"""Number of slices. The time grows in proportion, and more slices make the sets hardly smaller."""
 
-MEAN_OF: Final = 10.0
-"""The usual range is a mean over about so many last ones."""
+USUAL_MEAN_RANGES: Final = 10.0
+"""The usual length of a range is a running mean over about this many ranges."""
 
 
 class ErrorSlices:
-    """The sets of all slices; they overlap.
+    """The tight sets of all slices of the common error. The sets overlap.
 
     Args:
-        held: where the target can be, whatever the error is.
-        common: what is known of the error, metres.
+        held: the single set, which contains the target whatever the common error is.
+        common: the filter of the common error.
         range_m: a range of usual length.
     """
 
@@ -41,16 +47,16 @@ class ErrorSlices:
 
     @property
     def sets(self) -> tuple[TightSet, ...]:
-        """The target is in one of them; none if ranges have contradicted all."""
+        """The sets of the remaining slices, one of which contains the target. Empty if ranges have contradicted all."""
         return tuple(self._sets.values())
 
     def _uncertain_m(self, range_m: float) -> float:
-        """How much the error of such a range can differ from what is corrected."""
+        """By how much the common error of a range of this length can differ from its correction, in metres."""
         variance = self._offset + range_m * (2.0 * self._both + range_m * self._scale)
-        return CERTAIN * math.sqrt(max(variance, 0.0))
+        return CERTAIN_SIGMAS * math.sqrt(max(variance, 0.0))
 
     def predict(self, distance_m: float) -> None:
-        """The target may have moved by this distance."""
+        """Grow all sets by the distance that the target may have moved."""
         for held in self._sets.values():
             held.predict(distance_m)
 
@@ -58,15 +64,18 @@ class ErrorSlices:
         """Take a range into account.
 
         Args:
-            anchor_xy: (2,) float, from where, metres.
-            range_m: corrected by what is known of the common error.
-            bound_m: how far it can be off, whatever the common error is.
-            least_m: how far it can be off besides that, at least.
+            anchor_xy: (2,) float, metres, the position of the radio.
+            range_m: the range, corrected for the estimated common error.
+            bound_m: the bound of its whole error, the uncertainty of the common error included.
+            least_m: the least bound of its error besides the common error.
         """
         uncertain_m = min(self._uncertain_m(range_m), self._most_m)
-        # Errors of shorter and longer ranges hang together less, by what is unknown of the share of the distance.
-        own_m = max(bound_m - self._most_m, least_m) + CERTAIN * math.sqrt(self._scale) * abs(range_m - self._usual_m)
-        self._usual_m += (range_m - self._usual_m) / MEAN_OF
+        # The scale is uncertain, so the common error of a range differs more the farther it is from the usual length.
+        own_m = max(bound_m - self._most_m, least_m) + CERTAIN_SIGMAS * math.sqrt(self._scale) * abs(
+            range_m - self._usual_m
+        )
+        self._usual_m += (range_m - self._usual_m) / USUAL_MEAN_RANGES
+
         for number, held in list(self._sets.items()):
             middle_m = uncertain_m * (2 * number + 1 - SLICES) / SLICES
             low_m = max(middle_m - uncertain_m / SLICES - own_m, -bound_m)

@@ -1,6 +1,8 @@
-"""A tight set for radios that nobody has calibrated: it finds out what bound holds.
+"""A tight set for radios that nobody has calibrated: it learns their error bound from the ranges.
 
-See :mod:`estimation.measurements.learned_bounds` for how. A running team does the same with its shared log.
+:mod:`estimation.measurements.learned_bounds` describes the learning, and a running team does the same with its shared
+log. The *common error* is the error that all ranges share; a Kalman filter estimates it
+(:mod:`estimation.measurements.common_error`).
 """
 
 from __future__ import annotations
@@ -15,17 +17,17 @@ from numpy.typing import ArrayLike
 
 from estimation.exact_sets.error_slices import ErrorSlices
 from estimation.exact_sets.tight_set import TightReport, TightSet
-from estimation.measurements.common_error import KEPT, OFFSET_M, Correction, Middle
+from estimation.measurements.common_error import KEPT_RANGES, OFFSET_M, Correction, Middle
 from estimation.measurements.learned_bounds import WINDOW, AnchoredRange, Check, LearnedBounds
 from estimation.measurements.learned_speed import WALK_M_S, LearnedSpeed
 from estimation.measurements.own_errors import OwnErrors
 
 TOUCH_M: Final = 0.01
-"""Pieces of a set that are no farther apart belong together."""
+"""Pieces of a set belong to one part if their bounding boxes are no farther apart than this."""
 
 
 def middle_of(held: TightSet) -> Middle | None:
-    """Middle and covariance of a set; None before its first range."""
+    """Centroid and covariance of a set; None before its first range."""
     if not held.started:
         return None
     x, y = held.centroid.tolist()
@@ -34,10 +36,13 @@ def middle_of(held: TightSet) -> Middle | None:
 
 
 def middle_to_begin(held: TightSet, known: LearnedBounds) -> Middle | None:
-    """From where the filter of the common error can begin; None if it has to wait, or has begun.
+    """The centroid and covariance at which the filter of the common error can start.
 
-    From places on a line, ranges leave the target and its mirror image for good. They are the same to both, so the
-    filter learns the same of them whichever it follows. After few ranges, parts that lie apart are no such images yet.
+    None if it must wait, or has started.
+
+    Ranges from positions on one line never tell the target from its mirror image. Both have the same ranges, so the
+    filter learns the same error whichever it follows, and starts in the larger part. But after only a few ranges,
+    separate parts of the set need not be mirror images, so the filter waits.
     """
     if known.common is not None or not held.started:
         return None
@@ -48,10 +53,10 @@ def middle_to_begin(held: TightSet, known: LearnedBounds) -> Middle | None:
 
 
 def freed(held: TightSet, known: LearnedBounds) -> LearnedBounds:
-    """What is known without a filter that is caught between the target and its mirror image.
+    """The learned bounds, less the common error's filter if that is caught between the target and its mirror image.
 
-    Ranges tell nothing there of the direction in which both lie. So it does not get away, and takes the way to them for
-    a common error.
+    Ranges there say nothing about the direction in which the two lie. So the filter does not get away, and takes its
+    distance from them for a common error.
     """
     common = known.common
     if common is None or not common.is_vague or not held.started or held.contains(common.mean[:2]):
@@ -66,6 +71,7 @@ def _parts(held: TightSet) -> list[TightSet]:
     high = np.maximum.reduceat(corners, starts[:-1])
     reach = np.all(low[:, None] <= high + TOUCH_M, axis=2)
     touch = reach & reach.T
+
     left = np.ones(len(low), dtype=np.bool_)
     parts = []
     while left.any():
@@ -92,26 +98,26 @@ class LearningSet:
     def __init__(self, bound_m: float = 0.2, speed_m_s: float | None = None) -> None:
         self._learned_speed = LearnedSpeed() if speed_m_s is None else None
         self.speed_m_s: float = WALK_M_S if speed_m_s is None else speed_m_s
-        """The greatest speed as it is known; read only."""
+        """The greatest speed of the target, as stated or as learned so far; read only."""
         self._bound_m = bound_m
         self._last_s = math.inf
         self._own_errors = OwnErrors(self.speed_m_s)
         self.known = LearnedBounds(bound_m, self.speed_m_s)
-        """What the ranges tell of their radios; read only."""
+        """What the ranges have shown about the errors of their radios; read only."""
         self._held = TightSet()
         self._slices: ErrorSlices | None = None
         self._first: TightSet | None = TightSet()
-        """As ``_held``, for radios that may be off by anything usual; None once they have been judged."""
+        """A set with a wider bound, which allows for a usual offset. None once the radios have been judged."""
         self._heard = 0
 
     @property
     def held(self) -> TightSet:
-        """Where the target can be; read only."""
+        """The set of positions where the target can be; read only."""
         return self._held if self._first is None else self._first
 
     @property
     def parts(self) -> tuple[TightSet, ...]:
-        """Of :attr:`held`, only what is in one of these sets can be the target's place. They overlap. Read only."""
+        """Overlapping sets that narrow :attr:`held`: the target is in it, and in at least one of them. Read only."""
         if self._first is None and self._slices is not None and self._slices.sets:
             return self._slices.sets
         return (self.held,)
@@ -122,7 +128,7 @@ class LearningSet:
         """Update the estimated region and the radios' error bounds with one range.
 
         Args:
-            time_s: when it was measured; it never decreases.
+            time_s: the time of the measurement; it never decreases.
             anchor_xy: (2,) float, metres, the position of the radio.
             range_m: the measured range, metres.
             radio: the name of the radio.
@@ -136,16 +142,20 @@ class LearningSet:
         if self._slices is not None:
             self._slices.predict(moved_m)
         self._last_s = time_s
+
+        # Learn from the checks, and cut the set.
         correction = self.known.correction
         self._learn(self.known.checked(radio, checks))
         x, y = np.asarray(anchor_xy, dtype=np.float64).tolist()
         placed = AnchoredRange(time_s, x, y, range_m)
-        # Where a range was wrong, the next one often is, too. After two, the set may be what is wrong.
+        # A range that the filter doubts does not narrow the set. After two rejections, the set itself may be wrong.
         settled = self._held.started and self._held.rejections < 2
         before = deepcopy(self._held) if settled and self.known.doubts(radio, placed) else None
         report = self._cut(anchor_xy, range_m, radio)
         if before is not None and not report.empty:
             self._held = before
+
+        # Learn from the range. If that restarts the set, the range is applied again.
         self.known = freed(self._held, self.known)
         middle = middle_to_begin(self._held, self.known)
         width_m = None
@@ -157,6 +167,8 @@ class LearningSet:
         if self._learned_speed is not None and self._learned_speed.take(self.known.common):
             self._go_faster(self._learned_speed.speed_m_s)
             self._cut(anchor_xy, range_m, radio)
+
+        # Update the wider first set and the slices.
         self._begin(anchor_xy, range_m, radio, moved_m, judged=width_m is not None)
         if report.restarted or self.known.correction != correction:
             self._slices = None
@@ -164,13 +176,13 @@ class LearningSet:
         return report
 
     def _begin(self, anchor_xy: ArrayLike, range_m: float, radio: str, moved_m: float, judged: bool) -> None:
-        """Take a range into account in the first set, as long as there is one.
+        """Apply a range to the wider first set, or drop that set once the radios have been judged.
 
-        Nothing is known of the radios then, and the stated bound is often false. That counts in ranges, not in seconds:
-        a log can pause after the first.
+        At first nothing is known about the radios, and the stated bound is often wrong. This phase is limited by a
+        number of ranges and not by a time, because a log can pause after its first range.
         """
         self._heard += 1
-        if self._first is None or judged or self._heard > KEPT:
+        if self._first is None or judged or self._heard > KEPT_RANGES:
             self._first = None
             return
         self._first.predict(moved_m)
@@ -178,24 +190,26 @@ class LearningSet:
         self._first.measure(anchor_xy, read_m, max(*bounds_m, self._bound_m + OFFSET_M))
 
     def _slice(self, anchor_xy: ArrayLike, range_m: float, radio: str, doubted: bool) -> None:
-        """Take a range into account in the sets for parts of the common error, or begin with these."""
+        """Apply a range to the sets for the slices of the common error, or start these sets."""
         read_m, (bound_m, _) = self.known.read(radio, range_m, (self._bound_m, self._bound_m))
         if self._slices is not None and self._slices.sets:
             if not doubted:
                 self._slices.measure(anchor_xy, read_m, bound_m, self._bound_m)
             return
+
         common = self.known.common
-        if self._held.started and self.known.correction != Correction() and common is not None and common.remainders:
+        is_corrected = self.known.correction != Correction()
+        if self._held.started and is_corrected and common is not None and common.remainders:
             self._slices = ErrorSlices(self._held, common, read_m)
 
     def _go_faster(self, speed_m_s: float) -> None:
-        """Begin again, as the set was made for a slower target."""
+        """Restart with a higher speed, because the set was made for a slower target."""
         self.speed_m_s = self._own_errors.speed_m_s = speed_m_s
         self.known = replace(self.known, speed_m_s=speed_m_s)
         self._forget()
 
     def _learn(self, known: LearnedBounds) -> bool:
-        """Go on with what is now known; returns whether the set has begun again."""
+        """Adopt newly learned bounds. Return whether the set had to restart for them."""
         changes = self.known.changes(known)
         self.known = known
         if changes:

@@ -1,8 +1,9 @@
-"""Calibration: from ranges at known positions, finds how to read a range and how wrong the reading can still be.
+"""Calibration: finds the correction and the error bound of a radio, from ranges between known positions.
 
-A range z is read as r = scale · z + offset, and the bound ε is such that |r − distance| ≤ ε. Every promise of the set
-filters rests on ε. A large ε costs area. One that is too small breaks the promise, and the slack of an ellipsoid hides
-that (see :mod:`estimation.measurements.containment_monitor`). So ε is measured, not guessed.
+A range z is read as r = scale · z + offset, and the bound ε is such that |r − distance| ≤ ε. The set filters contain
+the target only if ε holds. A large ε makes their sets large. With too small an ε a set can lose the target, and the
+slack of an ellipsoid hides that (see :mod:`estimation.measurements.containment_monitor`). So ε is measured, not
+guessed.
 
 There are two lines for two purposes:
 
@@ -17,9 +18,9 @@ Rousseeuw and K. Van Driessen, doi:10.1007/s10618-005-0024-4; each step lowers t
 minimum). The start is the repeated-median line, which half of the data cannot mislead (A. Siegel,
 doi:10.1093/biomet/69.1.242).
 
-Who does not know the share of outliers leaves it to the data (``coverage=None``). Then ranges are rejected that are
-:data:`FAR_OFF` times as far from the line as half of all ranges, but at most every fifth range: what happens more often
-is how the radio is, and ε has to bound it.
+If the share of outliers is unknown (``coverage=None``), the data decide. A range is then rejected if its error exceeds
+:data:`OUTLIER_MEDIANS` times the median error. At most every fifth range is rejected: more frequent errors are typical
+of the radio, and ε has to bound them.
 """
 
 from __future__ import annotations
@@ -37,33 +38,33 @@ from estimation.arrays import Floats
 CalibrationLine = Literal["unbiased", "narrowest"]
 
 _MOST_MEDIANS = 400
-"""The repeated median looks at all pairs of ranges. It takes an even sample of more ranges than this."""
+"""Most ranges that the repeated median uses, because it looks at all pairs. More ranges are sampled evenly."""
 
-FAR_OFF = 8.0
-"""A range so many times as far off as the median one is an outlier: 5.4 σ of normal errors, 4 times uniform ones."""
+OUTLIER_MEDIANS = 8.0
+"""An error above this multiple of the median error is an outlier: 5.4 σ of normal errors, 4 bounds of uniform ones."""
 
 _LEAST_MEDIAN_M = 0.02
-"""Ranges that are rounded to centimetres can all fit exactly but one; that one is no outlier."""
+"""Least value of the median error. Ranges rounded to centimetres can have a median error of zero."""
 
 MOST_REJECTED = 0.2
-"""Greatest share of ranges that are rejected without being asked for."""
+"""Greatest share of ranges that are rejected as outliers if no coverage is given."""
 
 
 class NotCalibrated(ValueError):
-    """Data that do not tell how to read a range; the text says why and what to do."""
+    """The data give no calibration. The message says why, and what to do."""
 
 
 @dataclass(frozen=True)
 class Calibration:
-    """How to read a range.
+    """The linear correction of a radio's ranges, and the bound of the error that remains.
 
     Attributes:
         scale: true metres per measured metre.
         offset_m: added after scaling.
         bound_m: ε, the greatest error of the kept ranges.
         kept: number of ranges that ε bounds.
-        left_out: number of ranges that it does not (0 when the coverage is 1).
-        rejected: their indices, ascending.
+        left_out: number of ranges that ε does not bound (0 when the coverage is 1).
+        rejected: the indices of the ranges left out, ascending.
     """
 
     scale: float
@@ -127,6 +128,8 @@ def calibrate(
         raise NotCalibrated(
             "all ranges are equal, so the scale cannot be estimated: give the scale, or move between ranges"
         )
+
+    # Choose the ranges to start with.
     fit = _fit_least_squares if line == "unbiased" else _fit_narrowest
     keep = np.arange(len(z))
     kept_count = len(z)
@@ -137,21 +140,24 @@ def calibrate(
         )
         if kept_count < len(z):
             keep = _best(d, z, start, kept_count)
+
+    # Concentration steps.
     for _ in range(100):
         slope, offset = fit(d[keep], z[keep], scale)
         best = _best(d, z, (slope, offset), kept_count)
         if np.array_equal(best, keep):
             break
         keep = best
+
     bound = float(np.abs(slope * z[keep] + offset - d[keep]).max())
     rejected = tuple(np.setdiff1d(np.arange(len(z)), keep).tolist())
     return Calibration(slope, offset, bound, kept_count, len(z) - kept_count, rejected)
 
 
 def count_outliers(errors: Floats, most: float = MOST_REJECTED) -> int:
-    """Number of errors (n,), metres, that are far off, but at most this share of them."""
+    """Number of outliers among errors (n,), in metres; at most the share ``most`` of all."""
     off = np.abs(errors)
-    far = int((off > FAR_OFF * max(median(off.tolist()), _LEAST_MEDIAN_M)).sum())
+    far = int((off > OUTLIER_MEDIANS * max(median(off.tolist()), _LEAST_MEDIAN_M)).sum())
     return min(far, math.floor(most * len(off)))
 
 
@@ -162,6 +168,7 @@ def _best(d: Floats, z: Floats, fit: tuple[float, float], count: int) -> NDArray
 
 
 def _fit_least_squares(d: Floats, z: Floats, scale: float | None) -> tuple[float, float]:
+    """Scale and offset of the least-squares line from ranges z to distances d. A given scale is kept."""
     if scale is not None:
         return scale, float(np.mean(d - scale * z))
     middle = z.mean()
@@ -170,12 +177,13 @@ def _fit_least_squares(d: Floats, z: Floats, scale: float | None) -> tuple[float
 
 
 def _fit_narrowest(d: Floats, z: Floats, scale: float | None) -> tuple[float, float]:
+    """Scale and offset of the line with the least greatest error. A given scale is kept."""
     if scale is not None:
         off = d - scale * z
         return scale, float(0.5 * (off.min() + off.max()))
     from scipy.optimize import linprog
 
-    # Distances less ranges, about their middle: small numbers, for which the solver's tolerances are tight enough.
+    # Fit d − z against z − mean(z). These numbers are small enough for the tolerances of the solver.
     middle = float(z.mean())
     off = d - z
     ones = np.ones((len(z), 1))
@@ -187,6 +195,7 @@ def _fit_narrowest(d: Floats, z: Floats, scale: float | None) -> tuple[float, fl
 
 
 def _repeated_median(d: Floats, z: Floats, scale: float | None) -> tuple[float, float]:
+    """Scale and offset of Siegel's repeated-median line. A given scale is kept."""
     if scale is None:
         some = np.linspace(0, len(z) - 1, min(len(z), _MOST_MEDIANS)).astype(int)
         across = z[some] - z[some][:, None]

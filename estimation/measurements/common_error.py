@@ -1,15 +1,36 @@
-"""The error that all ranges to a target have in common, such as that of the target's own radio, which no check shows.
+"""Estimates the *common error*: the error that all ranges to a target share, such as that of the target's own radio.
 
-If all ranges read 0.35 m too long, no single one can tell. But peers on different sides of the target then see it in
-different places, and as everybody moves on, only the true error makes its places agree with its speed. So a Kalman
-filter follows the target's place and velocity, and with them two numbers that stay as they are: an offset, and a share
-of the distance. It begins in the middle of the feasible set, and measures by itself how much ranges scatter.
+If all ranges read 0.35 m too long, no single range shows it. But radios on different sides of the target then put it at
+different positions. As everybody moves, only the true error makes these positions agree with the target's speed. So an
+extended Kalman filter estimates the target's position and velocity, and with them two constants: an ``offset`` in
+metres, and a ``scale``, the error as a share of the distance. The filter starts at the centroid of the *feasible set*,
+the positions that agree with all ranges. With a single radio, it learns nothing about the offset.
 
-How sure it is follows from the places of measuring. With a single observer, it learns nothing of the offset.
+Radios are *checked* if they have also measured ranges to known positions
+(:mod:`estimation.measurements.learned_bounds`). Such checks do not involve the target's radio.
 
-Source: to let the state include what a sensor is off is the textbook's way (Y. Bar-Shalom, X. Li and T. Kirubarajan,
-*Estimation with Applications to Tracking and Navigation*, "augmented state"). Two things are added: the distance to an
-uncertain place is longer than that to its middle, and ranges count the less the farther off they are.
+*Filter.* The state is x = (position, velocity, offset, scale), with the covariance P. Between ranges, x ← F x and P ← F
+P Fᵀ + Q (:mod:`estimation.measurements.target_motion`). For a range z, let d be the distance from the anchor (the
+radio's position) to the estimated position, u the unit vector in that direction, and ``across`` its normal. R is the
+variance of a range's error (the *scatter*), which the filter estimates, too:
+
+    jacobian   = H = [uᵀ 0 0 1 d]
+    bend       = acrossᵀ P across / 2d              by this, the mean distance exceeds d
+    innovation = z − (d + bend) (1 + scale) − offset
+    spread     = H P Hᵀ + 2 bend²                   variance of the predicted range
+    variance   = spread + R                         variance of the innovation
+    inflation  = max(1, innovation² / (variance · FAR_OFF_SIGMAS²))       outliers count less
+    gain       = P Hᵀ / (variance · inflation)
+    x ← x + gain · innovation
+    P ← (I − gain H) P (I − gain H)ᵀ + (R + variance · (inflation − 1)) gain gainᵀ
+    R ← R · (1 + (innovation² / variance − 1) / SCATTER_MEAN_RANGES)      not for outliers
+
+Errors that last for several ranges do not average out. So the gain of offset and scale has ``variance + lasting`` in
+the place of ``variance``, with lasting = LASTING_RANGES · LASTING_M², and their block of P also receives lasting ·
+inflation · gain gainᵀ.
+
+Source: the "augmented state" of Y. Bar-Shalom, X. Li and T. Kirubarajan, *Estimation with Applications to Tracking and
+Navigation*. The bend and the inflation are additions.
 """
 
 from __future__ import annotations
@@ -27,95 +48,104 @@ from estimation.measurements.calibration import count_outliers
 from estimation.measurements.target_motion import motion
 
 OFFSET_M: Final = 0.5
-"""Standard deviation of the offset before any range. Chosen: delays of antennas make some decimetres."""
+"""Standard deviation of the offset before any range. Chosen: antenna delays cause some decimetres."""
 
-SCALE: Final = 0.05
-"""The same of the share of the distance,"""
+SCALE_DEVIATION: Final = 0.05
+"""Standard deviation of the scale before any range."""
 
-CHECKED_SCALE: Final = 0.005
-"""and if the radios have been checked, which would show a wrong scale."""
+CHECKED_SCALE_DEVIATION: Final = 0.005
+"""Standard deviation of the scale before any range, for checked radios. Checks would show a wrong scale."""
 
 START_M: Final = 1.0
-"""The filter begins when the set has become so narrow (standard deviation). It may be off by so much, too."""
+"""The filter starts when the set's standard deviation is at most this. Its start position may be off by as much."""
 
-LEAST_M: Final = 0.03
-"""Ranges are taken to scatter by so much at least, however well they agree."""
+LEAST_SCATTER_M: Final = 0.03
+"""Least standard deviation of a range's error, however well ranges agree.
+
+It also serves as the least distance that the filter divides by.
+"""
 
 LASTING_M: Final = 0.1
-"""Ranges may be off by so much more for a while, with the direction of an antenna or what is around it.
+"""Size of an error that lasts for a while, and depends on the direction of an antenna or on its surroundings.
 
-That looks like motion, so scatter does not show it. Only ranges from many sides tell an offset apart from it."""
+Such an error looks like motion, so the scatter does not show it. Only ranges from many sides tell it from an offset.
+"""
 
-LASTS: Final = 20.0
-"""It stays the same for about so many ranges,"""
+LASTING_RANGES: Final = 20.0
+"""Number of ranges for which a lasting error stays about the same."""
 
-CHECKED_LASTS: Final = 1.0
-"""and for one if the radios have been checked: then only the target's own can be off."""
+CHECKED_LASTING_RANGES: Final = 1.0
+"""Number of ranges for which a lasting error stays, for checked radios. Only the target's radio can then be off."""
 
-SCATTER_OF: Final = 64.0
-"""Their scatter is a mean over about so many last ones."""
+SCATTER_MEAN_RANGES: Final = 64.0
+"""The scatter is a running mean over about this many ranges."""
 
-FAR: Final = 3.0
-"""Ranges that are off by more standard deviations count less."""
+FAR_OFF_SIGMAS: Final = 3.0
+"""A range whose innovation exceeds this many standard deviations is *far off*, and counts less."""
 
-LOST: Final = 12
-"""After so many of them in a row the filter has lost the target."""
+LOST_AFTER_RANGES: Final = 12
+"""The filter has lost the target after this many ranges in a row that are far off."""
 
 VAGUE_M: Final = 2.0 * START_M
-"""A filter that is less sure of its place (standard deviation) hardly knows where the target is."""
+"""A filter whose position has a greater standard deviation than this hardly knows where the target is."""
 
-KEPT: Final = 512
-"""Number of ranges whose errors are kept."""
+KEPT_RANGES: Final = 512
+"""Number of the latest ranges whose errors are kept."""
 
-ENOUGH: Final = 16
-"""Number of ranges that it takes to judge."""
+LEAST_RANGES: Final = 16
+"""Number of ranges that are needed to choose a correction, or to tell that nobody moves."""
 
-BROKEN: Final = 3
-"""A bound is broken by so many ranges that are no outliers."""
+BREAKING_RANGES: Final = 3
+"""A bound counts as broken if this many ranges exceed it, outliers aside."""
 
-LIKELY: Final = 0.25
-"""Ranges of checked radios break a bound if they are beyond it by so many standard deviations of the common error, and
-those of others if they seem to be beyond it. More leaves the target outside of its set for longer where all see it from
-one side. With less, the sets of radios that keep their bound are twice as large."""
+BREAKING_SIGMAS: Final = 0.25
+"""A range of a checked radio breaks its bound if it exceeds it by this many standard deviations of the common error.
 
-GONE: Final = 1.5
-"""The stated bound is in force again once no range is beyond it, if the common error is as large as so many allow."""
+For other radios, any excess counts. A greater value leaves the target outside its set for longer when all radios are on
+one side of it. A smaller value doubles the sets of radios that keep their bound.
+"""
 
-RIGHT: Final = 4.0
-"""It is in force again, too, once it has become so many times likelier than before any range that checked radios have
-no error in common. Outliers can feign one that is as uncertain as it is large, and then nothing else disproves it."""
+RELEASING_SIGMAS: Final = 1.5
+"""A correction ends when ranges would keep their bound even with this many standard deviations more error."""
 
-BENT_M: Final = 0.3
-"""The filter reckons with straight lines. So it leaves out ranges of checked radios whose rings bend by more than this
-where the target may be.
+NO_OFFSET_ODDS: Final = 4.0
+"""A correction of checked radios also ends when the ranges have made a zero offset this many times more likely.
 
-If only a robot near by ranged the target, the filter would else be sure of a place on the wrong side, and take for a
-common error what others range later. Chosen: about the bound of usual radios."""
+Outliers can feign an offset that is as uncertain as it is large, and no other test disproves such an offset.
+"""
 
-TELLS: Final = 0.5
-"""While two checked radios measure and nobody moves, a range tells of the offset only if it shows this share of it.
+MOST_BEND_M: Final = 0.3
+"""Greatest bend at which the filter uses a range of a checked radio. Chosen: about the bound of usual radios.
 
-Two radios cannot tell an offset from another place of a target that stands. But the filter's place wavers with each
-range, which it would take for new directions, until it is sure of an offset that is not there."""
+The filter takes the circle of a range for a straight line. Without this limit, ranges from one nearby robot would make
+it sure of a position on the wrong side. It would then take the later ranges of other radios for a common error.
+"""
 
-SAME_M: Final = 0.2
-"""The filter's distances to a target that stands waver by less, on average."""
+LEAST_OBSERVED_SHARE: Final = 0.5
+"""While nobody moves, a range of a checked radio updates the common error only if it observes this share of it.
 
-CERTAIN: Final = 3.0
-"""It is off by no more than so many."""
+Two radios cannot tell an offset from another position of a standing target. But the estimated position wavers with each
+range. The filter would take that for new directions, and become sure of an offset that does not exist.
+"""
 
-USUAL: Final = 0.99
-"""Share of the remaining errors that their width is taken from."""
+AT_REST_M: Final = 0.2
+"""The estimated distances to a standing target waver by less than this, on average."""
 
-SURER: Final = 0.8
-"""A correction gives way to one that allows for so much less,"""
+CERTAIN_SIGMAS: Final = 3.0
+"""An estimate of the filter is taken to be off by at most this many standard deviations."""
 
-NEWS_M: Final = 0.02
-"""or for something else, unless it is only so much beyond."""
+WIDTH_QUANTILE: Final = 0.99
+"""The width of the remaining errors is this quantile of their absolute values."""
+
+NARROWER_SHARE: Final = 0.8
+"""A new correction replaces the present one if its ``wider_m`` is at most this share of the present one's."""
+
+LEAST_CHANGE_M: Final = 0.02
+"""A new correction also replaces the present one if it allows for errors that lie more than this beyond it."""
 
 
 class Middle(NamedTuple):
-    """Middle and covariance of a feasible set; metres, metres²."""
+    """Centroid and covariance of a feasible set, in metres and square metres."""
 
     x: float
     y: float
@@ -125,44 +155,44 @@ class Middle(NamedTuple):
 
 
 class Correction(NamedTuple):
-    """How to read ranges that have an error in common. As it is by default, it changes nothing."""
+    """How to correct ranges for their common error. The default changes nothing."""
 
     offset_m: float = 0.0
     scale: float = 0.0
-    """They are too long by the offset and this share of the distance."""
+    """Ranges are too long by ``offset_m`` plus this share of the distance."""
     wider_m: float = 0.0
-    """By how much they may be further off than the radios' own errors are."""
+    """By how much the bound of a corrected range is wider than that of its radio."""
 
     def error_m(self, range_m: float) -> float:
-        """How much too long such a range is."""
+        """By how much a measured range is too long, in metres."""
         return (self.offset_m + self.scale * range_m) / (1.0 + self.scale)
 
     def includes(self, other: Correction, ranges_m: tuple[float, float]) -> bool:
-        """Whether it allows for all errors that another one allows for, from the shortest to the longest range."""
+        """Whether this correction allows for all errors that the other does, at both the shortest and longest range."""
         apart_m = max(abs(self.error_m(range_m) - other.error_m(range_m)) for range_m in ranges_m)
-        return apart_m <= self.wider_m - other.wider_m + NEWS_M
+        return apart_m <= self.wider_m - other.wider_m + LEAST_CHANGE_M
 
 
 class Remainder(NamedTuple):
-    """What a range was off besides the common error, and besides what the target may have moved meanwhile."""
+    """The residual of a range: its error besides the common error, and besides the target's motion while measuring."""
 
     distance_m: float
     error_m: float
-    """Scaled, so that it scatters as the errors of ranges do."""
+    """The residual times ``share``, so that it has the variance of a range's error."""
     share: float
-    """How much of it is the range's error for certain, and not the filter's; 0 to 1."""
+    """√(scatter / variance of the innovation), 0 to 1: the share that is the range's error, and not the filter's."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
 class CommonError:
-    """The state of the filter; a value.
+    """The state of the Kalman filter of the common error. It is immutable: each update returns a new state.
 
     Attributes:
-        time_s: of the last range.
-        mean: (6,) float: place, velocity, offset, and share of the distance; metres and seconds, map frame.
+        time_s: the time of the last range.
+        mean: (6,) float: x, y, their velocities, offset and scale; metres and seconds, map frame.
         covariance: (6, 6) float.
         scatter_m2: variance of the errors of single ranges.
-        remainders: of the last ranges.
+        remainders: the residuals of the latest ranges, the oldest first.
         surprises: number of ranges in a row that were far off.
     """
 
@@ -184,28 +214,32 @@ class CommonError:
         checked: bool = False,
         lost: CommonError | None = None,
     ) -> CommonError | None:
-        """The filter in the middle of a feasible set; None if that is too wide.
+        """A new filter at the centroid of a feasible set; None if the set is too wide.
 
         Args:
-            time_s: now.
-            middle: of the set.
-            correction: as far as it is known.
+            time_s: the present time.
+            middle: centroid and covariance of the set.
+            correction: the present correction, which gives the first offset and scale.
             bound_m: stated bound of a range.
             speed_m_s: greatest speed of the target.
             checked: whether the radios' scales are known.
-            lost: a filter that is outside of the set. Most such have followed the target's mirror image, from where
-                ranges are the same. So what it knows of the common error is kept, though half as sure.
+            lost: the previous filter, if any. Most lost filters have followed the target's mirror image, which has the
+                same ranges. So its common error is kept, with twice the standard deviation.
         """
         x, y, xx, xy, yy = middle
         if xx + yy > START_M**2:
             return None
-        pace = 0.5 * speed_m_s**2
-        scale = CHECKED_SCALE if checked else SCALE
-        covariance = np.diag([xx + START_M**2, yy + START_M**2, pace, pace, OFFSET_M**2, scale**2])
+
+        velocity_variance = 0.5 * speed_m_s**2
+        scale = CHECKED_SCALE_DEVIATION if checked else SCALE_DEVIATION
+        covariance = np.diag(
+            [xx + START_M**2, yy + START_M**2, velocity_variance, velocity_variance, OFFSET_M**2, scale**2]
+        )
         covariance[0, 1] = covariance[1, 0] = xy
         mean = np.array([x, y, 0.0, 0.0, correction.offset_m, correction.scale])
         if lost is None or 4.0 * lost.covariance[4, 4] >= OFFSET_M**2:
-            return cls(time_s, mean, covariance, max(bound_m**2 / 3.0, LEAST_M**2))
+            return cls(time_s, mean, covariance, max(bound_m**2 / 3.0, LEAST_SCATTER_M**2))
+
         mean[4:] = lost.mean[4:]
         covariance[4:, 4:] = 4.0 * lost.covariance[4:, 4:]
         return cls(time_s, mean, covariance, lost.scatter_m2)
@@ -222,111 +256,119 @@ class CommonError:
         checked: bool = False,
         learns: bool = True,
     ) -> CommonError | None:
-        """The state after a range; None if the target is lost, so that the filter has to begin again. O(1).
+        """The state after a range; None if the target is lost, so that the filter has to restart. O(1).
 
         Args:
-            time_s: when it was measured.
-            anchor: from where, metres.
-            range_m: without what is known of the radio that measured it.
+            time_s: the time of the measurement.
+            anchor: the position of the radio, metres.
+            range_m: the range, corrected for the known error of its radio.
             speed_m_s: greatest speed of the target.
-            late_m: how much too long the range may be for having passed a wall. Such a range tells nothing of the
-                common error, and where the target is only if that is known worse.
-            moved_m: how far the target may have gone while it was measured.
+            late_m: by how much a wall may have lengthened the range. If above 0, the range does not change the common
+                error, and changes the position only if that is less certain than this.
+            moved_m: how far the target may have moved during the measurement.
             checked: whether the radios that measure have been checked.
             learns: whether the range may change the common error, too.
         """
-        mean, covariance, along, distance_m, bend_m, spread = _predicted(self, time_s, anchor, speed_m_s)
-        if checked and bend_m > BENT_M:
+        mean, covariance, jacobian, distance_m, bend_m, spread = _predicted(self, time_s, anchor, speed_m_s)
+        if checked and bend_m > MOST_BEND_M:
             return replace(self, time_s=time_s, mean=mean, covariance=covariance)
-        known = covariance @ along
-        off_m = range_m - distance_m - float(mean[4]) - float(mean[5]) * distance_m
+
+        cross_covariance = covariance @ jacobian
+        innovation_m = range_m - distance_m - float(mean[4]) - float(mean[5]) * distance_m
         if late_m > 0.0:
-            return self._seek(time_s, mean, covariance, along, off_m - 0.5 * late_m, late_m)
+            return self._seek(time_s, mean, covariance, jacobian, innovation_m - 0.5 * late_m, late_m)
+
         variance = spread + self.scatter_m2
-        deviations = abs(off_m) / math.sqrt(variance)
-        surprises = self.surprises + 1 if deviations > FAR else 0
-        if surprises == LOST:
+        sigmas = abs(innovation_m) / math.sqrt(variance)
+        surprises = self.surprises + 1 if sigmas > FAR_OFF_SIGMAS else 0
+        if surprises == LOST_AFTER_RANGES:
             return None
+
         share = math.sqrt(self.scatter_m2 / variance)
-        # Those that are far off tell nothing of the others' scatter.
-        scatter_m2 = self.scatter_m2 * (1.0 + (deviations**2 - 1.0) / SCATTER_OF if deviations <= FAR else 1.0)
-        far = max(1.0, deviations / FAR) ** 2
-        gain = known / (variance * far)
-        left_m = math.copysign(max(0.0, abs(off_m) - moved_m), off_m)
-        # What lasts counts as noise for the common error alone: there it does not average out.
-        lasting = (CHECKED_LASTS if checked else LASTS) * LASTING_M**2
-        shown = abs(along[4:] @ known[4:])
-        unknown = along[4:] @ covariance[4:, 4:] @ along[4:]
-        is_blind = checked and shown < TELLS * unknown and self._is_at_rest()
-        gain[4:] = known[4:] / ((variance + lasting) * far) if learns and not is_blind else 0.0
-        left = _SAME - np.outer(gain, along)
-        noise = (self.scatter_m2 + variance * (far - 1.0)) * np.outer(gain, gain)
-        noise[4:, 4:] += lasting * far * np.outer(gain[4:], gain[4:])
+        # A range that is far off does not change the scatter.
+        growth = 1.0 + (sigmas**2 - 1.0) / SCATTER_MEAN_RANGES if sigmas <= FAR_OFF_SIGMAS else 1.0
+        scatter_m2 = self.scatter_m2 * growth
+
+        inflation = max(1.0, sigmas / FAR_OFF_SIGMAS) ** 2
+        gain = cross_covariance / (variance * inflation)
+        residual_m = math.copysign(max(0.0, abs(innovation_m) - moved_m), innovation_m)
+
+        # A lasting error counts as noise only for offset and scale, because there it does not average out.
+        lasting = (CHECKED_LASTING_RANGES if checked else LASTING_RANGES) * LASTING_M**2
+        observed = abs(jacobian[4:] @ cross_covariance[4:])
+        common_variance = jacobian[4:] @ covariance[4:, 4:] @ jacobian[4:]
+        is_blind = checked and observed < LEAST_OBSERVED_SHARE * common_variance and self._is_at_rest()
+        gain[4:] = cross_covariance[4:] / ((variance + lasting) * inflation) if learns and not is_blind else 0.0
+
+        i_minus_kh = _IDENTITY - np.outer(gain, jacobian)
+        noise = (self.scatter_m2 + variance * (inflation - 1.0)) * np.outer(gain, gain)
+        noise[4:, 4:] += lasting * inflation * np.outer(gain[4:], gain[4:])
         return CommonError(
             time_s,
-            mean + gain * off_m,
-            left @ covariance @ left.T + noise,
-            max(scatter_m2, LEAST_M**2),
-            (*self.remainders, Remainder(distance_m, left_m * share, share))[-KEPT:],
+            mean + gain * innovation_m,
+            i_minus_kh @ covariance @ i_minus_kh.T + noise,
+            max(scatter_m2, LEAST_SCATTER_M**2),
+            (*self.remainders, Remainder(distance_m, residual_m * share, share))[-KEPT_RANGES:],
             surprises,
         )
 
     def _is_at_rest(self) -> bool:
         """Whether the last ranges measured only two distances, as those of two radios do while nobody moves."""
-        last = sorted(one.distance_m for one in self.remainders[-ENOUGH:])
-        if len(last) < ENOUGH:
+        last = sorted(one.distance_m for one in self.remainders[-LEAST_RANGES:])
+        if len(last) < LEAST_RANGES:
             return False
-        near_m = last[ENOUGH // 4]
-        far_m = last[-ENOUGH // 4]
-        return sum(min(abs(one - near_m), abs(one - far_m)) for one in last) < ENOUGH * SAME_M
+        near_m = last[LEAST_RANGES // 4]
+        far_m = last[-LEAST_RANGES // 4]
+        return sum(min(abs(one - near_m), abs(one - far_m)) for one in last) < LEAST_RANGES * AT_REST_M
 
     def doubts(self, time_s: float, anchor: tuple[float, float], range_m: float, speed_m_s: float) -> bool:
-        """Whether a range is far off from what all others tell; arguments as for :meth:`follow`."""
+        """Whether a range is far off from the filter's prediction. The arguments are those of :meth:`follow`."""
         mean, _, _, distance_m, _, spread = _predicted(self, time_s, anchor, speed_m_s)
-        off_m = range_m - distance_m - float(mean[4]) - float(mean[5]) * distance_m
-        return abs(off_m) > FAR * math.sqrt(spread + self.scatter_m2)
+        innovation_m = range_m - distance_m - float(mean[4]) - float(mean[5]) * distance_m
+        return abs(innovation_m) > FAR_OFF_SIGMAS * math.sqrt(spread + self.scatter_m2)
 
     def _seek(
-        self, time_s: float, mean: Floats, covariance: Floats, along: Floats, off_m: float, late_m: float
+        self, time_s: float, mean: Floats, covariance: Floats, jacobian: Floats, innovation_m: float, late_m: float
     ) -> CommonError:
-        """The state after a range that may be late: place and velocity follow it, and the common error stays.
+        """The state after a range that a wall may have lengthened. Only position and velocity change.
 
-        A Kalman filter that considers some numbers without changing them (S. F. Schmidt).
+        This is the update of a Schmidt–Kalman filter (S. F. Schmidt), with the noise variance ``late_m``². It is left
+        out while the position is known better than to ``late_m`` in the direction of the range.
         """
-        if along[:2] @ covariance[:2, :2] @ along[:2] > late_m**2:
-            known = covariance @ along
-            gain = known / (float(along @ known) + late_m**2)
+        if jacobian[:2] @ covariance[:2, :2] @ jacobian[:2] > late_m**2:
+            cross_covariance = covariance @ jacobian
+            gain = cross_covariance / (float(jacobian @ cross_covariance) + late_m**2)
             gain[4:] = 0.0
-            left = _SAME - np.outer(gain, along)
-            mean = mean + gain * off_m
-            covariance = left @ covariance @ left.T + late_m**2 * np.outer(gain, gain)
+            i_minus_kh = _IDENTITY - np.outer(gain, jacobian)
+            mean = mean + gain * innovation_m
+            covariance = i_minus_kh @ covariance @ i_minus_kh.T + late_m**2 * np.outer(gain, gain)
         return CommonError(time_s, mean, covariance, self.scatter_m2, self.remainders, self.surprises)
 
     @property
     def is_vague(self) -> bool:
-        """Whether it hardly knows where the target is."""
+        """Whether the filter hardly knows where the target is."""
         return bool(self.covariance[0, 0] + self.covariance[1, 1] > VAGUE_M**2)
 
     def knows_less(self, middle: Middle) -> bool:
-        """Whether a feasible set tells far more of the target's place, so that the filter had better begin there."""
+        """Whether a feasible set locates the target far better than the filter, which should then restart there."""
         return bool(self.covariance[0, 0] + self.covariance[1, 1] > 2.0 * (middle.xx + middle.yy + START_M**2))
 
     def is_lost(self, middle: Middle) -> bool:
-        """Whether the filter is outside of a feasible set, almost for certain: it has lost the target."""
+        """Whether the filter's position is almost certainly outside a feasible set, so that it has lost the target."""
         away = self.mean[:2] - middle[:2]
         spread = self.covariance[:2, :2] + np.array([[middle.xx, middle.xy], [middle.xy, middle.yy]])
-        return bool(away @ np.linalg.solve(spread + LEAST_M**2 * np.eye(2), away) > CERTAIN**2)
+        return bool(away @ np.linalg.solve(spread + LEAST_SCATTER_M**2 * np.eye(2), away) > CERTAIN_SIGMAS**2)
 
     def outline(self, time_s: float, speed_m_s: float) -> Floats:
-        """Where the target is then, almost for certain: corners of an ellipse, (8, 2) metres."""
+        """Points on the ellipse in which the target almost certainly is at a time: (8, 2) float, metres."""
         mean, covariance = _moved(self, time_s, speed_m_s)
         sizes, axes = np.linalg.eigh(covariance[:2, :2])
-        corners: Floats = mean[:2] + CERTAIN * (_CIRCLE * np.sqrt(np.maximum(sizes, 0.0))) @ axes.T
+        corners: Floats = mean[:2] + CERTAIN_SIGMAS * (_CIRCLE * np.sqrt(np.maximum(sizes, 0.0))) @ axes.T
         return corners
 
     @property
     def distances_m(self) -> tuple[float, float]:
-        """The least and the greatest distance that was measured."""
+        """The least and the greatest estimated distance among the kept ranges."""
         distances = [one.distance_m for one in self.remainders]
         return min(distances, default=0.0), max(distances, default=0.0)
 
@@ -340,82 +382,97 @@ class CommonError:
         checked: bool = False,
         width_m: float | None = None,
     ) -> Correction:
-        """How to read ranges from now on.
+        """The correction for the next ranges. It is the default, which changes nothing, while they keep their bound.
 
         Args:
-            allowed: the errors of the radios that measure, least and greatest, metres.
+            allowed: the least and the greatest error that the radios' bounds allow, metres.
             margin: factor on the width of the remaining errors.
             most_outliers: greatest share of ranges that are left out because they are far off.
-            before: the present correction; it stays while it allows for what is seen, and not for much more.
+            before: the present correction. It stays while it allows for the errors seen, and not for much more.
             checked: whether the radios that measure have been checked.
-            width_m: how far ranges may be off besides, if that is known better than from what this filter leaves.
+            width_m: how far a range may be off besides the common error. If None, the filter's residuals give it.
         """
-        if len(self.remainders) < ENOUGH:
+        if len(self.remainders) < LEAST_RANGES:
             return before
-        distances, left, share = np.fromiter(chain.from_iterable(self.remainders), np.float64).reshape(-1, 3).T
-        count = len(left) - count_outliers(left, most_outliers)
-        kept = np.argsort(np.abs(left), kind="stable")[:count]
+
+        # Estimate by how much the error of each kept range exceeds the bound.
+        distances, residuals, share = np.fromiter(chain.from_iterable(self.remainders), np.float64).reshape(-1, 3).T
+        count = len(residuals) - count_outliers(residuals, most_outliers)
+        kept = np.argsort(np.abs(residuals), kind="stable")[:count]
         common = self.mean[4] + self.mean[5] * distances[kept]
-        (offset, both), (_, scale) = self.covariance[4:, 4:].tolist()
-        deviations = np.sqrt(np.maximum(offset + 2.0 * both * distances + scale * distances**2, 0.0))[kept]
-        errors = common + (left * share)[kept]
-        beyond = np.maximum(errors - allowed[1], allowed[0] - errors)
-        if not checked and len(left) >= SCATTER_OF:
-            # A range that is off draws the filter after it, so what is left understates errors. Their scatter does not:
-            # even errors reach √3 times as far.
+        (offset_variance, cross), (_, scale_variance) = self.covariance[4:, 4:].tolist()
+        deviations = np.sqrt(
+            np.maximum(offset_variance + 2.0 * cross * distances + scale_variance * distances**2, 0.0)
+        )[kept]
+        errors = common + (residuals * share)[kept]
+        excess_m = np.maximum(errors - allowed[1], allowed[0] - errors)
+        if not checked and len(residuals) >= SCATTER_MEAN_RANGES:
+            # A wrong range pulls the filter towards it, so the residuals underestimate the errors. The scatter does
+            # not: uniform errors reach √3 standard deviations.
             reach = np.abs(common - 0.5 * (allowed[0] + allowed[1])) + math.sqrt(3.0 * self.scatter_m2)
-            beyond = np.maximum(beyond, reach - 0.5 * (allowed[1] - allowed[0]) - LIKELY * deviations)
+            excess_m = np.maximum(excess_m, reach - 0.5 * (allowed[1] - allowed[0]) - BREAKING_SIGMAS * deviations)
+
         if checked and before != Correction() and self._is_right():
             return Correction()
-        # Radios that only see each other's errors may be off alike. So that counts until it is known to be little.
-        deviations_off = LIKELY * checked if before == Correction() and width_m is None else -GONE
-        # Those that are far off narrow no set, so they need no correction. If there is one, it allows for them, too.
-        usual = np.abs(left[kept]) <= FAR * math.sqrt(self.scatter_m2)
-        if (usual & (beyond > deviations_off * deviations)).sum() < BROKEN:
+
+        # Radios that are only compared with each other may all be off alike. So the common error counts until it is
+        # known to be small. The same holds once there is a correction.
+        needs_proof = before == Correction() and width_m is None
+        threshold_sigmas = BREAKING_SIGMAS * checked if needs_proof else -RELEASING_SIGMAS
+        # Ranges that are far off narrow no set, so they call for no correction. An existing one allows for them, too.
+        is_inlier = np.abs(residuals[kept]) <= FAR_OFF_SIGMAS * math.sqrt(self.scatter_m2)
+        if (is_inlier & (excess_m > threshold_sigmas * deviations)).sum() < BREAKING_RANGES:
             return Correction()
+
+        # The bound is broken: widen it by the uncertainty of the correction, and by the excess of the residuals.
         if width_m is None:
-            width_m = margin * float(np.quantile(np.abs(left[kept]), USUAL))
-        wider_m = CERTAIN * float(deviations.max()) + max(0.0, width_m - 0.5 * (allowed[1] - allowed[0]))
+            width_m = margin * float(np.quantile(np.abs(residuals[kept]), WIDTH_QUANTILE))
+        wider_m = CERTAIN_SIGMAS * float(deviations.max()) + max(0.0, width_m - 0.5 * (allowed[1] - allowed[0]))
         now = Correction(float(self.mean[4]), float(self.mean[5]), wider_m)
-        stays = wider_m > SURER * before.wider_m and before.includes(now, self.distances_m)
+        stays = wider_m > NARROWER_SHARE * before.wider_m and before.includes(now, self.distances_m)
         return before if stays else now
 
     def _is_right(self) -> bool:
-        """Whether the ranges speak for no offset at all: the density there has grown so much (J. M. Dickey, 1971)."""
+        """Whether the ranges show that the offset is zero.
+
+        The test is the ratio of the posterior to the prior density at an offset of zero (J. M. Dickey, 1971).
+        """
         offset_m = float(self.mean[4])
         deviation_m = math.sqrt(float(self.covariance[4, 4]))
-        return OFFSET_M / deviation_m * math.exp(-0.5 * (offset_m / deviation_m) ** 2) > RIGHT
+        return OFFSET_M / deviation_m * math.exp(-0.5 * (offset_m / deviation_m) ** 2) > NO_OFFSET_ODDS
 
 
-_SAME: Final = np.eye(6)
+_IDENTITY: Final = np.eye(6)
 
 _CIRCLE: Final = np.array([(math.cos(turn), math.sin(turn)) for turn in np.arange(8) * math.pi / 4])
+"""(8, 2): evenly spaced points on the unit circle."""
 
 
-@lru_cache(maxsize=1)  # each range is doubted before it is followed
+@lru_cache(maxsize=1)  # `doubts` and then `follow` predict the same range
 def _predicted(
     before: CommonError, time_s: float, anchor: tuple[float, float], speed_m_s: float
 ) -> tuple[Floats, Floats, Floats, float, float, float]:
-    """Mean and covariance at a time, how a range changes with them, the distance, its bend, and the range's variance.
+    """Predict a range: returns mean, covariance, Jacobian, distance with its bend, bend, and spread.
 
-    The bend is by how much the ring of equal distances departs from a straight line where the target may be, metres.
+    The bend is how far the range's circle departs from a straight line where the target may be, in metres. The spread
+    is the variance of the predicted range, in m².
     """
     mean, covariance = _moved(before, time_s, speed_m_s)
     x = float(mean[0]) - anchor[0]
     y = float(mean[1]) - anchor[1]
-    distance_m = max(math.hypot(x, y), LEAST_M)
+    distance_m = max(math.hypot(x, y), LEAST_SCATTER_M)
     across = np.array([-y, x]) / distance_m
     bend_m = 0.5 * float(across @ covariance[:2, :2] @ across) / distance_m
-    along = np.array([x / distance_m, y / distance_m, 0.0, 0.0, 1.0, distance_m])
-    spread = max(float(along @ covariance @ along), 0.0) + 2.0 * bend_m**2
-    return mean, covariance, along, distance_m + bend_m, bend_m, spread
+    jacobian = np.array([x / distance_m, y / distance_m, 0.0, 0.0, 1.0, distance_m])
+    spread = max(float(jacobian @ covariance @ jacobian), 0.0) + 2.0 * bend_m**2
+    return mean, covariance, jacobian, distance_m + bend_m, bend_m, spread
 
 
 @lru_cache(maxsize=1)
 def _moved(before: CommonError, time_s: float, speed_m_s: float) -> tuple[Floats, Floats]:
-    """Mean and covariance at a later time, when the target has walked; nobody may change them."""
-    step = _SAME.copy()
-    step[:4, :4], noise = motion(max(0.0, time_s - before.time_s), speed_m_s)
-    after = step @ before.covariance @ step.T
+    """Mean and covariance predicted to a later time. They are cached, so callers must not change them."""
+    transition = _IDENTITY.copy()
+    transition[:4, :4], noise = motion(max(0.0, time_s - before.time_s), speed_m_s)
+    after = transition @ before.covariance @ transition.T
     after[:4, :4] += noise
-    return step @ before.mean, after
+    return transition @ before.mean, after

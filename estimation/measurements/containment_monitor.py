@@ -1,13 +1,14 @@
 """Containment monitor: tells from the ranges alone when the bound ε is too small.
 
-Nobody sees the target, so nobody sees a broken promise. But a wrong ε leaves traces: ranges that agree with no point of
-the set. With a right ε only corrupt ranges do that. The monitor counts such contradictions over a window of ranges. It
-reports that ε is too small when the stated share of corrupt ranges does not explain them, and names an ε that would
-have done.
+ε is the bound on a range's error, and *the set* holds all positions that agree with the ranges so far. The true
+position is unknown, so nobody can see that the set has lost it. But a wrong ε causes *contradictions*: ranges that
+agree with no point of the set. With a right ε, only corrupt ranges do that. The monitor counts contradictions over a
+window of ranges. If the stated share of corrupt ranges does not explain them, it reports that ε is too small, and
+suggests a larger ε.
 
-Watch the *tight* set: the slack of an ellipsoid swallows ranges that are a good deal outside their bounds. The monitor
-works best while the target stands. With a generous speed bound the set grows between ranges and swallows errors, so its
-silence is no proof that ε is right.
+Use the monitor with the *tight* set (:mod:`estimation.exact_sets.tight_set`), because the slack of an ellipsoid hides
+ranges that are well outside their bounds. The monitor works best while the target stands. With a generous speed bound,
+the set grows between ranges and hides errors. So the absence of an alarm does not prove that ε is right.
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ from collections import deque
 from dataclasses import dataclass
 
 FALSE_ALARM = 1e-6
-"""Chance of an alarm at any one range while the promise holds. Windows overlap: over 10⁴ ranges, 1e-2 at most."""
+"""Chance of an alarm at any one range while ε is right. Windows overlap: over 10⁴ ranges, 1e-2 at most."""
 
 
 class NotMonitored(ValueError):
@@ -32,7 +33,7 @@ class Verdict:
         too_small: ε is too small, or corrupt ranges are more frequent than stated.
         contradictions: ranges in the window that agreed with no point of the set.
         ranges: ranges in the window.
-        chance: probability of so many contradictions while the promise holds.
+        chance: probability of at least this many contradictions if ε and the share of corrupt ranges are right.
         suggested_bound_m: an ε with which the ranges of the window would have agreed with the sets they met, metres. It
             is a lower bound, because a wrong set also displaces the sets after it. If all ranges agreed, it is the
             largest ε in use.
@@ -79,7 +80,7 @@ class ContainmentMonitor:
             The verdict over the window, this range included.
 
         Raises:
-            NotMonitored: a number is not finite, which would count as agreement. The window is as it was.
+            NotMonitored: a number is not finite, which would count as agreement. The window stays unchanged.
         """
         if not all(map(math.isfinite, (range_m, bound_m, nearest_m, farthest_m))):
             raise NotMonitored(
@@ -95,7 +96,8 @@ class ContainmentMonitor:
         over = sum(needed > bound for needed, bound in zip(self._needed, self._bounds, strict=True))
         ranges = len(self._needed)
         chance = binomial_tail(over, ranges, self._corrupt_share)
-        # Unexplained ranges only: the corrupt share may be as far off as it likes.
+
+        # The suggested bound ignores the worst ranges, up to the stated share of corrupt ones.
         forgiven = min(over, math.floor(self._corrupt_share * ranges))
         worst = sorted(self._needed, reverse=True)[forgiven : forgiven + 1]
         bound = max([*self._bounds, *worst], default=0.0)

@@ -1,4 +1,8 @@
-"""What peers tell each other of their logs of ranges: summaries, and the set in front of a log."""
+"""The summaries that peers exchange about their logs of ranges: digests and bases.
+
+A peer *folds* an old range: it applies the range to a stored set, the *base*, and drops the range from its log
+(:mod:`estimation.measurements.shared_ranges`).
+"""
 
 from __future__ import annotations
 
@@ -13,30 +17,30 @@ HeldT = TypeVar("HeldT")
 
 @dataclass(frozen=True)
 class Digest:
-    """A peer's regular summary of its log; the others send what it lacks and fold what it has.
+    """A peer's regular summary of its log. From it, the others learn which ranges to send, and which they may fold.
 
     Attributes:
         peer: the sender.
-        clock_s: its time. It stamps no later range with an earlier time.
-        heard: the ranges that it has, per peer.
+        clock_s: the sender's time. It will stamp no further range with an earlier time.
+        heard: the ranges that the sender has, for each peer that measured them.
     """
 
     peer: str
     clock_s: float
     heard: Mapping[str, KnownRanges]
     source: str = ""
-    """The name that its own ranges bear; the peer's name if empty."""
+    """The name under which the sender records its own ranges; the peer's name if empty."""
 
 
 @dataclass(frozen=True)
 class LogBase(Generic[HeldT]):
-    """The set in front of a log, for a peer that returns after the horizon; copy it, never change it.
+    """The set that all folded ranges leave, for a peer that has missed them. Copy the state before changing it.
 
     Attributes:
-        key: place of the last folded range in the canonical order.
+        key: position of the last folded range in the canonical order.
         state: the set at that range's time.
         heard: ranges that nobody need send any more: those folded, and all earlier ones of their peers.
-        fingerprint: of the folded ranges.
+        fingerprint: a hash of all folded ranges.
     """
 
     key: RangeKey
@@ -46,7 +50,7 @@ class LogBase(Generic[HeldT]):
 
 
 def misses(heard: Mapping[str, KnownRanges], others: Mapping[str, KnownRanges]) -> bool:
-    """Whether a log with the first summary lacks a range below the counts of the second."""
+    """Whether the log with the summary ``heard`` lacks a range whose number is below the counts in ``others``."""
     return any(
         have.below > (mine := heard.get(peer, KnownRanges())).below
         and any(number not in mine for number in range(mine.below, have.below))
@@ -55,5 +59,5 @@ def misses(heard: Mapping[str, KnownRanges], others: Mapping[str, KnownRanges]) 
 
 
 def rank(base: LogBase[HeldT]) -> tuple[int, RangeKey]:
-    """Of two bases, the one with more ranges ranks higher, then the later one."""
+    """The sort key of a base: more ranges rank higher, and then a later last range."""
     return sum(heard.below for heard in base.heard.values()), base.key

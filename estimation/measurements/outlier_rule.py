@@ -1,8 +1,8 @@
 """How a set of possible positions handles ranges that contradict it; the rules serve ellipsoids and polygons alike.
 
-*Reject*: a range is corrupt if no point of the set is at such a distance. The rule leaves it out. After three
-rejections in a row the set itself must be wrong, through a corrupt range that went unnoticed, and begins again from the
-last range. (Thesis §2.5 goes on fusing through k < 0, which leaves no set at all: corrected.)
+*Reject*: a range is corrupt if no point of the set is at such a distance. The rule leaves that range out. After three
+rejections in a row, the set itself is taken to be wrong, because of a corrupt range that went unnoticed. The set then
+restarts from the last range. (Thesis §2.5 goes on fusing through k < 0, which leaves no set at all: corrected.)
 
 *Relaxed*: the rule takes at most q ranges in every block to be corrupt, and keeps the points that violate at most q of
 them. With S₀ ⊆ S₁ ⊆ … ⊆ S_q, S_k the points that have violated at most k ranges so far, and A the annulus of the next
@@ -10,8 +10,8 @@ range,
 
     S_k ← (S_k ∩ A) ∪ (S_{k−1} ∖ A),
 
-which needs no list of past ranges and no choice of subsets. S_q is the answer. At the end of a block all levels begin
-again from it. During the first q ranges S_q is the whole plane, so there is no answer yet.
+which needs no list of past ranges and no choice of subsets. S_q is the answer. At the end of a block all levels restart
+from S_q. During the first q ranges S_q is the whole plane, so there is no answer yet.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from typing import Generic, Literal, Protocol, TypeVar
 from estimation.measurements.range_measurement import Annulus, MeasurementReport
 
 REJECTIONS_BEFORE_RESTART = 3
-"""After so many contradictions in a row the set is wrong, and not the ranges."""
+"""After this many contradictions in a row, the set is taken to be wrong, and not the ranges."""
 
 SetT = TypeVar("SetT")
 
@@ -47,8 +47,8 @@ class Operations(Protocol[SetT]):
 class Relaxation:
     """q-relaxed intersection: at most q ranges in every block are corrupt.
 
-    Unlike rejection, this keeps the target inside even if a corrupt range leaves the set nonempty, as long as the
-    promise holds. An empty set shows that the promise was broken, and begins again.
+    Unlike rejection, this keeps the target inside even if a corrupt range leaves the set nonempty, as long as no more
+    than q ranges of a block are corrupt. An empty set shows that more were, and the set restarts.
 
     Source: L. Jaulin, "Robust set-membership state estimation", doi:10.1016/j.automatica.2008.06.013.
 
@@ -70,16 +70,17 @@ class Relaxation:
 
 
 class RejectingRule(Generic[SetT]):
-    """Leaves out ranges that contradict the set; begins the set again after three in a row."""
+    """Leaves out ranges that contradict the set, and restarts the set after three such ranges in a row."""
 
     def __init__(self, operations: Operations[SetT]) -> None:
         self._operations = operations
         self.rejections = 0
         """Ranges left out in a row."""
         self.held: SetT | None = None
+        """The present set; None before the first range."""
 
     def reset(self, held: SetT | None = None, rejections: int = 0) -> None:
-        """Go on from a set, or from nothing."""
+        """Continue from a given set. With None, nothing is known."""
         self.held = held
         self.rejections = rejections
 
@@ -90,11 +91,13 @@ class RejectingRule(Generic[SetT]):
             if possible:
                 self.reset(self._operations.begin(annulus))
             return MeasurementReport(accepted=possible, redundant=False, empty=not possible, restarted=False)
+
         rest = self._operations.cut(self.held, annulus) if possible else None
         if rest is not None:
             redundant = rest is self.held
             self.reset(rest)
             return MeasurementReport(accepted=True, redundant=redundant, empty=False, restarted=False)
+
         self.rejections += 1
         restarted = possible and self.rejections >= REJECTIONS_BEFORE_RESTART
         if restarted:
@@ -116,7 +119,7 @@ class RelaxedRule(Generic[SetT]):
         self.reset()
 
     def reset(self, held: SetT | None = None) -> None:
-        """Go on from a set, or from nothing."""
+        """Continue from a given set. With None, nothing is known."""
         # Levels beyond the number of ranges since the beginning are the whole plane and are not in the list.
         self._levels: list[SetT | None] = [] if held is None else [held] * (self._relaxation.tolerated + 1)
         self._in_block = 0
@@ -130,6 +133,7 @@ class RelaxedRule(Generic[SetT]):
         """Update every level by a range."""
         before = self.held
         possible = annulus.outer >= 0.0
+
         old = self._levels
         levels: list[SetT | None] = []
         for k in range(min(len(old) + 1, self._relaxation.tolerated + 1)):
@@ -138,13 +142,15 @@ class RelaxedRule(Generic[SetT]):
             levels.append(self._beyond(below, annulus) if beyond else self._next(old[k], below, annulus))
         self._levels = levels
         self._in_block += 1
+
         if len(levels) > self._relaxation.tolerated and levels[-1] is None:
-            # An empty S_q: more were corrupt than promised.
+            # S_q is empty, so more than q ranges were corrupt.
             self.reset()
             restarted = before is not None and possible
             if restarted:
                 self.reset(self._operations.begin(annulus))
             return MeasurementReport(accepted=restarted, redundant=False, empty=True, restarted=restarted)
+
         if self._in_block >= self._relaxation.block:
             self.reset(self.held)
         return MeasurementReport(accepted=True, redundant=self.held is before, empty=False, restarted=False)

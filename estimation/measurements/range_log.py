@@ -2,8 +2,8 @@
 
 A peer numbers its ranges 0, 1, 2, …, and their times never fall; peer and number together name a range. Merging logs is
 a union, so it is commutative, associative and idempotent: loss, duplicates, delays and reordering do no harm as long as
-something gets through in the end. A log sums up what it has per peer as "all below n, and these". A peer that reads
-this summary sends exactly the missing ranges, at about 40 bytes each.
+something gets through in the end. A log summarises the ranges of each peer as "all numbers below n, and these further
+numbers". A peer that reads this summary sends exactly the missing ranges, at about 40 bytes each.
 
 The *canonical order* is by (time, peer, number). Peers that replay equal logs in it get equal sets.
 """
@@ -22,7 +22,7 @@ from struct import pack
 from estimation.measurements.learned_bounds import Check
 
 RangeKey = tuple[float, str, int]
-"""Place of a range in the canonical order: time, peer, number."""
+"""The sort key of a range in the canonical order: time, peer, number."""
 
 
 class BadRecord(ValueError):
@@ -34,16 +34,16 @@ class TimedRange:
     """One range in the form that peers share.
 
     Attributes:
-        peer: who measured it. A peer that starts again counts from 0, and so takes another name.
+        peer: the peer that measured the range. A peer that restarts counts from 0 again, and so takes another name.
         number: the peer's own count of its ranges, from 0.
         time_s: time of the measurement by the peer's clock, seconds of mission time.
         anchor: position of the peer, metres, map frame.
         range_m: the measured range, metres.
         bound_m: ε, or (below, above), metres.
-        checks: what the same radio has read to known places since the peer's range before.
-        spare: whether it is only kept in the log, and replayed into no set.
-        clear_m: beyond this distance from the anchor, a thing that the map lacks may hide the target; metres.
-        key: place in the canonical order.
+        checks: the same radio's ranges to known positions, since the peer's previous range.
+        spare: whether the range is only kept in the log, and applied to no set.
+        clear_m: beyond this distance from the anchor, an obstacle that the map lacks may hide the target; metres.
+        key: the sort key of the canonical order.
 
     Raises:
         BadRecord: a number is negative or not finite.
@@ -66,7 +66,7 @@ class TimedRange:
         numbers = (self.time_s, *self.anchor, self.range_m, *bounds)
         if self.number < 0 or min(bounds) < 0 or not all(math.isfinite(number) for number in numbers):
             raise BadRecord(f"{self} is not a valid range: its numbers must be finite, and number and bound at least 0")
-        # Logs ask for both again and again.
+        # Key and hash are computed once, because logs use them often.
         object.__setattr__(self, "key", (self.time_s, self.peer, self.number))
         object.__setattr__(self, "_hash", hash((self.key, numbers, self.checks)))
 
@@ -80,11 +80,11 @@ class TimedRange:
 
 
 def after_time(ranges: list[TimedRange], time_s: float) -> list[TimedRange]:
-    """Of ranges in canonical order, those stamped after a time."""
+    """The ranges that are stamped after a time. The list must be in canonical order."""
     return ranges[bisect_right(ranges, time_s, key=attrgetter("time_s")) :]
 
 
-@lru_cache(maxsize=1024)  # peers ask for those of all that they hold, again and again
+@lru_cache(maxsize=1024)  # peers often ask for the fingerprints of all ranges that they hold
 def _fingerprint(record: TimedRange) -> int:
     below, above = record.bound_m if isinstance(record.bound_m, tuple) else (record.bound_m, record.bound_m)
     numbers = pack("<Q6d", record.number, record.time_s, *record.anchor, record.range_m, below, above)
@@ -106,17 +106,17 @@ class KnownRanges:
         return number < self.below or number in self.beyond
 
     def and_number(self, number: int) -> KnownRanges:
-        """These and one more; the same object if that one is among them."""
+        """The summary with one more number; the same object if it has that number already."""
         if number == self.below and not self.beyond:  # as nearly always
             return KnownRanges(number + 1)
         return self if number in self else _compact(self.below, self.beyond | {number})
 
     def is_surely_in(self, other: KnownRanges) -> bool:
-        """Whether another has all of these; False if that takes longer to find out."""
+        """Whether the other summary has all numbers of this one. The test is quick, and may err towards False."""
         return self.below <= other.below and (not self.beyond or all(number in other for number in self.beyond))
 
     def merged(self, other: KnownRanges) -> KnownRanges:
-        """All that either of two has."""
+        """The union of two summaries."""
         return _compact(max(self.below, other.below), self.beyond | other.beyond)
 
 
@@ -129,7 +129,7 @@ def _compact(below: int, beyond: Iterable[int]) -> KnownRanges:
 
 
 class RangeLog:
-    """The ranges that a peer holds, in canonical order, and a summary of all that it has ever heard of."""
+    """The ranges that a peer holds, in canonical order, and a summary of all ranges that it has ever received."""
 
     def __init__(self, ranges: Iterable[TimedRange] = ()) -> None:
         self._ranges: list[TimedRange] = []
@@ -150,19 +150,19 @@ class RangeLog:
 
     @property
     def heard(self) -> Mapping[str, KnownRanges]:
-        """Summary per peer, ranges given up or folded included."""
+        """The summary for each peer. It includes the ranges that were skipped or released."""
         return dict(self._heard)
 
     def known_of(self, peer: str) -> KnownRanges | None:
-        """The summary of one peer; None if none of its ranges was heard of."""
+        """The summary of one peer's ranges; None if the log knows none of them."""
         return self._heard.get(peer)
 
     def has(self, record: TimedRange) -> bool:
-        """Whether the log has heard of this range."""
+        """Whether the summary includes this range, even if the log no longer holds it."""
         return record.number in self._heard.get(record.peer, _NOTHING)
 
     def add(self, record: TimedRange) -> bool:
-        """Add a range; False if the log had heard of it. O(1) for the latest one, else O(log n) and a shift."""
+        """Add a range; False if it is known already. O(1) for the latest range, else O(log n) and a shift."""
         if self.has(record):
             return False
         if self._ranges and record.key < self._ranges[-1].key:
@@ -173,11 +173,11 @@ class RangeLog:
         return True
 
     def skip(self, record: TimedRange) -> None:
-        """Count a range as heard without holding it, so that nobody sends it again."""
+        """Count a range as received without holding it, so that nobody sends it again."""
         self._heard[record.peer] = self._heard.get(record.peer, _NOTHING).and_number(record.number)
 
     def skip_below(self, peer: str, number: int) -> None:
-        """Count a peer's ranges below a number as heard: the missing ones would come too late."""
+        """Count a peer's ranges below a number as received, because the missing ones would come too late."""
         self._heard[peer] = self._heard.get(peer, _NOTHING).merged(KnownRanges(number))
 
     def missing_in(self, heard: Mapping[str, KnownRanges]) -> list[TimedRange]:
@@ -189,7 +189,7 @@ class RangeLog:
         return [record for record in self._ranges if record.peer in lacking and record.number not in known[record.peer]]
 
     def after(self, key: RangeKey | None) -> list[TimedRange]:
-        """Ranges after a place in the canonical order, in that order."""
+        """The ranges after a key, in canonical order; all ranges for None."""
         return self._ranges[0 if key is None else bisect_right(self._ranges, key, key=attrgetter("key")) :]
 
     def before_time(self, time_s: float) -> list[TimedRange]:
@@ -197,7 +197,7 @@ class RangeLog:
         return self._ranges[: bisect_left(self._ranges, time_s, key=attrgetter("time_s"))]
 
     def release(self, count: int) -> None:
-        """Drop the first ranges; they still count as heard."""
+        """Drop the first ``count`` ranges. They still count as received."""
         del self._ranges[:count]
 
 

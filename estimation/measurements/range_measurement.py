@@ -1,9 +1,9 @@
-"""One bounded range: what a measurement promises about the distance, and what a set reports when it takes one.
+"""One range with an error bound: the annulus of positions that agree with it, and the report of a set that takes it.
 
-A range z with the bound ε says that the target is at a distance r₀ ≤ r ≤ r₁ from the anchor, with r₀ = max(0, z − ε)
-and r₁ = z + ε (Thesis §2.3; the lower end is corrected: for z < ε the printed (z − ε)² excludes true ranges). Both ends
-are padded by :data:`PADDING_M`. Noise that touches its bounds again and again leaves a set as thin as rounding errors;
-without the padding, rounding alone would prove it empty.
+A range z with the bound ε says that the target is at a distance r₀ ≤ r ≤ r₁ from the *anchor*, the position of the
+measuring radio, with r₀ = max(0, z − ε) and r₁ = z + ε (Thesis §2.3; the lower end is corrected: for z < ε the printed
+(z − ε)² excludes true ranges). Both ends are padded by :data:`PADDING_M`. Noise that touches its bounds again and again
+leaves a set as thin as rounding errors; without the padding, rounding alone would prove it empty.
 """
 
 from __future__ import annotations
@@ -22,11 +22,11 @@ Bound = float | tuple[float, float]
 
 
 class BadRange(ValueError):
-    """A measurement that says nothing; the text names the number at fault and the remedy."""
+    """A measurement is not valid. The message names the number at fault and the remedy."""
 
 
 class NothingMeasured(ValueError):
-    """A question about a set before its first range: the set is still the whole plane."""
+    """A set was queried before its first range, while it is still the whole plane."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,13 +44,13 @@ class MeasurementReport:
 
 
 class Annulus(NamedTuple):
-    """The positions that agree with a range: from inner to outer away from (x, y), metres, map frame, padded."""
+    """The positions that agree with a range: between two radii around the anchor (x, y); metres, map frame, padded."""
 
     x: float
     y: float
     inner: float
     outer: float
-    """Below 0 if no point is at such a distance."""
+    """The outer radius. It is below 0 if no position agrees with the range."""
 
 
 def annulus(anchor_xy: ArrayLike, range_m: float, bound_m: Bound) -> Annulus:
@@ -68,6 +68,7 @@ def annulus(anchor_xy: ArrayLike, range_m: float, bound_m: Bound) -> Annulus:
         below, above = map(float, bound_m if isinstance(bound_m, tuple) else (bound_m, bound_m))
     except (TypeError, ValueError):
         raise BadRange(f"a bound is a number or a pair (below, above) in metres, not {bound_m!r}") from None
+
     if not (isinstance(range_m, (float, SupportsFloat)) and math.isfinite(range_m)):  # floats first: a protocol is slow
         raise BadRange(f"a range of {range_m} m is not a valid measurement: leave the measurement out")
     if not (0.0 <= below < math.inf and 0.0 <= above < math.inf):
@@ -78,6 +79,7 @@ def annulus(anchor_xy: ArrayLike, range_m: float, bound_m: Bound) -> Annulus:
         raise BadRange(f"an anchor is a point (x, y) in metres, not {anchor_xy!r}") from None
     if not (math.isfinite(x) and math.isfinite(y)):
         raise BadRange(f"the anchor ({x}, {y}) is not finite: give finite coordinates")
+
     return Annulus(x, y, max(0.0, float(range_m) - below - PADDING_M), float(range_m) + above + PADDING_M)
 
 

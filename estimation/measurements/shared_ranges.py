@@ -1,9 +1,10 @@
-"""The shared estimate: every peer holds the ranges of all peers and replays them in one order.
+"""The team's shared estimate: every peer holds the ranges of all peers, and replays them in one order into a set.
 
-*Containment.* A peer's set contains the target whichever true ranges the peer has and in whatever order they came,
-because a range removes only positions that the target cannot have. *Equality.* Peers with equal logs have equal sets,
-rejected ranges and restarts included: all replay in the canonical order, and the filters are deterministic. That ends
-when one of them has to leave ranges out (:meth:`SharedRanges.thin_out`).
+*Containment.* The set holds all positions that agree with the ranges. A peer's set contains the target whichever true
+ranges the peer has and in whatever order they came, because a range removes only positions that the target cannot have.
+*Equality.* Peers with equal logs have equal sets, rejected ranges and restarts included: all replay in the canonical
+order (by time, peer and number), and the filters are deterministic. That ends when one of them has to leave ranges out
+(:meth:`SharedRanges.thin_out`).
 
 *Time.* Between ranges the set grows: a target with greatest speed v is predicted by v Δt. The clocks of any two peers
 differ by at most ``clock_bound_s``. Take one peer's clock as the reference. A range that another peer stamped t was
@@ -12,14 +13,15 @@ the bound of every range is widened by v · clock_bound, once, and the set at ti
 peer's clock*. Growing each prediction by v (Δt + clock_bound) instead would be right as well, but would add up over the
 ranges.
 
-*Memory.* The base is the set in front of the log. A range is folded into it once no earlier range can come and every
-roster member has this one, or a stated horizon has passed. A range that arrives after its place was folded is dropped
-and counted. That costs area, never containment, and the sets of the peers may then differ. A count for every name that
-ever measured stays for ever, some dozen bytes for each start of a peer.
+*Memory.* The *base* is the set that the ranges before the log leave. A range is *folded* (applied to the base and
+dropped from the log) once no earlier range can come and every roster member has it, or once a stated horizon has
+passed. A range that arrives after later ones were folded is dropped and counted. The set is then larger but still
+contains the target, and the sets of the peers may then differ. A count for every name that ever measured stays for
+ever, some dozen bytes for each start of a peer.
 
 *Long absence.* A peer that lacks ranges which the others no longer hold goes on from their base. If two peers each lack
 ranges that the other has folded, they go on from the base with more ranges; what only the other one had folded is lost,
-which costs area.
+which leaves the set larger.
 
 This module has no clock and sends no messages. The team protocol carries ``digest`` and ``delta``.
 """
@@ -41,13 +43,16 @@ _FINGERPRINTS = 1 << 48
 """Number of possible fingerprints; every JSON reader holds them exactly."""
 
 _TAIL_S = 10.0
-"""The bases of two peers may end at times that differ by so much."""
+"""Folded ranges are kept for this time, because another peer's base may end this much earlier."""
 
 _MARK_EVERY = 16
-"""Ranges between two kept states. A late range costs a replay from the last state before it."""
+"""Number of ranges between two *marks*, which are copies of the set.
+
+A late range is replayed from the mark before it.
+"""
 
 _MOST_MARKS = 16
-"""Most states that are kept."""
+"""Most marks that are kept."""
 
 
 class Replayed(Protocol):
@@ -64,7 +69,7 @@ StateT = TypeVar("StateT", bound=Replayed)
 
 
 def measure(state: Replayed, record: TimedRange, bound_m: float | tuple[float, float]) -> None:
-    """Give a state a range; its bound includes what clocks may differ by."""
+    """Apply a range to a set. The bound already allows for the difference between clocks."""
     state.measure(record.anchor, record.range_m, bound_m)
 
 
@@ -78,9 +83,9 @@ class SharedRanges(Generic[StateT]):
         speed_m_s: v, greatest speed of the target; 0 if it stands.
         clock_bound_s: greatest difference between the clocks of any two peers.
         horizon_s: how long to wait for missing ranges.
-        take: gives a state a range, if it needs to know more than ``measure`` tells it.
-        source: the name that this peer's ranges bear. Each start counts ranges from 0, so it needs another source. The
-            peer's own name if empty.
+        take: applies a range to a state. Give it if the state needs more of the record than ``measure`` passes on.
+        source: the name under which this peer records its ranges. A restarted peer counts from 0 again, so it needs a
+            new source. The peer's own name if empty.
 
     Raises:
         BadRecord: the peer is not in the roster, or a number is negative.
@@ -110,15 +115,18 @@ class SharedRanges(Generic[StateT]):
             raise BadRecord(
                 f"'{peer}' must be in the roster {self._roster}, and speed, clock bound and horizon at least 0"
             )
+
         self._source = source or peer
         self._made = 0
         self._log = RangeLog()
         self._digests: dict[str, Digest] = {}
         self._base: tuple[RangeKey | None, StateT] = (None, begin())
         self._marks: list[tuple[RangeKey, StateT]] = []
+        """Copies of the set to replay from, each with the key of its last range."""
         self._tail: list[TimedRange] = []
-        """The last ones folded: a base that is adopted may end before them."""
+        """The latest folded ranges. They are replayed again if an adopted base ends before them."""
         self._now: tuple[RangeKey | None, StateT] = (None, begin())
+        """The key of the last replayed range, and the set after it."""
         self._left_out: set[RangeKey] = set()
         self._last_s = -math.inf
         self._late = self._folded = self._fingerprint = 0
@@ -130,7 +138,7 @@ class SharedRanges(Generic[StateT]):
 
     @property
     def late(self) -> int:
-        """Number of ranges dropped because their place had been folded."""
+        """Number of ranges that were dropped because later ranges had been folded already."""
         return self._late
 
     @property
@@ -176,7 +184,7 @@ class SharedRanges(Generic[StateT]):
         Args:
             records: the ranges.
             now_s: this peer's time, seconds. Ranges stamped later than any clock can show by now are ignored, and do
-                not count as heard: one such range, once folded, would make all later ones late.
+                not count as received: one such range, once folded, would make all later ones late.
         """
         new = 0
         for record in records:
@@ -219,19 +227,24 @@ class SharedRanges(Generic[StateT]):
         own = Digest(self._peer, self._last_s, self._log.heard, self._source)
         digests = [own, *(self._digests.get(peer) for peer in self._roster if peer != self._peer)]
         given_up = count = len(self._log.before_time(now_s - self._horizon))
-        said = [digest for digest in digests if digest is not None]
-        if len(said) == len(self._roster) and all(self._has_all_of(digest) for digest in said):
-            complete = self._log.before_time(min(now_s - keep_s, *(digest.clock_s for digest in said)))
+
+        # Before the horizon, fold only the ranges that every peer has and that no further range can precede.
+        received = [digest for digest in digests if digest is not None]
+        if len(received) == len(self._roster) and all(self._has_all_of(digest) for digest in received):
+            complete = self._log.before_time(min(now_s - keep_s, *(digest.clock_s for digest in received)))
             nothing = KnownRanges()
             shared = 0
-            known = {peer: min(digest.heard.get(peer, nothing).below for digest in said) for peer in self._log.heard}
+            everywhere_below = {
+                peer: min(digest.heard.get(peer, nothing).below for digest in received) for peer in self._log.heard
+            }
             for record in complete:
-                if record.number >= known[record.peer] and not all(
-                    record.number in digest.heard.get(record.peer, nothing) for digest in said
+                if record.number >= everywhere_below[record.peer] and not all(
+                    record.number in digest.heard.get(record.peer, nothing) for digest in received
                 ):
                     break
                 shared += 1
             count = max(count, shared)
+
         records = list(self._log)
         while count and not self._counts(records[count - 1]):  # the base holds at the time of its last range
             count -= 1
@@ -248,26 +261,26 @@ class SharedRanges(Generic[StateT]):
         return state
 
     def follow(self, time_s: float, most: int) -> bool:
-        """Replay some of what is stamped before a time, so that the next question about the set takes less time.
+        """Replay some of the ranges that are stamped before a time, so that the next query of the set is faster.
 
-        Each range costs the same sooner or later, unless an earlier one comes after it.
+        Replaying a range early costs no extra time, unless a range with an earlier stamp arrives later.
 
         Args:
-            time_s: by this peer's clock.
-            most: number of ranges to replay now.
+            time_s: the time, by this peer's clock.
+            most: greatest number of ranges to replay now.
 
         Returns:
-            Whether none of them is left.
+            Whether all ranges before that time have been replayed.
         """
         self._replay(time_s, most)
         left = self._after(self._now[0])
         return not left or left[0].time_s >= time_s
 
     def thin_out(self) -> None:
-        """Of the ranges that wait to be replayed, leave all but each peer's newest out of this peer's set, for good.
+        """Leave the ranges that wait for replay out of this peer's set for good, except the newest of each peer.
 
-        This is for a peer that is short of processor time. It costs area, never containment. The log keeps the ranges
-        for the others, whose sets may then be smaller than this one.
+        This is for a peer that is short of processor time. The set becomes larger, but still contains the target. The
+        log keeps the ranges for the others, whose sets may then be smaller than this one.
         """
         waiting = self._after(self._now[0])
         newest = {record.peer: record for record in waiting}
@@ -282,18 +295,18 @@ class SharedRanges(Generic[StateT]):
         if key is None:
             return -math.inf, deepcopy(state)
         if key != (self._marks[-1][0] if self._marks else self._base[0]):
-            self._mark(key, state)  # most late ranges belong just behind this place
+            self._mark(key, state)  # most late ranges belong just after this key
         return key[0], deepcopy(state)
 
     def base(self) -> LogBase[StateT] | None:
-        """What a peer needs besides the log if it has missed folded ranges; None before the first fold."""
+        """The base, which a peer needs besides the log if it has missed folded ranges; None before the first fold."""
         key, state = self._base
         if key is None:
             return None
         return LogBase(key, state, self._settled(), self._fingerprint)
 
     def _settled(self) -> dict[str, KnownRanges]:
-        """The ranges before the first held one of each peer. O(n)."""
+        """For each peer, the summary of its ranges before the first that the log still holds. O(n)."""
         first: dict[str, int] = {}
         for record in self._log:
             if record.number < first.get(record.peer, math.inf):
@@ -302,24 +315,27 @@ class SharedRanges(Generic[StateT]):
         return {peer: KnownRanges(min(have.below, first.get(peer, have.below))) for peer, have in heard}
 
     def adopt(self, base: LogBase[StateT]) -> bool:
-        """Go on from another peer's base if it includes a range that this peer lacks; returns whether it did.
+        """Continue from another peer's base if it includes a range that this peer lacks. Return whether it does so.
 
         The log after that base stays. This peer keeps its own base if that one includes ranges that the other lacks,
-        and more of them. Ranges up to the end of the adopted base that it does not include are dropped, and those of
-        the log count as late.
+        and more of them. Ranges up to the end of the adopted base that it does not include are dropped, and those that
+        were in the log count as late.
         """
         if not self._lacks(base.heard):
             return False
         own = self.base()
         if own is not None and misses(base.heard, own.heard) and rank(own) >= rank(base):
             return False
+
         known = [*self._tail, *self._log]
         kept = [record for record in known if record.key > base.key]
         dropped = [record for record in self._log if record.key <= base.key]
         self._late += sum(record.number not in base.heard.get(record.peer, KnownRanges()) for record in dropped)
+
         self._log = RangeLog(kept)
         for peer, heard in base.heard.items():
             self._log.skip_below(peer, heard.below)
+
         self._tail = []
         self._base = base.key, deepcopy(base.state)
         self._fingerprint = base.fingerprint
@@ -334,7 +350,7 @@ class SharedRanges(Generic[StateT]):
         return misses(digest.heard, self._settled())
 
     def fingerprint(self, before_s: float) -> int | None:
-        """A number for all ranges stamped before a time; peers with equal numbers have equal sets.
+        """A hash of all ranges stamped before a time. Peers with equal hashes have equal sets.
 
         None if a range stamped then or later has been folded. O(ranges held).
         """
@@ -354,6 +370,7 @@ class SharedRanges(Generic[StateT]):
         return self._log.heard.get(source, KnownRanges()).below >= digest.heard.get(source, KnownRanges()).below
 
     def _fold(self, records: list[TimedRange], given_up: int) -> None:
+        """Move the first ranges of the log into the base. The first ``given_up`` of them are past the horizon."""
         key, state = self._base
         end = records[-1].key
         passed = [mark for mark in self._marks if mark[0] <= end]
@@ -363,9 +380,11 @@ class SharedRanges(Generic[StateT]):
         for record in records:
             if self._counts(record) and (key is None or record.key > key):
                 key = self._step(key, state, record)
+
         for record in records[:given_up]:
             # A peer's times rise with its numbers: what is missing before this one would be late as well.
             self._log.skip_below(record.peer, record.number)
+
         self._base = end, state
         self._left_out = {left for left in self._left_out if left > end}
         self._marks = self._marks[len(passed) :]
@@ -377,7 +396,7 @@ class SharedRanges(Generic[StateT]):
         self._fingerprint = sum((record.fingerprint for record in records), self._fingerprint) % _FINGERPRINTS
 
     def _go_back_before(self, key: RangeKey) -> None:
-        """Drop the kept states that a range at this place changes."""
+        """Drop the marks and the present set if a new range with this key comes before them."""
         if self._now[0] is not None and self._now[0] > key:
             self._marks = [mark for mark in self._marks if mark[0] < key]
             last, state = self._marks[-1] if self._marks else self._base
@@ -390,11 +409,12 @@ class SharedRanges(Generic[StateT]):
             del self._marks[: _MOST_MARKS // 2 : 2]
 
     def _replay(self, before_s: float = math.inf, most: int | None = None) -> tuple[RangeKey | None, StateT]:
-        """Bring the current state up to a time, or to the end of the log, by at most so many ranges."""
+        """Advance the present set to a time, or to the end of the log, by at most ``most`` ranges."""
         key, state = self._now
         pending = self._after(key)
         if not pending or pending[0].time_s >= before_s:
             return self._now
+
         last_mark = self._marks[-1][0] if self._marks else self._base[0]
         since = len(self._after(last_mark)) - len(pending)
         for record in pending[:most]:
@@ -412,9 +432,11 @@ class SharedRanges(Generic[StateT]):
         return [record for record in self._log.after(key) if self._counts(record)]
 
     def _counts(self, record: TimedRange) -> bool:
+        """Whether a range is applied to this peer's set."""
         return not record.spare and not (self._left_out and record.key in self._left_out)
 
     def _step(self, key: RangeKey | None, state: StateT, record: TimedRange) -> RangeKey:
+        """Predict a set from the range with ``key`` to the next range, and apply that range. Return its key."""
         if key is not None:
             state.predict(self._speed * (record.time_s - key[0]))
         below, above = record.bound_m if isinstance(record.bound_m, tuple) else (record.bound_m, record.bound_m)

@@ -1,4 +1,4 @@
-"""How a target walks that tells nothing of its way, for filters that follow its place and velocity."""
+"""The motion model of a target whose route is unknown, for Kalman filters of its position and velocity."""
 
 from __future__ import annotations
 
@@ -10,26 +10,32 @@ import numpy as np
 from estimation.arrays import Floats
 
 COURSE_S: Final = 1.0
-"""A target keeps its course for about so long."""
+"""Time constant τ of the velocity: a target keeps its direction and speed for about this long."""
 
 
 def motion(passed_s: float, speed_m_s: float) -> tuple[Floats, Floats]:
-    """How place and velocity change while a target walks: a factor (4, 4), and covariance (4, 4) that is added.
+    """The transition matrix F (4, 4) and the process noise Q (4, 4) for the state (x, y, vx, vy).
 
-    It forgets its velocity within :data:`COURSE_S` (an Ornstein–Uhlenbeck process).
+    The velocity is an Ornstein–Uhlenbeck process with τ = :data:`COURSE_S` and the variance σ² = speed² / 2 on each
+    axis. With t = ``passed_s``, each axis has:
+
+        decay = exp(−t / τ),  lasting = τ (1 − decay)
+        F = [[1, lasting], [0, decay]]
+        Q = σ² [[τ (2t − lasting (3 − decay)), lasting² / τ], [lasting² / τ, 1 − decay²]]
     """
-    kept = math.exp(-passed_s / COURSE_S)
-    lasting_s = COURSE_S * (1.0 - kept)
-    step = np.eye(4)
+    decay = math.exp(-passed_s / COURSE_S)
+    lasting_s = COURSE_S * (1.0 - decay)
+    transition = np.eye(4)
     noise = np.zeros((4, 4))
-    step[0, 2] = step[1, 3] = lasting_s
-    step[2, 2] = step[3, 3] = kept
-    pace = 0.5 * speed_m_s**2
-    place = pace * COURSE_S * max(0.0, 2.0 * passed_s - lasting_s * (3.0 - kept))
-    both = pace * lasting_s**2 / COURSE_S
-    velocity = pace * (1.0 - kept**2)
+    transition[0, 2] = transition[1, 3] = lasting_s
+    transition[2, 2] = transition[3, 3] = decay
+
+    variance = 0.5 * speed_m_s**2
+    position_noise = variance * COURSE_S * max(0.0, 2.0 * passed_s - lasting_s * (3.0 - decay))
+    cross_noise = variance * lasting_s**2 / COURSE_S
+    velocity_noise = variance * (1.0 - decay**2)
     for axis in (0, 1):
-        noise[axis, axis] = place
-        noise[axis, axis + 2] = noise[axis + 2, axis] = both
-        noise[axis + 2, axis + 2] = velocity
-    return step, noise
+        noise[axis, axis] = position_noise
+        noise[axis, axis + 2] = noise[axis + 2, axis] = cross_noise
+        noise[axis + 2, axis + 2] = velocity_noise
+    return transition, noise

@@ -8,7 +8,7 @@ import shapely
 
 from estimation.exact_sets.error_slices import ErrorSlices
 from estimation.exact_sets.tight_set import TightSet
-from estimation.measurements.common_error import CERTAIN, CommonError, Remainder
+from estimation.measurements.common_error import CERTAIN_SIGMAS, CommonError, Remainder
 
 AROUND = np.array([(0.0, 0.0), (10.0, 0.0), (5.0, 9.0)])
 ON_ONE_SIDE = np.array([(0.0, 0.0), (1.0, 0.0), (0.5, 1.0)])
@@ -28,9 +28,9 @@ def test_the_target_is_in_a_part_and_parts_narrow_a_single_set(places: np.ndarra
     """Whatever the common error is that the covariance allows, at a tenth of its standard deviations for the share."""
     rng = np.random.default_rng(seed)
     common = known(0.01)
-    offset_m = CERTAIN * DEVIATION_M * rng.uniform(-0.9, 0.9)
+    offset_m = CERTAIN_SIGMAS * DEVIATION_M * rng.uniform(-0.9, 0.9)
     scale = rng.normal(0.0, 0.01)
-    bound_m = OWN_M + CERTAIN * float(np.hypot(DEVIATION_M, 0.01 * 12.0))
+    bound_m = OWN_M + CERTAIN_SIGMAS * float(np.hypot(DEVIATION_M, 0.01 * 12.0))
     single = TightSet()
     slices = None
     target = np.array([4.0, 4.0])
