@@ -1,4 +1,4 @@
-"""Kinds of arrays. Docstrings say shape, unit and frame, e.g. ``(n, 2) float, metres, map frame``."""
+"""Type aliases of arrays. Docstrings give shape, unit and frame, e.g. ``(n, 2) float, metres, map frame``."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The decorators of the kernels in this package."""
+"""The decorators of this package's kernels, which are numerical functions that Numba compiles."""
 
 from __future__ import annotations
 

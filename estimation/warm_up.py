@@ -1,4 +1,4 @@
-"""Every kernel of the package, run once with the argument types of real use, so that all are compiled."""
+"""Compiles every kernel of the package, by running it once with the argument types of real use."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ TARGET = np.array([2.0, 1.5])
 
 
 def follow_exactly() -> None:
-    """Find a target that moves, by the exact set of its places."""
+    """Run the kernels of the tight set, for a target that moves."""
     tight = _tight_set()
     _ = tight.farthest_point(TARGET), tight.centroid, tight.area_m2, tight.covariance
     tight.contains(TARGET[None])
@@ -23,14 +23,14 @@ def follow_exactly() -> None:
 
 
 def predict_ranges() -> None:
-    """Predict how much a range would leave of a set."""
+    """Run the kernel that predicts how much of a set a range would leave."""
     from estimation.exact_sets.predicted_shares import predict_shares
 
     predict_shares(np.zeros((2, 2)), np.zeros((2, 3, 2)), 0.1, worst=False)
 
 
 def measure_exactly() -> None:
-    """What is asked of an exact set besides."""
+    """Run the kernels of the look-ahead control law on a tight set."""
     from estimation.control.information_control import Limits
     from estimation.control.look_ahead import look_ahead
 
@@ -39,7 +39,7 @@ def measure_exactly() -> None:
 
 
 def follow_by_ellipsoids() -> None:
-    """Find it by ellipsoids, the thesis' and better ones."""
+    """Run the kernels of the ellipsoid filters, the thesis' own filter included."""
     from estimation.ellipsoids.ellipsoid import Ellipsoid
     from estimation.ellipsoids.fusion import fuse
     from estimation.ellipsoids.range_filter import RangeFilter
@@ -57,13 +57,14 @@ def follow_by_ellipsoids() -> None:
         region.contains(TARGET[None])
         region.farthest_point(TARGET)
         _ = region.area_m2, region.centroid, region.covariance, region.regions
+
     ball = Ellipsoid.ball(np.zeros(3), 1.0)
     fuse(ball, Ellipsoid.ball(np.full(3, 0.5), 1.0))
     cut(ball, Strip(np.array([1.0, 0.0, 0.0]), -0.5, 0.5))
 
 
 def _tight_set() -> TightSet:
-    """After more ranges than it remembers, none of them redundant."""
+    """A tight set that has taken more ranges than it remembers, none of them redundant."""
     from estimation.exact_sets.tight_set import TightSet
 
     tight = TightSet()
@@ -76,13 +77,13 @@ def _tight_set() -> TightSet:
 
 
 PARTS: Final = {
-    # What a team runs whose agent does not say where it is.
+    # Kernels of a team whose person does not report their position.
     "mission": (follow_exactly,),
-    # What the reference policies run besides.
+    # Further kernels of the reference policies.
     "references": (predict_ranges,),
-    # What the thesis' estimator runs, and a user's estimator may.
+    # Kernels of the thesis' estimator, which a user's estimator may need, too.
     "ellipsoids": (follow_by_ellipsoids,),
-    # What only studies run.
+    # Kernels that only studies use.
     "others": (measure_exactly,),
 }
-"""The steps of each part. Steps have few kernels in common, because several processes run them side by side."""
+"""The warm-up functions of each group of kernels. They share few kernels, because processes run them in parallel."""

@@ -1,19 +1,20 @@
-"""Where a robot goes to learn more: directions from the shared set, its own position and its own limits (thesis §2.4).
+"""Control laws that give the direction in which a robot learns most about the target's position (thesis §2.4).
 
 Every law is a pure function
 
     law(shared, position, limits, …) → direction, a unit vector or zero, (2,) float.
 
-Each robot decides alone. The shared set already contains what the others have measured, so robots that look at the same
-set coordinate without a word (thesis §2.5). The two laws here need only a gradient.
-:mod:`estimation.control.look_ahead` predicts the set itself, and :mod:`estimation.control.information_filter` has the
-law of a Gaussian. A direction is a wish: the planner of the robot's motion finds the way past walls and other robots.
+Each robot decides alone. The *shared set* holds all positions of the target that agree with the team's ranges. It
+already includes what the others have measured, so robots that look at the same set coordinate without further messages
+(thesis §2.5). The two laws here need only a gradient. :mod:`estimation.control.look_ahead` predicts the set itself, and
+:mod:`estimation.control.information_filter` has the law of a Gaussian. A direction is only a request: the robot's
+motion planner finds the path past walls and other robots.
 
 Symbols, as in the thesis: a the robot's position, u its next move, x̂ the estimate, b = a + u − x̂ the robot as seen
 from the estimate, C the covariance of the set.
 
-Judge a path by the spread of the tight set, not by det E as the thesis does: det E rewards being near above all, so a
-straight line through the target scores as high as a law that finds it.
+Judge a path by the spread of the tight set, not by det E as the thesis does: det E (E is the ellipsoid's inverse shape
+matrix) mostly rewards being near, so a straight line through the target scores as high as a law that finds it.
 
 *Degenerate cases* are decided here once, for all laws, so that replays and peers agree:
 
@@ -26,7 +27,7 @@ robot at the estimate (b ≈ 0)        along the long axis of C, towards +x (or 
                                      robot is on the mirror line, which it must leave
 ===================================  ==================================================================================
 
-Looking ahead needs neither of the last two: it compares headings, and takes the first of equally good ones.
+The look-ahead law needs neither of the last two cases: it compares headings, and takes the first of equally good ones.
 """
 
 from __future__ import annotations
@@ -45,7 +46,7 @@ if TYPE_CHECKING:
 
 
 EMPTY_GRADIENT = 1e-3
-"""A gradient's part across the line of sight counts as empty below this share of the greatest possible gradient."""
+"""A gradient's component across the line of sight counts as zero below this share of the greatest possible gradient."""
 
 AT_THE_ESTIMATE = 1e-3
 """The robot counts as standing at the estimate within this share of the set's size."""
@@ -57,7 +58,7 @@ class NotAnEstimate(ValueError):
 
 @dataclass(frozen=True)
 class Limits:
-    """What the robot that decides can do.
+    """The motion and ranging limits of the robot that chooses a direction.
 
     Attributes:
         step_m: how far it can drive from one range to the next, metres; 0 if it stands. Gradients only need to know
@@ -86,7 +87,7 @@ class EmbeddedSet(Protocol):
 
     @property
     def started(self) -> bool:
-        """Whether anything is known."""
+        """Whether the set has taken a range."""
 
     def snapshot(self) -> FilterSnapshot:
         """The set as numbers."""
@@ -97,11 +98,11 @@ class PlaneSet(Protocol):
 
     @property
     def centroid(self) -> Floats:
-        """(2,) float, metres, map frame."""
+        """(2,) float, metres, map frame: the centre of area."""
 
     @property
     def covariance(self) -> Floats:
-        """(2, 2) float, m², of a point spread evenly over the set."""
+        """(2, 2) float, m²: the covariance of a point that is spread evenly over the set."""
 
 
 def information_gradient(shared: EmbeddedSet, position: ArrayLike, limits: Limits) -> Floats:
@@ -116,10 +117,10 @@ def information_gradient(shared: EmbeddedSet, position: ArrayLike, limits: Limit
     Args:
         shared: the set that the team shares.
         position: (2,) float, metres, map frame: the robot.
-        limits: of the robot.
+        limits: the robot's limits.
 
     Returns:
-        (2,) float: a unit vector, or zero; see the table above.
+        (2,) float: a unit vector, or zero in the cases that the module's table lists.
 
     Raises:
         NotAnEstimate: the position is not two finite numbers.
@@ -127,25 +128,29 @@ def information_gradient(shared: EmbeddedSet, position: ArrayLike, limits: Limit
     a = check_position(position)
     if not shared.started or limits.step_m == 0:
         return np.zeros(2)
-    held = shared.snapshot()
-    c = np.array(held.center[:2])
-    # In the frame whose origin is x̂. The factor is moved and not E⁻¹, which is its square and would lose the digits.
-    L = np.array(held.factor).reshape(3, 3)
+
+    snapshot = shared.snapshot()
+    c = np.array(snapshot.center[:2])
+    # Move to the frame whose origin is x̂. Transform the factor L, because its square E⁻¹ would lose digits.
+    L = np.array(snapshot.factor).reshape(3, 3)
     L[2] -= 2 * c @ L[:2]
     P = L @ L.T
     Pxx = P[:2, :2]
     Pxs = P[:2, 2]
     Pss = P[2, 2]
-    b = (a - held.origin) - c
+
+    b = (a - snapshot.origin) - c
     if _is_at_estimate(b, Pxx):
         return _leave(Pxx)
-    across = float(b @ b)
+
+    distance_m2 = float(b @ b)
     variance = float(4 * b @ Pxx @ b - 4 * b @ Pxs + Pss)
-    gradient = (4 * Pxx @ b - 2 * Pxs) * across - variance * b
-    most = 4 * float(np.trace(Pxx)) * across**1.5 + variance * across**0.5
-    # The pull along the line of sight is never empty, and keeps the robot on a mirror line: look across.
-    aside = gradient - b * float(gradient @ b) / across
-    if float(np.linalg.norm(aside)) < EMPTY_GRADIENT * most:
+    gradient = (4 * Pxx @ b - 2 * Pxs) * distance_m2 - variance * b
+    greatest = 4 * float(np.trace(Pxx)) * distance_m2**1.5 + variance * distance_m2**0.5
+
+    # The component along the line of sight is never zero, and keeps the robot on a mirror line. So test the other one.
+    aside = gradient - b * float(gradient @ b) / distance_m2
+    if float(np.linalg.norm(aside)) < EMPTY_GRADIENT * greatest:
         return _circle(b)
     return _unit(gradient)
 
@@ -159,10 +164,11 @@ def covariance_direction(shared: PlaneSet | None, position: ArrayLike, limits: L
     Args:
         shared: the set that the team shares; None while nothing is known.
         position: (2,) float, metres, map frame: the robot.
-        limits: of the robot.
+        limits: the robot's limits.
 
     Returns:
-        (2,) float: a unit vector, or zero; see the table above. The robot circles when the norm is below 1e-3 tr C.
+        (2,) float: a unit vector, or zero in the cases that the module's table lists. The robot circles when the norm
+        is below 1e-3 tr C.
 
     Raises:
         NotAnEstimate: the position is not two finite numbers.
@@ -205,7 +211,7 @@ def _is_at_estimate(b: Floats, C: Floats) -> bool:
 
 
 def _leave(C: Floats) -> Floats:
-    """Along the long axis of C, towards +x, or +y if it is upright; zero if C is zero."""
+    """The unit vector along the long axis of C, towards +x, or +y if the axis is upright; zero if C is zero."""
     values, axes = np.linalg.eigh(C)
     if values[1] <= 0:
         return np.zeros(2)
@@ -215,7 +221,7 @@ def _leave(C: Floats) -> Floats:
 
 
 def _circle(b: Floats) -> Floats:
-    """At right angles to the line of sight −b, to the robot's left."""
+    """The unit vector at right angles to the line of sight −b, to the robot's left."""
     return _unit(np.array([b[1], -b[0]]))
 
 

@@ -1,12 +1,16 @@
 """The Gaussian baseline: an information filter of ranges, and the control law that goes with it (thesis §2.4.1).
 
 The information filter keeps Y = P⁻¹ and y = P⁻¹ x̂ instead of a mean and covariance (eq. 11, 12), so that ranges add.
+For a range z from the anchor a, with h(x) = |x − a| and the variance R:
+
+    H = (x̂ − a)ᵀ / |x̂ − a|,  y ← y + Hᵀ R⁻¹ [(z − h(x̂)) + H x̂],  Y ← Y + Hᵀ R⁻¹ H
+
 The printed form needs three corrections. The information vector is i = Hᵀ R⁻¹ [(z − h(x̂)) + H x̂] (the parenthesis is
 misplaced). P stands for the covariance only and Q for the covariance of the process noise (the thesis uses P for both
 and leaves Q undefined). And H, not Hᵀ, is the Jacobian of h.
 
-The studies compare the set filters with this one. It shows why a set filter is needed: linearised at its own estimate,
-it needs a first guess, cannot say "either here or there", and its covariance is no promise.
+The studies compare the set filters with this filter. It shows why a set filter is needed: linearised at its own
+estimate, it needs a first guess, cannot say "either here or there", and its covariance is no guarantee.
 """
 
 from __future__ import annotations
@@ -39,7 +43,7 @@ class InformationFilter:
 
     @classmethod
     def uninformed(cls) -> InformationFilter:
-        """Y = 0: nothing is known. It can take no ranges, because there is no place to linearise at."""
+        """Y = 0: nothing is known. It can take no ranges, because there is no mean to linearise at."""
         return cls(np.zeros(2), np.zeros((2, 2)))
 
     @classmethod
@@ -89,6 +93,7 @@ class InformationFilter:
             )
         if not self.known:
             return self
+
         mean = F @ self.mean
         P = F @ self.covariance @ F.T + Q
         Y = np.asarray(np.linalg.inv(P), dtype=np.float64)
@@ -100,21 +105,24 @@ class InformationFilter:
         Args:
             anchors: (n, 2) float, metres: positions of the robots.
             ranges: (n,) float, metres.
-            deviation_m: standard deviation of a range; R = deviation². For errors even in ±ε it is ε / √3.
+            deviation_m: standard deviation of a range; R = deviation². For errors uniform in ±ε it is ε / √3.
 
         Raises:
             NotInformative: nothing is known yet, the deviation is not positive, or a number is not finite.
         """
         if not 0 < deviation_m < math.inf:
             raise NotInformative(f"the deviation of a range must be positive and finite, not {deviation_m}")
-        places = np.atleast_2d(np.asarray(anchors, dtype=np.float64))
+        positions = np.atleast_2d(np.asarray(anchors, dtype=np.float64))
         measured = np.atleast_1d(np.asarray(ranges, dtype=np.float64))
-        if places.shape != (len(measured), 2) or not (np.isfinite(places).all() and np.isfinite(measured).all()):
-            raise NotInformative(f"ranges (n,) need anchor positions (n, 2), all finite, not {measured} from {places}")
+        if positions.shape != (len(measured), 2) or not (np.isfinite(positions).all() and np.isfinite(measured).all()):
+            raise NotInformative(
+                f"ranges (n,) need anchor positions (n, 2), all finite, not {measured} from {positions}"
+            )
+
         x = self.mean
         y = self.vector
         Y = self.matrix
-        for a, z in zip(places, measured, strict=True):
+        for a, z in zip(positions, measured, strict=True):
             H, r = _sight(x, a)
             i = H / deviation_m**2 * ((z - r) + H @ x)
             y = y + i
@@ -130,7 +138,7 @@ class InformationFilter:
 
         Args:
             position: (2,) float, metres, map frame: the robot.
-            limits: of the robot.
+            limits: the robot's limits.
 
         Returns:
             (2,) float: a unit vector, or zero.

@@ -1,8 +1,8 @@
-"""Where a robot goes to learn more: it predicts the set along a fan of paths, one or several steps ahead.
+"""A control law that predicts the target's set along a fan of paths, and picks the path that leaves least of it.
 
-The gradient laws ask how the next range's variance changes. This one asks how much of the set will be left
-(:mod:`estimation.exact_sets.predicted_shares`), and so sees what no gradient does: mirror images, two far regions, and
-paths that pay off only at their end.
+The set holds all positions that agree with the ranges. The gradient laws only look at the variance of the next range.
+This law predicts how much of the set will be left (:mod:`estimation.exact_sets.predicted_shares`), and so allows for
+what no gradient shows: mirror images, two far regions, and paths that pay off only at their end.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from estimation.control.spread import spread_points
 from estimation.exact_sets.predicted_shares import predict_shares
 
 POINTS = 64
-"""Number of points that stand for the set; the cost rises with its square."""
+"""Number of points that stand for the set. The computing time rises with its square."""
 
 
 class CoveredSet(Protocol):
@@ -27,7 +27,7 @@ class CoveredSet(Protocol):
 
     @property
     def started(self) -> bool:
-        """Whether anything is known."""
+        """Whether the set has taken a range."""
 
     @property
     def polygons(self) -> tuple[Floats, ...]:
@@ -44,12 +44,12 @@ def look_ahead(
     """First heading of the path after which least of the set is left.
 
     Paths are straight, or turn by the same angle at each step, once to either side, so that ``steps`` of them make up a
-    third of a circle. The fan therefore holds paths that drive on past a target and paths that round it.
+    third of a circle. The fan therefore holds paths that drive on past a target and paths that circle it.
 
     Args:
         shared: the set that the team shares; :data:`POINTS` points spread evenly stand for it.
         position: (2,) float, metres, map frame: the robot.
-        limits: of the robot.
+        limits: the robot's limits.
         steps: number of ranges to predict, at least 1; with 1 all paths are one straight step.
         judge: "expected" compares the expected share that is left; "worst" compares an upper bound of the share for the
             target and the noise that leave most.
@@ -74,15 +74,17 @@ def look_ahead(
 def best_heading(
     points: Floats, position: Floats, limits: Limits, steps: int, judge: Literal["expected", "worst"]
 ) -> Floats:
-    """:func:`look_ahead` for points (k, 2) float, metres, that stand for the set."""
+    """The result of :func:`look_ahead` for a set that is given as points, (k, 2) float, metres."""
     if len(points) < 2 or limits.step_m == 0:
         return np.zeros(2)
+
     headings = 2 * math.pi * np.arange(limits.headings) / limits.headings
     turns = np.array([0.0]) if steps == 1 else np.array([0.0, -1.0, 1.0]) * (2 * math.pi / 3 / steps)
     angles = headings[:, None, None] + turns[:, None] * np.arange(steps)
     moves = limits.step_m * np.stack([np.cos(angles), np.sin(angles)], axis=-1)
     paths = (position + np.cumsum(moves, axis=2)).reshape(-1, steps, 2)
-    left = predict_shares(points, paths, limits.bound_m, judge == "worst")
-    # A tie, within rounding, must not be decided by rounding: peers on other machines decide too.
-    best = int(np.argmax(left <= left.min() * (1 + 1e-9))) // len(turns)
+
+    shares_left = predict_shares(points, paths, limits.bound_m, judge == "worst")
+    # Rounding must not decide a tie, because peers on other machines must come to the same result.
+    best = int(np.argmax(shares_left <= shares_left.min() * (1 + 1e-9))) // len(turns)
     return np.array([math.cos(headings[best]), math.sin(headings[best])])

@@ -8,8 +8,11 @@ import numpy as np
 
 from estimation.arrays import Floats
 
-# The plastic number: multiples of its powers fill the unit square as evenly as any known sequence (M. Roberts, 2018).
 _PLASTIC = 1.32471795724474602596
+"""The plastic number.
+
+Multiples of its powers fill the unit square as evenly as any known sequence (M. Roberts, 2018).
+"""
 
 
 def spread_points(polygons: Sequence[Floats], count: int) -> Floats:
@@ -33,14 +36,17 @@ def spread_points(polygons: Sequence[Floats], count: int) -> Floats:
     ]
     if not corners:
         return np.empty((0, 2))
+
     triangles = np.concatenate(corners)
     first = triangles[:, 0]
-    one = triangles[:, 1] - triangles[:, 0]
-    two = triangles[:, 2] - triangles[:, 0]
-    areas = 0.5 * np.abs(one[:, 0] * two[:, 1] - one[:, 1] * two[:, 0])
+    side_b = triangles[:, 1] - triangles[:, 0]
+    side_c = triangles[:, 2] - triangles[:, 0]
+    areas = 0.5 * np.abs(side_b[:, 0] * side_c[:, 1] - side_b[:, 1] * side_c[:, 0])
     ends = np.cumsum(areas)
     if ends[-1] <= 0:
         return np.empty((0, 2))
+
+    # Choose a triangle for each point by area, and a position in the unit square.
     chosen = np.searchsorted(ends, ends[-1] * (np.arange(count) + 0.5) / count)
     steps = np.arange(1, count + 1)[:, None] * np.array([1 / _PLASTIC, 1 / _PLASTIC**2])
     s, t = np.mod(steps + 0.5, 1).T
@@ -48,4 +54,4 @@ def spread_points(polygons: Sequence[Floats], count: int) -> Floats:
     flip = s + t > 1
     s = np.where(flip, 1 - s, s)
     t = np.where(flip, 1 - t, t)
-    return np.asarray(first[chosen] + s[:, None] * one[chosen] + t[:, None] * two[chosen])
+    return np.asarray(first[chosen] + s[:, None] * side_b[chosen] + t[:, None] * side_c[chosen])

@@ -1,7 +1,8 @@
-"""Bearings made linear: from a known heading, a wedge is two half-planes (thesis §2.3, bearing-only sensors).
+"""Turns bearings into linear constraints: with a known heading, a bearing's wedge is two half-planes (thesis §2.3).
 
-A bearing β with error in [−ε, ε], ε < 90°, says that the target x lies in the wedge at the sensor a between the rays of
-angle β − ε and β + ε. With r = (cos(β − ε), sin(β − ε)) and l the same for β + ε these are two conditions,
+A bearing β with error in [−ε, ε], ε < 90°, says that the target x lies in the wedge whose apex is the sensor's position
+a, between the rays of angle β − ε and β + ε. With r = (cos(β − ε), sin(β − ε)) and l the same for β + ε these are two
+conditions,
 
     r × (x − a) ≥ 0  and  (x − a) × l ≥ 0,
 
@@ -106,6 +107,7 @@ class BearingEmbedding:
             raise NotAMeasurement(f"the greatest distance must be above 0 and finite, not {reach_m} m")
         a = _point(sensor)
         self._edges(bearing_rad, bound_rad)
+
         along = np.array([math.cos(bearing_rad), math.sin(bearing_rad)])
         across = np.array([-along[1], along[0]])
         half = reach_m * math.sin(bound_rad)
@@ -126,6 +128,7 @@ class BearingEmbedding:
         return np.array([-math.sin(right), math.cos(right)]), np.array([math.sin(left), -math.cos(left)])
 
     def _at(self, node: int, direction: Floats) -> Floats:
+        """A vector of the state's size that has a direction (2,) at a node's position, and zeros elsewhere."""
         if not 0 <= node < self.nodes:
             raise NotAMeasurement(f"there is no node {node}: the {self.nodes} nodes are counted from 0")
         assert self.size is not None

@@ -1,4 +1,4 @@
-"""Any smooth measurement made linear, over a box, by polynomials with a rigorous remainder (thesis §2.2.4).
+"""Makes any smooth measurement linear over a box, by polynomials with a rigorous remainder (thesis §2.2.4).
 
 The state is a point of the box with all its monomials up to a degree n per axis,
 
@@ -11,17 +11,17 @@ sums to 1, so that a polynomial lies between its least and greatest coefficient.
 coefficients are n and n(n − 1) times first and second differences), and it bounds the lifted box: the vector of all
 b_ν lies in a simplex, around which the smallest ellipsoid is known. So a set starts bounded, and no guess is needed.
 
-*Which polynomial.* Bernstein's own, with the coefficients f(ν / n), converges like 1/n and does not even return
-quadratics. Here p is the interpolation at Chebyshev nodes in the same basis: it returns every polynomial of the degree
-exactly, the square of a range among them.
+*Which polynomial.* Bernstein's own polynomial, with the coefficients f(ν / n), converges like 1/n and does not even
+reproduce quadratics. Here p is the interpolation at Chebyshev nodes in the same basis: it reproduces every polynomial
+of the degree exactly, the square of a range among them.
 
-*Why the remainder is rigorous.* e = f − p is computed on a grid with steps hᵢ. If |∂ᵢᵢf| ≤ Mᵢ on the box, then
-|∂ᵢᵢe| ≤ Kᵢ = Mᵢ + (the bound on |∂ᵢᵢp| from its coefficients), and between grid points e differs from its multilinear
+*Why the remainder is rigorous.* e = f − p is computed on a grid with steps hᵢ. If |∂ᵢᵢf| ≤ Mᵢ on the box, then |∂ᵢᵢe| ≤
+Kᵢ = Mᵢ + (the bound on |∂ᵢᵢp| from its coefficients), and between grid points e differs from its multilinear
 interpolation by at most Σ Kᵢhᵢ²/8. If only slopes |∂ᵢf| ≤ Lᵢ are known, the nearest grid point is at most hᵢ/2 away per
-axis, and the bound is Σ (Lᵢ + |∂ᵢp|) hᵢ/2. The bounds M or L are the user's promise, as ε is: from analysis by
-hand, or from interval arithmetic. (Hanebeck's framework in the thesis' [38] suggests the basis.)
+axis, and the bound is Σ (Lᵢ + |∂ᵢp|) hᵢ/2. The bounds M or L must come from the user, as the error bound ε does: from
+analysis by hand, or from interval arithmetic. (Hanebeck's framework in the thesis' [38] suggests the basis.)
 
-The state has (n + 1)^d − 1 numbers: meant for d of 1 to 3 and small degrees.
+The state has (n + 1)^d − 1 numbers, so the method is meant for d of 1 to 3 and small degrees.
 """
 
 from __future__ import annotations
@@ -46,13 +46,13 @@ GRID_POINTS = 20_000
 
 @dataclass(frozen=True, eq=False)
 class LinearApproximation:
-    """A function as a linear one of the state, with the greatest errors anywhere in the box.
+    """A function approximated as linear in the state, with the greatest errors anywhere in the box.
 
     Attributes:
         row: (size,) float.
         offset: the approximation is row·x* + offset.
         error_low: least possible value of f(x) − (row·x* + offset) in the box.
-        error_high: greatest.
+        error_high: greatest possible value of that difference.
     """
 
     row: Floats
@@ -102,6 +102,7 @@ class BernsteinEmbedding:
             raise NotAMeasurement(
                 f"the degree must be 1 to 12, not {self.degree}: rounding errors outweigh a higher one"
             )
+
         units = [tuple(row) for row in np.eye(len(lower), dtype=np.int64).tolist()]
         others = itertools.product(range(self.degree + 1), repeat=len(lower))
         rest = [alpha for alpha in others if any(alpha) and alpha not in units]
@@ -132,7 +133,7 @@ class BernsteinEmbedding:
         curvatures: ArrayLike | None = None,
         slopes: ArrayLike | None = None,
     ) -> LinearApproximation:
-        """A measurement function as a linear one of the state, with its remainder.
+        """Approximate a measurement function as linear in the state, and bound the remainder.
 
         Args:
             function: f, from (k, d) float metres to (k,) float.
@@ -144,6 +145,8 @@ class BernsteinEmbedding:
         """
         d = len(self.lower)
         n = self.degree
+
+        # Interpolate at Chebyshev nodes, in the Bernstein basis.
         nodes = 0.5 - 0.5 * np.cos(np.pi * (np.arange(n + 1) + 0.5) / (n + 1))
         values = self._evaluate(function, [nodes] * d)
         collocation = np.array([[_basis(n, nu, t) for nu in range(n + 1)] for t in nodes])
@@ -152,6 +155,7 @@ class BernsteinEmbedding:
             coefficients = np.moveaxis(np.tensordot(np.linalg.inv(collocation), coefficients, (1, axis)), 0, axis)
         row, offset = self._linear(coefficients)
 
+        # Bound the remainder on a grid, and between its points.
         count = max(3, round(GRID_POINTS ** (1 / d)))
         grid = [np.linspace(0, 1, count)] * d
         points = self._points(grid)
@@ -177,10 +181,12 @@ class BernsteinEmbedding:
         for axis in range(d):
             control *= single[indices[:, axis]][:, self.exponents[:, axis]]
         control[:, :d] = self.lower + control[:, :d] * (self.upper - self.lower)
+
         center = control.mean(axis=0)
         number = len(indices)
         across = np.linalg.svd(np.ones((number, 1)))[0][:, 1:]
         ellipsoid = Ellipsoid.from_factor(center, math.sqrt(1 - 1 / number) * (control - center).T @ across)
+
         for _ in range(2):
             for index in indices:
                 coefficients = np.zeros((n + 1,) * d)
@@ -210,7 +216,7 @@ class BernsteinEmbedding:
     def _between(
         self, coefficients: Floats, steps: Floats, curvatures: ArrayLike | None, slopes: ArrayLike | None
     ) -> float:
-        """How far f − p can pass its values on the grid."""
+        """By how much f − p between grid points can exceed its values on the grid."""
         n = self.degree
         d = len(self.lower)
         widths = self.upper - self.lower

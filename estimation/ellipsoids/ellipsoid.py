@@ -5,10 +5,10 @@ semi-axis along an eigenvector is λ^(−1/2), and a zero eigenvalue leaves its 
 eigenvalues lengths; corrected). E = 0 is the whole space. The other form, {c + L v : |v| ≤ 1}, has a factor L with L Lᵀ
 = E⁻¹. It describes bounded sets only, flat ones included, and loses half as many digits.
 
-This class keeps neither, but the centre c, an orthonormal matrix V of axes and the semi-axes a ∈ [0, ∞]ⁿ, with E = V
-diag(a⁻²) Vᵀ and L = V diag(a). The constructors decide once which directions are free or flat, and every operation can
-ask. Intersections need no inverse of a nearly singular matrix: all are least squares, {x : |M x − y| ≤ 1} with the rows
-of M from diag(1/a) Vᵀ, and 1 − (the least square) is the k of eq. 5 and 6.
+The class keeps neither form, but the centre c, an orthonormal matrix V of axes and the semi-axes a ∈ [0, ∞]ⁿ, with E =
+V diag(a⁻²) Vᵀ and L = V diag(a). The constructors decide once which directions are free or flat, so that no operation
+has to decide it again. Intersections need no inverse of a nearly singular matrix: all are least squares, {x : |M x − y|
+≤ 1} with the rows of M from diag(1/a) Vᵀ, and 1 − (the least square) is the k of eq. 5 and 6.
 """
 
 from __future__ import annotations
@@ -41,7 +41,8 @@ class FlatEllipsoid(ValueError):
 class EmptyIntersection:
     """Proof that two sets have no point in common, in place of the ellipsoid that would bound their intersection.
 
-    It is a value, so that a filter can report it, and no ellipsoid, so that nobody can go on with it by mistake.
+    It is returned and not raised, so that a filter can report it. It is no ellipsoid, so that nobody continues with it
+    by mistake.
 
     Attributes:
         k: the k of eq. 5 or 6, below 0; the further apart the sets, the lower.
@@ -90,6 +91,7 @@ class Ellipsoid:
         scale = float(np.abs(E).max(initial=0.0))
         if np.abs(E - E.T).max(initial=0.0) > 1e-9 * scale:
             raise NotAnEllipsoid("the inverse shape matrix is not symmetric: use (E + Eᵀ) / 2 if that is rounding")
+
         values, axes = np.linalg.eigh(0.5 * (E + E.T))
         zero = 4 * n * EPSILON * max(float(np.abs(values).max(initial=0.0)), 0.0)
         if values.min(initial=0.0) < -max(1e-9 * scale, zero):
@@ -97,13 +99,14 @@ class Ellipsoid:
                 f"the inverse shape matrix has a negative eigenvalue, {values.min():.3g}: it bounds no set "
                 "(a fusion with k < 0 makes such matrices: the two sets have no common point)"
             )
+
         semi_axes = np.full(n, np.inf)
         semi_axes[values > zero] = values[values > zero] ** -0.5
         return cls(c, axes, semi_axes)
 
     @classmethod
     def from_factor(cls, center: ArrayLike, factor: ArrayLike) -> Ellipsoid:
-        """{c + L v : |v| ≤ 1}.
+        """The ellipsoid {c + L v : |v| ≤ 1}.
 
         Args:
             center: (n,) float.
@@ -120,7 +123,7 @@ class Ellipsoid:
 
     @classmethod
     def ball(cls, center: ArrayLike, radius: float) -> Ellipsoid:
-        """The points at most radius ≥ 0 from the centre."""
+        """The ball of all points within ``radius`` ≥ 0 of the centre."""
         c = _array(center, 1, "centre")
         if not 0 <= radius < np.inf:
             raise NotAnEllipsoid(f"the radius of a ball must be finite and at least 0, not {radius}")
@@ -165,10 +168,13 @@ class Ellipsoid:
         n = len(center)
         sizes = scales or (float(np.linalg.norm(bounded)), float(np.linalg.norm(free)))
         rounding = 4 * n * EPSILON * np.array(sizes)
+
+        # Find the free directions, then the semi-axes across them.
         basis, values, _ = np.linalg.svd(free) if free.shape[1] else (np.eye(n), np.empty(0), None)
         k = int((values > rounding[1]).sum())
         across = basis[:, k:]
         inner, lengths, _ = np.linalg.svd(across.T @ bounded) if k < n else (np.empty((0, 0)), np.empty(0), None)
+
         semi_axes = np.zeros(n)
         semi_axes[:k] = np.inf
         semi_axes[k : k + len(lengths)] = np.where(lengths > rounding[0], lengths, 0.0)
@@ -184,12 +190,14 @@ class Ellipsoid:
         left, sigma, right = np.linalg.svd(matrix)
         rank = int((sigma > 4 * max(matrix.shape) * EPSILON * sigma.max(initial=0.0)).sum())
         center = right[:rank].T @ ((left[:, :rank].T @ values) / sigma[:rank])
+
         # The part of y that M cannot reach, taken from the basis: a difference of large numbers would lose it.
         missed = left[:, rank:].T @ values
         rounding = 1e-12 + 64 * EPSILON * float(values @ values)
         k = 1.0 - float(missed @ missed)
         if k < -rounding:
             return EmptyIntersection(k)
+
         semi_axes = np.full(n, np.inf)
         semi_axes[:rank] = math.sqrt(max(k, rounding)) / sigma[:rank]
         order = np.argsort(-semi_axes, kind="stable")
@@ -328,7 +336,7 @@ class Ellipsoid:
         return self.preimage(directions, origin)
 
     def project(self, dimension: int) -> Ellipsoid:
-        """The shadow on the first ``dimension`` coordinates (eq. 7); free directions cast free shadows."""
+        """The projection onto the first ``dimension`` coordinates (eq. 7). Free directions stay free."""
         if not 0 < dimension <= self.dimension:
             raise NotAnEllipsoid(
                 f"{self.dimension} dimensions project onto at least 1 and at most as many, not {dimension}"
@@ -336,7 +344,7 @@ class Ellipsoid:
         return self.image(np.eye(dimension, self.dimension))
 
     def project_onto(self, basis: ArrayLike) -> Ellipsoid:
-        """The shadow {Yᵀx} on a subspace with orthonormal basis Y, (n, m) float: the Schur complement of eq. 8.
+        """The projection {Yᵀx} onto a subspace with orthonormal basis Y, (n, m) float: the Schur complement of eq. 8.
 
         The thesis admits any basis, but its formula holds for orthonormal Y and Z only (corrected).
 

@@ -1,17 +1,19 @@
-"""The boundary of ellipsoid ∩ paraboloid in the plane, as loops of points with the right topology.
+"""Traces the boundary of a feasible set (ellipsoid ∩ paraboloid, on the map), as loops with the right topology.
 
 In coordinates w of the ellipsoid, x = c + L V w with |w| ≤ 1 and V the eigenvectors of L_xyᵀ L_xy (`estimation.
 range_cut`), the paraboloid is a graph w₃ = H(w₁, w₂), H of second degree without a mixed term. So the feasible set is
 
     F(w₁, w₂) = H² + w₁² + w₂² − 1 ≤ 0,
 
-an affine picture of the set on the map that always fits the unit disc, be the set a kilometre wide or a micrometre.
+an affine image of the set on the map. It always fits the unit disc, whether the set is a kilometre or a micrometre
+wide.
 
-It is swept by lines w₂ = y. On each, F is a quartic and the set at most two intervals. The roots are continuous in y
-and are born and die in neighbouring pairs; these *events* are found by bisection, and between two of them the number of
-roots is constant: a *panel*, with nodes that crowd towards its ends like the zeros of a cosine, where roots come and go
-like square roots. The critical points of F, roots of one polynomial of degree five, are among the first lines, since
-every region holds a minimum of F and every hole a maximum: none is too small to be seen.
+Lines w₂ = y sweep the set. On each line, F is a quartic and the set is at most two intervals. The roots are continuous
+in y, and appear and vanish in neighbouring pairs. Bisection finds these *events*. The band between two events is a
+*panel*, in which the number of roots is constant. Its lines (*nodes*) crowd towards its ends like the zeros of a
+cosine, because roots change like square roots there. The first lines include those through the critical points of F,
+which are roots of one polynomial of degree five. Every region holds a minimum of F and every hole a maximum, so the
+sweep misses neither, however small.
 """
 
 from __future__ import annotations
@@ -26,7 +28,7 @@ from estimation.arrays import Floats, Ints
 from estimation.ellipsoids.quartic import negative_intervals
 from estimation.kernel import borrowing, callee, kernel
 
-LINES = 65
+FIRST_LINES = 65
 """Number of evenly spaced first lines of the sweep."""
 
 RESOLUTION = 1e-11
@@ -36,11 +38,11 @@ NARROWEST = 1e-9
 """Events closer together than this count as one."""
 
 Panel = tuple[Floats, Floats]
-"""Lines (m,) and the roots on them (m, 0, 2 or 4), constant in number."""
+"""A band of the set: its lines w₂ (m,), and the roots w₁ on them (m, 0, 2 or 4), the same number on each line."""
 
 
 class NormalForm(NamedTuple):
-    """H = constant + linear · w + square · w² (each (2,), by component) and where F may be critical."""
+    """The paraboloid in the ellipsoid's coordinates: H = constant + linear · w + square · w², with (2,) arrays."""
 
     constant: float
     linear: Floats
@@ -54,7 +56,7 @@ class NormalForm(NamedTuple):
 
 @callee
 def roots_on_line(h: Floats, y: float, ends: Floats) -> int:
-    """Where the line w₂ = y meets the set: ends (4,) of at most two intervals of w₁; their number, 0, 2 or 4."""
+    """Write the ends of the set's intervals of w₁ on the line w₂ = y into ends (4,). Return their number: 0, 2 or 4."""
     room = (1.0 - y) * (1.0 + y)
     if room <= 0.0:
         return 0
@@ -66,7 +68,7 @@ def roots_on_line(h: Floats, y: float, ends: Floats) -> int:
 
 @kernel
 def roots_on_lines(h: Floats, lines: Floats) -> tuple[Ints, Floats]:
-    """Numbers (m,) and roots (m, 4) on every line of (m,)."""
+    """The number of roots (m,) and the roots (m, 4) on each of the lines (m,)."""
     counts = np.empty(len(lines), dtype=np.int64)
     roots = np.zeros((len(lines), 4))
     for i in range(len(lines)):
@@ -78,7 +80,8 @@ def roots_on_lines(h: Floats, lines: Floats) -> tuple[Ints, Floats]:
 def find_events(h: Floats, lines: Floats) -> Floats:
     """Events (k, 2) between lines (m,), ascending: the last line before each and the first after it, nearly equal.
 
-    Also where the number of intervals stays the same but they do not overlap: one ends before the other begins.
+    It is also an event if the number of intervals stays the same but they do not overlap: one ends before the other
+    begins.
     """
     most = 64
     events = np.empty((most, 2))
@@ -91,6 +94,7 @@ def find_events(h: Floats, lines: Floats) -> Floats:
     n = 0
     p = np.zeros(4)
     n = roots_on_line(h, left, p)
+
     for i in range(1, len(lines)):
         at[0] = lines[i]
         count[0] = roots_on_line(h, lines[i], roots[0])
@@ -157,11 +161,13 @@ def critical_lines(form: NormalForm) -> Floats:
     scale = max(abs(a1), abs(a2), 1e-300)
     quintic = _critical_polynomial(form.coefficients, scale)
     roots = np.roots(quintic[::-1]) if np.isfinite(quintic).all() else np.empty(0)
+
     found: list[float] = []
     for root in roots[np.abs(roots.imag) <= 1e-6 * (1.0 + np.abs(roots.real))].real.tolist():
         below = 1.0 + 2.0 * a2 * root / scale
         if below != 0.0:
             found.append(-root / scale * h2 / below)
+
     if a1 != 0.0 and a1 != a2:
         found.append(h2 / (2.0 * a1 * (1.0 - a2 / a1)))
     if a2 != 0.0 and a1 != a2:
@@ -176,18 +182,18 @@ def critical_lines(form: NormalForm) -> Floats:
 
 def first_lines(form: NormalForm) -> Floats:
     """Lines (m,) that meet every region and every hole, in no order."""
-    return np.concatenate([np.linspace(-1.0, 1.0, LINES), critical_lines(form)])
+    return np.concatenate([np.linspace(-1.0, 1.0, FIRST_LINES), critical_lines(form)])
 
 
 def sweep(form: NormalForm, nodes: int, lines: Floats) -> tuple[list[Panel], Floats]:
     """Panels with nodes + 1 lines each, ascending in w₂ from one end of the set to the other; none if it is empty.
 
-    Returns also lines (m,) that find them at once the next time.
+    Also returns lines (m,) with which the next sweep finds the same panels at once.
 
     Args:
         form: the set.
-        nodes: even.
-        lines: from −1 to 1, in any order.
+        nodes: the number of intervals in a panel; it must be even.
+        lines: the first lines, from −1 to 1, in any order.
     """
     h = form.coefficients
     spread = 0.5 * (1.0 - np.cos(np.linspace(0.0, math.pi, nodes + 1)))
@@ -199,6 +205,7 @@ def sweep(form: NormalForm, nodes: int, lines: Floats) -> tuple[list[Panel], Flo
                 events[-1][1] = last
             else:
                 events.append([first, last])
+
         panels = []
         surprises = []
         for (_, first), (last, _) in pairwise(events):
@@ -208,18 +215,22 @@ def sweep(form: NormalForm, nodes: int, lines: Floats) -> tuple[list[Panel], Flo
             if (counts != counts[0]).any():
                 surprises.append(on)
             panels.append((on, roots[:, : counts[0]]))
+
         # The ends of events need no bisection again.
         lines = np.concatenate([[-1.0, 1.0], np.ravel(events), *(on for on, _ in panels), *surprises])
         if not surprises:
             break
-        # Something came and went between two first lines: look again with the lines that saw it.
+        # A region or hole began and ended between two first lines. Sweep again with the lines that met it.
     return panels, lines
 
 
 @borrowing
 @kernel
 def extents(lines: Floats, roots: Floats, M: Floats) -> tuple[float, float]:
-    """Of a panel on the map, metres: the length of its boundary, and how far nodes lie from chords that skip them."""
+    """The length of a panel's boundary, and the greatest distance of a node from the chord that skips it; metres.
+
+    M (2, 2) maps w to the map frame.
+    """
     length = 0.0
     gap = 0.0
     for i in range(roots.shape[1]):
@@ -247,6 +258,7 @@ def _join(
         return [(i, i) for i in range(n)], [], []
     if abs(n - m) != 2:
         return [], [(i, i + 1) for i in range(0, n, 2)], [(i, i + 1) for i in range(0, m, 2)]
+
     small, large = (before, after) if n < m else (after, before)
 
     def shift(at: int) -> float:
@@ -278,6 +290,8 @@ def trace(panels: list[Panel]) -> list[Floats]:
             link((p - 1, i, True), (p - 1, j, True))
         for i, j in born:
             link((p, i, False), (p, j, False))
+
+    # Follow the links until each loop closes.
     loops: list[Floats] = []
     left = {(p, i) for p, (_, roots) in enumerate(panels) for i in range(roots.shape[1])}
     while left:
@@ -298,7 +312,7 @@ def trace(panels: list[Panel]) -> list[Floats]:
 
 @kernel
 def moments(lines: Floats, roots: Floats) -> Floats:
-    """∫ of 1, w₁, w₂, w₁², w₁w₂, w₂² over a panel (6,), by Simpson's rule in the cosine's angle.
+    """The integrals (6,) of 1, w₁, w₂, w₁², w₁w₂, w₂² over a panel, by Simpson's rule in the cosine's angle.
 
     The error falls with the fourth power of the number of nodes.
     """

@@ -1,8 +1,9 @@
 """The feasible set: where the target can be on the map, ellipsoid ∩ paraboloid exactly (Thesis §2.2.3, eq. 10).
 
-Its boundary is a quartic curve. The set is one region, two regions (the mirror images that ranges from one line leave)
-or an annulus (after one range). The module also has the thesis' approximations: base projection, which contains the
-set, and tangent slice, which need not; and its metrics, determinant and trace of E.
+The filter's ellipsoid lies in (x, y, s), and real positions lie on the paraboloid s = x² + y². The set's boundary is a
+quartic curve. The set is one region, two regions (the mirror images that ranges from one line leave) or an annulus
+(after one range). The module also has the thesis' approximations: base projection, which contains the set, and tangent
+slice, which need not; and its metrics, determinant and trace of the ellipsoid's inverse shape matrix E.
 """
 
 from __future__ import annotations
@@ -24,7 +25,7 @@ MOST_NODES = 1024
 
 
 class EmptyFeasibleSet(ValueError):
-    """A question about the points of an empty set."""
+    """The points of an empty set were queried."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -59,10 +60,13 @@ class FeasibleSet:
             raise ValueError(
                 "a feasible set needs an origin (2,), a centre (3,) and a regular factor (3, 3), all finite"
             )
+
         range_cut.recentre(state)
         self._origin = state[:2]
         self._center = state[2:5]
         self._factor = state[5:].reshape(3, 3)
+
+        # The normal form of `estimation.ellipsoids.feasible_boundary`.
         e, V = range_cut.spectrum(self._factor)
         c = self._center
         L = self._factor
@@ -149,6 +153,7 @@ class FeasibleSet:
             points = offsets[::-1] if turned else offsets
             area = _signed_area(points)
             (outers if area > 0.0 else holes).append((area, base + points))
+
         outers.sort(key=lambda pair: -pair[0])
         # A hole of any size only occurs in an annulus, which is the only region there is.
         return tuple(
@@ -181,7 +186,7 @@ class FeasibleSet:
         return point
 
     def base_projection(self) -> Ellipsoid:
-        """The ellipsoid's shadow on the plane, an outer bound (Thesis §2.2.3, fig. 8); metres, map frame."""
+        """The ellipsoid's projection onto the plane, an outer bound (Thesis §2.2.3, fig. 8); metres, map frame."""
         return Ellipsoid.from_factor(self._origin + self._center[:2], self._factor[:2])
 
     def tangent_slice(self) -> Ellipsoid | EmptyIntersection:
@@ -189,7 +194,7 @@ class FeasibleSet:
 
         In (x, y), metres, map frame. It is no bound. Empty where that plane misses the ellipsoid. The thesis takes the
         point of the paraboloid that is closest to the centre (corrected): which one that is depends on the unit and the
-        frame, as x and y are metres and s is square metres. The one above or below depends on neither.
+        frame, as x and y are metres and s is square metres. The point above or below the centre depends on neither.
         """
         x, y = self._center[:2]
         raised = np.array([[1.0, 0.0], [0.0, 1.0], [2.0 * x, 2.0 * y]])

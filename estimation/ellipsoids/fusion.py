@@ -1,4 +1,4 @@
-"""Fusion: an ellipsoid around the intersection of two, from the thesis' one-parameter family (§2.1.2, eq. 5).
+"""Fusion: bounds the intersection of two ellipsoids, by the thesis' one-parameter family (§2.1.2, eq. 5).
 
 For every λ ∈ [0, 1] the points of both sets satisfy λ q₁ + (1 − λ) q₂ ≤ 1, q the quadratics of eq. 4, and this is the
 ellipsoid X = λE₁ + (1 − λ)E₂, E = X / k. λ = 1 is the first set alone, λ = 0 the second. Ros, Sabater and Thomas, "An
@@ -8,12 +8,12 @@ ellipsoidal calculus based on propagation and fusion", IEEE Trans. SMC B 32(4), 
 by the minimax theorem is min over x of max(q₁, q₂). So the two sets have no common point if, and only if, some k(λ) <
 0. The search therefore looks for the least k first, and then answers with an EmptyIntersection, never with a matrix E.
 
-*Minimum volume where there is none.* With common free directions (E₁ + E₂ singular; fewer than n independent strips)
-the volume is infinite for every λ, and the thesis' choice is undefined. This module counts the volume without the
-directions that are free in both, in the r dimensions that are left: it minimises (r/2) log k − ½ log det of X there.
-This is the thesis' choice in the quotient by the common free directions, does not depend on coordinates, and is
-continuous with the regular case (r = n). It gives what one expects: the whole space fused with a set is that set, two
-crossing strips get λ = ½, and r crossing strips fused with one more get λ = r / (r + 1) and k = 1.
+*Unbounded sets.* With common free directions (E₁ + E₂ singular; fewer than n independent strips) the volume is infinite
+for every λ, and the thesis' choice is undefined. This module counts the volume without the directions that are free in
+both, in the r dimensions that are left: it minimises (r/2) log k − ½ log det of X there. This is the thesis' choice in
+the quotient by the common free directions, does not depend on coordinates, and is continuous with the regular case (r =
+n). It gives what one expects: the whole space fused with a set is that set, two crossing strips get λ = ½, and r
+crossing strips fused with one more get λ = r / (r + 1) and k = 1.
 
 The family does not contain the smallest ellipsoid around an intersection; for a strip,
 :func:`estimation.ellipsoids.strip_cut.cut` finds it.
@@ -39,7 +39,7 @@ PADDING = 1e-10
 def fuse(
     first: Ellipsoid, second: Ellipsoid, weight: float | None = None, *, size: Size = "volume"
 ) -> Ellipsoid | EmptyIntersection:
-    """An ellipsoid that contains every common point of two (thesis eq. 5), unbounded sets included.
+    """An ellipsoid that contains every common point of two ellipsoids (thesis eq. 5), unbounded sets included.
 
     Args:
         first: ε(x₁, E₁) in n dimensions.
@@ -62,6 +62,7 @@ def fuse(
     if not 0 <= weight <= 1:
         raise NotAnEllipsoid(f"the weight λ of a fusion must lie between 0 and 1, not at {weight}")
     _check_dimensions(first, second)
+
     # The first centre is the origin of the computation, so that large coordinates cancel only once.
     G2 = second.information
     rows = np.vstack([math.sqrt(weight) * first.information, math.sqrt(1 - weight) * G2])
@@ -87,6 +88,7 @@ def choose_weight(first: Ellipsoid, second: Ellipsoid, *, size: Size = "volume")
     left = left[:, known]
     sigma = sigma[known]
     right = right[known]
+
     # The cosine-sine split: rows of E₁ and E₂ in these coordinates have squares that add up to the identity.
     _, cosines, turn = np.linalg.svd(left[: len(G1)])
     shares = np.zeros(len(sigma))
@@ -94,6 +96,7 @@ def choose_weight(first: Ellipsoid, second: Ellipsoid, *, size: Size = "volume")
     other = np.sum((left[len(G1) :] @ turn.T) ** 2, axis=0)
     distances = turn @ (sigma * (right @ (second.center - first.center)))
     spreads = np.sum((turn / sigma) ** 2, axis=1)
+
     weight, k = _search_weight(shares, other, distances**2, spreads, size == "trace")
     if k < -1e-12:
         return EmptyIntersection(k, weight)
@@ -149,6 +152,7 @@ def _golden(
     rest_b = 1.0 / (1.0 + math.exp(b))
     at_a = _k_and_size(1.0 / (1.0 + math.exp(-a)), rest_a, first, second, squares, spreads, trace)[column]
     at_b = _k_and_size(1.0 / (1.0 + math.exp(-b)), rest_b, first, second, squares, spreads, trace)[column]
+
     while high - low > 1e-9:
         if at_a < at_b:
             high = b
@@ -176,10 +180,12 @@ def _search_weight(first: Floats, second: Floats, squares: Floats, spreads: Floa
     middle, least = _golden(first, second, squares, spreads, trace, 0)
     if least < -1e-12:
         return 1.0 / (1.0 + math.exp(-middle)), least
+
     best, size = _golden(first, second, squares, spreads, trace, 1)
     weight = 1.0 / (1.0 + math.exp(-best))
     k = _k_and_size(weight, 1.0 - weight, first, second, squares, spreads, trace)[0]
-    # The ends are the sets themselves, and the answer wherever one lies in the other.
+
+    # λ = 1 and λ = 0 give the two sets themselves. One of them is the answer if it lies in the other.
     for end in (1.0, 0.0):
         at_end = _k_and_size(end, 1.0 - end, first, second, squares, spreads, trace)[1]
         if at_end <= size + 1e-12:

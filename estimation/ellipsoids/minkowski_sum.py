@@ -1,4 +1,4 @@
-"""Kernels: the ellipsoid of least volume around the Minkowski sum of two in three dimensions, as factors.
+"""Kernels that bound the Minkowski sum of two ellipsoids in three dimensions, given as factors, with least volume.
 
 The sum of {L v} and {D v}, |v| ≤ 1, is bounded by (1 + 1/p) L Lᵀ + (1 + p) D Dᵀ for every p > 0. Its volume is least
 where 3/(p(p + 1)) = Σ λᵢ/(1 + pλᵢ), λᵢ the eigenvalues of A Aᵀ with A = L⁻¹ D. (Kurzhanskiy and Varaiya, "Ellipsoidal
@@ -54,10 +54,13 @@ def summing_parameter(L: Floats, D: Floats) -> float:
                 determinant += L[0, j] * cofactor
             E1 += (cofactor * D[i]) ** 2
             E2 += (L[i, j] * D[a] * D[b]) ** 2
+
     square = determinant * determinant
     E1 = E1 / square
     E2 = E2 / square
     E3 = (D[0] * D[1] * D[2]) ** 2 / square
+
+    # Find the root by bisection over log p.
     low = -60.0
     high = 60.0
     for _ in range(52):
@@ -85,6 +88,7 @@ def _triangularise(A: Floats) -> None:
         square = 0.0
         for i in range(k, m):
             square += v[i] * v[i]
+
         for j in range(k, n):
             along = 0.0
             for i in range(k, m):

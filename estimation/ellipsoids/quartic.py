@@ -1,7 +1,7 @@
-"""Where a polynomial of degree up to four is negative on an interval.
+"""Kernels that find the intervals on which a polynomial of degree up to four is negative.
 
-No closed forms: the roots of each derivative bracket those of the one above, and inside a bracket Newton's steps are
-kept from leaving it. That finds every root that rounding lets exist, whatever the sizes of the coefficients.
+They use no closed forms. The roots of a polynomial's derivative bracket the polynomial's own roots, and Newton's steps
+are kept inside each bracket. That finds every root that survives rounding, whatever the sizes of the coefficients.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from estimation.kernel import borrowing, callee, kernel
 @borrowing
 @callee
 def value(c: Floats, degree: int, x: float) -> float:
-    """Σ c[i] xⁱ up to the degree."""
+    """The polynomial's value Σ c[i] xⁱ, for i up to the degree."""
     total: float = c[degree]
     for i in range(degree - 1, -1, -1):
         total = total * x + c[i]
@@ -53,7 +53,10 @@ def root_between(c: Floats, degree: int, low: float, high: float, rising: bool) 
 @borrowing
 @callee
 def _roots(c: Floats, degree: int, turning: Floats, turns: int, low: float, high: float, found: Floats) -> int:
-    """Roots strictly inside (low, high), ascending, given the turning points there; their number."""
+    """Write the roots strictly inside (low, high) into found, ascending, given the turning points.
+
+    Return their number.
+    """
     n = 0
     left = low
     at_left = value(c, degree, low)
@@ -73,16 +76,17 @@ def negative_intervals(c: Floats, low: float, high: float, ends: Floats) -> int:
     """Ends of the intervals on which c₀ + c₁x + … + c₄x⁴ < 0, for a quartic that is not negative at low and high.
 
     Args:
-        c: (5,) float.
-        low: where to look.
-        high: where to look; values at both that are negative by rounding count as zero.
+        c: (5,) float, the coefficients in ascending order.
+        low: the lower end of the search.
+        high: the upper end of the search. A value at either end that is negative by rounding counts as zero.
         ends: (4,) float, receives the ends in ascending order, in pairs.
 
     Returns:
-        0, 2 or 4.
+        The number of ends: 0, 2 or 4.
     """
     c1 = np.array([c[1], 2.0 * c[2], 3.0 * c[3], 4.0 * c[4]])
     c2 = np.array([c1[1], 2.0 * c1[2], 3.0 * c1[3]])
+
     # The roots of the second derivative, a parabola, in the form that does not cancel.
     bends = np.empty(2)
     turns = np.empty(3)
@@ -96,6 +100,8 @@ def negative_intervals(c: Floats, low: float, high: float, ends: Floats) -> int:
             if low < root < high:
                 bends[n] = root
                 n += 1
+
+    # Between two turning points, the quartic has at most one root.
     n = _roots(c1, 3, bends, n, low, high, turns)
     count = 0
     left = low

@@ -2,11 +2,13 @@
 
 A state is one array of 14 numbers: the origin o (2) of its frame on the map, the centre c (3) and the rows of the
 factor L (3 × 3) of {c + L v : |v| ≤ 1}, all in metres and square metres relative to o. As a matrix E in a fixed frame
-the same filter loses a target 5 km away to rounding; as a factor in a frame that is moved along it does not.
+the same filter loses a target that is 5 km away, by rounding. As a factor in a frame that moves with the set, it keeps
+the target.
 
-A range between r₀ and r₁ from a is the strip r₀² ≤ s − 2a·x + |a|² ≤ r₁² (Thesis §2.3). The strip only ever cuts the
-ellipsoid; that the target lies on the paraboloid s = |x|² is used by the *manifold multiplier*: adding μ(|x|² − s) to
-the inequality of the ellipsoid changes nothing on the paraboloid, so take the μ whose ellipsoid is smallest.
+A range between r₀ and r₁ from a is the strip r₀² ≤ s − 2a·x + |a|² ≤ r₁² (Thesis §2.3). The strip only cuts the
+ellipsoid. The *manifold multiplier* μ uses the fact that the target lies on the paraboloid s = |x|². Adding μ(|x|² − s)
+to the inequality of the ellipsoid changes nothing on the paraboloid, so the filter takes the μ whose ellipsoid is
+smallest.
 """
 
 from __future__ import annotations
@@ -22,10 +24,10 @@ from estimation.ellipsoids.strip_cut import EMPTY, REDUNDANT, THINNEST, cut_fact
 from estimation.kernel import borrowing, callee, kernel
 
 STATE = 14
-"""Numbers in a state."""
+"""Length of a state array: origin (2), centre (3) and factor (9)."""
 
 GRID_M = 2.0**-10
-"""Spacing of the grid of origins, which makes differences of origins exact."""
+"""Origins lie on a grid with this spacing, so that their differences are exact."""
 
 
 @kernel
@@ -44,8 +46,9 @@ def volume(state: Floats) -> float:
 def begin(ax: float, ay: float, r0: float, r1: float, state: Floats) -> None:
     """Fill the state with the smallest ellipsoid around the part of the paraboloid that a first range leaves.
 
-    With τ = r², m̄ and w̄ the middle and half-width of [τ₀, τ₁] and e = 2w̄² / (m̄ + √(m̄² + 8w̄²)) it has the semi-axes
-    t/√(2e) twice and t, t² = w̄² + e² + 2em̄, and its centre m̄ + e above the anchor. Nothing of it is degenerate.
+    With τ = r², m̄ and w̄ the middle and half-width of [τ₀, τ₁] and e = 2w̄² / (m̄ + √(m̄² + 8w̄²)) it has the
+    semi-axes t/√(2e) twice and t, t² = w̄² + e² + 2em̄, and its centre m̄ + e above the anchor. No semi-axis is zero or
+    infinite.
     """
     ox = math.floor(ax / GRID_M + 0.5) * GRID_M
     oy = math.floor(ay / GRID_M + 0.5) * GRID_M
@@ -53,6 +56,7 @@ def begin(ax: float, ay: float, r0: float, r1: float, state: Floats) -> None:
     w = 0.5 * (r1 - r0) * (r1 + r0)
     e = 2.0 * w * w / (m + math.sqrt(m * m + 8.0 * w * w))
     t = math.sqrt(w * w + e * e + 2.0 * e * m) * (1.0 + PADDING)
+
     state[:] = 0.0
     # In the frame of the anchor; then moved to the grid.
     state[0] = ax
@@ -106,8 +110,8 @@ def cut(state: Floats, ax: float, ay: float, low: float, high: float) -> tuple[i
     """Cut the ellipsoid with low ≤ s − 2a·x + |a|² ≤ high (m²), and use the paraboloid.
 
     Returns: outcome (CUT, REDUNDANT or EMPTY of `estimation.ellipsoids.strip_cut`); λ of the thesis' family (1: the
-        range changed nothing, near 0: the old set hardly matters across it); μ in 1/m². A state that comes out empty is
-        as it was.
+    range changed nothing, near 0: the old set hardly matters across it); μ in 1/m². If the outcome is EMPTY, the state
+    stays unchanged.
     """
     px = ax - state[0]
     py = ay - state[1]
@@ -120,6 +124,7 @@ def cut(state: Floats, ax: float, ay: float, low: float, high: float) -> tuple[i
         return EMPTY, 0.0, 0.0
     if outcome == REDUNDANT:
         return REDUNDANT, 1.0, 0.0
+
     # λ from the cut's semi-axes: with E₂ = d⁻² u uᵀ for the strip, 1/q = 1 + d⁻² (1 − λ)/λ.
     d = max(0.5 * (min(last, 1.0) - max(first, -1.0)), THINNEST)
     reach = 0.0
@@ -131,6 +136,8 @@ def cut(state: Floats, ax: float, ay: float, low: float, high: float) -> tuple[i
     across = math.sqrt(ratio / along)
     q = min(1.0, (along / across) ** 2)
     weight = q / (q + d * d * (1.0 - q))
+
+    # Tighten a copy, so that an empty result leaves the state unchanged.
     trial = state.copy()
     trial[2:5] = center
     trial[5:] = factor.copy().reshape(9)
@@ -182,6 +189,8 @@ def tighten(state: Floats) -> tuple[bool, float]:
         g[j] = V[0, j] * raw[0] + V[1, j] * raw[1] + V[2, j] * raw[2]
     e1 = e[0]
     e2 = e[1]
+
+    # Find the best μ by bisection over t = log(1 + μ e_max).
     low = -12.0
     high = 30.0
     for _ in range(48):
@@ -193,12 +202,15 @@ def tighten(state: Floats) -> tuple[bool, float]:
             high = t
         else:
             low = t
+
+    # Keep the ellipsoid unless that μ makes it smaller.
     mu, k, _, _ = _slope(0.5 * (low + high), e1, e1, e2, g, gamma)
     if k <= 0.0:
         return False, 0.0
     s = np.array([1.0 + mu * e1, 1.0 + mu * e2, 1.0])
     if 1.5 * math.log(k) - 0.5 * (math.log(s[0]) + math.log(s[1])) > -1e-9:
         return False, 0.0
+
     grown = math.sqrt(k) * (1.0 + PADDING)
     for i in range(3):
         x = L[i, 0]
@@ -224,11 +236,14 @@ def spectrum(L: Floats) -> tuple[Floats, Floats]:
     angle = 0.5 * math.atan2(2.0 * xy, xx - yy)
     c = math.cos(angle)
     s = math.sin(angle)
+
     V = np.empty((3, 3))
     e = np.zeros(3)
     for j in range(3):
         V[j, 0] = c * L[0, j] + s * L[1, j]
         V[j, 1] = c * L[1, j] - s * L[0, j]
+
+    # Make the two vectors orthonormal. The third is their cross product.
     e[0] = V[0, 0] ** 2 + V[1, 0] ** 2 + V[2, 0] ** 2
     length = math.sqrt(e[0])
     overlap = 0.0
@@ -250,7 +265,7 @@ def spectrum(L: Floats) -> tuple[Floats, Floats]:
 
 @kernel
 def grow(state: Floats, distance: float) -> None:
-    """Outer bound of the set after the target has moved at most δ = distance > 0.
+    """Replace the state by an outer bound of the set after the target has moved at most δ = distance > 0.
 
     On the set |x| ≤ ρ = min(|c_xy| + σ_max(L_xy), √(c_s + |L_s|)), so s changes by e ∈ [−(2ρ − t)t, (2ρ + δ)δ] with
     t = min(δ, ρ), and (x, y) by at most δ: a cylinder, which the ellipsoid D = diag(√1.5 δ, √1.5 δ, √3 η) bounds. The
@@ -262,10 +277,12 @@ def grow(state: Floats, distance: float) -> None:
     rho = math.hypot(state[2], state[3]) + math.sqrt(e[0])
     top = state[4] + math.sqrt(L[2, 0] ** 2 + L[2, 1] ** 2 + L[2, 2] ** 2)
     rho = min(rho, math.sqrt(max(top, 0.0)))
+
     t = min(distance, rho)
     down = -(2.0 * rho - t) * t
     up = (2.0 * rho + distance) * distance
     state[4] += 0.5 * (down + up)
+
     D = np.array([math.sqrt(1.5) * distance, math.sqrt(1.5) * distance, math.sqrt(3.0) * 0.5 * (up - down)])
     enlarge(L, D)
     tighten(state)

@@ -1,8 +1,8 @@
-"""Ranges made linear: positions together with their dot products (thesis §2.1.1 and §2.3).
+"""Turns ranges into linear constraints on a state of positions and their dot products (thesis §2.1.1 and §2.3).
 
-The squared distance of two nodes, xᵢ·xᵢ + xⱼ·xⱼ − 2xᵢ·xⱼ, is linear in the dot products, and that to an anchor of known
-position a, xᵢ·xᵢ − 2a·xᵢ + a·a, is linear in position and dot product. So a range between bounds is a strip in the
-state
+The squared distance of two nodes, xᵢ·xᵢ + xⱼ·xⱼ − 2xᵢ·xⱼ, is linear in the dot products, and the squared distance to an
+anchor of known position a, xᵢ·xᵢ − 2a·xᵢ + a·a, is linear in position and dot product. So a range between bounds is a
+strip (the points between two parallel hyperplanes) in the state
 
     x* = [x₁, …, xₙ,  x₁·x₁, …, xₙ·xₙ,  xᵢ·xⱼ for pairs i < j].
 
@@ -27,7 +27,7 @@ from estimation.ellipsoids.strip import Strip
 
 
 class NotAMeasurement(ValueError):
-    """A measurement that cannot be: of a node that does not exist, or with bounds that leave no distance."""
+    """A measurement is not valid: it names a node that does not exist, or its bounds leave no distance."""
 
 
 def range_bounds(range_m: float, below_m: float, above_m: float) -> tuple[float, float]:
@@ -36,7 +36,7 @@ def range_bounds(range_m: float, below_m: float, above_m: float) -> tuple[float,
     Args:
         range_m: the measured range z, metres.
         below_m: ε_low ≥ 0, how much less than z the distance may be.
-        above_m: ε_high ≥ 0, how much more.
+        above_m: ε_high ≥ 0, how much more than z the distance may be.
 
     Returns:
         max(0, z − ε_low) and z + ε_high.
@@ -61,8 +61,8 @@ class RangeEmbedding:
     Attributes:
         nodes: n, number of nodes with unknown positions.
         dimension: of their space, 2 or 3.
-        pairs: the pairs (i, j), i < j, whose product xᵢ·xⱼ is part of the state; every pair if not given. Give those
-            that measure each other: each costs one dimension.
+        pairs: the pairs (i, j), i < j, whose product xᵢ·xⱼ is part of the state; every pair if not given. Give only the
+            pairs that measure each other, because each pair adds a dimension.
     """
 
     nodes: int = 1
@@ -75,6 +75,7 @@ class RangeEmbedding:
             raise NotAMeasurement(
                 f"an embedding needs at least one node and one dimension, not {self.nodes} and {self.dimension}"
             )
+
         pairs = self.pairs
         if pairs is None:
             pairs = tuple((i, j) for i in range(self.nodes) for j in range(i + 1, self.nodes))
@@ -83,6 +84,7 @@ class RangeEmbedding:
         for i, j in pairs:
             if not 0 <= i < j < self.nodes:
                 raise NotAMeasurement(f"({i}, {j}) is not a pair of {self.nodes} nodes: give i < j, counted from 0")
+
         object.__setattr__(self, "pairs", tuple(pairs))
         first = self.nodes * (self.dimension + 1)
         object.__setattr__(self, "_pair_index", {pair: first + k for k, pair in enumerate(pairs)})

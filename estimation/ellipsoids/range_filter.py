@@ -1,13 +1,14 @@
 """The range filter: an ellipsoid that always contains the target, from ranges alone.
 
-It is the filter of thesis §2.2–2.3, and keeps that filter's promise. The strip of a range cuts the ellipsoid in closed
-form instead of by a search over λ, a multiplier makes use of the paraboloid s = x² + y², and the state is a factor in a
-frame that follows it (formulas: `estimation.ellipsoids.range_cut`). The filter begins with the first range and needs no
-guess.
+It is the filter of thesis §2.2–2.3, and keeps that filter's guarantee: the target is inside while every error is within
+its bound. The ellipsoid lies in (x, y, s = x² + y²), where a range is a strip between two parallel planes. The strip of
+a range cuts the ellipsoid in closed form instead of by a search over λ, a multiplier makes use of the paraboloid on
+which real positions lie, and the state is a factor in a frame that follows it (formulas:
+`estimation.ellipsoids.range_cut`). The filter begins with the first range and needs no guess.
 
     f = RangeFilter()
     f.measure((0.0, 0.0), 20.3, 0.5)     # anchor, range, bound: metres
-    f.predict(0.1)                       # the target may have moved so far
+    f.predict(0.1)                       # the target may have moved this far
     f.feasible_set().area_m2
 """
 
@@ -56,10 +57,10 @@ class FilterReport(MeasurementReport):
 
 @dataclass(frozen=True, slots=True)
 class FilterSnapshot:
-    """The whole set as 14 exact numbers, so that another peer can go on with it.
+    """The whole set as 14 exact numbers, so that another peer can continue with it.
 
     Attributes:
-        origin: of the frame, metres, map frame, on a grid of 2⁻¹⁰ m.
+        origin: the origin of the set's frame, metres, map frame, on a grid of 2⁻¹⁰ m.
         center: (x, y, s), metres and square metres in that frame.
         factor: rows of L, 9 numbers, of {center + L v : |v| ≤ 1}.
     """
@@ -85,7 +86,7 @@ class _Ellipsoids:
         return self._cut(held, annulus.x, annulus.y, annulus.inner**2, annulus.outer**2)
 
     def cut_or(self, held: Floats | None, fallback: Floats, annulus: Annulus) -> Floats:
-        # The fallback lies in the held set, so a strip wide enough for it too is all that the union asks for.
+        # The fallback lies in the held set. So a strip that is widened to contain the fallback bounds the union.
         low, high = range_cut.squared_distances(fallback, annulus.x, annulus.y)
         inner = max(0.0, min(annulus.inner**2, low))
         outer = max(annulus.outer**2, high)
@@ -125,7 +126,7 @@ class RangeFilter:
 
     @property
     def started(self) -> bool:
-        """Whether anything is known."""
+        """Whether the filter has a set, which it gets from its first ranges."""
         return self._rule.held is not None
 
     @property
@@ -204,5 +205,5 @@ class RangeFilter:
         return FilterSnapshot(tuple(numbers[:2]), tuple(numbers[2:5]), tuple(numbers[5:]))
 
     def restore(self, snapshot: FilterSnapshot) -> None:
-        """Go on from a snapshot; the count of rejections begins at 0."""
+        """Continue from a snapshot; the count of rejections begins at 0."""
         self._rule.reset(np.array([*snapshot.origin, *snapshot.center, *snapshot.factor], dtype=np.float64))

@@ -1,4 +1,4 @@
-"""Ellipsoids as messages: 14 numbers and a time stand for all ranges so far.
+"""Predicts and fuses ellipsoids that peers send as messages: 14 numbers and a time stand for all earlier ranges.
 
 Peers that cannot keep or send ranges can exchange sets. Fusion of two ellipsoids does not commute, and fusing what has
 been fused before gains little, so such peers do not end with the same ellipsoid. But each fusion contains the
@@ -25,10 +25,10 @@ class NotASnapshot(ValueError):
 
 @dataclass(frozen=True)
 class TimedSnapshot:
-    """A set and the time at which it held.
+    """A set, and the time at which it contained the target.
 
     Attributes:
-        time_s: by the sender's clock, seconds of mission time.
+        time_s: that time by the sender's clock, seconds of mission time.
         held: the set.
     """
 
@@ -65,7 +65,7 @@ def predict_snapshot(
 def fuse_snapshots(
     own: TimedSnapshot, other: TimedSnapshot, speed_m_s: float = 0.0, clock_bound_s: float = 0.0
 ) -> TimedSnapshot | EmptyIntersection:
-    """A set around the intersection of two, at the time of ``own``, which is on the receiver's clock.
+    """A set around the intersection of two sets, at the time of ``own``, which is on the receiver's clock.
 
     Both are brought into the frame of the first, fused by the thesis' family (§2.1.2), and tightened on the paraboloid.
 
@@ -80,15 +80,17 @@ def fuse_snapshots(
     dx = first[0] - second[0]
     dy = first[1] - second[1]
     range_cut.move_origin(second, dx, dy)
+
     sets = [Ellipsoid.from_factor(state[2:5], state[5:].reshape(3, 3)) for state in (first, second)]
     fused = fuse(sets[0], sets[1])
     if isinstance(fused, EmptyIntersection):
         return fused
+
     state = np.concatenate([first[:2], fused.center, fused.factor.ravel()])
     empty, _ = range_cut.tighten(state)
     if empty:
         return EmptyIntersection(-1.0)
-    # Nearly equal sets come out of the family no smaller: keep one's own then.
+    # The fusion of nearly equal sets is no smaller than either. Then keep the own set.
     if range_cut.volume(state) >= range_cut.volume(first):
         return own
     return TimedSnapshot(own.time_s, _held(state))

@@ -1,8 +1,9 @@
-"""Cut: the ellipsoid of least volume around the part of an ellipsoid that lies in a strip, in closed form.
+"""Cuts an ellipsoid by a strip: finds the smallest ellipsoid around their intersection, in closed form.
 
-It replaces the thesis' search over λ (§2.1.2). Its result is smaller, because the strip is clipped to the ellipsoid
-first. In coordinates where the ellipsoid is the unit ball and the strip lo ≤ u·v ≤ hi, the smallest ellipsoid around
-the slab of the ball has its centre on u and is round across it; with M, d the middle and half-width of [lo, hi],
+A strip is the set between two parallel hyperplanes. The closed form replaces the thesis' search over λ (§2.1.2). Its
+result is smaller, because the strip is clipped to the ellipsoid first. In coordinates where the ellipsoid is the unit
+ball and the strip lo ≤ u·v ≤ hi, the smallest ellipsoid around the slab of the ball has its centre on u and is round
+across it; with M, d the middle and half-width of [lo, hi],
 
     B = ½[(1 − lo²) + (1 − hi²)],  R = B + √(B² + 4(n² − 1)M²d²),  q = 2(n − 1)d² / R,  a² = M²q + R / (2(n − 1)) + B,
 
@@ -26,12 +27,17 @@ from estimation.ellipsoids.strip import Strip
 from estimation.kernel import kernel
 
 CUT = 0
+"""Outcome of a cut: the ellipsoid has become smaller."""
 REDUNDANT = 1
+"""Outcome of a cut: no smaller ellipsoid contains the part in the strip."""
 EMPTY = 2
+"""Outcome of a cut: no point of the ellipsoid lies in the strip."""
 
 THINNEST = 1e-9
-"""Least half-width of a slab of the unit ball; thinner slabs count as this thick, because rounding loses them when they
-turn."""
+"""Least half-width of a slab of the unit ball.
+
+Thinner slabs are widened to this, because rounding would lose them when they are rotated.
+"""
 
 
 @dataclass(frozen=True)
@@ -45,7 +51,7 @@ class StripCut:
         volume_ratio: volume after ÷ before, without directions that are free in both; 1 if redundant, 0 if empty or if
             a free direction became bounded.
         low: where the strip begins in units of the ellipsoid's reach along h: −1 and 1 are its ends; -inf if free.
-        high: where it ends.
+        high: where the strip ends, in the same units.
     """
 
     outcome: Literal["cut", "redundant", "empty"]
@@ -74,15 +80,17 @@ def cut(ellipsoid: Ellipsoid, strip: Strip) -> StripCut:
     h = strip.direction
     if len(h) != ellipsoid.dimension:
         raise NotAnEllipsoid(f"a strip in {len(h)} dimensions cannot cut an ellipsoid in {ellipsoid.dimension}")
+
     if np.isinf(ellipsoid.support(h)):
         if np.isinf(strip.half_width):
             return StripCut("redundant", ellipsoid, 1.0, -math.inf, math.inf)
         known = int(np.isfinite(ellipsoid.semi_axes).sum())
         bounded = fuse(ellipsoid, Ellipsoid.from_strip(strip), known / (known + 1))
         if isinstance(bounded, EmptyIntersection) or np.isfinite(bounded.semi_axes).sum() <= known:
-            # It crosses at so small an angle that rounding cannot tell: nothing is lost by leaving it out.
+            # The free direction crosses at an angle within rounding errors, so leaving the strip out loses nothing.
             return StripCut("redundant", ellipsoid, 1.0, -math.inf, math.inf)
         return StripCut("cut", bounded, 0.0, -math.inf, math.inf)
+
     known_axes = np.isfinite(ellipsoid.semi_axes)
     wide = known_axes & (ellipsoid.semi_axes > 0)
     factor = ellipsoid.axes[:, wide] * ellipsoid.semi_axes[wide]
@@ -99,14 +107,14 @@ def cut(ellipsoid: Ellipsoid, strip: Strip) -> StripCut:
 def cut_factor(
     center: Floats, factor: Floats, direction: Floats, low: float, high: float
 ) -> tuple[int, float, float, float, Floats, Floats]:
-    """The closed form above for {c + L v : |v| ≤ 1} and low ≤ h·x ≤ high. O(n r), r the columns of L.
+    """Cut {c + L v : |v| ≤ 1} by low ≤ h·x ≤ high, with the module's closed form. O(n r), r the columns of L.
 
     Args:
         center: (n,) float, c.
-        factor: (n, r) float, L; r is the dimension of the ball, n of the formulas above.
+        factor: (n, r) float, L; r is the dimension of the ball, which the module's formulas call n.
         direction: (n,) float, h.
-        low: may be -inf.
-        high: may be inf.
+        low: the lower end of the strip; may be -inf.
+        high: the upper end of the strip; may be inf.
 
     Returns:
         outcome (:data:`CUT`, :data:`REDUNDANT` or :data:`EMPTY`), volume ratio, lo and hi before clipping, centre (n,)
@@ -116,14 +124,17 @@ def cut_factor(
     u = factor.T @ direction
     reach = math.sqrt(np.dot(u, u))
     middle = np.dot(direction, center)
-    # What rounding may have done to h·c and will do to the new centre; a set far from the origin and thinner than
-    # that would be cut wrongly.
+
+    # Widen the strip by the rounding errors of h·c and of the new centre. Otherwise a thin set far from the origin
+    # would be cut wrongly.
     rounding = 4.0 * EPSILON * len(center) * (np.dot(np.abs(direction), np.abs(center)) + reach)
     low = low - rounding
     high = high + rounding
     if reach == 0.0:
         inside = low <= middle <= high
         return (REDUNDANT if inside else EMPTY), (1.0 if inside else 0.0), -np.inf, np.inf, center, factor
+
+    # Express the strip in the unit ball, and clip it to the ball.
     first = (low - middle) / reach
     last = (high - middle) / reach
     if first > 1.0 or last < -1.0:
@@ -139,6 +150,8 @@ def cut_factor(
         d = THINNEST
         lo = M - d
         hi = M + d
+
+    # The semi-axes along and across u, in units of the ball.
     if n == 1:
         q = 0.0
         across = 1.0
@@ -153,6 +166,8 @@ def cut_factor(
     ratio = across ** (n - 1) * along
     if ratio >= 1.0:
         return REDUNDANT, 1.0, first, last, center, factor
+
+    # Map the result back.
     u = u / reach
     pull = factor @ u
     moved = center + M * (1.0 - q) * pull

@@ -1,4 +1,4 @@
-"""The thesis' own range filter (§2.2.2, §2.3, eq. 5), kept as it is for comparison: do not navigate by it.
+"""The thesis' own range filter (§2.2.2, §2.3, eq. 5), kept unchanged for comparison. Do not navigate by it.
 
 The state is (x, y, s = x² + y²) in one fixed frame, the set ε(x₀, E) with the matrix E itself, fully degenerate at the
 start, ε(0, 0). Every range is a strip, and is fused by the λ of least volume. A strip has rank one, so everything about
@@ -14,10 +14,10 @@ r the rank of E, everything within its range. The volume is stationary (Ros et a
 *What is kept, faults included.* Where the strip misses the set, k < 0 and E = X / k is negative definite, then
 indefinite: no set at all. The thesis fuses on (figs. 12, 13), and so does this filter. With no minimum of the volume to
 look for, λ is the stationary point with the greatest |det E|, and 1 where there is none; for a true set that is the
-minimum of the volume. It shows what the thesis reports: |E| below zero, small λ that throw the bad estimate away, and a
-determinant that comes back without reaching its old height. The sign of the determinant shows only an odd number of
-negative eigenvalues: ``definite`` tells all. In a fixed frame E also loses its digits with the square of the distance
-to the origin: some kilometres away the target falls out of the set by rounding alone.
+minimum of the volume. The filter shows what the thesis reports: |E| below zero, small λ that throw the bad estimate
+away, and a determinant that comes back without reaching its old height. The sign of the determinant shows only an odd
+number of negative eigenvalues: ``definite`` tells all. In a fixed frame E also loses its digits with the square of the
+distance to the origin: some kilometres away the target falls out of the set by rounding alone.
 
 Corrected: the lower end of the range interval, max(0, z − ε).
 """
@@ -35,7 +35,7 @@ from estimation.ellipsoids.ellipsoid import Ellipsoid
 from estimation.ellipsoids.range_embedding import NotAMeasurement, RangeEmbedding, range_bounds
 
 CROSSING = 1e-9
-"""A strip is independent if at least this share of its direction lies outside the directions before it."""
+"""A strip is independent if more than this share of its direction lies outside the span of the earlier directions."""
 
 
 @dataclass(frozen=True)
@@ -44,8 +44,8 @@ class ThesisReport:
 
     Attributes:
         weight: λ; 1 left the estimate as it was, 0 discarded it.
-        k: of eq. 5; if it is below 0 and E was definite, the range and the estimate have no common point.
-        determinant: of E, 1/m⁸; 0 while fewer than three strips are independent.
+        k: the k of eq. 5. If it is below 0 and E was definite, the range and the estimate have no common point.
+        determinant: det E, 1/m⁸; 0 while fewer than three strips are independent.
         definite: whether E is positive semi-definite, so that the filter holds a set.
     """
 
@@ -67,6 +67,7 @@ class ThesisRangeFilter:
         self.center: Floats = np.zeros(3)
         self.inverse_shape: Floats = np.zeros((3, 3))
         self._spanned: Floats = np.zeros((3, 0))
+        """(3, r): an orthonormal basis of the directions that the strips so far have bounded."""
         self._embedding = RangeEmbedding()
 
     @property
@@ -91,6 +92,7 @@ class ThesisRangeFilter:
         strip = self._embedding.strip_to_anchor(0, anchor_xy, *range_bounds(range_m, bound_m, bound_m))
         direction = strip.direction / strip.half_width
         middle = strip.middle / strip.half_width
+
         rank = self._spanned.shape[1]
         across = direction - self._spanned @ (self._spanned.T @ direction)
         length = float(np.linalg.norm(across))
@@ -99,6 +101,7 @@ class ThesisRangeFilter:
             k = 1.0
         else:
             weight, k = self._fuse(direction, middle)
+
         determinant = float(np.linalg.det(self.inverse_shape)) if self._spanned.shape[1] == 3 else 0.0
         return ThesisReport(weight, k, determinant, self.definite)
 
@@ -112,7 +115,7 @@ class ThesisRangeFilter:
         return Ellipsoid.from_inverse_shape(self.center, self.inverse_shape) if self.definite else None
 
     def _cross(self, direction: Floats, middle: float, outward: Floats) -> float:
-        """Fuse a strip that bounds a direction so far free: λ = r / (r + 1), k = 1."""
+        """Fuse a strip that bounds a direction that was free: λ = r / (r + 1), k = 1."""
         rank = self._spanned.shape[1]
         weight: float = rank / (rank + 1)
         self._spanned = np.column_stack([self._spanned, outward])
@@ -130,6 +133,7 @@ class ThesisRangeFilter:
         g = float(direction @ pull)
         nu = middle - float(direction @ self.center)
         weight = _stationary_weight(g, nu, self._spanned.shape[1])
+
         beta = weight + (1 - weight) * g
         k = 1 - weight * (1 - weight) * nu * nu / beta
         self.center = self.center + (1 - weight) * nu / beta * pull

@@ -1,4 +1,4 @@
-"""What exactly do the ranges leave? The set that the running team shares.
+"""Nearly exact sets of the positions that agree with all ranges, as polygons. A running team shares such a set.
 
 Start with :mod:`estimation.exact_sets.tight_set`.
 """

@@ -1,5 +1,6 @@
 """Kernels that cut one convex piece by an annulus into a few convex pieces, which bound the rest from outside.
 
+A *piece* is a convex polygon (`estimation.exact_sets.convex_polygon`), and the *anchor* is the centre of the annulus.
 An annulus is not convex. Tangents bound its outer disc. For the inner disc, rays from the anchor split the piece into
 wedges, and each wedge loses what lies before the chord between its rays. That part is certainly inside the disc, and
 what is left of the disc is thinner than the tolerance.
@@ -19,7 +20,7 @@ MOST_VERTICES = 16
 """Most vertices of one piece."""
 
 SCRATCH = 4 * MOST_VERTICES
-"""Rows for a piece while a kernel works on it."""
+"""Number of rows in the work array of one piece."""
 
 MOST_TANGENTS = 12
 """Most tangents that cut one piece."""
@@ -59,7 +60,7 @@ def cut_piece(
         most: the most pieces to write.
         out: receives (k, MOST_VERTICES, 2).
         counts: receives their numbers of vertices.
-        scratch: (2, SCRATCH, 2), anything.
+        scratch: (2, SCRATCH, 2), work arrays with any content.
 
     Returns:
         k, and whether all cuts kept the tolerance; if not, ``most`` was too small.
@@ -70,6 +71,8 @@ def cut_piece(
     first = 0.0
     step = 0.0
     enough = True
+
+    # Choose the wedges: their number, the angle `first` at which they begin, and the angle `step` of each.
     if inner:
         widest = 2.0 * math.acos(max(0.0, 1.0 - tolerance / r0))
         if inside:
@@ -80,7 +83,7 @@ def cut_piece(
         else:
             span = np.array([np.inf, -np.inf])
             facing = _facing(P, n, ax, ay)
-            # All of the boundary in the disc, and vertices that are on the circle but for rounding.
+            # Find the angles of the boundary inside the disc, with vertices that are on the circle up to rounding.
             for i in range(n):
                 enter, leave = _chord(P, n, i, ax, ay, r0)
                 if enter <= 1.0 + ON_CIRCLE and leave >= -ON_CIRCLE:
@@ -92,6 +95,8 @@ def cut_piece(
             enough = wedges == wanted
             first = facing + span[0]
             step = (span[1] - span[0]) / max(wedges, 1)
+
+    # Clip a copy of the piece to each wedge: by its two rays, by its chord, and by tangents of the outer circle.
     written = 0
     for wedge in range(max(wedges, 1)):
         k = n
@@ -154,15 +159,15 @@ def _chord(P: Floats, n: int, i: int, ax: float, ay: float, r: float) -> tuple[f
         return np.inf, -np.inf
     # Roots of at² + 2·half·t + c in the form that does not cancel.
     q = -(half + math.copysign(math.sqrt(square), half))
-    one = q / a
-    two = c / q
-    return min(one, two), max(one, two)
+    first = q / a
+    second = c / q
+    return min(first, second), max(first, second)
 
 
 @borrowing
 @callee
 def _widen(span: Floats, P: Floats, n: int, i: int, t: float, ax: float, ay: float, facing: float) -> None:
-    """Extend a span of angles (2,), relative to ``facing``, to the direction of a point on an edge."""
+    """Extend a span of angles (2,), relative to ``facing``, to the direction of the point at t on edge i."""
     j = i + 1 if i + 1 < n else 0
     x = P[i, 0] + t * (P[j, 0] - P[i, 0]) - ax
     y = P[i, 1] + t * (P[j, 1] - P[i, 1]) - ay
@@ -172,12 +177,17 @@ def _widen(span: Floats, P: Floats, n: int, i: int, t: float, ax: float, ay: flo
 
 @callee
 def _leave_disc(P: Floats, n: int, ax: float, ay: float, r: float, tolerance: float, other: Floats) -> int:
-    """Cut a piece, in place, by tangents of a disc that it leaves by more than a tolerance; other is scratch."""
+    """Cut a piece in place by tangents of a disc, if it exceeds the disc by more than a tolerance.
+
+    Returns the number of its vertices. ``other`` is a work array.
+    """
     farthest = 0.0
     for i in range(n):
         farthest = max(farthest, (P[i, 0] - ax) ** 2 + (P[i, 1] - ay) ** 2)
     if farthest <= (r + tolerance) ** 2:
         return n
+
+    # Find the angles between which the circle crosses the piece.
     span = np.array([np.inf, -np.inf])
     facing = _facing(P, n, ax, ay)
     for i in range(n):
@@ -188,6 +198,7 @@ def _leave_disc(P: Floats, n: int, ax: float, ay: float, r: float, tolerance: fl
     if around:
         span[0] = -math.pi
         span[1] = math.pi
+
     step = 2.0 * math.acos(1.0 / (1.0 + tolerance / r)) if r > 0.0 else math.pi
     tangents = min(MOST_TANGENTS, max(1, math.ceil((span[1] - span[0]) / step)))
     if around:

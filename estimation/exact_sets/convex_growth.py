@@ -1,4 +1,4 @@
-"""Kernels that grow a union of convex polygons by a distance, and part the pieces that overlap then.
+"""Kernels that grow a union of convex polygons (*pieces*) by a distance, and separate the pieces that then overlap.
 
 Areas are sums over the pieces (`estimation.exact_sets.convex_pieces`), so overlaps would count twice, more with every
 step.
@@ -17,17 +17,17 @@ from estimation.exact_sets.convex_polygon import area, clip, hull, simplify, wid
 from estimation.kernel import borrowing, callee, kernel
 
 MOST_CROSSINGS = 16
-"""Most crossings of two boundaries that are examined; two are the rule."""
+"""Most crossings of two boundaries that are examined. Usually there are two."""
 
 
 @kernel
 def part(P: Floats, n: int, Q: Floats, m: int, other: Floats) -> tuple[int, int, bool]:
-    """Part two overlapping pieces, in place, by a line that loses no point of their union.
+    """Separate two overlapping pieces, in place, by a line that loses no point of their union.
 
     Returns their numbers of vertices, and whether they no longer overlap.
 
-    Where two convex boundaries cross at two points, the line through these will do: what it takes from one lies in the
-    other. The kernel checks this. A piece inside the other vanishes.
+    Where two convex boundaries cross at two points, the line through these points will do: what it cuts from one piece
+    lies in the other piece. The kernel checks this. A piece inside the other vanishes.
     """
     if _separates(P, n, Q, m) or _separates(Q, m, P, n):
         return n, m, True
@@ -35,6 +35,7 @@ def part(P: Floats, n: int, Q: Floats, m: int, other: Floats) -> tuple[int, int,
         return n, 0, True
     if _inside(P, n, Q, m):
         return 0, m, True
+
     points = np.empty((MOST_CROSSINGS, 2))
     found = _crossings(P, n, Q, m, points)
     for i in range(found):
@@ -48,12 +49,14 @@ def part(P: Floats, n: int, Q: Floats, m: int, other: Floats) -> tuple[int, int,
             nx = ey / length
             ny = -ex / length
             limit = nx * points[i, 0] + ny * points[i, 1]
+
             k = clip(P, n, -nx, -ny, -limit, other)
             if not _inside(other, k, Q, m):
                 continue
             k = clip(Q, m, nx, ny, limit, other)
             if not _inside(other, k, P, n):
                 continue
+
             n = clip(P, n, nx, ny, limit, other)
             P[:n] = other[:n]
             m = clip(Q, m, -nx, -ny, -limit, other)
@@ -99,7 +102,7 @@ def _inside(P: Floats, n: int, Q: Floats, m: int) -> bool:
 @borrowing
 @callee
 def _crossings(P: Floats, n: int, Q: Floats, m: int, points: Floats) -> int:
-    """Write the points where the boundary of P enters or leaves Q into points (k, 2); their number."""
+    """Write the points where the boundary of P enters or leaves Q into points (k, 2). Return their number."""
     found = 0
     for i in range(n):
         j = i + 1 if i + 1 < n else 0
@@ -131,13 +134,15 @@ def _crossings(P: Floats, n: int, Q: Floats, m: int, points: Floats) -> int:
 
 @kernel
 def grow(pieces: Floats, counts: Ints, distance: float, out: Floats, kept: Ints, passed: Floats) -> int:
-    """Write an outer bound of all points within a distance of a set into out, kept and passed; the number of pieces.
+    """Write an outer bound of all points within a distance of a set into out, kept and passed.
 
-    Growing blurs what was fine, so the pieces count as checked at their new width
-    (`estimation.exact_sets.convex_pieces`).
+    Return the number of pieces.
+
+    The three arrays receive the pieces, their numbers of vertices and their checked widths. Growing blurs the fine
+    cuts, so the pieces count as checked at their new width (`estimation.exact_sets.convex_pieces`).
 
     All pieces grow by the same polygon, and then overlap. The boundaries of two convex sets that were apart and grew by
-    the same convex set cross at no more than two points, so a line can part them again.
+    the same convex set cross at no more than two points, so a line can separate them again.
     """
     m = len(counts)
     grown = np.empty((m, SCRATCH, 2))
@@ -147,8 +152,9 @@ def grow(pieces: Floats, counts: Ints, distance: float, out: Floats, kept: Ints,
     for i in range(m):
         kept[i] = convex_polygon.grow(pieces[i], counts[i], distance, grown[i])
         _bound(grown[i], kept[i], box[i])
+
+    # Separate all pairs. A second round handles the overlaps that the hulls of the first round cause.
     overlaps = True
-    # A second round for what the hulls of the first one overlap.
     for _ in range(2):
         if not overlaps:
             break
@@ -158,7 +164,7 @@ def grow(pieces: Floats, counts: Ints, distance: float, out: Floats, kept: Ints,
                 if kept[i] == 0 or kept[j] == 0:
                     continue
                 for k in (i, j):
-                    # Every line that parts a piece from another may leave a vertex more.
+                    # Every line that separates two pieces may add a vertex.
                     if kept[k] > SCRATCH - 4:
                         kept[k] = simplify(grown[k], kept[k], SCRATCH // 2)
                         _bound(grown[k], kept[k], box[k])
@@ -167,14 +173,17 @@ def grow(pieces: Floats, counts: Ints, distance: float, out: Floats, kept: Ints,
                 kept[i], kept[j], parted = part(grown[i], kept[i], grown[j], kept[j], other)
                 if parted:
                     continue
+
                 n = simplify(joint, hull(grown[i], kept[i], grown[j], kept[j], joint), MOST_VERTICES)
-                # An overlap costs area over and over again, a hull once.
+                # An overlap adds area again at every step. A hull adds area only once.
                 if area(joint, n) <= 1.1 * max(area(grown[i], kept[i]), area(grown[j], kept[j])):
                     grown[j, :n] = joint[:n]
                     kept[i] = 0
                     kept[j] = n
                     overlaps = True
                     _bound(joint, n, box[j])
+
+    # Write the pieces that are left.
     k = 0
     for i in range(m):
         n = simplify(grown[i], kept[i], MOST_VERTICES)

@@ -1,14 +1,14 @@
-"""Kernels on a union of convex polygons: keep it near the annuli it stands for, with few pieces, and measure it.
+"""Kernels on a union of convex polygons (*pieces*): cut it by annuli, merge its pieces, and measure it.
 
 A set is pieces (m, MOST_VERTICES, 2) float, the numbers of their vertices (m,) int (see
 `estimation.exact_sets.convex_polygon`) and their *checked* widths (m,) float. The checked width of a piece is the width
-that it had when all remembered annuli last cut it, as finely as that width asked for.
+that it had when all remembered annuli last cut it, with the tolerance for that width.
 
 The width of a piece is 2 · area / perimeter. A cut that stays t away from a circle costs no more area than t times the
 perimeter, so tolerances in proportion to the width bound the share of excess area, for round pieces and slivers alike.
 When a piece has become thinner, its old cuts are too coarse, and the annuli cut it again.
 
-Pieces hardly overlap; `estimation.exact_sets.convex_growth`, which makes them overlap, also parts them.
+Pieces hardly overlap; `estimation.exact_sets.convex_growth`, which makes them overlap, also separates them.
 """
 
 from __future__ import annotations
@@ -31,19 +31,19 @@ FINENESS = 0.025
 """How far a cut may stay from its circle, as a share of the piece's width."""
 
 RING_FINENESS = 0.04
-"""The same for the ring of a first range, as a share of the ring's width."""
+"""How far the ring of a first range may stay from its circles, as a share of the ring's width."""
 
 SWEEPS = 8
-"""Most sweeps over all pieces."""
+"""Most passes over all pieces in one cut."""
 
 THINNER = 0.7
 """A piece is checked again when its width has fallen to this share of its checked width."""
 
 COARSE = -1.0
-"""Stands for the checked width of a piece that room ran out for: it is checked again when there is more."""
+"""Marks the checked width of a piece that was cut too coarsely for lack of free rows. It is checked again later."""
 
 FINEST_M = 1e-9
-"""Tolerance below which rounding decides."""
+"""Least tolerance of a cut. Below it, rounding decides."""
 
 
 @kernel
@@ -83,9 +83,10 @@ def cut(
         out[top + i, : counts[i]] = pieces[i, : counts[i]]
         kept[top + i], passed[top + i] = counts[i], checked[i]
         stage[top + i], basis[top + i] = last, width(pieces[i], counts[i])
+
     for sweep in range(SWEEPS):
         if sweep:
-            # Once; and again while places ran out, but may not run out any more because so much is gone.
+            # Check all pieces once. Repeat only if rows ran out and the area has halved, so that they may now suffice.
             size = total_area(out, kept[:m])
             if m == 0 or not (changed if sweep == 1 else coarse and size < 0.5 * before):
                 break
@@ -97,62 +98,70 @@ def cut(
                 stage[top] = last + 1
             m = 0
             coarse = False
+
+        # Take the next waiting piece, and cut it by one annulus after the other.
         while top < MOST_PIECES:
             n = kept[top]
-            at = stage[top]
-            wide = basis[top]
-            after = passed[top]
+            annulus = stage[top]
+            basis_width = basis[top]
+            checked_width = passed[top]
             P[:n] = out[top, :n]
             top += 1
             while n > 0:
-                if at > last:
+                if annulus > last:
                     now = width(P, n) if sweep else np.inf
-                    if now <= FINEST_M or now >= THINNER * after:
+                    if now <= FINEST_M or now >= THINNER * checked_width:
                         break
-                    at = 0
-                    wide = now
-                    after = now
-                ax, ay, r0, r1 = annuli[at]
+                    annulus = 0
+                    basis_width = now
+                    checked_width = now
+
+                ax, ay, r0, r1 = annuli[annulus]
                 nearest, farthest, inside = distances(P, n, ax, ay)
-                restricts = restricts or (at == last and (nearest < r0 or farthest > r1))
+                restricts = restricts or (annulus == last and (nearest < r0 or farthest > r1))
                 if nearest > r1 or farthest < r0:
                     n = 0
                     changed = True
                     break
-                tolerance = max(FINENESS * min(wide, r1 - r0), FINEST_M)
+
+                tolerance = max(FINENESS * min(basis_width, r1 - r0), FINEST_M)
                 inner = r0 - nearest > tolerance
                 outer = farthest - r1 > 2.0 * tolerance
-                at += 1
+                annulus += 1
                 if not (inner or outer):
                     continue
                 changed = True
-                # Places are shared with the pieces that wait.
+
+                # This piece shares the free rows with the pieces that wait.
                 most = max(1, (top - m) // (1 + MOST_PIECES - top))
                 first = top - most
                 k, enough = cut_piece(
                     P, n, ax, ay, r0, r1, tolerance, inner, inside, most, out[first:top], kept[first:top], scratch
                 )
+
+                # Continue with the first of the new pieces. The others wait.
                 n = kept[first] if k else 0
                 P[:n] = out[first, :n]
-                after = after if enough else COARSE
+                checked_width = checked_width if enough else COARSE
                 for i in range(first + k - 1, first, -1):
                     top -= 1
                     _move(out, kept, i, top)
-                    stage[top] = at
-                    basis[top] = wide
-                    passed[top] = after
+                    stage[top] = annulus
+                    basis[top] = basis_width
+                    passed[top] = checked_width
+
             if n:
                 out[m, :n] = P[:n]
-                coarse = coarse or after == COARSE
+                coarse = coarse or checked_width == COARSE
                 kept[m] = n
-                passed[m] = np.inf if after == COARSE else after
+                passed[m] = np.inf if checked_width == COARSE else checked_width
                 m += 1
     return m, changed, restricts
 
 
 @callee
 def _move(out: Floats, kept: Ints, source: int, target: int) -> None:
-    """Copy a piece from one place to another."""
+    """Copy a piece from one row to another."""
     n = kept[source]
     out[target, :n] = out[source, :n]
     kept[target] = n
@@ -173,7 +182,7 @@ def restricting(pieces: Floats, counts: Ints, annuli: Floats) -> NDArray[np.bool
 
 @kernel
 def ring(ax: float, ay: float, r0: float, r1: float, out: Floats, kept: Ints, passed: Floats) -> int:
-    """Write a ring of pieces around an annulus into out, kept and passed; their number."""
+    """Write a ring of pieces around an annulus into out, kept and passed (see :func:`cut`). Return their number."""
     if r0 <= 0.0:
         count = 1
         step = 2.0 * math.pi / MOST_VERTICES
@@ -199,14 +208,14 @@ def ring(ax: float, ay: float, r0: float, r1: float, out: Floats, kept: Ints, pa
 @borrowing
 @callee
 def _polar(point: Floats, ax: float, ay: float, r: float, angle: float) -> None:
-    """Fill a point (2,): at a distance and angle from an anchor."""
+    """Write the point at a distance and an angle from an anchor into ``point`` (2,)."""
     point[0] = ax + r * math.cos(angle)
     point[1] = ay + r * math.sin(angle)
 
 
 @kernel
 def merge(pieces: Floats, counts: Ints, checked: Floats, m: int, share: float, most: int) -> int:
-    """Merge neighbours in the list, in place, where a hull adds less than a share of area; the number of pieces.
+    """Merge neighbours in the list, in place, where a hull adds less than a share of area. Return the number of pieces.
 
     The share doubles until no more than ``most`` pieces are left. Pieces of one annulus are listed around it, so
     neighbours in the list are neighbours in the plane wherever it matters.
@@ -236,7 +245,10 @@ def merge(pieces: Floats, counts: Ints, checked: Floats, m: int, share: float, m
 
 @kernel
 def merge_any(pieces: Floats, counts: Ints, checked: Floats, m: int, share: float) -> int:
-    """Merge any pieces, in place, where a hull adds less than a share of their area; how many are left. O(m²)."""
+    """Merge any two pieces, in place, where a hull adds less than a share of area.
+
+    Return the number of pieces. O(m²).
+    """
     joint = np.empty((2 * SCRATCH, 2))
     areas = np.empty(m)
     for i in range(m):
@@ -267,7 +279,7 @@ def merge_any(pieces: Floats, counts: Ints, checked: Floats, m: int, share: floa
 
 @kernel
 def moments(pieces: Floats, counts: Ints) -> Floats:
-    """Sums over the pieces of ∫ of 1, x, y, x², xy, y² (6,), about the first vertex of the first piece.
+    """The integrals (6,) of 1, x, y, x², xy and y² over all pieces, about the first vertex of the first piece.
 
     The frame's origin will not do: a target may have moved far from it, and second moments about a far point lose the
     digits that a small set needs.
@@ -297,7 +309,7 @@ def moments(pieces: Floats, counts: Ints) -> Floats:
 @borrowing
 @kernel
 def total_area(pieces: Floats, counts: Ints) -> float:
-    """Sum of the areas, m²."""
+    """The sum of the pieces' areas, m²."""
     total = 0.0
     for i in range(len(counts)):
         total += area(pieces[i], counts[i])

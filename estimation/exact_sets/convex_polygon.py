@@ -1,7 +1,7 @@
 """Kernels on one convex polygon: the first n rows of an array (K, 2), counter-clockwise, metres.
 
-Every simplification is outwards: a result contains what it stands for up to rounding, which is far below the padding of
-a range (`estimation.measurements.range_measurement`).
+Every simplification enlarges the polygon: a result contains the exact result up to rounding, which is far below the
+padding of a range (`estimation.measurements.range_measurement`).
 """
 
 from __future__ import annotations
@@ -14,19 +14,19 @@ from estimation.arrays import Floats
 from estimation.kernel import borrowing, callee, kernel
 
 ROUNDING_M = 1e-10
-"""Half-planes move out by this much, and vertices nearer to each other count as one."""
+"""Half-planes are moved outwards by this distance, and vertices that are nearer to each other count as one."""
 
 SHORT_M = 1e-8
-"""Edges no longer than this have no direction to rely on."""
+"""Edges no longer than this have no reliable direction."""
 
 DISC_SIDES = 16
-"""Sides of the polygon that stands for a disc when a set grows."""
+"""Number of sides of the polygon that stands for a disc when a set grows."""
 
 
 @borrowing
 @kernel
 def clip(P: Floats, n: int, nx: float, ny: float, limit: float, out: Floats) -> int:
-    """Write the part with nx·x + ny·y ≤ limit into out (at least n + 1 rows); the number of its vertices."""
+    """Write the part with nx·x + ny·y ≤ limit into out (at least n + 1 rows). Return the number of its vertices."""
     bound = limit + ROUNDING_M
     m = 0
     before = nx * P[n - 1, 0] + ny * P[n - 1, 1] - bound
@@ -48,7 +48,7 @@ def clip(P: Floats, n: int, nx: float, ny: float, limit: float, out: Floats) -> 
 @borrowing
 @kernel
 def area(P: Floats, n: int) -> float:
-    """Area, m²."""
+    """The area of the polygon, m²."""
     double = 0.0
     for i in range(2, n):
         ux = P[i - 1, 0] - P[0, 0]
@@ -62,7 +62,7 @@ def area(P: Floats, n: int) -> float:
 @borrowing
 @kernel
 def width(P: Floats, n: int) -> float:
-    """2 · area / perimeter of a piece, metres."""
+    """The width of the polygon, defined as 2 · area / perimeter, metres."""
     around = 0.0
     for i in range(n):
         j = i + 1 if i + 1 < n else 0
@@ -108,10 +108,11 @@ def distances(P: Floats, n: int, x: float, y: float) -> tuple[float, float, bool
 
 @kernel
 def simplify(P: Floats, n: int, most: int) -> int:
-    """Drop double vertices, then edges until no more than ``most`` (≥ 4) are left, in place; the number of vertices.
+    """Drop double vertices, then edges until at most ``most`` (≥ 4) are left, in place. Return the number of vertices.
 
-    Each time the edge goes whose neighbours, extended until they meet, add the least area. Nothing is left of a polygon
-    no wider than rounding: what it was cut from, or the padding of the ranges, holds its points too.
+    Each round removes the edge whose neighbours, extended until they meet, add the least area. A polygon that is no
+    wider than rounding errors vanishes: the polygon that it was cut from, or the padding of the ranges, covers its
+    points.
     """
     m = 0
     for i in range(n):
@@ -122,6 +123,7 @@ def simplify(P: Floats, n: int, most: int) -> int:
     if m > 1 and _near(P[0], P[m - 1], ROUNDING_M):
         m -= 1
     n = m if m >= 3 else 0
+
     while n > most:
         best = np.inf
         at = -1
@@ -132,7 +134,7 @@ def simplify(P: Floats, n: int, most: int) -> int:
             b = (i + 1) % n
             c = (i + 2) % n
             d = (i + 3) % n
-            # The edge b–c goes; a–b and d–c are made longer.
+            # The edge b–c is removed, and a–b and d–c are extended until they meet.
             ux = P[b, 0] - P[a, 0]
             uy = P[b, 1] - P[a, 1]
             vx = P[d, 0] - P[c, 0]
@@ -149,6 +151,7 @@ def simplify(P: Floats, n: int, most: int) -> int:
                 at = b
                 x = P[b, 0] + t * ux
                 y = P[b, 1] + t * uy
+
         if at < 0:
             break
         P[at, 0] = x
@@ -157,8 +160,9 @@ def simplify(P: Floats, n: int, most: int) -> int:
         for i in range(gone, n - 1):
             P[i, 0], P[i, 1] = P[i + 1, 0], P[i + 1, 1]
         n -= 1
+
     if n > most:
-        # All edges but a few are parallel to rounding: a sliver, for which a box will do.
+        # Nearly all edges are parallel up to rounding. The polygon is a sliver, and its bounding box will do.
         left = P[:n, 0].min()
         bottom = P[:n, 1].min()
         right = P[:n, 0].max()
@@ -184,7 +188,8 @@ def grow(P: Floats, n: int, distance: float, out: Floats) -> int:
     """
     step = 2.0 * math.pi / DISC_SIDES
     corner = (distance + 2.0 * SHORT_M) / math.cos(0.5 * step)
-    # Edges so short that rounding turns them: the disc is larger by what leaving them out costs.
+
+    # Drop edges that are too short to have a direction. The disc above is larger by what that can lose.
     V = np.empty((n, 2))
     count = 0
     for i in range(n):
@@ -193,8 +198,9 @@ def grow(P: Floats, n: int, distance: float, out: Floats) -> int:
             count += 1
     while count > 1 and _near(V[count - 1], V[0], SHORT_M):
         count -= 1
+
     # A vertex adds those corners of the disc whose normals lie between those of the edges before and after it. Normals
-    # turn one way only, and once around, whatever rounding says; else neighbours would disagree about a corner.
+    # turn one way only, and once around, in spite of rounding. Else neighbours would disagree about a corner.
     around = 2.0 * math.pi
     begin = _normal(V, count, count - 1) if count > 1 else 0.0
     normal = begin
@@ -234,11 +240,13 @@ def _near(p: Floats, q: Floats, distance: float) -> bool:
 
 @kernel
 def hull(P: Floats, n: int, Q: Floats, m: int, out: Floats) -> int:
-    """Write the convex hull of two polygons into out (at least n + m + 1 rows); the number of its vertices."""
+    """Write the convex hull of two polygons into out (at least n + m + 1 rows). Return the number of its vertices."""
     total = n + m
     points = np.empty((total, 2))
     points[:n] = P[:n]
     points[n:] = Q[:m]
+
+    # Sort the points by x, then by y.
     for i in range(1, total):
         x, y = points[i]
         j = i - 1
@@ -246,11 +254,13 @@ def hull(P: Floats, n: int, Q: Floats, m: int, out: Floats) -> int:
             points[j + 1] = points[j]
             j -= 1
         points[j + 1] = x, y
+
+    # Build the lower chain of the hull, then the upper chain.
     k = 0
-    for way in range(2):
+    for chain in range(2):
         base = k
         for step in range(total):
-            p = points[step] if way == 0 else points[total - 1 - step]
+            p = points[step] if chain == 0 else points[total - 1 - step]
             while k - base >= 2 and _turns_right(out[k - 2], out[k - 1], p):
                 k -= 1
             out[k] = p

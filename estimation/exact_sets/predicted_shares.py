@@ -1,9 +1,9 @@
-"""How much of a set future ranges will leave, predicted from the places where they are taken.
+"""Predicts the share of a set that future ranges will leave, from the positions at which they are taken.
 
-Take a target at the point x_i of the set and noise that is uniform in ±ε. A range from place p then leaves another
-point x_j in the set with probability max(0, 1 − | |x_j − p| − |x_i − p| | / 2ε), independently at every step. The mean
-over i of the sum over j is the expected share of the set that is left: exactly, but for the points standing in for the
-set.
+Take a target at the point x_i of the set and noise that is uniform in ±ε. A range from the position p then leaves
+another point x_j in the set with probability max(0, 1 − | |x_j − p| − |x_i − p| | / 2ε), independently at every step.
+The mean over i of the sum over j of that probability, divided by the number of points, is the expected share of the set
+that is left. The only approximation is that points stand for the set.
 """
 
 from __future__ import annotations
@@ -35,6 +35,7 @@ def predict_shares(points: Floats, paths: Floats, bound_m: float, worst: bool) -
     shares = np.empty(len(paths))
     distances = np.empty((k, n))
     left = np.empty(k)
+
     for m in range(len(paths)):
         for i in range(k):
             for step in range(n):
@@ -53,5 +54,6 @@ def predict_shares(points: Floats, paths: Floats, bound_m: float, worst: bool) -
                     stays = 1.0
                 left[i] += stays
                 left[j] += stays
+
         shares[m] = (left.max() if worst else left.mean()) / k
     return shares

@@ -1,12 +1,13 @@
 """The tight set: where the target can be, as a union of convex polygons, within a few per cent of the truth.
 
-An ellipsoid is loose: after many ranges its feasible set is tens of times the intersection of the annuli. The tight set
-follows the intersection itself, in the plane, at about the same cost, and never loses the target either. The team plans
-its deployments with it. It begins with the first range, which leaves a ring of thin wedges.
+A range with an error bound leaves an annulus of possible positions. An ellipsoid is loose: after many ranges its
+feasible set is tens of times the intersection of the annuli. The tight set follows the intersection itself, in the
+plane, at about the same cost, and never loses the target either. The team plans its deployments with it. It begins with
+the first range, which leaves a ring of thin wedges. Each polygon is called a *piece*.
 
-Every approximation is outwards. Tangents and chords stand for circles, a polygon for the disc of a move, polygons with
-fewer vertices for those with too many, and hulls for pieces when there are too many. The width of a piece decides how
-near a cut comes to its circle. As a piece becomes thinner, cuts that were fine enough become coarse, so the set
+Every approximation enlarges the set. Tangents and chords stand for circles, a polygon for the disc of a move, polygons
+with fewer vertices for those with too many, and hulls for pieces when there are too many. The width of a piece decides
+how near a cut comes to its circle. As a piece becomes thinner, cuts that were fine enough become coarse, so the set
 remembers the last ranges that still bound it and cuts by them again (`estimation.exact_sets.convex_pieces`). A move of
 the target widens the bounds of the remembered ranges.
 
@@ -15,7 +16,8 @@ images, slivers and far anchors included (tests). Two kinds of sets are looser: 
 than thick, which the bounded number of pieces cannot follow round, and sets no wider than some micrometres, where the
 padding of the ranges decides. A target that moves: 1.02 times what exact growing and cutting would leave in the median,
 as every step bounds the disc of the move by a polygon and may fuse neighbours; 1.08 in 99 of 100 sets, and 1.26 in the
-worst of 4800 (160 runs). Most of that worst is pieces that overlap where no line parts them: their area counts twice.
+worst of 4800 (160 runs). The worst case is mostly due to overlapping pieces that no line separates: their area counts
+twice.
 """
 
 from __future__ import annotations
@@ -47,23 +49,28 @@ MERGE_SHARE = 0.002
 """Neighbouring pieces merge where their hull adds no more than this share of their area."""
 
 MERGE_SHARE_MOVING = 0.006
-"""The same after a move of the target, which blurs the set anyway."""
+"""The share of area that merging may add after a move of the target, which blurs the set anyway."""
 
 MERGE_SHARE_WIDE = 0.02
-"""The same while a moving set is still a ring or much of one, with more than `WIDE` pieces: growing costs most
-there."""
+"""The share of area that merging may add after a move, in a set of more than `WIDE_PIECES` pieces.
+
+Such a set is still a ring or much of a ring, and takes the longest to grow.
+"""
 
 MERGE_SHARE_JOINED = 0.1
-"""The same for any pieces of two sets that are joined: they are slivers of one region, and in no order. In missions a
-set has 1 % more area for it, and ranges take a third less time where many places are hidden."""
+"""The share of area that merging may add when two sets are joined.
 
-WIDE = 16
+Any two pieces may merge then, because they are slivers of one region, in no order. In missions this adds 1 % of area,
+and ranges take a third less time where many positions are hidden.
+"""
+
+WIDE_PIECES = 16
 """A moving set with more pieces than this counts as wide."""
 
 MOST_RELAXED = 64
-"""Most pieces of a relaxed set, which is looser anyway and several times as costly."""
+"""Most pieces of a relaxed or joined set. A relaxed set is looser anyway, and several times as costly."""
 
-REMEMBERED = 24
+REMEMBERED_RANGES = 24
 """Number of ranges that a set remembers, to cut by them again where it has become thinner."""
 
 
@@ -86,9 +93,9 @@ class _Union:
     pieces: Floats
     """(m, MOST_VERTICES, 2) float, metres."""
     counts: Ints
-    """(m,) int, vertices of each."""
+    """(m,) int: the number of vertices of each piece."""
     checked: Floats
-    """(m,) float, metres: width of each when all remembered annuli last cut it."""
+    """(m,) float, metres: the width of each piece when all remembered annuli last cut it."""
     annuli: Floats
     """(k, 4) float, metres: x, y, inner and outer radius of the remembered annuli, the oldest first."""
     area: float
@@ -107,7 +114,7 @@ class _Polygons:
         self._passed = np.empty(MOST_PIECES)
 
     def _take(self, m: int, annuli: Floats, share: float = MERGE_SHARE) -> _Union:
-        """The first m pieces of the output, merged where that costs little."""
+        """A union of the first m pieces in the output buffers, merged where that adds little area."""
         out = self._out
         kept = self._kept
         passed = self._passed
@@ -130,8 +137,9 @@ class _Polygons:
             return None
         if not (changed or restricting):
             return held
-        if len(annuli) > REMEMBERED:
-            annuli = annuli[convex_pieces.restricting(held.pieces, held.counts, annuli)][-REMEMBERED:]
+
+        if len(annuli) > REMEMBERED_RANGES:
+            annuli = annuli[convex_pieces.restricting(held.pieces, held.counts, annuli)][-REMEMBERED_RANGES:]
         if not changed:
             return _Union(held.pieces, held.counts, held.checked, annuli, held.area)
         return self._take(m, annuli)
@@ -139,19 +147,21 @@ class _Polygons:
     def cut_or(self, held: _Union | None, fallback: _Union, annulus: Annulus) -> _Union:
         inside = self.begin(annulus) if held is None else self.cut(held, annulus)
         parts = [] if inside is None else [inside]
+
         fallback = replace(fallback, checked=np.zeros(len(fallback.counts)), annuli=_NO_ANNULI)
-        # Padded the other way: outside of the annulus means outside of what a right range can leave.
+        # Pad inwards here, so that the part outside the annulus includes all that a correct range excludes.
         hole = annulus.inner + 2.0 * PADDING_M
         rim = annulus.outer - 2.0 * PADDING_M
         for x, y, low, high in ((annulus.x, annulus.y, 0.0, hole), (annulus.x, annulus.y, rim, math.inf)):
             outside = self.cut(fallback, Annulus(x, y, low, high))
             if outside is not None:
                 parts.append(outside)
-        # Points outside of some annuli are in the set: there is none to cut again, and nothing to check.
+
+        # The set now has points outside some annuli, so no annulus may cut it again.
         return self.join([replace(part, checked=np.zeros(len(part.counts))) for part in parts], _NO_ANNULI)
 
     def join(self, parts: list[_Union], annuli: Floats) -> _Union:
-        """All parts together, in few pieces. The annuli bound all of them."""
+        """The union of all parts, in few pieces. Each of the annuli must contain all parts."""
         pieces = np.concatenate([part.pieces for part in parts])
         counts = np.concatenate([part.counts for part in parts])
         checked = np.concatenate([part.checked for part in parts])
@@ -169,7 +179,7 @@ class _Polygons:
         annuli = held.annuli.copy()
         # An inner radius below 0 bounds nothing, as it should.
         annuli[:, 2:] += -distance_m, distance_m
-        return self._take(m, annuli, MERGE_SHARE_MOVING if m <= WIDE else MERGE_SHARE_WIDE)
+        return self._take(m, annuli, MERGE_SHARE_MOVING if m <= WIDE_PIECES else MERGE_SHARE_WIDE)
 
 
 class TightSet:
@@ -180,19 +190,20 @@ class TightSet:
             ranges again.
 
     Raises:
-        ValueError: no such way to handle outliers.
+        ValueError: `outliers` has an unknown value.
     """
 
     def __init__(self, outliers: Outliers = "reject") -> None:
         self._rule = make_rule(_Polygons(), outliers)
         self._origin: tuple[float, float] | None = None
         self._outlines: tuple[_Union | None, tuple[Floats, ...]] = (None, ())
-        """The last union whose polygons were asked for, and these."""
+        """A cache: the last union whose polygons were asked for, and those polygons."""
 
     def __deepcopy__(self, memo: object) -> TightSet:
         twin = TightSet.__new__(TightSet)  # in a third of the time that `copy` takes
         twin.__dict__.update(self.__dict__)
-        # What a rule holds is replaced, never changed. Copies share the places that kernels write to, and so a thread.
+        # A rule replaces its set and never changes it, so a shallow copy will do. Copies share the buffers that
+        # kernels write to, so they must stay in one thread.
         twin._rule = type(self._rule).__new__(type(self._rule))
         twin._rule.__dict__.update(self._rule.__dict__)
         return twin
@@ -226,9 +237,10 @@ class TightSet:
         """
         possible = annulus(anchor_xy, range_m, bound_m)
         if self._origin is None:
-            # The frame is where the first range was measured; differences to it are exact enough from anywhere.
+            # The origin is the first anchor, so that coordinates stay small wherever the map has its origin.
             self._origin = (possible.x, possible.y)
         here = Annulus(possible.x - self._origin[0], possible.y - self._origin[1], possible.inner, possible.outer)
+
         before = self._rule.held
         report = self._rule.measure(here)
         after = self._rule.held
@@ -262,7 +274,7 @@ class TightSet:
             which: (m,) bool, the pieces to keep, in the order of `polygons`; at least one.
 
         Raises:
-            ValueError: none would be left, or outliers are not handled by "reject".
+            ValueError: no piece would be left, or outliers are not handled by "reject".
         """
         if not which.any():
             raise ValueError("the target must be in some piece: keep at least one")
@@ -274,16 +286,19 @@ class TightSet:
         rule.reset(_Union(pieces, counts, union.checked[which], union.annuli, area), rule.rejections)
 
     def include(self, other: TightSet) -> None:
-        """Add the places of a set that was made of the same one by another range: the target is in either.
+        """Add the positions of another set, so that the target may be in either.
+
+        Both sets must be copies of one set, which have since taken different ranges.
 
         Raises:
-            NothingMeasured: one of them has no set yet.
+            NothingMeasured: one of the two sets has taken no range yet.
             ValueError: outliers are not handled by "reject".
         """
         mine = self._union
         others = other._union
         shared = (mine.annuli[:, None] == others.annuli).all(axis=2).any(axis=1)
         both = _Polygons().join([mine, others], mine.annuli[shared])
+
         m = convex_pieces.merge_any(both.pieces, both.counts, both.checked, len(both.counts), MERGE_SHARE_JOINED)
         pieces = both.pieces[:m].copy()
         counts = both.counts[:m].copy()
@@ -307,7 +322,7 @@ class TightSet:
         return TightSnapshot((x, y), pieces, annuli, self._rejecting().rejections)
 
     def restore(self, snapshot: TightSnapshot) -> None:
-        """Go on with the set of a snapshot.
+        """Continue with the set of a snapshot.
 
         Raises:
             ValueError: the snapshot is no set: there are no pieces or too many, or a piece has too few corners or too
@@ -318,6 +333,7 @@ class TightSet:
             raise ValueError(
                 f"a tight set has 1 to {MOST_PIECES} pieces of 3 to {MOST_VERTICES} corners; leave this one out"
             )
+
         pieces = np.zeros((m, MOST_VERTICES, 2))
         counts = np.empty(m, dtype=np.int64)
         for index, piece in enumerate(snapshot.pieces):
@@ -325,6 +341,7 @@ class TightSet:
             pieces[index, : counts[index]] = piece.corners
             if not _is_convex(pieces[index, : counts[index]]):
                 raise ValueError("the pieces of a tight set are convex and counter-clockwise; leave this set out")
+
         checked = np.array([piece.checked_m for piece in snapshot.pieces])
         checked[checked >= UNCHECKED_M] = math.inf
         annuli = np.array(snapshot.annuli, dtype=np.float64).reshape(-1, 4)
@@ -339,7 +356,7 @@ class TightSet:
 
     @property
     def area_m2(self) -> float:
-        """Area, m²; overlaps that no line parts count twice. Raises NothingMeasured before the first range."""
+        """Area, m²; overlaps that no line separates count twice. Raises NothingMeasured before the first range."""
         return self._union.area
 
     @property
@@ -367,7 +384,7 @@ class TightSet:
         union = self._union
         if union is self._outlines[0]:
             return self._outlines[1]
-        with np.errstate(invalid="ignore", over="ignore"):  # behind the last corner of a piece stands anything
+        with np.errstate(invalid="ignore", over="ignore"):  # rows after a piece's last corner are undefined
             corners = union.pieces + np.asarray(self._origin)
         corners.flags.writeable = False
         pieces = tuple(piece[:count] for piece, count in zip(corners, union.counts.tolist(), strict=True))
@@ -376,7 +393,10 @@ class TightSet:
 
     @property
     def corners(self) -> tuple[Floats, Ints]:
-        """The corners of all :attr:`polygons` as a new array (n, 2), and where those of each begin and the last end."""
+        """The corners of all :attr:`polygons` as a new array (n, 2), and their offsets (m + 1,).
+
+        The corners of polygon i are the rows from offset i up to offset i + 1.
+        """
         union = self._union
         starts = np.zeros(len(union.counts) + 1, dtype=np.int64)
         union.counts.cumsum(out=starts[1:])
@@ -405,9 +425,9 @@ class TightSet:
 
 def _is_convex(corners: Floats) -> bool:
     """Whether corners (n, 2) go round counter-clockwise and never turn right, up to rounding."""
-    places = corners.tolist()  # there are some dozen at most, for which numpy takes several times as long
-    along = [(c - a, d - b) for (a, b), (c, d) in pairwise((*places, places[0]))]
+    points = corners.tolist()  # there are some dozen at most, for which numpy takes several times as long
+    edges = [(c - a, d - b) for (a, b), (c, d) in pairwise((*points, points[0]))]
     return all(
         a * d - b * c >= -1e-9 * (1.0 + math.hypot(a, b) * math.hypot(c, d))
-        for (a, b), (c, d) in pairwise((*along, along[0]))
+        for (a, b), (c, d) in pairwise((*edges, edges[0]))
     )

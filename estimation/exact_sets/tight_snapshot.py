@@ -1,4 +1,4 @@
-"""A tight set as numbers: another peer can go on with exactly this set."""
+"""The state of a tight set as plain numbers, from which another peer can continue with exactly the same set."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from dataclasses import dataclass
 Corner = tuple[float, float]
 
 UNCHECKED_M = 1e7
-"""Stands for the infinite width of an unchecked piece, which JSON cannot say; wider than any piece."""
+"""Stands for the infinite checked width of an unchecked piece, because JSON has no infinity. No piece is as wide."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,12 +25,13 @@ class TightPiece:
 
 @dataclass(frozen=True, slots=True)
 class TightSnapshot:
-    """See `estimation.exact_sets.tight_set.TightSet.snapshot`.
+    """The whole state of a :class:`estimation.exact_sets.tight_set.TightSet`.
 
     Attributes:
-        origin: of the frame, metres, map frame.
-        pieces: of the set.
-        annuli: the remembered ones, the oldest first: x, y, inner and outer radius, metres, from the origin.
+        origin: the origin of the set's frame, metres, map frame.
+        pieces: the convex polygons whose union is the set.
+        annuli: the annuli of the remembered ranges, the oldest first: x, y, inner and outer radius, metres, from the
+            origin.
         rejections: number of ranges in a row that contradicted the set.
     """
 

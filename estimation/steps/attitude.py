@@ -1,7 +1,13 @@
 """Follows the vertical in a sensor's own axes, and how fast the sensor turns about it.
 
-The gyroscope turns the vertical, and the accelerometer corrects it slowly: a complementary filter. The *grip* is the
-usual vertical, about which a leg or an arm swings the sensor.
+The gyroscope turns the vertical, and the accelerometer corrects it slowly: a complementary filter. Each reading, Δt
+after the last, does
+
+    gravity ← g + Δt / (UP_S + Δt) · (force − g),  where g is gravity turned back by rate · Δt,
+
+and ``up`` is the unit vector of gravity. At first, the time since the first reading replaces ``UP_S``. The *grip* is
+the usual vertical in the sensor's axes, about which a leg or an arm swings the sensor. It changes when the person holds
+or stows the sensor differently.
 
 The turn is the twist that remains of the sensor's rotation without its swing away from the grip. For unit vectors
 ``up`` and ``grip``, its rate is ``rate · (up + grip) / (1 + up · grip)``. The plain ``rate · up`` would drift with each
@@ -22,31 +28,36 @@ MEAN_S: Final = 0.4
 """Time constant of the mean vertical, which keeps less than half of a swing."""
 
 LAGS_S: Final = 1.0
+"""Time constant of the lagging vertical, which is a running mean of the steady vertical."""
 TILTING_COS: Final = math.cos(math.radians(10.0))
-"""The sensor is being tilted while the steady vertical is farther than that angle from its own mean over this time."""
+"""The sensor is being tilted while the cosine of the angle between steady and lagging vertical is below this."""
 
 TILTED_COS: Final = math.cos(math.radians(40.0))
+"""The sensor is tilted away from its grip while the cosine between mean vertical and grip is below this."""
 TILTED_S: Final = 0.6
-"""The grip has changed if the mean vertical stays farther from it than that angle for this time."""
+"""The grip has changed if the sensor stays tilted away from it for this time."""
 
 SETTLES_S: Final = 2.0
 """A new grip is the mean of the vertical over this time."""
 
 UPRIGHT_SIN: Final = math.sin(math.radians(60.0))
-"""An axis that is steeper has no bearing of any use."""
+"""Sine of the greatest elevation at which an axis has a useful compass bearing."""
 
 
 class Attitude:
-    """Takes the readings within one span without a gap, beginning with a force that is not zero."""
+    """Follows the vertical through a span of readings without a gap. The first force must not be zero."""
 
     def __init__(self, force_m_s2: Vector, turning_rad_s: Vector) -> None:
         self._gravity_m_s2 = force_m_s2
         self._turning_rad_s = turning_rad_s
         self._up = self._mean = self._grip = _unit(force_m_s2)
         self._steady = self._lagging = self._up
-        """The mean of the mean vertical, which keeps a seventh of a swing; and the mean of that."""
+        """The steady vertical is a running mean of the mean vertical, and keeps a seventh of a swing.
+
+        The lagging vertical is a running mean of the steady one.
+        """
         self._read_s = self._gripped_s = self._tilted_s = 0.0
-        """For how long there have been readings, the present grip, and a tilt away from it."""
+        """Three durations: of all readings, of the present grip, and of the present tilt away from that grip."""
         self.regrips = 0
         """How often the grip has changed."""
 
@@ -65,11 +76,13 @@ class Attitude:
         rate = _mix(self._turning_rad_s, turning_rad_s, 0.5)
         self._turning_rad_s = turning_rad_s
         self._read_s += lasts_s
+
         share = lasts_s / (min(self._read_s, UP_S) + lasts_s)
         self._gravity_m_s2 = _mix(_turn_back(self._gravity_m_s2, rate, lasts_s), force_m_s2, share)
         before = self._up
         self._up = _unit(self._gravity_m_s2)
         self._follow_grip(lasts_s)
+
         up = _unit(_mix(before, self._up, 0.5))
         along = _dot(up, self._grip)
         if along < 0.0:  # the twist is singular opposite the grip
@@ -80,6 +93,7 @@ class Attitude:
         self._mean = _mix(self._mean, self._up, lasts_s / (MEAN_S + lasts_s))
         self._steady = _mix(self._steady, self._mean, lasts_s / (MEAN_S + lasts_s))
         self._lagging = _mix(self._lagging, self._steady, lasts_s / (LAGS_S + lasts_s))
+
         self._gripped_s += lasts_s
         if self._gripped_s < SETTLES_S:
             self._grip = _unit(_mix(self._grip, self._up, lasts_s / self._gripped_s))
@@ -99,6 +113,7 @@ def _dot(one: Vector, other: Vector) -> float:
 
 
 def _mix(one: Vector, other: Vector, share: float) -> Vector:
+    """The linear interpolation from one vector (share 0) to the other (share 1)."""
     x, y, z = one
     return x + share * (other[0] - x), y + share * (other[1] - y), z + share * (other[2] - z)
 

@@ -17,20 +17,21 @@ from estimation.steps.rhythm import Rhythm
 from estimation.steps.step import GAP_S, MotionReading, Step, Strides
 
 MOST_M_S2: Final = 160.0
+"""A greater force is faulty: 16 g is the widest range of common accelerometers."""
 MOST_RAD_S: Final = 35.0
-"""A reading beyond 16 g or 2000 degrees a second is faulty: these are the widest ranges of common sensors."""
+"""A greater turn rate is faulty: 2000 degrees a second is the widest range of common gyroscopes."""
 
 LEAST_M_S2: Final = 4.0
-"""Readings that stay weaker lack gravity, or have another unit. They must not pass for a person who stands."""
+"""Forces that stay below this lack gravity, or have another unit. They must not be taken for a standing person."""
 
 MIRRORED_RAD2: Final = 0.5
-"""The turns are mirrored if their products with those of the compass add up to minus this."""
+"""The gyroscope's turns count as mirrored when their agreement with the compass falls to minus this."""
 
 TRUSTED_RAD2: Final = 5.0
-"""That sum grows no further."""
+"""Upper limit of the agreement between gyroscope and compass."""
 
-AGREES_RAD: Final = 0.7
-"""The turn of one step counts as no greater in it."""
+MOST_TURN_RAD: Final = 0.7
+"""Greatest turn with which one step counts in the agreement between gyroscope and compass."""
 
 
 class StepDetector:
@@ -39,7 +40,7 @@ class StepDetector:
     It needs 15 readings a second or more, at any spacing. It reports a step about 0.3 s after the greatest force of
     that step. The gyroscope must be calibrated, as a phone's is. The time and the memory for a reading are constant.
 
-    If the sensor is being tilted and the person was not walking, steps are reported only when five have come at an even
+    If the sensor is being tilted and the person was not walking, steps are reported only when six have come at an even
     pace. So the jolts of stowing a phone are mostly left out.
 
     An accelerometer with the opposite sign gives the same steps with mirrored turns. Only a compass can reveal that.
@@ -49,7 +50,7 @@ class StepDetector:
     def __init__(self) -> None:
         self._span: _Span | None = None
         self._after_gap: MotionReading | None = None
-        """It begins a span only if another reading follows it, so that one wrong time does no harm."""
+        """The first reading after a gap. It begins a span only if another follows, so one wrong time does no harm."""
         self._read_s = -math.inf
         self._heading = _Heading()
 
@@ -64,6 +65,7 @@ class StepDetector:
         for reading in readings:
             if not (self._read_s < reading.time_s < math.inf and _is_plausible(reading)):
                 continue
+
             if self._span is None or reading.time_s > self._read_s + GAP_S:
                 first = self._after_gap
                 self._after_gap = reading
@@ -71,6 +73,7 @@ class StepDetector:
                     continue
                 found += self._span.report() if self._span else ()
                 self._span = _Span(first, self._heading)
+
             self._read_s = reading.time_s
             self._after_gap = None
             if not self._span.advance(reading):
@@ -84,7 +87,11 @@ def _is_plausible(reading: MotionReading) -> bool:
 
 
 class _Heading:
-    """The sum of the sensor's turns, in the sense that its compass confirms."""
+    """The sum of the sensor's turns, in the sense of rotation that its compass confirms.
+
+    The *agreement* is a sum over steps. Each step adds the square of the smaller of the two turns, by gyroscope and by
+    compass. The square is negative if the turns have opposite signs.
+    """
 
     def __init__(self) -> None:
         self.turned_rad = 0.0
@@ -98,14 +105,16 @@ class _Heading:
         """Compare the turn between two steps with that of the compass. Return whether that reverses the sense."""
         if before.compass_rad is None or step.compass_rad is None or before.is_regripped or step.is_regripped:
             return False
+
         turns_rad = step.turned_rad - before.turned_rad, math.remainder(step.compass_rad - before.compass_rad, math.tau)
-        # The lesser turn counts twice, so a compass that jumps on a straight path says nothing.
-        both_rad = min(*map(abs, turns_rad), AGREES_RAD)
+        # Only the smaller turn counts, so a compass that jumps on a straight path has no effect.
+        both_rad = min(*map(abs, turns_rad), MOST_TURN_RAD)
         self._agreement_rad2 = min(
             self._agreement_rad2 + math.copysign(both_rad**2, math.prod(turns_rad)), TRUSTED_RAD2
         )
         if self._agreement_rad2 > -MIRRORED_RAD2:
             return False
+
         self._sense = -self._sense
         self._agreement_rad2 = -self._agreement_rad2
         self.turned_rad = 2.0 * step.turned_rad - self.turned_rad
@@ -121,7 +130,7 @@ class _Span:
         self._attitude = Attitude(first.force_m_s2, first.turning_rad_s)
         self._heading = heading
         self._read_s = self._since_s = self._until_s = first.time_s
-        """The last reading's time, and the span that is complete but not reported."""
+        """The time of the last reading, and both ends of the interval whose steps are final but not reported."""
         self._steps: list[Step] = []
         self._at_peak = self._last = Step(first.time_s, 0.0, heading.turned_rad)
         self._regrips = 0
@@ -133,11 +142,13 @@ class _Span:
         lasts_s = time_s - self._read_s
         self._read_s = time_s
         self._heading.turn(self._attitude.advance(lasts_s, force_m_s2, turning_rad_s))
+
         length_m = self._peaks.advance(time_s, lasts_s, math.hypot(*force_m_s2))
         if self._peaks.level_m_s2 < LEAST_M_S2:
             return False
         if length_m is not None:
             self._confirm(length_m)
+
         if (peak_s := self._peaks.peak_s) is None:
             self._rhythm.wait(time_s)
             self._until_s = max(self._until_s, min(time_s, self._rhythm.held_s - APART_S))
@@ -146,13 +157,14 @@ class _Span:
         return True
 
     def report(self) -> list[Strides]:
-        """What is complete since the last report, if anything."""
+        """The steps that are final since the last report: one item, or none if no further time is final."""
         strides = Strides(self._since_s, self._until_s, tuple(self._steps))
         self._since_s = self._until_s
         self._steps = []
         return [strides] if strides.until_s > strides.since_s else []
 
     def _confirm(self, length_m: float) -> None:
+        """Pass the confirmed peak to the rhythm, which decides whether it is a step."""
         step = self._at_peak._replace(length_m=length_m, is_regripped=self._attitude.regrips > self._regrips)
         if self._heading.compare(self._last, step):
             step = step._replace(is_regripped=True)

@@ -3,6 +3,11 @@
 The magnitude is filtered to the band of walking. Each peak of the result is a step. The step's length grows with the
 fourth root of the rise from the valley before it (H. Weinberg, Using the ADXL202 in Pedometer and Personal Navigation
 Applications, Analog Devices AN-602, 2002).
+
+    smooth = the magnitude after two first-order low-pass filters (SMOOTH_S)
+    level  = smooth after a further low-pass filter (LEVEL_S)
+    above  = smooth − level, the signal whose peaks and valleys count
+    length = min(USUAL_M · ((peak − valley) / USUAL_RISE_M_S2)^¼, LONGEST_M)
 """
 
 from __future__ import annotations
@@ -17,10 +22,10 @@ LEVEL_S: Final = 0.3
 """Time constant of the level from which peaks are measured."""
 
 PEAK_M_S2: Final = 0.3
-"""A lower peak is no step."""
+"""Least height of a step's peak above the level."""
 
 REBOUND: Final = 0.3
-"""Neither is a peak below this share of the valley before it. The filter rebounds like that when a walk ends."""
+"""Least height of a peak, as a share of the preceding valley's depth. The filter rebounds by less when a walk ends."""
 
 APART_S: Final = 0.3
 """The shortest time between two steps."""
@@ -29,20 +34,21 @@ CONFIRMS_S: Final = 0.15
 """A peak is a step when the force has fallen below its level, or has not been higher for this time."""
 
 USUAL_M: Final = 0.7
+"""The mean length of a step."""
 USUAL_RISE_M_S2: Final = 4.8
-"""The mean length of a step, and the rise that gives it with a phone in the hand."""
+"""The rise from valley to peak in a step of mean length, with a phone in the hand."""
 
 LONGEST_M: Final = 0.85
-"""No step counts as longer. A phone in a pocket is jolted far more than the body."""
+"""Greatest length of a step. The limit is needed because a phone in a pocket is jolted far more than the body."""
 
 
 class StepPeaks:
-    """Takes the magnitudes of the force within one span without a gap, beginning with ``first_m_s2``."""
+    """Finds the peaks in the magnitudes of the force, within a span without a gap that begins with ``first_m_s2``."""
 
     def __init__(self, first_m_s2: float) -> None:
         self._rough_m_s2 = self._smooth_m_s2 = self.level_m_s2 = first_m_s2
         self._peak_m_s2 = self._valley_m_s2 = 0.0
-        """The peak that has yet to be confirmed and the valley before it, from the level; 0 while there is none."""
+        """The unconfirmed peak and the valley before it, relative to the level; 0 while there is none."""
         self._is_below = False
         self._peak_s = self._stepped_s = -math.inf
 
@@ -58,16 +64,20 @@ class StepPeaks:
         self._smooth_m_s2 += share * (self._rough_m_s2 - self._smooth_m_s2)
         self.level_m_s2 += lasts_s / (LEVEL_S + lasts_s) * (self._smooth_m_s2 - self.level_m_s2)
         above_m_s2 = self._smooth_m_s2 - self.level_m_s2
+
         length_m = None
         least_m_s2 = max(PEAK_M_S2, self._peak_m_s2, -REBOUND * self._valley_m_s2)
-        if self._valley_m_s2 and above_m_s2 > least_m_s2 and time_s > self._stepped_s + APART_S:
+        is_new_peak = above_m_s2 > least_m_s2 and time_s > self._stepped_s + APART_S
+        is_past_peak = above_m_s2 < 0.0 or time_s > self._peak_s + CONFIRMS_S
+        if self._valley_m_s2 and is_new_peak:
             self._peak_m_s2 = above_m_s2
             self._peak_s = time_s
-        elif self._peak_m_s2 and (above_m_s2 < 0.0 or time_s > self._peak_s + CONFIRMS_S):
+        elif self._peak_m_s2 and is_past_peak:
             length_m = min(USUAL_M * ((self._peak_m_s2 - self._valley_m_s2) / USUAL_RISE_M_S2) ** 0.25, LONGEST_M)
             self._stepped_s = self._peak_s
             self._peak_m_s2 = 0.0
             self._valley_m_s2 = 0.0
+
         was_below = self._is_below
         self._is_below = above_m_s2 < 0.0
         if self._is_below:

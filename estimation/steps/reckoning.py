@@ -1,7 +1,13 @@
 """Dead reckoning: adds steps up to a path in the sensor's own frame.
 
-That frame begins at the first reading. With a compass its y axis points north, and else its direction is unknown. Each
-mark of the path holds totals, so any two marks tell what has happened between them, whatever is missing in between.
+That frame begins at the first reading. With a compass its y axis points north, and else its direction is unknown. A
+*mark* is a point of the path. It holds totals since the start, so any two marks tell what has happened between them,
+even if the marks in between are missing.
+
+Each step moves the position by its length, in the direction ``turned_rad + north``. The n-th step with a compass
+reading corrects north:
+
+    north ← north + (compass_rad − turned_rad − north) / min(n, COMPASS_STEPS)
 """
 
 from __future__ import annotations
@@ -15,22 +21,22 @@ import numpy as np
 from estimation.steps.step import GAP_S, Step, Strides
 
 STEP_S: Final = 0.6
-"""The first step after a rest has taken so long."""
+"""Assumed duration of the first step after a rest."""
 
 RESTS_S: Final = 1.0
-"""A person who has made no step for so long stands."""
+"""A person who has made no step for this long stands."""
 
 MARKED_S: Final = 0.25
-"""A person who stands gets a mark so often, and for so long ago: they may have begun their next step since."""
+"""A standing person gets a mark at this interval. It lies this far in the past, as a step may have begun since."""
 
 COMPASS_STEPS: Final = 40
-"""The compass corrects the gyroscope over so many steps. Steel disturbs it for some metres at a time."""
+"""The compass corrects the gyroscope over this many steps, because steel disturbs it for some metres at a time."""
 
 COMPASS_RAD: Final = 0.5
-"""No single reading of the compass counts as farther off."""
+"""Greatest difference from the present heading with which a compass reading counts, except for the first."""
 
 PACE_M_S: Final = 0.7
-"""When a path is thinned, a second without readings counts as so many metres."""
+"""When a path is thinned, a second without readings counts as this many metres."""
 
 
 class Mark(NamedTuple):
@@ -42,18 +48,19 @@ class Mark(NamedTuple):
     grips: int = 0
     """How often the direction of the frame has become uncertain: the sensor was tilted, or its readings paused."""
     dark_s: float = 0.0
-    """For how long the sensor has given no readings, in all."""
+    """The total time for which the sensor has given no readings."""
 
 
 class DeadReckoning:
-    """Adds up the steps of one person from a time on."""
+    """Adds up the steps of one person, from the time ``begun_s`` on."""
 
     def __init__(self, begun_s: float) -> None:
         self._last = Mark(begun_s, 0.0, 0.0)
         self._read_s = begun_s
         self._north_rad = 0.0
+        """The angle that turns a heading by the gyroscope into a heading by the compass."""
         self._compassed = 0
-        """What turns a heading by the gyroscope into one by the compass, and the number of steps that it rests on."""
+        """The number of compass readings that ``_north_rad`` rests on."""
         self._stepped_s = -math.inf
         self.count = 0
         """The number of steps so far."""
@@ -65,11 +72,11 @@ class DeadReckoning:
 
     @property
     def stands(self) -> bool:
-        """Whether the person has made no step for a good while."""
+        """Whether the person has made no step for twice :data:`RESTS_S`."""
         return self._read_s > self._stepped_s + 2.0 * RESTS_S
 
     def add(self, strides: Strides) -> list[Mark]:
-        """The further marks that some steps give, the oldest first."""
+        """Add steps to the path, and return the new marks, the oldest first."""
         marks = self.miss(strides.since_s) if strides.since_s > self._read_s + GAP_S else []
         for step in strides.steps:
             if step.time_s > self._last.time_s + RESTS_S:
@@ -82,7 +89,7 @@ class DeadReckoning:
         return marks
 
     def miss(self, until_s: float) -> list[Mark]:
-        """The further marks if the sensor has given no readings up to a time."""
+        """Note that the sensor has given no readings up to a time, and return the new marks."""
         if until_s <= self._read_s:
             return []
         last = self._last
@@ -99,6 +106,7 @@ class DeadReckoning:
             off_rad = min(max(off_rad, -COMPASS_RAD), COMPASS_RAD) if self._compassed else off_rad
             self._compassed += 1
             self._north_rad += off_rad / min(self._compassed, COMPASS_STEPS)
+
         self.count = self.count + 1
         self._stepped_s = step.time_s
         last = self._last
@@ -109,21 +117,24 @@ class DeadReckoning:
         return self._last
 
     def _mark(self, time_s: float, grips: int | None = None, dark_s: float | None = None) -> Mark:
+        """Add a mark at the position of the last mark."""
         last = self._last
         self._last = Mark(time_s, last.x_m, last.y_m, grips or last.grips, dark_s or last.dark_s)
         return self._last
 
 
 def thin_marks(marks: Sequence[Mark], most: int, within_m: float) -> list[Mark]:
-    """The first and the last of some marks, and as few of the others as keep all within a distance of the path.
+    """A few of the marks, the first and last included, whose path passes within ``within_m`` of all marks.
 
     The mark that is farthest off is added first, until there are ``most``. O(n ``most``) for n marks.
     """
     if len(marks) <= 2:
         return [*marks]
+
     table = np.array(marks, dtype=np.float64)
     times_s = table[:, 0]
     values = table[:, 1:] * (1.0, 1.0, 2.0 * within_m, PACE_M_S)
+
     kept = [0, len(marks) - 1]
     while len(kept) < most:
         between = np.column_stack([np.interp(times_s, times_s[kept], column[kept]) for column in values.T])

@@ -14,20 +14,20 @@ from typing import Final
 from estimation.steps.step import Step
 
 WALK_STEPS: Final = 6
-"""The number of steps without a rest, or of evenly spaced peaks, that show a walk."""
+"""The number of steps without a rest, or of evenly spaced peaks, that show that the person walks."""
 
 UNEVEN: Final = 1.3
-"""The longest interval of a run is at most this multiple of its shortest."""
+"""In a run of evenly spaced peaks, the longest interval is at most this multiple of the shortest."""
 
 SLOWEST_S: Final = 0.9
-"""The longest interval of a run."""
+"""The longest interval in a run of evenly spaced peaks."""
 
 RESTS_S: Final = 1.2
 """A walk has ended after this time without a peak."""
 
 
 class Rhythm:
-    """Takes the peaks within one span without a gap, each as the step that it would be."""
+    """Decides which peaks are steps, within a span without a gap. Each peak is given as the step that it would be."""
 
     def __init__(self) -> None:
         self._held: list[Step] = []
@@ -36,7 +36,7 @@ class Rhythm:
         self._walked = 0
         """The number of steps since the last rest or dropped peak."""
         self._owes_regrip = False
-        """Whether a dropped peak has marked a change of the grip, which the next step has to tell."""
+        """Whether a dropped peak has marked a change of the grip, which the next step has to report."""
 
     @property
     def held_s(self) -> float:

@@ -5,14 +5,14 @@ from __future__ import annotations
 from typing import Final, NamedTuple
 
 GAP_S: Final = 0.5
-"""A shorter gap in the readings hides no more than one step."""
+"""A longer time between two readings is a *gap*. A shorter time hides no more than one step."""
 
 
 class MotionReading(NamedTuple):
     """One reading of a phone or another inertial sensor, in its own right-handed axes."""
 
     time_s: float
-    """By any clock that does not jump."""
+    """The time of the reading, by any clock that does not jump."""
     force_m_s2: tuple[float, float, float]
     """What the accelerometer reads, with gravity: 9.81 along the axis that points up while the sensor rests."""
     turning_rad_s: tuple[float, float, float]
@@ -30,7 +30,7 @@ class Step(NamedTuple):
     turned_rad: float
     """How far the sensor has turned about the vertical since its first reading, counter-clockwise."""
     compass_rad: float | None = None
-    """The sensor's heading by its compass, counter-clockwise from east; None if that tells nothing."""
+    """The sensor's heading by its compass, counter-clockwise from east; None without a usable reading."""
     is_regripped: bool = False
     """Whether the sensor has been tilted or pocketed since the last step, and so may point elsewhere on the body."""
 
