@@ -1,7 +1,17 @@
-"""How far the feasible set of a person who stands will reach from that person, if radios stand at some positions.
+"""Predicts how far the feasible set will reach from a standing person, for given positions of the ranging radios.
 
-The set grows as if the person walked. So the ranges of one radio leave a ring, which only walls cut, however long the
-radio measures and wherever it has been before. Only a second radio that looks from another side keeps the set small.
+The *feasible set* holds all positions that agree with the ranges, and it grows as if the person walked. So the ranges
+of one radio leave a ring that only walls cut, however long the radio measures and wherever it has been before. Only a
+second radio that looks from another side keeps the set small.
+
+The *reach* along one radio's ring is the longest chord from the person to a point of the ring that remains::
+
+    chord = 2 · range · |sin(½ arc / range)|,   for each arc in ARCS_M
+
+A point remains if it is in the radio's sight, and its range from every other radio that sees the person differs from
+the person's by less than ``SAME_RANGE_M``. It also has to be connected to the person along the ring, or lie within the
+reach of the present set. The reach of the set is the least reach along any ring, and at most ``WORST_M``. The result is
+its mean over the person's likely positions.
 """
 
 from __future__ import annotations
@@ -15,30 +25,32 @@ from planning.arrays import Bools, Floats, Ints
 from planning.links.link_model import LinkModel
 
 SAME_RANGE_M: Final = 0.85
-"""A second radio excludes no position whose range differs by less: by the errors of both, and the walk of a period."""
+"""Least difference in range by which a second radio can tell two positions apart. It covers the errors of both radios,
+and the distance that the person can walk in one ranging period."""
 
 ARCS_M: Final[Floats] = 0.35 * np.outer((-1.0, 1.0), np.arange(1, 19))
-"""The points that stand for a ring lie so far along it, to both sides of the person."""
+"""(2, a): the arc lengths from the person, to both sides, of the points that represent a ring."""
 
 ASIDE_M: Final = 0.12
-"""A radio may stand so far beside its position. A line of sight that grazes a corner therefore proves nothing."""
+"""Distance by which a radio may stand beside its planned position. So a line of sight that grazes a corner is not
+relied on."""
 
 BEHIND_M: Final = 0.55
-"""The set reaches so far into the shadow of a corner, and through a wall."""
+"""Distance by which the feasible set reaches into the shadow of a corner, and through a wall."""
 
 WORST_M: Final = 5.0
-"""No set counts as wider, and this is what it counts if nobody ranges the person."""
+"""Upper limit of the reach. It is also the reach if no radio ranges the person."""
 
 
 class Ambiguity:
-    """For p positions of radios and h positions of the person. All are metres in the map frame.
+    """The reach of the feasible set, for any choice out of p positions of radios. Metres, map frame.
 
     Args:
-        radios: (p, 2).
-        person: (h, 2), equally likely.
-        possible: (s, 2), samples of the present set. The set gets no new pieces, so a mirror image counts only if the
-            set reaches as far already.
-        links: between a radio and the person.
+        radios: (p, 2): the candidate positions of radios. The methods name them by their rows.
+        person: (h, 2): equally likely positions of the person.
+        possible: (s, 2): samples of the present feasible set. The set gets no new pieces, so a mirror image counts only
+            if the set already reaches that far.
+        links: the link model between a radio and the person.
     """
 
     def __init__(self, radios: Floats, person: Floats, possible: Floats, links: LinkModel) -> None:
@@ -49,7 +61,8 @@ class Ambiguity:
         )
         """(p, h): whether each radio surely ranges the person."""
         self.ranges_m: Floats = np.maximum(np.linalg.norm(arms, axis=2), 1e-6)
-        """(p, h)."""
+        """(p, h): the distance from each radio to each position of the person."""
+
         ranges_m = self.ranges_m[..., None, None]
         turns_rad = np.clip(ARCS_M / ranges_m, -np.pi, np.pi)
         angles_rad = np.arctan2(arms[..., 1], arms[..., 0])[..., None, None] + turns_rad
@@ -57,23 +70,26 @@ class Ambiguity:
         self._rings = radios[:, None, None, None] + spokes
         """(p, h, 2, a, 2): the ring around each radio through each position of the person."""
         self._chords_m = 2.0 * ranges_m * np.abs(np.sin(0.5 * turns_rad))
+
+        # A point of a ring counts as in sight if a ray to its left, to its right or just before it is free.
         self._in_sight = np.zeros(turns_rad.shape, dtype=np.bool_)
         eyes = radios[np.nonzero(self.sees)[0], None, None]
         shorter = (spokes * np.maximum(1.0 - BEHIND_M / ranges_m[..., None], 0.0))[self.sees]
         for side, arms in ((-1, spokes[self.sees]), (0, shorter), (1, spokes[self.sees])):
             self._in_sight[self.sees] |= _look(links, eyes, arms, side * ASIDE_M, side * BEHIND_M)
+
         reach_m = np.linalg.norm(possible - person[:, None], axis=2).max(axis=1)
         self._is_reached = self._chords_m < reach_m[:, None, None] + SAME_RANGE_M
 
     def with_each(self, rows: Ints, others: Sequence[int]) -> Floats:
-        """The mean reach of the set, (r,), metres, with a radio at each of r rows, and radios at all other rows."""
+        """The mean reach (r,), metres, with one radio at each of ``rows`` in turn, and radios at all ``others``."""
         reach_m = np.minimum(self._along_m(rows, others), WORST_M)
         if others:
             reach_m = np.minimum(reach_m, self._along_m(np.array(others), others).min(axis=0))
         return np.asarray(reach_m.mean(axis=1))
 
     def of(self, rows: Sequence[int]) -> float:
-        """The mean reach of the set with radios at all of some rows."""
+        """The mean reach of the set, metres, with a radio at every one of ``rows``."""
         return float(self.with_each(np.array(rows[:1]), rows)[0]) if rows else WORST_M
 
     def _along_m(self, rows: Ints, others: Sequence[int]) -> Floats:
@@ -85,12 +101,17 @@ class Ambiguity:
                 x, y = self._radios[row]
                 off_m = np.hypot(rings[..., 0] - x, rings[..., 1] - y) - self.ranges_m[row, :, None, None]
                 kept &= (np.abs(off_m) < SAME_RANGE_M) | ~self.sees[row, :, None, None]
+
+        # Beyond the first cut, a point remains only if the present set reaches it.
         kept = np.logical_and.accumulate(kept, axis=3) | (kept & self._is_reached[rows])
         return np.where(self.sees[rows], (self._chords_m[rows] * kept).max(axis=(2, 3)), WORST_M)
 
 
 def _look(links: LinkModel, eyes: Floats, arms: Floats, eye_m: float, end_m: float) -> Bools:
-    """Whether each arm (..., 2) from an eye is a link, if its eye and its end are moved so far to the left."""
+    """Whether each vector of ``arms`` (..., 2) from its eye is a link, after a shift to the left.
+
+    The start is shifted by ``eye_m``, and the end by ``end_m``.
+    """
     left = arms[..., ::-1] * (-1.0, 1.0) / np.maximum(np.linalg.norm(arms, axis=-1, keepdims=True), 1e-6)
     starts = eyes + eye_m * left
     ends = eyes + arms + end_m * left

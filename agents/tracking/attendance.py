@@ -1,8 +1,8 @@
-"""Which persons are in the building, and which are on their way out, as one voter believes it.
+"""Tracks which persons are in the building, and which are on their way out, as one voter believes it.
 
-A person with ``enters_s`` counts from that time on, or as soon as somebody hears them. A person has left when an
-instruction says so. The leader gives that itself for a person with ``leaves_s`` who falls silent at their start after
-that time. A person who falls silent anywhere else is lost, and the team searches.
+A person with ``enters_s`` counts as inside from that time on, or as soon as a peer hears them. A person has left when
+the instruction ``leave`` applies to them. The leader gives that instruction itself if a person with ``leaves_s`` falls
+silent at their start after that time. A person who falls silent anywhere else is lost, and the team searches.
 """
 
 from __future__ import annotations
@@ -18,14 +18,16 @@ from agents.sensing.shared_estimate import SharedEstimate
 from protocol.messages import Instruction, Leaving
 
 AT_THE_DOOR_M: Final = 4.0
-"""A person whose whole set lies within this distance of their start is there."""
+"""A person is at the entrance if their whole feasible set lies within this distance of their start."""
 
 HEARD_S: Final = 0.6
+"""Time for which a person counts as heard after a range or an announcement."""
+
 SILENT_S: Final = 1.5
-"""A person counts as heard for the first time after a range or an announcement, and as silent after the second."""
+"""Time without a range or an announcement after which a person counts as silent."""
 
 NEAR_S: Final = 3.0
-"""Robots give way for so long after they have heard a person, even one who counts as outside."""
+"""Time for which robots give way to a person after hearing them, even if the person counts as outside."""
 
 
 class Attendance:
@@ -35,7 +37,7 @@ class Attendance:
         persons: by name.
         sources: person → what this voter knows of their position.
         heard_s: person → returns when they were last ranged or heard; -inf: never.
-        instructions: returns the operators' instructions that stand.
+        instructions: returns the operators' instructions that still apply.
     """
 
     hears = frozenset({"leaving"})
@@ -56,13 +58,16 @@ class Attendance:
         self._at_door: set[str] = set()
         """The persons who were at their start when they were last heard."""
         self._is_leaving: dict[str, bool] = {}
-        """Peer → what its last message ``leaving`` has said."""
+        """Peer → the value ``is_leaving`` of its last ``leaving`` message."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Note who says that they are leaving, and where the persons are whose time to leave has come."""
+        """Note ``leaving`` messages, and whether each person whose time to leave has come is at the entrance."""
         if isinstance(event, Heard) and isinstance(said := event.envelope.body, Leaving):
             self._is_leaving[event.envelope.sender] = said.is_leaving
-        for name, leaves_s in self._leaves_s.items() if isinstance(event, Woken) else ():
+        if not isinstance(event, Woken):
+            return ()
+
+        for name, leaves_s in self._leaves_s.items():
             if self._has_left(name):
                 self._at_door.discard(name)  # so that an operator can take the instruction back
             elif now_s >= leaves_s and now_s < self._heard_s[name]() + HEARD_S:

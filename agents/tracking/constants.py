@@ -1,6 +1,7 @@
-"""What the forecast of a person assumes, and how a lost person is looked for.
+"""The constants of the forecast of a person's path, and of the search for a lost person.
 
-*Tried* means that other values held the chain no longer. *Chosen* means set by judgement.
+Each docstring ends with the origin of its value. *Tried* means that no other value that was tested kept the person in
+contact for longer. *Chosen* means set by judgement.
 """
 
 from __future__ import annotations
@@ -13,61 +14,61 @@ class ForecastConstants:
     """How people are expected to walk (:mod:`agents.tracking.forecast`)."""
 
     ways: int = 24
-    """Number of goals that represent all goals of the person. Chosen."""
+    """Number of goals that a forecast picks to represent all possible goals of the person. Chosen."""
     errands: float = 0.12
     """Share of short walks among the walks of a person who heads for far goals. Tried."""
     strolls: float = 0.85
     """Share of short walks among the walks of a person who strolls. Tried."""
     headways: tuple[float, float] = (0.7, 0.88)
-    """A person strolls if their best progress is at most the first share of their pace, and heads for far goals if it
-    is at least the second share. Measured."""
+    """A person strolls if their best speed of progress is at most the first share of their walking speed. They head for
+    far goals if it is at least the second share (:mod:`agents.tracking.habit`). Measured."""
     errand_m: float = 5.0
     """The weight of a short walk's goal falls to 1/e over this distance. Chosen."""
     trip_m: float = 80.0
     """The weight of a long walk's goal falls to 1/e over this distance. Chosen."""
     insistence: float = 5.0
-    """At full speed a goal straight ahead is e to this power times as likely as one at right angles. Tried."""
+    """At top speed, a goal straight ahead is exp(``insistence``) times as likely as a goal at right angles. Tried."""
     turns: float = 0.08
     """Probability that the person's heading tells nothing about their goal. Tried."""
     stays: float = 0.1
     """Probability that the person stays where they are. Tried."""
     hides: float = 0.5
-    """Probability that the person stays where they are while nobody sees them. Chosen: most walks lead back into sight,
-    and robots would wait for that."""
+    """Probability that the person stays where they are while nobody sees them. Chosen: most predicted paths lead back
+    into sight, so with a lower value the robots would only wait for the person to return."""
     caution: float = 0.8
-    """Probabilities of goals are raised to this power, so that unlikely ones count more. Tried."""
+    """The probabilities of the goals are raised to this power, so that unlikely goals count more. Tried."""
 
     walking: float = 0.8
-    """From this share of their top speed on, a person who announces nothing surely walks. The slower they are, the more
-    surely they stand. Chosen."""
+    """Share of the top speed above which a person who announces nothing surely walks. Below it, the probability that
+    they stand rises linearly to 1 at speed zero. Chosen."""
 
 
 @dataclass(frozen=True, slots=True)
 class SearchConstants:
-    """How the team looks for a person who has been lost for long (:mod:`agents.policies.search_party`)."""
+    """How the team looks for a person who has been lost for a long time (:mod:`agents.policies.search_party`)."""
 
     leave_s: float = 8.0
-    """The robots leave the chain to look for a person whom nobody has ranged for this time. Chosen: round a corner, a
-    person is mostly found again within half of it."""
+    """The robots leave the chain to look for a person whom nobody has ranged for this time. Chosen: a person who has
+    only gone round a corner is mostly found again within half of this time."""
     pursued_s: float = 30.0
     """This time replaces ``leave_s`` if the robots have an estimate of the person's track. Chosen: they follow that
-    track with the chain behind them, and a chain that has been given up can take 20 s to make again."""
+    track with the chain behind them, and a chain that has been given up can take 20 s to rebuild."""
     filling_s: float = 20.0
-    """After this time out of sight, a position is 63 % as likely to hide the person as one that nobody has looked at.
-    Chosen."""
+    """After this time out of sight, a position is 63 % as likely to hide the person as a position that nobody has
+    looked at. Chosen."""
     patience_s: float = 10.0
     """The value of the view from a position falls to 1/e if a robot needs this much longer to get there. Chosen."""
     keeping: float = 2.0
     """A robot changes its goal only for a position that is better by this factor. Chosen."""
     nodes: int = 600
-    """Approximate number of positions that represent all that the person can reach. Chosen."""
+    """Approximate number of positions that represent the whole floor that the person can reach. Chosen."""
     samples: int = 16
-    """Greatest number of samples that represent the feasible set. Chosen."""
+    """Greatest number of samples that represent the feasible set, in which the person must be. Chosen."""
     pitch_m: float = 0.3
-    """Least distance between those samples. Chosen."""
+    """Least distance between two samples of the feasible set. Chosen."""
     silent_s: float = 1.0
-    """A person who has answered nobody for so long is out of everybody's sight. Chosen: some lost answers are no
-    sign."""
+    """Time without any range after which the person counts as out of everybody's sight. Chosen: a few lost answers do
+    not show that the person is hidden."""
 
 
 FORECAST = ForecastConstants()

@@ -19,13 +19,13 @@ class PersonTracker(Protocol):
         """A value that changes when the person announces another goal."""
 
     def glance(self, now_s: float) -> Glance | None:
-        """Roughly where the person is, at no cost; None if that is unknown."""
+        """A rough position of the person, which is cheap to get; None if it is unknown."""
 
     def target(self, now_s: float) -> Target | None:
-        """The person now, for planning; None if there is nothing to plan for."""
+        """The person's present target, for planning; None if there is nothing to plan for."""
 
     def latest(self, now_s: float) -> Target | None:
-        """The person as last worked out; None if neither a track nor a path is known."""
+        """The person's target without a new update; None if neither a track nor a path is known."""
 
 
 def rank_persons(persons: Mapping[str, Person], instructions: Sequence[Instruction]) -> list[str]:
@@ -45,8 +45,8 @@ class CrewTracker:
 
     Args:
         persons: by name.
-        trackers: person → what follows them.
-        attendance: says who is inside.
+        trackers: person → their tracker.
+        attendance: tells which persons are inside.
     """
 
     def __init__(
@@ -64,23 +64,24 @@ class CrewTracker:
         return tuple((tracker.goal(), self.attendance.is_leaving(name)) for name, tracker in self._trackers.items())
 
     def latest(self, person: str, now_s: float) -> Target | None:
-        """One person as last worked out; None if neither a track nor a path is known."""
+        """One person's target without a new update; None if neither a track nor a path is known."""
         return self._trackers[person].latest(now_s)
 
     def glance(self, now_s: float) -> Glance | None:
-        """Roughly where the persons inside are; None if that is not known of one of them, or nobody is inside."""
+        """The rough positions of the persons inside; None if any of them is unknown, or nobody is inside."""
         inside = (tracker for name, tracker in self._trackers.items() if self.attendance.is_inside(name, now_s))
         glances = [tracker.glance(now_s) for tracker in inside]
         known = [glance for glance in glances if glance is not None]
         return known[0]._replace(others=tuple(known[1:])) if known and len(known) == len(glances) else None
 
     def targets(self, instructions: Sequence[Instruction], now_s: float) -> tuple[Target, ...]:
-        """The known persons inside. If nobody is inside, the team waits at the first person's start."""
+        """The targets of the persons inside. If nobody is inside, the team waits at the first person's start."""
         ranked = rank_persons(self._persons, instructions)
         urgent = {one.agent for one in instructions if one.what in ("mayday", "prefer")}
         inside = [name for name in ranked if self.attendance.is_inside(name, now_s)]
         if not inside:
             return (Target(name=ranked[0], announced_path=(self._persons[ranked[0]].start,), is_meeting_place=True),)
+
         found = (self._trackers[name].target(now_s) for name in inside)
         exits = {name: self._persons[name].start for name in inside if self.attendance.is_leaving(name)}
         return tuple(replace(one, is_urgent=one.name in urgent, leaves_at=exits.get(one.name)) for one in found if one)

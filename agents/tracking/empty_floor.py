@@ -1,6 +1,10 @@
-"""Where a scan shows that nobody walks. One radio's ranges do not tell to which side a person has turned.
+"""Evidence for the particle filter from the floor that a scan shows to be empty.
 
-This evidence weighs the particles of a track, and no guarantee rests on it.
+One radio's ranges do not tell to which side a person has turned, but a scan can rule out one side. A moving particle on
+empty floor gets the log-likelihood max(−lasts_s / OVERLOOKED_S, log LEAST_WEIGHT), for an update that lasts
+``lasts_s``. A particle at rest keeps its weight, because a scanner may look over a person who has fallen.
+
+No safety guarantee rests on this evidence.
 """
 
 from __future__ import annotations
@@ -18,48 +22,57 @@ from planning.segments import find_clear
 from protocol.messages import Point
 
 FARTHEST_M: Final = 9.0
-"""Farther away, rays that are a degree apart often pass both legs."""
+"""Greatest distance at which a scan shows floor to be empty. Farther away, rays that are a degree apart often miss both
+legs."""
 
 LEGS_M: Final = 0.6
-"""A hit so near to a position may be on somebody who walks there."""
+"""A hit within this distance of a position may be on the legs of somebody who walks there."""
 
 OFF_WALL_M: Final = 0.1
-"""At least one leg of a walker is so far from all walls."""
+"""Least distance from all walls of a hit that may be a leg. At least one leg of a walker is this far from them."""
 
 OVERLOOKED_S: Final = 0.12
+"""Time in which the weight of a particle that walks over empty floor falls to 1/e."""
+
 LEAST_WEIGHT: Final = 0.1
-"""A particle that walks over floor which a scan shows empty loses its weight to 1/e in this time, but keeps this much
-for one scan. A particle at rest keeps its weight, because a scanner may look over a person who has fallen."""
+"""Least factor by which one scan multiplies the weight of a particle."""
 
 
 class EmptyFloor(NamedTuple):
-    """One level scan. Positions are metres in the map frame."""
+    """One horizontal scan. Positions are metres in the map frame."""
 
     time_s: float
     origin: Point
     hits: Floats
-    """(h, 2)."""
+    """(h, 2): the positions of the echoes."""
     walls: Floats
-    """(w, 5): those of the plan."""
+    """(w, 5): the walls of the floor plan, as capsules."""
 
     def weigh(self, walks: Walks) -> Floats:
-        """As :meth:`~agents.tracking.evidence.Evidence.weigh`."""
+        """The log-likelihood (n,) of the scan, by the module's equation."""
         is_overlooked = self.contains(walks.at(self.time_s)) & walks.velocities.any(axis=1)
         return np.asarray(max(-walks.lasts_s / OVERLOOKED_S, math.log(LEAST_WEIGHT)) * is_overlooked)
 
     def contains(self, places: Floats) -> Bools:
-        """Which positions (n, 2) have echoes from behind them close on both sides, and only walls nearby: (n,)."""
+        """Which of the positions (n, 2) the scan shows to be empty: (n,).
+
+        A position is empty if rays pass it closely on both sides, and all hits near it are on walls.
+        """
         rays = (self.hits - self.origin) @ (1.0, 1.0j)
         arms = (places - self.origin) @ (1.0, 1.0j)
         away_m = np.abs(arms)
         if len(rays) < 2 or away_m.min() > FARTHEST_M:
             return np.zeros(len(places), np.bool_)
+
+        # The two rays beside a position must end behind it, and leave no room for a body between them.
         rays = rays[np.angle(rays).argsort()]
         rows = np.searchsorted(np.angle(rays), np.angle(arms))
         right = rays[rows - 1]
         left = rays[rows % len(rays)]
         is_passed = away_m < np.minimum(np.abs(right), np.abs(left)).clip(max=FARTHEST_M)
         is_passed &= away_m * (np.angle(left * right.conj()) % math.tau) < BODY_M
+
+        # A nearby hit that is not on a wall may be a leg.
         near = self.hits[find_near(self.hits, passed := places[is_passed], LEGS_M)]
         is_passed[is_passed] = ~find_near(passed, near[find_clear(near, self.walls, OFF_WALL_M)], LEGS_M)
         return np.asarray(is_passed)

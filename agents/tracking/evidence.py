@@ -1,19 +1,20 @@
-"""The one shape of all that tells where a person is: it weighs the walks of the particles.
+"""The common interface of all measurements of a person: each gives a log-likelihood for the path of every particle.
 
-=====================  ====================================================  =====================================
-evidence               says                                                  module
-=====================  ====================================================  =====================================
-``Ranges``             how far the person is from some radios                :mod:`agents.tracking.range_evidence`
-``Silence``            that radios which would range the person do not       likewise
-``TagRanges``          the same as ``Ranges``, for a worn tag                likewise
-``SilentTag``          the same as ``Silence``, for a worn tag               likewise
-``HeardSignals``       how well the members hear the person's radio          :mod:`agents.tracking.heard_signals`
-``EmptyFloor``         where a scan shows that nobody walks                  :mod:`agents.tracking.empty_floor`
-:class:`Fix`           where scanners see the person, or a robot says it is  here
-:class:`Allowed`       what the barometers, or the feasible set, rule out    here
-=====================  ====================================================  =====================================
+=================  ========================================================  =====================================
+evidence           what it measures                                          module
+=================  ========================================================  =====================================
+``Ranges``         the person's distance from some radios                    :mod:`agents.tracking.range_evidence`
+``Silence``        which radios get no answer from the person                :mod:`agents.tracking.range_evidence`
+``TagRanges``      distances to a worn tag, which may read too long          :mod:`agents.tracking.range_evidence`
+``SilentTag``      that a worn tag answers no radio                          :mod:`agents.tracking.range_evidence`
+``HeardSignals``   the margins of the links to the person's radio            :mod:`agents.tracking.heard_signals`
+``EmptyFloor``     where a scan shows that nobody walks                      :mod:`agents.tracking.empty_floor`
+:class:`Fix`       a position that scanners see, or that a robot reports     this module
+:class:`Allowed`   which positions barometers or the feasible set rule out   this module
+=================  ========================================================  =====================================
 
-Steps are no evidence. They are a second way to move the particles (:mod:`agents.tracking.stepped_motion`).
+The *feasible set* holds all positions that agree with the ranges. The person's steps are not evidence: they move the
+particles (:mod:`agents.tracking.stepped_motion`).
 """
 
 from __future__ import annotations
@@ -33,34 +34,37 @@ from planning.space import Space
 from protocol.messages import Point
 
 UNLIKELY: Final = 0.01
-"""Likelihood of a measurement that is plainly wrong, such as a range that is far off, or an answer through a wall."""
+"""Likelihood of an outlier, such as a range that is far off, or an answer through a wall. A perfect fit has 1."""
 
 FIX_M: Final = 0.3
-"""A fix or a range counts as no better than this for a track with steps, because steps say only roughly when."""
+"""Standard deviation of a fix, and least standard deviation of a range, for a track with steps. The times of the steps
+are only roughly known, so a sharper measurement would not help."""
 
 
 @dataclass(eq=False)
 class Walks:
-    """The walks of n particles from one moment to the next. Evidence may update what they remember of a worn tag."""
+    """The paths of n particles during one update of the filter. Weighing them may update :attr:`biases`."""
 
     places: Floats
-    """(n, t, 2), metres, map frame, at even times."""
+    """(n, t, 2), metres, map frame: the positions at t evenly spaced times."""
     velocities: Floats
-    """(n, 2), m/s, at the end."""
+    """(n, 2), m/s: the velocities at the end of the update."""
     since_s: float
     lasts_s: float
     space: Space
     walked_m: float | None = None
-    """How far a person with steps has walked, or can have walked while these are unknown; None for any other."""
+    """The distance that a person with steps has walked, or can have walked if the steps are unknown. None for a person
+    without steps."""
     biases: dict[str, RadioBias] = field(default_factory=dict)
+    """Peer → what the particles remember of its last range to a worn tag."""
 
     @property
     def ends(self) -> Floats:
-        """The positions (n, 2) at the end."""
+        """The positions (n, 2) at the end of the update."""
         return self.places[:, -1]
 
     def at(self, time_s: float) -> Floats:
-        """The positions (n, 2) at a time, or at the end of the walks that is nearer to it."""
+        """The interpolated positions (n, 2) at a time. A time outside the update gives the first or last positions."""
         last = self.places.shape[1] - 1
         moment = min(max((time_s - self.since_s) / self.lasts_s, 0.0), 1.0) * last
         first = min(int(moment), last - 1)
@@ -72,35 +76,40 @@ class Walks:
 
 
 class Evidence(Protocol):
-    """Something that was measured of a person. It is a value, so it can be weighed again when late steps arrive."""
+    """A measurement of a person. It is immutable, so it can be weighed again when late steps arrive."""
 
     def weigh(self, walks: Walks) -> Floats:
-        """The log-likelihood (n,) of what was measured during some walks."""
+        """The log-likelihood (n,) of the measurement, given the path of each of n particles."""
 
 
 class Moment(NamedTuple):
-    """All that was measured of a person up to a mission time, since the moment before."""
+    """The input of one update of the filter: all measurements of a person since the last update."""
 
     time_s: float
     evidence: Sequence[Evidence] = ()
     region: TargetSet | None = None
     """The feasible set, from which fresh particles are drawn; None if there is none."""
     anchors: Sequence[Point] = ()
-    """Where each radio last was that has ranged the person within the last second; metres, map frame."""
+    """The last position of each radio that has ranged the person within the last second; metres, map frame."""
     shape: shapely.Geometry | None = None
-    """The exact shape of the feasible set. A track without steps that lies far outside it begins anew."""
+    """The exact shape of the feasible set. A track without steps that lies far outside this shape is drawn anew."""
 
 
 class Fix(NamedTuple):
-    """The position and the velocity of a person who is seen.
+    """A direct measurement of the person's position and velocity, as particles.
 
-    It is sharper than particles that move at random can follow, so these are drawn from it.
+    A fix is too sharp for particles that move at random to hit it. So it replaces a track without a gait, and only
+    weighs a track with a gait.
     """
 
     seen: ParticleTrack
 
     def weigh(self, walks: Walks) -> Floats:
-        """As :meth:`Evidence.weigh`. A scanner may have seen somebody else."""
+        """The log-likelihood (n,) of the fix, for particles that end ``off_m`` away from its mean.
+
+        The likelihood is exp(−½ (off_m / FIX_M)²) + UNLIKELY / (1 + off_m). The second term allows for a scanner that
+        has seen somebody else.
+        """
         off_m = np.hypot(*walks.space.offsets(walks.space.mean(self.seen.places), walks.ends).T)
         return np.asarray(np.log(np.exp(-0.5 * (off_m / FIX_M) ** 2) + UNLIKELY / (1.0 + off_m)))
 
@@ -109,8 +118,8 @@ class Allowed(NamedTuple):
     """Bounds on the person's position."""
 
     allows: Callable[[Floats], Bools]
-    """Says which of some positions (n, 2) keep them."""
+    """Returns which of the positions (n, 2) lie within the bounds."""
 
     def weigh(self, walks: Walks) -> Floats:
-        """As :meth:`Evidence.weigh`."""
+        """The log-likelihood (n,): 0 for a particle that ends within the bounds, else log(``UNLIKELY``)."""
         return np.asarray(math.log(UNLIKELY) * ~self.allows(walks.ends))

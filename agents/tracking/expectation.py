@@ -1,4 +1,7 @@
-"""At which corners a track expects a hidden person. A robot chooses its speed by that, and no guarantee rests on it."""
+"""Tells from a person's track at which blind corners the person may appear.
+
+A robot chooses its speed by the answer. No safety guarantee rests on it.
+"""
 
 from __future__ import annotations
 
@@ -12,23 +15,25 @@ from planning.building_limits import STAIRS_M_S
 from planning.unfolding import Unfolding
 
 EXPECTED_M = 6.0
+"""A person within this distance of a corner may come round it at any moment, unless they are walking away."""
+
 LEAVES_M_S = 0.3
-"""A person who is nearer to a corner, and does not leave it at this speed, may come round it at any moment."""
+"""Speed away from a corner above which a person counts as walking away from it."""
 
 EXPECTED_SHARE: Final = 0.25
-"""A person is expected at a corner if that is so likely."""
+"""The person is expected at a corner if at least this share of the particles may come round it."""
 
 TRACK_S: Final = 1.0
-"""An older track does not tell where to expect the person."""
+"""Greatest age of a track that can tell where to expect the person."""
 
 PARTICLE_STEP: Final = 8
-"""One of so many particles is asked."""
+"""Only every n-th particle is checked, and this is n."""
 
 
 def is_expected_at(corners: Floats, places: Floats, velocities: Floats, within_m: float = EXPECTED_M) -> Bools:
-    """At which corners (c, 2) to expect a lost person, given equally likely positions and velocities (n, 2).
+    """At which corners (c, 2) to expect a hidden person, given equally likely positions and velocities (n, 2).
 
-    So a robot is wary at the door of a room that the person has entered, and hurries after one who walks on.
+    So a robot slows down at the door of a room that the person has entered, but hurries after a person who walks on.
     """
     arms = places - corners[:, None]
     lengths_m = np.hypot(arms[..., 0], arms[..., 1])
@@ -44,12 +49,12 @@ def ask_track(
     speed_m_s: float,
     now_s: float,
 ) -> Bools:
-    """At which corners (c, 2) a track expects the person; at all of them if it cannot tell. Metres, map frame.
+    """At which corners (c, 2) a track expects the person; at all corners if there is no usable track.
 
     Args:
-        track: the latest one, if there is any. One that steps have gone into cannot tell, because they may be false.
-        corners: on the robot's level.
-        within_m: a particle counts if it is so near to a corner.
+        track: the latest track, if there is any. A track that rests on steps is ignored, because steps may be false.
+        corners: the corners on the robot's level; metres, map frame.
+        within_m: a particle counts if it is within this distance of a corner.
         stairs: the building around the robot; None if no stairs are near.
         speed_m_s: the person's top speed.
         now_s: the mission time.

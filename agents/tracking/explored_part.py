@@ -1,6 +1,7 @@
-"""The part of the feasible set that a guess should start from where the floor is only partly explored.
+"""Cuts the feasible set down to its likely part on a floor that is only partly explored.
 
-The feasible set relies on no scanned wall, so without a plan it is a long arc. Most of that lies behind walls.
+The *feasible set* holds all positions that agree with the ranges. It relies on no scanned wall, so without a floor plan
+it is a long arc, most of which lies behind walls. The tracker starts from the explored part instead.
 """
 
 from __future__ import annotations
@@ -16,25 +17,30 @@ from planning.environment import Environment
 from planning.environment.visible_region import visible_region
 
 BESIDE_M: Final = 0.3
-"""The person may have come so far out of the sight of a peer that has just ranged them."""
+"""Distance by which the person may have left the sight of a peer that has just ranged them."""
 
 RECENT_S: Final = 0.3
-EYES: Final = 2
-"""Only so many of the nearest peers count that have ranged within this time."""
+"""Greatest age of a range that shows that the person is in a peer's sight."""
+
+MOST_PEERS: Final = 2
+"""Number of ranging peers, the nearest first, to whose view the set is cut."""
 
 
 def explored_part(target: TargetSet, region: shapely.Geometry, floor: Environment, heard: LatestRanges) -> TargetSet:
-    """A feasible set less what is unexplored or hidden from the ranging peers, as far as anything is left.
+    """The feasible set without the parts that are unexplored, or hidden from the ranging peers.
+
+    A cut that would leave nothing is skipped.
 
     Args:
-        target: the set.
-        region: its shape; metres, map frame.
-        floor: what is known to be free, and what is guessed behind its frontier.
+        target: the feasible set.
+        region: the shape of that set; metres, map frame.
+        floor: the space that is known to be free, and the space that is guessed behind its frontier.
         heard: the latest ranges.
     """
     recent = {one.peer: one for one in heard.ranges if heard.prove_sight and one.time_s > target.time_s - RECENT_S}
-    eyes = [one.anchor for one in sorted(recent.values(), key=lambda one: one.range_m)[:EYES]]
+    eyes = [one.anchor for one in sorted(recent.values(), key=lambda one: one.range_m)[:MOST_PEERS]]
     views = (visible_region(floor, eye).buffer(BESIDE_M, 1) for eye in eyes if floor.contains([eye])[0])
+
     for shape in (floor.polygon, *views):
         if (part := shapely.intersection(region, shape)).area > 0.0:
             region = part

@@ -1,4 +1,4 @@
-"""Has a person's particle filter built beside the control loop, and again for a map that has changed."""
+"""Builds a person's particle filter in a job outside the control loop, and again whenever the map changes."""
 
 from __future__ import annotations
 
@@ -10,26 +10,26 @@ from agents.tracking.particle_filter import ParticleFilter
 from planning.world.world import World
 
 PREPARING: Final = "preparing to track"
-"""Name of the job beside the control loop."""
+"""The beginning of the name of the job that builds a filter."""
 
 
 class TrackingTables(Protocol):
-    """What is used here of the tables of the present map."""
+    """The part of a map's precomputed tables that the trackers use."""
 
     @property
     def world(self) -> World:
         """The floor as the team believes it to be."""
 
     def particle_filter(self, person: str) -> ParticleFilter:
-        """The filter for a person's track. It may take long to build, so a job calls this."""
+        """The filter for a person's track. Building it may be slow, so a job calls this method."""
 
 
 class FilterSupply:
-    """The filter for one person's track.
+    """Keeps the filter for one person's track up to date with the map.
 
     Args:
-        person: the name.
-        tables: returns those of the present map.
+        person: the person's name.
+        tables: returns the precomputed tables of the present map.
     """
 
     def __init__(self, person: str, tables: Callable[[], TrackingTables]) -> None:
@@ -37,18 +37,19 @@ class FilterSupply:
         self._job = f"{PREPARING} {person}"
         self._tables = tables
         self.wanted = tables()
-        """The tables for which a filter is wanted. Only a peer that advances the track wants those of a later map."""
+        """The tables for which a filter is wanted. Only a peer that updates the track asks for the tables of a newer
+        map."""
         self._built: TrackingTables | None = None
         self._is_building = False
         self.filter: ParticleFilter | None = None
-        """The last one that was built; None before the first."""
+        """The last filter that was built; None until the first job ends."""
 
     def want_present(self) -> None:
         """Ask for the filter of the present map."""
         self.wanted = self._tables()
 
     def begin_job(self) -> Compute | None:
-        """The job that builds the wanted filter; None if that is built, or another job runs."""
+        """The job that builds the wanted filter; None if that filter is built already, or a job still runs."""
         if self.wanted is self._built or self._is_building:
             return None
         self._built = self.wanted
@@ -56,7 +57,7 @@ class FilterSupply:
         return Compute(self._job, self.wanted.particle_filter, (self._person,))
 
     def note(self, event: Event) -> None:
-        """Take the result of that job, if an event has it."""
+        """Take the new filter, if the event reports the end of the job that builds it."""
         if isinstance(event, JobDone) and event.job == self._job:
             self.filter = event.result or self.filter
             self._is_building = False

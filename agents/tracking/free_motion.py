@@ -1,6 +1,16 @@
-"""How particles move while nothing tells of the person's steps.
+"""The motion model of the particle filter while the person's steps are unknown.
 
-People keep their heading. Most are on a shortest path to somewhere, so they turn sharply round a door post.
+People mostly keep their heading. Most are on a shortest path to some goal, so they turn sharply round a door post. In
+an update of t seconds, with N(σ) for Gaussian noise, each particle does the following:
+
+1. It veers: heading ← heading + N(VEERS_RAD √t).
+2. With probability 1 − exp(−t / MEAN_CHANGE_S), it draws a new velocity (:meth:`FreeMotion.change`).
+3. With probability ``GOAL_SEEKING_SHARE``, it tries random goals. It accepts a goal whose shortest path begins at an
+   angle α to its heading with probability exp(AHEAD_EXPONENT (cos α − 1)), and follows that path.
+4. Without a goal it walks straight on. If a wall is in the way, it stays and draws a new velocity.
+5. It sways: position ← position + N(SWAYS_M √t).
+
+A particle that has drawn a new velocity gets the weight ``CHANGE_WEIGHT``, and any other gets 1.
 """
 
 from __future__ import annotations
@@ -23,30 +33,31 @@ VEERS_RAD: Final = 0.25
 SWAYS_M: Final = 0.1
 """Standard deviation of the noise that is added to a particle's position within a second."""
 
-CHANGES_S: Final = 2.0
-"""Mean time until a particle stops, sets off or turns sharply. People do so less often, but some particle has to."""
+MEAN_CHANGE_S: Final = 2.0
+"""Mean time until a particle stops, sets off or turns sharply. People do so less often, but whenever the person does,
+some particle has to do the same."""
 
 CHANGE_WEIGHT: Final = 0.4
 """Weight of a particle that has just stopped, set off or turned sharply."""
 
-PURPOSEFUL: Final = 0.85
-"""Share of the particles that look for a goal ahead at each moment. The others, and those that find none, go straight
-on."""
+GOAL_SEEKING_SHARE: Final = 0.85
+"""Share of the particles that look for a goal ahead in each update. The other particles, and those that find no goal,
+go straight on."""
 
-GOALS: Final = 5
-"""Number of random goals that such a particle tries."""
+TRIED_GOALS: Final = 5
+"""Number of random goals that a particle tries in one update."""
 
-INSISTENCE: Final = 5.0
-"""A particle takes a goal straight ahead e to this power times as often as one at right angles."""
+AHEAD_EXPONENT: Final = 5.0
+"""A particle accepts a goal straight ahead exp(``AHEAD_EXPONENT``) times as often as a goal at right angles."""
 
 
 class FreeMotion:
-    """Moves particles on one map.
+    """Moves particles without steps, on one map.
 
     Args:
         floor: the map as drawn.
-        goals: the person's shortest paths to places that are spread evenly over the floor.
-        speed_m_s: the person's greatest speed.
+        goals: the person's shortest paths to positions that are spread evenly over the floor.
+        speed_m_s: the person's top speed.
     """
 
     def __init__(self, floor: Environment, goals: GeodesicTable, speed_m_s: float) -> None:
@@ -55,7 +66,7 @@ class FreeMotion:
         self._speed_m_s = speed_m_s
 
     def change(self, velocities: Floats, chance: np.random.Generator) -> Floats:
-        """New velocities (n, 2): a third stand, half are at full speed. A moving particle seldom turns right round."""
+        """Draw new velocities (n, 2): a third are zero, and half are at top speed. A walker seldom turns back."""
         number = len(velocities)
         stood = ~velocities.any(axis=1)
         speeds = self._speed_m_s * np.clip(chance.uniform(-2.0, 4.0, number), 0.0, 1.0)
@@ -65,26 +76,34 @@ class FreeMotion:
     def move(
         self, before: ParticleTrack, times_s: Floats, chance: np.random.Generator
     ) -> tuple[Floats, Floats, Floats]:
-        """The positions (n, t, 2) of the particles at times (t,) after theirs, their last velocities, and weights."""
+        """Move the particles through ``times_s`` (t,), which count from the time of the track.
+
+        Returns:
+            The positions (n, t, 2) at those times, the last velocities (n, 2), and the weights (n,).
+        """
         passed_s = times_s[-1]
         number = len(before.places)
         paths = self._goals.geodesics
+
         veers = chance.normal(0.0, VEERS_RAD * math.sqrt(passed_s), number)
         velocities = _turned(before.velocities, veers, np.hypot(*before.velocities.T))
-        changes = chance.random(number) < -math.expm1(-passed_s / CHANGES_S)
+        changes = chance.random(number) < -math.expm1(-passed_s / MEAN_CHANGE_S)
         velocities[changes] = self.change(velocities[changes], chance)
+
         paces = self._find_paces(before.places)
         velocities *= paces
         tracks = before.places[:, None] + times_s[:, None] * velocities[:, None]
         straight_on = self._floor.line_of_sight(before.places, tracks[:, -1])
 
-        goals = chance.integers(len(self._goals.places), size=(number, GOALS))
-        least = 1.0 - chance.exponential(1.0 / INSISTENCE, (number, GOALS))
-        tries = GOALS * (chance.random(number) < PURPOSEFUL)
+        # walk_on overwrites the track and the velocity of each particle that finds a goal.
+        goals = chance.integers(len(self._goals.places), size=(number, TRIED_GOALS))
+        least_cosines = 1.0 - chance.exponential(1.0 / AHEAD_EXPONENT, (number, TRIED_GOALS))
+        tries = TRIED_GOALS * (chance.random(number) < GOAL_SEEKING_SHARE)
         onward = self._goals.onward
         triangles = paths.environment.triangles
-        found = walk_on(tracks, velocities, goals, least, tries, times_s, onward, triangles, paths.paths)
+        found = walk_on(tracks, velocities, goals, least_cosines, tries, times_s, onward, triangles, paths.paths)
         velocities /= paces
+
         stopped = np.logical_not(found | straight_on)
         tracks[stopped] = before.places[stopped, None]
         velocities[stopped] = self.change(velocities[stopped], chance)
@@ -97,10 +116,11 @@ class FreeMotion:
         return tracks, velocities, np.where(changes | stopped, CHANGE_WEIGHT, 1.0)
 
     def _find_paces(self, places: Floats) -> Floats:
-        """The share (n, 1) of its speed that each particle has where it is: on stairs, people are slower."""
+        """The factor (n, 1) on each particle's speed at its position. It is below 1 on stairs."""
         return np.where(self._floor.space.are_on_steps(places), min(STAIRS_M_S / self._speed_m_s, 1.0), 1.0)[:, None]
 
 
 def _turned(velocities: Floats, turns_rad: Floats, speeds_m_s: Floats) -> Floats:
+    """Velocities (n, 2) with the headings of ``velocities`` plus ``turns_rad``, and with the given speeds."""
     angles = np.arctan2(velocities[:, 1], velocities[:, 0]) + turns_rad
     return np.column_stack([speeds_m_s * np.cos(angles), speeds_m_s * np.sin(angles)])

@@ -1,8 +1,10 @@
-"""Runs the filter for a person whose steps arrive later than all other evidence: by half a second, or after a break.
+"""Runs the particle filter for a person whose steps arrive later than all other evidence.
 
-The *settled* track has a gait, and goes only as far as the steps are known. The moments since then are kept. The
-*present* track is the settled one, run through these moments without steps. When more steps arrive, the settled track
-is run through the moments that they cover, and the present one is made anew.
+The steps are late by half a second, or by a whole break in contact. So there are two tracks. The *settled* track moves
+by the steps, and goes only as far in time as the steps are known. The *moments* since then, which hold the other
+measurements of each update, are kept. The *present* track is the settled track, run through these moments without
+steps. When more steps arrive, the settled track is run through the moments that they cover, and the present track is
+made anew.
 """
 
 from __future__ import annotations
@@ -25,23 +27,28 @@ from agents.tracking.track import ParticleTrack
 from protocol.messages import Point, TrackReport
 
 START_M: Final = 0.5
-PLACED_M: Final = 1.0
-"""Standard deviations along each axis of the person's stated start, and of a position that an operator gives."""
+"""Standard deviation, along each axis, of the person's stated start position."""
 
-RADII: Final = 2.45
-"""A circle of so many standard deviations holds 95 in 100."""
+PLACED_M: Final = 1.0
+"""Standard deviation, along each axis, of a position that an operator gives, or that comes from a track without
+steps."""
+
+RADIUS_SIGMAS: Final = 2.45
+"""Radius, in standard deviations, of the circle that holds 95 % of a normal distribution in the plane."""
 
 RESUMED_RAD: Final = 0.12
-"""The scale of the error of an offset that another voter has published. The error has heavy tails."""
+"""Scale of the error of a heading offset that another voter has published. The error follows Student's t with two
+degrees of freedom."""
 
 LONGEST_S: Final = 1.0
-"""The settled track advances by at most this time, because a moment has the ranges of so long."""
+"""Longest regular update of the settled track. A moment holds the ranges of only this much time."""
 
 BEHIND_S: Final = 3.0
-"""A settled track that is farther behind the steps skips moments to catch up."""
+"""A settled track that lags the steps by more than this time skips moments to catch up."""
 
 MOST_MOMENTS: Final = 20
-"""It takes in so many at a time, so that it does not hold up the control loop."""
+"""Greatest number of updates of the settled track in one call, so that it does not hold up the control loop. The
+present track is limited to about as many."""
 
 
 class _Published(NamedTuple):
@@ -64,17 +71,18 @@ class LateSteps:
         self.read_s = -math.inf
         """The time of the last settled track that has moved by steps."""
         self.started_s: float | None = None
-        """When the track has begun at the person's start; None if it has not, or an operator has placed them since."""
+        """When the track began at the person's start; None if it began elsewhere, or an operator has placed the person
+        since."""
         self.start_watch = StartWatch(person.start)
-        """Takes the ranges while no track can begin, so that a late track does not contradict them."""
+        """Follows the ranges until a track can begin, so that a track that begins late does not contradict them."""
         self._present: ParticleTrack | None = None
         self._moments: deque[Moment] = deque()
-        """Those after the settled track."""
+        """The moments after the time of the settled track, oldest first."""
         self._published: _Published | None = None
         self._placed: _Placed | None = None
         self._placed_s = -math.inf
         self._is_stale = False
-        """Whether the settled track has changed since the present one was made of it."""
+        """Whether the settled track has changed since the present track was derived from it."""
 
     @property
     def can_begin(self) -> bool:
@@ -82,11 +90,11 @@ class LateSteps:
         return any(one is not None for one in (self.log.stepped_s, self._published, self._placed, self.settled))
 
     def note_published(self, report: TrackReport, now_s: float) -> None:
-        """Note the track that another voter has published, to begin from it if this one cannot go on."""
+        """Note the track that another voter has published. A new track begins from it if the own steps have a gap."""
         self._published = _Published(now_s, report)
 
     def place(self, position: Point, time_s: float) -> None:
-        """Begin anew from where an operator says that the person was at a time. Only a later time counts again."""
+        """Begin anew from the position that an operator gives for a time, unless that is no newer than the last one."""
         if time_s > self._placed_s:
             self._placed = _Placed(time_s, position)
             self._placed_s = time_s
@@ -97,43 +105,54 @@ class LateSteps:
         self._moments.clear()
 
     def advance(self, follower: ParticleFilter, moment: Moment, guess: ParticleTrack | None) -> ParticleTrack:
-        """The present track at one more moment. ``guess`` is a track without steps to begin from, if there is one."""
+        """Add a moment, and return the present track. ``guess`` is a track without steps to begin from, or None."""
         if (begun := self._begin(follower, moment.time_s, guess)) is not None:
             self.settled = begun
             self._present = None
             self._is_stale = True
+
         self._moments.append(moment)
         has_caught_up = self._settle(follower, moment.time_s)
         assert self.settled is not None
+
         if self._present is None or (self._is_stale and has_caught_up):
             self._present = follower.thin(self.settled)
             self._is_stale = False
-        for one in _thin_moments(self._moments, self._present.time_s, moment.time_s):
-            self._present = follower.advance(self._present, one)
+        for later in _thin_moments(self._moments, self._present.time_s, moment.time_s):
+            self._present = follower.advance(self._present, later)
         return self._present
 
     def _begin(self, follower: ParticleFilter, now_s: float, guess: ParticleTrack | None) -> ParticleTrack | None:
-        """A new settled track; None if the one that there is goes on."""
+        """A new settled track; None if the existing one goes on.
+
+        A track begins from the first of these that applies: an operator's position, another voter's track, ``guess`` if
+        the first steps are missing, the ranges if they rule out the start, and the person's start.
+        """
         settled = self.settled
         published = self._published
         placed = self._placed
         self._placed = None
+
+        # Another voter's track counts only if it is newer than the own, and the logged steps do not reach back to that.
         known_s = now_s - KEPT_S if settled is None else settled.time_s
         has_gap = settled is None or known_s < self.log.since_s - LONGEST_S < math.inf
         published = published if has_gap and published is not None and published.time_s > known_s else None
-        if placed is not None and placed.time_s > (
-            now_s - KEPT_S if published is None else published.time_s - BEHIND_S
-        ):
+
+        oldest_placed_s = now_s - KEPT_S if published is None else published.time_s - BEHIND_S
+        if placed is not None and placed.time_s > oldest_placed_s:
             self.read_s = min(placed.time_s, now_s)
             self.started_s = None
             return _walk_as(follower.begin_at(placed.position, PLACED_M, self.read_s), settled)
+
         if published is not None:
             time_s, report = published
             position = None if report.is_lost else report.position
             self.read_s = time_s - report.age_s
-            return _resume(follower.begin_at(position, min(report.radius_m, LOST_M) / RADII, time_s), report)
+            return _resume(follower.begin_at(position, min(report.radius_m, LOST_M) / RADIUS_SIGMAS, time_s), report)
+
         if settled is not None:
             return None
+
         if not self.log.is_whole:
             return follower.begin_at(None if guess is None else guess.middle, PLACED_M, now_s)
         if (ranged := self.start_watch.elsewhere(self.log.since_s)) is not None:
@@ -143,20 +162,25 @@ class LateSteps:
         return follower.begin_at(self._start, START_M, self.read_s)
 
     def _settle(self, follower: ParticleFilter, now_s: float) -> bool:
-        """Run the settled track through the moments that steps cover; return whether it has been through all."""
+        """Run the settled track through the moments that the steps cover, and return whether it has caught up."""
         moments = self._moments
         until_s = max(self.log.until_s, now_s - KEPT_S)
         for _ in range(MOST_MOMENTS):
             settled = self.settled
             assert settled is not None
             reach_s = settled.time_s + LONGEST_S
+
+            # Drop the moments that are already settled, and skip some more if the track is far behind.
             while moments and moments[0].time_s <= settled.time_s:
                 moments.popleft()
             while until_s > reach_s + BEHIND_S and len(moments) > 1 and moments[1].time_s <= reach_s + 0.01:
                 moments.popleft()
+
+            # If no moment is near enough, advance by the steps alone.
             moment = moments[0] if moments and moments[0].time_s <= reach_s + 0.5 else Moment(reach_s)
             if moment.time_s > until_s:
                 return True
+
             walked = self.log.walked(settled.time_s, moment.time_s)
             self.settled = follower.advance(settled, moment, walked)
             self._is_stale = True
@@ -165,19 +189,18 @@ class LateSteps:
 
 
 def _thin_moments(moments: Sequence[Moment], since_s: float, until_s: float) -> list[Moment]:
-    """As few of some moments as take a track through a span of time without leaps. The last is among them."""
+    """Moments between two times, at least about ``LONGEST_S`` apart, oldest first. The last moment is always kept."""
     apart_s = max(LONGEST_S, (until_s - since_s) / MOST_MOMENTS)
     kept = list[Moment]()
-    for one in reversed(moments):
-        if one.time_s > since_s and (
-            not kept or since_s + 0.5 * apart_s < one.time_s < kept[-1].time_s - 0.9 * apart_s
-        ):
-            kept.append(one)
+    for moment in reversed(moments):
+        is_spaced = not kept or since_s + 0.5 * apart_s < moment.time_s < kept[-1].time_s - 0.9 * apart_s
+        if moment.time_s > since_s and is_spaced:
+            kept.append(moment)
     return kept[::-1]
 
 
 def _walk_as(track: ParticleTrack, before: ParticleTrack | None) -> ParticleTrack:
-    """A new track with the strides and offsets of another. The offsets count as uncertain, as that has gone wrong."""
+    """``track`` with the strides and offsets of ``before``. The offsets stay uncertain, as ``before`` was wrong."""
     if before is None or before.gait is None or track.gait is None:
         return track
     rows = np.random.default_rng(0).choice(len(before.places), len(track.places), p=before.gait.weights)
@@ -189,7 +212,7 @@ def _walk_as(track: ParticleTrack, before: ParticleTrack | None) -> ParticleTrac
 
 
 def _resume(track: ParticleTrack, report: TrackReport) -> ParticleTrack:
-    """A new track with the path, the stride and the offset that another voter has published."""
+    """``track`` with the path, the stride and the heading offset that another voter has published."""
     assert track.gait is not None
     gait = replace(track.gait, path=report.path[:-1], strides=report.stride * np.sqrt(track.gait.strides))
     if report.offset_rad is None:

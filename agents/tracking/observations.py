@@ -1,4 +1,7 @@
-"""Gathers what one voter knows of a person at a moment into a list of evidence (:mod:`agents.tracking.evidence`)."""
+"""Gathers one voter's measurements of a person into the evidence for the filter (:mod:`agents.tracking.evidence`).
+
+A *voter* is the base station or a robot. The *feasible set* holds all positions that agree with the ranges.
+"""
 
 from __future__ import annotations
 
@@ -22,8 +25,9 @@ from planning.building import Building
 from protocol.messages import Point
 
 ASTRAY_SHARE: Final = 0.15
-"""A track has gone astray if a smaller share of its particles lies in the feasible set. A sound track is not cut to the
-set: a person at top speed is at its edge, so the track would lag."""
+"""A track has gone astray if less than this share of its particles lies in the feasible set. Only then are the
+particles outside the set penalised. A person at top speed is at the set's edge, so a sound track would lag if it were
+cut to the set."""
 
 
 class Observations:
@@ -31,12 +35,13 @@ class Observations:
 
     Args:
         team: names the voters.
-        ranging: has the rate of ranges.
-        name: of this voter.
-        reports: tell where the other voters are.
+        ranging: gives the rate of ranges, and where the tag is worn.
+        name: the name of this voter.
+        reports: the latest reports, with the positions of the other voters.
         estimate: the shared feasible set, and its ranges; None without a ranging kit.
-        height: knows the barometers of a building.
-        signals: returns how well the members hear the person's radio. It counts while fewer than two range them.
+        height: bounds the person's elevation in a building by barometers.
+        signals: returns the margins of the links to the person's radio. They are used while fewer than two peers range
+            the person.
     """
 
     def __init__(
@@ -61,13 +66,14 @@ class Observations:
         """Where this voter is; None while it is lost."""
 
     def gather(self, time_s: float, region: TargetSet | None, model: RangingModel, *scanned: Evidence | None) -> Moment:
-        """The moment at a time, with the feasible set of that time if there is one, and with what scanners show."""
+        """The input for one update of the filter. ``region`` is the feasible set, ``scanned`` comes from scanners."""
         estimate = self._estimate
         height = self._height
         shape = None
         evidence: list[Evidence | None] = []
         anchors = tuple[Point, ...]()
         ranged_by = frozenset[str]()
+
         if estimate is not None and region is not None:
             heard = estimate.latest(time_s)
             ranged_by = estimate.seen_by(time_s)
@@ -76,7 +82,7 @@ class Observations:
             shape = None if self._has_tag else estimate.state_at(time_s).region  # a worn tag's track is renewed instead
         evidence += [self._signals() if len(ranged_by) < 2 else None, *scanned]
 
-        # Silence alone would keep the particles behind the wrong wall.
+        # While nobody ranges the person, the set bounds the particles. Silence alone could keep them behind any wall.
         bound = None if ranged_by else shape
         if bound is not None or height is not None:
             heights = None if height is None else (height.building, *height.bounds_m(time_s))
@@ -85,13 +91,13 @@ class Observations:
         return Moment(time_s, [one for one in evidence if one is not None], region, anchors, shape)
 
     def _find_silent(self, estimate: SharedEstimate, ranged_by: frozenset[str]) -> Floats:
-        """The positions (k, 2) of the voters that have asked in vain twice."""
+        """The positions (k, 2) of the voters whose last two ranging requests got no answer."""
         excused = ranged_by | estimate.deaf
         asking = [name for name in self._voters if name not in excused and self._has_asked(estimate, name)]
         return np.reshape([position for name in asking if (position := self._position_of(name)) is not None], (-1, 2))
 
     def _has_asked(self, estimate: SharedEstimate, name: str) -> bool:
-        """Whether a peer has been heard since its next range was due. An escort that has died has lost no sight."""
+        """Whether a peer has reported since its next range was due. A dead peer's missing ranges are no evidence."""
         return name == self._name or self._reports.reported_s(name) > estimate.ranged_s(name) + self._period_s
 
     def _position_of(self, name: str) -> Point | None:
@@ -102,7 +108,11 @@ class Observations:
 
 
 def _allows(shape: shapely.Geometry | None, heights: tuple[Building, float, float] | None, places: Floats) -> Bools:
-    """Which positions (n, 2) lie in a feasible set if most miss that, and between two elevations unless none does."""
+    """Which of the positions (n, 2) agree with the feasible set and with the barometers.
+
+    The set's ``shape`` counts only if the track has gone astray. ``heights`` has the least and the greatest elevation,
+    which count unless no position lies between them.
+    """
     inside = np.ones(len(places), np.bool_) if shape is None else shapely.contains_xy(shape, *places.T)
     inside |= inside.mean() >= ASTRAY_SHARE
     return np.asarray(inside if heights is None else inside & lie_between(*heights, places))

@@ -1,12 +1,27 @@
-"""The particle filter that tracks a person who announces nothing.
+"""The particle filter that tracks a person who announces neither position nor path.
 
-The feasible set holds all that is possible. Where anchors stand in line, as they do in a corridor, it is long or has a
-mirror image, and its middle jumps. The filter tells the likely positions from the possible ones, and needs no set.
+The *feasible set* holds all positions that agree with the ranges. Where the ranging radios stand in line, as they do in
+a corridor, the set is long or has a mirror image, and its centre jumps. The filter tells the likely positions from the
+possible ones, and also works without a set.
 
-From one moment to the next it does four things. It moves the particles, by the person's steps if it knows them
-(:mod:`agents.tracking.stepped_motion`), and else as people walk (:mod:`agents.tracking.free_motion`). It adds fresh
-ones (:mod:`agents.tracking.renewal`). It weighs all by a list of evidence (:mod:`agents.tracking.evidence`). And it
-resamples them.
+A *moment* holds all measurements since the last update. Each update has four steps:
+
+1. Move the particles: by the person's steps if these are known (:mod:`agents.tracking.stepped_motion`), and otherwise
+   by a model of how people walk (:mod:`agents.tracking.free_motion`).
+2. Add fresh particles (:mod:`agents.tracking.renewal`).
+3. Weigh all particles by the moment's evidence (:mod:`agents.tracking.evidence`).
+4. Draw the next particles by systematic resampling.
+
+The log-weight of particle i before resampling is::
+
+    fit[i] = log prior[i] + log motion[i] + Σ evidence.weigh(walks)[i]
+
+``motion`` is the weight that step 1 gives for turns and walls. A fresh particle has only the prior of step 2. In a
+track without a gait, all other priors are 1, and particles are drawn in proportion to exp(fit).
+
+In a track with a *gait*, each particle also has a stride, a heading offset and a weight of its own
+(:class:`~agents.tracking.track.Gait`). These particles are drawn in proportion to a flatter ``share``
+(:func:`_share_particles`), and keep exp(fit) / share as their next prior. So an unlikely hypothesis survives.
 """
 
 from __future__ import annotations
@@ -26,7 +41,7 @@ from agents.tracking.evidence import Allowed, Fix, Moment, Walks
 from agents.tracking.free_motion import FreeMotion
 from agents.tracking.heard_signals import HeardSignals
 from agents.tracking.range_evidence import RangingModel
-from agents.tracking.renewal import FRESH, STALE_S, LostTag
+from agents.tracking.renewal import FRESH_PARTICLES, STALE_S, LostTag
 from agents.tracking.stepped_motion import SteppedMotion, Walked, draw_strides
 from agents.tracking.track import PARTICLES, Gait, ParticleTrack, RadioBias
 from agents.tracking.walked_path import extend_trails
@@ -38,36 +53,41 @@ from planning.paths.geodesic_table import GeodesicTable
 from protocol.messages import Point
 
 STEPPED_PARTICLES: Final = 1500
-"""Of a track with a gait. Each has a stride and an offset besides its position, so more are needed."""
+"""Number of particles of a track with a gait. Each has a stride and a heading offset besides its position, so more are
+needed than without a gait."""
 
-TEMPER: Final = 0.5
-"""These particles are drawn by their weights to this power, and keep the rest as their weight."""
+WEIGHT_EXPONENT: Final = 0.5
+"""Particles with a gait are drawn in proportion to their weight to this power, and keep the remaining factor as their
+weight."""
 
-SECTORS: Final = 12
-SECTOR_TEMPER: Final = 1.0 / 3.0
-"""The offsets fall into this many sectors, and each sector gets particles by its chance to this power. An unlikely way
-to carry the phone then keeps enough particles to follow the person, until walls or radios decide."""
+OFFSET_SECTORS: Final = 12
+"""Number of equal sectors into which the heading offsets are sorted for resampling."""
 
-STEADIER: Final = 2.5
-"""While a person's steps are unknown, a particle that stops or turns has its usual weight to this power, and one that
-sets off loses none. No range may correct such a track, so it has to keep up with a person who walks on and on."""
+SECTOR_EXPONENT: Final = 1.0 / 3.0
+"""Each sector of offsets gets particles in proportion to its probability to this power. An unlikely way to carry the
+phone then keeps enough particles to follow the person, until walls or radios decide."""
 
-MOMENTS: Final = 5
-"""Number of positions on the walk of a particle that moves freely."""
+STEADY_EXPONENT: Final = 2.5
+"""While a person's steps are unknown, a particle that stops or turns has its usual weight to this power, and a particle
+that sets off loses no weight. There may be no range to correct such a track, so it has to keep up with a person who
+keeps walking."""
 
-INSTANT_S: Final = 1e-3
-"""Shortest time from one moment to the next."""
+WALK_POSITIONS: Final = 5
+"""Number of positions that represent the path of a freely moving particle during one update."""
+
+SHORTEST_UPDATE_S: Final = 1e-3
+"""An update counts as lasting at least this long, so that nothing is divided by zero."""
 
 
 class ParticleFilter:
     """Tracks a person on one map. Every result is a function of its arguments alone.
 
     Args:
-        links: the map as drawn, or the link model on it: a peer that is linked with the person ranges them.
-        goals: the person's shortest paths to places that are spread evenly over the floor.
-        speed_m_s: the person's greatest speed.
+        links: the map as drawn, or the link model on that map. A peer that has a link to the person ranges them.
+        goals: the person's shortest paths to positions that are spread evenly over the floor.
+        speed_m_s: the person's top speed.
         period_s: time between two ranges of one peer.
-        tag: where the person wears it; None: ranges err evenly.
+        tag: where the person wears the tag; None: the errors of the ranges are unbiased.
     """
 
     def __init__(
@@ -79,7 +99,7 @@ class ParticleFilter:
         tag: Tag | None = None,
     ) -> None:
         self.ranging = RangingModel(LinkModel.of(links), period_s, tag)
-        """Makes evidence of ranges on this map."""
+        """The measurement model that turns ranges into evidence on this map."""
         floor = self.ranging.links.sight
         self._room = goals.geodesics.environment
         self._anywhere = goals.places
@@ -89,21 +109,23 @@ class ParticleFilter:
         self._stepped = SteppedMotion(self._room)
 
     def advance(self, before: ParticleTrack | None, moment: Moment, walked: Walked | None = None) -> ParticleTrack:
-        """The track at the next moment.
+        """Run one update, and return the track at the time of ``moment``.
 
         Args:
-            before: the last track; None: there is none, and the moment has a feasible set.
-            moment: what was measured since then.
-            walked: what the person's steps tell of that time. It is needed just if the track has a gait.
+            before: the last track. If it is None, the moment must have a feasible set or a fix.
+            moment: the measurements since the last track.
+            walked: the person's steps since the last track. They are used only if the track has a gait.
 
         Complexity: O(n r) for n particles and r ranges, O(n) lines of sight for each peer, and O(n) shortest paths.
         """
         chance = _chance_at(moment.time_s)
         if before is not None and before.gait is not None:
             return self._advance_gait(before, before.gait, moment, walked or Walked(None), chance)
+
         is_stepped = before is not None and before.is_stepped
         if fix := next((one for one in moment.evidence if isinstance(one, Fix)), None):
             return replace(self.on_floor(fix.seen), is_stepped=is_stepped)
+
         if before is None or not (is_stepped or renewal.can_go_on(before, moment, self._speed_m_s)):
             assert moment.region is not None
             before = self._draw(moment.region, PARTICLES, chance)
@@ -122,28 +144,29 @@ class ParticleFilter:
         """:meth:`advance` to the time of a feasible set, for a person without steps.
 
         Args:
-            before: the last estimate; None: there is none.
+            before: the last track; None if there is none.
             target: the feasible set.
-            heard: the latest ranges; those since the last estimate count.
-            silent: (k, 2) float, metres: positions of the peers that have asked in vain twice.
-            allows: says which of some positions (n, 2) agree with a barometer, and with the feasible set.
-            signals: how well the members hear the person's radio.
-            empty: what a recent scan shows.
+            heard: the latest ranges. Only the ranges since the last track count.
+            silent: (k, 2) float, metres: positions of the peers whose last two ranging requests got no answer.
+            allows: returns which of the positions (n, 2) agree with a barometer, and with the feasible set.
+            signals: the measured margins of the links to the person's radio.
+            empty: the floor that a recent scan shows to be empty.
         """
         others = [one for one in (signals, empty, allows and Allowed(allows)) if one is not None]
         evidence = [*self.ranging.list_evidence(heard, silent), *others]
         return self.advance(before, Moment(target.time_s, evidence, target, heard.anchors))
 
     def begin(self, target: TargetSet) -> ParticleTrack:
-        """The estimate at the time of a feasible set if nothing else is known."""
+        """A first track, whose particles are drawn evenly from the samples of a feasible set."""
         return self._draw(target, PARTICLES, _chance_at(target.time_s))
 
     def begin_at(self, position: Point | Floats | None, spread_m: float, time_s: float) -> ParticleTrack:
-        """A track with a gait, of a person whose stride and heading are unknown.
+        """A first track with a gait, for a person whose stride and heading are unknown.
 
         Args:
-            position: where they are, or (k, 2) equally likely positions; metres. None: anywhere.
-            spread_m: the standard deviation of its error along each axis. The error leads through no wall.
+            position: the person's position, or (k, 2) equally likely positions; metres. None: anywhere on the floor.
+            spread_m: the standard deviation of the position along each axis. A particle that falls behind a wall is
+                moved back towards the position.
             time_s: the mission time.
         """
         number = STEPPED_PARTICLES
@@ -151,23 +174,26 @@ class ParticleFilter:
         middles = self._anywhere[chance.integers(len(self._anywhere), size=number)]
         if position is not None:
             middles = np.resize(pulled_inside(self._room, position), (number, 2))
+
+        # Halve the error of each particle that falls behind a wall, up to four times.
         places = middles + chance.normal(0.0, spread_m, (number, 2))
         for _ in range(4):
             hidden = ~np.asarray(self._room.line_of_sight(middles, places))
             places[hidden] = 0.5 * (places[hidden] + middles[hidden])
         places = pulled_inside(self._room, places)
+
         gait = Gait(
-            np.zeros(number),
-            draw_strides(number, chance),
-            np.zeros((number, 2)),
-            np.zeros(number),
-            places[:, None],
+            offsets_rad=np.zeros(number),
+            strides=draw_strides(number, chance),
+            slips=np.zeros((number, 2)),
+            log_weights=np.zeros(number),
+            trails=places[:, None],
             is_regripped=True,
         )
         return ParticleTrack(time_s, places, np.zeros((number, 2)), gait=gait, is_stepped=True)
 
     def thin(self, track: ParticleTrack) -> ParticleTrack:
-        """Equally likely particles that stand for those of a track with a gait."""
+        """Resample a track with a gait into a smaller track of equally likely particles without a gait."""
         assert track.gait is not None
         rows = _resample(track.gait.weights, PARTICLES, 0.5)
         velocities = track.velocities[rows]
@@ -184,24 +210,29 @@ class ParticleFilter:
         return ParticleTrack(target.time_s, places, self._free.change(np.zeros((number, 2)), chance))
 
     def _advance_freely(self, before: ParticleTrack, moment: Moment, chance: np.random.Generator) -> ParticleTrack:
-        times_s = np.linspace(0.0, max(moment.time_s - before.time_s, INSTANT_S), MOMENTS)
+        """One update of a track without a gait."""
+        times_s = np.linspace(0.0, max(moment.time_s - before.time_s, SHORTEST_UPDATE_S), WALK_POSITIONS)
         tracks, velocities, weights = self._free.move(before, times_s, chance)
         lost = LostTag(was_lost=False, found_from=None)
         walked_m = None
         if before.is_stepped:
             weights = _steadied(weights, before)
             walked_m = times_s[-1] * self._speed_m_s
-        # Without ranges, the set of a person with steps has grown far beyond what is likely.
+
+        # Add fresh particles from the feasible set. For a person with steps, do that only while there are ranges:
+        # without them, the set has grown far beyond the likely positions.
         if moment.region is not None and (moment.anchors or not before.is_stepped):
-            fresh = self._draw(moment.region, FRESH, chance)
+            fresh = self._draw(moment.region, FRESH_PARTICLES, chance)
             x, y = self._space.mean(before.places).tolist()
             if self.ranging.tag is not None and not before.is_stepped:
                 lost = renewal.follow_tag(before, moment, (x, y), times_s[-1], self._space)
-            came = fresh.places[:, None] - times_s[::-1, None] * fresh.velocities[:, None]
-            tracks = np.concatenate([tracks, came])
+            fresh_tracks = fresh.places[:, None] - times_s[::-1, None] * fresh.velocities[:, None]
+            tracks = np.concatenate([tracks, fresh_tracks])
             velocities = np.concatenate([velocities, fresh.velocities])
             usual = renewal.weigh_fresh(fresh.places, (x, y), self._space)
-            weights = np.concatenate([weights, usual if lost.weight is None else np.full(FRESH, lost.weight)])
+            weights = np.concatenate([weights, usual if lost.weight is None else np.full(FRESH_PARTICLES, lost.weight)])
+
+        # Weigh and resample.
         walks = self._list_walks(before, tracks, velocities, times_s[-1], walked_m)
         fit = np.log(weights) + _weigh(walks, moment)
         kept = _resample(np.exp(fit - fit.max()), PARTICLES, 0.5)
@@ -218,25 +249,33 @@ class ParticleFilter:
     def _advance_gait(
         self, before: ParticleTrack, gait: Gait, moment: Moment, walked: Walked, chance: np.random.Generator
     ) -> ParticleTrack:
-        lasts_s = max(moment.time_s - before.time_s, INSTANT_S)
+        """One update of a track with a gait."""
+        lasts_s = max(moment.time_s - before.time_s, SHORTEST_UPDATE_S)
         weights = gait.weights
+
+        # Move the particles: freely if the steps are unknown, else by the steps.
         if walked.path_m is None:
-            tracks, velocities, changed = self._free.move(before, np.linspace(0.0, lasts_s, MOMENTS), chance)
+            tracks, velocities, changed = self._free.move(before, np.linspace(0.0, lasts_s, WALK_POSITIONS), chance)
             by_walls = np.zeros(len(tracks))
             walked_m = lasts_s * self._speed_m_s
             gait = replace(gait, log_weights=gait.log_weights + np.log(_steadied(changed, before)), is_regripped=True)
         else:
             tracks, velocities, by_walls, gait = self._stepped.move(before, gait, walked, lasts_s, chance)
             walked_m = float(np.hypot(*np.diff(walked.path_m, axis=0).T).sum())
+
+        # Add fresh particles, which stand still during this update.
         anywhere = np.array(moment.region.samples) if moment.region and moment.anchors else self._anywhere
         fresh, doubters = renewal.draw_doubters(tracks[:, -1], gait, anywhere, self._room, walked.ahead_rad, chance)
         tracks = np.concatenate([tracks, fresh[:, None].repeat(tracks.shape[1], axis=1)])
+
+        # Weigh.
         walks = self._list_walks(before, tracks, np.concatenate([velocities, np.zeros_like(fresh)]), lasts_s, walked_m)
         by_evidence = _weigh(walks, moment)
         doubt = renewal.update_doubt(gait.doubt, weights, by_walls, by_evidence, walked_m, lasts_s)
         fit = np.concatenate([gait.log_weights + by_walls, doubters.log_weights]) + by_evidence
         fit -= fit.max()
 
+        # Resample.
         gait = gait.joined(doubters)
         log_shares = _share_particles(fit, gait.offsets_rad - (walked.ahead_rad or 0.0))
         gait = replace(gait, doubt=doubt, log_weights=fit - log_shares)
@@ -254,45 +293,55 @@ class ParticleFilter:
     def _list_walks(
         self, before: ParticleTrack, tracks: Floats, velocities: Floats, lasts_s: float, walked_m: float | None
     ) -> Walks:
-        """The walks (n, t, 2) of a track's particles, and of fresh ones after them."""
+        """Wrap the paths (n, t, 2) of the track's particles, followed by those of the fresh ones, for weighing."""
         biases = {peer: one.with_fresh(len(tracks) - len(before.places)) for peer, one in before.biases.items()}
         return Walks(tracks, velocities, before.time_s, lasts_s, self._space, walked_m, biases)
 
 
 def _steadied(weights: Floats, before: ParticleTrack) -> Floats:
-    """The weights (n,) of particles that have moved freely. Those that walked keep their weight as a group."""
+    """The motion weights (n,), changed to favour particles that keep walking.
+
+    The particles that were walking get the mean weight 1, so their group loses nothing to the standing particles.
+    """
     walked = before.velocities.any(axis=1)
-    steadied = weights**STEADIER
+    steadied = weights**STEADY_EXPONENT
     return np.where(walked, steadied / (steadied[walked].mean() if walked.any() else 1.0), 1.0)
 
 
 def _share_particles(log_weights: Floats, offsets_rad: Floats) -> Floats:
-    """The logarithms (n,) of the shares by which particles are drawn, given those (n,) of their weights, at most 0.
+    """The logarithms (n,) of the shares by which particles are drawn, given their log-weights (n,), at most 0.
 
-    A drawn particle keeps its weight divided by its share, so the shares change no chance. Offset 0 is the middle of a
-    sector.
+    With the weights w, and both sums over the particles in the sector of particle i::
+
+        share[i] = w[i]^WEIGHT_EXPONENT / Σ w^WEIGHT_EXPONENT · (Σ w)^SECTOR_EXPONENT
+
+    A drawn particle keeps its weight divided by its share, so the shares do not bias the estimate. Offset 0 is the
+    middle of a sector.
     """
-    sectors = np.rint(offsets_rad * SECTORS / (2.0 * np.pi)).astype(np.intp) % SECTORS
+    sectors = np.rint(offsets_rad * OFFSET_SECTORS / (2.0 * np.pi)).astype(np.intp) % OFFSET_SECTORS
     tiny = np.finfo(np.float64).tiny
     chances = np.bincount(sectors, np.exp(log_weights)) + tiny
-    tempered = np.bincount(sectors, np.exp(TEMPER * log_weights)) + np.sqrt(tiny)
-    return np.asarray(TEMPER * log_weights + (SECTOR_TEMPER * np.log(chances) - np.log(tempered))[sectors])
+    tempered = np.bincount(sectors, np.exp(WEIGHT_EXPONENT * log_weights)) + np.sqrt(tiny)
+    return np.asarray(WEIGHT_EXPONENT * log_weights + (SECTOR_EXPONENT * np.log(chances) - np.log(tempered))[sectors])
 
 
 def _chance_at(time_s: float) -> np.random.Generator:
+    """A random generator that is seeded by the time, so that an update can be repeated exactly."""
     return np.random.default_rng(abs(round(1e3 * time_s)))
 
 
 def _weigh(walks: Walks, moment: Moment) -> Floats:
+    """The log-likelihood (n,) of all evidence of a moment, for each particle."""
     return sum((one.weigh(walks) for one in moment.evidence), np.zeros(len(walks.places)))
 
 
 def _resample(weights: Floats, number: int, phase: float) -> Ints:
-    """The rows of so many particles, drawn by their weights (n,) at even spacing."""
+    """Systematic resampling: ``number`` rows, drawn by their weights (n,). ``phase``, in [0, 1), shifts the draws."""
     total = np.cumsum(weights)
     rows: Ints = np.searchsorted(total, (np.arange(number) + phase) * total[-1] / number)
     return rows.clip(max=len(weights) - 1)
 
 
 def _keep_biases(biases: Iterable[tuple[str, RadioBias]], rows: Ints, now_s: float) -> dict[str, RadioBias]:
+    """The range biases of the particles in ``rows``, for each radio that has ranged within ``STALE_S``."""
     return {peer: one.of_rows(rows) for peer, one in biases if one.time_s > now_s - STALE_S}

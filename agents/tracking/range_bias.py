@@ -1,13 +1,17 @@
-"""How likely a range to a worn tag is for each particle, which remembers the bias of each radio.
+"""The likelihood of a range to a worn tag, for particles that each remember the bias of every radio.
 
-The bias of a link belongs to the place. While both ends stand it repeats, and tells nothing new. After a walk it is
-drawn afresh from the errors that such links have: in sight, behind the wearer's body, or through a wall. So with f the
-density of those errors, b the particle's last bias, and k the chance that the bias has lasted, an error e has the
-likelihood
+The bias of a link depends on the positions of its ends. While both ends stand, the bias repeats, and a further range
+tells nothing new. After a walk, the bias is drawn afresh from the errors that such links have: in sight, behind the
+wearer's body, or through a wall. So the error e of a range (``errors_m``) has the likelihood::
 
-    k N(e − b) √(f(e) / f(b))  +  (1 − k) f(e).
+    k N(e − b) √(f(e) / f(b))  +  (1 − k) f(e)
 
-The root keeps f the density of a bias that changes in many small steps.
+- f is the density of those errors (``density``).
+- b is the particle's last error for this radio (``before.errors_m``).
+- N is the normal density with the standard deviation ``REPEATS_M`` (``repeated``).
+- k = MOST_LASTING · exp(−moved_m / LASTS_M) is the probability that the bias has lasted (``lasts``).
+
+The square root makes f the stationary density of a bias that changes in many small steps.
 """
 
 from __future__ import annotations
@@ -23,30 +27,37 @@ from agents.tracking.track import RadioBias
 from planning.arrays import Bools, Floats
 
 SCATTER_M: Final = 0.15
-"""Standard deviation of errors in sight. Radios scatter by 0.1 m, but so few particles cannot follow that."""
+"""Standard deviation of the errors in sight. Radios scatter by 0.1 m, but the particles are too few to follow that."""
 
 REPEATS_M: Final = 0.12
-"""Standard deviation of the change of a bias that lasts, for the same reason."""
+"""Standard deviation of the change of a bias that lasts. It is also wider than the radios' true scatter."""
 
 LASTS_M: Final = 0.8
-"""The chance that a bias lasts falls to 1/e when the two ends together have moved so far."""
+"""Distance, moved by both ends together, over which the probability that a bias lasts falls to 1/e."""
 
 MOST_LASTING: Final = 0.9
+"""Probability that a bias lasts from one range to the next while both ends stand."""
 
-WALL = (0.68, 0.95)
-BODY = (0.33, 0.65)
-"""What a wall and the body add is log-normal: its median, metres, and the standard deviation of its logarithm."""
+WALL_DELAY = (0.68, 0.95)
+"""The log-normal length that a wall adds to a range: its median in metres, and the standard deviation of its
+logarithm."""
 
-MISTAKEN: Final = 0.03
+BODY_DELAY = (0.33, 0.65)
+"""The log-normal length that the wearer's body adds to a range: its median in metres, and the standard deviation of its
+logarithm."""
+
+MISTAKEN_SHARE: Final = 0.03
 """Share of the ranges that a particle takes to be in sight although they are not, or the other way round."""
 
-UNLIKELY: Final = 0.003
-"""Density, 1/m, of an error that nothing explains. It halves at one metre, so that a worse estimate is less likely."""
+OUTLIER_DENSITY: Final = 0.003
+"""Density, 1/m, of an error that nothing explains. It halves at an error of one metre, so that a worse estimate is less
+likely."""
 
-HALF_M: Final = 12.0
-"""Over this distance in sight, answers come too seldom for half of the links. Through a wall it is half as far."""
+HALF_ANSWERED_M: Final = 12.0
+"""Distance in sight at which a worn tag answers with probability one half. Through a wall, the distance is halved."""
 
 _ERRORS_M: Final[Floats] = np.linspace(-2.0, 10.0, 601)
+"""The errors at which the densities are tabulated."""
 
 
 def _density(*delays: tuple[float, float]) -> Floats:
@@ -60,13 +71,18 @@ def _density(*delays: tuple[float, float]) -> Floats:
 
 
 _CLEAR = _density()
-_SHADOWED = _density(BODY)
-_HIDDEN = _density(WALL)
+"""Density of the error with a clear line of sight."""
+
+_SHADOWED = _density(BODY_DELAY)
+"""Density of the error behind the wearer's body."""
+
+_HIDDEN = _density(WALL_DELAY)
+"""Density of the error through a wall."""
 
 
 def chance_of_answer(distances_m: Floats, in_sight: Bools) -> Floats:
-    """The chance that a worn tag answers over each of some distances, metres, with or without a line of sight."""
-    return np.asarray(1.0 / (1.0 + (distances_m / np.where(in_sight, HALF_M, 0.5 * HALF_M)) ** 4))
+    """The probability that a worn tag answers over each distance, with or without a line of sight."""
+    return np.asarray(1.0 / (1.0 + (distances_m / np.where(in_sight, HALF_ANSWERED_M, 0.5 * HALF_ANSWERED_M)) ** 4))
 
 
 def fit_range(
@@ -75,22 +91,26 @@ def fit_range(
     """The log-likelihood (n,) of a range for n particles, and what they remember of its radio afterwards.
 
     Args:
-        tag: where the person wears it.
+        tag: where the person wears the tag.
         one: the range.
         places: (n, 2), metres, map frame: the particles at the time of the range.
-        velocities: (n, 2), m/s. A person faces the way that they walk.
+        velocities: (n, 2), m/s. A person faces the direction in which they walk.
         in_sight: (n,): whether the radio sees each particle.
         before: what the particles remember of the radio's previous range; None: nothing.
     """
     arms = places - one.anchor
     distances_m = np.hypot(*arms.T)
     errors_m = one.range_m - distances_m
+
     seen = np.interp(errors_m, _ERRORS_M, _CLEAR)
     hidden = np.interp(errors_m, _ERRORS_M, _HIDDEN)
     if tag == "body":
+        # The body hides the tag more often if the person walks away from the radio. ``away`` is the cosine of that.
         away = (arms * velocities).sum(axis=1) / np.maximum(distances_m * np.hypot(*velocities.T), 1e-9)
         seen += np.clip(0.4 + away, 0.1, 0.9) * (np.interp(errors_m, _ERRORS_M, _SHADOWED) - seen)
-    density = hidden + np.where(in_sight, 1.0 - MISTAKEN, MISTAKEN) * (seen - hidden) + UNLIKELY / (1.0 + errors_m**2)
+    sight_chances = np.where(in_sight, 1.0 - MISTAKEN_SHARE, MISTAKEN_SHARE)
+    density = hidden + sight_chances * (seen - hidden) + OUTLIER_DENSITY / (1.0 + errors_m**2)
+
     likelihood = density
     if before is not None:
         moved_m = math.dist(one.anchor, before.anchor) + abs(one.time_s - before.time_s) * np.hypot(*velocities.T)

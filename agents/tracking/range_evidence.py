@@ -1,8 +1,11 @@
-"""What ranges tell of a person's position, and what it tells that they are missing.
+"""The likelihoods of ranges to a person, and of missing ranges, for the particle filter.
 
-A radio answers the peers that see it. A worn tag also answers through walls, and then reads long. Each particle then
-learns the bias of each radio (:mod:`agents.tracking.range_bias`), and silence counts only while no radio at all gets an
-answer. A scan takes its place (:mod:`agents.tracking.empty_floor`).
+In the simple model, the person's radio answers the peers that have a link to it, and its ranges are unbiased
+(:class:`Ranges`, :class:`Silence`).
+
+A *worn tag* also answers through walls, and its ranges are then too long (:class:`TagRanges`). So each particle learns
+the bias of each radio (:mod:`agents.tracking.range_bias`). A worn tag's silence counts only while no radio at all gets
+an answer (:class:`SilentTag`). At other times, scans show where the person is not (:mod:`agents.tracking.empty_floor`).
 """
 
 from __future__ import annotations
@@ -19,132 +22,161 @@ from agents.tracking.range_bias import chance_of_answer, fit_range
 from planning.arrays import Floats
 from planning.links.link_model import LinkModel
 
-LOST: Final = 0.1
-"""Likelihood that a peer in sight gets no answer once. All that get none twice count as one: they may well have a
-common cause."""
+MISSED_LIKELIHOOD: Final = 0.1
+"""Likelihood that a peer in sight of the person misses one answer. All peers that have missed two answers count as a
+single peer, because their silence may have a common cause."""
 
-OVERDUE: Final = 1.3
-"""A peer's next range is missing after so many periods."""
+OVERDUE_PERIODS: Final = 1.3
+"""Number of ranging periods after which a peer's next range counts as missing."""
 
-FAR_OFF: Final = 5.0
-"""The likelihood ``UNLIKELY`` halves for a range that is off by this many standard deviations. Otherwise no wrong
-estimate would be worse than another."""
+FAR_OFF_SIGMAS: Final = 5.0
+"""The likelihood of an outlier halves for a range that is off by this many standard deviations. With a constant
+likelihood, all wrong particles would weigh the same, however far off they are."""
 
-DOUBT_S: Final = 0.7
-"""A position from which a worn tag should answer loses its weight to 1/e in so long a silence. One missing answer says
-little, since what hides a tag lasts."""
+TAG_SILENCE_S: Final = 0.7
+"""Duration of silence over which the weight of a particle falls to 1/e, if a worn tag should surely answer from there.
+A single missing answer is weak evidence, because whatever hides a tag hides it for some time."""
 
-ANSWERED_S: Final = 2.0 * DOUBT_S
-"""The answers of so long a time count as one. That a far tag answers at all says that it is probably in sight."""
+ANSWERED_S: Final = 2.0 * TAG_SILENCE_S
+"""The answers of a worn tag within this time count as one measurement. If a distant tag answers at all, it is probably
+in sight."""
 
 HIDDEN_S: Final = 2.0
-"""For a track with steps, the silence of so long a time counts as one. Its cloud is narrow and may be a metre off, so
-it would else lose its heading at each corner that hides the person a moment sooner than expected."""
+"""For a track with steps, a silence of this duration counts as one measurement. The cloud of such a track is narrow and
+may be a metre off. With more weight on silence, it would lose its heading at each corner that hides the person a moment
+sooner than expected."""
 
 LEAST_SCATTER_M: Final = 0.1
-"""Ranges count as no better than this: so few particles cannot follow them."""
+"""Least standard deviation that is assumed for a range. The particles are too few to follow sharper ranges."""
 
 
 class RangingModel(NamedTuple):
-    """How a team ranges one person."""
+    """The measurement model of the ranges to one person."""
 
     links: LinkModel
-    """A peer that is linked with the person ranges them."""
+    """The link model. A peer that has a link to the person ranges them."""
     period_s: float
     """Time between two ranges of one peer."""
     tag: Tag | None = None
-    """Where the person wears it; None: ranges err evenly."""
+    """Where the person wears the tag; None: the errors of the ranges are unbiased."""
 
     def list_evidence(self, heard: LatestRanges, silent: Floats) -> list[Evidence]:
-        """The evidence of the latest ranges, and of the peers at positions (k, 2) that have asked in vain twice."""
+        """The evidence of the latest ranges, and of the peers at ``silent`` (k, 2) that have missed two answers."""
         if self.tag is None:
             return [Ranges(self, heard), Silence(self, heard, silent)]
         return [TagRanges(self, self.tag, heard) if heard.ranges else SilentTag(self, silent)]
 
 
 class Ranges(NamedTuple):
-    """Ranges that err evenly."""
+    """Ranges with unbiased errors.
+
+    For a particle at the distance ``lengths_m`` from the radio, each new range has the likelihood::
+
+        exp(−½ off²) + UNLIKELY / (1 + (off / FAR_OFF_SIGMAS)²),   off = (lengths_m − range_m) / σ
+
+    σ is half of the range's error bound, but at least ``LEAST_SCATTER_M``, or ``FIX_M`` for a track with steps. If
+    ranges prove a line of sight, a particle that is hidden at a peer's last range gets the further factor ``UNLIKELY``.
+    """
 
     model: RangingModel
     heard: LatestRanges
 
     def weigh(self, walks: Walks) -> Floats:
-        """As :meth:`~agents.tracking.evidence.Evidence.weigh`."""
+        """The log-likelihood (n,) of the ranges that were measured during the update."""
         fit = np.zeros(len(walks.places))
         new = [one for one in self.heard.ranges if one.time_s > walks.since_s]
         last = {one.peer: one for one in new}
         least_m = LEAST_SCATTER_M if walks.walked_m is None else FIX_M
-        for one in new:
-            then = walks.at(one.time_s)
-            lengths_m = np.hypot(*(walks.space.as_seen_from(one.anchor, then) - one.anchor).T)
-            off = (lengths_m - one.range_m) / max(0.5 * one.bound_m, least_m)
-            fit += np.log(np.exp(-0.5 * off**2) + UNLIKELY / (1.0 + (off / FAR_OFF) ** 2))
-            if self.heard.prove_sight and one is last[one.peer]:
-                fit += math.log(UNLIKELY) * ~self.model.links.sight.sees(np.array(one.anchor), then)
+
+        for reading in new:
+            then = walks.at(reading.time_s)
+            lengths_m = np.hypot(*(walks.space.as_seen_from(reading.anchor, then) - reading.anchor).T)
+            off = (lengths_m - reading.range_m) / max(0.5 * reading.bound_m, least_m)
+            fit += np.log(np.exp(-0.5 * off**2) + UNLIKELY / (1.0 + (off / FAR_OFF_SIGMAS) ** 2))
+            if self.heard.prove_sight and reading is last[reading.peer]:
+                fit += math.log(UNLIKELY) * ~self.model.links.sight.sees(np.array(reading.anchor), then)
         return fit
 
 
 class Silence(NamedTuple):
-    """The missing ranges. The radio that first misses an answer shows to which side the person has turned."""
+    """The missing ranges. The radio that first misses an answer shows to which side the person has turned.
+
+    The likelihood of a particle is MISSED_LIKELIHOOD^lost. ``lost`` is 2 if any peer in ``silent`` has a link to the
+    particle, plus 1 for each such link of a peer that has missed just one answer. For a track with steps, the exponent
+    is scaled by min(lasts_s / HIDDEN_S, 1).
+    """
 
     model: RangingModel
     heard: LatestRanges
     silent: Floats
-    """(k, 2), metres: positions of the peers that have asked in vain twice."""
+    """(k, 2), metres: positions of the peers whose last two ranging requests got no answer."""
 
     def weigh(self, walks: Walks) -> Floats:
-        """As :meth:`~agents.tracking.evidence.Evidence.weigh`."""
+        """The log-likelihood (n,) of the missing ranges."""
         now_s = walks.since_s + walks.lasts_s
         sees = self.model.links.direct
         period_s = self.model.period_s
         asked = walks.at(now_s - 0.5 * period_s)
+
         lost = np.zeros(len(walks.places))
         for eye in self.silent:
             lost[sees(eye, asked)] = 2.0
-        for one in {one.peer: one for one in self.heard.ranges}.values():
-            if OVERDUE < (now_s - one.time_s) / period_s <= 2.0:
-                lost += sees(np.array(one.anchor), walks.at(one.time_s + period_s))
-        return math.log(LOST) * lost * (1.0 if walks.walked_m is None else min(walks.lasts_s / HIDDEN_S, 1.0))
+        for latest in {one.peer: one for one in self.heard.ranges}.values():
+            if OVERDUE_PERIODS < (now_s - latest.time_s) / period_s <= 2.0:
+                lost += sees(np.array(latest.anchor), walks.at(latest.time_s + period_s))
+
+        return (
+            math.log(MISSED_LIKELIHOOD) * lost * (1.0 if walks.walked_m is None else min(walks.lasts_s / HIDDEN_S, 1.0))
+        )
 
 
 class TagRanges(NamedTuple):
-    """Ranges to a worn tag."""
+    """Ranges to a worn tag.
+
+    Each new range has the likelihood of :mod:`agents.tracking.range_bias`. On a single floor, that is multiplied by
+    chance_of_answer^(period_s / ANSWERED_S), for the fact that the tag has answered at all.
+    """
 
     model: RangingModel
     tag: Tag
     heard: LatestRanges
 
     def weigh(self, walks: Walks) -> Floats:
-        """As :meth:`~agents.tracking.evidence.Evidence.weigh`. It brings the particles' biases up to date."""
+        """The log-likelihood (n,) of the ranges of the update. This also updates ``walks.biases``."""
         fit = np.zeros(len(walks.places))
         biases = walks.biases
-        for one in self.heard.ranges:
-            if one.time_s > walks.since_s:
-                then = walks.at(one.time_s)
-                in_sight = np.asarray(self.model.links.sight.sees(np.array(one.anchor), then))
-                then = walks.space.as_seen_from(one.anchor, then)
-                likelihood, biases[one.peer] = fit_range(
-                    self.tag, one, then, walks.velocities, in_sight, biases.get(one.peer)
+        for reading in self.heard.ranges:
+            if reading.time_s > walks.since_s:
+                then = walks.at(reading.time_s)
+                in_sight = np.asarray(self.model.links.sight.sees(np.array(reading.anchor), then))
+                then = walks.space.as_seen_from(reading.anchor, then)
+                likelihood, biases[reading.peer] = fit_range(
+                    self.tag, reading, then, walks.velocities, in_sight, biases.get(reading.peer)
                 )
                 fit += likelihood
-                if walks.space.building is None:  # that chance knows no ceilings or stairwells
-                    answers = chance_of_answer(np.hypot(*(then - one.anchor).T), in_sight)
+
+                if walks.space.building is None:  # chance_of_answer does not model ceilings or stairwells
+                    answers = chance_of_answer(np.hypot(*(then - reading.anchor).T), in_sight)
                     fit += np.log(answers) * self.model.period_s / ANSWERED_S
         return fit
 
 
 class SilentTag(NamedTuple):
-    """A worn tag answers nobody. Without this evidence, a lost track would stay beside the robots."""
+    """A worn tag answers no radio. Without this evidence, a lost track would stay beside the robots.
+
+    The log-likelihood of a particle is −answers · lasts_s / TAG_SILENCE_S. ``answers`` is the greatest probability that
+    a silent peer would get an answer from the particle's position.
+    """
 
     model: RangingModel
     silent: Floats
-    """(k, 2), metres: positions of the peers that have asked in vain twice."""
+    """(k, 2), metres: positions of the peers whose last two ranging requests got no answer."""
 
     def weigh(self, walks: Walks) -> Floats:
-        """As :meth:`~agents.tracking.evidence.Evidence.weigh`."""
+        """The log-likelihood (n,) of the silence during the update."""
         places = walks.ends
         answers = np.zeros(len(walks.places))
         for eye in self.silent:
             in_sight = np.asarray(self.model.links.sight.sees(eye, places))
             answers = np.maximum(answers, chance_of_answer(np.hypot(*(places - eye).T), in_sight))
-        return -answers * walks.lasts_s / DOUBT_S
+        return -answers * walks.lasts_s / TAG_SILENCE_S

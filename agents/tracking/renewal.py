@@ -1,8 +1,15 @@
-"""Fresh particles, by which a track that has gone wrong finds the person again.
+"""Adds fresh particles to the filter, so that a track that has gone wrong finds the person again.
 
-A track without steps draws them from the feasible set at every moment, and counts on them while a worn tag is lost. If
-the set rules the track out, it is drawn anew as a whole. A track with steps knows better than that set. It counts on
-fresh particles only as far as it has come to doubt itself.
+A track without steps draws fresh particles from the *feasible set*, which holds all positions that agree with the
+ranges. It does so at every update, and gives them more weight while a worn tag is lost. If the set rules the track out,
+the whole track is drawn anew.
+
+A track with steps is more precise than the feasible set. The weight of its fresh particles depends on its *doubt*,
+which adds up how much walls and measurements have contradicted the track (:func:`update_doubt`). As a share of the
+weight of all old particles::
+
+    near particles together:  min(BASE_NEAR_WEIGHT · exp(doubt), MOST_FRESH_WEIGHT)
+    far particles together:   min(BASE_NEAR_WEIGHT · exp(doubt) · FAR_SHARE, MOST_FRESH_WEIGHT)
 """
 
 from __future__ import annotations
@@ -23,8 +30,8 @@ from planning.environment.certain_sight import pulled_inside
 from planning.space import Space
 from protocol.messages import Point
 
-FRESH: Final = 40
-"""Number of particles drawn afresh from the feasible set at each moment, so that a wrong estimate does not last."""
+FRESH_PARTICLES: Final = 40
+"""Number of particles that are drawn from the feasible set at each update, so that a wrong estimate does not last."""
 
 FRESH_WEIGHT: Final = 1e-3
 """Weight of a fresh particle, relative to the other particles."""
@@ -34,73 +41,80 @@ FRESH_M: Final = 3.0
 far wall would explain any silence best."""
 
 LOST_WEIGHT: Final = 0.05
-"""Weight of a fresh particle, near or far, while a worn tag answers nobody. A lighter one would never be drawn."""
+"""Weight of a fresh particle, at any distance, while a worn tag answers no radio. With less weight, no fresh particle
+would survive resampling."""
 
 FOUND_WEIGHT_PER_S: Final = 10.0
-"""The same for each second since the last moment, while a single radio has found a lost tag again. Its ring passes
-several rooms, and the particles would keep to the one that they happened to be in."""
+"""Weight of a fresh particle for each second of the update, while only a single radio has found a lost tag again. The
+ring of that radio's range passes several rooms, and the old particles would stay in whichever room they are."""
 
 BASELINE_M: Final = 4.0
-"""A single radio that has moved so far since then has told as much as two."""
+"""Distance that a single radio has to move after it has found a lost tag, to locate the tag as well as two radios."""
 
 STALE_S: Final = 3.0
-"""A track without steps that is older than this is dropped, and a worn tag that is silent for longer is lost."""
+"""A track without steps that is older than this is dropped. A worn tag that is silent for longer than this is lost."""
 
 LAG_M: Final = 1.0
 """Greatest distance by which a sound track lags behind the feasible set."""
 
-JUDGED: Final = 20
-"""Number of particles by which a track is compared with that set."""
+JUDGED_PARTICLES: Final = 20
+"""Approximate number of particles by which a track is compared with the feasible set."""
 
-NEAR: Final = 100
-FAR: Final = 100
-"""A track with steps draws so many fresh particles near its own, and so many wherever the person can be."""
+NEAR_PARTICLES: Final = 100
+"""Number of fresh particles that a track with steps draws near its own particles."""
+
+FAR_PARTICLES: Final = 100
+"""Number of fresh particles that a track with steps draws from wherever the person can be."""
 
 NEAR_M: Final = 2.5
-"""Standard deviation of the distance along each axis at which the near ones are drawn, through any wall."""
+"""Standard deviation, along each axis, of a near fresh particle from its parent. Walls are ignored."""
 
-UNDOUBTED: Final = 3e-4
-"""The weight of all near ones together while the track has no doubt. It grows with e to the power of the doubt."""
+BASE_NEAR_WEIGHT: Final = 3e-4
+"""Total weight of the near fresh particles while the doubt is 0, relative to all old particles."""
 
 FAR_SHARE: Final = 0.01
-"""The far ones have this share of that weight."""
+"""Total weight of the far fresh particles, as a share of the weight of the near ones."""
 
-MOST_FRESH: Final = 0.1
-"""Neither kind ever weighs more."""
+MOST_FRESH_WEIGHT: Final = 0.1
+"""Upper limit of the total weight of the near fresh particles, and also of the far ones."""
 
 USUAL_PER_M: Final = 0.5
+"""Doubt that is subtracted for each metre walked, because even a sound track is contradicted a little."""
+
 USUAL_PER_S: Final = 0.1
-"""Even a sound track is contradicted a little. So much is taken off its doubt for each metre and each second."""
+"""Doubt that is subtracted for each second."""
 
 MOST_SURPRISE: Final = 2.0
+"""Greatest doubt that the evidence of one update can add, because that evidence may be an outlier."""
+
 MOST_DOUBT: Final = 10.0
-"""The evidence of one moment adds at most the first, as it may be an outlier. Doubt never exceeds the second."""
+"""Upper limit of the doubt."""
 
 FOUND_SHARE: Final = 0.95
-"""The fresh particles that fit the evidence better than this share of them stand for the best other explanation."""
+"""Quantile of the fresh particles' log-likelihoods that stands for the best alternative to the track."""
 
 
 class LostTag(NamedTuple):
-    """The fields of the same names in :class:`~agents.tracking.track.ParticleTrack`, and what follows from them."""
+    """Whether a worn tag is lost. The first two fields go into :class:`~agents.tracking.track.ParticleTrack`."""
 
     was_lost: bool
     found_from: Point | None
     weight: float | None = None
-    """Of each fresh particle; None: the usual one."""
+    """The weight of each fresh particle; None: the usual weights of :func:`weigh_fresh`."""
 
 
 def weigh_fresh(places: Floats, middle: Point, space: Space) -> Floats:
-    """The usual weights (k,) of fresh particles at positions (k, 2), given the middle of the others."""
+    """The usual weights (k,) of fresh particles at ``places`` (k, 2). They fall with the distance from ``middle``."""
     off_m = np.hypot(*(space.as_seen_from(middle, places) - middle).T)
     return np.asarray(FRESH_WEIGHT / (1.0 + (off_m / FRESH_M) ** 4))
 
 
 def can_go_on(before: ParticleTrack, moment: Moment, speed_m_s: float) -> bool:
-    """Whether a track without steps is recent, and most of its particles can walk to the feasible set of a moment.
+    """Whether a track without steps is recent, and most of its particles can walk to the moment's feasible set.
 
-    Any other track has to be drawn anew, because fresh particles do not replace it in time. The filter takes a lone
-    range that contradicts all particles for an outlier. A moment later the set has grown, and holds the edge of the
-    wrong track again.
+    Any other track has to be drawn anew, because fresh particles would not replace it in time: the filter takes a
+    single range that contradicts all particles for an outlier. By the next update the set has grown, and overlaps the
+    edge of the wrong track again.
     """
     lasts_s = moment.time_s - before.time_s
     if not 0.0 <= lasts_s <= STALE_S:
@@ -108,21 +122,26 @@ def can_go_on(before: ParticleTrack, moment: Moment, speed_m_s: float) -> bool:
     if moment.shape is None:
         return True
 
-    some = shapely.points(before.places[:: max(len(before.places) // JUDGED, 1)])
+    some = shapely.points(before.places[:: max(len(before.places) // JUDGED_PARTICLES, 1)])
     is_near = shapely.dwithin(moment.shape, some, LAG_M + speed_m_s * lasts_s)
     return bool(is_near.mean() > 0.5)
 
 
 def follow_tag(before: ParticleTrack, moment: Moment, middle: Point, lasts_s: float, space: Space) -> LostTag:
-    """Whether the worn tag of a track without steps is lost at a moment."""
+    """Decide whether the worn tag of a track without steps is lost, and how much fresh particles weigh.
+
+    A tag is lost after ``STALE_S`` of silence. It stays lost until two radios on its level range it, or one radio from
+    two positions that are ``BASELINE_M`` apart. ``middle`` is the mean of the particles.
+    """
     assert moment.region is not None
     is_silent = moment.time_s > moment.region.newest_s + STALE_S
     was_lost = before.was_lost
     found_from = before.found_from
     weight: float | None = LOST_WEIGHT
+
     if moment.anchors:
         level = [anchor for anchor in moment.anchors if space.share_level(anchor, middle)]
-        was_lost = was_lost and len(level) < 2  # a range through a ceiling tells no room
+        was_lost = was_lost and len(level) < 2  # a range through a ceiling does not identify the room
         if was_lost and level:
             found_from = found_from if found_from and space.share_level(found_from, level[0]) else level[0]
             was_lost = math.dist(found_from, level[0]) < BASELINE_M
@@ -140,42 +159,51 @@ def draw_doubters(
     ahead_rad: float | None,
     chance: np.random.Generator,
 ) -> tuple[Floats, Gait]:
-    """The positions (k, 2) of the fresh particles of a track with steps, the near ones first, and their gait.
+    """Draw the fresh particles of a track with steps: their positions (k, 2), the near ones first, and their gait.
 
     Args:
-        places: (n, 2), metres: of the track's particles.
-        gait: theirs. Each fresh particle takes after one of them, but half of them find their offset anew.
-        anywhere: (m, 2), metres: positions that stand for all that the person can be at.
-        room: where the centre of the person can be.
-        ahead_rad: the offset of a phone that points ahead, if that is known.
-        chance: draws them.
+        places: (n, 2), metres: the positions of the track's particles.
+        gait: the gait of the track's particles. Each fresh particle copies the gait of a random parent, but half of the
+            fresh particles draw a new heading offset.
+        anywhere: (m, 2), metres: samples of the area in which the person can be.
+        room: the free space for the centre of the person.
+        ahead_rad: the heading offset of a phone that points ahead, if that is known.
+        chance: the random generator.
     """
-    rows = chance.choice(len(places), NEAR + FAR, p=gait.weights)
-    near = places[rows[:NEAR]] + chance.normal(0.0, NEAR_M, (NEAR, 2))
-    far = anywhere[chance.integers(len(anywhere), size=FAR)] + chance.normal(0.0, 0.3, (FAR, 2))
+    rows = chance.choice(len(places), NEAR_PARTICLES + FAR_PARTICLES, p=gait.weights)
+    near = places[rows[:NEAR_PARTICLES]] + chance.normal(0.0, NEAR_M, (NEAR_PARTICLES, 2))
+    far = anywhere[chance.integers(len(anywhere), size=FAR_PARTICLES)] + chance.normal(0.0, 0.3, (FAR_PARTICLES, 2))
+
     parents = gait.of_rows(rows)
-    whole = _add_up(gait.log_weights, 1.0)
+    log_total = _add_up(gait.log_weights, 1.0)
     drawn_rad, _ = draw_offsets_rad(len(rows), ahead_rad, chance)
     offsets_rad = np.where(np.arange(len(rows)) % 2, parents.offsets_rad, drawn_rad)
-    shares = np.minimum(UNDOUBTED * math.exp(gait.doubt) * np.array([1.0, FAR_SHARE]), MOST_FRESH) / (NEAR, FAR)
-    log_weights = whole + np.log(np.repeat(shares, (NEAR, FAR)))
-    return pulled_inside(room, np.vstack([near, far])), replace(
-        parents, offsets_rad=offsets_rad, log_weights=log_weights
-    )
+
+    numbers = (NEAR_PARTICLES, FAR_PARTICLES)
+    shares = np.minimum(BASE_NEAR_WEIGHT * math.exp(gait.doubt) * np.array([1.0, FAR_SHARE]), MOST_FRESH_WEIGHT)
+    log_weights = log_total + np.log(np.repeat(shares / numbers, numbers))
+    fresh = pulled_inside(room, np.vstack([near, far]))
+    return fresh, replace(parents, offsets_rad=offsets_rad, log_weights=log_weights)
 
 
 def update_doubt(
     doubt: float, weights: Floats, by_walls: Floats, by_evidence: Floats, walked_m: float, lasts_s: float
 ) -> float:
-    """The doubt of a track with steps after one more moment: a cumulative sum, as in Page's test for a change.
+    """The doubt of a track with steps after one more update: a cumulative sum, as in Page's test for a change.
+
+    With all sums over the track's particles, and the result clipped to [0, MOST_DOUBT]::
+
+        better = (the FOUND_SHARE quantile of the fresh particles' by_evidence) − log Σ weights · exp(by_evidence)
+        surprise = min(better, MOST_SURPRISE) − log Σ weights · exp(by_walls)
+        doubt ← doubt + surprise − USUAL_PER_M · walked_m − USUAL_PER_S · lasts_s
 
     Args:
-        doubt: so far.
-        weights: (n,): the chances of its particles before.
-        by_walls: (n,): their log-likelihood by the walls.
-        by_evidence: (n + k,): their log-likelihood by the evidence, and then that of the fresh particles.
-        walked_m: how far the person has walked since the moment before.
-        lasts_s: the time since then.
+        doubt: the doubt before the update.
+        weights: (n,): the probabilities of the track's particles before the update.
+        by_walls: (n,): the log-likelihood of these particles by the walls.
+        by_evidence: (n + k,): their log-likelihood by the evidence, followed by that of the k fresh particles.
+        walked_m: the distance that the person has walked during the update.
+        lasts_s: the duration of the update.
     """
     own = by_evidence[: len(weights)]
     fresh = by_evidence[len(weights) :]
@@ -185,6 +213,6 @@ def update_doubt(
 
 
 def _add_up(logarithms: Floats, weights: Floats | float) -> float:
-    """The logarithm of a weighted sum, given those (n,) of its terms."""
+    """The value of log Σ weights · exp(logarithms), computed without overflow."""
     most = float(logarithms.max())
     return most + math.log(max(float((weights * np.exp(logarithms - most)).sum()), 1e-300))

@@ -1,7 +1,8 @@
-"""Follows a robot that reports its pose, and perhaps a route (thesis §1.1).
+"""Tracks an agent that is a robot, and reports its own pose and perhaps a route (thesis §1.1).
 
-Each report is a fix for the same track that a ranged person has, so the planners treat both alike. A route only
-sharpens the forecast. While the robot is unheard, its track spreads to wherever no member would hear it.
+Each report is a fix for the same kind of track that a ranged person has, so the planners treat both alike. A route only
+sharpens the forecast. While no reports arrive, the track spreads to positions that have no link to any member of the
+team.
 """
 
 from __future__ import annotations
@@ -30,33 +31,35 @@ from agents.tracking.tracker import AnnouncedTracker
 from protocol.messages import Point
 
 FRESH_S: Final = 0.1
-"""A track of this age is not advanced."""
+"""A track that is younger than this is not updated."""
 
 CARRIES_S: Final = 0.5
-"""A reported velocity carries the robot on for at most so long."""
+"""Longest time for which a reported position is extrapolated with the reported velocity."""
 
-STEP_S: Final = 1.0
-MOST_STEPS: Final = 5
-"""The track of an unheard robot advances by steps of this time, and makes up for at most so many."""
+SPREAD_STEP_S: Final = 1.0
+"""Duration of one update of the track while the robot is unheard."""
+
+MOST_SPREAD_STEPS: Final = 5
+"""Greatest number of updates by which the track of an unheard robot catches up in one call."""
 
 STANDS_M_S: Final = 0.05
-"""A lower reported speed is noise."""
+"""A reported speed below this is noise, and the robot counts as standing."""
 
-BOUND_SPREADS: Final = 3.0
-"""The bound on a pose's error is so many standard deviations."""
+BOUND_SIGMAS: Final = 3.0
+"""Number of standard deviations that the bound on a pose's error is taken to be."""
 
 
 class ReportedTracker(AnnouncedTracker):
-    """One voter's track of such a robot. Positions are metres in the map frame, times are mission time.
+    """One voter's track of a robot that reports its pose. Positions are metres in the map frame.
 
     Args:
         team: names the voters.
-        person: the robot.
-        name: of this voter.
+        person: the tracked robot.
+        name: the name of this voter.
         reports: the latest reports, with the robot's route.
-        source: has its last position, and the time of that.
-        tables: returns those of the present map.
-        chains: how many separate chains it should have.
+        source: gives the robot's last position, and the mission time of that position.
+        tables: returns the precomputed tables of the present map.
+        chains: how many separate chains the robot should have.
     """
 
     hears = frozenset[str]()
@@ -81,14 +84,14 @@ class ReportedTracker(AnnouncedTracker):
         self._track: ParticleTrack | None = None
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:  # noqa: ARG002 - the track advances when it is read
-        """Have the filter built, and note where this voter is."""
+        """Start the job that builds the filter if one is needed, and note this voter's position."""
         self._supply.note(event)
         if isinstance(event, Woken):
             self._own_position = None if event.lost else event.position
         return filter(None, [self._supply.begin_job()])
 
     def target(self, now_s: float) -> Target | None:
-        """The robot now, with its track. One that is unheard is supposed to keep to its route, if it had one."""
+        """The robot's present target, with its track. An unheard robot is assumed to keep to its route, if any."""
         target = super().target(now_s)
         if target is None or (track := self.fresh_track(now_s)) is None:
             return target
@@ -104,13 +107,14 @@ class ReportedTracker(AnnouncedTracker):
         return found if found is not None and len(found[0]) > 1 else None
 
     def fresh_track(self, time_s: float) -> ParticleTrack | None:
-        """The track at a recent time, or a later one; None until the robot is heard and the filter is built."""
+        """The track, updated if it is too old for ``time_s``; None until the robot is heard and the filter is built."""
         self._supply.want_present()
         before = self._track
         follower = self._supply.filter
         latest = self._source.latest
         if follower is None or latest is None or (before is not None and time_s < before.time_s + FRESH_S):
             return before
+
         track = before
         if track is None or track.time_s < latest[1] or self._is_heard(time_s):
             fixed_s = time_s if self._is_heard(time_s) else latest[1]
@@ -124,17 +128,19 @@ class ReportedTracker(AnnouncedTracker):
         return (latest := self._source.latest) is not None and now_s <= latest[1] + UNHEARD_S
 
     def _fix(self, position: Point, reported_s: float, now_s: float) -> Fix:
+        """The fix of a reported position, extrapolated to ``now_s``."""
         velocity = np.array(self._source.velocity)
         traits = self._traits
         velocity *= math.hypot(*velocity) >= STANDS_M_S
         moved = position + min(max(now_s - reported_s, 0.0), CARRIES_S) * velocity
-        return Fix(scatter_around(moved, velocity, now_s, traits.speed_m_s, traits.pose_error_m / BOUND_SPREADS))
+        return Fix(scatter_around(moved, velocity, now_s, traits.speed_m_s, traits.pose_error_m / BOUND_SIGMAS))
 
     def _spread(self, follower: ParticleFilter, track: ParticleTrack, now_s: float) -> ParticleTrack:
+        """Advance the track of an unheard robot. The only evidence is that no member hears it."""
         states = (self._reports.state(name) for name in self._others)
         members = [one.position for one in states if one is not None] + [*filter(None, [self._own_position])]
         silence = Silence(follower.ranging, LatestRanges((), prove_sight=False), np.reshape(members, (-1, 2)))
-        track = replace(track, time_s=max(track.time_s, now_s - MOST_STEPS * STEP_S))
+        track = replace(track, time_s=max(track.time_s, now_s - MOST_SPREAD_STEPS * SPREAD_STEP_S))
         while track.time_s < now_s:
-            track = follower.advance(track, Moment(min(track.time_s + STEP_S, now_s), (silence,)))
+            track = follower.advance(track, Moment(min(track.time_s + SPREAD_STEP_S, now_s), (silence,)))
         return track

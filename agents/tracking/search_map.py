@@ -1,11 +1,12 @@
 """The search map: where a person may be whom nobody has ranged for a while.
 
-If robots see a position and get no answer from there, the person is not there. So the map holds, for each of some
-positions, since when the person can be there unseen. A position in sight is empty. Once it is out of sight again, the
-person comes back no sooner than they can have walked there from a position that was out of sight all the time.
+If robots see a position and get no answer from there, the person is not there. So the map holds, for each of n sample
+positions, the earliest time at which the person can be there unseen. A position in sight is empty. Once it is out of
+sight again, the person can return no sooner than by walking there from a position that stayed hidden.
 
-Answers can be lost, and a wall can stop them. So this is a guess that tells the team where to look. It never narrows
-the feasible set (:mod:`agents.sensing.shared_estimate`), which keeps robots clear of the person.
+Answers can be lost, and a wall can stop them. So the map is a guess that tells the team where to look. It never narrows
+the *feasible set* (:mod:`agents.sensing.shared_estimate`), which surely contains the person and keeps robots clear of
+them.
 """
 
 from __future__ import annotations
@@ -25,33 +26,33 @@ from planning.links.link_model import LinkModel
 from planning.paths.geodesic_table import GeodesicTable
 
 SOON_S = 0.1
-"""Time that is added to how long the person can have been at each position. So a position that they can only just have
-reached still has some weight."""
+"""Time that is added to how long the person can have been at each position. With it, a position that they can only just
+have reached still has some weight."""
 
 
 @dataclass(frozen=True, eq=False)
 class SearchMap:
-    """What a team knows from silence."""
+    """What a team has learned about a lost person by looking, and getting no answer."""
 
     begun_s: float
-    """When the person was missed."""
+    """When the team lost the person."""
     since_s: Floats
-    """(n,) float: the earliest time at which the person can be at each place unseen."""
+    """(n,) float: the earliest time at which the person can be at each position unseen."""
     eyes: Floats
-    """(k, 2) float, metres: from where the team looked last."""
+    """(k, 2) float, metres: the positions from which the team looked last."""
     seen_s: Floats
-    """(n,) float: when each place was in sight last; -inf: not since the person was missed."""
+    """(n,) float: when each position was last in sight; -inf: not since the person was lost."""
     places: Floats | None = None
-    """(n, 2) float, metres: those places, which change with the map."""
+    """(n, 2) float, metres: the sample positions. They change when the floor's map changes."""
 
 
 class SearchMaps:
-    """Keeps the search map of one environment.
+    """Creates and updates the search maps of one environment.
 
     Args:
-        environment: the map in which robots see the person, or the link model on it.
-        table: lengths of the person's shortest paths to the n places of a search map.
-        speed_m_s: the person's greatest speed.
+        environment: the map in which robots see the person, or the link model on that map.
+        table: lengths of the person's shortest paths to the n positions of a search map.
+        speed_m_s: the person's top speed.
     """
 
     def __init__(self, environment: Environment | LinkModel, table: GeodesicTable, speed_m_s: float) -> None:
@@ -60,11 +61,12 @@ class SearchMaps:
         self._speed_m_s = speed_m_s
         apart_m = (table.between + np.diag(np.full(len(table.places), np.inf))).min(axis=1, initial=np.inf)
         self._between_s = np.maximum(0.0, table.between - apart_m) / speed_m_s
-        """From around one place to another: the person is between them most of the time."""
+        """(n, n): the walking time between two positions, less the time from the second to its nearest neighbour. The
+        person is mostly between the sample positions, and so may arrive that much sooner."""
 
     @property
     def places(self) -> Floats:
-        """The n places of each search map: (n, 2) float, metres."""
+        """The n sample positions of each search map: (n, 2) float, metres."""
         return self._table.places
 
     def update(self, known: SearchMap | None, region: TargetSet | None, eyes: Floats, now_s: float) -> SearchMap | None:
@@ -78,17 +80,19 @@ class SearchMaps:
         """
         if region is not None and now_s - region.newest_s < SEARCH.silent_s:
             return None
+
         if known is None:
             geodesics = self._table.geodesics
             starts = np.empty((0, 2)) if region is None else sample(geodesics, region.center, np.array(region.samples))
             known = self.begin(starts, now_s)
         elif known.places is not None and known.places is not self.places:
+            # The floor's map has changed. Each new position takes the times of the nearest old one.
             rows = KDTree(known.places).query(self.places)[1]
             known = replace(known, since_s=known.since_s[rows], seen_s=known.seen_s[rows])
         return replace(self.look(known, eyes, now_s), places=self.places)
 
     def begin(self, places: Floats, now_s: float) -> SearchMap:
-        """The map of a person who may be at any of some places now, (m, 2) float, metres; without any: anywhere."""
+        """The first map for a person who is now at one of ``places`` (m, 2), metres, or anywhere if m is 0."""
         nobody = np.empty((0, 2))
         never_s = np.full(len(self._between_s), -np.inf)
         if not len(places):
@@ -97,15 +101,20 @@ class SearchMaps:
         return SearchMap(now_s, now_s + np.min(rows, axis=0) / self._speed_m_s, nobody, never_s)
 
     def look(self, known: SearchMap, eyes: Floats, now_s: float) -> SearchMap:
-        """The map after a look from all these places, (k, 2) float, metres, that nothing answered.
+        """The map after the peers at ``eyes`` (k, 2), metres, have asked for a range and got no answer.
 
         Complexity: O(k n) lines of sight and O(n²).
         """
         seen = self._sees(eyes, self._table.places)
         since_s = known.since_s
+
+        # The person hides somewhere, perhaps between two positions. If they cannot have reached any hidden position
+        # yet, shift all times so that they have just reached the first.
         first_s = since_s[~seen].min(initial=np.inf)
-        if first_s < np.inf:  # the person hides somewhere, perhaps between two positions: where they could be first
+        if first_s < np.inf:
             since_s = since_s - max(0.0, first_s - now_s)
+
+        # From the hiding places, the person can walk back to every position.
         hiding = ~seen & (since_s <= now_s)
         back_s = now_s + self._between_s[hiding].min(axis=0, initial=np.inf)
         later_s = np.maximum(back_s, np.nextafter(now_s, np.inf))
@@ -113,20 +122,25 @@ class SearchMaps:
         return SearchMap(known.begun_s, np.where(seen, later_s, np.minimum(since_s, back_s)), eyes, seen_s)
 
     def chances(self, known: SearchMap, now_s: float) -> Floats:
-        """How likely the person is at each place, compared with the others: (n,) float.
+        """The relative likelihood (n,) that the person is at each position. It is not normalised.
 
-        Soon after a place was in sight, hardly anybody can have come there, though somebody who ran might. So a place
-        counts by how long it has been out of sight, and by how long the person can have been there.
+        Soon after a position was in sight, only a person who ran can have come there. So a position counts by how long
+        it has been out of sight, and by the time ``there_s`` for which the person can have been there::
+
+            (1 − exp(−(now_s − seen_s) / filling_s)) · (there_s + SOON_S) / (max there_s + SOON_S)
+
+        A position that the person cannot have reached yet gets 0.
         """
         unseen = 1.0 - np.exp((known.seen_s - now_s) / SEARCH.filling_s)
         there_s = np.maximum(now_s - known.since_s, 0.0)  # the person can never be at some positions
         return np.where(known.since_s <= now_s, unseen * (there_s + SOON_S) / (there_s.max() + SOON_S), 0.0)
 
     def hiding_places(self, known: SearchMap, target: TargetSet | None, now_s: float) -> Floats:
-        """Where the person may be, (m, 2) float, metres; empty if the robots see all of it.
+        """The positions (m, 2), metres, at which the person may be; empty if the robots see all such positions.
 
-        Places of the map are too far apart for a person who has just gone round a corner. So samples of the feasible
-        set count, too, unless they were in sight, or the nearest place says that the person cannot be there yet.
+        The map's positions are too far apart for a person who has just gone round a corner. So the samples of the
+        feasible set count too, unless they were in sight, or the nearest position of the map shows that the person
+        cannot be there yet.
         """
         places = self._table.places[known.since_s <= now_s]
         if target is None:
@@ -137,14 +151,15 @@ class SearchMaps:
         return np.concatenate([samples[(earliest_s <= now_s) & ~self._sees(known.eyes, samples)], places])
 
     def likely(self, target: TargetSet, seeing: Floats, silent: Floats) -> TargetSet:
-        """The feasible set without the samples that the person's answers speak against, unless they do so for all.
+        """The feasible set without the samples that contradict which peers get an answer.
 
-        Bounds are wider than most errors, so the set reaches round corners and through thin walls.
+        The error bounds of ranges are wider than most errors, so the set reaches round corners and through thin walls.
+        A condition that would remove all remaining samples is skipped.
 
         Args:
-            target: the set.
+            target: the feasible set.
             seeing: positions of the peers that range the person, (k, 2) float, metres.
-            silent: positions of the peers that do not, (k, 2) float, metres.
+            silent: positions of the peers that get no answer, (k, 2) float, metres.
         """
         samples = np.array(target.samples)
         likely = np.ones(len(samples), dtype=np.bool_)
@@ -165,6 +180,6 @@ class SearchMaps:
 
 
 def middle_of(places: Floats) -> Floats:
-    """The one of the positions (m, 2) whose distance from the farthest of them is least."""
+    """The most central of the positions (m, 2): its greatest distance to the others is the least."""
     gaps_m = np.hypot(*(places[:, None] - places).transpose(2, 0, 1))
     return np.asarray(places[gaps_m.max(axis=1).argmin()])

@@ -1,4 +1,8 @@
-"""The person's track from where scanners have seen them. It is far sharper than what ranges from one corridor give."""
+"""Estimates a person's position and velocity from *sightings*: the positions at which robots' scanners see them.
+
+A straight walk, position + velocity · (t − now), is fitted to the recent sightings by least squares. The result is far
+sharper than what ranges from one corridor give.
+"""
 
 from __future__ import annotations
 
@@ -14,38 +18,42 @@ from planning.arrays import Floats
 from protocol.messages import Point
 
 WINDOW_S: Final = 0.7
-"""For so long the person is taken to walk straight."""
+"""Time over which the sightings are fitted. The person is assumed to walk straight for this long."""
 
 FRESH_S: Final = 0.3
+"""Greatest age of the newest sighting, and of a scan that shows empty floor."""
+
 LEAST_S: Final = 0.3
-"""The newest sighting has to be so young, and all have to span so long."""
+"""Least time that the fitted sightings have to span."""
 
 OFF_M: Final = 0.25
-"""Sightings that lie farther from their straight line show different bodies."""
+"""If a sighting lies farther than this from the fitted walk, the sightings show different bodies."""
 
 SCATTER_M: Final = 0.06
+"""Standard deviation of the fitted position."""
+
 SCATTER_M_S: Final = 0.12
-"""Standard deviations of the position and the velocity that result."""
+"""Standard deviation of the fitted velocity."""
 
 TURNS_RAD: Final = 1.2
-"""Standard deviation of the turn of a person who vanishes."""
+"""Standard deviation of the turn of a person who vanishes from the scans."""
 
 STANDS_M_S: Final = 0.3
-"""A lower speed is noise."""
+"""A fitted speed below this is noise, and the person counts as standing."""
 
 
 class Watcher(Protocol):
-    """The robot of this peer."""
+    """The robot of this peer, which tells where its scanner sees the person."""
 
     person_at: Point | None
 
 
 class Sightings:
-    """The sightings of the last moments.
+    """Collects the recent sightings of one person.
 
     Args:
-        speed_m_s: the person's greatest speed.
-        counts: says whether a sighting at a position and a time may be this person.
+        speed_m_s: the person's top speed.
+        counts: returns whether a sighting at a position and a time may be this person.
     """
 
     def __init__(self, speed_m_s: float, counts: Callable[[Point, float], bool] = lambda *_: True) -> None:
@@ -68,21 +76,24 @@ class Sightings:
             self.note("", self._own.person_at, now_s)
 
     def note(self, robot: str, position: Point | None, now_s: float) -> None:
-        """Note where a robot says that it sees the person, metres. It repeats that until its next scan."""
+        """Note where a robot sees the person, metres. A robot repeats that until its next scan; repeats are ignored."""
         if position is not None and position != self._last.get(robot):
             self._last[robot] = position
             if self._counts(position, now_s):
                 self._seen.append((now_s, *position))
 
     def empty_floor(self, now_s: float) -> EmptyFloor | None:
-        """The own scan if it is fresh. None until scanners have shown the person walk, who may be simulated."""
+        """The last scan of this peer, if it is fresh.
+
+        The result is None until scanners have seen the person walk, because a simulated person may be in no scan.
+        """
         scan = self.scanned() if self._has_seen_walk else None
         return scan if scan is not None and scan.time_s > now_s - FRESH_S else None
 
     def rewind(self, track: ParticleTrack) -> ParticleTrack:
-        """A track of these sightings that no other has followed, as it was at the last sighting before it.
+        """Move a track that was fitted to sightings back to its last sighting, after the person has vanished.
 
-        People mostly vanish because they turn round a corner, so every other particle takes a new direction there.
+        People mostly vanish because they turn round a corner, so every second particle takes a new direction there.
         """
         if (last := next((one for one in reversed(self._seen) if one[0] <= track.time_s), None)) is None:
             return track
@@ -92,16 +103,18 @@ class Sightings:
         return ParticleTrack(last[0], last[1:] + SCATTER_M * noise[:, :2], np.column_stack([turned.real, turned.imag]))
 
     def track(self, now_s: float) -> ParticleTrack | None:
-        """The track at present; None unless recent sightings lie on one walk."""
+        """The fitted track at ``now_s``; None unless the recent sightings lie on one straight walk."""
         seen = np.array([one for one in self._seen if one[0] > now_s - WINDOW_S]).reshape(-1, 3)
         if not len(seen) or seen[-1, 0] < now_s - FRESH_S or np.ptp(seen[:, 0]) < LEAST_S:
             return None
+
         times = np.column_stack([seen[:, 0] - now_s, np.ones(len(seen))])
         line = np.linalg.lstsq(times, seen[:, 1:])[0]
         velocity, position = line
         speed_m_s = float(np.hypot(*line[0]))
         if np.hypot(*(times @ line - seen[:, 1:]).T).max() > OFF_M or speed_m_s > 1.5 * self._speed_m_s:
             return None
+
         self._has_seen_walk |= speed_m_s >= STANDS_M_S
         return scatter_around(position, velocity * (speed_m_s >= STANDS_M_S), now_s, self._speed_m_s)
 
@@ -109,9 +122,10 @@ class Sightings:
 def scatter_around(
     position: Floats, velocity: Floats, now_s: float, top_m_s: float, spread_m: float = 0.0
 ) -> ParticleTrack:
-    """The track of somebody who is measured at a position (2,), metres, with a velocity (2,), m/s, that may be 0.
+    """A track whose particles scatter around a measured position (2,), metres, and velocity (2,), m/s.
 
-    No particle is faster than ``top_m_s``. ``spread_m`` is the position's standard deviation, if it exceeds a scan's.
+    If the velocity is 0, all particles stand. No particle is faster than ``top_m_s``. The standard deviation of the
+    position is the greater of ``spread_m`` and ``SCATTER_M``.
     """
     noise = np.random.default_rng(abs(round(1e3 * now_s))).normal(size=(2, PARTICLES, 2))
     velocities = (velocity + SCATTER_M_S * noise[1]) * velocity.any()

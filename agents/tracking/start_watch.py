@@ -1,7 +1,8 @@
 """Tells whether ranges have shown a person away from their start, before any of their steps have arrived.
 
-The feasible set proves it for good if it excludes the start. That of a worn tag is wide, and seldom does. So the track
-from ranges counts too, for as long as it finds the start unlikely.
+The *feasible set* holds all positions that agree with the ranges. Once it has excluded the start, the person has surely
+left. But the set of a worn tag is wide, and seldom excludes the start. So the track from ranges counts too, for as long
+as it finds the start unlikely.
 """
 
 from __future__ import annotations
@@ -21,7 +22,7 @@ NEAR_M: Final = 2.0
 """A position within this distance of the start counts as the start."""
 
 UNLIKELY_SHARE: Final = 0.01
-"""The start is unlikely if a smaller share of a track's particles is near it."""
+"""The start is unlikely if less than this share of a track's particles is near it."""
 
 
 class StartWatch:
@@ -37,7 +38,7 @@ class StartWatch:
         """(n, 2): equally likely positions by the latest ranges."""
 
     def note(self, region: TargetSet, track: ParticleTrack | None) -> None:
-        """Take the latest feasible set, and the filter's track; None if no filter runs."""
+        """Take the latest feasible set, and the filter's track. ``track`` is None if no filter runs."""
         start = shapely.Point(self._start)
         if region.rings and not any(shapely.Polygon(ring).dwithin(start, NEAR_M) for ring in region.rings):
             self._excluded_s = min(self._excluded_s, region.time_s)

@@ -1,6 +1,8 @@
-"""What one voter has received of a person's steps.
+"""The log of the steps that one peer has received from a person.
 
-No clocks are compared. The person's clock counts as behind by the least time that any of their messages has taken.
+The steps arrive as *marks*: points of the walked path in the phone's frame, with their time by the person's clock. The
+clocks need not agree. The person's clock is taken to be behind by the least difference between the time of arrival and
+the time of sending of any message.
 """
 
 from __future__ import annotations
@@ -16,16 +18,16 @@ from agents.tracking.stepped_motion import PIECE_M, Walked
 from protocol.messages import StepMark, Steps
 
 KEPT_S: Final = 120.0
-"""Marks are kept for so long."""
+"""Time for which marks are kept."""
 
 GAP_S: Final = 4.0
-"""Totals bridge lost messages for so long. After a longer gap, the straight line between them would cross walls."""
+"""Longest gap between two marks that is bridged by a straight line. Over a longer gap, the line would cross walls."""
 
 FASTEST_M_S: Final = 5.0
-"""Nobody walks faster, so such steps count as no readings."""
+"""Greatest plausible walking speed. Faster steps are treated as if the phone had given no readings."""
 
 APART_S: Final = 0.1
-"""A mark that follows another sooner is dropped. So a device that lies cannot fill the memory."""
+"""Least time between two marks. Closer marks are dropped, so that a faulty device cannot fill the memory."""
 
 _TIME: Final = attrgetter("time_s")
 
@@ -45,22 +47,27 @@ class StepLog:
         self._behind_s = math.inf
 
     def note(self, said: Steps, incarnation: int, now_s: float) -> None:
-        """Take a message of a process of the person."""
+        """Add the marks of a ``steps`` message. ``incarnation`` rises with each restart of the person's process."""
         if incarnation < self._incarnation:
             return
-        if incarnation > self._incarnation:  # its totals begin anew
+        if incarnation > self._incarnation:  # a restarted process counts its path from zero
             self._incarnation = incarnation
             self._behind_s = math.inf
             self._marks = []
+
         sent_s = said.sent_s
         marks = self._marks
         self._behind_s = min(self._behind_s, now_s - sent_s)
         if marks and sent_s >= said.marks[0].time_s > marks[-1].time_s + GAP_S:
             marks.clear()
+
         for mark in said.marks:
-            if mark.time_s <= sent_s + APART_S and (not marks or mark.time_s >= marks[-1].time_s + APART_S):
+            is_past = mark.time_s <= sent_s + APART_S
+            is_spaced = not marks or mark.time_s >= marks[-1].time_s + APART_S
+            if is_past and is_spaced:
                 marks.append(mark)
                 self._has_north = said.has_north
+
         del marks[: max(bisect_left(marks, now_s - self._behind_s - KEPT_S, key=_TIME) - 1, 0)]
 
     @property
@@ -70,12 +77,12 @@ class StepLog:
 
     @property
     def since_s(self) -> float:
-        """From when on the path is known, by this peer's clock; infinite without any mark."""
+        """The time from which the path is known, by this peer's clock; infinity without any mark."""
         return self._marks[0].time_s + self._behind_s if self._marks else math.inf
 
     @property
     def until_s(self) -> float:
-        """Up to when it is known; minus infinity without any mark."""
+        """The time up to which the path is known, by this peer's clock; minus infinity without any mark."""
         return self._marks[-1].time_s + self._behind_s if self._marks else -math.inf
 
     @property
@@ -84,19 +91,25 @@ class StepLog:
         return bool(self._marks) and self._marks[0].x_m == self._marks[0].y_m == 0.0
 
     def walked(self, since_s: float, until_s: float) -> Walked:
-        """What the steps tell of a span of time by this peer's clock."""
+        """The path walked between two times by this peer's clock. It is None in the result if the steps are unknown."""
         ahead_rad = self._north_rad - 0.5 * math.pi if self._has_north and self._north_rad is not None else None
         if since_s < self.since_s - GAP_S / 4.0 or not since_s < until_s <= self.until_s:
             return Walked(None, ahead_rad=ahead_rad)
+
+        # From here on, times are by the person's clock.
         since_s = since_s - self._behind_s
         until_s = until_s - self._behind_s
         first = bisect_right(self._marks, since_s, key=_TIME)
         last = bisect_right(self._marks, until_s, key=_TIME)
         marks = self._marks[max(first - 1, 0) : last + 1]
         times_s, *values = np.array([(one.time_s, one.x_m, one.y_m, one.dark_s) for one in marks]).T
+
+        # dark_s is the time for which the phone has given no readings.
         x_m, y_m, dark_s = (float(np.ptp(np.interp((since_s, until_s), times_s, column))) for column in values)
         if dark_s > 0.5 * (until_s - since_s) or math.hypot(x_m, y_m) > FASTEST_M_S * (until_s - since_s):
             return Walked(None, ahead_rad=ahead_rad)
+
         moments_s = np.linspace(since_s, until_s, 1 + max(math.ceil(math.hypot(x_m, y_m) / PIECE_M), 1))
         path_m = np.column_stack([np.interp(moments_s, times_s, column) for column in values[:2]])
-        return Walked(path_m, last > 0 and self._marks[last - 1].grips != marks[0].grips, ahead_rad)
+        is_regripped = last > 0 and self._marks[last - 1].grips != marks[0].grips
+        return Walked(path_m, is_regripped, ahead_rad)

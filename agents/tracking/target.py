@@ -1,4 +1,4 @@
-"""The one form in which the estimate tells a planner where the person is."""
+"""The target: all that a tracker tells a planner about a person."""
 
 from __future__ import annotations
 
@@ -28,18 +28,18 @@ class Target:
     announced_path: tuple[Point, ...] = ()
     """The rest of the announced path, from where the person is."""
     is_heard: bool = True
-    """False if a person who announces is not heard at present, and is supposed to have gone on as announced."""
+    """False if a person who announces a path is not heard at present, and is assumed to have followed that path."""
     is_meeting_place: bool = False
     """Whether the person is only expected at this position, and is elsewhere. The chain ends before it."""
     region: TargetSet | None = None
     """The feasible set, which surely contains the person."""
     drift_m_s: Point = (0.0, 0.0)
-    """Velocity of the middle of that set."""
+    """Velocity of the centre of the feasible set."""
     track: ParticleTrack | None = None
-    """Likely positions and velocities within that set. It guides the robots, and no promise rests on it."""
+    """Likely positions and velocities. The track guides the robots, and no safety guarantee rests on it."""
     standing: Floats | None = None
-    """(n, 2): where the person has probably stood for the last seconds. None unless the ranges show that they have,
-    and always None for a team that drives in stages."""
+    """(n, 2): where the person has probably stood for the last seconds. None unless the ranges show that the person
+    stands, and always None for a team that drives in stages."""
     ranged_by: frozenset[str] = frozenset()
     """Names of the peers that range the person at present."""
     without_radio: frozenset[str] = frozenset()
@@ -49,40 +49,43 @@ class Target:
     is_urgent: bool = False
     """Whether the person has called for help, or an operator prefers them. A search for them comes before others."""
     has_called: bool = False
-    """Whether the person has called for help, and has not walked on. Robots then make sure of the room."""
+    """Whether the person has called for help, and has not walked on. Robots then check which room the person is in."""
     leaves_at: Point | None = None
     """The entrance, if the person has said that they are leaving. They are expected on the shortest path there."""
 
     @property
     def has_route(self) -> bool:
-        """Whether the target has said where it is going."""
+        """Whether the target has announced where it is going."""
         return len(self.announced_path) > 1
 
     @property
     def is_foretold(self) -> bool:
-        """Whether the target moves only along paths that it has announced. Any other may set off at any time."""
+        """Whether the target moves only along paths that it has announced. Other targets may set off at any time."""
         return bool(self.announced_path) and self.track is None
 
     @property
     def reports_pose(self) -> bool:
-        """Whether the target is a robot that says where it is."""
+        """Whether the target is a robot that reports its own pose."""
         return bool(self.announced_path) and self.track is not None
 
     @property
     def is_located(self) -> bool:
-        """Whether the target is ranged at present, or is heard saying where it is."""
+        """Whether the target is ranged at present, or its announcements of its position are received."""
         return bool(self.ranged_by or (self.announced_path and self.is_heard))
 
     @property
     def position(self) -> Point | None:
-        """Where the target is, or the middle of where it may be; None if nothing is known."""
+        """The centre of the feasible set, or else the announced position; None if neither is known."""
         if self.region is not None:
             return self.region.center
         return self.announced_path[0] if self.announced_path else None
 
     @cached_property
     def likely_position(self) -> Point | None:
-        """The position by the track, if there is one. A single radio's set of a worn tag is centred on that radio."""
+        """The position by the track if there is one, else :attr:`position`.
+
+        The track is better: if a single radio ranges a worn tag, the feasible set is centred on that radio.
+        """
         return guess[0] if (guess := self.best_guess) else self.position
 
     @property
@@ -92,7 +95,7 @@ class Target:
 
     @property
     def best_guess(self) -> tuple[Point, float] | None:
-        """The likeliest position, and the distance within which nine in ten particles lie; None without either."""
+        """The likeliest position, and the radius that holds 90 % of the particles; None without a track or a path."""
         if self.track is None:
             return (self.announced_path[0], 0.0) if self.announced_path else None
         middle = self.track.middle
@@ -100,20 +103,19 @@ class Target:
 
 
 class Glance(NamedTuple):
-    """What a leader can tell of the person at no cost, to see whether another plan is needed."""
+    """A cheap summary of a person's state, from which a leader decides whether another plan is needed."""
 
     position: Point
-    """Roughly; metres, map frame."""
+    """The rough position; metres, map frame."""
     ranged_by: frozenset[str] = frozenset()
     stands: bool = False
     others: tuple[Glance, ...] = ()
     """A glance at each further person."""
 
     def differs(self, before: Glance, moved_m: float) -> bool:
-        """Whether somebody has since come, gone, stopped, set off or moved so far, or is ranged by other peers."""
+        """Whether any person has come, gone, stopped, set off, moved by ``moved_m``, or is ranged by other peers."""
         if (len(self.others), self.ranged_by, self.stands) != (len(before.others), before.ranged_by, before.stands):
             return True
         pairs = zip(self.others, before.others, strict=True)
-        return math.dist(self.position, before.position) >= moved_m or any(
-            one.differs(was, moved_m) for one, was in pairs
-        )
+        has_moved = math.dist(self.position, before.position) >= moved_m
+        return has_moved or any(now.differs(was, moved_m) for now, was in pairs)

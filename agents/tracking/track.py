@@ -1,6 +1,7 @@
-"""The likely positions and velocities of a person who announces nothing, and the path that they came.
+"""The track: the likely positions and velocities of a person as particles, and the path that they have walked.
 
-:mod:`agents.tracking.particle_filter` estimates it. It only tells the team where to go: no promise rests on it.
+:mod:`agents.tracking.particle_filter` estimates the track. It only tells the team where to go, and no safety guarantee
+rests on it.
 """
 
 from __future__ import annotations
@@ -15,14 +16,14 @@ from planning.arrays import Bools, Floats, Ints
 from protocol.messages import Point
 
 PARTICLES: Final = 400
-"""Of the track that planners and robots read."""
+"""Number of particles of the track that planners and robots read."""
 
 
 class Footprint(NamedTuple):
-    """Where the person probably was."""
+    """A past position of the track, with its time."""
 
     time_s: float
-    """Mission time, moved later by all long rests since then."""
+    """Mission time. In a track's footprints, it is shifted later by the duration of all rests since then."""
     place: Point
     """Metres, map frame."""
 
@@ -32,38 +33,41 @@ class RadioBias(NamedTuple):
 
     time_s: float
     anchor: Point
+    """The radio's position at that range; metres, map frame."""
     errors_m: Floats
-    """(n,): the range less each particle's distance."""
+    """(n,): the range minus each particle's distance from the radio."""
     densities: Floats
-    """(n,), 1/m: how likely that error was; 0 for a particle that remembers none."""
+    """(n,), 1/m: the probability density of each error; 0 for a particle that remembers no range."""
 
     def of_rows(self, rows: Ints) -> RadioBias:
-        """What some of the particles remember."""
+        """The biases of the particles in ``rows``."""
         return self._replace(errors_m=self.errors_m[rows], densities=self.densities[rows])
 
     def with_fresh(self, number: int) -> RadioBias:
-        """The same with further particles that remember nothing."""
+        """These biases, followed by ``number`` fresh particles that remember no range."""
         return self._replace(errors_m=np.pad(self.errors_m, (0, number)), densities=np.pad(self.densities, (0, number)))
 
 
 @dataclass(frozen=True, eq=False)
 class Gait:
-    """What n particles believe of the person's steps (:mod:`agents.tracking.stepped_motion`)."""
+    """The state that n particles need to move by the person's steps (:mod:`agents.tracking.stepped_motion`)."""
 
     offsets_rad: Floats
-    """(n,): what turns a direction of the phone's frame into the direction in which the person walks on the map."""
+    """(n,): the heading offset, which turns a direction in the phone's frame into the walking direction on the map."""
     strides: Floats
-    """(n,): the length of the person's steps, as a multiple of the reported one."""
+    """(n,): the length of the person's steps, as a multiple of the reported length."""
     slips: Floats
-    """(n, 2): passing errors of the last steps: the logarithm of their length's, and their direction's in radians."""
+    """(n, 2): short-lived errors of the last steps: of the logarithm of their length, and of their direction in
+    radians."""
     log_weights: Floats
-    """(n,). These particles are not equally likely, so that an unlikely explanation lasts until it is needed."""
+    """(n,): the logarithm of each particle's weight. The weights differ, so that an unlikely hypothesis survives until
+    it is needed."""
     trails: Floats
     """(n, k, 2), metres: the last positions of each particle, a few steps apart, the oldest first."""
     path: tuple[Point, ...] = ()
-    """The likeliest positions before those."""
+    """The likeliest positions from before the trails begin, the oldest first."""
     trailed_m: float = 0.0
-    """The distance that the person has walked since the last of them."""
+    """The distance that the person has walked since the last position of the trails."""
     headings_rad: tuple[float, ...] = ()
     """The directions of the last steps in the phone's frame, the oldest first."""
     is_regripped: bool = False
@@ -71,15 +75,15 @@ class Gait:
     doubt: float = 0.0
     """How much the walls and the evidence have lately contradicted all particles, as a log-likelihood."""
     is_askew: Bools = field(default_factory=lambda: np.zeros(0, np.bool_))
-    """(n,): whether a particle has begun, at the last change of grip, with a phone that need not point ahead. It is
-    false for all unless a compass and the map's north tell where ahead is."""
+    """(n,): whether a particle drew its offset from all directions at the last change of grip, instead of assuming that
+    the phone points ahead. It is false for all particles unless a compass and the map's north tell where ahead is."""
 
     def __post_init__(self) -> None:
         if not len(self.is_askew):
             object.__setattr__(self, "is_askew", np.zeros(len(self.strides), np.bool_))
 
     def of_rows(self, rows: Ints) -> Gait:
-        """What some of the particles believe."""
+        """The gait of the particles in ``rows``."""
         return replace(
             self,
             offsets_rad=self.offsets_rad[rows],
@@ -91,7 +95,7 @@ class Gait:
         )
 
     def joined(self, others: Gait) -> Gait:
-        """The same with further particles."""
+        """The gait of these particles, followed by the particles of ``others``."""
         return replace(
             self,
             offsets_rad=np.concatenate([self.offsets_rad, others.offsets_rad]),
@@ -104,14 +108,17 @@ class Gait:
 
     @property
     def weights(self) -> Floats:
-        """(n,): the chance of each particle. They add up to 1."""
+        """(n,): the probability of each particle. They add up to 1."""
         weights = np.exp(self.log_weights - self.log_weights.max())
         return np.asarray(weights / weights.sum())
 
 
 @dataclass(frozen=True, eq=False)
 class ParticleTrack:
-    """Particles that are equally likely, unless they have a :attr:`gait`. Only the tracker itself sees such a track."""
+    """The particles that estimate a person's position and velocity at one time.
+
+    They are equally likely, unless the track has a :attr:`gait`. Only the tracker itself sees a track with a gait.
+    """
 
     time_s: float
     places: Floats
@@ -119,15 +126,16 @@ class ParticleTrack:
     velocities: Floats
     """(n, 2) float, m/s."""
     footprints: tuple[Footprint, ...] = ()
-    """The path that the person came, oldest first (:mod:`agents.tracking.habit`)."""
+    """The path that the person has walked, oldest first (:mod:`agents.tracking.habit`)."""
     stop: Footprint | None = None
-    """Where the person has stayed, and since when."""
+    """The position near which the person has stayed until now, and the time at which they arrived."""
     biases: Mapping[str, RadioBias] = field(default_factory=dict)
-    """By peer; empty unless the person wears a tag."""
+    """Peer → what the particles remember of its last range. Empty unless the person wears a tag."""
     was_lost: bool = False
-    """Whether the tag has been silent for long, and has not been ranged from two places on its storey since."""
+    """Whether the worn tag fell silent for a long time, and has not been ranged from two positions on its storey
+    since."""
     found_from: Point | None = None
-    """The first of these places, while it is the only one."""
+    """The first position from which a lost tag was ranged again, until there is a second one."""
     gait: Gait | None = None
     is_stepped: bool = False
     """Whether the person's steps have gone into the track. A phone may be wrong or lie, so no robot's safety may rest

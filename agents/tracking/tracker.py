@@ -1,12 +1,14 @@
-"""The part of a peer that turns what it knows of the person into a :class:`~agents.tracking.target.Target`.
+"""The trackers that turn a peer's measurements of a person into a :class:`~agents.tracking.target.Target` for planning.
 
-The feasible set is often an arc through a wall, or has parts behind walls, so its middle may lie in the wrong room.
-Every voter therefore runs a particle filter, and reports the position in the set that it finds likely. While a voter's
-filter rests, that voter notes where the middle of the set goes, so that it still learns the person's habit.
+The *feasible set* holds all positions that agree with the ranges. It is often an arc through a wall, or has parts
+behind walls, so its centre may lie in the wrong room. Every voter (the base station and each robot) therefore runs a
+particle filter, and reports a likely position within the set. The filter's estimate is the *track*. A voter that does
+not use its track is on *standby*: it only notes where the centre of the set goes, so that it still learns how the
+person walks (:mod:`agents.tracking.habit`).
 
 A person's steps go only into the track of the base station, and of a robot while it leads
-(:mod:`agents.tracking.late_steps`). The other robots track the person from ranges, so that their guards may read their
-tracks.
+(:mod:`agents.tracking.late_steps`). The other robots track the person from ranges, because a robot's guard ignores a
+track that rests on steps.
 """
 
 from __future__ import annotations
@@ -45,32 +47,33 @@ from planning.arrays import Floats
 from protocol.messages import Envelope, EstimateReport, Point, State, Steps
 
 DRIFT_OVER_S: Final = 2.0
-"""Time over which the drift of a set is measured. Its middle jumps with every range, so that less would be noise."""
+"""Time over which the velocity of the feasible set's centre is measured. The centre jumps with every range, so a
+shorter time would give only noise."""
 
 BESIDE_M: Final = 0.2
-"""A body that scanners see farther from the feasible set is somebody else."""
+"""A body that scanners see farther than this from the feasible set is somebody else."""
 
 FRESH_S: Final = 0.2
-"""A track of this age is good enough for the reported position."""
+"""Greatest age of a track from which the reported position is taken."""
 
 SHORT_SLACK_S: Final = 0.4
-"""A peer that is short of processor time makes do with a track that is so much older."""
+"""Additional age of a track that a peer accepts while it is short of processor time."""
 
-COMPARED: Final = 100
-"""About so many particles are compared to find the middle one."""
+COMPARED_PARTICLES: Final = 100
+"""Approximate number of particles among which the most central one is sought."""
 
-STEPPED_S: Final = 0.5
-"""A track with steps advances at least so often, and at most once in :data:`FRESH_S`."""
+STEPPED_PERIOD_S: Final = 0.5
+"""Longest time between two updates of a track with steps. The shortest is :data:`FRESH_S`."""
 
 STANDBY_S: Final = 2.4
-"""A peer whose track is this old does not plan, and follows the middle of the set instead."""
+"""Age of a track at which a peer goes on standby. A peer that plans updates its track more often."""
 
 
 class AnnouncedTracker:
     """Follows a person who announces position and path.
 
     Args:
-        person: the name.
+        person: the person's name.
         reports: the latest reports, with the person's intent.
         chains: how many separate chains the person should have.
     """
@@ -91,10 +94,10 @@ class AnnouncedTracker:
         return None if intent is None else Glance(intent.position)
 
     def target(self, now_s: float) -> Target | None:
-        """The person now; None if nothing is known of their path.
+        """The person's present target; None if nothing is known of their path.
 
-        The team goes on making the chain to a person who is not heard any more. So a part of the team that hears
-        neither the person nor the base station does not stand there for good.
+        The team keeps building the chain to a person who is not heard any more. Otherwise a partition that hears
+        neither the person nor the base station would stand still for ever.
         """
         path = self._reports.agent_way(now_s, self._person)
         if not path:
@@ -103,7 +106,7 @@ class AnnouncedTracker:
         return Target(name=self._person, announced_path=path, is_heard=is_heard, chains=self._chains)
 
     def latest(self, now_s: float) -> Target | None:
-        """The same as :meth:`target`."""
+        """The result of :meth:`target`, which is cheap for a person who announces their path."""
         return self.target(now_s)
 
     def motion(self, now_s: float) -> tuple[tuple[Point, ...], float] | None:
@@ -112,7 +115,7 @@ class AnnouncedTracker:
         intent = self._reports.intent(self._person)
         return (path, 0.0 if intent is None else math.hypot(*intent.velocity)) if path else None
 
-    def fresh_track(self, time_s: float) -> ParticleTrack | None:  # noqa: ARG002 - the path says it all
+    def fresh_track(self, time_s: float) -> ParticleTrack | None:  # noqa: ARG002 - the path is announced
         """None: a person who announces every path needs no track."""
         return None
 
@@ -122,16 +125,16 @@ class RangedTracker:
 
     Args:
         team: names the peers.
-        person: whom it follows.
-        ranging: has the rate of ranges.
-        name: of this peer.
-        reports: tell where the other peers are.
+        person: the person to follow.
+        ranging: gives the rate of ranges, and where the tag is worn.
+        name: the name of this peer.
+        reports: the latest reports, with the positions of the other peers.
         estimate: the shared feasible set, and its ranges; None without a ranging kit.
-        tables: returns those of the present map.
-        planning: says how many chains the person should have, and whether robots can take posts beside them.
-        height: knows the barometers of a building.
-        has_called: says whether the person has called for help, and does not walk.
-        leads: says whether this peer leads or acts.
+        tables: returns the precomputed tables of the present map.
+        planning: gives the number of chains that the person should have, and whether robots can take posts beside them.
+        height: bounds the person's elevation in a building by barometers.
+        has_called: returns whether the person has called for help, and does not walk.
+        leads: returns whether this peer is the leader or an acting leader.
     """
 
     next_s = math.inf
@@ -151,42 +154,47 @@ class RangedTracker:
         leads: Callable[[], bool] = lambda: False,
     ) -> None:
         self.signals: Callable[[], HeardSignals | None] = lambda: None
-        """Returns how well the members hear the person's radio. It counts while fewer than two range them."""
+        """Returns the margins of the links to the person's radio. They are used while fewer than two peers range the
+        person."""
         self._height = height
         self._has_called = has_called
         self._person = person
         self._name = name
         self._estimate = estimate
         self._chains = planning.redundancy
+
         self._observations = Observations(team, ranging, name, reports, estimate, height, lambda: self.signals())
         self.steps = LateSteps(person) if person.has_steps else None
-        """Has the track of a person with steps."""
+        """Runs the filter on the person's steps; None for a person without steps."""
         self._reports_track: Callable[[], bool] = (lambda: True) if name == team.base else leads
         self._finds_standing = planning.motion == "steering"
         self.hears = frozenset({"state"} if team.envelope.scanner or team.envelope.has_driver else ())
         self.hears |= {"steps", "estimate"} if person.has_steps else set()
         # If there is only one person, the body that a scanner reports can be nobody else.
         self.sightings = Sightings(person.speed_m_s, self._may_be_at if len(team.persons) > 1 else lambda *_: True)
+
         self._supply = FilterSupply(person.name, tables)
         self._space = self._supply.wanted.world.free.space
         self.track: ParticleTrack | None = None
         """The latest track; None before the first range or step."""
         self._standby: TargetSet | None = None
-        """The set in whose middle the track is; None while the filter makes the track."""
+        """On standby, the feasible set whose centre serves as the track; None while the filter makes the track."""
         self._sighted_s = -math.inf
         """The time of the last track that scanners alone have made."""
         self._has_tag = ranging.tag is not None
         self._standing = StandingWatch(1.0 / ranging.rate_hz, has_tag=self._has_tag)
         self._middles: deque[tuple[float, Point]] = deque()
-        """Time and middle of the sets within the last :data:`DRIFT_OVER_S`, and of the one before; oldest first."""
+        """Time and centre of the feasible sets of the last :data:`DRIFT_OVER_S`, and of one more; oldest first."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Take in sightings and steps. Follow the steps, or the recorded set, if no plan has advanced the track."""
+        """Take in sightings and steps. If no plan has updated the track, follow the steps or the recorded set."""
         if isinstance(event, Heard) and self.steps is not None:
             self._hear_steps(self.steps, event.envelope, now_s)
+
         if (job := self._supply.begin_job()) is not None:
             return (job,)
         self._supply.note(event)
+
         if isinstance(event, Heard) and isinstance(state := event.envelope.body, State):
             self.sightings.note(event.envelope.sender, state.person_at, now_s)
         elif isinstance(event, Woken):
@@ -194,7 +202,7 @@ class RangedTracker:
             self.sightings.look(now_s)
             region = None if self._estimate is None else self._estimate.recorded
             if self._steps_in_use() is not None:
-                if self.track is None or now_s >= self.track.time_s + STEPPED_S - EARLY_S:
+                if self.track is None or now_s >= self.track.time_s + STEPPED_PERIOD_S - EARLY_S:
                     self._update(now_s)
             elif region is not None and region is not self._standby:
                 self._stand_by(region)
@@ -203,21 +211,21 @@ class RangedTracker:
         return ()
 
     def goal(self) -> None:
-        """Nothing: the person announces no goal."""
+        """None, because the person announces no goal."""
 
     def glance(self, now_s: float) -> Glance | None:
-        """The middle of the set, who ranges the person, and whether they stand; None while nobody does."""
+        """The feasible set's centre, the ranging peers, and whether the person stands; None while no peer ranges."""
         known = None if self._estimate is None else self._estimate.where(now_s)
         seen_by = self._ranged_by(now_s)
         circle = None if known is None or not seen_by else known[0].circle
         return None if circle is None else Glance(circle[0], seen_by, self._find_standing(now_s) is not None)
 
     def recorded(self, now_s: float) -> tuple[TargetSet | None, frozenset[str]]:
-        """The set as it was last recorded, at no cost, and the peers that range the person now."""
+        """The last recorded feasible set, and the peers that range the person now. This computes no new set."""
         return None if self._estimate is None else self._estimate.recorded, self._ranged_by(now_s)
 
     def target(self, now_s: float) -> Target | None:
-        """The person now, for planning. Before the first range the target has neither region nor track.
+        """The person's present target, for planning. Before the first range it has neither region nor track.
 
         None without a ranging kit, because such a team has no robots to plan for.
         """
@@ -237,13 +245,13 @@ class RangedTracker:
         )
 
     def latest(self, now_s: float) -> Target | None:
-        """The person with the latest track, at no cost; None before the first range or step."""
+        """A target with the latest track, which is not updated for this; None before the first range or step."""
         if self.track is None:
             return None
         return Target(name=self._person.name, track=self.track, ranged_by=self._ranged_by(now_s))
 
     def fresh_track(self, time_s: float) -> ParticleTrack | None:
-        """The filter's track at a recent time, or a later one; None before the first range or step."""
+        """The filter's track, updated if it is older than ``time_s``; None before the first range or step."""
         if self.track is None or self._standby is not None or self.track.time_s < time_s - self._slack_s:
             self._update(time_s if self.track is None else max(time_s, self.track.time_s))
         return self.track
@@ -260,24 +268,29 @@ class RangedTracker:
         self._update(now_s)
         if self.track is None or steps.settled is None:
             return None
+
         late_s = now_s - max(steps.read_s, self._person.enters_s)
         age_s = late_s if late_s > ON_TIME_S else 0.0
         place = find_likely_place(self.track, steps.settled, self._space, age_s, steps.log.stepped_s)
         return replace(place, started_s=steps.started_s)
 
     def likely_positions(self, region: TargetSet) -> Floats | None:
-        """Some of the particles that lie in the present set: (n, 2), metres. None while no filter follows it."""
+        """A sample (n, 2), metres, of the particles in the feasible set; None while the filter does not run."""
         time_s = region.time_s
         if self.track is None or self._standby is not None or self.track.time_s < time_s - FRESH_S - self._slack_s:
             self._update(time_s if self.track is None else max(time_s, self.track.time_s))
         shape = None if self._estimate is None else self._estimate.state_at(time_s).region
         if self.track is None or self._standby is not None or shape is None:
             return None
-        places = self.track.places[:: len(self.track.places) // COMPARED or 1]
+        places = self.track.places[:: len(self.track.places) // COMPARED_PARTICLES or 1]
         return np.asarray(places[shapely.contains_xy(shape, places[:, 0], places[:, 1])])
 
     def likely_position(self, region: TargetSet) -> Point:
-        """The middle one of the particles that lie in the present set; the set's centre if none does."""
+        """The most central of the particles that lie in the feasible set.
+
+        If no particle lies there, the result is the set's centre, or in a building a sample of the set that agrees with
+        the barometers.
+        """
         if (places := self.likely_positions(region)) is None:
             return region.center
         if not len(places):
@@ -301,11 +314,12 @@ class RangedTracker:
             steps.note_published(said.track, now_s)
 
     def _steps_in_use(self) -> LateSteps | None:
+        """The filter on steps, if it can begin and this peer is the base station or leads; else None."""
         steps = self.steps
         return steps if steps is not None and steps.can_begin and self._reports_track() else None
 
     def _nearest_allowed(self, height: HeightWatch, region: TargetSet) -> Point:
-        """The sample of a set in a building that agrees with the barometers, and is nearest to the track."""
+        """Of the feasible set's samples that agree with the barometers, the one that is nearest to the track."""
         assert self.track is not None
         samples = np.array(region.samples)
         samples = samples[height.allows(samples, region.time_s)]
@@ -313,7 +327,7 @@ class RangedTracker:
         return x, y
 
     def _update(self, now_s: float) -> TargetSet | None:
-        """Advance the track to the present, and return the present set."""
+        """Advance the track to the present, and return the present feasible set."""
         self._supply.want_present()
         region = self._find_region(now_s)
         steps = self._steps_in_use()
@@ -325,6 +339,7 @@ class RangedTracker:
         return region
 
     def _find_region(self, now_s: float) -> TargetSet | None:
+        """The present feasible set. On a partly explored floor, only its explored part."""
         estimate = self._estimate
         explored = self._supply.wanted.world.guessed
         if estimate is None or (region := estimate.target(now_s)) is None:
@@ -345,21 +360,29 @@ class RangedTracker:
         return known is not None and known[0].is_near(BESIDE_M + walked_m, position)
 
     def _stand_by(self, region: TargetSet) -> None:
+        """Replace the track by the centre of the feasible set, unless the filter has recently made it from ranges."""
         track = self.track
         if self._standby is not None or track is None or track.is_stepped or region.time_s >= track.time_s + STANDBY_S:
             self._standby = region
             self._follow(ParticleTrack(region.time_s, np.array([region.center]), np.zeros((1, 2))), region)
 
     def _scan(self, time_s: float) -> tuple[Fix | None, EmptyFloor | None]:
-        """Where scanners see the person, and where this peer's own shows that a person with a worn tag is not."""
+        """The evidence of the scanners: a fix of the person, or else the floor that this peer's scan shows empty.
+
+        The empty floor is used only for a person with a worn tag.
+        """
         empty = self.sightings.empty_floor(time_s) if self._has_tag else None
         if (seen := self.sightings.track(time_s)) is None:
             return None, empty
+
+        # The fix extrapolates a straight walk. If the scan shows nobody there, the person has turned.
         x, y = self._space.mean(seen.places).tolist()
         has_turned = empty is not None and seen.velocities.any() and empty.contains(np.array([(x, y)]))[0]
-        return (Fix(seen), None) if not has_turned and self._may_be_at((x, y), time_s) else (None, empty)
+        is_valid = not has_turned and self._may_be_at((x, y), time_s)
+        return (Fix(seen), None) if is_valid else (None, empty)
 
     def _advance(self, follower: ParticleFilter, region: TargetSet) -> None:
+        """Update the track without steps, to the time of the feasible set."""
         before = self.track
         fix, empty = self._scan(region.time_s)
         if fix is not None:
@@ -368,16 +391,20 @@ class RangedTracker:
             self._sighted_s = region.time_s
         else:
             moment = self._observations.gather(region.time_s, region, follower.ranging, empty)
-            if self._standby is not None or (before is not None and before.is_stepped):
+            was_stepped = before is not None and before.is_stepped
+            if self._standby is not None or was_stepped:
                 before = follower.begin(self._standby or region)
+            # If the scanners have just lost the person, go on from the last sighting.
             if empty is not None and before is not None and before.time_s == self._sighted_s:
                 before = follower.on_floor(self.sightings.rewind(before))
+
         self._standby = None
         self._follow(follower.advance(before, moment), region)
 
     def _advance_by_steps(
         self, follower: ParticleFilter, steps: LateSteps, region: TargetSet | None, now_s: float
     ) -> None:
+        """Update the track with steps, unless it is younger than :data:`FRESH_S`."""
         if self.track is not None and self.track.is_stepped and now_s < self.track.time_s + FRESH_S:
             return
         moment = self._observations.gather(now_s, region, follower.ranging, *self._scan(now_s))
@@ -385,6 +412,7 @@ class RangedTracker:
         self._follow(steps.advance(follower, moment, self.track), region)
 
     def _follow(self, track: ParticleTrack, region: TargetSet | None) -> None:
+        """Store a new track with its footprints, and note the centre of the feasible set for the drift."""
         if self.steps is not None and not track.is_stepped:
             self.steps.rest()
         self.track = leave_footprint(self.track, track)
@@ -394,6 +422,7 @@ class RangedTracker:
                 self._middles.popleft()
 
     def _drift_m_s(self) -> Point:
+        """The velocity of the feasible set's centre; zero until it has been observed for long enough."""
         if not self._middles or (lasts_s := self._middles[-1][0] - self._middles[0][0]) < DRIFT_OVER_S / 2:
             return 0.0, 0.0
         x0, y0 = self._space.project(self._middles[0][1], self._middles[-1][1])
