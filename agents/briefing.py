@@ -128,7 +128,7 @@ class Person:
     is_located: bool = True
     """False if the person neither announces nor is ranged. The team then knows only which radios hear them."""
     range_bias_m: float = 0.0
-    """All ranges to this person are known to read so much too long."""
+    """Known length by which all ranges to this person read too long."""
     priority: int = 0
     """If the robots are too few, the team keeps the persons with the higher numbers."""
     enters_s: float = 0.0
@@ -256,7 +256,7 @@ class Rates:
     planning_period_s: float
     """Longest time between two checks by the leader whether the deployment still serves."""
     retreat_after_s: float
-    """After so long without a leader, robots drive back along their paths."""
+    """Time without a leader after which robots drive back along their paths."""
 
 
 class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
@@ -277,7 +277,7 @@ class Ranging(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     outliers: float = 0.05
     """Share of ranges that may be wrong by any amount before the team doubts ``bound_m``."""
     bias_m: dict[str, float] = {}
-    """By peer: its ranges are known to read so much too long. By person: all ranges to that person do, besides."""
+    """Known length by which ranges read too long: by the ranging peer, and by the ranged person. The two add up."""
     scale: dict[str, float] = {}
     """By peer: measured metres per true metre, if known."""
     tag: Tag | None = None

@@ -104,7 +104,7 @@ class Scan:
     """The scanner's least range: nearer obstacles give no echo. None: with ``hides_failures``, it is that of the
     nearest echo so far, and at most 1 m."""
     reach_m: float | None = None
-    """The scanner's greatest range. A ray that reads so much has no echo. None: as the scenario states."""
+    """The scanner's greatest range. A ray that reads this range has no echo. None: as the scenario states."""
     centre_at: tuple[float, float] = (0.0, 0.0)
     """Where the robot's centre is: metres ahead of the scanner, and to its left."""
 
@@ -277,7 +277,7 @@ class WayDriver(RobotDriver, Protocol):
     """A body that cannot turn or stop at once, so it needs to know its way. It is never told to :meth:`drive`."""
 
     def follow(self, way: Sequence[Point], speed_m_s: float, for_s: float) -> None:
-        """Follow a way for so long at most, then brake along it. Without a way, brake along the one before.
+        """Follow a way for at most ``for_s``, then brake along it. Without a way, brake along the one before.
 
         Args:
             way: the path's next waypoints, metres, map frame. It must be able to stand at the last one.
@@ -299,7 +299,7 @@ class VelocityDriver(Protocol):
         """Counter-clockwise from the x axis."""
 
     def turn_wheels(self, speed_m_s: float, turning_rad_s: float, for_s: float) -> None:
-        """Drive at a speed along the heading and turn at a rate for so long at most, then brake straight on."""
+        """Drive at a speed along the heading and turn at a rate for at most ``for_s``, then brake straight on."""
 
 
 @runtime_checkable
@@ -358,7 +358,7 @@ class TurningBody(Protocol):
     """A body that may turn on the spot while it is lost."""
 
     def may_turn(self, for_s: float) -> None:
-        """Stand, or turn on the spot for at most so long if that may improve the pose."""
+        """Stand, or turn on the spot for at most ``for_s`` if that may improve the pose."""
 
 
 @runtime_checkable

@@ -180,13 +180,13 @@ class SimulatedFaults(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_
     """What the built-in radio does besides its noise, whatever the team is told."""
 
     bias_m: dict[str, float] = {}
-    """By peer: its ranges read so much too long; of a person: all ranges to that person."""
+    """Length by which ranges read too long: for a peer, its own ranges; for a person, all ranges to that person."""
     scale: dict[str, float] = {}
     """By peer: measured metres per true metre."""
     through_walls: bool = False
     """Whether it answers through walls."""
     wall_m: float = 0.0
-    """Ranges through walls read so much longer."""
+    """Length by which ranges through walls read longer."""
     outliers: float = 0.0
     """Share of ranges that read ``outlier_m`` too long."""
     outlier_m: float = 2.0
@@ -315,7 +315,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     a certified motion, as in the thesis. Stored missions without this field drove in stages. A mission that needs more
     than the stages offer runs by steering all the same (:meth:`as_run`)."""
     retreat_after_s: float = 10.0
-    """After so long without a leader, robots go back the way that they have come
+    """Time without a leader after which robots go back the way that they have come
     (:mod:`agents.thesis.stages.retreat`)."""
     leave_chain_to_find: bool = True
     """Whether robots leave the chain to look for a person who has been lost for long

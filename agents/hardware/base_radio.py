@@ -21,7 +21,7 @@ FRESH_S: Final = 1.0
 """An older reading of the barometer is dropped."""
 
 SILENT_S: Final = 8.0
-"""A barometer without a reading for so long is worth a word."""
+"""Time without a reading after which a barometer is reported."""
 
 
 class BaseRadio(CheckedDriver):

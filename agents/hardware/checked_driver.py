@@ -61,25 +61,26 @@ from planning.environment import Environment
 from protocol.messages import Point
 
 LOOKS_S: Final = 0.05
-"""A live peer waits so long for a look at its body. What comes later counts at its next look."""
+"""Longest time that a live peer waits for a look at its body. A later answer counts at its next look."""
 
 BUILDS_EVERY_S: Final = 2.0
 """Time until a driver that could not be built is tried again: its robot may be switched on later."""
 
 VIRTUALLY_HANGS_S: Final = 10.0
-"""In virtual time there is no late answer: a call that takes so long on the wall clock counts as never returning."""
+"""In virtual time there is no late answer: a call that takes this long on the wall clock counts as never returning."""
 
 FIRST_S: Final = 2.0
-"""A body has so long to find out where it is before that is worth a word."""
+"""Time that a body has to find out where it is, before the delay is reported."""
 
 ARRIVES_S: Final = 8.0
-"""The first pose of a driver that waits for messages may take so long before that is a fault. DDS needs up to 4 s."""
+"""Time after which a missing first pose is a fault, for a driver that waits for messages. DDS needs up to 4 s."""
 
 BATTERY_S: Final = 10.0
-"""A reading of the battery counts for so long."""
+"""Time for which a reading of the battery is valid."""
 
 STALE_PERIODS: Final = 2.5
-"""The peer itself steers a body that takes velocities. So that stands when its last pose is so many periods old."""
+"""Age of the last pose, in control periods, at which a body that takes velocities is stopped. The peer itself steers
+such a body."""
 
 _SENSORS: Final = {
     "scans": "laser_scan",
@@ -277,7 +278,7 @@ class CheckedDriver:
         self._pass_on(command if drives else None)
 
     def may_turn(self, for_s: float) -> None:
-        """Stand, or turn on the spot for at most so long if that may improve the pose."""
+        """Stand, or turn on the spot for at most ``for_s`` if that may improve the pose."""
         for_s = self._turning_s(for_s)
         self._pass_on(_Command((), 0.0, for_s, monotonic()) if for_s > 0.0 else None)
 

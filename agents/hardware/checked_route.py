@@ -37,7 +37,7 @@ ARRIVED_M: Final = 0.3
 """A path with less left is finished."""
 
 MOST_CORNERS: Final = 24
-"""A route has at most so many, since it crosses the radio ten times a second."""
+"""Greatest number of corners of a route, which crosses the radio ten times a second."""
 
 
 class CheckedRoute:

@@ -30,7 +30,7 @@ OLDEST_S: Final = FRESH_S + 0.5
 """If the first ray is older, even the last ray of the slowest scanner is too old to drive on."""
 
 LATE_SCANS: Final = 10
-"""Scans are steadily late if so many in a row expire before the next one can come."""
+"""Scans are steadily late if this many in a row expire before the next one can come."""
 
 TOO_NARROW: Final = "so it does not drive; use a scanner that sees the whole front, at least 180°"
 """The end of the sentence about a narrow scanner on which the team relies."""

@@ -23,7 +23,7 @@ HANGS_S: Final = 2.0
 """A look that takes longer counts as hanging."""
 
 MOST_READINGS: Final = 2000
-"""Only the latest so many readings of an IMU count in one look, so that they cannot hold up the peer."""
+"""Number of an IMU's latest readings that count in one look. More could hold up the peer."""
 
 MOST_ADDRESSES = 8
 LONGEST_ADDRESS = 64
@@ -73,7 +73,7 @@ class CheckedSensor:
             self._look, self._asked_s = self._thread.call(self._see, radios), monotonic()
 
     def take(self, waits_s: float = 0.0) -> Readings | None:
-        """The readings of the look that has begun, after waiting at most so long; None while it lasts."""
+        """The readings of the look that has begun, after waiting at most ``waits_s``; None while it lasts."""
         if self._look is None:
             return None
         if not wait([self._look], waits_s).done:
@@ -86,7 +86,7 @@ class CheckedSensor:
         return look.result()
 
     def close(self, waits_s: float = 0.5) -> None:
-        """Have the sensor release its device, and wait at most so long for that."""
+        """Have the sensor release its device, and wait at most ``waits_s`` for that."""
         wait([self._thread.call(self._try, "close")], waits_s)
 
     def _see(self, radios: tuple[str, ...]) -> Readings:

@@ -33,13 +33,14 @@ SLIP_S: Final = 0.5
 
 
 BUMPED_S: Final = 0.15
-"""For so long its bumper tells of a contact."""
+"""Time for which the bumper reports a contact."""
 
 STEADY: Final = 0.15
 """Share of each tick's pose in the controller's own estimate of its place; the rest is dead reckoning."""
 
 FORGOTTEN: Final = 30
-"""After so many ticks, less than a hundredth of that estimate is left. So a body that stands long costs no more."""
+"""Number of ticks after which less than a hundredth of the controller's own estimate is left. So a body that stands for
+longer costs no more."""
 
 
 class DifferentialDriver:
@@ -165,7 +166,7 @@ class DifferentialDriver:
         self.follow((end,) if velocity != (0.0, 0.0) else (), math.hypot(*velocity), for_s)
 
     def follow(self, way: Sequence[Point], speed_m_s: float, for_s: float) -> None:
-        """Follow a way for so long at most, then brake along it. Without a way, brake along the one before.
+        """Follow a way for at most ``for_s``, then brake along it. Without a way, brake along the one before.
 
         Args:
             way: its next waypoints, metres, map frame. It stands at the last one.

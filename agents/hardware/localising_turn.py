@@ -27,18 +27,20 @@ SHORTEST_S: Final = 0.01
 """Less time than this is none: rounding would never use it up."""
 
 REGAINED: Final = 0.25
-"""A robot regains so many seconds of turning with each second in which it knows its position."""
+"""Seconds of turning that a robot regains with each second in which it knows its position."""
 
 WELL_BELOW: Final = 0.8
+"""Share of ``pose_error_m`` down to which a robot turns on. A robot that is only just below the bound would be lost
+again after a few centimetres, and each loss stops the team for a new plan."""
+
 SETTLES_S: Final = 2.0
-"""Within ``pose_error_m``, a robot turns on until its error is that share of it, or for so long. A robot that is only
-just below the bound would be lost again after a few centimetres, and each loss stops the team for a new plan."""
+"""Longest time for which a robot turns on once its error is within ``pose_error_m``."""
 
 NEW_ESTIMATE: Final = 1.5
 """An error that grows by this factor after the robot has given up comes from a new initial pose. It turns again."""
 
 SCAN_S: Final = 1.0
-"""A scan shows for so long that the robot has room."""
+"""Time for which a scan shows that the robot has room."""
 
 
 class LocalisingTurn:

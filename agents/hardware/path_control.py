@@ -17,7 +17,7 @@ from agents.hardware.wheel_limits import BUILT_IN_LIMITS, WheelLimits
 from protocol.messages import Point
 
 AHEAD_M: Final = 0.6
-"""The body aims at most so far ahead."""
+"""Greatest distance ahead at which the body aims."""
 
 CUTS_M: Final = 0.045
 """Greatest distance between the way and the line to the point that it aims at."""

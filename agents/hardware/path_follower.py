@@ -17,7 +17,7 @@ from planning.space import Space
 from protocol.messages import Point
 
 ROUNDING_M: Final = 1e-9
-"""Rounding may put a body so far outside its free space."""
+"""Distance by which rounding may put a body outside its free space."""
 
 ARRIVED_M: Final = 1e-3
 """Nearer than this, a corner counts as passed and a target as reached."""
@@ -30,8 +30,8 @@ BESIDE_M = 0.3
 from the way to there, too: it drives on for a while when its mind hangs."""
 
 TIP_M = 0.05
-"""A body with inertia has passed the tip of a hairpin bend that is so near. Its steering turns back a little nearer
-than this. If the tip were still ahead then, the body would rock back and forth for good."""
+"""A body with inertia has passed the tip of a hairpin bend that is within this distance. Its steering turns back a
+little nearer than this. If the tip were still ahead then, the body would rock back and forth for good."""
 
 ASTRAY_M = 0.01
 """An exact body that is farther than this from its way has left it: the certificate does not cover its place."""

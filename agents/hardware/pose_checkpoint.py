@@ -20,7 +20,7 @@ SLACK_M: Final = 0.1
 """A body may move this much farther, besides the errors of two poses, before that counts as a jump."""
 
 STEADY_S: Final = 1.0
-"""After so long without another jump, a body is believed to be where it says."""
+"""Time without another jump after which a body is believed to be where it says."""
 
 
 class PoseCheckpoint:

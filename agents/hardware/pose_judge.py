@@ -39,9 +39,11 @@ TOLERATED_M: Final = 0.7
 """A localiser that is off by up to this is corrected. One that is farther off has lost the robot."""
 
 NEW_POSE_M: Final = 0.35
+"""A localiser that moves the robot by more than this at once was given a new pose. AMCL also jumps this far by itself,
+so a position that a corner has proven gives way only to a jump beyond the reach of the search."""
+
 NEW_POSE_RAD: Final = 0.5
-"""A localiser that moves or turns the robot by more at once was given a new pose. AMCL also jumps so far by itself, so
-a position that a corner has proven gives way only to a jump beyond the reach of the search."""
+"""A localiser that turns the robot by more than this at once was given a new pose."""
 
 NUDGE_M: Final = 0.17
 """Scans move the pose farther only if they rule out the pose before. A row of cabinets looks like a nearer wall."""
@@ -56,11 +58,13 @@ SEARCHES_S: Final = 0.35
 """Least time between two searches for a better pose that find none."""
 
 FULL_HITS: Final = 90
-"""So many hits do not vanish from one scan to the next unless the robot is moved, or its scanner is covered."""
+"""Number of hits that do not vanish from one scan to the next unless the robot is moved, or its scanner is covered."""
 
 SAME_SCENE_M: Final = 0.25
+"""Most hits of a scan lie within this distance of the hits of the scan before."""
+
 SAME_SCENE_S: Final = 1.0
-"""Most hits of a scan lie so near to those of the scan before, if that is no older than this."""
+"""Greatest age of the earlier scan with which a scan is compared."""
 
 
 @dataclass(slots=True)

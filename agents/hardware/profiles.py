@@ -73,7 +73,7 @@ ROS_USUAL_LATENCY_S: Final = 0.15
 """The usual time until a ROS 2 robot obeys: the part of :data:`ROS_LATENCY_S` for link and base."""
 
 ROS_TIMEOUT_S: Final = 0.5
-"""A ROS 2 base keeps its last velocity for so long, as it is sold or with ``examples/ros2_watchdog.py``."""
+"""Time for which a ROS 2 base keeps its last velocity, as it is sold or with ``examples/ros2_watchdog.py``."""
 
 SHORT_TIMEOUT_S: Final = 0.2
 """The timeout that the manual recommends for a fast robot: two control periods, so that a late command is no stop."""
@@ -121,7 +121,7 @@ class RobotProfile:
     unlocked_m_s: float | None = None
     """The limit of its wheels for an owner who states more than ``speed_m_s``, and so has unlocked it; None: none."""
     timeout_s: float | None = None
-    """Its base stops after so long without a command; None: it needs the watchdog."""
+    """Time without a command after which its base stops; None: it needs the watchdog."""
     configured_timeout_s: float = ROS_TIMEOUT_S
     """That time after the manual's steps. A simulated robot has it."""
     bringup: str = ""

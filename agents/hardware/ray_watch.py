@@ -31,10 +31,10 @@ DEAD_RAD = 1.5
 """A ray is dead if it has swept this angle in vain, over directions from which others had echoes within that time."""
 
 SUSPECT_S: Final = 1.0
-"""A ray that has shown nothing for so long may miss a leg, too. A shorter silence is mostly due to a dark surface."""
+"""A ray that has shown nothing for this long may miss a leg, too. A shorter silence is mostly due to a dark surface."""
 
 OUTAGE_DEG: Final = 27
-"""Rays that show nothing over so wide a sector are an *outage*: they may miss a leg from their first scan on."""
+"""Rays that show nothing over a sector of this width are an *outage*: they may miss a leg from their first scan on."""
 
 
 class RayWatch:

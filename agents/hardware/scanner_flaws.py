@@ -24,11 +24,16 @@ GRAZING: Final = 0.4
 """This share of the remaining echoes is lost where rays run along a surface."""
 
 LEG_RAYS = 31
+"""A leg is narrower than this number of rays."""
+
 LEG_BEFORE_M = 0.15
+"""Least distance by which a leg stands before its background."""
+
 LEG_WITHIN_M = 3.0
+"""Distance within which a leg loses only the share ``LEG_LOST`` of its echoes."""
+
 LEG_LOST = 0.03
-"""A leg is narrower than so many rays, and stands so far before its background. Within the second distance, it loses
-only this share of its echoes."""
+"""Share of the echoes that a near leg loses."""
 
 _PATCHES: Final = 127
 _DARKNESS: Final = np.random.default_rng(0).standard_normal((_PATCHES, _PATCHES))

@@ -17,7 +17,7 @@ WRITTEN_S: Final = 0.004
 """Real time between two writes."""
 
 LOOK_S: Final = 0.02
-"""A reader that waits looks at the clock after so much real time at the latest, because the pace may change."""
+"""Longest real time after which a waiting reader looks at the clock again, because the pace may change."""
 
 
 class SimulatorClock:

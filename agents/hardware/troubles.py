@@ -13,10 +13,10 @@ from typing import Final, Literal
 from agents.records import LogLine, Mishap
 
 QUIET_S: Final = 2.0
-"""Trouble is over when there has been no more of its kind for so long."""
+"""Trouble is over when there has been no more of its kind for this long."""
 
 LASTS_S: Final = 2.0
-"""Trouble that has recurred for so long is no single wrong answer."""
+"""Trouble that has recurred for this long is no single wrong answer."""
 
 MOST_REASONS: Final = 4
 """Further reasons of the same trouble are not said."""
@@ -69,7 +69,7 @@ class Troubles:
             self._mishaps.append(LogLine(level=level, text=f"{self._subject}: {text}"))
 
     def lasting(self, subject: str, for_s: float = LASTS_S) -> str:
-        """What has been wrong with a task for so long, and is not over; empty if nothing is."""
+        """What has been wrong with a task for ``for_s``, and is not over; empty if nothing is."""
         trouble = self._present.get(subject)
         return trouble.what if trouble is not None and trouble.last_s >= trouble.since_s + for_s else ""
 

@@ -16,16 +16,20 @@ from planning.arrays import Floats
 from protocol.messages import Point
 
 ROOM_M: Final = 0.1
-"""A robot turns only with so much room around its disc. It may stray by some centimetres, and the scanner of a small
-robot is blind within the disc itself."""
+"""Room that a robot needs around its disc to turn. It may stray by some centimetres, and the scanner of a small robot
+is blind within the disc itself."""
 
 WALKED_M: Final = 1.5
-"""A passer-by comes so far until a robot has ended its turn."""
+"""Distance that a passer-by walks until a robot has ended its turn."""
 
 NEARER_M = 0.1
+"""Distance by which a direction has to read less than before, to count as nearer."""
+
 NEARER_DEG = 3
+"""Number of degrees that have to read nearer, to show that something has approached."""
+
 BESIDE_DEG = 5
-"""Something has come nearer if so many degrees read so much less than all echoes in so wide a sector did before."""
+"""Width of the sector of earlier echoes with whose nearest one each direction is compared."""
 
 COMPARED_S = 0.5
 WAITS_S = 3.0

@@ -52,7 +52,7 @@ AGENT_PORT: Final = FIRST_PORT - 1
 """The driver of the first robot agent listens here, that of the second at the port below, and so on."""
 
 PATH_S: Final = 3.0
-"""A planned path counts for so long, unless it is repeated."""
+"""Time for which a planned path is valid, unless it is repeated."""
 
 REFUSED_S: Final = 5.0
 """A refused pose explains the lack of poses for this time."""
@@ -64,7 +64,7 @@ MOST_RANGES: Final = 64
 """Most ranges that wait to be read."""
 
 STOREY_S: Final = 1.0
-"""The storey is repeated so often, for a program that connects late."""
+"""Period at which the storey is repeated, for a program that connects late."""
 
 
 class ZenohDriver(Driver):

@@ -13,10 +13,10 @@ from itertools import pairwise
 from typing import Final
 
 GONE: Final = 2.5
-"""A node that has not been heard for so many intervals is no neighbour."""
+"""Number of intervals without being heard after which a node is no neighbour."""
 
 COUNTED: Final = 8.5
-"""The delivery is counted over so many intervals."""
+"""Number of intervals over which the delivery is counted."""
 
 SAME: Final = 0.4
 """Two times that are fewer intervals apart are those of one announcement."""

@@ -19,7 +19,7 @@ READS_EVERY_S: Final = 0.2
 """Each reading starts a conversion, which warms the chip."""
 
 FROZEN_S: Final = 4.0
-"""A working barometer does not repeat its value for so long."""
+"""A working barometer does not repeat its value for this long."""
 
 CHANNELS: Final = "in_pressure", "in_pressure0"
 

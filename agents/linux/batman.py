@@ -20,7 +20,7 @@ from agents.linux.faults import Unreadable, check_texts
 READS_EVERY_S: Final = 0.4
 
 SETTINGS_EVERY_S: Final = 10.0
-"""The host's own addresses and its interval are read again after so long."""
+"""Time after which the host's own addresses and its interval are read again."""
 
 ANSWERS_S: Final = 1.5
 

@@ -20,10 +20,11 @@ WEAKEST_DBM: Final = -120
 """No Wi-Fi card receives a weaker signal. -128 is the least that the kernel can say."""
 
 USELESS_S: Final = 3.0
-"""A card that hears stations, and gives no possible signal for so long, is reported."""
+"""A card that hears stations, and gives no possible signal for this long, is reported."""
 
 SPOILED_S: Final = 30.0
-"""Impossible powers enter the driver's means too, and most pass unseen. After one, no mean counts for so long."""
+"""Time for which no mean counts after an impossible power. Such powers enter the driver's means too, and most pass
+unseen."""
 
 
 class Station(NamedTuple):

@@ -55,10 +55,10 @@ PAUSE_S: Final = 2.0
 """A walker who has stood for longer enters the map, so that robots plan their paths around them."""
 
 SILENT_S: Final = 2.0
-"""A worn tag may miss its answers for so long in full sight. Its wearer must not enter the map meanwhile."""
+"""Time for which a worn tag may miss its answers in full sight. Its wearer must not enter the map meanwhile."""
 
 KIT_STARTS_S: Final = 10.0
-"""A ranging kit may give its first range so long after the first scan."""
+"""Time after the first scan by which a ranging kit gives its first range."""
 
 FRESH_S: Final = 0.35
 FARTHEST_M: Final = 7.0
@@ -164,7 +164,7 @@ class KnownBodies:
         radius_m = person.radius_m
         counts = np.bincount(runs)
         arms = np.column_stack([np.bincount(runs, hits[:, axis]) for axis in (0, 1)]) / counts[:, None] - origin
-        # The hits on a disc lie, on average, so far before its centre.
+        # The hits on a disc lie, on average, this far before its centre.
         centres = origin + arms * (1.0 + 0.25 * np.pi * radius_m / np.maximum(np.hypot(*arms.T), radius_m))[:, None]
         fits = np.abs(np.hypot(*(centres - own.anchor).T) - own.range_m) <= _slack_m(person, own, now_s)
         found = centres[fits & (counts > 1) & (widths_m <= WIDEST_M)]

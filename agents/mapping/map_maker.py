@@ -41,15 +41,17 @@ PERIOD_S: Final = 1.0
 """Least time between two revisions."""
 
 QUIET_S: Final = 5.0
-"""A slight change waits for so long after a revision, or for a greater change. Each revision costs all peers new
-tables, and robots avoid what they scan without the map."""
+"""Time after a revision for which a slight change waits, unless a greater change comes. Each revision costs all peers
+new tables, and robots avoid what they scan without the map."""
 
 LOOK_S: Final = 0.1
 """Time between two looks at what is due."""
 
 COLLECTS_S: Final = 0.3
+"""Time for which a new leader listens to the others before its first revision."""
+
 PATIENCE_S: Final = 3.0
-"""A new leader hears the others for so long before its first revision, and waits so long for a later one of theirs."""
+"""Longest time that a new leader waits for a later revision that another peer has."""
 
 MOST_SEEN: Final = 256
 """Tiles of one robot that enter a revision. It repeats the others."""

@@ -40,7 +40,7 @@ KEPT: Final = 4
 """Revisions whose tables are kept."""
 
 UNNOTICED_M: Final = (CLEAR + 1) * CELL_M
-"""A wall may stand so much farther out than the plan has it before scanners notice, and the person may go there."""
+"""Distance by which a wall may stand farther out than in the plan before scanners notice. The person may go there."""
 
 
 class Atlas:

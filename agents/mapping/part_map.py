@@ -24,7 +24,7 @@ FINDING: Final = "finding the partition's obstacles"
 """Name of the job beside the control loop."""
 
 OUTLASTS_S: Final = 4.0
-"""A part's obstacles stay for so long under a leader, until its revisions have them."""
+"""Time for which a part's obstacles stay under a leader, until its revisions have them."""
 
 
 class PartMap:

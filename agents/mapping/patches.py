@@ -37,6 +37,6 @@ def patched(before: MapCorrections, patch: MapPatch) -> MapCorrections | None:
 
 
 def is_within_limits(areas: Iterable[MapArea]) -> bool:
-    """Whether a revision may have so many areas and corners."""
+    """Whether a revision may have this many areas and corners."""
     corners = [len(area.outline) + sum(map(len, area.holes)) for area in areas]
     return len(corners) <= MOST_AREAS and sum(corners) <= MOST_CORNERS

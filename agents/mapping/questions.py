@@ -26,7 +26,8 @@ LEAST_M: Final = 0.5
 """A place that is smaller in every direction is no door, but a chair of the plan or the tip of a wall."""
 
 RIM_M: Final = 0.05
-"""Questions, and what their answers open, reach so far onto the floor around, so that rounding leaves no seam."""
+"""Distance by which questions, and what their answers open, overlap the floor around, so that rounding leaves no
+seam."""
 
 MOST_CORNERS: Final = 64
 """Greatest number of corners of a question, because its outline becomes the area of an order."""

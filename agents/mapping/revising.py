@@ -37,7 +37,7 @@ from planning.mapping.things import is_thin, revise_things
 from protocol.messages import MOST_AREAS, MapArea, MapCorrections, MapRevision
 
 AHEAD_S: Final = 0.2
-"""A doubt holds from so much later on, so that all peers apply it to the same ranges."""
+"""Delay after which a doubt takes effect, so that all peers apply it to the same ranges."""
 
 NIBBLE_M: Final = 0.04
 """Found floor that reaches no deeper into a wall of the plan, from either side, casts no doubt on it."""

@@ -191,7 +191,7 @@ class Surveyor:
     def _across_gates(self, scan: Scanned, kinds: HitKinds, around: Unfolding) -> tuple[HitKinds, Floats]:
         """What the hits are, also by the walls beyond gates, and the ranges (n,) that belong into this layer's grid.
 
-        The map of a layer ends in a wall just behind each gate. A ray that gets so far would refute that wall.
+        The map of a layer ends in a wall just behind each gate. A ray that gets that far would refute that wall.
         """
         layers = around.follow_rays(scan.starts, scan.angles_rad, np.minimum(scan.ranges_m, REACH_M))
         is_hit = np.isfinite(scan.ranges_m)

@@ -35,7 +35,7 @@ GATHERS_S: Final = 0.04
 """The ranges of a batch arrive within this time."""
 
 NEIGHBOURS: Final = 4
-"""A sample is tried as the end of a walk from so many of the last ones."""
+"""Number of the nearest earlier samples from which a walk to a new sample is tried."""
 
 _AROUND: Final = np.array([(0.0, 0.0), (1.0, 1.0), (1.0, -1.0), (-1.0, 1.0), (-1.0, -1.0)])
 

@@ -19,7 +19,8 @@ LONGEST_M: Final = 200.0
 """Greatest extent of an area, along either axis."""
 
 MOST_AREA_ORDERS: Final = {"close": KEPT_AREAS // 4, "open": KEPT_AREAS // 2}
-"""These orders are refused once a run has had so many of both. The rest of the ledger is room for parts that meet."""
+"""Number of ``close`` and ``open`` orders together after which a run refuses each kind. The rest of the ledger is room
+for parts that meet."""
 
 NO_CREW: Final = "this mission has no crew: give an order that names no agent"
 
@@ -85,7 +86,7 @@ def object_at_present(
 
 
 def object_to_age(age_s: float) -> str:
-    """Why a ``locate`` is of no use that was given so long ago by its operator's clock."""
+    """Why a ``locate`` is of no use that is ``age_s`` old by its operator's clock."""
     if age_s < KEPT_S:
         return ""
     return f"the position is {age_s:.0f} s old by its operator's clock: set that clock, and give the order again"

@@ -44,7 +44,7 @@ STAND_IN_REPLY_S: Final = 1.0
 """Least time between two equal replies of the voter that speaks for its part, and before each reply of any other."""
 
 OPEN_S: Final = 10.0
-"""For so long after the last repetition of an order, the operator is told of news."""
+"""Time after the last repetition of an order for which the operator is told of news."""
 
 REMEMBERED: Final = 64
 """Most orders whose replies are remembered."""

@@ -8,10 +8,11 @@ from typing import Final
 from agents.role import Drive
 
 ROLLS_S: Final = 1.0
-"""A body counts as moving for so long after its last command to move has ended. Each profile's robot stands by then."""
+"""Time for which a body counts as moving after its last command to move has ended. Each profile's robot stands by
+then."""
 
 APART_S: Final = 0.5
-"""A bump is over after so long without a touch: wheels that push against a wall slide and bounce."""
+"""Time without a touch after which a bump is over: wheels that push against a wall slide and bounce."""
 
 
 class BumpWatch:

@@ -20,7 +20,7 @@ HASTE: Final = 0.01
 """The most by which corrections make time faster or slower; elections allow for 0.05 (docs/design/election.md)."""
 
 SOFTLY_S: Final = 2.0
-"""Corrections take at least so long."""
+"""Least time that a correction takes."""
 
 _SPAN: Final = struct.Struct("<dddd")
 """Own clock and mission time when it began; pace of the correction and how long it goes on."""

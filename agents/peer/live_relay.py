@@ -35,8 +35,8 @@ LOOK_S: Final = 0.2
 """Time between two looks at the sessions, and at what programs subscribe to."""
 
 SWITCH_S: Final = 0.0005
-"""A mind that thinks hands the interpreter over after so long. The relay gives it up in each call of a library, several
-times for each frame, and would fall behind if it had to wait Python's usual 5 ms each time."""
+"""Time after which a mind that thinks hands the interpreter over. The relay gives it up in each call of a library,
+several times for each frame, and would fall behind if it had to wait Python's usual 5 ms each time."""
 
 COUNTED_S: Final = 1.0
 """Time between two records of what the peer has sent."""

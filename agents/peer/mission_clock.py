@@ -69,7 +69,7 @@ class MissionClock:
         return span_s / self._factor if self.simulator is None else self.simulator.wait_s(span_s)
 
     async def sleep(self, span_s: float) -> None:
-        """Return when so much mission time has passed."""
+        """Return when ``span_s`` of mission time has passed."""
         until_s = self.now_s() + span_s
         while (left_s := until_s - self.now_s()) > 0.0:
             await asyncio.sleep(self.wait_s(left_s))

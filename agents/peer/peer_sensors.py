@@ -33,19 +33,19 @@ LOOKS_EVERY_S: Final = 0.05
 """The least time between two looks at the sensors."""
 
 WAITS_S: Final = 0.03
-"""A peer waits so long for a ranging radio or an IMU. What comes later counts at its next look."""
+"""Longest time that a peer waits for a ranging radio or an IMU. A later answer counts at its next look."""
 
 STALE_S: Final = 0.3
 """An older range is not used. The team's estimate allows for this age."""
 
 LATE_IN_A_ROW: Final = 3
-"""So many looks with only stale ranges are reported."""
+"""Number of successive looks with only stale ranges after which that is reported."""
 
 FRESH_S: Final = 1.0
 """Older signals, neighbours and pressures are dropped."""
 
 SILENT_S: Final = 8.0
-"""A barometer or an IMU without a reading for so long is reported."""
+"""Time without a reading after which a barometer or an IMU is reported."""
 
 
 class Sensed(NamedTuple):

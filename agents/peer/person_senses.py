@@ -213,7 +213,7 @@ class PersonSenses:
         return self.in_view.heard_s
 
     def may_be_within(self, distance_m: float, position: Point, now_s: float) -> bool:
-        """Whether the person may be so near to a position, metres."""
+        """Whether the person may be within ``distance_m`` of a position, metres."""
         known = self.source.where(now_s)
         return known is None or known[0].is_near(distance_m, position)
 

@@ -30,7 +30,7 @@ MOST_BYTES: Final = 1 << 16
 """Of one batch. A longer one is cut off, and so is malformed."""
 
 PATIENCE_S: Final = 2.0
-"""Each side waits so long for the other."""
+"""Longest time that each side waits for the other."""
 
 NO_PEER: Final = "Your radio takes no readings: Sightline does not run where this page is served."
 OTHER_USER: Final = "Your radio takes no readings: this page is served by another user than Sightline runs as."

@@ -27,11 +27,13 @@ PAUSE: Final = signal.Signals.SIGRTMIN
 """Only the interpreter sees this signal, so it interrupts no system call."""
 
 LONGEST_PAUSE_S: Final = 0.5
+"""Longest time for which the computation pauses."""
+
 TURN_S: Final = 0.05
-"""After the longest pause, the computation runs for so long: a peer that is always behind needs plans, too."""
+"""Time for which the computation runs after the longest pause: a peer that is always behind needs plans, too."""
 
 BLOCKED_S: Final = 0.02
-"""Urgent work that has used no processor time for so long pauses nothing. It may be waiting for a lock that the
+"""Urgent work that has used no processor time for this long pauses nothing. It may be waiting for a lock that the
 computation holds. Its duration says nothing, because a slow computer needs the pause most."""
 
 _LOCKING_MODULES: Final = (

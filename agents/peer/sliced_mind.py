@@ -17,7 +17,7 @@ from agents.sensing.shared_estimate import SharedEstimate
 from agents.steering.steered_robot import SteeredRobot
 
 SLICE_S: Final = 0.03
-"""A wake-up is interrupted once it has lasted so long."""
+"""Duration after which a wake-up is interrupted."""
 
 COSTLY: Final = (SharedEstimate, SteeredRobot, Leadership)
 """It is interrupted only after these parts. Others hand readings to their neighbours, which must not grow old."""

@@ -22,7 +22,7 @@ PROMISES: Final = "promises"
 """Folder of a run in which each voter keeps its file."""
 
 TRIAL_BYTES: Final = 16384
-"""A voter writes so much when it starts, to find out whether it can store its votes."""
+"""Number of bytes that a voter writes when it starts, to find out whether it can store its votes."""
 
 
 class VoterFile:

@@ -17,8 +17,11 @@ from agents.user_logs import stamp_thread
 GIVE_UP: Final = signal.Signals.SIGRTMAX
 
 LOOK_S: Final = 1.0
+"""Time between two looks at the running job."""
+
 PATIENCE_LOOKS: Final = 30
-"""A job that is seen so often may hang. Looks are counted, and not seconds, because the process may be suspended."""
+"""Number of looks at the same job after which it may hang. Looks are counted, and not seconds, because the process may
+be suspended."""
 
 
 class PlanOverdue(BaseException):

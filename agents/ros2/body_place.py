@@ -20,7 +20,7 @@ from agents.hardware.pose_order import is_overtaken
 from planning.arrays import Floats
 
 SIGMAS: Final = 3.0
-"""A pose's error is given as so many standard deviations; 1.1 % of normally distributed ones are worse."""
+"""Number of standard deviations that is given as a pose's error; 1.1 % of normally distributed errors are greater."""
 
 DRIFT: Final = 0.05
 """Between two estimates, the error of a pose is taken to grow by this share of the distance driven."""
@@ -32,7 +32,8 @@ KEPT: Final = 100
 """Number of odometry poses that are kept, to be compared with poses that come late."""
 
 FITS_S: Final = 0.2
-"""A pose counts only if odometry was heard within so much of its time; older ones are of before somebody listened."""
+"""A pose counts only if odometry was heard within this time of its stamp. Older poses date from before anybody
+listened."""
 
 PACE_S: Final = 0.07
 AHEAD_S: Final = 0.5

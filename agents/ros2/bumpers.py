@@ -28,10 +28,10 @@ MEANINGS: Final = {
 """The types of detection that stop a robot. The limit of reversing and a mere nearness do not."""
 
 HOLDS_S: Final = 1.0
-"""A detection counts for so long. The base's own reflex backs away at once, and the map needs time to follow."""
+"""Time for which a detection counts. The base's own reflex backs away at once, and the map needs time to follow."""
 
 NEW_S: Final = 0.3
-"""For so long the robot is still about where it has met the obstacle."""
+"""Time for which the robot is still about where it has met the obstacle."""
 
 MOST_KEPT: Final = 16
 """A Create 3 reports 62 times a second, and a touch may be in only one report."""

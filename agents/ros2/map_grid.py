@@ -30,7 +30,7 @@ AROUND_M: Final = 10.0
 """The grid reaches no farther beyond the floor. Without a plan, unexplored space is a kilometre wide."""
 
 OUTER_WALL_M: Final = 0.05
-"""The outer wall of the building is so thick. Nothing is known of what lies behind it."""
+"""Thickness of the outer wall of the building. Nothing is known of what lies behind it."""
 
 
 def map_grid(environment: Environment, frame: str, areas: Collection[MapArea] = (), storey: int = 0) -> Any:

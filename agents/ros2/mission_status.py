@@ -32,7 +32,7 @@ UNKNOWN: Final = 1e6
 """The variance of what the team does not estimate: height and orientation."""
 
 RADII: Final = 2.45
-"""A circle of so many standard deviations holds 95 in 100 of a normal distribution in the plane."""
+"""Radius, in standard deviations, of the circle that holds 95 % of a normal distribution in the plane."""
 
 _SILENT: Final = "The team does not report."
 

@@ -136,7 +136,7 @@ class Ros2Driver(Driver):
                 self._tick(self._now_s(), is_new=True)
 
     def turn_to_localise(self, valid_for_s: float) -> str:
-        """Turn on the spot for so long, in the thread of this driver. Returns why not, or nothing."""
+        """Turn on the spot for ``valid_for_s``, in the thread of this driver. Returns why not, or nothing."""
         with self._lock:
             odometry = self._locator.odometry
             if not self._may_turn:

@@ -25,20 +25,21 @@ SILENCE_S: Final = 1.0
 """Time from the command until the first zero, unless the stated timeout needs more."""
 
 ZEROS_S: Final = 1.0
-"""Zeros are published for so long before the command, while the base discovers the publisher, and after the silence."""
+"""Time for which zeros are published: before the command, while the base discovers the publisher, and after the
+silence."""
 
 MOVED_M: Final = 0.003
-"""A base that never gets so far within :data:`WINDOW_S` has not obeyed the command."""
+"""A base that never covers this distance within :data:`WINDOW_S` has not obeyed the command."""
 
 STANDS_M_S: Final = 0.01
 WINDOW_S: Final = 0.2
 """A base stands if it has been slower than :data:`STANDS_M_S` over this time."""
 
 ANSWERS_S: Final = 5.0
-"""The test waits so long for the odometry to show the command."""
+"""Longest time that the test waits for the odometry to show the command."""
 
 SAMPLE_S: Final = 0.1
-"""Odometry at 10 Hz shows a standstill up to so long after it has begun."""
+"""Longest delay with which odometry at 10 Hz shows a standstill."""
 
 LOOKS_S: Final = 0.01
 

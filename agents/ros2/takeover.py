@@ -17,11 +17,13 @@ ECHO_S: Final = 1.0
 """A command of the driver reaches the base within this time."""
 
 YIELDS_S: Final = 2.0
-"""The other node keeps the robot for so long after its last command. A keyboard sends one for each keystroke."""
+"""Time for which the other node keeps the robot after its last command. A keyboard sends one for each keystroke."""
 
 STREAM = 3
+"""Number of surplus commands within ``STREAM_S`` that show that another node sends them, even if they are zeros."""
+
 STREAM_S = 0.4
-"""So many surplus commands within so long a time are somebody's, even if they are zeros."""
+"""Time within which surplus commands are counted."""
 
 WATCHDOG_TIMEOUTS: Final = 1.5
 """A watchdog sends one zero after each timeout, so it never sends that many within this number of timeouts."""

@@ -27,7 +27,7 @@ STILL_RAD = 0.02
 """A robot stands while its pose changes by no more."""
 
 MOST_KEPT: Final = 32
-"""So many commands are kept from one look to the next."""
+"""Greatest number of commands that are kept from one look to the next."""
 
 
 class VelocityOutlet:

@@ -42,20 +42,26 @@ REPEATS_M: Final = 0.03
 """A standing link repeats its range within this distance."""
 
 CHANGES_M: Final = 1.2
-"""After a move by so much, 1/e of the correlation is left. Measured for signal strength in a flat."""
+"""Length of a move after which 1/e of the correlation is left. Measured for signal strength in a flat."""
 
 HALF_M = 15.5
+"""Distance in sight over which half of the answers arrive."""
+
 WALL_DB = 5.5
+"""Loss by a wall, or by the wearer's body."""
+
 PLACE_DB = 5.0
+"""Standard deviation of the loss from place to place."""
+
 PACKET_DB = 3.3
-"""Half of the answers arrive over this distance in sight. A wall or the body costs so much, and the loss spreads by so
-much from place to place, and from packet to packet."""
+"""Standard deviation of the loss from packet to packet."""
 
 STEP_M: Final = 0.1
 """The person faces the way of their last step of this length."""
 
 _APART_M: Final = 1000.0
-"""A field has nothing in common with itself so far away. So one field serves for all effects, and for both ends."""
+"""Distance at which a field has nothing in common with itself. So one field serves for all effects, and for both
+ends."""
 
 
 class BuildingRanges:
@@ -84,7 +90,7 @@ class BuildingRanges:
             self._heading_rad = math.atan2(position[1] - y, position[0] - x)
 
     def error_m(self, anchor: Point, position: Point, walls: int) -> float | None:
-        """Range minus distance between a radio and the tag, with so many walls between them; None: no answer."""
+        """Range minus distance between a radio and the tag, with this many walls between them; None: no answer."""
         offsets = _APART_M * np.arange(1.0, 4.0)[:, None]
         ends = (CORRELATED_M / CHANGES_M) * np.array([anchor, position])
         own, body, loss = self._field.between(ends[0] + offsets, ends[1] - offsets).tolist()

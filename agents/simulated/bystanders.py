@@ -23,7 +23,7 @@ STANDS_S: Final = (2.0, 8.0)
 """Least and greatest time for which a bystander stands between two walks."""
 
 APART_M: Final = 1.5
-"""Bystanders begin and stand so far from the starts of the peers, if the floor has room for that."""
+"""Distance from the starts of the peers at which bystanders begin and stand, if the floor has room for that."""
 
 _DRAWS: Final = 64
 _TRIES: Final = 16

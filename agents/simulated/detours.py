@@ -20,7 +20,7 @@ from planning.world.world import World
 from protocol.messages import Point, State
 
 DRAWS: Final = 8
-"""A behaviour that chooses its goals is asked so often for one that can be reached."""
+"""Number of times that a behaviour which chooses its goals is asked for one that can be reached."""
 
 
 class ReachableGoals(Routine):

@@ -64,7 +64,7 @@ from planning.world.world import World
 from protocol.messages import Advice, Point, State
 
 SLOW_S: Final = 10.0
-"""After a late answer, the built-in radio of a live run on one machine reads the true world for so long."""
+"""Time after a late answer for which the built-in radio of a live run on one machine reads the true world."""
 
 SEEDS_APART: Final = 1_000_003
 """Between the seeds of two persons of a crew."""

@@ -16,7 +16,7 @@ from planning.environment.ray_cast import cast_rays
 from protocol.messages import Point
 
 LEVEL_M: Final = 1.8
-"""A scanner sees no body in another layer, and over no gate, that is so far above or below its robot."""
+"""A scanner sees no body in another layer, and over no gate, that is this far above or below its robot."""
 
 
 def find_ranges(

@@ -12,7 +12,7 @@ from agents.simulated.changing_floor import ChangingFloor
 from protocol.messages import Point
 
 NEAR_M: Final = 0.5
-"""The things near a body are looked up again when it has moved so far."""
+"""Distance that a body moves before the things near it are looked up again."""
 
 INSIDE_M: Final = 1e-6
 """A body that reaches deeper into a thing has not run into it: the thing has appeared on top of the body."""

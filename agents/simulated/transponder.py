@@ -21,7 +21,7 @@ from planning.radio.reach import nominal_reach_m
 from protocol.messages import Point, RangeReply, RangeRequest
 
 WALLS_PER_FLOOR: Final = 2
-"""A floor does as much to a range as so many walls. They take about as much from Wi-Fi."""
+"""Number of walls that affect a range as much as one floor does. They take about as much from Wi-Fi, too."""
 
 
 class Transponder:

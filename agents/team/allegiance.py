@@ -45,7 +45,7 @@ WRITE_AGAIN_S: Final = 1.0
 """Instructions whose write has failed are written again after this time."""
 
 BRIEF_LAPSE_S: Final = 0.5
-"""A peer may be without a lease for so long before it warns. A robot that turns a corner needs a new route."""
+"""Time for which a peer may be without a lease before it warns. A robot that turns a corner needs a new route."""
 
 RARE_LAPSE_S: Final = 10.0
 """A lease that expires again within this time is worth a warning at once."""

@@ -19,7 +19,7 @@ REPEAT_S = 3.0
 
 PAUSE_S: Final = 5.0
 """A request that returns within this time is still the same one. It pauses if the link improves while the person walks
-to a wall, which takes up to so long."""
+to a wall, which takes up to this long."""
 
 
 class PutDown(NamedTuple):

@@ -24,11 +24,14 @@ NEAR_M: Final = 8.0
 """Two robots that are farther apart do not meet within the time for which each plans its motion."""
 
 NEAREST: Final = 2
-"""A robot gets every state of so many nearest teammates. In a file, these are the one ahead and the one behind."""
+"""Number of nearest teammates of which a robot gets every state. In a file, these are the one ahead and the one
+behind."""
 
 MEETS_M = 1.5
+"""Two robots are about to meet if their velocities bring their bodies within this distance of each other."""
+
 MEETS_S = 2.0
-"""Two robots are about to meet if their velocities bring their bodies so near within so long."""
+"""Time ahead within which a meeting of two robots is predicted."""
 
 LOOK_S: Final = 0.29
 

@@ -24,19 +24,19 @@ from agents.team.standing_orders import StandingOrders
 from protocol.messages import ActingTasks, DeploymentOrder, Gap, MapArea, RobotTask, Term
 
 EXPIRES_S: Final = 2.0
-"""Where a team may drive in parts, tasks count for so long after they have arrived."""
+"""Time for which tasks count after they have arrived, where a team may drive in parts."""
 
 KEPT_S: Final = 1.0
-"""A voter keeps to an acting leader until that has been silent for so long."""
+"""A voter keeps to an acting leader until that leader has been silent for this long."""
 
 YIELDS_S: Final = 3.0
-"""An acting leader yields to an earlier voter after so long. A link that comes and goes changes nothing."""
+"""Time after which an acting leader yields to an earlier voter. A link that comes and goes changes nothing."""
 
 DEFERS_S: Final = 0.6
-"""A voter gives its last leader, or an earlier voter, so long to act."""
+"""Time that a voter gives its last leader, or an earlier voter, to act."""
 
 BEGINS_S: Final = 2.5
-"""Nobody acts so soon after its start: an election takes less."""
+"""Time after its start during which no voter acts: an election takes less."""
 
 
 class Directive(NamedTuple):

@@ -20,7 +20,7 @@ from planning.radio.radio_map import RadioMap
 from protocol.messages import CoverageReport, LearnedRadio
 
 SILENT_S: Final = 5.0
-"""A voter publishes its map if it has heard none that is as good for so long."""
+"""A voter publishes its map if it has heard none that is as good for this long."""
 
 KEPT_MODELS: Final = 8
 

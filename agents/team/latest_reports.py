@@ -30,7 +30,7 @@ UNHEARD_S: Final = 1.5
 """An agent that is a robot is unheard if its last report is older. One that stands reports once a second."""
 
 MOST_PASSED: Final = 64
-"""A ``state`` has room for so many of them."""
+"""Greatest number of silent peers that one ``state`` message sums up."""
 
 PassOn: TypeAlias = Callable[[float], "tuple[LastReport, ...] | msgspec.UnsetType"]
 """Returns the field ``passed_on`` for a ``state`` at a time."""
@@ -242,7 +242,7 @@ class LatestReports:
 
 
 def _ahead(way: tuple[Point, ...], walked_m: float, space: Space) -> tuple[Point, ...]:
-    """What is left of a way after so many metres; its end at least. O(n) for n waypoints."""
+    """What is left of a way after ``walked_m``; its end at least. O(n) for n waypoints."""
     for number, (one, other) in enumerate(pairwise(way), 1):
         is_transition = not space.share_level(one, other) and space.find_transitions((one, other))
         length_m = 0.0 if is_transition else math.dist(one, other)

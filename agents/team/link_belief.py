@@ -36,13 +36,13 @@ FARTHEST_M = 12.0
 an unknown wall, and stays almost whole for half of the second distance. Beyond the third, a reading says nothing."""
 
 SAME_M: Final = 1.5
-"""A link whose ends are so near to those of a failed one is not tried again."""
+"""A link whose ends are within this distance of the ends of a failed link is not tried again."""
 
 WALL_DB: Final = 6.0
-"""A link that loses so much more than a measured one passes another wall, so the reading lessens no doubt of it."""
+"""A link that loses this much more than a measured one passes another wall, so the reading lessens no doubt of it."""
 
 GRAZING_DB: Final = 9.0
-"""A link that just misses a wall counts as only so much better than one that passes it."""
+"""A link that just misses a wall counts as only this much better than one that passes it."""
 
 WHOLE_DB: Final = GOOD_DB + 1.0
 """The least margin of a link that loses too few packets to tell, and has no signal strength."""

@@ -27,16 +27,16 @@ KEPT_S = 60.0
 link has been ample for the third, because the building may have changed."""
 
 AT_LOSS_M: Final = 0.7
-"""A person who is so near to where they were lost is at that place."""
+"""A person within this distance of where they were lost is at that place."""
 
 SAME_M: Final = 4.0
-"""Two breaks that are so near to each other are at the same place."""
+"""Two breaks within this distance of each other are at the same place."""
 
 LEFT_M: Final = 6.0
 """A person beyond this distance has left a place; beyond twice that unless their link has gained, as tracks jump."""
 
 NEARER_M: Final = 2.0
-"""Earlier breaks no longer count when a radio has come so much nearer, or two fifths of its way."""
+"""Earlier breaks no longer count when a radio has come nearer by this distance, or by two fifths of its way."""
 
 
 def locate_particles(places: Floats, space: Space) -> tuple[Point, float]:

@@ -31,18 +31,20 @@ REPEAT_S: Final = 1.5
 """Time between two reports while no link comes or goes."""
 
 AGAIN_S: Final = 0.3
-"""A change is repeated after so long, since the first report may be lost. A new link may wait so long for its report;
-a lost one never waits."""
+"""Time after which a change is repeated, since the first report may be lost. A new link may wait this long for its
+report; a lost one never waits."""
 
 STEADY: Final = 5
-"""A radio measures a link steadily once it has given so many ranges in a row. From then on its silence is evidence."""
+"""Number of ranges in a row after which a radio measures a link steadily. From then on its silence is evidence."""
 
 COUNTED: Final = 8
-"""The delivery rate of ranges is counted over so many periods."""
+"""Number of periods over which the delivery rate of ranges is counted."""
 
 NEWS_DB = 5.0
+"""Change of the signal at which a link to a person is reported early. The advice rests on that link."""
+
 NEWS_SHARE = 0.2
-"""A link to a person is reported early if its signal or its delivery has changed by so much. The advice rests on it."""
+"""Change of the delivery rate at which a link to a person is reported early."""
 
 LEAST_SHARE: Final = 0.01
 

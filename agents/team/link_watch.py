@@ -20,8 +20,8 @@ from protocol.messages import NamedEdge, Point
 PlacePair: TypeAlias = tuple[Point, Point]
 
 PATIENCE_S: Final = 2.5
-"""A link is dead after both ends have stood so long in sight and in silence. Peers count a second back, and say once a
-second whom they hear."""
+"""A link is dead after both ends have stood this long in sight and in silence. Peers count a second back, and say once
+a second whom they hear."""
 
 STOOD_M: Final = 0.5
 """A peer that has moved less than this counts as standing. Positions are rounded to it, so that one link is measured
@@ -31,8 +31,8 @@ LOOKED_S: Final = 1.0
 """A pair of peers that has not been checked for this time may have been out of sight."""
 
 TRIED_AGAIN_S: Final = 120.0
-"""Plans do without a dead link for so long, unless two hear each other from its ends before. By then something may have
-been moved out of its way."""
+"""Time for which plans do without a dead link, unless two peers hear each other from its ends before. By then something
+may have been moved out of its way."""
 
 MOST: Final = 8
 """Dead links that plans do without, the latest."""

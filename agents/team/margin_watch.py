@@ -32,8 +32,10 @@ STEADY_S: Final = 2.0
 """A route counts as good once it has been so for this time. A report may be almost as old."""
 
 KEPT_S = 40.0
+"""Time for which readings are remembered."""
+
 MOST_KEPT = 100
-"""Readings are remembered for so long. Of weak or broken links, one is kept for each metre, and the latest so many."""
+"""Number of the latest readings of weak or broken links that are kept. At most one is kept for each metre."""
 
 
 class _Look(NamedTuple):

@@ -130,7 +130,7 @@ def _check(ways: tuple[MemberWay, ...]) -> None:
 
 
 def put_off(motion: OrderedMotion, stages: Mapping[str, int]) -> OrderedMotion:
-    """The motion in which some scheduled members stand for so many stages first. It has to be certified anew."""
+    """The motion in which some scheduled members stand for their ``stages`` first. It has to be certified anew."""
     most = max(stages.values(), default=0)
     ways = []
     for way in motion.ways:

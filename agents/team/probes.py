@@ -19,7 +19,7 @@ from protocol.messages import ContactProbe, ProbedPeer, ProbeReply
 PERIOD_S: Final = 0.2
 
 COUNTS_S: Final = 1.0
-"""A reply shows contact for so long, and only if it answers a probe that is no older."""
+"""Time for which a reply shows contact. The reply counts only if its probe is no older than this."""
 
 
 class Probes:

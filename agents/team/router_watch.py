@@ -24,10 +24,10 @@ PATIENCE_S: Final = 2.5
 """As for links without routers (:mod:`agents.team.link_watch`)."""
 
 MOVED_M: Final = 0.1
-"""A robot that is so far from where it was has moved."""
+"""A robot that is this far from where it was has moved."""
 
 TRIED_AGAIN_S: Final = 120.0
-"""Plans do without a silent router for so long, if they can. By then it may have been mended."""
+"""Time for which plans do without a silent router, if they can. By then it may have been mended."""
 
 
 class _Run(NamedTuple):

@@ -22,11 +22,13 @@ from planning.links.link_model import LinkModel
 from protocol.messages import Capsule, Point, Sighting, State
 
 SILENT_S = 0.7
+"""Least time without a message after which a voter is unheard. Each voter reports twice a second."""
+
 SILENT_REPORTS = 1.4
-"""A voter is unheard after so long without a word, and after so many of its reports. Each speaks twice a second."""
+"""Least number of reporting periods without a message after which a voter is unheard."""
 
 REROUTED_S: Final = 0.2
-"""Where peers relay, a word may come so much later, because a link has failed under it."""
+"""Further delay of a message where peers relay, because a link has failed under it."""
 
 LOOK_S: Final = 0.2
 
@@ -36,14 +38,16 @@ PITCH_M: Final = 0.1
 """The position of an obstacle is rounded to this, so that the noise of a pose makes no new one."""
 
 ESCORTS_S: Final = 20.0
-"""An unheard escort is taken to stay with its person for so long."""
+"""Time for which an unheard escort is taken to stay with its person."""
 
 WINDING: Final = 1.5
-"""A robot takes so much longer to its post than it would on a straight line at full speed."""
+"""Factor by which a robot takes longer to its post than it would on a straight line at full speed."""
 
 APART_M = 1.0
+"""Least distance between two of the places from which a voter is missed."""
+
 MOST_PLACES = 8
-"""The places from which a voter is missed are so far apart, and the latest so many are kept."""
+"""Number of the latest places from which a voter is missed that are kept."""
 
 
 class Unheard(NamedTuple):

@@ -23,7 +23,7 @@ REMEMBERED: Final = 200
 """Number of orders of which it is remembered when they were given."""
 
 UNEASY_S: Final = 5.0
-"""For so long after a peer has missed an order, it takes its own messages to get lost, too."""
+"""Time after a missed order for which a peer assumes that its own messages get lost, too."""
 
 
 class StandingOrders:

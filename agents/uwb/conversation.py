@@ -19,13 +19,13 @@ from agents.uwb.kit import Kit, KitRange, NoRange, Reply, Role, Step
 GREETS_EVERY_S: Final = 1.0
 
 STARTS_AGAIN_S: Final = 2.0
-"""After so long without a report."""
+"""Time without a report after which the kit is started again."""
 
 SILENT_S: Final = 4.0
-"""A kit that says nothing intelligible for so long is in trouble."""
+"""A kit that says nothing intelligible for this long is in trouble."""
 
 STAYS_ON_S: Final = 60.0
-"""Reports count as switched on for so long after the last evidence. The sign of a reboot may have been lost."""
+"""Time after the last evidence for which reports count as switched on. The sign of a reboot may have been lost."""
 
 
 class Conversation:

@@ -11,7 +11,7 @@ from typing import ClassVar, Final, NamedTuple, TypeAlias
 from agents.hardware.failure_codes import is_failure_code
 
 LONGEST_LINE: Final = 16384
-"""Of a longer line, only so many bytes at its end are kept."""
+"""Number of bytes that are kept at the end of a longer line."""
 
 
 class KitRange(NamedTuple):
@@ -83,7 +83,7 @@ class Kit(ABC):
     most_anchors: ClassVar[int] = 254
     most_tags: ClassVar[int] = 64
     anchors_at_once: ClassVar[int | None] = None
-    """A tag ranges so many anchors, which it chooses itself; None: it ranges all."""
+    """Number of anchors that a tag ranges, which it chooses itself; None: it ranges all."""
     has_fixed_address: ClassVar[bool] = False
     ranges_at_anchors: ClassVar[bool] = True
     relays_ranges: ClassVar[bool] = False

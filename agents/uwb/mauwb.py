@@ -17,7 +17,7 @@ from typing import Final
 from agents.uwb.kit import NoRange, Reply, Role, Said, Step, TextKit, measured, number
 
 TAG_SLOTS: Final = 10
-"""Each tag gets one of so many slots of 10 ms, so it ranges at 10 Hz."""
+"""Number of slots of 10 ms. Each tag gets one, so it ranges at 10 Hz."""
 
 _LIST: Final = r"\((-?\d{1,10}(?:,-?\d{1,10})*)\)"
 _REPORT: Final = re.compile(

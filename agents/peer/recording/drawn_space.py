@@ -35,8 +35,10 @@ Rings: TypeAlias = Sequence[Sequence[Point] | Floats]
 """The borders of the parts of an area and of their holes, in the plane. They do not cross each other."""
 
 BODY_M = 0.3
+"""Height above the floor at which bodies and their links are drawn in a building."""
+
 MARK_M = 0.04
-"""In a building, bodies and their links are drawn so high above the floor, and outlines so high."""
+"""Height above the floor at which outlines are drawn in a building."""
 
 HATCHES: Final = 40
 """Lines across the height of an area; rerun's 2D views have no filled polygons."""
@@ -126,7 +128,7 @@ class BuildingSpace(FlatSpace):
         return where.x_m, where.y_m, where.elevation_m + BODY_M
 
     def on_floor(self, positions: Sequence[Point] | Floats, above_m: float = MARK_M) -> Floats:
-        """Positions (n, 2) of the plane as places (n, 3) so high above their floor; metres."""
+        """Positions (n, 2) of the plane as places (n, 3) at ``above_m`` above their floor; metres."""
         points = np.asarray(positions, dtype=np.float64).reshape(-1, 2)
         return np.column_stack([self._space.all_in_frame(points), self._space.elevations_m(points) + above_m])
 
@@ -189,7 +191,7 @@ class BuildingSpace(FlatSpace):
         return columns.partition([len(face) for face in faces])  # type: ignore[no-any-return]
 
     def face(self, rings: Rings, above_m: float = MARK_M) -> Floats:
-        """The corners (3 t, 3) of the triangles of an area so high above its floor; metres."""
+        """The corners (3 t, 3) of the triangles of an area at ``above_m`` above its floor; metres."""
         parts = shapely.MultiPolygon([shapely.Polygon(ring) for ring in rings if len(ring) > 2])
         try:  # making it valid turns a ring within another into a hole
             triangles = shapely.constrained_delaunay_triangles(shapely.make_valid(parts))

@@ -25,7 +25,8 @@ DOT_PX = 4.0
 """Height of a label, mean width of a letter, and radius of a dot."""
 
 TRIES: Final = 80
-"""So many places reach across the view. If all are taken, a name may lie outside it."""
+"""Number of places that are tried for a name. They reach across the view. If all are taken, a name may lie outside
+it."""
 
 Box: TypeAlias = tuple[float, float, float, float]
 """Left, top, right and bottom, pixels."""

@@ -36,10 +36,10 @@ BULK_PERIOD_S: Final = 60.0
 """Wall time between two writes in bulk. Each write of an entity takes kilobytes of the file, and of its index."""
 
 MOST_ROWS: Final = 1000
-"""So many rows of one kind are written without waiting any longer."""
+"""Number of rows of one kind at which they are written without waiting any longer."""
 
 STALLED_S: Final = 5.0
-"""Wall time. A file that is being closed and does not grow for so long is given up."""
+"""Wall time without growth after which a file that is being closed is given up."""
 
 
 class Served(NamedTuple):
@@ -50,7 +50,7 @@ class Served(NamedTuple):
 
 
 SERVED_MOST: Final = "256MiB"
-"""Viewers that connect later get so much of what was told before."""
+"""Greatest amount of earlier data that a viewer gets if it connects late."""
 
 
 class RecordingFile:

@@ -20,7 +20,7 @@ GAPS = "world/gaps"
 STATES: Final = {"leads": IN_SIGHT, "acts": BASE_STATION, "follows": 0x4A505AFF, "down": OUT_OF_SIGHT}
 
 PAUSE_S: Final = 1.5
-"""A peer that has not reported for so long does not know what other peers have drawn meanwhile."""
+"""A peer that has not reported for this long does not know what other peers have drawn meanwhile."""
 
 
 class GapDrawing:

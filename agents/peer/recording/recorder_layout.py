@@ -21,7 +21,7 @@ TRAIL_S: Final = 15.0
 """Length of the trails that the layout shows."""
 
 SCAN_S: Final = 0.75
-"""The layout shows a scan for so long. So the last scan of a scanner that has failed does not stay."""
+"""Time for which the layout shows a scan. So the last scan of a scanner that has failed does not stay."""
 
 VIEW_PX: Final = 900.0, 500.0
 """Width and height of the map in a window of 1600 by 900 pixels."""
@@ -90,8 +90,10 @@ DETAILS: Final = ("estimate", "radio", "map/cells", "map/placements")
 """What only the developer's map shows of ``world``."""
 
 EYE_RAD = 0.33
+"""Angle by which the eye looks down on a building."""
+
 EYE_TURN_RAD = 0.2
-"""The eye looks down on a building by this angle, and is turned so far from the normal of its longer side."""
+"""Angle by which the eye is turned from the normal of the building's longer side."""
 
 Bounds = tuple[float, float, float, float]
 
@@ -305,7 +307,7 @@ def _users_tab() -> rrb.Container:
 
 
 def _latest(span_s: float) -> rrb.VisibleTimeRanges:
-    """Shows all rows of so long before the cursor, on either timeline."""
+    """Shows all rows within ``span_s`` before the cursor, on either timeline."""
     start = rrb.TimeRangeBoundary.cursor_relative(seconds=-span_s)
     end = rrb.TimeRangeBoundary.cursor_relative()
     return rrb.VisibleTimeRanges([rrb.VisibleTimeRange(one, start=start, end=end) for one in (TIMELINE, WALL_TIMELINE)])

@@ -31,7 +31,7 @@ RIVALS_S: Final = 0.75
 """Messages that follow each other within this time may come from two parts of the team."""
 
 LASTS_S: Final = 2.0
-"""A message that no other has followed for so long is marked as old."""
+"""A message that no other has followed for this long is marked as old."""
 
 
 class PublishedDrawing:

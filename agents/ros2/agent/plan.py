@@ -19,7 +19,7 @@ SMOOTHED_M: Final = 0.05
 """A plan has a pose in each cell of the costmap. Those that are this near to a straight line are left out."""
 
 STALE_S: Final = 3.0
-"""A plan holds for so long in any case. Nav2 renews it each second by default, except near the goal."""
+"""Time for which a plan holds in any case. Nav2 renews it each second by default, except near the goal."""
 
 OFF_M: Final = 1.0
 """A robot that is farther from an older plan has given it up."""

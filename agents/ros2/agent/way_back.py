@@ -14,7 +14,7 @@ JUMP_M: Final = 1.5
 """The track begins anew after a longer step, because nobody knows what lies between its ends."""
 
 MOST_POSITIONS: Final = 300
-"""The track reaches so many positions back, which is at least 90 m."""
+"""Number of positions that the track keeps. They reach back at least 90 m."""
 
 
 class WayBack:

@@ -21,7 +21,7 @@ from agents.hardware.frames import Place, composed, inverted
 from agents.ros2.body_place import DRIFT, KEPT, bound_of, error_of, place_at, place_of, stamp_of
 
 MOMENT_S: Final = 3.0
-"""After the next estimate has arrived, an estimate counts until the robot has moved for so long."""
+"""After the next estimate has arrived, an estimate counts until the robot has moved for this long."""
 
 STILL: Final = 1e-3
 """A robot whose odometry changes by less from pose to pose stands; metres and radians."""

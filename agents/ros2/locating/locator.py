@@ -32,7 +32,7 @@ SILENT_S: Final = 0.5
 """Older poses say nothing about where the body is now."""
 
 TF_DEPTH: Final = 100
-"""Many nodes publish on one topic of transforms. So many of their messages are kept, as in tf2."""
+"""Number of messages that are kept of a topic of transforms, as in tf2. Many nodes publish on one such topic."""
 
 ESTIMATE: Final = "geometry_msgs/PoseWithCovarianceStamped"
 CENTRE: Final = (0.0, 0.0, 0.0)

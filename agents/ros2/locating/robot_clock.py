@@ -13,10 +13,10 @@ from typing import Final
 TOPIC: Final = "/clock"
 
 PAUSED_S: Final = 1.0
-"""A clock that stands for so long in real time is paused, or its link is broken."""
+"""A clock that stands for this long in real time is paused, or its link is broken."""
 
 PACE_OVER_S: Final = 5.0
-"""The pace is measured over so much real time. A reset is reported for as long."""
+"""Real time over which the pace is measured. A reset is reported for the same time."""
 
 SLOWEST: Final = 0.8
 FASTEST: Final = 1.1

@@ -21,7 +21,7 @@ SHARED: Final = "/tf"
 BASE_FRAMES: Final = ("base_footprint", "base_link")
 
 LOCALISER_SILENT_S: Final = 2.0
-"""A localiser repeats its transform with each scan. After so long without one, it has failed."""
+"""Time without a transform after which a localiser has failed. It repeats its transform with each scan."""
 
 ESTIMATE_WITHIN_S: Final = 1.5
 """A localiser's publisher of estimates is discovered within this time after its first transforms, if there is one."""

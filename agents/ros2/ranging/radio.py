@@ -16,7 +16,7 @@ KEPT: Final = 64
 """Messages of one topic between two calls. A radio may publish one for each tag in a burst."""
 
 MOST_CALLS: Final = 15
-"""A problem is raised by the first call that has no ranges to return, and after so many calls at the latest."""
+"""A problem is raised by the first call that has no ranges to return, and after this many calls at the latest."""
 
 SensorPose: TypeAlias = Callable[[Any, tuple[float, float, float]], Pose | None]
 """Says where a sensor with this place on the robot was at the stamp of a message; None if that is unknown."""

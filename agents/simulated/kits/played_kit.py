@@ -17,7 +17,7 @@ from agents.uwb.kit import Role
 from protocol.messages import Point
 
 JITTER_M: Final = 0.01
-"""Two reports differ by up to so much even while nothing moves."""
+"""Distance by which two reports may differ even while nothing moves."""
 
 
 class PlayedKit:

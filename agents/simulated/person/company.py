@@ -14,7 +14,7 @@ from planning.paths.polyline import length, walk
 from protocol.messages import Point
 
 BEHIND_M: Final = 0.8
-"""The goal lies so far before the other person."""
+"""Distance before the other person at which the goal lies."""
 
 SLACK_M: Final = 0.3
 """A goal that is nearer is not worth setting off for."""

@@ -9,7 +9,7 @@ from planning.environment import Environment
 
 
 def draw_places(free: Environment, chance: np.random.Generator, number: int) -> Floats:
-    """The free ones (n, 2), metres, of so many positions drawn evenly over a map; in a building, over its storeys."""
+    """Draw ``number`` positions evenly over a map or a building's storeys, and return the free ones (n, 2), metres."""
     if free.building is None:
         places = chance.uniform(free.bounds[:2], free.bounds[2:], (number, 2))
         return places[free.contains(places)]

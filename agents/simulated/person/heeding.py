@@ -14,7 +14,7 @@ from agents.situation.advice.advice_words import LATE, PACES, REACTS_S, STEP_BAC
 from protocol.messages import Advice, Point
 
 ROBOT_REACTS_S: Final = 0.1
-"""A simulated robot follows the advice so much later: one cycle of its controller."""
+"""Delay with which a simulated robot follows the advice: one cycle of its controller."""
 
 
 class Heeding:

@@ -70,7 +70,7 @@ NOTICED_SHARE: Final = 0.5
 tilted."""
 
 CONFIRMS_S: Final = 0.3
-"""The phone knows of a step so much later."""
+"""Delay with which the phone knows of a step."""
 
 
 class SimulatedPhone:

@@ -15,12 +15,13 @@ from msgspec import Meta
 from protocol.messages import Point
 
 TRAILS_M: Final = 1.5
-"""From the tag of a person on the floor to their feet. Somebody who falls while walking gets so much farther."""
+"""Distance from the tag of a person on the floor to their feet. Somebody who falls while walking gets this much
+farther."""
 
 CRAWLS_M_S: Final = 0.35
 
 CHANGES_S: Final = 1.0
-"""The tag takes so long to come down, or up again."""
+"""Time that the tag takes to come down, or up again."""
 
 _HIGHEST_M: Final = {"kneel": 0.9, "crawl": 0.5, "lie": 0.1}
 """Of the tag."""

@@ -24,7 +24,7 @@ REACH_M = 0.7
 """The person heads for a position at the first distance from the spot, and reaches the spot from the second."""
 
 BENDS_S: Final = 2.0
-"""Putting a router down and tapping takes so long. Chosen."""
+"""Time that it takes to put a router down and tap. Chosen."""
 
 AHEAD_M: Final = np.arange(1.0, 20.0)
 """The person wants these points of their further path in sight of the router."""

@@ -12,10 +12,10 @@ from planning.space import Space
 from protocol.messages import Point
 
 RIDE_S: Final = 12.0
-"""For so long a person stands in a lift. Chosen, not measured."""
+"""Time for which a person stands in a lift. Chosen, not measured."""
 
 LONGEST_LEG_S: Final = 0.25
-"""In a building, a person looks again after so long, so as to slow down soon after a gate."""
+"""Time after which a person in a building looks again, so as to slow down soon after a gate."""
 
 
 class StoreyWalk:

@@ -14,7 +14,7 @@ from planning.environment import Environment
 from protocol.messages import Point
 
 SWERVE_M: Final = 3.0
-"""The person changes direction at least so often."""
+"""Longest distance that the person walks without a change of direction."""
 
 _STREAM: Final = 2
 """Keeps these draws apart from those of the goals, which have the same seed."""

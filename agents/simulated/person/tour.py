@@ -11,7 +11,7 @@ from planning.paths.geodesic import GeodesicMap
 from protocol.messages import Point
 
 FAR = 0.5
-"""Goals lie at least so far away, as a share of the way to the farthest place drawn."""
+"""Least distance of a goal, as a share of the way to the farthest place drawn."""
 
 _DRAWS = 64
 _TRIES = 64

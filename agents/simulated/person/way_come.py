@@ -20,7 +20,7 @@ STEPS: Final = 200
 """Spacing and number of the positions that the person remembers."""
 
 BEHIND_M: Final = 2.0
-"""Where the person was so far back shows the way back."""
+"""Least distance of the earlier position that shows the person the way back."""
 
 
 class WayCome:

@@ -11,11 +11,11 @@ class RolloutConstants:
     """How a deployment is followed into the future (:mod:`agents.thesis.deployments.rollout`)."""
 
     foresight_s: float = 16.0
-    """How far ahead a rollout goes. Chosen: the longest of the previews takes a person at 1 m/s so long."""
+    """How far ahead a rollout goes. Chosen: the longest of the previews takes a person at 1 m/s this long."""
     step_s: float = 0.4
     """Time between two moments of it at which lines of sight are checked. Chosen."""
     fading_s: float = 4.0
-    """A second of a chain counts 1/e if it comes so much later: there will be other plans before. Chosen."""
+    """A second of a chain counts 1/e if it comes this much later: there will be other plans before. Chosen."""
     hopeless_s: float = 30.0
     """Extra seconds charged to a chain that is still broken at the horizon, with no relay under way. Chosen."""
     relay_s: float = 0.1
@@ -36,9 +36,9 @@ class RangingConstants:
     directions: int = 12
     """Directions in which these places lie. Chosen."""
     ahead_s: float = 1.0
-    """The estimate is predicted for so long after the robots can set out. Chosen."""
+    """Time for which the estimate is predicted, from when the robots can set out. Chosen."""
     onward_m: float = 3.0
-    """The way from a place to where the person will be after so many metres counts like the way to the place.
+    """The way from a place to where the person will be after this distance counts like the way to the place.
     Chosen."""
     anchors: int = 2
     """How many of the last relays count as ranging, too. Chosen."""
@@ -61,9 +61,9 @@ class SpareConstants:
     growth_m: float = 4.0
     """How far the person walks before the chain has to grow by yet another relay. Chosen."""
     kept_m: float = 1.0
-    """A robot that was sent nearer to a place than this before is preferred for it … Chosen."""
+    """A robot that was sent nearer to a place than this before is preferred for it. Chosen."""
     keeping_m2: float = 0.5
-    """… by so many square metres of the sum of squared ways. Chosen."""
+    """Amount by which a robot within ``kept_m`` is preferred, in square metres of the sum of squared ways. Chosen."""
 
 
 ROLLOUT = RolloutConstants()

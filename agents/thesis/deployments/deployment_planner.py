@@ -60,7 +60,7 @@ PlacementKind: TypeAlias = Literal["cells", "points"]
 LinkEnds: TypeAlias = tuple[tuple[Point, Point], ...]
 
 REPLACED_M: Final = 0.3
-"""A router that is so near to a relay does what that does."""
+"""A router within this distance of a relay does that relay's work."""
 
 KEPT_PLANNERS: Final = 4
 """Planners for other routers that are kept."""

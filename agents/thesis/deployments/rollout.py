@@ -1,4 +1,4 @@
-"""The rollout of a proposed deployment: everybody moves on for some seconds, and the chain holds for so long."""
+"""The rollout of a proposed deployment: everybody moves on for some seconds, to see for how long the chain holds."""
 
 from __future__ import annotations
 

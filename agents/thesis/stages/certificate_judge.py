@@ -30,7 +30,7 @@ Judge: TypeAlias = Callable[[OrderedMotion], str]
 """Returns what is wrong with a motion; empty if it is certified."""
 
 SCANNED_SLACK_M = 0.1
-"""Scanned outlines move by up to this from one revision to the next. Robots with scanners may use so much of their
+"""Scanned outlines move by up to this from one revision to the next. Robots with scanners may use this much of their
 margin towards walls, since each stops for what it measures. Else every revision would void the stages under way."""
 
 REMEMBERED = 64

@@ -24,7 +24,7 @@ from protocol.election.ballot import CLOCK_DRIFT
 from protocol.messages import Point, State
 
 FASTER: Final = 1.0 / (1.0 - CLOCK_DRIFT)
-"""So much farther than its speed times the time on this peer's clock, at most, does a robot get."""
+"""Greatest factor by which a robot gets farther than its speed times the time on this peer's clock."""
 
 
 class EarlierPlans:

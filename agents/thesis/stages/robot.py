@@ -53,10 +53,10 @@ LONG_S: Final = 2.0
 """A robot that yields for longer logs whom it waits for."""
 
 SILENCE_S: Final = 1.0
-"""A robot that has been silent for longer than this counts as missing for a retreat;"""
+"""A robot that has been silent for longer than this counts as missing for a retreat."""
 
 SILENT_STATES: Final = 5
-"""or than the time of so many ``state`` messages, if that is longer."""
+"""Number of periods of the ``state`` message that replace ``SILENCE_S``, if they last longer."""
 
 
 class Others(Protocol):

@@ -27,18 +27,19 @@ LEAST: Final = 0.2
 """Least share of the commanded distance that it must get on by in that time."""
 
 STEADILY: Final = 0.3
-"""The same in the long run: so slow a robot holds up the team more than it helps. Sound ones on wheels keep a half."""
+"""Least share of the commanded distance in the long run. A slower robot holds up the team more than it helps. Sound
+robots on wheels keep a half."""
 
 BRAKINGS: Final = 8.0
-"""The long run is longer by so many times of braking, in which stopping and going even out."""
+"""Number of braking times by which the long run exceeds ``WINDOW_S``, so that stopping and going even out."""
 
 TURNS_S: Final = 0.5
-"""So long for each radian may a body need to turn to a new direction before it drives. That is forgiven once until the
-robot gets on: the direction to a place nearby changes with every error of the pose."""
+"""Time for each radian that a body may need to turn to a new direction before it drives. That is forgiven once until
+the robot gets on: the direction to a place nearby changes with every error of the pose."""
 
 TURNED_S: Final = 1.0
-"""A radian by which a robot's heading has turned towards its path is worth so much driving. A robot that turns more
-slowly than :data:`STEADILY` of that rate is too slow. Swinging and spinning add up to nothing."""
+"""Time of driving that is credited for each radian by which a robot's heading has turned towards its path. A robot that
+turns more slowly than :data:`STEADILY` of that rate is too slow. Swinging and spinning add up to nothing."""
 
 BENDS_RAD: Final = 0.5
 """Smaller changes of direction are driven as bends."""
@@ -105,7 +106,7 @@ class _Driving:
         self.advanced_s = self.turned_s = 0.0
 
     def latest(self, least_s: float) -> tuple[float, float, float]:
-        """The sums of the three times over the fewest latest pieces that took so long, or over all."""
+        """The sums of the three times over the fewest latest pieces that took ``least_s``, or over all."""
         took_s = advanced_s = turned_s = 0.0
         for piece in reversed(self.pieces):
             took_s = took_s + piece[0]
