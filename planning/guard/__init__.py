@@ -1,17 +1,19 @@
-"""What may a robot's wheels be told? Only what lets the robot stop in time, whatever its pilot wishes.
+"""Which commands may a robot's wheels get? Only those after which the robot can stop in time.
 
-The guard is one pure function, :func:`planning.guard.verdict.judge`. Read the files in this order:
+The *guard* is a robot's collision monitor. It checks every command that the *pilot*, the local planner, proposes. It is
+one pure function, :func:`planning.guard.verdict.judge`. Read the files in this order:
 
 ============  ==============================================================================
-``body``      what a body can do, and how it moves
-``scene``     all that the guard knows, in true metres
-``stopping``  where a body goes that obeys one command and then brakes: its *stopping track*
+``body``      the dynamics, latency and size of a robot
+``scene``     the guard's input: motion, obstacles and people around the robot
+``stopping``  the *stopping track*: where a robot goes if it obeys one command and then brakes
 ``limits``    the rules that a stopping track has to keep
-``tracks``    their geometry
-``outlines``  how near a footprint is to an obstacle
-``verdict``   the fastest speed of each command that keeps all rules
+``tracks``    the geometric tests behind these rules
+``outlines``  the clearance between a footprint and an obstacle
+``verdict``   for each command, the fastest speed that keeps all rules
 ============  ==============================================================================
 
-It knows no pilot, planner, election or storey. If a person or a passer-by touches the robot's front, the robot is at
-rest: the *passive safety* of S. Bouraine, T. Fraichard and H. Salhi (Autonomous Robots 32, 2012).
+The guard does not depend on pilots, planners, elections or storeys. It guarantees that the robot is at rest whenever a
+person or a passer-by touches its front. This is the *passive safety* of S. Bouraine, T. Fraichard and H. Salhi
+(Autonomous Robots 32, 2012).
 """

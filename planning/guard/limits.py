@@ -1,11 +1,12 @@
-"""The rules that a command has to keep. Each is a function of one scene, and judges some stopping tracks.
+"""The rules, called *limits*, that the guard (a robot's collision monitor) applies to each command.
 
-The limit that allows the lowest speed wins, and the robot's ``state`` names it. A new one goes into :data:`LIMITS`,
-and its words into :mod:`agents.hold_ups`.
+Each limit is a function of one scene, and judges *stopping tracks*: where the robot goes if it obeys one command and
+then brakes. The limit that allows the lowest speed wins, and the robot's ``state`` names it. To add a limit, list it in
+:data:`LIMITS`, and put its text for operators into :mod:`agents.hold_ups`.
 
-The box of a robot with a footprint turns along its stopping track, with 2° of error in its heading. It turns on the
-spot only where its corners keep their margin, and if the turn ends before anybody that it knows of can step into its
-disc.
+The box of a robot with a footprint turns along its stopping track, with 2° of error in its heading. Such a robot turns
+on the spot only where its corners keep their margin. The turn also has to end before any known person or passer-by can
+step into the robot's disc.
 """
 
 from __future__ import annotations
@@ -24,53 +25,57 @@ from planning.guard.stopping import StoppingTracks
 from planning.guard.tracks import give_way, keep_clear, stay_within, swing_clear
 
 CRAWL_M_S: Final = 0.4
-"""The speed in the narrowest door. Up to this speed a robot on wheels keeps within 0.05 m of its path."""
+"""The speed of a *crawl*, as in the narrowest door. Up to it, a robot on wheels keeps within 0.05 m of its path."""
 
 UNSEEN_M_S: Final = 0.3
 """Greatest speed over unseen floor, unless half of the robot's top speed is less."""
 
 BACKS_M = 1.0
+"""Greatest distance by which a robot that is blind behind backs out."""
+
 ON_TRACK_M = 0.1
-"""A robot that is blind behind backs out by the first distance at most, and within the second of its own track."""
+"""A robot that backs out blindly stays within this distance of the path on which it came."""
 
 ASTRAY_M: Final = 0.02
-"""At a crawl, a body that turns sooner or later than expected ends so far beside its stopping track."""
+"""Distance by which a crawling body may end beside its stopping track, if it turns sooner or later than expected."""
 
 MEETS_M: Final = 3.0
-"""It does so only for a person who may be so near."""
+"""A robot backs out blindly only for a person or a passer-by who may be within this distance."""
 
 SILENT_S: Final = 0.6
-"""An older scan says nothing."""
+"""A scan that is older than this is no longer valid."""
 
 BEFORE_STEPS_M: Final = 0.1
-"""A robot that may not enter a flight keeps its front so far from the first step."""
+"""Distance that a robot's front keeps from the first step of a flight of stairs that it may not enter."""
 
 ON_STEPS_M: Final = 1.0
-"""A flight runs straight for at least so long. What lies farther in that direction may be another part of the floor."""
+"""Least length for which a flight runs straight. A point farther in that direction may be on another part of the
+floor."""
 
 
 class Permit(NamedTuple):
-    """What one limit says of n commands."""
+    """The answer of one limit for n commands."""
 
     speeds: Bools | None
-    """(n, SPEEDS): at which of their speeds it permits them. None: the robot may not even turn on the spot."""
+    """(n, SPEEDS): which speeds of each command are permitted. None: the robot may not even turn on the spot."""
     because_of: Hazard | FlightEntry | None = None
+    """The hazard or the flight of stairs that the answer is about, if any."""
 
 
 def lease(scene: Scene, _: StoppingTracks) -> Iterator[Permit]:
-    """A robot drives only while it obeys a leader, or retreats from the want of one."""
+    """A robot drives only while its leader's lease lasts, or while it retreats because it has no leader."""
     if not scene.lease_s > 0.0:
         yield Permit(None)
 
 
 def operator(scene: Scene, _: StoppingTracks) -> Iterator[Permit]:
-    """A robot that is held stands."""
+    """A robot stands while an operator holds it, or while it has no task."""
     if scene.is_held:
         yield Permit(None)
 
 
 def odometry(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
-    """A robot whose poses lack motion that it was told to make stands, or crawls to try again."""
+    """A robot whose poses do not show the commanded motion stands, or crawls to try again."""
     if (trusted_m_s := scene.motion.trusted_m_s) < math.inf:
         yield Permit(np.abs(tracks.told_m_s) <= trusted_m_s if trusted_m_s > 0.0 else None)
 
@@ -81,12 +86,13 @@ def walls(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
 
 
 def scan(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
-    """A robot stops for all that its scanner sees, gives way to all that moves there, and stands without scans."""
+    """A robot stops for all that its scanner sees, gives way to all that moves, and stands without fresh scans."""
     if (seen := scene.scan) is None:
         return
     if not seen.age_s <= max(SILENT_S, 2.0 * (scene.body.lasts_s - scene.body.extended_s)):
         yield Permit(None)
         return
+
     if len(seen.hits):
         yield Permit(keep_clear(tracks, scene.body.box, seen.hits, Margin(float(scene.motion.astray_m))))
     if len(seen.frames):
@@ -99,9 +105,13 @@ def scan(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
 
 
 def unseen(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
-    """A robot crawls on late scans, and at floor that its rays fail to show. It does not drive where they are dead."""
+    """A robot slows down if its scans are late, and near floor that its scans have not shown free.
+
+    It does not drive onto floor for which its scanner has no working rays.
+    """
     if (seen := scene.scan) is None:
         return
+
     slow_m_s = min(UNSEEN_M_S, 0.5 * scene.body.top_m_s)
     if seen.sighted_m_s < scene.body.top_m_s:
         yield Permit(np.abs(tracks.told_m_s) <= seen.sighted_m_s)
@@ -109,6 +119,7 @@ def unseen(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
         yield Permit(np.abs(tracks.told_m_s) <= slow_m_s)
     if seen.covered is not None:
         yield Permit(yield_to(seen.covered._replace(creep_m_s=slow_m_s), tracks))
+
     for places, crawl_m_s in ((seen.unseen, slow_m_s), (seen.blind, 0.0)):
         if len(places):
             discs = np.column_stack([places, places, np.zeros(len(places))])
@@ -118,12 +129,14 @@ def unseen(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
 
 
 def backing(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
-    """A robot that is blind behind reverses only along its own fresh track, and only to make room for somebody."""
+    """A robot that is blind behind reverses only along the path that it has just driven, and only to make room."""
     if not scene.body.backs_m_s or (permitted := tracks.told_m_s >= 0.0).all():
         return
+
     track = scene.fresh_track
     here = scene.motion.state[:2]
-    others = (*scene.persons, *(one for one in (scene.scan.passers_by if scene.scan else ()) if not one.creep_m_s))
+    passers_by = scene.scan.passers_by if scene.scan else ()
+    others = (*scene.persons, *(one for one in passers_by if not one.creep_m_s))
     if len(track) > 1 and any((np.hypot(*(one.places - here).T) < MEETS_M).any() for one in others):
         capsules = np.column_stack([track[:-1], track[1:], np.full(len(track) - 1, ON_TRACK_M)])
         permitted |= stay_within(tracks.places, capsules, ASTRAY_M)
@@ -131,15 +144,16 @@ def backing(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
 
 
 def person(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
-    """A robot stands before a person can touch its front, whichever way they walk."""
+    """A robot stands before a person can touch its front, in whichever direction the person walks."""
     for hazard in scene.persons:
         yield _spare(hazard, scene, tracks)
 
 
 def stairs(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
-    """A robot takes a flight at its pace for stairs, and enters none on whose first steps a person may be."""
+    """A robot keeps its speed limit on stairs, and enters no flight on whose first steps a person may be."""
     if scene.pace_m_s < math.inf:
         yield Permit(np.abs(tracks.told_m_s) <= scene.pace_m_s + 1e-9)
+
     body = scene.body
     front_m = body.radius_m + body.pose_error_m
     for flight in scene.flights:
@@ -147,6 +161,7 @@ def stairs(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
         u, v = flight.inward
         inside_m = arms @ (u, v)
         is_in_line = (np.abs(arms @ (-v, u)) <= 0.5 * flight.width_m) & (inside_m <= ON_STEPS_M)
+
         if flight.barred_by is None:
             unsure_m = body.pose_error_m + flight.pace_m_s * body.late_s  # of where the body changes its speed
             breaks = (inside_m > -unsure_m) & (tracks.speeds_m_s > flight.pace_m_s + 1e-9)
@@ -156,7 +171,7 @@ def stairs(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
 
 
 def ground(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
-    """A robot stays on the ground that it holds."""
+    """A robot stays within its *ground*: the area that the leader has reserved for it."""
     yield Permit(stay_within(tracks.places, scene.ground, scene.body.ground_m))
 
 
@@ -172,11 +187,14 @@ LIMITS: Final[tuple[Callable[[Scene, StoppingTracks], Iterator[Permit]], ...]] =
     stairs,
     ground,
 )
-"""If several allow the same speed, the first is named."""
+"""All limits. If several allow the same speed, the robot's ``state`` names the first of them."""
 
 
 def door_margin(body: Body, full_m: float, slack_m: float) -> Margin:
-    """A body's margin in a door. Only one that takes velocities gets a part of the slack above a crawl."""
+    """A body's margin in a door, which is smaller by ``slack_m`` at a crawl.
+
+    Above a crawl, only a body that takes velocities keeps a part of that slack.
+    """
     top_m_s = float(body.top_m_s) if body.takes == "velocities" else CRAWL_M_S
     return Margin(float(full_m), float(slack_m), CRAWL_M_S, top_m_s)
 
@@ -186,7 +204,10 @@ def _in_door(scene: Scene, margin_m: float) -> Margin:
 
 
 def _spare(hazard: Hazard, scene: Scene, tracks: StoppingTracks) -> Permit:
-    """A robot gives way with its front, and with the corners that it swings. One that may creep may also turn."""
+    """The permit for one hazard: a robot gives way with its front, and with the corners that it swings in a turn.
+
+    The corners are not checked if the hazard lets the robot creep.
+    """
     permitted = yield_to(hazard, tracks)
     if scene.body.outline is not None and not hazard.creep_m_s:
         permitted &= swing_clear(
@@ -202,7 +223,7 @@ def _spare(hazard: Hazard, scene: Scene, tracks: StoppingTracks) -> Permit:
 
 
 def yield_to(hazard: Hazard, tracks: StoppingTracks) -> Bools:
-    """On which tracks (n, SPEEDS) the robot stands before somebody from a hazard can touch its front."""
+    """On which tracks (n, SPEEDS) the robot stands before a person who starts at the hazard can touch its front."""
     return give_way(
         tracks.places,
         tracks.times_s,

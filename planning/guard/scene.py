@@ -1,8 +1,8 @@
-"""All that the guard knows in one control period, and the commands that it is asked about.
+"""The input of the guard (a robot's collision monitor) in one control period: the scene, and the commands to judge.
 
-Positions are true metres in one plane around the robot: whatever lies beyond the stairs of a building has been unfolded
-into it. Obstacles and ground are capsules (:mod:`planning.segments`). A part that is left out forbids all motion, or
-stands for a sensor or a stair that the robot does not have.
+Positions are true metres in one plane around the robot. Whatever lies beyond the stairs of a building has been unfolded
+into that plane. Obstacles and reserved areas are capsules (:mod:`planning.segments`). A field of a scene that is left
+at its default either forbids all motion, or means that the robot has no such sensor or no stairs nearby.
 """
 
 from __future__ import annotations
@@ -19,56 +19,58 @@ from planning.guard.body import Body, BodyState
 from planning.segments import NO_CAPSULES
 
 NOWHERE: Final[Floats] = np.empty((0, 2))
+"""An empty array of positions."""
 
 
 class Motion(NamedTuple):
-    """How the body moves: as its poses show, or as its last commands can make it if that is faster."""
+    """How the body moves: as its poses show, or as fast as its last commands allow if that is faster."""
 
     state: BodyState
-    """When a command of now takes effect. For a body on a path, only the speed counts."""
+    """The state at the time when a new command takes effect. For a body on a path, only the speed counts."""
     fastest_m_s: float = 0.0
-    """Its greatest speed until then."""
+    """The body's greatest speed until a new command takes effect."""
     sideways_m_s: float = 0.0
-    """How fast it slides to the left of its heading."""
+    """How fast the body slides to the left of its heading."""
     astray_m: float = 0.0
-    """How much farther than its margins allow it may stray from a track, since it turns sooner or later than usual."""
+    """How far the body may stray from a track beyond its margins, because it turns sooner or later than usual."""
     trusted_m_s: float = math.inf
-    """The greatest speed that it may be told, if its poses have not confirmed its commands. At 0 it may not turn."""
+    """Speed limit for a body whose poses have not confirmed its commands. At 0, the body may not even turn."""
 
 
 class Hazard(NamedTuple):
-    """Some positions from which somebody may walk at the robot."""
+    """The n positions from which a person or a passer-by may walk towards the robot."""
 
     who: str | None
     """The name of a person; None for a passer-by."""
     places: Floats
-    """(n, 2)."""
+    """(n, 2): the positions."""
     touch_m: Floats
-    """(n,): the robot's centre touches them at this distance from each; below 0 if they are still far behind it."""
+    """(n,): distance from each position at which the robot's centre touches the person; negative if the person is still
+    far behind that position."""
     away_m_s: Floats
-    """(n,): how fast they were walking away from the robot; ``-top_m_s`` if that is not known."""
+    """(n,): how fast the person was walking away from the robot; ``-top_m_s`` if that is not known."""
     age_s: float
-    """How long ago that was."""
+    """Age of the positions and speeds."""
     top_m_s: float
-    """Their greatest speed."""
+    """The person's greatest speed."""
     creep_m_s: float = 0.0
-    """A robot that is told no more may ignore the hazard."""
+    """A command up to this speed may ignore the hazard."""
     overtakes: bool = False
-    """Whether they may come round the robot from behind. Else the robot may always drive away from them."""
+    """Whether the person may come round the robot from behind. If not, the robot may always drive away from them."""
 
 
 class ScanScene(NamedTuple):
     """What the last scan shows."""
 
     age_s: float
-    """Since its last ray was measured; infinite before the first."""
+    """Time since the last ray of the scan was measured; infinite before the first scan."""
     hits: Floats = NO_CAPSULES
-    """(n, 5): discs around its hits that the robot's centre has to stay out of."""
+    """(n, 5): discs around the scan's hits. The robot's centre has to stay out of them."""
     passers_by: Sequence[Hazard] = ()
     unseen: Floats = NOWHERE
     """(u, 2): floor that no ray has lately shown free, although nothing hides it."""
     blind: Floats = NOWHERE
-    """(b, 2): floor that the scanner cannot show, because it has no live rays there."""
+    """(b, 2): floor that the scanner cannot show, because it has no working rays in that direction."""
     covered: Hazard | None = None
     """A passer-by whom failed rays may hide."""
     is_overdue: bool = False
@@ -76,17 +78,17 @@ class ScanScene(NamedTuple):
     fringes: Floats = NO_CAPSULES
     """(f, 5): wider discs around unmapped obstacles, which allow for a jump of the pose. The robot crawls in them."""
     sighted_m_s: float = math.inf
-    """The greatest speed that the scanner's own reach allows."""
+    """The greatest speed that the scanner's range allows."""
     frames: Floats = NO_CAPSULES
-    """(n, 5): as ``hits``, around what stands out from walls, and the leaf of a door. They get a door's slack."""
+    """(n, 5): discs around hits on door leaves and on what stands out from walls. A door's slack applies to them."""
 
 
 class FlightEntry(NamedTuple):
-    """The first step of a flight that the robot may come to."""
+    """The first step of a flight of stairs that the robot may reach."""
 
     middle: tuple[float, float]
     inward: tuple[float, float]
-    """The unit vector onto the flight."""
+    """The unit vector that points onto the flight."""
     width_m: float
     pace_m_s: float
     """The robot's greatest speed on the flight."""
@@ -96,14 +98,14 @@ class FlightEntry(NamedTuple):
 
 @dataclass(frozen=True, eq=False, slots=True, kw_only=True)
 class Scene:
-    """One robot, and what lies within its stopping distance plus the reach of others."""
+    """One robot and its surroundings, as far as its stopping distance plus the distance that others can cover."""
 
     body: Body
     motion: Motion
     lease_s: float = 0.0
     """For how much longer the robot may drive."""
     is_held: bool = True
-    """Whether it has no task, or an operator has stopped it."""
+    """Whether the robot has no task, or an operator has stopped it."""
     walls: Floats = field(default_factory=lambda: NO_CAPSULES)
     """(w, 5): all on the map that stops wheels, which includes drops, closed areas and routers on the floor."""
     door_slack_m: float = 0.0
@@ -113,19 +115,19 @@ class Scene:
     persons: Sequence[Hazard] = ()
     flights: Sequence[FlightEntry] = ()
     pace_m_s: float = math.inf
-    """The robot's greatest speed where it is: on a flight, its pace there."""
+    """The speed limit at the robot's position, which is finite on a flight of stairs."""
     ground: Floats = field(default_factory=lambda: NO_CAPSULES)
-    """(g, 5): the capsules that it holds."""
+    """(g, 5): the capsules of the area that is reserved for the robot."""
     fresh_track: Floats = field(default_factory=lambda: NOWHERE)
-    """(n, 2): the path that it has just driven forwards, from its end back."""
+    """(n, 2): the path that the robot has just driven forwards, the latest point first."""
 
 
 class Commands(NamedTuple):
-    """The n commands that a pilot would like. The guard believes nothing of them."""
+    """The n commands that a pilot proposes. The guard does not assume that their values are valid."""
 
     speeds_m_s: Floats
-    """(n,): the wished speed of each."""
+    """(n,): the requested speed of each command."""
     turnings_rad_s: Floats
-    """(n,): for a body that takes velocities."""
+    """(n,): the requested turning rates, for a body that takes velocities."""
     paths: Floats | None = None
-    """(n, m, 2), m ≥ 2: for any other body, from its position on."""
+    """(n, m, 2), m ≥ 2: the paths from the body's position on, for a body that takes no velocities."""

@@ -1,7 +1,8 @@
-"""Stopping tracks: where a body goes that obeys one command until it runs out, and then brakes.
+"""Computes *stopping tracks*: where a robot goes if it obeys one command until that runs out, and then brakes.
 
-A command is safe if its stopping track is, because the body then stops in time whatever becomes of its peer or its
-links. Each of n commands is tried at several speeds, from the wished one down.
+A command is safe if its stopping track is safe, because the robot then stops in time even if its process or its links
+fail. Each of n commands is tried at several speeds, from the requested speed down. The index of a tried speed is called
+its *level*.
 """
 
 from __future__ import annotations
@@ -17,39 +18,44 @@ from planning.guard.scene import Motion
 from planning.kernel import kernel
 
 SPEEDS: Final = 10
+"""Number of speeds at which each command is tried."""
+
 POINTS: Final = 13
+"""Number of points on each stopping track."""
+
 OBEYED: Final = 3
-"""A body on wheels obeys up to this point of its track, and brakes from there on."""
+"""Index of the point of its track at which a body on wheels stops obeying, and begins to brake."""
 
 STANDS_M_S: Final = 0.03
-"""A slower body stands. No command is slower, or the robot would creep past any limit in the end."""
+"""A body below this speed counts as standing. No command is slower, or the robot would slowly creep past any limit."""
 
 NO_HEADINGS: Final[Floats] = np.empty((0, SPEEDS, POINTS))
 
 ENDINGS_APART_M: Final = 0.5
-"""If a command may end at different times, the places at which its tracks begin to brake are at most so far apart."""
+"""Greatest spacing of the positions at which a command's tracks begin to brake, if it may end at different times."""
 
 
 class StoppingTracks(NamedTuple):
     """The tracks of n commands, each at :data:`SPEEDS` speeds. All begin at the same position.
 
-    Commands that may end at different times are listed once for each of these, so n is a multiple of their number.
+    A command that may end at different times has one row for each of these times. Then n is a multiple of the number of
+    commands.
     """
 
     told_m_s: Floats
     """(n, SPEEDS): the speeds that are tried, the fastest first; below 0 in reverse."""
     places: Floats
-    """(n, SPEEDS, POINTS, 2), metres."""
+    """(n, SPEEDS, POINTS, 2): the points of the tracks, in metres."""
     times_s: Floats
-    """(n, SPEEDS, POINTS): from now until the body is there, at the latest."""
+    """(n, SPEEDS, POINTS): the longest time from now until the body reaches each point."""
     speeds_m_s: Floats
-    """(n, SPEEDS, POINTS): its speed there, which is never below 0."""
+    """(n, SPEEDS, POINTS): the body's speed at each point; never negative."""
     headings_rad: Floats = NO_HEADINGS
-    """(n, SPEEDS, POINTS): its heading there; empty for a disc."""
+    """(n, SPEEDS, POINTS): the body's heading at each point; empty for a disc."""
 
 
 def track_velocities(body: Body, motion: Motion, wished_m_s: Floats, turnings_rad_s: Floats) -> StoppingTracks:
-    """The tracks of a body that is told speeds (n,) and turning rates (n,), and brakes straight on afterwards."""
+    """The tracks of a body that obeys speeds (n,) and turning rates (n,), and then brakes straight ahead."""
     state = motion.state
     dynamics = body.dynamics
     told_m_s = list_speeds(state.speed_m_s, wished_m_s, dynamics.gain_m_s2 * body.lasts_s)
@@ -69,7 +75,8 @@ def track_velocities(body: Body, motion: Motion, wished_m_s: Floats, turnings_ra
 def _list_endings(body: Body) -> Floats:
     """The times (e,) for which a velocity may be obeyed, the longest first.
 
-    A base with a timeout stays on its curve if its peer dies, and leaves it much sooner if the peer tells it to brake.
+    A mobile base with a timeout stays on its curve if the robot's process dies. It leaves the curve much sooner if that
+    process tells it to brake.
     """
     longest_s = body.unaware_s - body.usual_s
     if body.obeys_s == body.lasts_s:
@@ -79,7 +86,7 @@ def _list_endings(body: Body) -> Floats:
 
 
 def track_paths(body: Body, motion: Motion, wished_m_s: Floats, paths: Floats) -> StoppingTracks:
-    """The tracks of a body that is told speeds (n,) along paths (n, m, 2), and stands at their ends at the latest."""
+    """The tracks of a body that follows paths (n, m, 2) at speeds (n,), and stops at their ends at the latest."""
     speed_m_s = motion.state.speed_m_s
     dynamics = body.dynamics
     told_m_s = list_speeds(speed_m_s, wished_m_s, dynamics.gain_m_s2 * (body.late_s + 2.0 * body.lasts_s))
@@ -89,7 +96,7 @@ def track_paths(body: Body, motion: Motion, wished_m_s: Floats, paths: Floats) -
 
 @kernel
 def list_speeds(speed_m_s: float, wished_m_s: Floats, change_m_s: float) -> Floats:
-    """The speeds (n, SPEEDS) to try for n wishes, if a command can change the body's speed by so much at most."""
+    """The speeds (n, SPEEDS) to try for n requested speeds. One command changes the speed by ``change_m_s`` at most."""
     speeds_m_s = np.empty((len(wished_m_s), SPEEDS))
     for i in range(len(wished_m_s)):
         sign = -1.0 if wished_m_s[i] < 0.0 else 1.0
@@ -103,7 +110,7 @@ def list_speeds(speed_m_s: float, wished_m_s: Floats, change_m_s: float) -> Floa
 
 @kernel
 def turning_at(wished_rad_s: float, fastest_m_s: float, level: int) -> float:
-    """The turning rate of a command at one of its levels. A turn on the spot has no speed to lower, so this falls."""
+    """The turning rate of a command at a level. A turn on the spot has no speed to lower, so its rate is lowered."""
     return wished_rad_s if fastest_m_s else wished_rad_s * (1.0 - level / SPEEDS)
 
 
@@ -118,7 +125,11 @@ def stop_on_wheels(
     endings_s: Floats,
     has_corners: bool,
 ) -> tuple[Floats, Floats, Floats, Floats, Floats]:
-    """The tracks of a body that is in a state after ``late_s``, and then obeys for each of some times (e,)."""
+    """The fields of :class:`StoppingTracks` for a body that takes velocities.
+
+    The body is in ``state`` after ``late_s``. It then obeys each command for each of the times ``endings_s`` (e,), and
+    brakes. A body that slides sideways loses that speed at its braking deceleration.
+    """
     commands = len(tried_m_s)
     told_m_s = np.empty((len(endings_s) * commands, SPEEDS))
     shape = len(told_m_s), SPEEDS, POINTS
@@ -126,9 +137,11 @@ def stop_on_wheels(
     times_s = np.empty(shape)
     speeds_m_s = np.empty(shape)
     headings_rad = np.empty((len(told_m_s) if has_corners else 0, SPEEDS, POINTS))
+
     slides_s = abs(sideways_m_s) / dynamics.brake_m_s2
     left_x = -math.sin(state.heading_rad)
     left_y = math.cos(state.heading_rad)
+
     for i in range(len(told_m_s)):
         for k in range(SPEEDS):
             told_m_s[i, k] = tried_m_s[i % commands, k]
@@ -136,13 +149,17 @@ def stop_on_wheels(
             now = state
             time_s = late_s
             step_s = endings_s[i // commands] / OBEYED
+
             for point in range(POINTS):
+                # Record this point, shifted by the sideways slide so far.
                 slid_s = slides_s if point == POINTS - 1 else min(time_s - late_s, slides_s)
                 slid_m = sideways_m_s * slid_s * (1.0 - 0.5 * slid_s / max(slides_s, 1e-9))
                 places[i, k, point, 0], places[i, k, point, 1] = now.x_m + slid_m * left_x, now.y_m + slid_m * left_y
                 times_s[i, k, point], speeds_m_s[i, k, point] = time_s, abs(now.speed_m_s)
                 if has_corners:
                     headings_rad[i, k, point] = now.heading_rad
+
+                # Advance to the next point. The points after OBEYED share the braking time equally.
                 if point == OBEYED:
                     turns_s = abs(now.turning_rad_s) / dynamics.turn_gain_rad_s2 if has_corners else 0.0
                     step_s = max(abs(now.speed_m_s) / dynamics.brake_m_s2, turns_s) / (POINTS - 1 - OBEYED)
@@ -162,24 +179,26 @@ def stop_along(
     late_s: float,
     obeys_s: float,
 ) -> tuple[Floats, Floats, Floats]:
-    """The places, times and speeds of a body that keeps to a path.
+    """The positions, times and speeds of the stopping tracks of a body that follows a path.
 
-    Its driver may gain speed at once, or dawdle. So the body may be at any of the places until it has to stand.
+    The driver may accelerate at once, or may drive more slowly than it is told. So the body may be at any of the
+    positions until the time at which it has to stand.
 
     Args:
         paths: (n, m, 2), m ≥ 2, from the body's position on.
-        before_m_s: its greatest speed until the command takes effect.
-        then_m_s: its greatest speed at that moment.
-        brake_m_s2: infinite if it stands at once.
-        told_m_s: (n, SPEEDS), none below 0.
-        late_s: time until the command takes effect, at most.
-        obeys_s: for how long it is obeyed then.
+        before_m_s: the body's greatest speed until the command takes effect.
+        then_m_s: the body's greatest speed at the moment when the command takes effect.
+        brake_m_s2: the deceleration; infinite if the body stops at once.
+        told_m_s: (n, SPEEDS): the speeds to try, none of them negative.
+        late_s: longest time until the command takes effect.
+        obeys_s: for how long the command is obeyed after that.
     """
     shape = (len(told_m_s), SPEEDS, POINTS)
     is_inert = brake_m_s2 < math.inf
     places = np.empty((len(told_m_s), SPEEDS, POINTS, 2))
     times_s = np.empty(shape)
     speeds_m_s = np.empty(shape)
+
     for i in range(len(told_m_s)):
         for k in range(SPEEDS):
             # The body slows down to the told speed, keeps that, and brakes. Either of the first two may take no time.
@@ -190,7 +209,9 @@ def stop_along(
             slows_s = min((first - told) / brake_m_s2, obeys_s)
             kept = first - slows_s * brake_m_s2 if is_inert else told
             stands_s = late_s + obeys_s + kept / brake_m_s2
+
             for point in range(POINTS):
+                # The distance that the body has covered by this time, and its speed.
                 time_s = stands_s * point / (POINTS - 1)
                 obeyed_s = max(time_s - late_s, 0.0)
                 speed = told
@@ -200,6 +221,8 @@ def stop_along(
                     braked_s = max(obeyed_s - obeys_s, 0.0)
                     gone_m -= brake_m_s2 * (slowed_s * (obeyed_s - 0.5 * slowed_s) + 0.5 * braked_s**2)
                     speed = max(before_m_s, told) if time_s < late_s else first - brake_m_s2 * (slowed_s + braked_s)
+
+                # Find the piece of the path on which that distance ends.
                 while True:
                     u = paths[i, piece + 1, 0] - paths[i, piece, 0]
                     v = paths[i, piece + 1, 1] - paths[i, piece, 1]
@@ -208,6 +231,7 @@ def stop_along(
                         break
                     piece = piece + 1
                     passed_m = passed_m + length_m
+
                 share = min((gone_m - passed_m) / max(length_m, 1e-12), 1.0)
                 places[i, k, point, 0] = paths[i, piece, 0] + share * u
                 places[i, k, point, 1] = paths[i, piece, 1] + share * v

@@ -1,6 +1,7 @@
-"""The geometry of the limits. Each kernel says which of some stopping tracks it permits: (n, SPEEDS) bool.
+"""The geometric tests behind the guard's limits. Each test says which stopping tracks it permits: (n, SPEEDS) bool.
 
-``places``, ``times_s``, ``speeds_m_s`` and ``told_m_s`` are those of :class:`planning.guard.stopping.StoppingTracks`.
+A *stopping track* is where a robot goes if it obeys one command and then brakes. The arguments ``places``, ``times_s``
+and ``told_m_s`` are the fields of :class:`planning.guard.stopping.StoppingTracks`.
 """
 
 from __future__ import annotations
@@ -18,27 +19,28 @@ from planning.kernel import borrowing, callee, kernel
 from planning.segments import distance_to_capsules, distance_to_segment, gap_between
 
 ONTO_M: Final = 0.02
-"""A robot may drive onto ground that its disc overhangs by so much. No wider ground fits round a robot between two
-others, and every robot holds at least this much more ground than it needs."""
+"""A robot may drive onto a reserved area that its disc overhangs by up to this distance. No wider area fits round a
+robot between two others, and every robot holds at least this much more than it needs."""
 
 PERSON_M_S2: Final = 6.0
 """Greatest acceleration of a person: twice what walkers need, who take most of a second to turn round."""
 
 SWEPT_RAD: Final = 0.06
-"""A box that turns is judged at headings that are at most so far apart."""
+"""Greatest angle between two headings at which a turning box is checked."""
 
 EDGES_RAD_S: Final = 0.5
 """The greatest rate of a turn on the spot within the margin of a door."""
 
 AWAY: Final = -0.3
-"""A robot drives away from a position if the cosine between its course and the direction there is below this."""
+"""A robot drives away from a position if the cosine between its motion and the direction to it is below this."""
 
 
 @kernel
 def stay_within(places: Floats, ground: Floats, radius_m: float) -> Bools:
-    """On which tracks a disc stays within some capsules (g, 5), or gets onto them from just beside."""
+    """On which tracks a disc stays within the capsules ``ground`` (g, 5), or gets onto them from just beside."""
     permitted = np.ones(places.shape[:2], np.bool_)
     beside_m = min(max(distance_to_capsules(places[0, 0, 0, 0], places[0, 0, 0, 1], ground) + radius_m, 0.0), ONTO_M)
+
     for i in range(len(places)):
         for k in range(SPEEDS):
             for point in range(POINTS - 1, 0, -1):
@@ -51,15 +53,18 @@ def stay_within(places: Floats, ground: Floats, radius_m: float) -> Bools:
 
 @kernel
 def keep_clear(tracks: StoppingTracks, box: Box, obstacles: Floats, margin: Margin) -> Bools:
-    """On which tracks a body keeps a margin from some capsules (o, 5). One that is too near may get no nearer.
+    """On which tracks a body keeps a margin from the capsules ``obstacles`` (o, 5).
 
-    The body is its box on tracks that have headings, and else its disc. A box that is too near in a door turns on the
-    spot only slowly, because an error of a few centimetres decides whether a corner swings away from the jamb.
+    A body that is already too near may get no nearer. The body is its box on tracks that have headings, and its disc on
+    other tracks. A box that is too near in a door turns on the spot only slowly, because an error of a few centimetres
+    decides whether a corner swings away from the jamb.
     """
     places = tracks.places
     speeds_m_s = tracks.speeds_m_s
     headings_rad = tracks.headings_rad
     permitted = np.ones(places.shape[:2], np.bool_)
+
+    # Bound how far the tracks reach, so that distant obstacles can be skipped.
     x = places[0, 0, 0, 0]
     y = places[0, 0, 0, 1]
     reach_m = 0.0
@@ -67,6 +72,7 @@ def keep_clear(tracks: StoppingTracks, box: Box, obstacles: Floats, margin: Marg
         for k in range(SPEEDS):
             for point in range(POINTS):
                 reach_m = max(reach_m, abs(places[i, k, point, 0] - x) + abs(places[i, k, point, 1] - y))
+
     for o in range(len(obstacles)):
         ax = obstacles[o, 0]
         ay = obstacles[o, 1]
@@ -74,6 +80,7 @@ def keep_clear(tracks: StoppingTracks, box: Box, obstacles: Floats, margin: Marg
         by = obstacles[o, 3]
         needed_m = obstacles[o, 4] + margin.full_m
         at_start_m = distance_to_segment(x, y, ax, ay, bx, by)
+
         for i in range(len(places) if at_start_m < needed_m + reach_m else 0):
             for k in range(SPEEDS):
                 track = places[i, k]
@@ -84,10 +91,14 @@ def keep_clear(tracks: StoppingTracks, box: Box, obstacles: Floats, margin: Marg
                     qy = track[point, 1]
                     if distance_to_segment(qx, qy, ax, ay, bx, by) > needed_m + abs(qx - px) + abs(qy - py):
                         continue
+
+                    # The step from p to q is fine if the disc keeps the margin, because the disc encloses the box.
                     least_m = obstacles[o, 4] + margin_at(margin, speeds_m_s[i, k, point])
                     gap_m = gap_between(px, py, qx, qy, ax, ay, bx, by)
                     if gap_m >= least_m:
                         continue
+
+                    # Otherwise the step has to keep the margin with the box, or must not lose any room.
                     if len(headings_rad):
                         turn_rad = headings_rad[i, k, point - 1], headings_rad[i, k, point]
                         before_m, gap_m = _sweep(box, qx - px, qy - py, turn_rad, ax - px, ay - py, bx - px, by - py)
@@ -108,7 +119,7 @@ def keep_clear(tracks: StoppingTracks, box: Box, obstacles: Floats, margin: Marg
 def _sweep(
     box: Box, dx: float, dy: float, turn_rad: tuple[float, float], ax: float, ay: float, bx: float, by: float
 ) -> tuple[float, float]:
-    """The room of a box beside a segment before a step from the origin, and the least during that step."""
+    """The room of a box beside the segment from a to b: before a step (dx, dy) from the origin, and the least on it."""
     parts = 1 + int(max(abs(turn_rad[1] - turn_rad[0]) / SWEPT_RAD, (abs(dx) + abs(dy)) / box.side_m))
     before_m = 0.0
     least_m = math.inf
@@ -124,7 +135,13 @@ def _sweep(
 
 @kernel
 def approach_m(away_m_s: float, top_m_s: float, within_s: float) -> float:
-    """How much nearer a person can be after some time, who walks away at a speed now; 0 if they cannot be back."""
+    """How much nearer a person can come within ``within_s``, who now walks away at ``away_m_s``; at least 0.
+
+    The person accelerates towards the robot at a = :data:`PERSON_M_S2` until they reach ``top_m_s``::
+
+        turns_s  = min(within_s, (away_m_s + top_m_s) / a)
+        approach = a turns_s² / 2 - away_m_s turns_s + top_m_s (within_s - turns_s)
+    """
     away_m_s = max(-top_m_s, min(away_m_s, top_m_s))
     turns_s = min(within_s, (away_m_s + top_m_s) / PERSON_M_S2)
     return max((0.5 * PERSON_M_S2 * turns_s - away_m_s) * turns_s + top_m_s * (within_s - turns_s), 0.0)
@@ -143,7 +160,7 @@ def give_way(
     creep_m_s: float,
     overtakes: bool,
 ) -> Bools:
-    """On which tracks a robot stands before somebody can touch its front.
+    """On which tracks a robot stands before a person can touch its front.
 
     The arguments from ``sources`` on are those of a :class:`planning.guard.scene.Hazard`.
     """
@@ -153,12 +170,14 @@ def give_way(
             track = places[i, k]
             is_exempt = creep_m_s > 0.0 and abs(told_m_s[i, k]) <= creep_m_s
             for point in range(1, 0 if is_exempt else POINTS):
+                # Only the steps on which the robot moves count.
                 u = track[point, 0] - track[point - 1, 0]
                 v = track[point, 1] - track[point - 1, 1]
                 step_m = math.sqrt(u * u + v * v)
                 time_s = times_s[i, k, point]
                 if step_m <= STANDS_M_S * (time_s - times_s[i, k, point - 1]) + 1e-9 or not permitted[i, k]:
                     continue
+
                 for h in range(len(sources)):
                     dx = sources[h, 0] - track[point - 1, 0]
                     dy = sources[h, 1] - track[point - 1, 1]
@@ -166,6 +185,8 @@ def give_way(
                     aside_m = abs(dx * v - dy * u) / step_m
                     ahead_m -= min(max(ahead_m, 0.0), step_m)  # from the nearest point of the step
                     gap_m = math.sqrt(ahead_m * ahead_m + aside_m * aside_m)
+
+                    # left_m is the distance that the person has to walk to touch the front.
                     if overtakes and ahead_m < 0.0:  # the nearest part of the front is beside the robot
                         left_m = math.hypot(ahead_m, aside_m - touch_m[h])
                     else:
@@ -186,15 +207,16 @@ def swing_clear(
     age_s: float,
     top_m_s: float,
 ) -> Bools:
-    """On which tracks with headings a robot ends each turn before somebody can step into its disc.
+    """On which tracks with headings a robot ends each turn before a person can step into its disc.
 
-    A turn counts if it can swing a corner towards somebody whom the robot drives away from. The arguments from
-    ``sources`` on are as for :func:`give_way`.
+    A turn counts if it can swing a corner towards a person from whom the robot drives away. The arguments from
+    ``sources`` on are those of a :class:`planning.guard.scene.Hazard`.
     """
     places = tracks.places
     times_s = tracks.times_s
     headings_rad = tracks.headings_rad
     permitted = np.ones(places.shape[:2], np.bool_)
+
     for i in range(len(headings_rad)):
         for k in range(SPEEDS):
             for point in range(POINTS - 1, 0, -1):
@@ -203,6 +225,7 @@ def swing_clear(
                 speed_m_s = max(-AWAY * tracks.speeds_m_s[i, k, point], STANDS_M_S)
                 if swing_m <= speed_m_s * (time_s - times_s[i, k, point - 1]) + 1e-9 or not permitted[i, k]:
                     continue
+
                 for h in range(len(sources)):
                     dx = sources[h, 0] - places[i, k, point, 0]
                     dy = sources[h, 1] - places[i, k, point, 1]

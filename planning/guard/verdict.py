@@ -1,4 +1,8 @@
-"""The guard itself: the fastest speed of each command at which its stopping track keeps all limits."""
+"""The guard, a robot's collision monitor: finds the fastest speed of each command that keeps all limits.
+
+The limits (:mod:`planning.guard.limits`) judge a command by its *stopping track*: where the robot goes if it obeys the
+command and then brakes.
+"""
 
 from __future__ import annotations
 
@@ -23,22 +27,23 @@ from planning.kernel import kernel
 from planning.segments import distance_to_capsules
 
 SAMPLE_M: Final = 0.05
-"""A path is compared with the ground at this spacing."""
+"""Spacing of the points at which a path is checked against the robot's reserved area."""
 
 
 class Verdict(NamedTuple):
-    """What the guard permits of n commands. A driver is told one of these, or to brake."""
+    """What the guard permits of n commands. A driver gets one of these commands, or is told to brake."""
 
     speeds_m_s: Floats
+    """(n,): the permitted speeds; 0 for a command that is refused."""
     turnings_rad_s: Floats
-    """(n,) each: 0 for a command that is refused."""
+    """(n,): the permitted turning rates; 0 for a command that is refused."""
     for_s: float
     """For how long the driver may obey."""
     levels: Ints
-    """(n,): the number of each speed among those of the tracks; :data:`SPEEDS` for a command that is refused."""
+    """(n,): the index of each permitted speed among the tried speeds; :data:`SPEEDS` for a command that is refused."""
     tracks: StoppingTracks
     permits: list[tuple[str, limits.Permit]]
-    """What each limit has said, with its name."""
+    """The answers of the limits, each with the name of its limit."""
 
     def track_of(self, row: int) -> Floats | None:
         """The points (p, 2) of a permitted command's stopping tracks from the robot on, metres; None if refused."""
@@ -53,13 +58,15 @@ class Verdict(NamedTuple):
         return np.asarray(np.abs(self.tracks.told_m_s[: len(self.levels), 0] - self.speeds_m_s))
 
     def limit_of(self, row: int) -> tuple[str, Hazard | FlightEntry | None]:
-        """The limit that slows a command most, and what it is about; an empty name if none does."""
+        """The name of the limit that slows a command most, and its cause. The name is empty if no limit slows it."""
         if not self.levels[row]:
             return "", None
+
+        # Count how many of the fastest speeds each answer refuses. An answer that forbids all motion counts most.
         rows = slice(row, None, len(self.levels))
         refused = [
-            SPEEDS + 1 if one.speeds is None else [*map(all, one.speeds[rows].T.tolist()), True].index(True)
-            for _, one in self.permits
+            SPEEDS + 1 if answer.speeds is None else [*map(all, answer.speeds[rows].T.tolist()), True].index(True)
+            for _, answer in self.permits
         ]
         name, permit = self.permits[refused.index(max(refused))]
         return name, permit.because_of
@@ -70,7 +77,8 @@ def judge(scene: Scene, commands: Commands) -> Verdict:
 
     A disc that stands may turn on the spot wherever it is. The turn of any other body has to keep all limits.
 
-    Complexity: O(n) for each obstacle, hazard and capsule of ground within reach, and O(1) for every other one.
+    Complexity: O(n) for each obstacle, hazard and reserved capsule within reach, and O(1) for each that is out of
+    reach.
     """
     body = scene.body
     dynamics = scene.body.dynamics
@@ -83,6 +91,8 @@ def judge(scene: Scene, commands: Commands) -> Verdict:
         dynamics.wheel_m_s,
         dynamics.axle_m,
     )
+
+    # Compute the stopping tracks. A path that is not finite becomes a command to stand.
     if commands.paths is None:
         tracks = track_velocities(body, scene.motion, wished_m_s, turnings_rad_s)
     else:
@@ -90,6 +100,8 @@ def judge(scene: Scene, commands: Commands) -> Verdict:
         paths = np.where(is_sound[:, None, None], commands.paths, scene.motion.state[:2])
         paths[:, 0] = scene.motion.state[:2]
         tracks = track_paths(body, scene.motion, wished_m_s * is_sound, paths)
+
+    # A speed is permitted if all limits permit it, for every time at which the command may end.
     permits = [(limit.__name__, permit) for limit in limits.LIMITS for permit in limit(scene, tracks)]
     permitted = np.ones(tracks.told_m_s.shape, np.bool_)
     may_move = True
@@ -97,6 +109,7 @@ def judge(scene: Scene, commands: Commands) -> Verdict:
         may_move &= permit.speeds is not None
         permitted &= False if permit.speeds is None else permit.speeds
     permitted = np.asarray(permitted.reshape(-1, len(wished_m_s), SPEEDS).all(axis=0))
+
     levels, speeds_m_s = find_fastest(permitted, tracks.told_m_s, tracks.speeds_m_s, may_move and body.outline is None)
     if body.outline is not None:
         turnings_rad_s = np.array(
@@ -115,15 +128,20 @@ def turning_s(scene: Scene) -> float:
     body = scene.body
     if body.outline is not None and distance_to_capsules(x, y, scene.walls) < body.wall_m + scene.motion.astray_m:
         return 0.0
+
     tracks = track_velocities(scene.body, scene.motion, np.zeros(1), np.zeros(1))
     may_move = all(permit.speeds is not None for limit in limits.LIMITS for permit in limit(scene, tracks))
     return scene.lease_s if may_move and scene.motion.fastest_m_s <= STANDS_M_S else 0.0
 
 
 def length_on_ground(scene: Scene, path: Floats) -> float:
-    """How many metres of a path (m, 2) a driver may be given. It might follow them to the end, so all are on ground."""
+    """The length of the first part of a path (m, 2) that lies within the robot's reserved area, in metres.
+
+    A driver may get no more than this part, because it might follow its path to the end.
+    """
     along_m = np.append(0.0, np.cumsum(np.hypot(*np.diff(path, axis=0).T)))
     samples_m = np.append(np.arange(SAMPLE_M, along_m[-1], SAMPLE_M), along_m[-1])
+
     passed_m = 0.0
     xs, ys = (np.interp(samples_m, along_m, axis).tolist() for axis in path.T)
     for sample_m, x, y in zip(samples_m.tolist(), xs, ys, strict=True):
@@ -143,7 +161,10 @@ def bound_commands(
     wheel_m_s: float,
     axle_m: float,
 ) -> tuple[Floats, Floats]:
-    """Speeds (n,) and turning rates (n,) that the body can have. No wheel is too fast, and turning goes first."""
+    """Clip speeds (n,) and turning rates (n,) to what the body can do. A command with a NaN becomes zero.
+
+    If a wheel would be too fast, the speed is lowered and the turning rate is kept.
+    """
     speeds = np.zeros(len(speeds_m_s))
     turnings = np.zeros(len(speeds_m_s))
     for i in range(min(len(speeds_m_s), len(turnings_rad_s))):
@@ -156,7 +177,7 @@ def bound_commands(
 
 @kernel
 def find_fastest(permitted: Bools, told_m_s: Floats, speeds_m_s: Floats, may_turn: bool) -> tuple[Ints, Floats]:
-    """For each of n commands, the number of its first permitted speed, and that speed; else ``SPEEDS`` and 0.
+    """For each of n commands, the index of its first permitted speed, and that speed; ``SPEEDS`` and 0 if it has none.
 
     With ``may_turn``, every track is permitted on which the body stands all the time.
     """
