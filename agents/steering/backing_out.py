@@ -1,4 +1,10 @@
-"""The motion of a robot that backs out of a door. Random rollouts seldom keep to a track as closely as that needs."""
+"""Computes the motion of a robot that backs out of a door.
+
+The robot has to stay close to a given path, which the pilot's random rollouts seldom do. So it steers by pure pursuit
+(R. C. Coulter, CMU-RI-TR-92-01). If the pursued point lies ``left_of_m`` to the left of the robot::
+
+    turning rate = -speed_m_s * 2 * left_of_m / AHEAD_M²
+"""
 
 from __future__ import annotations
 
@@ -13,14 +19,14 @@ from planning.guard.body import Body, BodyState
 from planning.paths.polyline import length, walk_points
 from planning.steering.rollouts import STEP_S, STEPS
 
-AHEAD_M: Final = 0.35
-"""The robot pursues the point that lies so far along its way back (R. C. Coulter, CMU-RI-TR-92-01)."""
+LOOKAHEAD_M: Final = 0.35
+"""Distance along the path to the point that the robot pursues."""
 
 TURN_SHARES: Final[Floats] = np.array([1.0, 0.5, 0.25, 0.0])
-"""It offers the guard these shares of that turn, because it may hardly swing its corners near a person."""
+"""Shares of the pure-pursuit turning rate that are offered to the guard, which permits little turning near a person."""
 
-STRAIGHTER: Final = 0.02
-"""The cost of leaving the whole turn out."""
+NO_TURN_COST: Final = 0.02
+"""Cost of the option that does not turn at all. The other options cost in proportion to the turn that they omit."""
 
 
 def back_out(body: Body, state: BodyState, way_back: Floats) -> tuple[Options, Floats]:
@@ -28,11 +34,13 @@ def back_out(body: Body, state: BodyState, way_back: Floats) -> tuple[Options, F
     speed_m_s = body.most_reverse_m_s
     left_m = length(way_back)
     each = np.ones(len(TURN_SHARES))
-    aim = complex(*walk_points(way_back, np.array([min(AHEAD_M, left_m)]))[0])
+
+    aim = complex(*walk_points(way_back, np.array([min(LOOKAHEAD_M, left_m)]))[0])
     left_of_m = ((aim - complex(state.x_m, state.y_m)) * cmath.rect(1.0, -state.heading_rad)).imag
-    turnings_rad_s = -speed_m_s * 2.0 * left_of_m / AHEAD_M**2 * TURN_SHARES
+    turnings_rad_s = -speed_m_s * 2.0 * left_of_m / LOOKAHEAD_M**2 * TURN_SHARES
+
     track = np.tile(state._replace(speed_m_s=-speed_m_s), (STEPS + 1, 1))
     track[:, :2] = walk_points(way_back, np.minimum(speed_m_s * STEP_S * np.arange(STEPS + 1), left_m))
-    costs = STRAIGHTER * (1.0 - TURN_SHARES)
+    costs = NO_TURN_COST * (1.0 - TURN_SHARES)
     paths = np.tile(track[:, :2], (len(each), 1, 1))
     return Options(costs, -speed_m_s * each, turnings_rad_s, state.heading_rad * each, paths), track

@@ -1,6 +1,7 @@
-"""Makes the command for a robot's driver: the best of a pilot's options that the guard permits, as fast as it permits.
+"""Makes the command for a robot's driver: the best of the pilot's options, as fast as the guard permits.
 
-Every command of a steering robot is made here, from a verdict of the guard (:mod:`planning.guard`).
+The *pilot* is the robot's local planner, and its cheapest option is its *wish*. The *guard* is the robot's collision
+monitor (:mod:`planning.guard`). Every command of a steering robot is made here, from a verdict of the guard.
 """
 
 from __future__ import annotations
@@ -20,45 +21,48 @@ from planning.guard.verdict import Verdict, judge, length_on_ground, turning_s
 from planning.paths.polyline import head
 from protocol.messages import Point
 
-SLOWED: Final = 1.5
-"""The cost of a command that the guard slows from the robot's greatest speed to a standstill."""
+SLOWDOWN_COST: Final = 1.5
+"""Cost added to an option that the guard slows from top speed to a standstill. A smaller slowdown costs in
+proportion."""
 
-KEEPING: Final = 0.3
-"""The path that a driver has counts as so much cheaper than the wish if it serves, and else as so much dearer than
-every other option."""
+KEPT_PATH_BONUS: Final = 0.3
+"""The driver's current path costs this much less than the wish if it is still good enough. Otherwise it costs this much
+more than the most expensive option."""
 
 TURNS_RAD_S: Final = 0.05
-"""A body that is to turn more slowly on the spot is told to stand."""
+"""A command to turn on the spot at no more than this rate is replaced by a command to stand."""
 
 
 class Options(NamedTuple):
-    """The n motions that a pilot would like; the first is its wish. Metres and radians, map frame."""
+    """The n motions that a pilot proposes; the first is its wish. Metres and radians, map frame."""
 
     costs: Floats
+    """(n,): the pilot's cost of each motion."""
     speeds_m_s: Floats
+    """(n,): the requested speeds."""
     turnings_rad_s: Floats
-    """(n,) each. The turning rates are for a body that takes velocities."""
+    """(n,): the turning rates, for a body that takes velocities."""
     headings_rad: Floats
-    """(n,): for an ideal disc, which steps straight."""
+    """(n,): the headings, for an ideal disc, which moves in straight steps."""
     paths: Floats
-    """(n, m, 2): for a driver that takes paths, from :meth:`Commander.foresee` on."""
+    """(n, m, 2): the paths, for a driver that takes paths. They begin at the state from :meth:`Commander.foresee`."""
 
 
 class Command(NamedTuple):
-    """What a driver is told in one control period, and why."""
+    """What a driver is told in one control period, and why. Positions are metres in the map frame."""
 
     drive: Drive
     track: Floats | None = None
-    """(n, 2): all positions to which it may take the robot, metres in the map frame; None if the robot is to stand."""
+    """(n, 2): all positions to which the command may take the robot; None if the robot is to stand."""
     row: int = 0
-    """The option that it follows."""
+    """The index of the option that the command follows."""
     limit: str = ""
-    """The name of the limit that keeps the robot below the speed that it wishes; empty if none does."""
+    """The name of the guard's limit that keeps the robot below the requested speed; empty if there is none."""
     because_of: Hazard | FlightEntry | None = None
 
     @property
     def yields_to_passer_by(self) -> bool:
-        """Whether that limit is about somebody who moves in the robot's scans."""
+        """Whether the robot is slowed for a passer-by: somebody unknown who moves in its scans."""
         return isinstance(self.because_of, Hazard) and self.because_of.who is None
 
 
@@ -66,13 +70,13 @@ class Commander:
     """Gives all commands of one robot.
 
     Args:
-        log: is told each of them.
-        handed: the path that the driver has; None unless it takes paths.
+        log: records each command.
+        handed: the driver's current path; None unless the driver takes paths.
     """
 
     def __init__(self, log: CommandLog, handed: HandedPath | None) -> None:
         self.heading_rad = 0.0
-        """Stands in for the heading of a body that gives none."""
+        """The heading of the last step. It is used for a body that reports no heading."""
         self._log = log
         self._handed = handed
 
@@ -86,9 +90,10 @@ class Commander:
         return scene.motion.state if self._handed is None else self._handed.follow(scene, heading_rad)
 
     def brake(self, now_s: float) -> Drive:
-        """The command to stand. A body that turns goes on turning as its last stopping track has it.
+        """The command to stand. A body that is turning finishes the turn that its last stopping track assumed.
 
-        A base with a timeout is not told the rest of a turn, because it might keep that for the whole timeout.
+        A mobile base with a timeout does not get the rest of the turn, because it might keep turning for the whole
+        timeout.
         """
         body = self._log.body
         turning_rad_s, for_s = self._log.rest_of_command(now_s)[1:] if body.obeys_s == body.lasts_s else (0.0, 0.0)
@@ -98,7 +103,7 @@ class Commander:
         return Drive((0.0, 0.0), body.lasts_s)
 
     def let_turn(self, scene: Scene, for_s: float, now_s: float) -> Drive:
-        """The command for a robot without a pose: to turn on the spot for at most so long if it may, else to stand."""
+        """The command for a robot without a pose: turn on the spot for up to ``for_s`` if permitted, or else stand."""
         stand = self.brake(now_s)
         for_s = min(for_s, turning_s(scene))
         return Drive((0.0, 0.0), for_s, may_turn=True) if for_s > 0.0 else stand
@@ -114,6 +119,7 @@ class Commander:
         return command._replace(drive=self.brake(now_s)) if command.track is None else command
 
     def _turn_wheels(self, scene: Scene, options: Options, now_s: float) -> Command:
+        """The command for a body that takes a speed and a turning rate."""
         verdict = judge(scene, Commands(options.speeds_m_s, options.turnings_rad_s))
         stand = _pick(verdict, options.costs, scene)
         verdict, row = _ease(scene, verdict, stand.row)
@@ -121,43 +127,57 @@ class Commander:
         turning_rad_s = verdict.turnings_rad_s.item(row)
         if not speed_m_s and abs(turning_rad_s) <= TURNS_RAD_S:
             return stand
+
         self._log.tell(speed_m_s, turning_rad_s, verdict.for_s, now_s)
         velocity = _velocity(speed_m_s, scene.motion.state.heading_rad)
         drive = Drive(velocity, verdict.for_s, wheels=(speed_m_s, turning_rad_s))
         return stand._replace(drive=drive, track=verdict.track_of(row))
 
     def _step(self, scene: Scene, options: Options, now_s: float) -> Command:
+        """The command for an ideal disc, which moves in straight steps."""
         body = scene.body
         headings_rad = np.where(np.isinf(options.headings_rad), np.nan, options.headings_rad)
         paths = np.full((len(headings_rad), 2, 2), scene.motion.state[:2])
         paths[:, 1] += body.top_m_s * body.lasts_s * np.column_stack([np.cos(headings_rad), np.sin(headings_rad)])
+
         verdict = judge(scene, Commands(options.speeds_m_s, np.zeros(len(paths)), paths))
         stand = _pick(verdict, options.costs, scene)
         if not (speed_m_s := verdict.speeds_m_s.item(stand.row)):
             return stand
+
         self._log.tell(speed_m_s, 0.0, verdict.for_s, now_s)
         self.heading_rad = headings_rad.item(stand.row)
         drive = Drive(_velocity(speed_m_s, self.heading_rad), verdict.for_s)
         return stand._replace(drive=drive, track=verdict.track_of(stand.row))
 
     def _hand_path(self, handed: HandedPath, scene: Scene, options: Options, now_s: float) -> Command:
-        """The commands are the paths of the options and, in the last row, the path that the driver has."""
+        """The command for a driver that takes paths.
+
+        The candidates are the paths of the options and, in the last row, the driver's current path.
+        """
         kept = len(options.costs)
         position = scene.motion.state[:2]
         paths = [*map(handed.continued, options.paths), handed.rest]
         held = [head(path, held_m) if (held_m := length_on_ground(scene, path)) else path[:1] for path in paths]
         wished_m_s = np.where([*map(handed.is_worth_driving, paths)], [*options.speeds_m_s, options.speeds_m_s[0]], 0.0)
+
+        # Prefer the current path while it is good enough, or while it may not be replaced yet.
         serves = handed.serves(held[0], float(np.nan_to_num(wished_m_s[0], posinf=0.0, neginf=0.0)))
-        costs = np.append(options.costs, options.costs[0] - KEEPING if serves else options.costs.max() + KEEPING)
+        costs = np.append(
+            options.costs, options.costs[0] - KEPT_PATH_BONUS if serves else options.costs.max() + KEPT_PATH_BONUS
+        )
         if not handed.may_change(now_s):
             costs[:kept] = math.inf
         elif not handed.is_worth_driving(held[kept]):
             costs[kept] = math.inf
-        # The driver heads from its own position to the first waypoint. The limit of the ground sees where that ends.
+
+        # The driver heads from its own position to the first waypoint, so the guard judges that line too. It gets the
+        # uncut paths, so that the limit ``ground`` sees where the reserved area ends.
         ways = [np.vstack([position, handed.waypoints(path) if len(path) > 1 else path]) for path in paths]
         longest = max(map(len, ways))
         padded = np.array([way[np.minimum(np.arange(longest), len(way) - 1)] for way in ways])
         verdict = judge(scene, Commands(wished_m_s, np.zeros(len(paths)), padded))
+
         stand = _pick(verdict, costs, scene)
         path = held[stand.row]
         speed_m_s = verdict.speeds_m_s.item(stand.row)
@@ -166,6 +186,7 @@ class Commander:
             return stand
         if not handed.is_worth_driving(path):
             return stand._replace(limit=stand.limit or "ground")
+
         handed.hand(path, now_s)
         told, most_m_s = handed.entrust(path, scene.body)
         speed_m_s = min(speed_m_s, most_m_s)
@@ -177,15 +198,18 @@ class Commander:
 
 
 def _pick(verdict: Verdict, costs: Floats, scene: Scene) -> Command:
-    """The row that is cheapest at its permitted speed, with the limit on it or on the wish. It has no track yet."""
-    row = int((costs + SLOWED * verdict.slowed_m_s / scene.body.top_m_s).argmin())
+    """Select the option that is cheapest at its permitted speed. The returned command still stands, and has no track.
+
+    The command names the limit that slows this option, or else the limit that slows the wish.
+    """
+    row = int((costs + SLOWDOWN_COST * verdict.slowed_m_s / scene.body.top_m_s).argmin())
     return Command(Drive((0.0, 0.0)), None, row, *verdict.limit_of(row if verdict.levels[row] else 0))
 
 
 def _ease(scene: Scene, verdict: Verdict, row: int) -> tuple[Verdict, int]:
-    """The verdict and the row of a command that brakes no harder than the body can, if the guard permits that.
+    """Replace a command that would brake harder than the body can by a gentler one, if the guard permits that.
 
-    A base without limits of its own would jerk at a sudden stop.
+    Returns the verdict and the row to use. A mobile base without acceleration limits would jerk at a sudden stop.
     """
     now_m_s = scene.motion.state.speed_m_s
     change_m_s = scene.body.dynamics.brake_m_s2 * scene.body.lasts_s
@@ -193,6 +217,7 @@ def _ease(scene: Scene, verdict: Verdict, row: int) -> tuple[Verdict, int]:
     is_sudden = abs(now_m_s) > change_m_s and (gentle_m_s - verdict.speeds_m_s.item(row)) * now_m_s > 0.0
     if not is_sudden or verdict.levels[row]:
         return verdict, row
+
     eased = judge(scene, Commands(np.array([gentle_m_s]), verdict.turnings_rad_s[[row]]))
     return (verdict, row) if eased.levels[0] else (eased, 0)
 

@@ -1,4 +1,9 @@
-"""A robot's route to its goal, and the grids around it that its rollouts are priced on."""
+"""Keeps a robot's *course*: its route to the goal, and the grids on which the costs of its rollouts are computed.
+
+The grids cover a square *window* around the robot (:mod:`planning.steering.window`). One grid has the clearances from
+obstacles, and the other has the *ways*: the remaining path length to the goal. A *silent* robot is a teammate that does
+not answer its leader, and whose reserved area stays closed.
+"""
 
 from __future__ import annotations
 
@@ -24,35 +29,41 @@ from planning.steering.window import Grid, centre_route, interpolate, measure_cl
 from protocol.messages import Point
 
 CELL_M: Final = 0.06
+"""Spacing of the grid of clearances."""
+
 WAY_CELL_M: Final = 0.15
-"""Between the nodes of the clearances, and at most between those of the ways."""
+"""Greatest spacing of the grid of remaining path lengths."""
 
-PITCH_M: Final = 0.08
-"""Between the points of the route."""
+ROUTE_SPACING_M: Final = 0.08
+"""Spacing of the points of the route."""
 
-AHEAD = slice(2, 40, 2)
-JUST_AHEAD = 7
-"""These points of the route show whether it leads through a narrow place, and so many whether that is imminent."""
+POINTS_AHEAD = slice(2, 40, 2)
+"""The points of the route that are checked for a narrow passage."""
+
+NEAREST_POINTS = 7
+"""Number of the checked points, from the robot on, that count for :attr:`Course.narrowest_m`."""
 
 SHIFT_M: Final = 0.7
-"""The window follows the robot when that has come so far."""
+"""The window is centred on the robot again when the robot is this far from its middle."""
 
 ROOM_M: Final = 0.15
-"""A robot likes so much more clearance than its routes have."""
+"""Extra clearance that the route gets where there is room, beyond the clearance of the shortest paths."""
 
 DETOUR_M: Final = 5.0
-"""A path that is so much longer than the shortest leads through other doors or corridors."""
+"""A path that is this much longer than the shortest path leads through other doors or corridors."""
 
 LOOKS_M: Final = 1.5
-"""A robot stops so far before a silent robot's ground, and so keeps room to turn."""
+"""Distance at which a robot stops before a silent robot's reserved area. That leaves it room to turn."""
 
 SAME_GOAL_M: Final = 0.1
+"""The route is computed again when the goal has moved farther than this."""
+
 KEPT_S: Final = 1.0
-"""Route and ways are kept while the goal moves no farther, and for so long at most."""
+"""Longest time for which a route and its grid of remaining path lengths are kept."""
 
 
 class Course(NamedTuple):
-    """Holds a robot's route to its goal, and the grids on which its rollouts are priced.
+    """A robot's route to its goal, and the grids on which the costs of its rollouts are computed.
 
     Positions are metres in the map frame.
     """
@@ -60,24 +71,27 @@ class Course(NamedTuple):
     path: Floats
     """(m, 2): the shortest path from where the robot was to the goal."""
     route: Floats
-    """(r, 2): evenly spaced points of its part within the window, moved away from the walls, with round bends."""
+    """(r, 2): evenly spaced points of the path within the window, moved away from the walls, with round bends."""
     paces_m_s: Floats
-    """(r,): the greatest speed at each."""
+    """(r,): the greatest speed at each point of the route."""
     clearances: Grid
+    """The distance to the nearest obstacle, in metres."""
     ways: Grid
+    """The remaining path length to the goal, in metres."""
     room: Room
-    """It counts on the slack of a door ahead, which the guard grants once the scanner has measured that door."""
+    """The clearance that the robot needs. If a door is ahead, this assumes the smaller margin that the guard allows
+    once the scanner has measured that door."""
     narrowest_m: float
-    """The least room of a robot that keeps to the route just ahead."""
+    """The least clearance of a robot that follows the first part of the route."""
     waits_for: str | None = None
-    """The person on a flight, if the route ends in front of it."""
+    """The person on a flight of stairs, if the route ends in front of that flight."""
 
 
 class CourseKeeper:
-    """Keeps one robot's course, and makes those parts anew whose inputs have changed.
+    """Keeps one robot's course, and recomputes the parts whose inputs have changed.
 
     Args:
-        body: of the robot.
+        body: the robot's body.
     """
 
     def __init__(self, body: SteeredBody) -> None:
@@ -85,7 +99,7 @@ class CourseKeeper:
         self._half_m = max(body.top_m_s * STEPS * STEP_S, 1.5) + SHIFT_M + 0.3
         self._middle: Point = (math.inf, math.inf)
         self._drawn: tuple[Floats, ...] = ()
-        """What the clearances were measured from."""
+        """The arrays of obstacles from which the clearances were measured."""
         self._course: Course | None = None
         self._goal = self._middle
         self._made_s = -math.inf
@@ -96,6 +110,8 @@ class CourseKeeper:
         course = self._course
         position = snapshot.position
         drawn = snapshot.scene.walls, snapshot.silent, snapshot.things
+
+        # Move the window with the robot, and measure the clearances again if the window or an obstacle has changed.
         if course is None or math.dist(position, self._middle) > SHIFT_M or drawn[0] is not self._drawn[0]:
             self._middle = position
             course = None
@@ -103,34 +119,36 @@ class CourseKeeper:
             self._drawn, clearances = drawn, self._measure(np.concatenate(drawn))
         else:
             clearances = course.clearances
+
         barred = {} if snapshot.stairs is None else snapshot.stairs.barred
-        if (
-            course is None
-            or math.dist(goal, self._goal) > SAME_GOAL_M
-            or barred != self._barred
-            or snapshot.time_s > self._made_s + (KEPT_S if clearances is course.clearances else 0.3 * KEPT_S)
-        ):
+        # New clearances make the route expire sooner.
+        has_same_clearances = course is not None and clearances is course.clearances
+        has_expired = snapshot.time_s > self._made_s + (KEPT_S if has_same_clearances else 0.3 * KEPT_S)
+        if course is None or math.dist(goal, self._goal) > SAME_GOAL_M or barred != self._barred or has_expired:
             self._goal = goal
             self._made_s = snapshot.time_s
             self._barred = barred
             course = self._plot(*self._find_path(snapshot, goal), clearances, obstacles)
+
         self._course = course._replace(clearances=clearances)
         return self._course
 
     def _measure(self, walls: Floats) -> Grid:
+        """The grid of clearances from the capsules ``walls`` (w, 5), in the current window."""
         x0 = self._middle[0] - self._half_m
         y0 = self._middle[1] - self._half_m
         nodes = int(2 * self._half_m / CELL_M)
         return measure_clearances(walls, x0, y0, CELL_M, nodes, self._body.clear_m + 2.0 * ROOM_M), x0, y0, CELL_M
 
     def _find_path(self, snapshot: Snapshot, goal: Point) -> tuple[Floats, LocalPath]:
-        """The shortest path, and its part in the robot's layer."""
+        """The shortest path to the goal, and its part on the robot's storey or flight of stairs."""
         routes = snapshot.floor.routes
         position = snapshot.position
         stairs = snapshot.stairs
         if stairs is None:
             path = self._avoid_silent(snapshot, _shortest(routes, position, goal), goal)
             return path, self._end_before_silent(snapshot, LocalPath(path))
+
         path = _shortest(routes, position, nearest_goal(routes, stairs, position, goal))
         local = localise(path, routes, stairs)
         x, y = local.points[-1].tolist()
@@ -138,23 +156,27 @@ class CourseKeeper:
         return path, self._end_before_silent(snapshot, local)
 
     def _end_before_silent(self, snapshot: Snapshot, local: LocalPath) -> LocalPath:
-        """A path, or its part before the ground of a silent robot. No rollout gains on a route that is barred."""
+        """Cut a path off before the reserved area of a silent robot, if it leads through one.
+
+        On a route that is blocked, no rollout would make progress.
+        """
         if snapshot.wrecks is None or not _is_barred(local.points, snapshot.silent, self._body.radius_m):
             return local
 
         length_m = length(local.points)
-        along_m = np.arange(0.0, length_m, PITCH_M)
+        along_m = np.arange(0.0, length_m, ROUTE_SPACING_M)
         is_clear = find_clear(walk(local.points, along_m), snapshot.silent, self._body.radius_m)
         if is_clear.all() or not is_clear[0]:
             return local
 
-        free_m = max(along_m.item(is_clear.argmin()) - LOOKS_M, PITCH_M)
+        free_m = max(along_m.item(is_clear.argmin()) - LOOKS_M, ROUTE_SPACING_M)
         return local._replace(points=head(local.points, free_m), rest_m=local.rest_m + length_m - free_m)
 
     def _avoid_silent(self, snapshot: Snapshot, path: Floats, goal: Point) -> Floats:
-        """A path to a goal; one round the silent robots if these are in the way and there is one.
+        """Replace a path that silent robots block by a path round them, if there is one.
 
-        A robot takes a long detour only where its leader expects one. Otherwise it drives up, and looks.
+        A robot takes a long detour only where its leader expects one. Otherwise it drives up to the silent robot, and
+        looks with its scanner.
         """
         around = self._go_round(snapshot, snapshot.silent, path, goal)
         if snapshot.wrecks is not None and around is not path and length(around) > length(path) + DETOUR_M:
@@ -162,56 +184,65 @@ class CourseKeeper:
         return around
 
     def _go_round(self, snapshot: Snapshot, capsules: Floats, path: Floats, goal: Point) -> Floats:
-        """The path round some capsules (c, 5); the given one if they are not in its way, or leave no other."""
+        """A path round the capsules (c, 5). Returns ``path`` itself if they do not block it, or leave no other path."""
         routes = snapshot.floor.routes
         clear_m = self._body.clear_m
         if _is_barred(path, capsules, clear_m):
             discs = [(one[:4].reshape(2, 2), float(one[4])) for one in capsules]
             around = _shortest(carve(routes, discs, clear_m, path[:1]), snapshot.position, goal)
-            # By the way that is left: the nearest place to a goal that is cut off may be behind a wall.
+            # Judge the end by the remaining path length: if the goal is cut off, the end may be behind a wall.
             if length(_shortest(routes, around[-1], path[-1])) < 4.0 * clear_m + capsules[:, 4].max():
                 return around
         return path
 
     def _plot(self, whole: Floats, local: LocalPath, clearances: Grid, obstacles: Floats) -> Course:
+        """Build the course along ``local``, which is the first part of the path ``whole``."""
         path = local.points
         clear_m = self._body.clear_m
+
+        # Sample the part of the path that lies within the window.
         length_m = length(path)
-        along_m = np.append(np.arange(0.0, min(length_m, 3.0 * self._half_m), PITCH_M), length_m)
+        along_m = np.append(np.arange(0.0, min(length_m, 3.0 * self._half_m), ROUTE_SPACING_M), length_m)
         along_m = along_m if length_m <= 3.0 * self._half_m else along_m[:-1]
         route = walk(path, along_m)
         outside = np.flatnonzero(np.abs(route - self._middle).max(axis=1) > self._half_m - 0.4)
         route = route[: max(int(outside[0]), 1)] if len(outside) else route
+
+        # Move the route away from the walls, and round its bends.
         route = centre_route(route, clearances, clear_m + ROOM_M)
         rest_m = local.rest_m + length_m - float(along_m[len(route) - 1])
         body = self._body
         if body.takes != "steps":
             wanted_m = body.box.side_m + (clear_m - body.radius_m) + ROOM_M
-            route = _spaced(relax_band(_spaced(route, KNOT_M), clearances, wanted_m, body.box.side_m), PITCH_M)
+            route = _spaced(relax_band(_spaced(route, KNOT_M), clearances, wanted_m, body.box.side_m), ROUTE_SPACING_M)
+
         cell_m = min(WAY_CELL_M, body.door_m)
         ways = measure_ways(clearances, cell_m, route, rest_m, clear_m, obstacles), *clearances[1:3], cell_m
-        ahead_m = [interpolate(*clearances, x, y) for x, y in route[AHEAD].tolist()]
+
+        # Find the clearance and the speeds that the route allows.
+        ahead_m = [interpolate(*clearances, x, y) for x, y in route[POINTS_AHEAD].tolist()]
         room = room_of(body, is_at_door=min(ahead_m, default=math.inf) < clear_m)
         paces_m_s = np.full(len(route), body.top_m_s)
         if body.takes != "steps":
             paces_m_s = pace_route(route, clearances, body.dynamics, room)
         slimmer_m = max((1.0 - HEADING_ERROR_RAD) * body.radius_m - body.box.side_m, 0.0)
-        narrowest_m = max(min(ahead_m[:JUST_AHEAD], default=math.inf) + slimmer_m, body.door_m)
+        narrowest_m = max(min(ahead_m[:NEAREST_POINTS], default=math.inf) + slimmer_m, body.door_m)
         return Course(whole, route, paces_m_s, clearances, ways, room, narrowest_m, local.waits_for)
 
 
 def room_of(body: SteeredBody, *, is_at_door: bool) -> Room:
-    """What the guard asks of a body."""
+    """The clearance from walls that the guard requires of a body. It is smaller at a crawl in a door."""
     return Room(body.box, door_margin(body, body.wall_m, (body.wall_m - body.door_m) * is_at_door))
 
 
 def _is_barred(path: Floats, capsules: Floats, clear_m: float) -> bool:
-    """Whether a path (m, 2) comes nearer than some distance to any of some capsules (c, 5)."""
+    """Whether a path (m, 2) comes nearer than ``clear_m`` to any of the capsules (c, 5)."""
     pieces = np.hstack([path[:-1], path[1:]]).tolist() if len(capsules) else []
     return any(gaps_to_capsules(a, b, c, d, capsules).min() < clear_m for a, b, c, d in pieces)
 
 
 def _spaced(path: Floats, pitch_m: float) -> Floats:
+    """A path (m, 2), resampled at an even spacing of at most ``pitch_m``."""
     pieces = math.ceil((length_m := length(path)) / pitch_m)
     return walk_points(path, np.arange(pieces + 1.0) * (length_m / pieces)) if pieces else path
 

@@ -1,4 +1,4 @@
-"""Tells a robot that holds back for the sake of others from one that finds no way on."""
+"""Distinguishes a robot that holds back for the sake of others from a robot that cannot find a way forward."""
 
 from __future__ import annotations
 
@@ -20,13 +20,17 @@ _ROOM_TERMS: Final = (
     terms.caught_in_door,
     terms.behind_door,
 )
+"""The cost terms that leave room to persons, passers-by and teammates."""
 
 FOR_OTHERS: Final = frozenset((*terms.LINK_TERMS, *(term.__name__ for term in _ROOM_TERMS)))
 """The names of the cost terms that keep links, or leave room to persons and teammates."""
 
 
 def defers(costs: Mapping[str, Floats], wish: int) -> bool:
-    """Whether a robot would get on better without those terms, given each term's costs (c,) and the wish's row."""
+    """Whether a robot would make more progress without the cost terms in :data:`FOR_OTHERS`.
+
+    ``costs`` has each term's costs (c,) of c rollouts, and ``wish`` is the index of the rollout that the pilot prefers.
+    """
     alone = terms.add_up(cost for name, cost in costs.items() if name not in FOR_OTHERS).argmin()
     spares = any(cost[wish] < cost[alone] for name, cost in costs.items() if name in FOR_OTHERS)
     return spares and bool(costs["progress"][alone] < costs["progress"][wish])

@@ -1,7 +1,8 @@
-"""One robot's whole control period without any message: it looks, lets its pilot wish, and asks its guard.
+"""Runs one control period of a robot, without any I/O: builds the scene, asks the pilot, and then asks the guard.
 
-The pilot only proposes. The command comes from the guard's verdict (:mod:`agents.steering.commander`), and the ground
-that the robot keeps from that command.
+The *pilot* (the local planner) only proposes motions. The command comes from the verdict of the *guard* (the collision
+monitor), see :mod:`agents.steering.commander`. That command decides how much of its *ground*, the area that the leader
+has reserved for it, the robot keeps.
 """
 
 from __future__ import annotations
@@ -46,16 +47,17 @@ from planning.paths.geodesic_table import GeodesicTable
 from protocol.messages import Capsule, RobotTask, Router, State
 
 TURNS_S: Final = 0.5
-"""A robot without a pose may turn on the spot for so long on one command."""
+"""Longest time for which a robot without a pose may turn on the spot on one command."""
 
 _STANDING: Final = Options(np.zeros(1), np.zeros(1), np.zeros(1), np.zeros(1), np.zeros((1, 1, 2)))
+"""The only option of a robot that has no task in force: to stand."""
 
 
 class SteeringTables(Protocol):
-    """What is used here of the tables of the map in force."""
+    """The precomputed tables of the current map that steering needs."""
 
     def steered_floor(self, robot: str) -> SteeredFloor:
-        """The floor of one robot."""
+        """The floor as one robot steers on it."""
 
     @property
     def destinations(self) -> GeodesicTable:
@@ -63,7 +65,7 @@ class SteeringTables(Protocol):
 
 
 class WatchedPerson(NamedTuple):
-    """The components with which one robot minds one person."""
+    """The components with which one robot forecasts one person, and keeps clear of them."""
 
     lookout: PersonLookout
     hazards: HazardFinder
@@ -72,33 +74,35 @@ class WatchedPerson(NamedTuple):
 
 
 class PartView(NamedTuple):
-    """How a robot's part of the team stands."""
+    """What a robot knows about its partition: the members of the team that can still exchange messages with it."""
 
     unheard: Collection[str] = ()
+    """The names of the members that the robot does not hear."""
     is_wary: bool = False
     """Whether an unheard teammate may come round any corner (:mod:`agents.scene.strangers`)."""
     is_cut_off: bool = False
-    """Whether its leader closes a gap towards the base station."""
+    """Whether the partition has lost the base station, and its leader is closing that gap."""
     freed: Collection[str] = ()
     """The robots that an operator has taken away."""
     wrecks: Sequence[Capsule] = ()
-    """The bodies of the unheard robots that a scanner of this part has found."""
+    """The bodies of the unheard robots that a scanner of this partition has found."""
 
 
 WHOLE: Final = PartView()
+"""The view of a robot whose team has not split."""
 
 
 class DriverSeat:
-    """Runs one control period of a robot.
+    """Runs the control periods of one robot.
 
     Args:
         briefing: has the robots' traits, the rates, and the seed of the rollouts.
-        name: of this robot.
-        tables: returns those of the map in force.
+        name: this robot's name.
+        tables: returns the tables of the current map.
         held: the ground that this robot holds.
-        persons: by name.
+        persons: the components for each person, by name.
         needs_scans: whether the robot may not drive before its first scan.
-        measure: adds to a link model the nodes, dead links and silent routers that are known at a time.
+        measure: adds to a link model the dropped routers, dead links and silent routers that are known at a time.
         put_down: returns the routers that lie on the floor.
     """
 
@@ -123,6 +127,7 @@ class DriverSeat:
         self._held = held
         self._measure = measure
         self.space = tables().steered_floor(name).possible.space
+
         self._body_with = partial(SteeredBody.of, own, team.door_radii, rates)
         seed = [briefing.seed, team.voters.voters.index(name)]
         flanks = briefing.ranging.tag is not None and own.ranges
@@ -130,35 +135,39 @@ class DriverSeat:
         self._watch_of = partial(ActivityWatch, pose_error_m=min(own.pose_error_m, own.margin_m))
         self._lasts_periods: float
         self._fit(None)
+
         bodies = {
-            one: SteeredBody.of(its, team.door_radii, rates, its.wheel_limits) for one, its in team.robots.items()
+            robot: SteeredBody.of(traits, team.door_radii, rates, traits.wheel_limits)
+            for robot, traits in team.robots.items()
         }
         self.teammates = Teammates(name, {one: body.wall_m for one, body in bodies.items() if one != name})
         self.scans = ScanView(own, self.space, needs_scans=needs_scans, ranges_tag=flanks)
         others = {one: its for one, its in team.robots.items() if one != name and briefing.drives_in_parts}
         self.strangers = Strangers(others, team.starts, self.scans)
         self._drives_in_parts = briefing.drives_in_parts
+
         self.costs: Mapping[str, float] = {}
-        """Of the motion that the robot wished in the last period, by term; empty without a task."""
+        """The cost of the motion that the pilot preferred in the last period, by term; empty without a task."""
         self.obeyed: RobotTask | None = None
         """The task by which the robot steered in the last period."""
         self._path: Floats | None = None
-        """The path to its goal, as of the last period."""
+        """The path to the robot's goal, as of the last period."""
         minded = {person: MindedPerson(one.hazards, one.is_near) for person, one in persons.items()}
         self._scenes = SceneMaker(self.scans, minded, own.climb_m_s)
         lookouts = {person: one.lookout for person, one in persons.items()}
         self._snapshots = SnapshotMaker(
             team.base_position, minded, lookouts, self.scans, drives_in_parts=briefing.drives_in_parts
         )
+
         self._retreats = not briefing.drives_in_parts and "return" not in briefing.planning.without
         """Whether the robot drives back on its trail when it has no leader."""
         self._trail = RetreatTrail(rates, briefing.radio, self.space, keeps_ground=self._retreats)
         self._floors: tuple[SteeredFloor, SteeredFloor] | None = None
-        """The floor of the map in force, and the same as measured."""
+        """The floor of the current map, and the same floor with the measured links."""
 
     @property
     def has_strayed(self) -> bool:
-        """As :attr:`agents.steering.commander.Commander.has_strayed`."""
+        """Whether the driver has left a path by more than its tracking error, and is slowed for that."""
         return self._commander.has_strayed
 
     @property
@@ -176,21 +185,24 @@ class DriverSeat:
         is_held: bool = False,
         part: PartView = WHOLE,
     ) -> tuple[Drive, State]:
-        """The command for the body, and the robot's report without what only a peer knows.
+        """Run one control period. Returns the command for the body, and the steering's fields of the robot's ``state``.
 
         Args:
-            woken: what the driver says.
-            tasks: of all robots, by falling right of way.
-            lease_s: for how much longer these are in force.
+            woken: the driver's latest readings.
+            tasks: the tasks of all robots, the highest right of way first.
+            lease_s: for how much longer the tasks are in force.
             now_s: the present time.
             is_held: whether an operator has told the robot to hold.
-            part: whom it does not hear, and what follows.
+            part: what the robot knows about its partition.
         """
+        # Adapt the model of the body to the driver's limits, and to a control loop that runs late.
         if woken.wheels != self._wheels:
             self._fit(woken.wheels)
         if self._wheels is not None and (lasts_periods := self._lateness.note(now_s)) != self._lasts_periods:
             self._lasts_periods = lasts_periods
             self._motions.restate(self._body_with(self._wheels, lasts_periods))
+
+        # Correct the pose by the scans, and estimate the motion.
         held = self._held
         motions = self._motions
         scans = self.scans
@@ -201,6 +213,8 @@ class DriverSeat:
         position = woken.position[0] + dx, woken.position[1] + dy
         motion = motions.miss(position, now_s) if woken.lost else motions.see(woken.position, heading_rad, now_s, shift)
         body = motions.body
+
+        # Find the robot's task. Without a leader, the task may be to retreat along the trail.
         floor = self._find_floor(now_s)
         task = None if woken.lost or is_held else next((one for one in tasks if one.robot == self._name), None)
         self._routers.look(floor.possible, floor.routes.environment, body, position)
@@ -215,6 +229,8 @@ class DriverSeat:
                 task = RobotTask(robot=self._name, goal=goal, insists=True, source="return", reason="hears no leader")
                 lease_s = body.lasts_s
                 retreats = True
+
+        # Gather the scene and the teammates.
         held.follow_into(position, self.space)
         scene = Scene(body=body, motion=motion, lease_s=lease_s, is_held=task is None, ground=held.usable)
         if woken.lost:
@@ -227,18 +243,22 @@ class DriverSeat:
             self.strangers.look(part.unheard, None if held.heard is None else held.heard.leader, now_s, part.freed)
             self.teammates.see(self.strangers.sightings)
         teammates = self.teammates.now(tasks, now_s)
+
+        # Choose the command.
         self.obeyed = task if lease_s > 0.0 else None
         if self.obeyed is None:
             command = self._commander.choose(scene, _STANDING, now_s)
             manoeuvre = Manoeuvre()
         else:
-            # The pilot searches anew for a task that differs, and another reason alone is no cause for that.
+            # The pilot searches again whenever the task changes. A new explanation alone should not cause that.
             unexplained = structs.replace(self.obeyed, source="", reason="")
             command, manoeuvre = self._steer(scene, state, near, floor, unexplained, teammates, part, now_s)
         self.costs = manoeuvre.costs
         if woken.lost:
             turning = Scene(body=body, motion=motion, lease_s=lease_s, is_held=is_held, walls=floor.walls)
             command = command._replace(drive=self._commander.let_turn(turning, TURNS_S, now_s))
+
+        # Keep the ground that the command needs, and release the ground that the robot has left.
         if command.track is not None:
             held.commit(command.track, body, now_s)
         claim = None if retreats or manoeuvre.claim is None else np.vstack([position, manoeuvre.claim[1:]])
@@ -248,6 +268,8 @@ class DriverSeat:
                 held.decline()
             else:
                 held.let_go(trail, body, now_s, claims=claim is not None)
+
+        # Update the robot's activity, and write its report.
         holder = held.holder_near(claim, body) if claim is not None and command.limit == "ground" else None
         goal = None if task is None or task.escorts else task.goal
         is_unanswered = motions.odometry.is_unanswered(now_s)
@@ -261,13 +283,14 @@ class DriverSeat:
             ground=held.report(None if woken.lost else position, body, claim, now_s),
             brakes_m_s2=round(body.dynamics.brake_m_s2, 2) if motions.brakes_badly else None,
         )
+
         drive = command.drive
         if drive.way and (dx or dy):  # the driver steers by its own pose
             drive = structs.replace(drive, way=tuple((x - dx, y - dy) for x, y in drive.way))
         return drive, structs.replace(report, mode="retreating") if retreats else report
 
     def _fit(self, wheels: WheelLimits | None) -> None:
-        """Begin with a body whose driver has these limits, or takes no velocities."""
+        """Reset all that depends on the body. ``wheels`` has the driver's limits; None if it takes no velocities."""
         body = self._body_with(wheels)
         self._wheels = wheels
         self._lateness = LatenessWatch(body.period_s)
@@ -287,11 +310,14 @@ class DriverSeat:
         part: PartView,
         now_s: float,
     ) -> tuple[Command, Manoeuvre]:
+        """Complete the scene ``bare``, let the pilot propose motions, and choose the command among them."""
         body = self._motions.body
         if self._pilot.body is not body:
             self._pilot = self._pilot_of(body)
         if (rest := self._pilot.rest(task, now_s)) is not None:
             return rest[0]._replace(drive=self._commander.brake(now_s), track=None), rest[1]
+
+        # Add the surroundings to the guard's scene, and collect the areas that the pilot has to plan round.
         around = self._scenes.surround(bare, body, near, now_s)
         if (walls := self._routers.add_to(around.scene.walls)) is not around.scene.walls:
             around = around._replace(scene=replace(around.scene, walls=walls))
@@ -303,6 +329,7 @@ class DriverSeat:
         grounds = len(silent)
         silent = self._routers.add_islands_to(silent)
         wrecks = np.vstack([*part.wrecks, silent[grounds:]]) if self._drives_in_parts else None
+
         snapshot = self._snapshots.make(
             around,
             body,
@@ -324,7 +351,7 @@ class DriverSeat:
         return command, manoeuvre
 
     def _find_floor(self, now_s: float) -> SteeredFloor:
-        """An equal floor is kept, with all that has been worked out for it."""
+        """The robot's floor with the measured links. An unchanged floor stays the same object, and keeps its caches."""
         drawn = self._tables().steered_floor(self._name)
         floor = self._floors[1] if self._floors is not None and self._floors[0] is drawn else drawn
         links = self._measure(floor.team_links, now_s)

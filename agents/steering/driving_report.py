@@ -1,4 +1,4 @@
-"""Puts what a robot has done in one control period into the words of its ``state``."""
+"""Builds a robot's ``state`` message from what the robot has done in one control period."""
 
 from __future__ import annotations
 
@@ -16,6 +16,7 @@ from planning.world.doorways import is_in_door
 from protocol.messages import DrivingReport, Mode, Point, RobotTask, State
 
 MOST_WAYPOINTS: Final = 40
+"""Greatest number of points of the path in a ``state`` message."""
 
 
 def report_driving(
@@ -29,12 +30,15 @@ def report_driving(
     *,
     obeys: bool,
 ) -> State:
-    """The state of a robot at the position of a vicinity.
+    """The ``state`` message of a robot at ``near.position``.
 
-    ``holder`` has the ground nearest to the robot's claim, and ``obeys`` says whether the task is still in force.
+    ``holder`` is the teammate whose reserved area is nearest to the path that the robot asks for. ``obeys`` says
+    whether the task is still in force.
     """
     activity = watch.activity
     position = near.position
+
+    # Find what holds the robot up, and whom it waits for.
     limit = command.limit
     cause = command.because_of
     waits_for = holder if limit == "ground" else None
@@ -43,10 +47,18 @@ def report_driving(
     if not limit and manoeuvre.waits_for is not None:
         limit = "stairs"
         waits_for = manoeuvre.waits_for
-    mode: Mode = "moving" if activity == "driving" else "arrived" if activity == "resting" else "yielding"
+
+    mode: Mode
+    if activity == "driving":
+        mode = "moving"
+    elif activity == "resting":
+        mode = "arrived"
+    else:
+        mode = "yielding"
     path = () if manoeuvre.path is None or mode == "arrived" else _points(manoeuvre.path[1:MOST_WAYPOINTS])
     mates = (_points(one.intention[:1])[0] for one in teammates if one.name == waits_for)
     is_held_up = bool(limit) or mode == "yielding"
+
     return State(
         position=position,
         velocity=command.drive.velocity,

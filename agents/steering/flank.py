@@ -1,7 +1,8 @@
-"""Where the second escort of a person with a worn tag follows: beside their path, wherever there is room.
+"""Finds the *flank*: a path beside the person's path, on which the second escort follows if the person wears a tag.
 
-Escorts in single file range the person from one side. That leaves an arc, which is long where a tag's errors make the
-ring thick. An escort on the flank cuts across the arc.
+Escorts in single file measure their ranges to the person from one side. The positions that agree with these ranges form
+an arc, which is long if the tag's range errors are large. The range from an escort on the flank cuts across that arc,
+and so shortens it.
 """
 
 from __future__ import annotations
@@ -15,23 +16,24 @@ from planning.environment import Environment
 from protocol.messages import Point
 
 ASIDE_M: Final = (3.0, 2.2, 1.5)
-"""The distances from the person's path that are tried. Less would hardly narrow the set."""
+"""The distances from the person's path that are tried, in this order. A smaller one would hardly shorten the arc."""
 
-WALKS_M: Final = 1.0
-"""A predicted trajectory that is shorter has no sides."""
+SHORTEST_PATH_M: Final = 1.0
+"""A predicted trajectory whose ends are closer than this has no clear direction, and gets no flank."""
 
 
 def find_flank(path: Floats, position: Point, free: Environment) -> Floats | None:
-    """A person's predicted trajectory, moved aside; None if there is no room. All is in metres, map frame.
+    """A person's predicted trajectory, moved aside; None if there is no room. Metres, map frame.
 
     Args:
-        path: (t, 2).
-        position: of the robot, which prefers the side that it is on.
-        free: where the robot's centre can be. All of the flank has to be in sight of the path there.
+        path: (t, 2): the predicted trajectory.
+        position: the robot's position. The robot prefers the side that it is on.
+        free: the area in which the robot's centre can be. Within it, all of the flank has to be in sight of the path.
     """
     dx, dy = path[-1] - path[0]
-    if (length_m := np.hypot(dx, dy)) < WALKS_M:
+    if (length_m := np.hypot(dx, dy)) < SHORTEST_PATH_M:
         return None
+
     left = np.array([-dy, dx]) / length_m
     own = left if left @ (position - path[0]) >= 0.0 else -left
     for side in (own, -own):

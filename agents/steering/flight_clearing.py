@@ -1,11 +1,13 @@
-"""Decides when a robot clears a narrow flight for a person, and where it waits meanwhile.
+"""Decides when a robot clears a narrow flight of stairs for a person, and where it waits meanwhile.
 
-A flight is *narrow* if a person cannot pass a robot in its middle. A person who is held up stands, and then no forecast
-shows what they want. So a robot that has seen a person come remembers that. It leaves by the other end, and says so.
-The robots in its way then leave too, as a file. Each waits in a *bay*, aside from those who come off the flight
-(:mod:`agents.steering.bays`).
+A flight is *narrow* if a person cannot pass a robot in its middle. A person who is held up stands still, and then no
+forecast shows where they want to go. So a robot that has seen a person come remembers that. It leaves by the other end
+of the flight, and announces this. The robots in its way then leave too, in single file. Each waits in a *bay*, out of
+the way of those who come off the flight (:mod:`agents.steering.bays`).
 
-Positions are metres in the plane. These are preferences: the guard keeps the robot safe.
+A *gate* is the line across the first or the last step. The *depth* of a position is its distance behind a gate, along
+the flight; it is negative in front of the gate (:func:`agents.steering.stairs.depths_m`). Positions are metres in the
+plane. These rules are only preferences. The guard, which is the collision monitor, keeps the robot safe.
 """
 
 from __future__ import annotations
@@ -27,28 +29,28 @@ from planning.unfolding import Unfolding
 from protocol.messages import FlightCleared, Point
 
 NEAR_M: Final = 3.0
-"""A person who is so near to a flight may want it. A robot that is so near may be in the way of those who leave it."""
+"""Within this distance of a flight, a person may want to take it, and a robot may block those who leave it."""
 
 PATIENCE_S: Final = 5.0
-"""A robot that has left a flight waits so long for a person who does not come."""
+"""Time for which a robot that has left a flight waits for a person who does not come."""
 
 HOLDS_S: Final = 1.0
-"""A robot goes on clearing for so long after the last reason. The track of a person near stairs often jumps."""
+"""Time for which a robot goes on clearing after its last reason to. The track of a person near stairs often jumps."""
 
-SOON: Final = 3
-"""The moment of a forecast by which a person has to come nearer."""
+APPROACH_MOMENT: Final = 3
+"""Index of the moment of a forecast by which a person has to have come nearer, to count as coming."""
 
-PRESENT: Final = 0.25
-"""A person is still there if that is so likely."""
+PRESENT_SHARE: Final = 0.25
+"""A person counts as still there if at least this share of their forecast paths begins there."""
 
 IN_BAY_M: Final = 0.4
-"""A robot is so near to its bay, or to the end of its way straight off the flight, when it counts as there."""
+"""A robot has reached its bay, or the end of its straight drive off the flight, when it is within this distance."""
 
 AT_GATE_M: Final = 0.8
-"""A person on a storey wants a flight only if their path comes so near to its gate. Others walk past."""
+"""A person on a storey wants a flight only if their path comes within this distance of its gate. Others walk past."""
 
 BAY_S: Final = 1.0
-"""A robot chooses its bay anew after so long."""
+"""Time after which a robot chooses its bay again."""
 
 
 @dataclass(slots=True)
@@ -56,14 +58,14 @@ class _Reason:
     """Why a robot clears one flight."""
 
     gate: Gate
-    """By which it leaves."""
+    """The gate by which the robot leaves."""
     who: str
     until_s: float = -math.inf
-    """Until when it expects the person, whom it has seen come."""
+    """Until when the robot expects the person whom it has seen come."""
     seen_s: float = -math.inf
-    """When it last found them still there."""
+    """When the robot last found the person still there."""
     told_s: float = -math.inf
-    """When a teammate last said that it is leaving this way."""
+    """When a teammate last announced that it is leaving by this gate."""
 
 
 class FlightClearing:
@@ -72,9 +74,9 @@ class FlightClearing:
     def __init__(self) -> None:
         self._reason: _Reason | None = None
         self._bay: tuple[Point, float] | None = None
-        """Its bay, and when it chose that."""
+        """The robot's bay, and the time at which it was chosen."""
         self._is_aside = True
-        """Whether it has no bay left to drive to."""
+        """Whether the robot is in its bay, or needs none."""
 
     @property
     def who(self) -> str | None:
@@ -90,10 +92,15 @@ class FlightClearing:
         teammates: Sequence[Teammate],
         now_s: float,
     ) -> Clearing | None:
-        """What the robot clears now; None if nothing. Forecasts and teammates are in their own layers."""
+        """The flight that the robot clears in this control period; None if it clears none.
+
+        The positions of forecasts and teammates are on their own storeys or flights, and not mirrored onto the robot's.
+        """
         for gate, depth_m in self._exits(around):
             self._look(around.building, gate, depth_m, body, forecasts, now_s)
             self._listen(around.building, gate, depth_m, teammates, now_s)
+
+        # Stop clearing when the reason has expired, or the robot is on another storey or flight.
         reason = self._reason
         if (
             reason is None
@@ -104,11 +111,13 @@ class FlightClearing:
             self._bay = None
             self._is_aside = True
             return None
+
         if self._bay is None or now_s >= self._bay[1] + BAY_S:
             here = around.position if around.layer == reason.gate.storey else reason.gate.at(reason.gate.storey)
             bays = list_bays(routes, around.building, reason.gate, body.clear_m)
             self._bay = choose_bay(routes, bays, here, body.ground_m, teammates), now_s
         self._is_aside = math.dist(around.position, self._bay[0]) <= IN_BAY_M
+
         goal = _straight_on(routes, reason.gate, around) or self._bay[0]
         said = FlightCleared(direction=direction_to(around.building, reason.gate), person=reason.who)
         return Clearing(reason.gate, reason.who, goal, said if now_s <= reason.seen_s + HOLDS_S else None)
@@ -129,54 +138,66 @@ class FlightClearing:
         forecasts: Mapping[str, PersonForecast],
         now_s: float,
     ) -> None:
-        """Note a person who is deeper behind a gate than the robot, and comes towards it or is still there."""
+        """Start or prolong the clearing for a person who is deeper behind a gate than the robot, and comes or waits."""
         flight = building.flight_of(gate.flight)
         assert flight is not None
         for who, forecast in forecasts.items():
             if flight.width_m >= 2.0 * (body.clear_m + 2.0 * forecast.radius_m):
                 continue
+
+            # The person comes if most of their forecast paths lead along the flight towards the robot.
             paths_m = depths_m(building, gate, forecast.paths.reshape(-1, 2)).reshape(len(forecast.paths), -1)
             now_m = paths_m[:, 0]
             far_m = flight.length_m + NEAR_M
             is_ahead = (now_m > depth_m) & (now_m < far_m)
             heads_on = (paths_m < flight.length_m + (AT_GATE_M if depth_m > 0.0 else 0.0)).any(axis=1)
-            comes = is_ahead & heads_on & (now_m > 0.0) & (paths_m[:, SOON] <= now_m - COMES_M)
+            comes = is_ahead & heads_on & (now_m > 0.0) & (paths_m[:, APPROACH_MOMENT] <= now_m - COMES_M)
             reason = self._reason_for(gate, who) if comes.mean() > 0.5 else self._reason
             if reason is None or (reason.gate, reason.who) != (gate, who):
                 continue
+
+            # Expect the person for longer while they come, or while the robot may be what holds them up.
             is_in_the_way = depth_m > 0.0 or not self._is_aside
-            if comes.mean() > 0.5 or (is_in_the_way and now_s < reason.until_s and is_ahead.mean() >= PRESENT):
+            may_be_held_up = is_in_the_way and now_s < reason.until_s and is_ahead.mean() >= PRESENT_SHARE
+            if comes.mean() > 0.5 or may_be_held_up:
                 reason.until_s = max(reason.until_s, now_s + (PATIENCE_S if depth_m > 0.0 else HOLDS_S))
+
             is_there = (now_m > (min(depth_m, -BEYOND_M) if is_in_the_way else -BEYOND_M)) & (now_m < far_m)
-            if now_s < reason.until_s and is_there.mean() >= PRESENT:
+            if now_s < reason.until_s and is_there.mean() >= PRESENT_SHARE:
                 reason.seen_s = now_s
 
     def _listen(
         self, building: Building, gate: Gate, depth_m: float, teammates: Sequence[Teammate], now_s: float
     ) -> None:
-        """Note a teammate that leaves by a gate, if it is deeper on the flight or both are in front of the gate."""
+        """Start or prolong the clearing for a teammate that announces that it leaves by a gate.
+
+        The teammate counts if it is deeper on the flight than the robot, or if both are in front of the gate.
+        """
         flight = building.flight_of(gate.flight)
         assert flight is not None
         for mate in teammates:
             if mate.clears is not None and mate.clears.direction == direction_to(building, gate):
                 its_m = float(depths_m(building, gate, mate.intention[:1])[0])
-                is_ahead = depth_m < its_m <= flight.length_m if its_m > 0.0 else its_m > -NEAR_M and depth_m <= 0.0
+                is_deeper = depth_m < its_m <= flight.length_m
+                are_both_in_front = its_m > -NEAR_M and depth_m <= 0.0
+                is_ahead = is_deeper if its_m > 0.0 else are_both_in_front
                 if is_ahead and (reason := self._reason_for(gate, mate.clears.person)) is not None:
                     reason.told_s = now_s
 
     def _reason_for(self, gate: Gate, who: str) -> _Reason | None:
-        """The reason to leave by a gate, which is new if the robot had none; None if it is leaving by another."""
+        """The reason to leave by a gate, which is created if the robot had none; None if it leaves by another gate."""
         self._reason = self._reason or _Reason(gate, who)
         return self._reason if self._reason.gate == gate else None
 
 
 def _straight_on(routes: GeodesicMap, gate: Gate, around: Unfolding) -> Point | None:
-    """Where a robot heads that has just come off a flight; None for any other.
+    """The goal straight ahead of the flight, for a robot that has just come off it; None for any other robot.
 
-    The steps hide the person from its scanner, so its guard lets it drive only away from them.
+    The steps hide the person from the robot's scanner, so the guard lets the robot drive only away from the steps.
     """
     line = np.array([gate.at(gate.storey, -out_m) for out_m in np.arange(0.0, WAITS_M + 0.05, 0.1)])
     x, y = line[max(int(np.argmin([*routes.environment.contains(line), False])) - 1, 0)].tolist()
+
     inside_m, left_m = gate.measure(around.position, around.layer)
     is_on_way = gate.measure((x, y), gate.storey)[0] + IN_BAY_M < inside_m and abs(left_m) < 0.5 * gate.width_m
     return (x, y) if is_on_way and around.layer == gate.storey else None

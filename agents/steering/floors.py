@@ -1,4 +1,4 @@
-"""Builds what a robot that steers itself needs of one revision of the map."""
+"""Builds the walls, paths, link models and doors by which a robot steers, from one revision of the map."""
 
 from __future__ import annotations
 
@@ -16,16 +16,21 @@ from planning.world.doorways import find_doors
 from planning.world.world import World
 
 LINK_SPARE_M: Final = 0.1
-"""Robots try to keep their links so far from walls. A link that grazes a corner fails with the next change of mind."""
+"""Distance from walls that robots try to keep for their links. A link that grazes a corner breaks as soon as either
+robot changes its motion."""
 
 
 def steered_floor(team: Team, radio: Radio, world: World, routes: GeodesicMap, *, climbs: bool = True) -> SteeredFloor:
-    """The floor of a robot whose centre has these shortest paths. It takes some milliseconds."""
+    """The floor of a robot whose centre has the shortest paths ``routes``. Building it takes some milliseconds."""
     walls = ((world.drivable or world.free) if climbs else world.on_wheels).walls.reshape(-1, 4)
+
     spare_m = min(LINK_SPARE_M, 0.6 * team.envelope.clear_radius_m)
     links, mate_links = (radio.planned_links(world.sight(m)).strained for m in (spare_m, min(spare_m, radio.margin_m)))
     person_links = replace(links if team.all_announce else links.in_sight.without_routers, sight=world.likely)
+
+    # Compute the cached tables now, and not at their first use.
     _ = links.tables, mate_links.tables, person_links.tables, routes.paths, world.possible.triangles
+
     capsules = np.column_stack([walls, np.zeros(len(walls))])
     corners = list_corners(world.possible)
     doors = find_doors(world.likely)

@@ -1,12 +1,12 @@
-"""The path that a robot has handed to a driver that takes no velocities.
+"""Manages the path that a robot has handed to a driver that takes paths instead of velocities.
 
-Such a driver turns, gains speed and brakes by itself. These rules keep it safe, and spare it needless goals:
+Such a driver turns, accelerates and brakes by itself. These rules keep it safe, and spare it needless new goals:
 
-1. All of a handed path lies on held ground, because the driver may follow it to its end.
-2. A new path continues the old one for as far as the body may need to stand. So no bend comes as a surprise.
-3. A path is kept while it serves, and for :data:`LEAST_KEPT_S` at least. Only its speed changes meanwhile.
-4. The speed lets the body slow down for each bend, and stand at the end. Few controllers look that far ahead.
-5. A driver that has strayed gets less speed, and its path only up to the next bend, which it then cannot cut.
+1. All of a handed path lies in the robot's reserved area, because the driver may follow the path to its end.
+2. A new path continues the old path for the body's stopping distance. So no bend comes as a surprise.
+3. A path is kept while it is good enough, and for :data:`LEAST_KEPT_S` at least. Only the speed changes meanwhile.
+4. The speed lets the body slow down for each bend, and stop at the end. Few controllers look that far ahead.
+5. A driver that has strayed gets a lower speed. Its path ends at the next bend, so that it cannot cut the bend.
 
 Positions are metres in the map frame.
 """
@@ -33,28 +33,30 @@ LEAST_KEPT_S: Final = 0.35
 """A driver gets at most one new path in this time."""
 
 SAME_M = 0.12
+"""The handed path is good enough while the pilot's preferred path stays within this distance of it."""
+
 SAME_FOR_S = 0.6
-"""A path serves while the wished one stays so near to it, for so much of the robot's driving."""
+"""Driving time over which the handed path is compared with the pilot's preferred path."""
 
 WAYPOINT_M: Final = 0.3
 """Greatest distance between two waypoints. A body that is beside its path has regained it by the next one."""
 
 STRAIGHT_M: Final = 0.015
-"""A waypoint is left out if the path changes by no more."""
+"""A waypoint is left out if that moves the path by no more than this distance."""
 
 FARTHEST_M: Final = 30.0
-"""A rollout that gets farther along an axis is nonsense."""
+"""A rollout that gets farther than this along an axis is invalid."""
 
 ARRIVED_M: Final = 0.06
 """No driver is expected to come nearer than this to the end of its path, nor nearer than its tracking error."""
 
 
 class HandedPath:
-    """Follows one driver along its path.
+    """Keeps the path that one driver follows, and the body's progress along it.
 
     Args:
-        body: of the robot; it stands at first.
-        space: of the positions.
+        body: the robot's body, which stands at first.
+        space: the floor or the building in which the positions lie.
     """
 
     def __init__(self, body: SteeredBody, space: Space) -> None:
@@ -65,25 +67,29 @@ class HandedPath:
         self.rest: Floats = np.zeros((1, 2))
         """(m, 2): what is left of the path, from its point that is nearest to the body."""
         self._shared: Floats = self.rest
-        """The first part of that, with which each new path begins."""
+        """The first part of ``rest``, with which each new path begins."""
         self._handed_s = self._told_s = -math.inf
-        """When the driver has last got a new path, and any path."""
+        """When the driver last got a new path, and when it last got any path."""
         self._heading_rad = self._fastest_m_s = 0.0
 
     def follow(self, scene: Scene, heading_rad: float | None) -> BodyState:
-        """Take the scene of a new period. Returns the state in which the body may leave its path."""
+        """Advance along the path with the scene of a new period. Returns the state from which a new path may differ."""
         body = scene.body
         state = scene.motion.state
         brake_m_s2 = scene.body.dynamics.brake_m_s2
         position = (state.x_m, state.y_m)
         self._fastest_m_s = scene.motion.fastest_m_s
-        self.rest = self._space.project_all(self.rest, position)  # it may have crossed a gate
+
+        # Drop the part that the body has passed. A body that stands, or was pushed away, has no path left.
+        self.rest = self._space.project_all(self.rest, position)  # the robot may have entered or left stairs
         self.rest = _from_nearest(self.rest, position, body.stopping_m(body.top_m_s) + WAYPOINT_M)
         off_m = math.dist(position, self.rest[0])
         self.strays.see(off_m if self._fastest_m_s else 0.0)
         is_pushed = off_m > self._arrived_m + 2.0 * body.pose_error_m + SAME_M
         if is_pushed or not self._fastest_m_s:
             self.rest = np.array([position])
+
+        # Find where the body could stop at the earliest, and its heading and speed there.
         shared_m = self._fastest_m_s * body.late_s + 0.5 * state.speed_m_s**2 / brake_m_s2
         self._shared, rest_m = head(self.rest, shared_m), length(self.rest)
         if rest_m > SAMPLE_M:
@@ -108,21 +114,22 @@ class HandedPath:
         return now_s >= self._handed_s + LEAST_KEPT_S
 
     def is_worth_driving(self, path: Floats) -> bool:
-        """Whether a driver would set off on a path (m, 2)."""
+        """Whether a path (m, 2) is long enough for a driver to set off on it."""
         return length(path) > self._arrived_m
 
     def serves(self, wished: Floats, speed_m_s: float) -> bool:
-        """Whether the handed path is as good as a wished one (m, 2) on held ground, for driving at a speed."""
+        """Whether the handed path is as good as the path ``wished`` (m, 2) in the reserved area, at the given speed."""
         body = self._body
         rest_m = length(self.rest)
         wished_m = length(wished)
         if rest_m < min(body.stopping_m(speed_m_s) + self._arrived_m + SAMPLE_M, wished_m - SAME_M):
             return False
+
         compared_m = min(length(self._shared) + max(SAME_FOR_S * speed_m_s, WAYPOINT_M), wished_m, rest_m)
         return bool(distances(self.rest, walk(wished, np.linspace(0.0, compared_m, 6))).max() <= SAME_M)
 
     def waypoints(self, path: Floats) -> Floats:
-        """The waypoints (w, 2) of a path (m, 2), m ≥ 2, less those that the body may pass before it hears of them."""
+        """The waypoints (w, 2) of a path (m, 2), m ≥ 2, without those that the body may pass before it gets them."""
         reach_m = self._fastest_m_s * (self._body.late_s + self._body.period_s) + 2.0 * SAMPLE_M
         first = 1
         while first < len(path) - 1 and math.dist(path[0], path[first]) < reach_m:
@@ -138,7 +145,7 @@ class HandedPath:
         return path, min(_keepable_m_s(path, body), self.strays.top_m_s)
 
     def hand(self, path: Floats, now_s: float) -> None:
-        """Note that the driver gets a path (m, 2), which may be the rest of the one that it has."""
+        """Record that the driver gets a path (m, 2), which may be the rest of its current path."""
         has_stood = now_s > self._told_s + 1.5 * self._body.period_s  # the driver has then dropped its path
         if has_stood or distance(path[-1:], self.rest[-1:]) or len(path) != len(self.rest):
             self._handed_s = now_s
@@ -159,19 +166,23 @@ def _keepable_m_s(path: Floats, body: Body) -> float:
     """
     end_m = length(path)
     brake_m_s2 = body.dynamics.brake_m_s2
+
+    # Measure the bend at each sample, and the speed u that it allows. At the end of the path, u is 0.
     along_m = np.arange(SAMPLE_M, end_m - SAMPLE_M, SAMPLE_M)
     from_m = np.maximum(along_m - WAYPOINT_M, 0.0)
     to_m = np.minimum(along_m + WAYPOINT_M, end_m)
     before, at, after = (walk(path, one_m) @ np.array([1.0, 1j]) for one_m in (from_m, along_m, to_m))
     turns_rad = np.abs(np.angle((after - at) * np.conj(at - before)))
     there_m_s = np.append(body.dynamics.turning_rad_s * 0.5 * (to_m - from_m) / np.maximum(turns_rad, 1e-6), 0.0)
+
+    # Solve for v.
     lost_m_s = brake_m_s2 * (body.late_s + body.period_s)
     now_m_s = np.sqrt(lost_m_s**2 + there_m_s**2 + 2.0 * brake_m_s2 * np.append(along_m, end_m)) - lost_m_s
     return float(np.maximum(now_m_s, there_m_s).min())
 
 
 def _up_to_bend(path: Floats, within_m: float, least_m: float) -> Floats:
-    """The first part of a path (m, 2) that keeps so near to a straight line, but at least so long a part."""
+    """The first part of a path (m, 2) that stays within ``within_m`` of a straight line, but at least ``least_m``."""
     last = 1
     while last < len(path) - 1 and distances(path[[0, last + 1]], path[1 : last + 1]).max() <= within_m:
         last += 1
@@ -179,7 +190,7 @@ def _up_to_bend(path: Floats, within_m: float, least_m: float) -> Floats:
 
 
 def _from_nearest(path: Floats, position: Point, within_m: float) -> Floats:
-    """A path (m, 2) from that point of its first metres on which is nearest to a position."""
+    """The rest of a path (m, 2) from the point nearest to a position. Only the first ``within_m`` are searched."""
     if len(path) < 2:
         return path
     return tail(path, float(shapely.LineString(head(path, within_m)).project(shapely.Point(position))))

@@ -1,8 +1,10 @@
-"""The ground that one peer holds: what the leader has granted, less what the robot has said that it has left.
+"""Keeps the *ground* of one peer: the area that the leader has reserved for it, less what it has reported as left.
 
-A robot keeps the latest grant from its position on, every older capsule on which a command may still take it, and the
-ground under its trail. Its ground outlasts a change of leader.
-The base station holds no ground. It still says which ``grants`` it has heard, because it is part of majorities.
+A robot keeps three things: the latest grant from its position on, every older capsule onto which a command may still
+take it, and the ground under the trail on which it would retreat. Its ground outlasts a change of leader. To get more,
+the robot reports a *claim*: the path that it wants to drive.
+
+The base station holds no ground. It still reports which ``grants`` it has heard, because it counts towards majorities.
 """
 
 from __future__ import annotations
@@ -24,17 +26,19 @@ from planning.steering.grounds import from_here_on, needed_capsules
 from protocol.messages import ActingGrants, Authority, Capsule, Grants, GroundReport, Point, Term
 
 MOST_BEHIND: Final = 24
-"""A robot keeps at most so many capsules for its trail, so that its report fits a message."""
+"""Greatest number of capsules that a robot keeps for its trail, so that its report fits into a message."""
 
 MOST_CLAIMED = 32
+"""Greatest number of points of a claim in a report."""
+
 FARTHEST_M = 30.0
-"""A report has room for so many points of a claim. A claim that leads so far along an axis is nonsense."""
+"""A claim that leads this far along an axis is invalid."""
 
 LARGEST_M: Final = 1e7
-"""No number of a capsule in a message is larger. A faulty leader may grant such a radius."""
+"""Upper bound of each number of a capsule in a message. A faulty leader may grant a radius of this size."""
 
 TRAIL_PITCH_M: Final = 0.04
-"""Between the positions of the trail for which it keeps ground."""
+"""Spacing of the points of the trail for which a robot keeps ground."""
 
 
 class HeldGround:
@@ -43,12 +47,12 @@ class HeldGround:
     Positions are metres in the map frame.
 
     Args:
-        name: of this peer.
-        incarnation: of its process.
+        name: this peer's name.
+        incarnation: the number that rises each time this peer's process restarts.
         followed: returns the term whose leader this peer follows; None if there has been none.
         is_restarted: whether an earlier process of this peer may have heard ``grants``.
-        drives_in_parts: whether the team does. Then ``followed`` may also name an acting leader, and a voter keeps
-            one book in all its terms.
+        drives_in_parts: whether the partitions of a split team drive on. Then ``followed`` may also name an acting
+            leader, and a leader numbers its ``grants`` without regard to the epoch.
     """
 
     hears = frozenset({"grants", "acting_grants"})
@@ -65,9 +69,9 @@ class HeldGround:
     ) -> None:
         self._drives_in_parts = drives_in_parts
         self.latest: Grants | None = None
-        """The last message with holdings that it has taken, of whichever leader."""
+        """The last accepted ``grants`` message with holdings, from any leader."""
         self.latest_s = -math.inf
-        """When that arrived."""
+        """When the message ``latest`` arrived."""
         self.heard: Authority | None = None
         self.silent: Floats = NO_CAPSULES
         """(s, 5): the ground of the other robots that do not answer the leader."""
@@ -78,9 +82,9 @@ class HeldGround:
         self._is_restarted = is_restarted
         self._began_s = math.inf
         self._kept = self._ahead = NO_CAPSULES
-        """All that it holds by its last report, and the rest of the latest grant among that."""
+        """All ground that the robot holds by its last report, and the part of it that remains of the latest grant."""
         self._granted: Floats | None = None
-        """What it has been granted since; None if no message has come."""
+        """The ground that was granted since the last report; None if no message has come."""
         self._tracks: list[tuple[Floats, float]] = []
         """The tracks of the commands that the body may still follow, each with the time until which it may."""
 
@@ -104,7 +108,10 @@ class HeldGround:
         return ()
 
     def take(self, grants: Grants, term: Term, now_s: float) -> None:
-        """Take a message of the leader of a term, which may be this peer itself."""
+        """Accept a ``grants`` message, if it is new and from the followed leader.
+
+        The leader may be this peer itself.
+        """
         followed = self._followed()
         if self._drives_in_parts and followed is not None:
             term = structs.replace(term, epoch=0)
@@ -113,6 +120,7 @@ class HeldGround:
             return
         if term == self._term and self.heard is not None and grants.authority.sequence <= self.heard.sequence:
             return
+
         own = next((one for one in grants.holdings if one.robot == self._name), None)
         granted = own.granted if own is not None and own.incarnation == self._incarnation else ()
         self._term, self.heard, self._granted = term, grants.authority, _capsules(granted)
@@ -127,7 +135,7 @@ class HeldGround:
             self.silent = self.silent if np.array_equal(silent, self.silent) else silent
 
     def follow_into(self, position: Point, space: Space) -> None:
-        """Hold all ground on the level of a position. The robot may have crossed a gate."""
+        """Project all ground onto the storey or flight of stairs of the robot's position, which may have changed."""
         if space.building is None:
             return
         project = space.project_capsules
@@ -141,7 +149,7 @@ class HeldGround:
         self._tracks.append((track, now_s + body.stands_after_s))
 
     def decline(self) -> None:
-        """Ignore what has been granted since the last report. A robot that is not led then keeps what it had."""
+        """Ignore what has been granted since the last report. A robot without a leader then keeps the ground it had."""
         self._granted = None
 
     def let_go(self, trail: Floats, body: SteeredBody, now_s: float, *, claims: bool) -> None:
@@ -149,15 +157,17 @@ class HeldGround:
 
         Args:
             trail: (n, 2): the robot's position, and the path on which it may retreat from there.
-            body: of the robot.
+            body: the robot's body.
             now_s: the present time.
-            claims: whether it wants to drive on.
+            claims: whether the robot wants to drive on.
         """
         self._tracks = [(track, until_s) for track, until_s in self._tracks if until_s > now_s]
         x, y = trail[0].tolist()
         granted = self._ahead if self._granted is None else self._granted
         ahead = from_here_on(granted, x, y) if claims else NO_CAPSULES
         pool = np.concatenate([ahead, self.usable])
+
+        # Mark the capsules that the trail and the running commands need, and those ahead.
         needed = np.zeros(len(pool), dtype=np.bool_)
         if len(trail) > 2:  # the oldest capsules first, so that the same few serve all the time
             points = walk(trail, np.arange(0.0, length(trail) + TRAIL_PITCH_M, TRAIL_PITCH_M))
@@ -166,20 +176,21 @@ class HeldGround:
         for track, _ in self._tracks:
             needed |= needed_capsules(track, x, y, pool, body.ground_m)
         needed[: len(ahead)] = True
+
         self._kept = pool[needed]
         self._ahead = ahead
         self._granted = None
 
     def report(self, position: Point | None, body: SteeredBody, claim: Floats | None, now_s: float) -> GroundReport:
-        """Say what the robot holds and claims. Call :meth:`let_go` or :meth:`decline` first.
+        """The report of what the robot holds and claims. Call :meth:`let_go` or :meth:`decline` first.
 
-        A robot that cannot tell where it will stand names no ground, so that the leader frees none: one without a
-        pose, and one whose body may still follow a command of its former process.
+        A robot that cannot tell where it will stop reports no ground, so that the leader frees none. This applies to a
+        robot without a pose, and to a robot whose body may still follow a command of its former process.
 
         Args:
-            position: of the robot; None if it is lost.
-            body: of the robot.
-            claim: (k, 2): the path that it wants ground for; None if it wants none.
+            position: the robot's position; None if it has no pose.
+            body: the robot's body.
+            claim: (k, 2): the path for which the robot wants ground; None if it wants none.
             now_s: the present time.
         """
         self._began_s = min(self._began_s, now_s)
@@ -187,6 +198,7 @@ class HeldGround:
             return self.acknowledge()
         if claim is not None and not np.abs(claim - position).max() < FARTHEST_M:
             claim = None
+
         # Rounding outwards keeps all that the robot holds.
         held = np.vstack([(*position, *position, body.ground_m), self._kept]) + np.array([0.0, 0.0, 0.0, 0.0, 0.0013])
         return structs.replace(
@@ -214,7 +226,7 @@ class HeldGround:
 
     @property
     def _earlier(self) -> Grants | None:
-        """What a new leader has to know, until it has published holdings of its own."""
+        """The last holdings of an earlier leader. A new leader needs them until it has published its own."""
         is_news = self.latest is not None and self.latest.authority != self.heard and not self._drives_in_parts
         return self.latest if is_news else None
 

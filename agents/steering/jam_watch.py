@@ -1,7 +1,7 @@
-"""Finds jammed wheels: it compares a body with a model that has the stated dynamics and gets the same commands.
+"""Detects jammed wheels, by comparing a robot with a model that has the stated dynamics and gets the same commands.
 
-The comparison is of how far each has ever got. Their present poses would not do: while a body swings to and fro, a
-small error of its latency makes these differ by any share.
+The comparison uses the farthest distance and the widest turn that the model has reached. The present poses would not
+do: while a body swings to and fro, a small error in its latency can make them differ by any share.
 """
 
 from __future__ import annotations
@@ -18,15 +18,19 @@ from planning.guard.body import Body, next_speed
 from protocol.messages import Point
 
 STUCK_SHARE = 0.3
+"""A body is behind the model if it has made less than this share of the model's motion."""
+
 STUCK_S = 2.0
-"""A body is jammed if it has made less than this share of the model's motion, over at least so long a time."""
+"""Least time for which a body has to be told to move before it can count as jammed."""
 
 JUDGED_M = 0.1
+"""Least distance that is judged, beyond the error of the pose."""
+
 JUDGED_RAD = 0.5
-"""That share has to be at least so much beyond the error of its pose, or so large a turn."""
+"""Least turn that is judged."""
 
 LAG_S: Final = 0.8
-"""A body has to be behind the model for so long, because it may obey later than usual."""
+"""Time for which a body has to be behind the model to count as jammed, because it may obey later than usual."""
 
 TURNS_RAD_S: Final = 0.5
 """A driver that takes paths may first turn towards its path, at this rate at least, and by half a circle at most."""
@@ -48,11 +52,15 @@ class _Model:
         self._commands.append((now_s + self._body.usual_s, drive))
 
     def advance(self, from_s: float, until_s: float, heading_rad: float | None) -> tuple[complex, float]:
-        """Its step (metres, map frame) and its turn meanwhile. It takes the true heading, so that it cannot drift."""
+        """The model's displacement (complex metres, map frame) and its turn (radians) between two times.
+
+        The model drives along the robot's true heading, so that it cannot drift.
+        """
         commands = self._commands
         step = 0j
         turn_rad = 0.0
         while from_s < until_s:
+            # Find the command in force, and the time until which it stays in force.
             while len(commands) > 1 and commands[1][0] <= from_s:
                 commands.popleft()
             begins_s, drive = commands[0]
@@ -61,6 +69,7 @@ class _Model:
                 to_s = min(to_s, ends_s)
             else:
                 drive = _STAND
+
             self._obey(drive, to_s - from_s)
             if self._body.takes == "velocities" and heading_rad is not None:
                 step += cmath.rect(self._speed_m_s * (to_s - from_s), heading_rad)
@@ -71,25 +80,25 @@ class _Model:
         return step, turn_rad
 
     def _obey(self, drive: Drive, for_s: float) -> None:
-        can = self._body.dynamics
+        dynamics = self._body.dynamics
         speed_m_s, turning_rad_s = drive.wheels or (math.hypot(*drive.velocity), 0.0)
-        speed_m_s = max(-self._body.most_reverse_m_s, min(speed_m_s, can.top_m_s))
-        speed_m_s, turning_rad_s = self._wheels.within_wheels(speed_m_s, _within(turning_rad_s, can.turning_rad_s))
-        if can.gain_m_s2 < math.inf:
-            speed_m_s = next_speed(self._speed_m_s, speed_m_s, can.gain_m_s2, can.brake_m_s2, for_s)
+        speed_m_s = max(-self._body.most_reverse_m_s, min(speed_m_s, dynamics.top_m_s))
+        speed_m_s, turning_rad_s = self._wheels.within_wheels(speed_m_s, _within(turning_rad_s, dynamics.turning_rad_s))
+        if dynamics.gain_m_s2 < math.inf:
+            speed_m_s = next_speed(self._speed_m_s, speed_m_s, dynamics.gain_m_s2, dynamics.brake_m_s2, for_s)
         self._speed_m_s = speed_m_s
-        self._turning_rad_s += _within(turning_rad_s - self._turning_rad_s, can.turn_gain_rad_s2 * for_s)
+        self._turning_rad_s += _within(turning_rad_s - self._turning_rad_s, dynamics.turn_gain_rad_s2 * for_s)
 
 
 @dataclass(slots=True)
 class _Sweep:
-    """The headings that a body has had, as the angles from its present one to the outermost on either side."""
+    """The range of headings that a body has had, as the angles from its present heading to both ends of the range."""
 
     left_rad: float = 0.0
     right_rad: float = 0.0
 
     def turn(self, by_rad: float) -> float:
-        """Take a turn, and return the whole angle that has been swept."""
+        """Add a turn, and return the whole angle that has been swept."""
         self.left_rad = max(self.left_rad - by_rad, 0.0)
         self.right_rad = max(self.right_rad + by_rad, 0.0)
         return self.left_rad + self.right_rad
@@ -101,18 +110,19 @@ class _Trial:
 
     place: Point
     step: complex = 0j
+    """The sum of the model's displacements."""
     farthest_m: float = 0.0
-    """The sum of the model's steps, and the greatest length that this has had."""
+    """The greatest length that ``step`` has had."""
     model_sweep: _Sweep = field(default_factory=_Sweep)
     body_sweep: _Sweep = field(default_factory=_Sweep)
     told_s: float = 0.0
     """For how long the body was told to move."""
     behind_s: float = 0.0
-    """For how long it has done too little of that."""
+    """For how long the body has been behind the model."""
 
 
 class JamWatch:
-    """Follows one body, whose pose is off by ``pose_error_m`` at most."""
+    """Detects a jam of one body, whose pose is off by ``pose_error_m`` at most."""
 
     def __init__(self, body: Body, pose_error_m: float) -> None:
         self._model = _Model(body)
@@ -132,6 +142,8 @@ class JamWatch:
         self._model.tell(drive, now_s)
         self._last = (drive, heading_rad, now_s)
         passed_s = min(now_s - before_s, told.for_s)
+
+        # Compare the distances. A body that has driven far enough starts a new trial.
         trial = self._trial = self._trial or _Trial(position)
         trial.step += step
         trial.farthest_m = max(trial.farthest_m, abs(trial.step))
@@ -142,13 +154,18 @@ class JamWatch:
         if moved_m >= max(0.0 if is_in_bend else due_m, JUDGED_M + self._pose_error_m):
             self._trial = _Trial(position)
             return False
+
+        # Compare the turns.
         due_rad = swept_rad = 0.0
         if heading_rad is not None and before_rad is not None:
             due_rad = STUCK_SHARE * trial.model_sweep.turn(turn_rad)
             swept_rad = trial.body_sweep.turn(math.remainder(heading_rad - before_rad, math.tau))
-        if told.wheels and swept_rad >= max(due_rad, JUDGED_RAD):  # or this turn would hide a later jam
+        if told.wheels and swept_rad >= max(due_rad, JUDGED_RAD):  # else this turn would hide a later jam
             trial.model_sweep, trial.body_sweep = _Sweep(), _Sweep()
-        is_behind = due_m > max(moved_m, JUDGED_M) + self._pose_error_m or due_rad > max(swept_rad, JUDGED_RAD)
+
+        lacks_distance = due_m > max(moved_m, JUDGED_M) + self._pose_error_m
+        lacks_turn = due_rad > max(swept_rad, JUDGED_RAD)
+        is_behind = lacks_distance or lacks_turn
         trial.behind_s = trial.behind_s + passed_s if is_behind else 0.0
         trial.told_s += passed_s * any(told.wheels or told.velocity)
         turns_s = 0.0 if told.wheels else min(swept_rad, math.pi) / TURNS_RAD_S

@@ -1,7 +1,8 @@
-"""Notices that a robot's control periods come late, as on a slow computer.
+"""Detects that a robot's control periods come late, as on a slow computer, and lengthens its commands.
 
-A command that runs out before the next one makes the robot brake. So such a robot gives commands that last longer. The
-guard judges each for its whole duration, and the robot keeps more distance instead.
+If a command runs out before the next command arrives, the robot brakes. So a robot with late periods gives commands
+that last longer. The guard (the collision monitor) judges each command for its whole duration, so the robot then keeps
+more distance. A *gap* is the time between the starts of two periods.
 """
 
 from __future__ import annotations
@@ -16,11 +17,13 @@ DURATIONS: Final = (LASTS_PERIODS, 2.0, 3.0, 5.0)
 """A command lasts one of these numbers of control periods. A longer gap is a stall, through which no robot drives."""
 
 LATE_GAPS = 3
-REMEMBERED_S = 10.0
-"""A duration is too short if so many gaps within this time have come near to it."""
+"""A duration is too short if this many recent gaps have come near to it."""
 
-NEAR: Final = (0.9, 0.7, 0.7, 1.0)
-"""A gap comes near to each duration if it exceeds this share of it. The gaps of an overloaded computer vary widely."""
+REMEMBERED_S = 10.0
+"""Time for which a gap counts as recent."""
+
+NEAR_SHARES: Final = (0.9, 0.7, 0.7, 1.0)
+"""For each of :data:`DURATIONS`, the share above which a gap is near to it. Gaps vary widely under overload."""
 
 
 class LatenessWatch:
@@ -33,12 +36,13 @@ class LatenessWatch:
         """The end of each long gap, and its length in periods."""
 
     def note(self, now_s: float) -> float:
-        """Take the beginning of a period. Returns for how many periods its command should last."""
+        """Record the start of a control period. Returns for how many periods its command should last."""
         gap = (now_s - self._last_s) / self._period_s
         self._last_s = now_s
-        if NEAR[0] * DURATIONS[0] < gap <= DURATIONS[-1]:
+        if NEAR_SHARES[0] * DURATIONS[0] < gap <= DURATIONS[-1]:
             self._late.append((now_s, gap))
         while self._late and self._late[0][0] < now_s - REMEMBERED_S:
             self._late.popleft()
-        pairs = zip(DURATIONS, NEAR, strict=True)
+
+        pairs = zip(DURATIONS, NEAR_SHARES, strict=True)
         return next(one for one, near in pairs if sum(gap > near * one for _, gap in self._late) < LATE_GAPS)

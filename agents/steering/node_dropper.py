@@ -1,4 +1,4 @@
-"""Drops a router where the robot is, when the leader wants it (:mod:`agents.leading.node_drops`)."""
+"""Drops a router at the robot's position when the leader orders it (:mod:`agents.leading.node_drops`)."""
 
 from __future__ import annotations
 
@@ -14,13 +14,14 @@ from planning.environment.named_rooms import Room
 
 
 class NodeDropper:
-    """Has the body drop a router, and reports that once the body has done it.
+    """Tells the body to drop a router, and reports the drop once the body has done it.
 
     Args:
-        name: of the robot.
+        name: the robot's name.
         orders: the leader's orders.
-        rooms: of the map, to name the place.
-        carried: knows who carries which router, and publishes the report; None: the robot has only nodes.
+        rooms: the named rooms of the map, for the log line.
+        carried: knows who carries which router, and publishes the report. If None, the robot carries only the routers
+            whose names begin with ``<name>_node``.
     """
 
     hears = frozenset({"deployment"})
@@ -36,11 +37,12 @@ class NodeDropper:
         self._ordered: str | None = None
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Try once for each time that the orders begin to name a router of this robot."""
+        """Report finished drops, and try one drop each time that the orders begin to name a router of this robot."""
         for router, position in event.dropped if isinstance(event, Woken) else ():
             if self._carried is not None:
                 self._carried.put_down(router, PutDown(now_s, position))
             yield Record(LogLine(level="info", text=f"dropped {router} at {describe_place(position, self._rooms)}"))
+
         latest = self._orders.latest
         before = self._ordered
         self._ordered = latest.drops.name if latest and latest.drops else None

@@ -1,11 +1,15 @@
-"""One robot's preferences in one control period: from a snapshot to some options, an intention and a claim.
+"""A robot's *pilot*, or local planner: it turns the snapshot of one control period into a few options for the motion.
 
-The robot *wishes* the cheapest of its rollouts, whatever ground it holds. That is its intention, and it claims the
-ground for the first part of it. It *drives* the best of its options that its guard permits now. Without that
-difference, a robot that stands could only ever choose to stand. Nothing here keeps the robot safe.
+The pilot simulates many random motions, the *rollouts* (:mod:`planning.steering.rollouts`), and computes their costs
+(:mod:`agents.steering.terms`). Each rollout follows an *aim*: a heading and a speed, and later a second pair.
 
-A first escort, and a robot near a person, a narrow door or stairs, chooses in every control period. Other robots choose
-in every third, or as soon as the guard slows them.
+The cheapest rollout is the *wish*, whatever area is reserved for the robot. The robot publishes the wish as its
+*intention*, and sends a *claim*: a request to reserve the first part of it. The robot *drives* the best option that its
+guard (the collision monitor) permits now. Without this difference, a standing robot could only ever choose to stand.
+Nothing in this module keeps the robot safe.
+
+A first escort, and a robot near a person, a narrow door or stairs, searches in every control period. Other robots that
+take velocities search in every third period, or as soon as the guard slows them.
 """
 
 from __future__ import annotations
@@ -26,7 +30,7 @@ from agents.steering.deference import defers
 from agents.steering.flank import find_flank
 from agents.steering.snapshot import Snapshot
 from agents.steering.stairs import in_mouth_m
-from agents.steering.terms import PERSON, PROGRESS_MOMENTS, TERM_NAMES, VERY_NEAR_M, Rollouts, add_up, price
+from agents.steering.terms import PERSON_ZONES, PROGRESS_MOMENTS, TERM_NAMES, VERY_NEAR_M, Rollouts, add_up, price
 from planning.arrays import Floats
 from planning.guard import limits
 from planning.guard.body import Body, Dynamics
@@ -44,81 +48,99 @@ from planning.steering.rollouts import (
 )
 from protocol.messages import FlightCleared, Point, RobotTask
 
-TRIES: Final = (100, 50)
-"""The number of rollouts of a robot that is near a person, and of any other."""
+ROLLOUT_COUNTS: Final = (100, 50)
+"""The number of rollouts in a search: near a person or a passer-by, and elsewhere."""
 
 OPTIONS: Final = 3
-"""This many of the cheapest rollouts are put before the guard, besides the two of the last period."""
+"""Number of the cheapest rollouts that are offered to the guard, besides the two that are kept from the last period."""
 
-STEADY = 0.05
-SETTLED = 0.4
-"""Another wish has to be so much cheaper than the last one; the same for an escort behind somebody who stays."""
+KEPT_WISH_BONUS = 0.05
+"""A rollout replaces the last wish only if it is cheaper by this cost."""
+
+SETTLED_WISH_BONUS = 0.4
+"""For a standing escort whose person stays at one position, a rollout has to be cheaper than standing by this cost."""
 
 FADES_S = 3.0
+"""Time constant with which a robot forgets the rate of its last turn."""
+
 STRAIGHT_RAD_S = 0.35
-"""A robot remembers its last turn for about so long, or until it stands or turns the other way faster than this."""
+"""A robot forgets its last turn at once when it stands, or turns to the other side faster than this."""
 
 ESCORT_M = 1.0
+"""Distance that the first escort wants to keep from its person."""
+
 FILE_M = 1.4
-"""The first escort wants to be so near to its person, and each further one so much farther."""
+"""Distance that each further escort adds to the distance from the person."""
 
 ESCORT_SLACK_M: Final = 1.0
-"""An escort that is no more than this behind its place has no way left. The right of way keeps it from the rest."""
+"""An escort within this distance behind its wanted position has arrived. The right of way keeps it from closing up."""
 
 STAYS_M = 0.5
+"""Radius within which a followed person or robot has to remain to count as staying."""
+
 STAYS_S = 3.0
-"""Somebody stays who has kept within so many metres for so long. Their escort then ignores the noise of the track."""
+"""Time after which a followed person or robot counts as staying. The escort then ignores the noise of the track."""
 
 LEADING: Final = 2
-"""This many escorts follow the person. Each further one follows the escort before it."""
+"""Number of escorts that follow the person directly. Each further escort follows the escort before it."""
 
 MOST_DELAY: Final = 15
-"""The intention of a robot that its guard holds back begins later, by up to so many steps. Else the others would
-count on links that it does not make."""
+"""Greatest number of steps by which the intention is delayed while the guard holds the robot back. Without the delay,
+teammates would count on links that the robot does not provide."""
 
 AIM_MOMENT: Final = 4
-"""An escort heads for where the one whom it follows will be at this moment."""
+"""Index of the moment of a rollout at whose predicted position of the followed person or robot an escort aims."""
 
-INSISTENCE: Final = 12.0
-"""The haste of a robot that insists on its goal: enough to break links."""
+INSISTING_HASTE: Final = 12.0
+"""Factor on the cost of progress for a robot that insists on its goal. It is high enough to break links."""
 
 PASSES_M: Final = 0.7
-"""With so much room between their discs, the guard lets a robot drive past a person who stands."""
+"""Gap between the discs of a robot and a standing person at which the guard lets the robot drive past."""
 
-PURSUIT: Final = 4.0
-"""The haste of an escort that has lost its person. Else it would linger wherever some forecast path is in its sight."""
+PURSUING_HASTE: Final = 4.0
+"""Factor on the cost of progress for an escort that has lost its person. Without it, the escort would linger wherever
+it sees one of the forecast paths."""
 
 CLAIM_PERIODS: Final = 4.0
-"""A claim has to last for so many control periods, until the answer to the next one has surely arrived."""
+"""Number of control periods for which a claim has to last. By then the answer to the next claim has surely arrived."""
 
 LONG_CLAIM_S = 1.6
+"""Where no teammate is near, a robot claims this much driving time, so that lost messages do not slow it."""
+
 LONGEST_CLAIM_M = 2.4
-"""Where no teammate is near, a robot claims its intention for so long, so that lost messages do not slow it."""
+"""Greatest length to which a claim is extended where no teammate is near."""
 
 CLAIM_PITCH_M: Final = 0.3
+"""Spacing of the points of a claim, and the least length that a robot wants to claim."""
 
 SETS_OFF_M = 0.3
+"""A driver that takes paths gets the greatest speed that its rollout has within this distance."""
+
 SETS_OFF_S = 0.4
-"""A driver that takes paths gets the greatest speed that a rollout has on so many metres, or within so many seconds."""
+"""Least time of a rollout from which the speed for a driver that takes paths is taken."""
 
 SLOW_M_S: Final = 0.5
-"""The rollouts of a slower robot do not reach round a teammate."""
+"""The rollouts of a robot with a top speed below this are too short to lead round a teammate."""
 
 RESTS_S: Final = 0.3
-"""A robot that wishes to stand, and is near no person, reconsiders after so long."""
+"""Time after which a robot that wishes to stand, and is near no person, searches again."""
 
 SEARCH_S = 0.25
+"""Longest time for which a robot follows its wish without a new search."""
+
 ALERT_M = 2.5
-"""A robot follows its wish for so long without a new search, unless somebody is so near."""
+"""A robot searches in every control period while a person or a passer-by is within this distance."""
 
 CREEPS_M_S2: Final = 0.1
-"""A robot with corners counts as stopped below this speed for each second of its base's timeout. The guard lets it
-creep up to a jamb for as long as a command may outlast its peer, and creeping hides that it has to turn or go back."""
+"""A robot with corners counts as stopped below this value times the timeout of its mobile base. The longer the timeout,
+the longer the guard lets the robot creep up to a jamb. Creeping would hide that it has to turn or go back."""
 
 BEARINGS: Final = 4
-"""So many places of a hazard stand for all of them, from the leftmost to the rightmost."""
+"""Number of positions, from the leftmost to the rightmost, that stand for all positions of a hazard."""
 
 _DUE: Final = None, -math.inf
+"""The value of ``Pilot._searched`` that forces a new search."""
+
 _FAR_STEPS: Final = round(LONG_CLAIM_S / STEP_S)
 _DELAYED_STEPS: Final = [
     np.maximum(np.arange(STEPS_PER_MOMENT, STEPS + 1, STEPS_PER_MOMENT) - delay, 0) for delay in range(MOST_DELAY + 1)
@@ -130,26 +152,26 @@ class Manoeuvre(NamedTuple):
     """What a robot wants in one control period. Positions are metres in the map frame."""
 
     intention: Floats | None = None
-    """(MOMENTS, 2): where it wishes to be at the moments of its rollout; None if it wishes to stay."""
+    """(MOMENTS, 2): where the robot wishes to be at the moments of its rollout; None if it wishes to stay."""
     claim: Floats | None = None
-    """(k, 2): the path for which it wants ground, from its position on."""
+    """(k, 2): the path that the robot wants to have reserved, from its position on."""
     path: Floats | None = None
-    """(m, 2): the shortest path to its goal."""
+    """(m, 2): the shortest path to the robot's goal."""
     left_m: float = 0.0
-    """How far it still has to drive to be where it should."""
+    """The distance that the robot still has to drive."""
     waits_for: str | None = None
-    """The person on a flight, if it stays in front of that or in a bay."""
+    """The person on a flight of stairs for whom the robot waits, in front of the flight or out of the way."""
     clears: FlightCleared | None = None
     costs: Mapping[str, float] = {}
-    """Of its wish, by the name of the term."""
+    """The cost of the wish, by the name of the term."""
     defers: bool = False
-    """Whether it holds back to keep a link, or to leave room to somebody."""
+    """Whether the robot holds back to keep a link, or to leave room to somebody."""
     cornered_by: str | None = None
-    """The person who has to step back before it can leave a door."""
+    """The person who has to step back before the robot can leave a door."""
 
 
 class _Proposal(NamedTuple):
-    """The rollouts behind some options; the first is the wish."""
+    """What the pilot remembers of its last options. The first row of ``aims`` belongs to the wish."""
 
     aims: Floats
     wish: Floats
@@ -164,9 +186,9 @@ class Pilot:
     """Steers one robot. Equal snapshots and commands in the same order give equal results.
 
     Args:
-        body: of the robot.
-        seed: decides on the random rollouts.
-        flanks: whether it follows beside the person's path as their second escort (:mod:`agents.steering.flank`).
+        body: the robot's body.
+        seed: the seed of the random rollouts.
+        flanks: whether the robot, as a second escort, follows beside the person's path (:mod:`agents.steering.flank`).
     """
 
     def __init__(self, body: SteeredBody, seed: list[int], *, flanks: bool = False) -> None:
@@ -182,11 +204,11 @@ class Pilot:
         self._stays = True
         self._turned_rad_s = 0.0
         self._is_hemmed_in = False
-        """Whether walls or things have stopped the robot, and it has not got away yet."""
+        """Whether walls or obstacles have stopped the robot, and it has not got away yet."""
         self._searched: tuple[RobotTask | None, float] = _DUE
         """The task and the time of the last search, for as long as the guard permits its wish."""
         self._followed: tuple[Point, float] = (math.inf, math.inf), 0.0
-        """Where the one whom an escort follows has been, and since when."""
+        """Where the person or robot that this escort follows has been staying, and since when."""
         self._rest: tuple[RobotTask, Command, Manoeuvre] | None = None
         """The task of a robot that wishes to stand, and its last decision."""
 
@@ -202,13 +224,14 @@ class Pilot:
         return self._go_on(snapshot) or self._search(snapshot, haste, turned_rad_s)
 
     def _go_on(self, snapshot: Snapshot) -> Options | None:
-        """The last wish from the present state, if that will do until the next search."""
+        """The last wish, rolled out from the present state, as the only option; None if a new search is due."""
         last = self._proposal
         task, searched_s = self._searched
         if last is None or task != snapshot.task or snapshot.time_s > searched_s + SEARCH_S:
             return None
         if self.body.takes != "velocities" or _has_to_be_alert(snapshot):
             return None
+
         tracks, commands, crashes = self._roll_out(snapshot, last.course, aims := self._advance_kept(snapshot)[:1])
         if crashes[0, 0]:
             return None
@@ -217,35 +240,49 @@ class Pilot:
         return Options(np.zeros(1), speeds_m_s, turnings_rad_s, headings_rad, tracks[:, :, :2])
 
     def _search(self, snapshot: Snapshot, haste: float, turned_rad_s: float) -> Options:
+        """Sample new rollouts, and return the best of them as options, the cheapest first."""
         body = self.body
         task = snapshot.task
         self._searched = (snapshot.task, snapshot.time_s)
         bay = _find_bay(snapshot, body)
         goal, enough_m = self._find_goal(snapshot, task if bay is None else RobotTask(robot=task.robot, goal=bay))
         course = self._courses.update(snapshot, goal, _standing_bodies(snapshot, body))
+
+        # A robot that backs out of a door needs no search.
         if snapshot.yielding is not None and (way_back := snapshot.yielding.way_back) is not None:
             options, wish = back_out(body, snapshot.state, way_back)
             standing = np.outer(options.headings_rad, (1.0, 0.0, 1.0, 0.0, 0.0))
             self._proposal = _Proposal(standing, wish, course, length(way_back), {}, True)
             self._searched = _DUE
             return options
-        draws = self._chance.random((TRIES[not (snapshot.scene.persons or snapshot.passers_by)], 8))
+
+        # Sample the aims, and roll them out.
+        is_alone = not (snapshot.scene.persons or snapshot.passers_by)
+        draws = self._chance.random((ROLLOUT_COUNTS[is_alone], 8))
         aims = sample_aims(snapshot.state, _dynamics(snapshot, body), self._advance_kept(snapshot), course.ways, draws)
         if self._is_hemmed_in and body.outline is not None:
             aims = np.vstack([aims, aim_straight(snapshot.state, _dynamics(snapshot, body))])
         tracks, commands, crashes = self._roll_out(snapshot, course, aims)
         if self._is_hemmed_in:
             _end_refused(snapshot, tracks, commands, crashes)
-        haste = max(haste, INSISTENCE if task.insists or bay else PURSUIT if _pursues(snapshot) else 1.0)
+
+        # Compute the costs. The last wish, in row 0, gets a bonus against dithering.
+        if task.insists or bay:
+            haste = max(haste, INSISTING_HASTE)
+        else:
+            haste = max(haste, PURSUING_HASTE if _pursues(snapshot) else 1.0)
         is_settled = goal == self._followed[0]
         rollouts = Rollouts(snapshot, body, course, tracks, crashes, enough_m, haste, turned_rad_s, is_settled)
         costs = price(rollouts, len(self._kept), OPTIONS)
         totals = add_up(costs.values())
-        totals[0] -= SETTLED if self._stays and is_settled else STEADY
+        totals[0] -= SETTLED_WISH_BONUS if self._stays and is_settled else KEPT_WISH_BONUS
+
+        # Offer the two kept rollouts and the cheapest rollouts.
         rows = np.array(sorted(sorted({0, 1, *totals.argsort()[:OPTIONS].tolist()}), key=totals.item))
         left_m = max(length(course.path) - float(enough_m[0]) - ESCORT_SLACK_M * bool(task.escorts), 0.0)
         wished = dict.fromkeys(TERM_NAMES, 0.0) | {name: cost.item(rows[0]) for name, cost in costs.items()}
         self._proposal = _Proposal(aims[rows], tracks[rows[0]], course, left_m, wished, defers(costs, rows[0]))
+
         tracks = tracks[rows]
         speeds_m_s, turnings_rad_s, headings_rad = np.ascontiguousarray(commands[rows].T)
         if body.takes == "paths":
@@ -253,23 +290,28 @@ class Pilot:
         return Options(totals[rows], speeds_m_s, turnings_rad_s, headings_rad, tracks[:, :, :2])
 
     def conclude(self, snapshot: Snapshot, command: Command) -> Manoeuvre:
-        """The intention and the claim, given what has become of the last options."""
+        """The robot's intention and claim, given the command that was chosen from the last options."""
         assert self._proposal is not None
         aims, wish, course, left_m, costs, holds_back = self._proposal
         drive = command.drive
         self._kept = aims[[0, command.row]]
         self._chosen_s = snapshot.time_s
+
+        # Remember how the guard has treated the options.
         is_barred = (
             command.limit in ("walls", "scan") and command.because_of is None and self.body.takes == "velocities"
         )
         is_stopped = math.hypot(*drive.velocity) <= _creep_m_s(self.body)
         self._is_hemmed_in = (is_barred or self._is_hemmed_in) and is_stopped and left_m > 0.0
         self._searched = _DUE if command.limit or command.row else self._searched
+
+        # Measure the wish. The intention is delayed while the guard holds the robot back.
         path, figures = measure_rollout(wish, *snapshot.position, STEPS // 3, _FAR_STEPS)
         length_m, far_m, first_m_s, fastest_m_s, farthest_m = figures.tolist()
-        stays = self._stays = farthest_m < 0.02 or fastest_m_s <= STANDS_M_S  # it would be told to stand
+        stays = self._stays = farthest_m < 0.02 or fastest_m_s <= STANDS_M_S  # the command would be to stand
         is_held = command.limit and math.hypot(*drive.velocity) < 0.3 * self.body.top_m_s
         self._delay = min(self._delay + 2, MOST_DELAY) if is_held else max(self._delay - 4, 0)
+
         clearing = snapshot.clearing
         yielding = snapshot.yielding
         waits_for = course.waits_for if clearing is None or not _find_bay(snapshot, self.body) else clearing.who
@@ -284,13 +326,14 @@ class Pilot:
             defers=holds_back,
             cornered_by=yielding.who if yielding is not None and yielding.is_cornered else None,
         )
+
         is_alone = not (snapshot.scene.persons or snapshot.passers_by)
         rests = stays and is_alone and drive.wheels is None and command.track is None
         self._rest = (snapshot.task, command, manoeuvre) if rests else None
         return manoeuvre
 
     def _follow_turn(self, snapshot: Snapshot) -> float:
-        """:attr:`Rollouts.turned_rad_s` for this period."""
+        """Update and return the fading rate of the robot's last turn, as :attr:`Rollouts.turned_rad_s`."""
         faded_rad_s = self._turned_rad_s * math.exp((self._chosen_s - snapshot.time_s) / FADES_S)
         now_rad_s = snapshot.state.turning_rad_s
         has_reversed = now_rad_s * faded_rad_s < 0.0 and abs(now_rad_s) > STRAIGHT_RAD_S
@@ -299,14 +342,18 @@ class Pilot:
         return self._turned_rad_s
 
     def _find_goal(self, snapshot: Snapshot, task: RobotTask) -> tuple[Point, Floats]:
-        """Where the robot is heading, and how far from there is near enough at each moment of progress, metres."""
+        """The robot's goal, and the distance from it that is near enough at each of ``PROGRESS_MOMENTS``, in metres."""
         if (followed := _find_followed(snapshot, task)) is None:
             return task.goal, np.full(len(PROGRESS_MOMENTS), 0.5 * (self.body.clear_m - self.body.radius_m))
+
+        # Behind somebody who stays, the goal is fixed.
         path, gap_m = followed
         if math.dist(path[0], self._followed[0]) > STAYS_M:
             self._followed = (float(path[0, 0]), float(path[0, 1])), snapshot.time_s
         if snapshot.time_s > self._followed[1] + STAYS_S:
             return self._followed[0], np.full(len(PROGRESS_MOMENTS), gap_m + ESCORT_SLACK_M)
+
+        # Otherwise the goal is a predicted position, and the wanted gap shrinks as the prediction moves on.
         space = snapshot.floor.possible.space
         if self._flanks and task.behind == 1 and task.escorts in snapshot.forecasts and not space.spans_levels(path):
             flank = find_flank(path, snapshot.position, snapshot.floor.routes.environment)
@@ -316,7 +363,7 @@ class Pilot:
         return (x, y), np.maximum(gap_m - ahead_m, 0.0)
 
     def _advance_kept(self, snapshot: Snapshot) -> Floats:
-        """The kept aims, for rollouts that begin now."""
+        """The kept aims, shifted in time for rollouts that begin now. Column 4 is when an aim's second pair begins."""
         kept = self._kept.copy()
         kept[:, 4] -= min(snapshot.time_s - self._chosen_s, 1.0)
         for aim in kept:
@@ -326,6 +373,7 @@ class Pilot:
         return kept
 
     def _roll_out(self, snapshot: Snapshot, course: Course, aims: Floats) -> tuple[Floats, Floats, Floats]:
+        """The tracks, first commands and crashes of the aims, as :func:`planning.steering.rollouts.roll_out`."""
         body = self.body
         state = snapshot.state
         scene = snapshot.scene
@@ -346,64 +394,70 @@ class Pilot:
         )
 
     def _claim(self, snapshot: Snapshot, path: Floats, length_m: float, far_m: float, speed_m_s: float) -> Floats:
-        """The first part of a wish: long enough to drive on until the next answer, and longer where that is free.
+        """The first part of the wish: long enough to drive on until the leader's next answer, and longer if it is free.
 
-        The arguments after the snapshot are those that :func:`planning.steering.rollouts.measure_rollout` returns.
+        The arguments after the snapshot come from :func:`planning.steering.rollouts.measure_rollout`.
         """
         body = self.body
         far = path[_FAR_STEPS].tolist()
         wanted_m = max(CLAIM_PERIODS * body.period_s * speed_m_s + body.stopping_m(speed_m_s), CLAIM_PITCH_M)
         wanted_m += body.keeps_s * speed_m_s
+
         wanted = (place for one in snapshot.teammates for place in one.intention.tolist())
         if far_m > wanted_m and all(math.dist(place, far) > 4.0 * body.ground_m for place in wanted):
             wanted_m = max(wanted_m, min(far_m, LONGEST_CLAIM_M))
+
         wanted_m = min(wanted_m, length_m)
         pieces = min(math.ceil(wanted_m / CLAIM_PITCH_M), 12)
         return walk_points(path, np.arange(pieces + 1, dtype=np.float64) * (wanted_m / max(pieces, 1)))
 
 
 def _creep_m_s(body: Body) -> float:
-    """The greatest speed at which a robot that walls slow does not count as getting on."""
+    """The speed up to which a robot counts as stopped when walls slow it."""
     return STANDS_M_S if body.outline is None else max(STANDS_M_S, CREEPS_M_S2 * body.timeout_s)
 
 
 def _end_refused(snapshot: Snapshot, tracks: Floats, commands: Floats, crashes: Floats) -> None:
-    """End at once the rollouts whose first command the guard refuses for walls or things.
+    """Mark as crashed, in place, the rollouts whose first command the guard refuses because of walls or obstacles.
 
-    Their grid does not show the last centimetre, for which the guard would refuse the same wish for ever.
+    The grid of the rollouts is too coarse for the last centimetre. Without this check, the pilot could keep a wish that
+    the guard refuses for ever.
     """
     scene = snapshot.scene
-    scene = (
-        scene if scene.scan is None else replace(scene, scan=scene.scan._replace(passers_by=(), fringes=NO_CAPSULES))
-    )
+    if scene.scan is not None:
+        scene = replace(scene, scan=scene.scan._replace(passers_by=(), fringes=NO_CAPSULES))
+
     stops = track_velocities(scene.body, scene.motion, commands[:, 0].copy(), commands[:, 1].copy())
     permitted = (np.abs(stops.told_m_s) > _creep_m_s(scene.body)) | (stops.told_m_s[:, :1] == 0.0)
     for permit in (*limits.walls(scene, stops), *limits.scan(scene, stops)):
         permitted &= True if permit.speeds is None else permit.speeds
+
     is_refused = ~permitted.reshape(-1, len(commands), SPEEDS).all(axis=0).any(axis=1)
     tracks[is_refused] = tracks[0, 0]
     crashes[is_refused] = (STANDS_M_S, 0.0)
 
 
 def _list_nearest_hazards(snapshot: Snapshot, body: SteeredBody) -> Floats:
-    """The places that the guard makes a robot drive away from, as the persons (p, STEPS, 8) of its rollouts.
+    """The positions from which the guard makes a robot drive away, as the persons (p, STEPS, 8) of its rollouts.
 
     With a person close behind in a bend, only a few headings lead away. A forecast is too coarse to show which.
     """
     scene = snapshot.scene
     rows = []
-    for one in (*scene.persons, *(() if scene.scan is None else scene.scan.passers_by)):
-        arms = (one.places - snapshot.position) @ (1.0, 1.0j)
-        if not one.creep_m_s and len(near := np.flatnonzero(np.abs(arms) < VERY_NEAR_M)):
+    for hazard in (*scene.persons, *(() if scene.scan is None else scene.scan.passers_by)):
+        arms = (hazard.places - snapshot.position) @ (1.0, 1.0j)
+        if not hazard.creep_m_s and len(near := np.flatnonzero(np.abs(arms) < VERY_NEAR_M)):
             near = near[np.angle(arms[near] * arms[near].mean().conjugate()).argsort()]
             near = np.unique(near[np.linspace(0, len(near) - 1, BEARINGS).astype(int)])
-            unaware_s = body.unaware_s + one.age_s
-            rows += [(*one.places[row], 0.0, 0.0, one.touch_m[row], unaware_s, one.top_m_s, 0.0) for row in near]
+            unaware_s = body.unaware_s + hazard.age_s
+            rows += [
+                (*hazard.places[row], 0.0, 0.0, hazard.touch_m[row], unaware_s, hazard.top_m_s, 0.0) for row in near
+            ]
     return np.repeat(np.reshape(rows, (-1, 1, 8)), STEPS, axis=1)
 
 
 def _dynamics(snapshot: Snapshot, body: SteeredBody) -> Dynamics:
-    """Those of a body at the pace that its place allows."""
+    """The body's dynamics, with the speed limit that applies at the robot's position."""
     dynamics = body.dynamics
     pace_m_s = float(snapshot.scene.pace_m_s)
     if pace_m_s >= dynamics.top_m_s:
@@ -416,13 +470,17 @@ def _has_to_be_alert(snapshot: Snapshot) -> bool:
     task = snapshot.task
     scene = snapshot.scene
     walkers = (*snapshot.forecasts.values(), *snapshot.passers_by)
-    if (task.escorts and not task.behind) or scene.door_slack_m or scene.flights or scene.pace_m_s < math.inf:
+    is_at_stairs = scene.flights or scene.pace_m_s < math.inf
+    if (task.escorts and not task.behind) or scene.door_slack_m or is_at_stairs:
         return True
     return any(math.dist(one.likely[0, :2], snapshot.position) < ALERT_M for one in walkers)
 
 
 def _find_bay(snapshot: Snapshot, body: SteeredBody) -> Point | None:
-    """Where a robot goes that clears a flight or a door; None if it clears none, or its own goal is out of the way."""
+    """Where a robot waits while it clears a flight of stairs or a door.
+
+    The result is None if the robot clears neither, or if its own goal is already out of the way.
+    """
     if (clearing := snapshot.clearing) is None:
         return None if snapshot.yielding is None else snapshot.yielding.bay
     task = snapshot.task
@@ -432,7 +490,10 @@ def _find_bay(snapshot: Snapshot, body: SteeredBody) -> Point | None:
 
 
 def _find_followed(snapshot: Snapshot, task: RobotTask) -> tuple[Floats, float] | None:
-    """The positions (MOMENTS, 2) of whom an escort follows, and the gap that it wants, metres; None for any other."""
+    """The predicted positions (MOMENTS, 2) of the person or robot that an escort follows, and the wanted gap in metres.
+
+    The result is None for a robot that follows nobody.
+    """
     if task.escorts and task.escorts in snapshot.forecasts and task.behind < LEADING:
         likely = snapshot.forecasts[task.escorts].likely
         return likely[STEPS_PER_MOMENT - 1 :: STEPS_PER_MOMENT, :2], ESCORT_M + FILE_M * task.behind
@@ -452,28 +513,34 @@ def _pursues(snapshot: Snapshot) -> bool:
 def _standing_bodies(snapshot: Snapshot, body: SteeredBody) -> Floats:
     """Discs (o, 5) around the teammates that stand, which the robot's centre has to stay out of.
 
-    A slow robot also goes round a teammate that is held up, and a person who waits for it. Its rollouts are too short
-    to find that way by themselves.
-    A robot that insists goes round that person, too. Its haste would drive it up to them, where its guard stops it.
+    A slow robot also gets discs around a teammate that is held up, and around a person who waits for it. Its rollouts
+    are too short to find a path round them.
+
+    A robot that insists on its goal gets a disc around a waiting person, too. Otherwise its haste would drive it up to
+    the person, where its guard stops it.
     """
     is_slow = body.top_m_s < SLOW_M_S
     discs = [
-        (*one.intention[0], *one.intention[0], one.ground_m + body.ground_m)
-        for one in snapshot.teammates
-        if one.stands or (is_slow and np.array_equal(one.intention[0], one.intention[2]))
+        (*mate.intention[0], *mate.intention[0], mate.ground_m + body.ground_m)
+        for mate in snapshot.teammates
+        if mate.stands or (is_slow and np.array_equal(mate.intention[0], mate.intention[2]))
     ]
-    for one in snapshot.forecasts.values():
-        x, y, u, v = one.likely[0, :4].tolist()
-        walks_m_s = one.likely.item(0, 6)
+
+    for forecast in snapshot.forecasts.values():
+        x, y, u, v = forecast.likely[0, :4].tolist()
+        walks_m_s = forecast.likely.item(0, 6)
         if max(body.top_m_s, math.hypot(u, v)) < LEAST_PACE * walks_m_s:
-            discs.append((x, y, x, y, one.radius_m + body.radius_m + PERSON[0][0]))
+            discs.append((x, y, x, y, forecast.radius_m + body.radius_m + PERSON_ZONES[0][0]))
         elif snapshot.task.insists and math.hypot(u, v) < LEAST_PACE * walks_m_s:
-            discs.append((x, y, x, y, one.radius_m + body.radius_m + PASSES_M))
+            discs.append((x, y, x, y, forecast.radius_m + body.radius_m + PASSES_M))
     return np.array(discs) if discs else NO_CAPSULES
 
 
 def _set_off(track: Floats, speed_m_s: float, turning_rad_s: float) -> float:
-    """The speed for a driver that follows a rollout's path. It turns by itself, so the first speed would be too low."""
+    """The speed for a driver that follows a rollout's path.
+
+    Such a driver turns by itself, so the speed of the rollout's first step would be too low.
+    """
     if speed_m_s == 0.0 and abs(turning_rad_s) <= TURNS_RAD_S:
         return 0.0
     steps = max(int(np.searchsorted(np.cumsum(track[1:, 3]) * STEP_S, SETS_OFF_M)), round(SETS_OFF_S / STEP_S))

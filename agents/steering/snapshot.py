@@ -1,4 +1,9 @@
-"""All that a robot's pilot knows in one control period, as immutable values. Positions are metres in the map frame."""
+"""The input of a robot's pilot (its local planner) in one control period, as immutable values.
+
+A *rollout* is a simulated motion of the robot for the next seconds. Its *moments* are the times at which most costs are
+computed (:mod:`planning.steering.rollouts`). An *intention* has a robot's planned positions at these moments. Positions
+are metres in the map frame.
+"""
 
 from __future__ import annotations
 
@@ -37,19 +42,19 @@ class SteeredFloor:
     routes: GeodesicMap
     """The shortest paths of this robot's centre."""
     team_links: LinkModel
-    """The links with members that a robot tries to keep, with room to spare."""
+    """The model of the links that this robot tries to keep with other members. It has some margin to spare."""
     mate_links: LinkModel
-    """The links between others that it counts on. They have no more room than the planner gives them."""
+    """The model of the links between other members. It has no more margin than the leader's planner gives them."""
     person_links: LinkModel
-    """The links between a member and a person."""
+    """The model of the links between a member and a person."""
     possible: Environment
-    """All that is not known to be wall. Furniture and doors never shrink where a person may be."""
+    """The area that is not known to be wall. Furniture and doors never shrink the area in which a person may be."""
     corners: Floats
-    """(r, 3, 2): its reflex vertices, each between its neighbours."""
+    """(r, 3, 2): the reflex vertices of ``possible``, each between its two neighbours."""
     doors: Doors
 
     def as_measured(self, team_links: LinkModel) -> SteeredFloor:
-        """The same floor with these ``team_links``, and with all that they know in the other two models."""
+        """A copy of this floor with new ``team_links``, whose measurements also go into the other two link models."""
         dead = team_links.dead
         silent = team_links.silent_routers
         mate_links = replace(team_links, sight=self.mate_links.sight)
@@ -59,63 +64,67 @@ class SteeredFloor:
 
 
 class Teammate(NamedTuple):
-    """Another robot."""
+    """What a robot knows of another robot."""
 
     name: str
     intention: Floats
-    """(MOMENTS, 2): where it wants to be at each moment of a rollout that begins now."""
+    """(MOMENTS, 2): where the teammate wants to be at each moment of a rollout that begins now."""
     ground_m: float
-    """The radius of the ground that it needs."""
+    """The radius of the reserved area that the teammate needs."""
     stands: bool
     task: RobotTask | None
     goes_first: bool
-    """Whether it has the right of way before this robot."""
+    """Whether the teammate has the right of way before this robot."""
     clears: FlightCleared | None = None
 
 
 class PersonForecast(NamedTuple):
-    """Where a person or a passer-by will probably walk. It guides the robot, and no limit rests on it."""
+    """Where a person or a passer-by will probably walk. Only the pilot uses this; the guard's limits do not."""
 
     paths: Floats
-    """(p, MOMENTS, 2): the positions at each moment of a rollout that begins now."""
+    """(p, MOMENTS, 2): p equally likely paths, as positions at each moment of a rollout that begins now."""
     likely: Floats
-    """(STEPS, 8): the likeliest path, as :func:`planning.steering.rollouts.roll_out` takes it."""
+    """(STEPS, 8): the likeliest path, as :func:`planning.steering.rollouts.roll_out` takes it. Columns 0 and 1 are the
+    position, 2 and 3 the velocity, 4 the distance at which the robot has to stand, 5 the robot's reaction time, 6 the
+    person's top speed, and 7 the greatest speed away from the robot that the guard counts on."""
     radius_m: float
     is_lost: bool = False
     """Whether no peer that this robot hears ranges the person."""
 
 
 class Yielding(NamedTuple):
-    """How a robot leaves a door to somebody (:mod:`agents.steering.door_yielding`)."""
+    """How a robot leaves a door free for a person or a teammate (:mod:`agents.steering.door_yielding`)."""
 
     who: str | None
     """The person; None for a teammate that the robot does not hear."""
     bay: Point | None = None
-    """Where it waits; None if it keeps its goal."""
+    """Where the robot waits; None if it keeps its goal."""
     way_back: Floats | None = None
-    """(m, 2): the path from the robot on along which it backs out first; None if it does not."""
+    """(m, 2): the path, from the robot on, along which it first backs out; None if it does not back out."""
     is_cornered: bool = False
+    """Whether the robot cannot leave the door until the person steps back."""
 
 
 @dataclass(frozen=True, eq=False, kw_only=True)
 class Snapshot:
-    """What the pilot of one robot goes by."""
+    """All that the pilot of one robot knows in one control period."""
 
     time_s: float
     position: Point
     state: BodyState
-    """Where its rollouts begin."""
+    """The state in which the rollouts begin."""
     scene: Scene
-    """What its guard will judge by."""
+    """The scene by which the guard will judge the command."""
     floor: SteeredFloor
     base: Point
     task: RobotTask
     teammates: Sequence[Teammate] = ()
     """The teammates that are heard, or were a moment ago."""
     silent: Floats = field(default_factory=lambda: NO_CAPSULES)
-    """(s, 5): the ground of robots that will not make way, and routers that lie in the open."""
+    """(s, 5): the reserved areas of robots that will not make way, and the routers that lie in the open."""
     wrecks: Floats | None = None
-    """(w, 5): the routers in ``silent``, and the bodies that the leader plans round; None: it plans round all."""
+    """(w, 5): the routers in ``silent``, and the robots that the leader plans round. None if the leader plans round all
+    of ``silent``."""
     forecasts: Mapping[str, PersonForecast] = field(default_factory=dict)
     """The forecasts of the persons who are near, or whom this robot escorts."""
     passers_by: Sequence[PersonForecast] = ()

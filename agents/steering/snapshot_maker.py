@@ -1,4 +1,8 @@
-"""Adds to a robot's scene what only its pilot needs: where teammates, persons and passers-by will probably go."""
+"""Makes the *snapshot*, which is the input of a robot's pilot (its local planner).
+
+A snapshot adds to the guard's scene what only the pilot needs: where teammates, persons and passers-by will probably
+go.
+"""
 
 from __future__ import annotations
 
@@ -31,9 +35,9 @@ from planning.world.doorways import is_in_door
 from protocol.messages import Point, RobotTask
 
 FORECAST_M: Final = 3.5
-"""A robot forecasts the persons who may be so near, and the one whom it is among the first to escort.
+"""A robot forecasts each person who may be within this distance, and the person whom it follows as a leading escort.
 
-In front of a flight that it is about to take, that distance grows by the flight's length."""
+In front of a flight of stairs that the robot is about to take, the distance grows by the flight's length."""
 
 _TIMES_S: Final = STEP_S * np.arange(STEPS + 1)[:, None]
 
@@ -43,10 +47,10 @@ class SnapshotMaker:
 
     Args:
         base: the position of the base station.
-        persons: by name.
-        lookouts: forecast them.
+        persons: the components that keep the robot clear of each person, by name.
+        lookouts: the forecaster of each person, by name.
         scans: has the robot's last scan.
-        drives_in_parts: whether the team does.
+        drives_in_parts: whether the partitions of a split team drive on.
     """
 
     def __init__(
@@ -66,7 +70,7 @@ class SnapshotMaker:
         self._drives_in_parts = drives_in_parts
         self._doors = DoorYielding()
         self._silent: tuple[Floats, Floats] | None = None
-        """The ground of silent robots, and the same as it was last met in a building."""
+        """The reserved areas of silent robots: as given, and as last unfolded onto the robot's storey or flight."""
 
     def make(
         self,
@@ -85,15 +89,18 @@ class SnapshotMaker:
         is_wary: bool = False,
         wrecks: Floats | None = None,
     ) -> Snapshot:
-        """The snapshot of a period. ``state`` is where rollouts begin, and ``silent`` the ground of silent robots.
+        """The snapshot of one control period.
 
-        Robots that are cut off from the base station, and need their leader, keep together round their first escort.
+        ``state`` is where rollouts begin, and ``silent`` has the reserved areas of silent robots. Robots that are cut
+        off from the base station, and need their leader, keep their links to their first escort instead.
         """
         base = self._base
         if is_cut_off and not self._drives_in_parts:
             escorts = (one for one in teammates if one.task is not None and one.task.escorts and not one.task.behind)
             x, y = next((one.intention[0] for one in escorts), near.position)
             base = float(x), float(y)
+
+        # Forecast the persons who are near, or whom the robot follows.
         forecasts: dict[str, PersonForecast] = {}
         within_m = FORECAST_M + _flight_ahead_m(near.unfolding, task)
         if not is_nimble(body) and is_in_door(floor.possible, near.position):
@@ -103,6 +110,8 @@ class SnapshotMaker:
             if person.is_near(now_s) and (is_followed or person.hazards.may_be_within(within_m, near, now_s)):
                 forecast = self._lookouts[name].forecast(body, destinations, now_s)
                 forecasts |= {} if forecast is None else {name: forecast}
+
+        # In a building, decide about the stairs. Then bring all that is just beyond them onto the robot's level.
         stairs = clearing = None
         if (unfolding := near.unfolding) is not None:
             building = unfolding.building
@@ -112,9 +121,10 @@ class SnapshotMaker:
             silent = self._met(unfolding, silent)
             if unfolding.gates_within(GATE_M):
                 teammates = [one._replace(intention=building.mirror(one.intention, layer)) for one in teammates]
-                for name, one in forecasts.items():
-                    likely = np.hstack([building.mirror(one.likely[:, :2], layer), one.likely[:, 2:]])
-                    forecasts[name] = one._replace(paths=building.mirror(one.paths, layer), likely=likely)
+                for name, original in forecasts.items():
+                    likely = np.hstack([building.mirror(original.likely[:, :2], layer), original.likely[:, 2:]])
+                    forecasts[name] = original._replace(paths=building.mirror(original.paths, layer), likely=likely)
+
         snapshot = Snapshot(
             time_s=now_s,
             position=near.position,
@@ -134,20 +144,24 @@ class SnapshotMaker:
             may_part=self._drives_in_parts,
             wrecks=wrecks,
         )
+
         yielding = self._doors.update(snapshot, body)
         if (disc := self._doors.shared) is not None:
             self._scans.share_door(disc, now_s)
         return snapshot if yielding is None else replace(snapshot, yielding=yielding)
 
     def _met(self, unfolding: Unfolding, silent: Floats) -> Floats:
-        """The same array while nothing changes, so that the robot's course is kept."""
+        """The capsules ``silent``, unfolded onto the robot's storey or flight.
+
+        The result stays the same array while nothing changes, so that the robot's route is not computed again.
+        """
         met = np.concatenate([silent[:0], *(unfolding.met(one[None], GATE_M) for one in silent)])
         if self._silent is None or self._silent[0] is not silent or not np.array_equal(met, self._silent[1]):
             self._silent = silent, met
         return self._silent[1]
 
     def _forecast(self, mover: Mover, body: SteeredBody, now_s: float) -> PersonForecast:
-        """A passer-by goes on straight."""
+        """The forecast of a passer-by, who is assumed to keep their velocity."""
         path = np.asarray(mover.expected(now_s + body.usual_s) + _TIMES_S * mover.velocity, dtype=np.float64)
         likely = np.empty((STEPS, 8))
         unaware_s = body.unaware_s + self._scans.age_s(now_s, now_s)
@@ -157,11 +171,15 @@ class SnapshotMaker:
 
 
 def _flight_ahead_m(unfolding: Unfolding | None, task: RobotTask) -> float:
-    """The length of the longest flight at whose end a robot is whose task may lead it off its storey; 0 if none."""
-    if unfolding is None or (
-        not task.escorts and Space.of(unfolding.building).share_level(task.goal, unfolding.position)
-    ):
+    """The length of the longest flight of stairs that begins near the robot.
+
+    The result is 0 if there is no such flight, or if the robot's task cannot lead it off its storey.
+    """
+    if unfolding is None:
         return 0.0
+    if not task.escorts and Space.of(unfolding.building).share_level(task.goal, unfolding.position):
+        return 0.0
+
     gates = (gate for gate in unfolding.gates_within(LANDING_M) if gate.storey == unfolding.layer)
     return max((one.length_m for gate in gates if (one := unfolding.building.flight_of(gate.flight))), default=0.0)
 
@@ -169,9 +187,10 @@ def _flight_ahead_m(unfolding: Unfolding | None, task: RobotTask) -> float:
 def _find_waits(
     unfolding: Unfolding, barred: Mapping[Gate, str], forecasts: Mapping[str, PersonForecast]
 ) -> dict[int, str]:
-    """:attr:`Stairs.barred`. The guard alone keeps a robot from a gate if the forecast has the person elsewhere.
+    """The flights in front of which the robot waits, and for whom, as :attr:`Stairs.barred`.
 
-    So the robot drives up to the first step, where its own ranges show best whether that is free.
+    If the guard bars a flight but the forecast has the person elsewhere, the pilot does not wait. The robot then drives
+    up to the first step, where its own ranges show best whether the flight is free.
     """
     waits = {gate.flight: who for gate, who in barred.items() if who not in forecasts}
     for gate in (one for one in unfolding.gates_within(GATE_M) if one.storey == unfolding.layer):

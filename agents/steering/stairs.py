@@ -1,9 +1,12 @@
-"""How a robot deals with the stairs of a building.
+"""Adapts a robot's path to the stairs of a building, and decides when the robot waits in front of them.
+
+Each storey and each flight of stairs is a *layer*. A *gate* is the line across the first or the last step of a flight
+(:mod:`planning.building`).
 
 A robot steers within its own layer, whose floor reaches a little beyond each gate. It follows its path up to the first
 gate. It follows a person onto the flight, but waits in front of the gate while it expects the person to be in its way.
-So does a robot on wheels whose person has taken the stairs. :mod:`agents.steering.flight_clearing` decides when it
-leaves a flight to a person.
+A robot that cannot climb also waits there when its person has taken the stairs. :mod:`agents.steering.flight_clearing`
+decides when a robot leaves a flight to a person.
 """
 
 from __future__ import annotations
@@ -22,28 +25,30 @@ from planning.space import Space
 from protocol.messages import FlightCleared, Point
 
 BEYOND_M: Final = 0.7
-"""A robot heads for a position so far beyond a gate, until it has crossed."""
+"""A robot heads for a position this far beyond a gate, until it has crossed the gate."""
 
 WAITS_M: Final = 1.3
-"""It waits so far in front of a gate, from where it sees along the flight."""
+"""Distance in front of a gate at which a robot waits. From there it sees along the flight."""
 
 COMES_M: Final = 0.4
-"""A person whose forecast gets so much nearer to a gate is coming towards it."""
+"""A person is coming towards a gate if their forecast gets this much nearer to it."""
 
 MOUTH_M: Final = (3.0, 1.2)
-"""The *mouth* of a gate reaches so far in line with the flight, and so far in any other direction."""
+"""How far the *mouth* of a gate reaches: in line with the flight, and in any other direction. A robot in the mouth is
+in the way of a person who comes off the flight."""
 
 
 class Clearing(NamedTuple):
     """A flight that a robot leaves, or stays away from, so that a person can pass."""
 
     gate: Gate
-    """The one by which the person will come out."""
+    """The gate by which the person will come out."""
     who: str
     bay: Point
     """Where the robot waits, on that gate's storey; metres."""
     said: FlightCleared | None
-    """What it tells its teammates; None unless it has noticed the person itself, or they would echo it for ever."""
+    """What the robot announces to its teammates. None unless the robot has noticed the person itself, because the
+    robots would otherwise echo each other for ever."""
 
 
 class Stairs(NamedTuple):
@@ -51,9 +56,9 @@ class Stairs(NamedTuple):
 
     building: Building
     layer: int
-    """The one that the robot is in."""
+    """The layer that the robot is in."""
     barred: Mapping[int, str]
-    """The layer of each flight in front of which it waits → the person who is in its way there."""
+    """For the layer of each flight in front of which the robot waits, the person who is in its way there."""
 
 
 class LocalPath(NamedTuple):
@@ -62,16 +67,16 @@ class LocalPath(NamedTuple):
     points: Floats
     """(m, 2), metres, in the robot's layer."""
     rest_m: float = 0.0
-    """The length of the path after that part."""
+    """The length of the path after ``points``."""
     waits_for: str | None = None
-    """The person on the flight in front of which that part ends."""
+    """The person on the flight, if ``points`` ends in front of a flight to wait for them."""
 
 
 def is_in_the_way(building: Building, gate: Gate, paths: Floats) -> bool:
-    """Whether a robot should wait in front of a gate for a person with some equally likely paths (p, t, 2), metres.
+    """Whether a robot should wait in front of a gate for a person with the equally likely paths (p, t, 2), metres.
 
-    It waits for a person who is on the first steps, or who comes along the flight. On the way down, it also waits
-    while the person is on the run below, onto whom it could fall.
+    The robot waits if, on at least half of the paths, the person is on the first steps or comes along the flight. On
+    the way down, it also waits while the person is on the straight run below, because it could fall onto them.
     """
     flight = building.flight_of(gate.flight)
     assert flight is not None
@@ -85,7 +90,7 @@ def is_in_the_way(building: Building, gate: Gate, paths: Floats) -> bool:
 def depths_m(building: Building, gate: Gate, positions: Floats) -> Floats:
     """How far positions (n, 2) lie behind a gate, along its flight and on over the next storey: (n,), metres.
 
-    That is negative on the gate's own storey, and NaN in any layer that the flight does not join.
+    The depth is negative on the gate's own storey, and NaN in any layer that the flight does not join.
     """
     flight = building.flight_of(gate.flight)
     layers = building.layers_of(positions)
@@ -117,7 +122,11 @@ def in_mouth_m(gate: Gate, positions: Floats, clear_m: float) -> Floats:
 
 
 def nearest_goal(routes: GeodesicMap, stairs: Stairs, position: Point, goal: Point) -> Point:
-    """A goal, metres, if the robot can get there. Else the stairs that it is on, or the place above or below it."""
+    """The goal itself if the robot can get there, and else the nearest substitute. Metres.
+
+    For a goal on a flight that begins on the robot's storey, the substitute is in front of that flight. For any other
+    goal, it is the position on the robot's level that lies above or below the goal.
+    """
     layer = stairs.building.layer_of(goal)
     if layer == stairs.layer or routes.leads_into(position, goal):
         return goal
@@ -129,6 +138,7 @@ def localise(path: Floats, routes: GeodesicMap, stairs: Stairs) -> LocalPath:
     """The part of a robot's shortest path (m, 2), metres, up to just beyond its first gate, or to where it waits."""
     if not (jumps := Space.of(stairs.building).find_transitions(path)):
         return LocalPath(path)
+
     near = path[: jumps[0] + 1]
     layer = stairs.layer
     gate = min(stairs.building.gates_of[layer], key=lambda one: math.dist(one.at(layer), near[-1]))
@@ -136,7 +146,8 @@ def localise(path: Floats, routes: GeodesicMap, stairs: Stairs) -> LocalPath:
     if gate.flight in stairs.barred:
         there = routes.nearest(gate.at(layer, -WAITS_M))
         return LocalPath(routes.path(path[0], there), rest_m + WAITS_M, stairs.barred[gate.flight])
+
     beyond_m = BEYOND_M if layer == gate.storey else -BEYOND_M
     if math.dist(path[0], near[-1]) < BEYOND_M and routes.environment.line_of_sight(path[0], gate.at(layer, beyond_m)):
-        near = path[:1]  # it need not pass the very middle
+        near = path[:1]  # the robot need not pass the exact middle of the gate
     return LocalPath(np.vstack([near, routes.nearest(gate.at(layer, beyond_m))]), max(rest_m - BEYOND_M, 0.0))

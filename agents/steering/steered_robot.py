@@ -1,4 +1,7 @@
-"""A robot that steers itself, as a part of its peer: it takes tasks and reports, and gives commands and ``state``."""
+"""The component of a robot's process that steers: it turns tasks and teammates' reports into commands and ``state``.
+
+The control period itself is in :mod:`agents.steering.driver_seat`. This module adds timing, messages and log lines.
+"""
 
 from __future__ import annotations
 
@@ -24,31 +27,34 @@ from agents.wording import describe_braking, describe_hold_up, describe_late_odo
 from protocol.messages import Gap, MapRevision, Point, RobotTask, State
 
 JOINS_S: Final = 1.5
-"""A leader needs up to so long to give a task to a robot that it hears again."""
+"""Longest time that a leader needs to give a task to a robot that it hears again."""
 
 WEIGH_S: Final = 0.5
 """Time between two records of the costs of the robot's motion."""
 
 RETREATS: Final = "no leader: retreating to where one was last heard"
+"""The log line of a robot that begins to retreat."""
 
 WARY_M: Final = 5.0
-"""A robot that has a leader is wary only so near to a gap, or to where a stranger was last heard."""
+"""A robot with a leader expects an unheard teammate round any corner only within this distance: of a gap in the chain,
+or of where such a teammate was last heard."""
 
 
 class SteeredRobot:
     """Connects a robot's steering with its tasks and the team's messages.
 
     Args:
-        robot: its traits.
-        rates: of its commands and reports.
-        name: of this robot.
-        seat: steers it.
+        robot: the robot's traits.
+        rates: the rates of the robot's commands and reports.
+        name: the robot's name.
+        seat: runs the robot's control periods.
         direction: has the tasks, and says for how long they count.
         silences: knows who is unheard, and takes what this robot's scanner shows of them.
         orders: the leader's orders; the leader may be this robot.
-        revision: returns that of the map in force.
+        revision: returns the revision of the current map.
         now_s: the present time.
         pass_on: returns the last reports of silent peers.
+        naming: how log lines refer to the persons.
     """
 
     hears = frozenset({"state"})
@@ -74,7 +80,7 @@ class SteeredRobot:
         self.said: State | None = None
         """The robot's last report, also without a pose."""
         self.person_at: Point | None = None
-        """Where its last scan shows the person."""
+        """Where the robot's last scan shows the person."""
         self._name = name
         self._seat = seat
         self._direction = direction
@@ -104,7 +110,7 @@ class SteeredRobot:
             self._seat.teammates.hear(event.envelope.sender, state.position, state.driving, now_s)
             self._seat.strangers.hear(event.envelope.sender, state, now_s)
         elif isinstance(event, Woken) and now_s >= self.next_s - EARLY_S:
-            # A step between two reports would let go of ground, and claim more, without telling anybody.
+            # Steering between two reports would release reserved area, and request more, without telling the leader.
             is_due = self._report.is_body_due(now_s) and now_s >= self._steered_s + 0.5 * self._period_s
             if self.said is not None and not is_due:
                 return self._report.due(now_s, self.said)  # only a heartbeat is due
@@ -122,6 +128,8 @@ class SteeredRobot:
             woken, tasks, lease_s, now_s, is_held=self._orders.holds(self._name), part=part
         )
         self._silences.note_sightings(state.sightings, now_s)
+
+        # Complete the report with the fields that only the robot's process knows.
         turns_back = state.mode == "retreating" and (self.said is None or self.said.mode != "retreating")
         self._steered_s = now_s
         has_braked_well = self.said is None or self.said.brakes_m_s2 is None
@@ -136,6 +144,8 @@ class SteeredRobot:
             heading_rad=round(woken.heading_rad, 2) if self._has_footprint and woken.heading_rad is not None else None,
         )
         self.state = None if woken.lost else state
+
+        # Log what has changed, and record the costs and the task.
         lines: list[Effect] = [Record(LogLine(level="warning", text=RETREATS))] if turns_back else self._explain(state)
         if has_braked_well and state.brakes_m_s2 is not None:
             lines.append(Record(LogLine(level="warning", text=describe_braking(self._name))))
@@ -149,6 +159,7 @@ class SteeredRobot:
             self._weighed = Weighed(costs=costs)
             lines.append(Record(self._weighed))
         lines += self._record_task(state)
+
         return [command, *lines, *self._report.due(now_s, state, calm=self._orders.is_calm(now_s))]
 
     def _record_task(self, state: State) -> list[Effect]:
@@ -160,7 +171,10 @@ class SteeredRobot:
         return [] if self._obeyed == before else [Record(self._obeyed)]
 
     def _tasks_by(self, directive: Directive, now_s: float) -> tuple[RobotTask, ...]:
-        """A robot that has just joined another part goes on with its task, until that part has planned with it."""
+        """The tasks of all robots by a leader's directive.
+
+        A robot that has just joined another partition keeps its last task, until the new leader has planned with it.
+        """
         own = next((one for one in directive.tasks if one.robot == self._name), None)
         if own is not None:
             self._given = own, directive.term.leader, now_s
@@ -171,12 +185,14 @@ class SteeredRobot:
         return directive.tasks
 
     def _view_part(self, position: Point, gap: Gap | None, now_s: float) -> PartView:
+        """What the robot at a position knows about its partition, and whether it has to expect unheard teammates."""
         unheard = self._silences.names(now_s)
         apart_m = self._seat.space.from_above_m
-        # Two parts hear each other well before they share a book of ground.
+        # Two partitions hear each other well before one leader reserves the areas of both.
         meets = any(apart_m(position, one) < WARY_M for one in self._seat.strangers.locate_heard(unheard))
         if not unheard:
             return PartView(is_wary=meets)
+
         freed = [one.robot for one in self._orders.instructions if one.what == "free" and one.robot]
         last = self._silences.unaccounted(now_s, freed)
         is_near = any(apart_m(position, one) < WARY_M for one in (*last, *(() if gap is None else (gap.position,))))

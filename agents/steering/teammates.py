@@ -1,4 +1,4 @@
-"""What a robot knows of its teammates' intentions, from their latest reports."""
+"""Keeps what a robot knows of its teammates' *intentions*: the planned positions in their latest reports."""
 
 from __future__ import annotations
 
@@ -15,10 +15,10 @@ from planning.steering.rollouts import MOMENT_S, shift_intention
 from protocol.messages import DrivingReport, Point, RobotTask, Sighting
 
 FOLLOWED_S: Final = 0.9
-"""A robot that is not heard any more follows its intention for so long, until its ground ends."""
+"""A robot that is no longer heard is assumed to follow its intention for this long, until its reserved area ends."""
 
 REMEMBERED_S: Final = 8.0
-"""For so long the others try to regain their links with it."""
+"""Time for which robots try to regain their links with a teammate that they no longer hear."""
 
 _RESTING: Final = DrivingReport(activity="resting")
 
@@ -27,8 +27,8 @@ class Teammates:
     """The intentions of one robot's teammates. Positions are metres in the map frame.
 
     Args:
-        name: of this robot.
-        grounds_m: each other robot → the radius of the ground that it needs.
+        name: this robot's name.
+        grounds_m: for each other robot, the radius of the reserved area that it needs.
     """
 
     def __init__(self, name: str, grounds_m: Mapping[str, float]) -> None:
@@ -37,37 +37,40 @@ class Teammates:
         self._heard: dict[str, tuple[Point, DrivingReport, float]] = {}
 
     def hear(self, robot: str, position: Point, driving: DrivingReport | None, now_s: float) -> None:
-        """Take a robot's position, and what it says of its driving. Without that, it stands."""
+        """Record a teammate's position and driving report. A teammate without a driving report is taken to stand."""
         if robot in self._grounds_m:
             self._heard[robot] = position, driving or _RESTING, now_s
 
     def see(self, sightings: Sequence[Sighting]) -> None:
         """Forget the unheard robots that the scanner has found. They are obstacles, and neither drive on nor relay."""
-        for one in sightings:
-            if one.position is not None:
-                self._heard.pop(one.robot, None)
+        for sighting in sightings:
+            if sighting.position is not None:
+                self._heard.pop(sighting.robot, None)
 
     def now(self, tasks: Sequence[RobotTask], now_s: float) -> list[Teammate]:
-        """The teammates that were heard lately, given the tasks of all robots by falling right of way."""
+        """The teammates that were heard lately.
+
+        ``tasks`` has the tasks of all robots, the highest right of way first.
+        """
         ranks = {task.robot: (rank, task) for rank, task in enumerate(tasks)}
         own = ranks.get(self._name, (math.inf,))[0]
         return [
             Teammate(
                 name,
-                _shifted(position, said.intention, now_s - heard_s),
+                _shifted(position, report.intention, now_s - heard_s),
                 self._grounds_m[name],
-                not said.intention,
+                not report.intention,
                 ranks[name][1] if name in ranks else None,
                 name not in ranks or ranks[name][0] < own,
-                said.clears if now_s < heard_s + FOLLOWED_S else None,
+                report.clears if now_s < heard_s + FOLLOWED_S else None,
             )
-            for name, (position, said, heard_s) in self._heard.items()
+            for name, (position, report, heard_s) in self._heard.items()
             if now_s < heard_s + REMEMBERED_S
         ]
 
 
 def _shifted(position: Point, intention: tuple[Point, ...], age_s: float) -> Floats:
-    """The positions (MOMENTS, 2) of an intention that was published some time ago."""
+    """The positions (MOMENTS, 2) from now on of an intention that was published ``age_s`` ago."""
     if not intention:
         return standing_at(position)
     last = len(intention) if age_s < MOMENT_S else min(FOLLOWED_S / MOMENT_S, len(intention))

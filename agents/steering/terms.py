@@ -1,6 +1,16 @@
-"""The cost terms by which a robot chooses among its rollouts. A new concern is a new function in :data:`TERMS`.
+"""The cost terms by which a robot chooses among its *rollouts*: its simulated motions for the next seconds.
 
-Costs have no unit; only their ratios count. They are preferences: :mod:`planning.guard` keeps the robot safe.
+The cost of a rollout is the sum of all terms that apply. To add a term, write a function and list it in :data:`TERMS`.
+Costs have no unit, and only their ratios count. They are preferences: :mod:`planning.guard` keeps the robot safe.
+
+A rollout has ``STEPS`` steps, and every third step ends a *moment* (:mod:`planning.steering.rollouts`). Many terms are
+sums over the moments k, computed in :mod:`planning.steering.costs`. Two sums are used by several terms::
+
+    nearness = Σ_k Σ_others FADING^k * weight * max(wanted_m - distance to the other at k, 0)
+    depth    = Σ_{k ≥ STAYS_MOMENT} how deep the robot's centre is inside an area at k, in metres
+
+A teammate's *intention* has its planned positions at the moments. ``haste`` is a factor of at least 1 on the cost of
+progress, and on the costs that progress must not outweigh.
 """
 
 from __future__ import annotations
@@ -38,115 +48,159 @@ from planning.steering.routes import Room
 from planning.steering.window import interpolate
 from planning.world.doorways import PASSES_M, is_in_door
 
-PROGRESS_S: Final = 2.25
-"""The cost of each second that the robot still has to drive."""
+COST_PER_SECOND_LEFT: Final = 2.25
+"""Cost of each second that the robot still has to drive."""
 
 PROGRESS_MOMENTS: Final[Ints] = np.array([2, 5, 7])
-"""The moments of a rollout at which the way left counts."""
+"""The moments of a rollout at which the remaining path length counts."""
 
 TO_TURN_M = 1.0
+"""Approximate extra distance for a robot that has to drive to where it can turn round, and back."""
+
 FACES_AWAY = 1.3
-"""A robot drives about so far to where it can turn round, and back. It has to if it faces away by so much, of 2."""
+"""A robot has to turn round if it faces away from its goal by more than this, on a scale from 0 (towards) to 2
+(away)."""
 
-METRE = 0.1
-RADIAN = 0.04
-"""The costs of driving and of turning."""
+COST_PER_METRE = 0.1
+"""Cost of each metre that the robot drives."""
 
-SWERVE = 2.5
-SHARP = 1.0
+COST_PER_RADIAN = 0.04
+"""Cost of each radian that the robot turns."""
+
+SWERVE_COST = 2.5
+"""Cost of each second of full angular acceleration against an earlier turn."""
+
+SHARP_TURN_COST = 1.0
+"""Cost of each second of full angular acceleration into any turn."""
+
 SWERVE_STEPS = 13
-"""The costs of each second of full angular acceleration within so many steps: against an earlier turn, and into any."""
+"""Number of steps at the start of a rollout in which swerving and sharp turns count."""
 
 MOST_SWERVE: Final = 0.4
-"""The first counts up to this share of the greatest turning rate, or a robot would rather turn the long way round."""
+"""Swerving counts up to this share of the greatest turning rate. Otherwise a robot would turn the long way round."""
 
-FACING = 0.25
+FACING_COST = 0.25
+"""Cost for an escort of facing at right angles to the direction to its goal."""
+
 FACING_MOMENT = 3
-"""The cost of facing at right angles to the way at this moment."""
+"""The moment of a rollout at which an escort's heading is judged."""
 
 WALL_M = 0.1
-WALL = 3.0
-"""A robot that has less than this room beyond its limit pays so much for each metre and second."""
+"""Clearance that a robot wants beyond the guard's margin from walls."""
 
-CRASH = 12.0
-LATE_CRASH = 0.3
+WALL_COST = 3.0
+"""Cost of each metre of missing clearance from walls, for each second."""
+
+CRASH_COST = 12.0
+"""Cost of each m/s at which a rollout meets a wall within :data:`SOON_STEPS`."""
+
+LATE_CRASH_COST = 0.3
+"""Cost of each m/s at which a rollout meets a wall later, so that the robot can still turn."""
+
 SOON_STEPS = 6
-"""The cost of each m/s at which a rollout meets a wall: within so many steps, and later, when it can still turn."""
+"""Number of steps at the start of a rollout in which a crash has its full cost."""
 
 TEAMMATE_M: Final = 0.25
-TEAMMATE: Final[Floats] = np.full(MOMENTS, 6.0)
-"""The room wanted between the grounds of two robots, and the cost of each metre that it lacks at each moment."""
+"""The gap wanted between the reserved areas of two robots."""
 
-OUTRANKED: Final[Floats] = TEAMMATE * np.array([1.0, 0.6, 0.3, 0.1, 0.05, 0.05, 0.05, 0.05])
-"""These costs, reduced for the robot that has the right of way: the other one will have made way by the later
-moments."""
+TEAMMATE_COSTS: Final[Floats] = np.full(MOMENTS, 6.0)
+"""Cost of each metre that the gap to a teammate lacks, at each moment."""
 
-DETOUR = 1.2
+RIGHT_OF_WAY_COSTS: Final[Floats] = TEAMMATE_COSTS * np.array([1.0, 0.6, 0.3, 0.1, 0.05, 0.05, 0.05, 0.05])
+"""The costs that replace :data:`TEAMMATE_COSTS` for a robot with the right of way. They are lower, because the teammate
+will have made way by the later moments."""
+
+THROUGH_TEAMMATE_COST = 1.2
+"""Cost of driving into a teammate that stays. It is below the cost of standing still, for when there is no way
+round."""
+
 STAYS_STEPS = 15
-"""The cost of meeting a teammate that stays, within so many steps. It is below that of standing for want of a way."""
+"""Number of steps at the start of a rollout in which driving into a staying teammate counts."""
 
-PERSON: Final = ((0.45, 8.0), (0.95, 0.6))
-"""Room wanted between the discs of robot and person, metres, and the cost of each metre that it lacks at a moment."""
+PERSON_ZONES: Final = ((0.45, 8.0), (0.95, 0.6))
+"""The zones around a person. Each has the gap wanted between the discs of robot and person, in metres, and the cost of
+each missing metre at each moment."""
 
-DOORWAY = 4.0
+DOORWAY_COST = 4.0
+"""Cost of each metre by which a robot is inside an area that it should leave free at a door, at each moment."""
+
 STAYS_MOMENT = 3
+"""The first moment of a rollout at which being in a door counts as staying there."""
+
 LANE_ROOM_M = 0.15
-"""The cost of each metre inside the lane through a door, from this moment on; and the room wanted beside the lane."""
+"""The gap wanted between a robot and the lane on which a person walks through a door."""
 
 IN_DOOR_M = 1.3
+"""A robot does not drive through a door while a person who may want to pass is within this distance of it."""
+
 THROUGH_M = 0.5
-"""A robot whose path ends the second distance beyond a door drives through, unless somebody comes towards it or is
-within the first."""
+"""A robot has to drive through a door if its path ends more than this distance beyond the door."""
 
 AT_DOOR_M: Final = 2.5
-LEAVES = 0.3
-LEAVES_STEPS = 10
-"""A person who is so near to a door may want to pass, unless they leave the robot at this share of their speed during
-so many steps."""
+"""A person within this distance of a door may want to pass it. An escort considers the doors within this distance."""
 
-CAUGHT = 20.0
+LEAVING_SHARE = 0.3
+"""A person who moves away from the robot at this share of their top speed, or faster, is not waiting for it."""
+
+LEAVES_STEPS = 10
+"""Number of steps of a forecast over which a person's motion to or from the robot is measured."""
+
+CAUGHT_COST = 20.0
+"""Cost of each metre by which a robot would be too deep in a door to back out."""
+
 LEAVES_DOOR_S = 1.4
-"""The cost of each metre that a robot could not back out of a door. It needs this time to notice that the person has
-turned round, and to get from the door's middle out of its mouth."""
+"""Time that a robot needs to notice that the person has turned round, and to get from a door's middle out of the
+way."""
 
 VERY_NEAR_M = 0.7
-SETS_OFF_STEPS = 2
-REFUSED = 1.0
-"""The cost of not driving away, within so many steps, from a place so near where somebody may be."""
+"""A robot that makes room for others has to drive away from all positions within this distance where somebody may
+be."""
 
-PASSER_BY: Final = ((0.35, 4.0),)
-"""As :data:`PERSON`, for a passer-by."""
+SETS_OFF_STEPS = 2
+"""Number of steps at the start of a rollout that have to lead away from somebody very near."""
+
+REFUSED_COST = 1.0
+"""Cost of a rollout that does not lead away from somebody very near, and that the guard would refuse."""
+
+PASSER_BY_ZONES: Final = ((0.35, 4.0),)
+"""The zone around a passer-by: the gap wanted between the discs, in metres, and the cost of each missing metre."""
 
 BLIND_M = 0.6
-BLIND = 1.0
-"""Room and cost for a blind corner that a lost person may come round. It is low, because each door has two such
-corners."""
+"""The gap wanted from a blind corner that a lost person may come round."""
+
+BLIND_CORNER_COST = 1.0
+"""Cost of each metre that the gap to a blind corner lacks. It is low, because each door has two such corners."""
 
 WIDEST_M: Final = 0.3
-"""That room is measured from a person of at most this radius."""
+"""Greatest radius of a person that is assumed for the gap to a blind corner."""
 
 PASSED_M: Final = 0.1
-"""That room for a corner at which the person is not expected. The guard lets a robot pass it without a crawl."""
+"""The gap wanted from a blind corner at which the person is not expected. With it, the guard requires no crawl."""
 
-OUT_OF_CONTACT = 3.0
-OUT_OF_SIGHT = 1.5
-"""The cost of a moment at which a person is not joined to the base station, and at which nobody sees the person."""
+OUT_OF_CONTACT_COST = 3.0
+"""Cost of each moment at which no chain of links joins a person to the base station."""
 
-CUT_OFF: Final = 0.5
-"""The cost of a moment at which this robot is not joined to the base station."""
+OUT_OF_SIGHT_COST = 1.5
+"""Cost of each moment at which no member of the team sees a person."""
 
-MATE_CUT_OFF = 1.2
-MATE_LEFT = 0.3
-"""The cost of a moment for each teammate that is not joined, and so could not follow this robot. That outweighs
-progress, except for a first escort."""
+CUT_OFF_COST: Final = 0.5
+"""Cost of each moment at which no chain of links joins this robot to the base station."""
+
+MATE_CUT_OFF_COST = 1.2
+"""Cost of each moment for each teammate that is cut off, and so could not follow this robot. It outweighs progress."""
+
+MATE_LEFT_COST = 0.3
+"""A first escort's cost of each moment for each teammate that is cut off. It does not outweigh progress."""
 
 TRUSTED_MOMENT = 4
+"""From this moment of a rollout on, a moving escort counts on the robots behind it to keep its link. They see its
+intention, and have time to follow."""
+
 WALKS_M = 0.3
-"""From this moment on an escort counts on the robots behind it, if its place moves on by so much during a rollout.
-They see its intention, and have time to follow."""
+"""An escort counts as moving if its wanted position moves by more than this distance during a rollout."""
 
 LAGS_M: Final = 6.0
-"""An escort lags if its path to where the person is about to be is longer."""
+"""An escort lags if its path to the person's predicted position is longer than this."""
 
 LINK_TERMS: Final = ("chain", "in_sight", "joined")
 """The names of the terms that :func:`price_links` adds."""
@@ -159,28 +213,36 @@ class Rollouts(NamedTuple):
     body: SteeredBody
     course: Course
     tracks: Floats
-    """(c, STEPS + 1, 5), as :func:`planning.steering.rollouts.roll_out` returns them."""
+    """(c, STEPS + 1, 5): x, y, heading, speed and turning rate of each rollout at each step."""
     crashes: Floats
-    """(c, 2), likewise."""
+    """(c, 2): the speed at which each rollout meets a wall, and the step at which it does; zeros if it meets none."""
     enough_m: Floats
-    """The way to the goal that may be left at no cost, at each of :data:`PROGRESS_MOMENTS`."""
+    """The remaining path length that costs nothing, at each of :data:`PROGRESS_MOMENTS`."""
     haste: float
     """The factor of the cost of progress; above 1 for a robot that insists, or has long been held back."""
     turned_rad_s: float
-    """The greatest rate of the robot's last turn, which fades with time; above 0 to the left."""
+    """The greatest rate of the robot's last turn, which fades with time; positive to the left."""
     is_settled: bool = False
-    """Whether the robot escorts somebody who has stayed at one place for some seconds."""
+    """Whether the robot escorts somebody who has stayed at one position for some seconds."""
 
 
 def progress(rollouts: Rollouts) -> Floats:
-    """The time that the robot still has to drive to its goal, or to its place behind the person."""
+    """The cost of the time that the robot still has to drive to its goal, or to its position behind the person.
+
+    With ``left_m``, the remaining path length beyond ``enough_m``, averaged over :data:`PROGRESS_MOMENTS`::
+
+        cost = haste * COST_PER_SECOND_LEFT * (left_m - least left_m of all rollouts) / pace_m_s
+    """
     left_m = measure_way_left(rollouts.tracks, rollouts.course.ways, PROGRESS_MOMENTS, rollouts.enough_m)
     left_m[_find_wedged(rollouts, left_m)] += TO_TURN_M
-    return np.asarray(rollouts.haste * PROGRESS_S / _pace_m_s(rollouts) * (left_m - left_m.min()))
+    return np.asarray(rollouts.haste * COST_PER_SECOND_LEFT / _pace_m_s(rollouts) * (left_m - left_m.min()))
 
 
 def _find_wedged(rollouts: Rollouts, left_m: Floats) -> list[int]:
-    """The rollouts that leave a robot without room to turn round, if it needs and lacks that now and cannot reverse."""
+    """The indices of the rollouts that end facing away from the goal, without room to turn round.
+
+    The list is empty unless the robot has corners, cannot reverse, and is in that situation now.
+    """
     body = rollouts.body
     course = rollouts.course
     snapshot = rollouts.snapshot
@@ -191,12 +253,16 @@ def _find_wedged(rollouts: Rollouts, left_m: Floats) -> list[int]:
         return []
     if measure_facing(rollouts.tracks, course.ways, 0)[0] <= FACES_AWAY:
         return []
+
     rows = np.flatnonzero(measure_facing(rollouts.tracks, course.ways, MOMENTS - 1) > FACES_AWAY).tolist()
     return [row for row in rows if interpolate(*course.clearances, *rollouts.tracks[row, -1, :2]) < body.wall_m]
 
 
 def _pace_m_s(rollouts: Rollouts) -> float:
-    """The speed that a robot can have on its way. Judged by its top speed, a crawl would not seem worth the trouble."""
+    """The speed that the robot can reach on its route.
+
+    If progress were judged by the top speed, a robot that has to crawl would gain too little by moving at all.
+    """
     body = rollouts.body
     course = rollouts.course
     if body.takes != "velocities":
@@ -206,70 +272,103 @@ def _pace_m_s(rollouts: Rollouts) -> float:
 
 
 def driving(rollouts: Rollouts) -> Floats:
-    """Metres and turns, so that a robot without a reason to move stands."""
-    return measure_driving(rollouts.tracks, METRE, RADIAN)
+    """The cost of moving at all, so that a robot without a reason to move stands.
+
+    The cost grows with both distance and angle::
+
+        cost = COST_PER_METRE * distance driven + COST_PER_RADIAN * angle turned
+    """
+    return measure_driving(rollouts.tracks, COST_PER_METRE, COST_PER_RADIAN)
 
 
 def swerving(rollouts: Rollouts) -> Floats | None:
-    """Turning sharply, or to one side and soon to the other. The noise of forecasts would else make a robot twitch.
+    """The cost of turning sharply, or to one side and soon to the other.
 
-    Nav2's MPPI controller stays smooth by averaging and filtering its rollouts. One that is taken as it is has to be
-    smooth itself. A robot with a goal pays less for a sharp turn the slower it drives, or it would put that turn off.
+    Without this cost, noisy forecasts make a robot twitch.
+
+    ``both_ways_rad_s`` is the lesser of the greatest turning rates to the left and to the right, and ``gained_rad_s``
+    is the sum of all increases of the turning rate::
+
+        cost = (SWERVE_COST * both_ways_rad_s + share * SHARP_TURN_COST * gained_rad_s) / turn_gain_rad_s2
+
+    ``share`` is 1 for an escort. For a robot with a goal it is the speed divided by the top speed, because the robot
+    would otherwise put off a sharp turn.
+
+    Nav2's MPPI controller stays smooth by averaging and filtering its rollouts. Here the cheapest rollout is driven as
+    it is, so it has to be smooth itself.
     """
     body = rollouts.body
     if body.takes != "velocities":
         return None
+
     both_ways_rad_s, gained_rad_s = measure_swerving(rollouts.tracks, SWERVE_STEPS, rollouts.turned_rad_s)
     share = 1.0 if rollouts.snapshot.task.escorts else abs(rollouts.snapshot.state.speed_m_s) / body.top_m_s
     both_ways_rad_s = np.minimum(both_ways_rad_s, MOST_SWERVE * body.dynamics.turning_rad_s)
-    return np.asarray((SWERVE * both_ways_rad_s + share * SHARP * gained_rad_s) / body.dynamics.turn_gain_rad_s2)
+    return np.asarray(
+        (SWERVE_COST * both_ways_rad_s + share * SHARP_TURN_COST * gained_rad_s) / body.dynamics.turn_gain_rad_s2
+    )
 
 
 def facing(rollouts: Rollouts) -> Floats | None:
-    """For an escort on wheels: facing away from its way. So it turns while it waits, and not when it should go.
+    """The cost of facing away from the direction to the goal, for a robot that takes velocities.
 
-    A robot that only crawls, or whose wheels limit it in curves, hardly gets on in a rollout that turns round. It pays
-    for the turn that is left at the end of a rollout, or it would rather reverse all the way.
+    With ``turns``, which runs from 0 (towards the goal) to 2 (away from it)::
+
+        escort:            cost = FACING_COST * turns at FACING_MOMENT
+        slow other robot:  cost = haste * COST_PER_SECOND_LEFT * time for a quarter turn * turns at the last moment
+
+    So an escort turns while it waits, and not when it should go. A robot that only crawls, or whose wheels limit it in
+    curves, makes little progress in a rollout that turns round. Without this cost, it would reverse all the way.
     """
     body = rollouts.body
     if body.takes != "velocities":
         return None
+
     if rollouts.snapshot.task.escorts is None:
         is_brisk = body.top_m_s > CRAWL_M_S and body.dynamics.wheel_m_s == math.inf
         if is_brisk or length(rollouts.course.path) < body.top_m_s * MOMENTS * MOMENT_S:
             return None
         quarter_s = 0.5 * math.pi / body.dynamics.turning_rad_s
         turns = measure_facing(rollouts.tracks, rollouts.course.ways, MOMENTS - 1)
-        return rollouts.haste * PROGRESS_S * quarter_s * turns
-    return FACING * measure_facing(rollouts.tracks, rollouts.course.ways, FACING_MOMENT)
+        return rollouts.haste * COST_PER_SECOND_LEFT * quarter_s * turns
+
+    return FACING_COST * measure_facing(rollouts.tracks, rollouts.course.ways, FACING_MOMENT)
 
 
 def near_wall(rollouts: Rollouts) -> Floats:
-    """Passing close to walls and things, and running into them.
+    """The cost of passing close to walls and obstacles, and of running into them.
 
-    A robot asks for only a little more room than its route has. That centres it in a door, and does not keep it out.
+    With ``lacks``, the missing clearance integrated over time and multiplied by top speed over the route's speed::
+
+        cost = WALL_COST * lacks + speed at the crash * (CRASH_COST or LATE_CRASH_COST)
+
+    A robot wants only a little more clearance than its route has. That centres it in a door, and does not keep it out.
     """
     speeds_m_s, steps = rollouts.crashes.T
     body = rollouts.body
     course = rollouts.course
+
     wanted_m = min(body.wall_m + WALL_M, course.narrowest_m + 0.5 * WALL_M)
     lacks = measure_wall_nearness(rollouts.tracks, course.clearances, Room(body.box, Margin(wanted_m)), WALL_M)
     lacks *= body.top_m_s / course.paces_m_s.item(0)  # progress counts more on a slow route
-    return np.asarray(WALL * lacks + speeds_m_s * np.where(steps < SOON_STEPS, CRASH, LATE_CRASH))
+    return np.asarray(WALL_COST * lacks + speeds_m_s * np.where(steps < SOON_STEPS, CRASH_COST, LATE_CRASH_COST))
 
 
 def near_teammate(rollouts: Rollouts) -> Floats | None:
-    """Coming near to the intention of a teammate. So a robot makes way for another that wants to pass."""
+    """The cost of the nearness to teammates' intentions. It makes a robot give way to a teammate that wants to pass."""
     mates = rollouts.snapshot.teammates
     if not mates:
         return None
     wanted_m = np.array([rollouts.body.ground_m + one.ground_m + TEAMMATE_M for one in mates])
-    weights = np.array([TEAMMATE if one.goes_first or one.stands else OUTRANKED for one in mates])
+    weights = np.array([TEAMMATE_COSTS if one.goes_first or one.stands else RIGHT_OF_WAY_COSTS for one in mates])
     return measure_nearness(rollouts.tracks, np.array([one.intention for one in mates]), wanted_m, weights)
 
 
 def detour(rollouts: Rollouts) -> Floats | None:
-    """Driving through a teammate that is not about to move. So a robot goes round where it can, however it hastens."""
+    """The cost of driving through a teammate that is not about to move: haste * THROUGH_TEAMMATE_COST.
+
+    So a robot goes round the teammate where it can, however great its haste is.
+    """
     position = rollouts.snapshot.position
     ground_m = rollouts.body.ground_m
     discs = []
@@ -279,64 +378,82 @@ def detour(rollouts: Rollouts) -> Floats | None:
             discs.append((*here, min(ground_m + mate.ground_m + 0.02, apart_m - 0.02)))
     if not discs:
         return None
-    return np.where(find_entries(rollouts.tracks, STAYS_STEPS, np.array(discs)), rollouts.haste * DETOUR, 0.0)
+    return np.where(
+        find_entries(rollouts.tracks, STAYS_STEPS, np.array(discs)), rollouts.haste * THROUGH_TEAMMATE_COST, 0.0
+    )
 
 
 def near_person(rollouts: Rollouts) -> Floats | None:
-    """Coming near to a path on which a person may walk. So a person who turns round sweeps the robots aside.
+    """The cost of the nearness to the paths on which a person may walk. So robots move aside when a person turns round.
 
-    A robot that clears a flight keeps to its middle. Beside the person, it could no longer drive away from them.
+    The term does not apply to a robot that clears a flight of stairs. That robot keeps to the middle, because beside
+    the person it could no longer drive away from them.
     """
     snapshot = rollouts.snapshot
-    return None if _is_leaving_flight(snapshot) else _price_nearness(rollouts, snapshot.forecasts.values(), PERSON)
+    return (
+        None if _is_leaving_flight(snapshot) else _price_nearness(rollouts, snapshot.forecasts.values(), PERSON_ZONES)
+    )
 
 
 def _is_leaving_flight(snapshot: Snapshot) -> bool:
+    """Whether the robot is on a flight of stairs that it clears for a person."""
     return snapshot.clearing is not None and snapshot.floor.possible.space.is_on_stairs(snapshot.position)
 
 
 def in_doorway(rollouts: Rollouts) -> Floats | None:
-    """Staying in the lane through a door at which a person stands, or comes nearer.
+    """The cost of staying in the lane through a door at which a person stands or approaches: DOORWAY_COST * depth.
 
-    A person who is held up stands, and so no forecast shows that they want to pass.
+    A person who is held up stands still, so no forecast shows that they want to pass.
     """
     snapshot = rollouts.snapshot
     doors = rollouts.snapshot.floor.doors
     if not snapshot.forecasts:
         return None
+
+    # Find the doors that a person may want to pass, except those that the robot can drive through first.
     is_wanted = np.zeros(len(doors.middles), np.bool_)
     for person in snapshot.forecasts.values():
         now, soon = person.likely[[0, LEAVES_STEPS], :2].tolist()
         gains_m = math.dist(soon, snapshot.position) - math.dist(now, snapshot.position)
-        if gains_m < (walks_m := LEAVES * person.likely.item(0, 6) * LEAVES_STEPS * STEP_S):
+        if gains_m < (walks_m := LEAVING_SHARE * person.likely.item(0, 6) * LEAVES_STEPS * STEP_S):
             away_m = np.hypot(*(doors.middles - now).T)
             for row in np.flatnonzero(away_m < AT_DOOR_M):
                 may_pass = gains_m > -walks_m and away_m[row] > IN_DOOR_M
                 is_wanted[row] |= not (may_pass and _leads_through(rollouts, doors.middles[row], doors.widths_m[row]))
     if not is_wanted.any():
         return None
+
     lanes = doors.lanes(rollouts.body.radius_m + LANE_ROOM_M)[is_wanted]
-    return DOORWAY * measure_depths(rollouts.tracks, lanes, STAYS_MOMENT)
+    return DOORWAY_COST * measure_depths(rollouts.tracks, lanes, STAYS_MOMENT)
 
 
 def parked_in_door(rollouts: Rollouts) -> Floats | None:
-    """For an escort behind somebody who stays: ending in a door or at its mouth. The leader places all other robots."""
+    """The cost of stopping in or near a door, for an escort behind somebody who stays: DOORWAY_COST * depth.
+
+    The leader chooses the positions of all other robots.
+    """
     snapshot = rollouts.snapshot
     doors = rollouts.snapshot.floor.doors
     if not snapshot.task.escorts or np.ptp(rollouts.enough_m) > 0.0:
         return None
+
     near = np.flatnonzero(np.hypot(*(doors.middles - snapshot.position).T) < AT_DOOR_M)
     rows = [row for row in near if not _leads_through(rollouts, doors.middles[row], doors.widths_m[row])]
     if not rows:
         return None
-    return DOORWAY * measure_depths(rollouts.tracks, doors.mouths(rollouts.body.radius_m)[rows], STAYS_MOMENT)
+    return DOORWAY_COST * measure_depths(rollouts.tracks, doors.mouths(rollouts.body.radius_m)[rows], STAYS_MOMENT)
 
 
 def caught_in_door(rollouts: Rollouts) -> Floats | None:
-    """For an escort that is blind behind: driving too far into a door to back out, while the person can stop it.
+    """The cost of driving too far into a door to back out, for an escort that is blind behind.
 
-    So it follows through only when they are so far ahead that it gets out, even if they turn round at once. It does not
-    wait for a person who turns aside behind the door, because it would lose sight of them.
+    ``stops_m`` is how far beyond the door's middle the robot would stop, and ``mouth_m`` is the distance from the
+    middle within which it blocks the door. Over the steps at which the person is near enough to return::
+
+        cost = haste * CAUGHT_COST * max(stops_m - (BACKS_M - mouth_m), 0), at the worst step
+
+    So the escort follows through only when the person is far enough ahead for it to get out, even if they turn round at
+    once. It does not wait for a person who turns aside behind the door, because it would lose sight of them.
     """
     snapshot = rollouts.snapshot
     body = rollouts.body
@@ -344,12 +461,16 @@ def caught_in_door(rollouts: Rollouts) -> Floats | None:
     forecast = snapshot.forecasts.get(snapshot.task.escorts or "")
     if not body.backs_m_s or forecast is None or forecast.is_lost or rollouts.is_settled or snapshot.yielding:
         return None
+
+    # Only a door that is near, and too narrow for robot and person together, counts.
     away_m = np.hypot(*(doors.middles - snapshot.position).T)
-    if (
-        away_m.min(initial=math.inf) > AT_DOOR_M
-        or doors.widths_m[row := away_m.argmin()] > 2.0 * body.radius_m + PASSES_M
-    ):
+    if away_m.min(initial=math.inf) > AT_DOOR_M:
         return None
+    row = away_m.argmin()
+    if doors.widths_m[row] > 2.0 * body.radius_m + PASSES_M:
+        return None
+
+    # Use complex positions from the door's middle, with the real axis towards the person's side.
     middle = complex(*doors.middles[row])
     axis = 1.0j * complex(*doors.across[row])
     axis *= math.copysign(1.0, ((complex(*forecast.likely[0, :2]) - middle) / axis).real)
@@ -360,25 +481,30 @@ def caught_in_door(rollouts: Rollouts) -> Floats | None:
     stops_m = ((x + 1.0j * y + brakes_m * np.exp(1.0j * headings_rad) - middle) / axis).real
     if stops_m[0, 0] > 0.5 * mouth_m or abs(person[0].imag) > person[0].real:
         return None
+
     may_return = np.abs(person) < mouth_m + STOPS_M + LEAVES_DOOR_S * forecast.likely.item(0, 6)
     return np.asarray(
-        rollouts.haste * CAUGHT * (np.maximum(stops_m - (BACKS_M - mouth_m), 0.0) * may_return).max(axis=1)
+        rollouts.haste * CAUGHT_COST * (np.maximum(stops_m - (BACKS_M - mouth_m), 0.0) * may_return).max(axis=1)
     )
 
 
 def behind_door(rollouts: Rollouts) -> Floats | None:
-    """Closing up to a teammate that is slow in a door near a person. That teammate may have to back out."""
+    """The cost of closing up to a teammate that is slow in a door near a person: DOORWAY_COST * depth.
+
+    The teammate may have to back out, so the area to leave free reaches ``BACKS_M`` beyond it.
+    """
     snapshot = rollouts.snapshot
     body = rollouts.body
     if body.outline is None or not snapshot.forecasts:
         return None
+
     discs = []
     for mate in snapshot.teammates:
         x, y = mate.intention[0].tolist()
         end = mate.intention[-1]
         if mate.goes_first and math.dist((x, y), end) < BACKS_M and is_in_door(snapshot.floor.possible, (x, y)):
             discs.append((x, y, x, y, body.ground_m + mate.ground_m + BACKS_M))
-    return DOORWAY * measure_depths(rollouts.tracks, np.array(discs), STAYS_MOMENT) if discs else None
+    return DOORWAY_COST * measure_depths(rollouts.tracks, np.array(discs), STAYS_MOMENT) if discs else None
 
 
 def _leads_through(rollouts: Rollouts, middle: Floats, width_m: float) -> bool:
@@ -390,66 +516,73 @@ def _leads_through(rollouts: Rollouts, middle: Floats, width_m: float) -> bool:
 
 
 def past_person(rollouts: Rollouts) -> Floats | None:
-    """For a robot that clears a door: setting off in a direction that does not lead away from somebody very near.
+    """The cost of not setting off away from somebody very near, for a robot that clears a door: haste * REFUSED_COST.
 
-    The guard would refuse that. So the robot turns on the spot first.
+    The guard would refuse such a motion. So the robot first turns on the spot.
     """
     snapshot = rollouts.snapshot
     scene = rollouts.snapshot.scene
     if snapshot.yielding is None or snapshot.yielding.bay is None:
         return None
+
     hazards = (*scene.persons, *(() if scene.scan is None else scene.scan.passers_by))
     arms = [one.places - snapshot.position for one in hazards if not one.creep_m_s]
     near = np.vstack([np.empty((0, 2)), *arms]) @ (1.0, 1.0j)
     near = near[np.abs(near) < VERY_NEAR_M]
+
     steps = np.diff(rollouts.tracks[:, : SETS_OFF_STEPS + 1, :2], axis=1) @ (1.0, 1.0j)
     is_away = (np.cos(np.angle(steps)[..., None] - np.angle(near)) < AWAY).all(axis=2)
     is_refused = (~is_away & (np.abs(steps) > STANDS_M_S * STEP_S)).any(axis=1)
-    return np.where(is_refused, rollouts.haste * REFUSED, 0.0)
+    return np.where(is_refused, rollouts.haste * REFUSED_COST, 0.0)
 
 
 def near_passer_by(rollouts: Rollouts) -> Floats | None:
-    """Coming near to where a passer-by is heading. So a robot passes at a distance, and the guard need not stop it."""
-    return _price_nearness(rollouts, rollouts.snapshot.passers_by, PASSER_BY)
+    """The cost of the nearness to a passer-by's path. So a robot keeps its distance, and the guard need not stop it."""
+    return _price_nearness(rollouts, rollouts.snapshot.passers_by, PASSER_BY_ZONES)
 
 
 def _price_nearness(
     rollouts: Rollouts, forecasts: Iterable[PersonForecast], prices: Sequence[tuple[float, float]]
 ) -> Floats | None:
+    """The nearness (c,) to forecast paths, averaged over each forecast's paths; None without forecasts.
+
+    ``prices`` has the wanted gap, in metres, and the weight of each zone around a person.
+    """
     costs = [
         measure_nearness(
             rollouts.tracks,
-            one.paths,
-            np.full(len(one.paths), rollouts.body.radius_m + one.radius_m + room_m),
-            np.full((len(one.paths), MOMENTS), weight / len(one.paths)),
+            forecast.paths,
+            np.full(len(forecast.paths), rollouts.body.radius_m + forecast.radius_m + room_m),
+            np.full((len(forecast.paths), MOMENTS), weight / len(forecast.paths)),
         )
-        for one in forecasts
+        for forecast in forecasts
         for room_m, weight in prices
     ]
     return add_up(costs) if costs else None
 
 
 def near_blind_corner(rollouts: Rollouts) -> Floats | None:
-    """Passing close to a corner that may hide a person.
+    """The cost of the nearness to corners that may hide a person.
 
-    So an escort takes it on a line from which it sees round it in time, and on which the guard need not slow it.
+    So an escort takes a corner on a line from which it sees round it in time, and on which the guard need not slow it.
     """
     snapshot = rollouts.snapshot
     costs = []
-    for one in () if _is_leaving_flight(snapshot) else snapshot.scene.persons:
-        if one.creep_m_s:
-            # The outline of a set that has grown past the robot is no corner, and would bar its way like a wall.
-            rows = np.isin(one.places @ (1.0, 1.0j), snapshot.floor.corners[:, 1] @ (1.0, 1.0j))
-            corners = one.places[rows]
-            room_m = np.full(rows.sum(), BLIND_M if one.top_m_s else PASSED_M)
-            if (forecast := snapshot.forecasts.get(one.who or "")) is not None:
+    for hazard in () if _is_leaving_flight(snapshot) else snapshot.scene.persons:
+        if hazard.creep_m_s:
+            # Keep only corners of the map. The edge of a feasible set that has grown past the robot would block it.
+            rows = np.isin(hazard.places @ (1.0, 1.0j), snapshot.floor.corners[:, 1] @ (1.0, 1.0j))
+            corners = hazard.places[rows]
+            room_m = np.full(rows.sum(), BLIND_M if hazard.top_m_s else PASSED_M)
+            if (forecast := snapshot.forecasts.get(hazard.who or "")) is not None:
                 first = forecast.paths[:, 0]
                 second = forecast.paths[:, 1]
                 room_m[~is_expected_at(corners, first, (second - first) / MOMENT_S)] = PASSED_M
+
             standing = np.repeat(corners[:, None], MOMENTS, axis=1)
-            weights = np.full((len(corners), MOMENTS), BLIND)
+            weights = np.full((len(corners), MOMENTS), BLIND_CORNER_COST)
             # The zone in which a robot crawls may fill the corridor. No line avoids it, and waiting gains nothing.
-            touch_m = np.minimum(one.touch_m[rows], rollouts.body.radius_m + rollouts.body.pose_error_m + WIDEST_M)
+            touch_m = np.minimum(hazard.touch_m[rows], rollouts.body.radius_m + rollouts.body.pose_error_m + WIDEST_M)
             wanted_m = np.maximum(touch_m + room_m, 0.0)  # none where the person is still far behind
             costs.append(measure_nearness(rollouts.tracks, standing, wanted_m, weights))
     return add_up(costs) if costs else None
@@ -472,13 +605,13 @@ TERMS: Final[tuple[Callable[[Rollouts], Floats | None], ...]] = (
     near_passer_by,
     near_blind_corner,
 )
-"""Each returns the cost (c,) of every rollout, or None if it does not apply."""
+"""The cost terms, except those of links. Each returns the cost (c,) of every rollout, or None if it does not apply."""
 
 TERM_NAMES: Final = (*(term.__name__ for term in TERMS), *LINK_TERMS)
 
 
 def add_up(costs: Iterable[Floats]) -> Floats:
-    """The sum of some costs (c,), as a new array."""
+    """The sum of several arrays of costs (c,), as a new array."""
     first, *others = costs
     total = first.copy()
     for cost in others:
@@ -489,9 +622,9 @@ def add_up(costs: Iterable[Floats]) -> Floats:
 def price(rollouts: Rollouts, exact: int, cheapest: int) -> Mapping[str, Floats]:
     """The costs (c,) of all terms that apply, by name.
 
-    Lines of sight are dear, so the costs of links come last. They are exact for the first ``exact`` rollouts and for
-    the ``cheapest`` of the others, and may be infinite for the rest. A robot that clears a flight pays none, or it
-    would wait in a bend to keep sight of the person.
+    Lines of sight are slow to compute, so the costs of links come last. They are exact for the first ``exact`` rollouts
+    and for the ``cheapest`` best of the others, and may be infinite for the rest. A robot that clears a flight of
+    stairs has no costs of links, because it would otherwise wait in a bend to keep sight of the person.
     """
     costs = {term.__name__: cost for term in TERMS if (cost := term(rollouts)) is not None}
     if rollouts.snapshot.task.ignores_links or _is_leaving_flight(rollouts.snapshot):
@@ -502,9 +635,10 @@ def price(rollouts: Rollouts, exact: int, cheapest: int) -> Mapping[str, Floats]
 
 
 def _has_to_catch_up(rollouts: Rollouts) -> bool:
-    """Whether a first escort lags, and needs its sight of the person only for ranges. It then keeps only its own link.
+    """Whether a first escort lags, and needs its sight of the person only to measure ranges.
 
-    It would else stay wherever it sees far along a corridor, and never drive through the shadow of a cabinet.
+    Such an escort keeps only its own link. Otherwise it would stay wherever it sees far along a corridor, and never
+    drive through the shadow of a cabinet.
     """
     floor = rollouts.snapshot.floor
     task = rollouts.snapshot.task
@@ -515,26 +649,35 @@ def _has_to_catch_up(rollouts: Rollouts) -> bool:
 def price_links(rollouts: Rollouts, so_far: Floats, cheapest: int) -> Floats:
     """The costs (c, 3) of :data:`LINK_TERMS`, given the teammates' intentions.
 
+    Each is a sum over the moments k, weighted by FADING^k::
+
+        chain    = OUT_OF_CONTACT_COST * share of each person's paths that no chain joins to the base station
+        in_sight = OUT_OF_SIGHT_COST * share of each person's paths that no member sees
+        joined   = sum of the weights of the robots that are cut off from the base station
+
     So a relay leaves only when others cover for it, and an escort takes a corner on the line that keeps sight. A robot
-    that has no forecast of a person takes that person's first escort for the end of the chain.
+    that has no forecast of a person treats that person's first escort as the end of the chain.
     """
     snapshot = rollouts.snapshot
     mates = snapshot.teammates
     forecasts = snapshot.forecasts
     floor = snapshot.floor
     members = np.array([standing_at(snapshot.base), *(one.intention for one in mates)])
+
+    # The weights are the costs of being cut off: for the base station, for each teammate, and for this robot.
     ends = (
-        one.task is not None and not one.task.behind and one.task.escorts not in (None, *forecasts) for one in mates
+        mate.task is not None and not mate.task.behind and mate.task.escorts not in (None, *forecasts) for mate in mates
     )
     task = snapshot.task
-    each_mate = MATE_LEFT if task.escorts and not task.behind else MATE_CUT_OFF
+    each_mate = MATE_LEFT_COST if task.escorts and not task.behind else MATE_CUT_OFF_COST
     # An escort that is cut off still ranges its person, and the others can find both.
-    own = 0.0 if snapshot.may_part and task.escorts and not task.behind else CUT_OFF
-    weights = [0.0, *(OUT_OF_CONTACT if is_end else each_mate for is_end in ends), own]
+    own = 0.0 if snapshot.may_part and task.escorts and not task.behind else CUT_OFF_COST
+    weights = [0.0, *(OUT_OF_CONTACT_COST if is_end else each_mate for is_end in ends), own]
     if task.escorts and task.escorts in forecasts and _has_to_catch_up(rollouts):
         is_seen = floor.person_links.direct(np.array(snapshot.position), forecasts[task.escorts].paths[:, 0])
-        weights[-1] += OUT_OF_CONTACT * float(np.mean(is_seen))
+        weights[-1] += OUT_OF_CONTACT_COST * float(np.mean(is_seen))
         forecasts = {name: one for name, one in forecasts.items() if name != task.escorts}
+
     paths = np.concatenate([np.empty((0, MOMENTS, 2)), *(one.paths for one in forecasts.values())])
     chances = np.array([1.0 / len(one.paths) for one in forecasts.values() for _ in one.paths])
     enough_m = rollouts.enough_m.tolist()
@@ -545,7 +688,7 @@ def price_links(rollouts: Rollouts, so_far: Floats, cheapest: int) -> Floats:
         members,
         paths,
         chances,
-        np.array([*weights, OUT_OF_CONTACT, OUT_OF_SIGHT]),
+        np.array([*weights, OUT_OF_CONTACT_COST, OUT_OF_SIGHT_COST]),
         floor.mate_links.tables,
         floor.team_links.tables,
         floor.person_links.tables,

@@ -1,8 +1,9 @@
-"""Retreat: a robot without a leader drives back on its trail, to where it was shortly before it last heard one.
+"""Lets a robot without a leader retreat: it drives back to where it was shortly before it last heard a leader.
 
-A robot does not let go of the ground under its trail (:mod:`agents.steering.held_ground`). So it retreats on its own
-ground, and needs neither a grant nor word of its teammates. The trail is short, because the leader cannot tell a dead
-robot from one that retreats, and has to keep all of its ground clear.
+The *trail* is the path that the robot has just driven. The robot keeps the reserved area under its trail
+(:mod:`agents.steering.held_ground`). So it can retreat without a grant, and without messages from its teammates. The
+trail is short, because the leader cannot tell a dead robot from a retreating robot, and has to keep all of that area
+clear.
 """
 
 from __future__ import annotations
@@ -22,24 +23,28 @@ from planning.space import Space
 from protocol.messages import Point
 
 KEPT_S: Final = 1.2
-"""Where radio does not reach everybody, the trail begins so long before the last ``grants`` that the robot has heard.
-That is longer than a lease, for which a leader that is cut off with the robot goes on."""
+"""If messages are relayed, the trail begins this long before the last ``grants`` that the robot has heard. The time is
+longer than a lease, because a leader that is cut off together with the robot goes on until its lease ends."""
 
-SOONER: Final = 0.1
-"""There a robot also retreats after this share of ``retreat_after_s``: the radio's shadow is the likeliest cause."""
+RELAYED_WAIT_SHARE: Final = 0.1
+"""If messages are relayed, a robot retreats after this share of ``retreat_after_s``. A radio shadow is then the
+likeliest cause of the silence."""
 
-PITCH_M = 0.1
+SPACING_M = 0.1
+"""Least distance between two points of the trail."""
+
 MOST_POINTS = 60
-"""The least distance between two points of the trail, and their greatest number."""
+"""Greatest number of points of the trail."""
 
 ROOM_M: Final = 1.0
-"""A robot lets go of its trail from where a teammate wants to come so near, beyond the radius of its own ground."""
+"""A robot cuts its trail off where a teammate's planned motion comes this near, beyond the teammate's reserved
+radius."""
 
 AHEAD_M: Final = 0.35
-"""A robot that retreats heads for the first point of its trail that is so far away."""
+"""A retreating robot heads for the first point of its trail that is at least this far away."""
 
 AT_TRAIL_END_M: Final = 0.15
-"""A retreat ends so near to the last point of the trail."""
+"""A retreat ends within this distance of the last point of the trail."""
 
 
 class RetreatTrail:
@@ -48,14 +53,14 @@ class RetreatTrail:
     Args:
         rates: says when a robot retreats.
         radio: says whether peers relay.
-        space: of the positions.
-        keeps_ground: whether the robot needs a trail at all. One that drives on without a leader does not.
+        space: the floor or the building in which the positions lie.
+        keeps_ground: whether the robot needs a trail at all. A robot that drives on without a leader does not.
     """
 
     def __init__(self, rates: Rates, radio: Radio, space: Space, *, keeps_ground: bool = True) -> None:
         self._space = space
         self._kept_s = KEPT_S if radio.is_relayed and keeps_ground else 0.0
-        self._after_s = rates.retreat_after_s * (SOONER if radio.is_relayed else 1.0)
+        self._after_s = rates.retreat_after_s * (RELAYED_WAIT_SHARE if radio.is_relayed else 1.0)
         self._points: deque[tuple[Point, float]] = deque(maxlen=MOST_POINTS)
         """Positions, the latest first, each with the last time at which the robot was there."""
         self._led_s = math.inf
@@ -64,9 +69,9 @@ class RetreatTrail:
         """Note a control period in which the robot obeys a leader.
 
         Args:
-            position: of the robot.
-            heard_s: when it has last heard ``grants``.
-            teammates: those that it hears.
+            position: the robot's position.
+            heard_s: when the robot last heard ``grants``.
+            teammates: the teammates that the robot hears.
             now_s: the present time.
 
         Returns:
@@ -75,12 +80,16 @@ class RetreatTrail:
         points = self._points
         has_news = heard_s > self._led_s
         self._led_s = now_s
+
+        # Add the position, and drop the points that are too old.
         if points and not self._space.share_level(points[0][0], position):
-            points.clear()  # no robot retreats back across a gate
-        is_there = bool(points) and math.dist(points[0][0], position) < PITCH_M
+            points.clear()  # no robot retreats between a storey and a flight of stairs
+        is_there = bool(points) and math.dist(points[0][0], position) < SPACING_M
         points.appendleft((points.popleft()[0] if is_there else position, now_s))
         while len(points) > 1 and points[-1][1] < heard_s - self._kept_s:
             points.pop()
+
+        # Cut the trail off at the first point that a teammate wants to pass.
         trail = np.array([position, *(point for point, _ in points)])
         if has_news and teammates and len(points) > 1:
             gaps_m = [np.linalg.norm(trail[2:, None] - one.intention, axis=2) - one.ground_m for one in teammates]

@@ -239,7 +239,7 @@ def test_a_robot_whose_wheels_do_not_move_it_raises_an_alarm() -> None:
 
 @pytest.mark.long
 def test_a_robot_whose_pilot_finds_no_way_on_raises_an_alarm(monkeypatch) -> None:
-    monkeypatch.setattr("agents.steering.terms.METRE", 1e6)
+    monkeypatch.setattr("agents.steering.terms.COST_PER_METRE", 1e6)
     listener = listen(make_mission(BASE, (6.0, 1.5), [(0.7, 11.0)], seed=1, motion="steering"), 14.0)
     (alarm,) = (one for one in listener.all_said(AlarmReport)[-1][2].alarms if one.cause == "robot_stuck")
     assert alarm.text.startswith("robot1 finds no path to drive")
