@@ -1,12 +1,17 @@
-"""Gives the robots to the persons of a crew: the thesis' minimal movement Steiner tree, and then the spares.
+"""Allots the robots to the persons of a crew: first the relays, by a Steiner tree, and then the spares.
 
-The tree joins the base station and the persons over the stops. A stop costs one relay, and the time that the nearest
-robot needs to get there (thesis §3.5, eq. 42). The thesis' search over the robots is exponential in their number. So
-the tree is found for the nearest robots, by Dreyfus and Wagner, and the robots are then assigned to its stops. The
-standing relays need no time, and a robot pays for changing its branch. So the tree changes only for a clear gain.
+The robots that serve one person are that person's *branch*. The tree joins the base station and the persons over
+*stops*, which are candidate positions for relays. It is the thesis' minimal movement Steiner tree (§3.5, eq. 42).
+Measured in relays, each stop of the tree costs
 
-The spares even out the branches: each goes to the person who has the fewest robots so far. Persons who walk together
-share all of theirs. If the robots are too few for the tree, persons are left out, the lowest priority first.
+    1 + (driving time of the nearest robot to the stop) / RELAY_S
+
+The thesis' search over the robots is exponential in their number. So the tree is found for the nearest robots, by the
+algorithm of Dreyfus and Wagner, and the robots are then assigned to its stops. The current relays need no driving time,
+and a robot pays ``SWITCH_S`` for changing its branch. So the tree changes only for a clear gain.
+
+The spares even out the branches: each spare goes to the person who has the fewest robots. Persons who walk together
+share all their robots. If the robots are too few for the tree, persons are left out, the lowest priority first.
 """
 
 from __future__ import annotations
@@ -24,41 +29,42 @@ from planning.trees.steiner import steiner_tree
 BranchState: TypeAlias = Literal["kept", "at_risk", "given_up", "sought"]
 
 RELAY_S: Final = 8.0
-"""One relay more costs as much as this time of driving."""
+"""Driving time that costs as much as one more relay."""
 
 SWITCH_S: Final = 4.0
 """A robot changes to another branch only if that saves more than this time."""
 
 NEVER_S: Final = 600.0
-"""The time that a robot needs to a stop that it cannot reach."""
+"""The driving time that is assumed for a stop that a robot cannot reach."""
 
-LEAF: Final = 1000.0
-"""The weight of a link to a person, in relays. No tree then has two, so no chain runs over a person."""
+PERSON_LINK_COST: Final = 1000.0
+"""Cost of a link to a person, in relays. It is high, so that each person is a leaf and no chain runs over them."""
 
 
 class BranchDemand(NamedTuple):
-    """What one person asks of the tree. Rows refer to the n stops."""
+    """What one person needs from the tree. The arrays refer to the n stops."""
 
     name: str
     party: frozenset[str]
-    """The persons who walk together with this one, and the person."""
+    """The names of this person and of all who walk together with them."""
     reached_from: Bools
     """(n,): the stops that are linked with the person."""
     reached_later_from: Bools
-    """(n,): the same for where the person will probably be in some seconds."""
+    """(n,): the stops that are linked with the person's likely position in some seconds."""
     is_sought: bool = False
+    """Whether the team is searching for the person."""
     is_located: bool = True
     """Whether the person is ranged or heard at present."""
 
 
 @dataclass(frozen=True, eq=False)
 class Allotment:
-    """Which robots serve whom."""
+    """Which robots serve which person."""
 
     robots: Mapping[str, tuple[str, ...]]
     """Person → the robots of the branch."""
     states: Mapping[str, BranchState]
-    """Person → as in :class:`protocol.messages.Branch`."""
+    """Person → the state of their branch, as in :class:`protocol.messages.Branch`."""
     relays_needed: int
     """The number of relays that the whole tree needs."""
 
@@ -73,7 +79,7 @@ class Brancher:
 
     Args:
         linked: (n, n) bool: which stops are linked. The base station stands at the first.
-        drives_s: robot → its time to take each stop, (n,); inf where it cannot.
+        drives_s: robot → its driving time to each stop, (n,); inf if it cannot get there.
         before: the last allotment; None if there is none.
     """
 
@@ -86,7 +92,7 @@ class Brancher:
         self._nearest_s[0] = 0.0
 
     def allot(self, demands: Sequence[BranchDemand]) -> Allotment:
-        """The branches of some persons, given by falling priority. Some chain has to reach each of them.
+        """Allot the robots to persons, who are given by falling priority. A chain must exist to each person.
 
         Complexity: O(3^p n + 2^p n²) for p persons, and p + 1 times that if the robots are few.
         """
@@ -95,44 +101,50 @@ class Brancher:
         if len(relays) > len(self._names):  # the first person alone needs more, and gets all
             robots = {one.name: tuple(self._names) if states[one.name] != "given_up" else () for one in demands}
             return Allotment(robots, states, len(relays))
+
         served = self._assign(relays, kept)
         at_risk = {name for name, state in states.items() if state == "at_risk"}
         for persons in served.values():
-            if persons <= at_risk:  # the robot prepares for those whom it will have to keep instead
+            if persons <= at_risk:  # the robot also prepares for the persons who will be kept
                 persons |= {name for name, state in states.items() if state == "kept"}
+
         robots = {one.name: tuple(name for name in self._names if one.name in served[name]) for one in demands}
         return Allotment(robots, states, len(relays))
 
     def _choose_persons(self, demands: Sequence[BranchDemand]) -> tuple[list[BranchDemand], dict[str, BranchState]]:
         """The persons that the robots suffice for, and the state of each."""
-        states: dict[str, BranchState] = {one.name: "sought" if one.is_sought else "kept" for one in demands}
+        states: dict[str, BranchState] = {person.name: "sought" if person.is_sought else "kept" for person in demands}
         if max(self._count(demands, later=False), self._count(demands, later=True)) <= len(self._names):
             return list(demands), states
+
+        # Add persons by priority. The kept ones are served now, and the safe ones can also be served in some seconds.
         kept = list(demands[:1])
         safe = list(demands[:1])
-        for one in demands[1:]:
-            fits_later = self._fits(one, safe, later=True)
+        for person in demands[1:]:
+            fits_later = self._fits(person, safe, later=True)
             # A person who was given up stays so until the robots also suffice for the next seconds.
-            was_given_up = self._before is not None and self._before.states.get(one.name) == "given_up"
-            if (was_given_up and not fits_later) or not self._fits(one, kept, later=False):
-                states[one.name] = "given_up"
+            was_given_up = self._before is not None and self._before.states.get(person.name) == "given_up"
+            if (was_given_up and not fits_later) or not self._fits(person, kept, later=False):
+                states[person.name] = "given_up"
                 continue
-            kept.append(one)
+
+            kept.append(person)
             if fits_later:
-                safe.append(one)
-            elif not one.is_sought:
-                states[one.name] = "at_risk"
+                safe.append(person)
+            elif not person.is_sought:
+                states[person.name] = "at_risk"
         return kept, states
 
     def _fits(self, person: BranchDemand, others: Sequence[BranchDemand], *, later: bool) -> bool:
-        """Whether the robots suffice for one more person, or that person needs none beyond those of the others."""
+        """Whether the robots suffice for one more person, or that person needs no relays beyond those of ``others``."""
         relays = self._count([*others, person], later=later)
         return relays <= len(self._names) or relays <= self._count(others, later=later)
 
     def _count(self, demands: Sequence[BranchDemand], *, later: bool) -> int:
-        """The fewest relays for some persons."""
+        """The fewest relays for these persons: at their current positions, or with ``later`` in some seconds."""
         ends = {one.name: one.reached_later_from if later else one.reached_from for one in demands}
-        # A guess at somebody who was given up must not draw robots from those who are held. So it counts one more.
+
+        # A person who was given up and is not located counts one more relay, so that a guess takes no robots away.
         before = {} if self._before is None else self._before.states
         guessed = sum(not one.is_located and before.get(one.name) == "given_up" for one in demands)
         return len(self._search(ends, 0.0)) + guessed
@@ -143,15 +155,23 @@ class Brancher:
         return relays if len(relays) <= len(self._names) else self._search(ends, 0.1 / NEVER_S / len(self._linked))
 
     def _search(self, ends: Mapping[str, Bools], per_s: float) -> dict[int, set[str]]:
-        """The stops of a cheapest tree's relays, each with the persons beyond it, if a second costs so many relays."""
+        """The stops of the relays in a cheapest tree, each with the persons whom it serves.
+
+        ``ends`` has the stops that are linked with each person. ``per_s`` is the cost of a second of driving, in
+        relays.
+        """
         stops = len(self._linked)
         persons = list(ends)
+
+        # Each link bears half of the cost of the stops at its two ends.
         half = 0.5 * (1.0 + per_s * self._nearest_s)
         weights = np.full((stops + len(persons),) * 2, np.inf)
         weights[:stops, :stops] = np.where(self._linked, half[:, None] + half, np.inf)
-        weights[stops:, :stops] = np.where([*ends.values()], LEAF + half, np.inf)
+        weights[stops:, :stops] = np.where([*ends.values()], PERSON_LINK_COST + half, np.inf)
         weights[:stops, stops:] = weights[stops:, :stops].T
         tree = steiner_tree(weights, [0, *range(stops, len(weights))])
+
+        # Root the tree at the base station.
         parents = {0: 0}
         edges = tree.edges.tolist()
         for _ in edges:
@@ -161,6 +181,8 @@ class Brancher:
                 for near, far in (edge, edge[::-1])
                 if near in parents and far not in parents
             }
+
+        # Walk from each person to the root.
         relays: dict[int, set[str]] = {}
         for leaf, person in enumerate(persons, stops):
             node = leaf
@@ -176,17 +198,20 @@ class Brancher:
             (self._drives_s[:, stop], {name for party in parties if party & beyond for name in party})
             for stop, beyond in relays.items()
         ]
+
+        # Add a post for each spare, in the party that has the fewest robots.
         sizes = {party: sum(not party.isdisjoint(served) for _, served in posts) for party in reversed(parties)}
         while len(posts) < len(self._names):
             party = min(sizes, key=sizes.__getitem__)
             sizes[party] += 1
             # A spare is of use where it can see the person.
             posts.append((self._drives_s[:, parties[party].reached_from].min(axis=1), set(party)))
+
         costs_s = [drives_s + SWITCH_S * self._would_switch(served) for drives_s, served in posts]
         rows, columns = linear_sum_assignment(np.reshape(costs_s, (len(posts), len(self._names))))
         return {self._names[column]: posts[row][1] for row, column in zip(rows, columns, strict=True)}
 
     def _would_switch(self, served: Collection[str]) -> Bools:
-        """Which robots (k,) have served none of these persons so far."""
+        """Which robots (k,) served none of these persons in the last allotment."""
         before = {} if self._before is None else self._before.robots
         return np.array([not any(name in before.get(person, ()) for person in served) for name in self._names])

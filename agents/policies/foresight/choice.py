@@ -1,7 +1,7 @@
-"""Each robot takes the move whose cost terms add up to the least.
+"""Lets each robot take the move with the least sum of cost terms.
 
-The robots choose one after the other, from the end of the chain to the base station, each with the moves of all others
-as they stand. That finds no optimum, but the next plan goes on from this one.
+The robots choose one after the other, from the end of the chain to the base station. Each robot assumes the moves that
+the other robots have chosen until then. This greedy search finds no optimum, but the next plan improves on its result.
 """
 
 from __future__ import annotations
@@ -30,11 +30,11 @@ class ChosenMove(NamedTuple):
     costs: dict[str, float]
     """Name of each cost term that applied → its cost of the move that the robot chose, before any exchange of goals."""
     chosen_by: int | None = None
-    """The row of the robot that chose this goal, which is another after an exchange; None: this robot."""
+    """The row of the robot that chose this goal, which is another robot after an exchange. None means this robot."""
 
 
 class _ForEachPerson(CostTerm):
-    """The sum of one kind of term over the persons of a crew."""
+    """The sum of one kind of term over the persons of a crew. A term of a branch is multiplied by its weight."""
 
     def __init__(self, scene: MoveScene, kind: type[CostTerm]) -> None:
         super().__init__(scene)
@@ -63,18 +63,23 @@ def choose_moves(scene: MoveScene, leash: Callable[[], KeptLinks] | None = None)
     """
     kinds = sorted(cost_terms.COST_TERMS, key=lambda kind: kind.comes_last)
     terms = {kind.name: kind(scene) if kind.scope == "team" else _ForEachPerson(scene, kind) for kind in kinds}
+
     for robot in scene.turns:
         _choose(robot, terms)
         for term in terms.values():
             term.note_choice(robot)
+
+    # A robot whose goal another robot has taken chooses again.
     scene.ousts = False
     following = {kind.name: terms[kind.name] for kind in kinds if kind.follows_others}
     for robot in sorted(scene.turns, key=lambda one: -one.lengths_m[one.chosen]):
         if _was_ousted(scene, robot):
             _choose(robot, following)
+
     _keep_joined(scene, following)
     if leash is not None:
         _keep_links(scene, following, leash)
+
     chosen = [
         ChosenMove(robot.goals[robot.chosen], {name: float(cost[robot.chosen]) for name, cost in robot.costs.items()})
         for robot in scene.moves
@@ -84,7 +89,7 @@ def choose_moves(scene: MoveScene, leash: Callable[[], KeptLinks] | None = None)
 
 
 def _choose(robot: RobotMoves, terms: Mapping[str, CostTerm]) -> None:
-    """Ask these terms, and let the robot take its cheapest move. The costs of other terms stay as they were."""
+    """Evaluate these terms, and let the robot take its cheapest move. Other terms keep their last costs."""
     for name, term in terms.items():
         if (cost := term.cost(robot)) is not None:
             robot.costs[name] = cost
@@ -92,19 +97,21 @@ def _choose(robot: RobotMoves, terms: Mapping[str, CostTerm]) -> None:
 
 
 def _was_ousted(scene: MoveScene, robot: RobotMoves) -> bool:
+    """Whether another robot has chosen a goal too near to this robot's goal."""
     goal = robot.goals[robot.chosen].tolist()
     apart_m = scene.model.apart_m - SAME_M
     return any(math.dist(goal, other.goals[other.chosen].tolist()) < apart_m for other in scene.others(robot))
 
 
 def _keep_joined(scene: MoveScene, terms: Mapping[str, CostTerm]) -> None:
-    """A robot that would be left behind follows; where that takes longer, the others wait for it.
+    """Make each robot that would be cut off follow the others. If it cannot keep up, the others wait for it.
 
     If the others waited from the start, that robot would never have a reason to come.
     """
     cut_off = _find_cut_off(scene)
     if not cut_off.any():
         return
+
     scene.insists = True
     joined = scene.tracks(scene.turns)[np.append(True, ~cut_off), -1]
     linked = np.asarray(scene.network.links.linked(joined, scene.network.stops.positions).any(axis=0))
@@ -117,13 +124,14 @@ def _keep_joined(scene: MoveScene, terms: Mapping[str, CostTerm]) -> None:
 
 
 def _keep_links(scene: MoveScene, terms: Mapping[str, CostTerm], leash: Callable[[], KeptLinks]) -> None:
-    """A robot whose move the leash would bar chooses another. The cost terms know only the model's links."""
+    """Let a robot choose again if the leash would forbid its move. The cost terms know only modelled links."""
     names = [*scene.team.names]
     for _ in range(TRIES):
         links = leash()
         goals = [robot.goals[robot.chosen].tolist() for robot in scene.moves]
         if (found := links.drive({name: (x, y) for name, (x, y) in zip(names, goals, strict=True)})) is None:
             break
+
         robot = scene.moves[names.index(found.robot)]
         steps = np.concatenate([robot.tracks, robot.goals[:, None]], axis=1)
         is_weak = links.try_steps(found.robot, steps.reshape(-1, 2)).is_weak
@@ -132,6 +140,7 @@ def _keep_links(scene: MoveScene, terms: Mapping[str, CostTerm], leash: Callable
         is_barred[0] = False  # it can always stay
         robot.costs["leash"] = np.where(is_barred, FORBIDDEN, robot.costs.get("leash", 0.0))
         _choose(robot, terms)
+
     for robot in scene.moves:
         robot.costs.pop("leash", None)
 

@@ -1,4 +1,7 @@
-"""What the planner weighs, and how far it looks.
+"""The weights of the default policy's costs, and how far it looks ahead.
+
+A *move* is a robot's drive of a few metres, and a *moment* is a time step of a move or of a forecast. The *standing*
+chain is that of the last plan. The *named* chain is the one that the new plan reports.
 
 Costs have no unit; only their ratios count. *Tried* means that other values held the chain no longer, or only for much
 more driving, in tours and wanderings; the documents say where figures have the same seeds. *Chosen* means set by
@@ -28,8 +31,8 @@ class Urgency(NamedTuple):
     reserve: float
     """Cost of the first second by which a spare is too late to join the standing chain."""
     delays: float
-    """A robot delays a chain by at least this share of its own move, however far the others have to drive. Faster
-    robots leave late, and then all at once."""
+    """A robot delays a chain by at least this share of its own move, however far the other robots have to drive.
+    Without that, faster robots would leave late, and then all at once."""
 
     def towards(self, other: Urgency, share: float) -> Urgency:
         """Interpolate between these weights (``share`` 0) and the other ones (``share`` 1)."""
@@ -47,7 +50,7 @@ class ForesightConstants:
     lead_s: tuple[float, float] = (0.4, 0.9)
     """Time from a plan to the start of its moves: without braking time, and at most with braking time. Tried."""
     reported_s: float = 0.13
-    """A robot has this much less time left to drive than its unfinished stages take. Measured."""
+    """A robot's remaining driving time is shorter by this time than its unfinished stages suggest. Measured."""
     moments: int = 5
     """Number of moments in a move at which lines of sight are checked. Chosen."""
     parted_at_first: float = 0.15
@@ -60,9 +63,9 @@ class ForesightConstants:
     change: float = 0.11
     """Cost of changing a robot's goal. Tried."""
     through: float = 0.5
-    """A robot drives through another if it comes nearer than this share of the room that they need. Chosen."""
+    """Two robots drive through each other if they come nearer than this share of their least distance. Chosen."""
     unsure_m: float = 0.15
-    """A robot waits this much farther from the person than the person can have walked unnoticed. Tried."""
+    """Distance that a robot keeps from the person in addition to what the person can have walked unnoticed. Tried."""
     barred: float = 60.0
     """Cost of a second at the position of a lost robot or of a standing person, because neither makes way. Chosen: more
     than a move can gain, or robots would try to get past."""
@@ -86,18 +89,19 @@ class ForesightConstants:
     """For a spare that is behind the person, the travel time along the person's own path has this weight in its time
     estimate. On other paths the spare may find no link. Tried."""
     astray: float = 3.5
-    """Factor for each metre that a robot drives towards the person out of the chain's sight, where it has to wait.
-    Tried."""
+    """Factor for each metre that a robot drives towards the person out of the chain's sight. The robot would have to
+    wait there. Tried."""
     lags: tuple[float, float] = (3.4, 1.7)
     """Cost of each second by which the first and the second robot are late at the point where the person leaves the
     chain's sight. Tried. Robots that are no faster than the person lose that time again at each corner."""
     lag_from: int = 2
     """Index of the first moment of ``later_s`` that counts for ``lags``. Chosen: nearer positions show no direction."""
     made_up_s: float = 25.0
-    """Lateness at a future moment counts 1/e if faster robots gain this much time on the person until then. Tried."""
+    """The weight of lateness at a future moment falls to 1/e if faster robots gain this much time on the person until
+    then. Tried."""
     more_robots: int = 3
-    """Number of robots that take part beyond those that the map can need. The others only make way, and stay joined.
-    Chosen."""
+    """Number of robots that are considered for chains, beyond the number that the map can need. All further robots only
+    make way, and stay joined to the base station. Chosen."""
 
     repeat: float = 20.0
     """Cost of one more transmission for each packet over the chain. Chosen: with the default radio a spare then takes
@@ -123,7 +127,7 @@ class ForesightConstants:
     """Cost of each second that the nearest spare would need to close the worst gap. Chosen: so low that a spare waits
     there only while the person does not need it."""
     longest_gap_s: float = 60.0
-    """A longer gap costs no more."""
+    """Greatest duration of a gap that counts for ``standby``."""
     in_door: float = 2.0
     """Cost of a goal in a door. Chosen: more than a step aside, and far less than a link."""
 
@@ -133,14 +137,14 @@ class ItineraryConstants:
     """Constants of the itinerary for an announced path. A moment with a whole chain has value 1. All are chosen."""
 
     broken: float = 20.0
-    """Cost of a second in which the chain is broken. Such a break is certain, so it outweighs the outlook's guesses."""
+    """Cost of a second in which the chain is broken. Such a break is certain, so it outweighs guessed lateness."""
     longest_s: float = 60.0
     """Greatest duration of an itinerary."""
     after_s: float = 3.0
     """An itinerary lasts this long beyond the person's arrival. Otherwise a robot that is late would not come at
     all."""
     rounds: int = 3
-    """Greatest number of times that each robot improves its path when the person announces a new one."""
+    """Greatest number of times that each robot improves its path when the person announces a new path."""
     tries: int = 8
     """Number of times that some robots plan afresh if a new itinerary has a break. Each later plan tries once more."""
     better_s: float = 1.0
@@ -156,14 +160,14 @@ class ItineraryConstants:
     bound: float = 1.5
     """Number of moments until the next plan can send a robot elsewhere."""
     trusted_s: float = 0.8
-    """If the person has walked for longer than this since the last plan, the itinerary adds no cost to any move. Robots
-    that get plans so rarely come late."""
+    """If the person has walked for longer than this since the last plan, the itinerary adds no cost to any move. With
+    such rare plans, robots that followed the itinerary would come late."""
     onward: int = 7
     """Number of moments within which a robot has to get from the goal of its move to a placement."""
     delay: float = 3.0
     """Number of moments by which a robot may be delayed."""
     delayed: float = 0.25
-    """Probability of that delay. It keeps a robot from leaving at the last moment."""
+    """Probability that a robot is delayed by ``delay``. It keeps a robot from leaving at the last moment."""
 
 
 FORESIGHT_COSTS = ForesightConstants()
@@ -171,7 +175,7 @@ FORESIGHT_COSTS = ForesightConstants()
 ITINERARY = ItineraryConstants()
 
 PRESSED = Urgency(broken=10.0, pace=0.6, grace_s=0.5, late=6.0, fading_s=30.0, reserve=4.5, delays=1.0)
-"""The weights for robots that are no faster than a person with far goals: they never make up for a delay. Tried."""
+"""The weights for robots that are no faster than a person with far goals, and never make up for a delay. Tried."""
 
 RELAXED = Urgency(broken=4.0, pace=0.85, grace_s=1.0, late=3.0, fading_s=15.0, reserve=2.5, delays=1.4)
 """The weights for robots that reach the speed ratio ``at_leisure``, or whose person strolls. Tried."""

@@ -1,4 +1,7 @@
-"""What a cost term is. The planner adds up the terms of :data:`agents.policies.foresight.cost_terms.COST_TERMS`."""
+"""The base class of cost terms. The planner adds up those in :data:`agents.policies.foresight.cost_terms.COST_TERMS`.
+
+Each robot has c candidate *moves*, which are drives of a few metres. A term gives each of them a cost.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +13,7 @@ from agents.policies.foresight.scene import MoveScene
 from planning.arrays import Floats
 
 FORBIDDEN: Final = 1e6
-"""The cost of a goal where somebody else stands."""
+"""The cost of a move that a robot must not make, such as a move to an occupied goal."""
 
 
 class CostTerm(ABC):
@@ -20,21 +23,23 @@ class CostTerm(ABC):
     """
 
     name: ClassVar[str]
-    """Under which the recording shows it."""
+    """The name under which the recording shows the term."""
     scope: ClassVar[Literal["team", "person", "branch"]] = "team"
     """``team``: one term for the plan, with the scene of the first person. ``person``: one for each person.
     ``branch``: one for each person, which only the robots of that person's branch pay."""
     follows_others: ClassVar[bool] = False
-    """Whether it is asked again when a robot reconsiders its move, because others have changed theirs."""
+    """Whether the term is evaluated again when a robot reconsiders its move, because other robots have changed
+    theirs."""
     comes_last: ClassVar[bool] = False
-    """Whether it saves time by skipping moves that all other terms have made too dear. Only one term can."""
+    """Whether the term saves time by skipping moves that the other terms have made too costly. Only one term can do
+    so."""
 
     def __init__(self, scene: MoveScene) -> None:
         self.scene = scene
 
     @abstractmethod
     def cost(self, robot: RobotMoves) -> Floats | None:
-        """The cost (c,) of each move of a robot, if the others make the moves chosen so far; None: there is none."""
+        """The cost (c,) of each move of a robot, given the other robots' choices; None if the term does not apply."""
 
     def note_choice(self, robot: RobotMoves) -> None:  # noqa: B027 - most terms keep nothing
         """Take note of the move that a robot has chosen at its turn."""

@@ -1,4 +1,4 @@
-"""The list of all that the planner weighs. A new cost is a new ``CostTerm`` in it."""
+"""The list of all cost terms of the default policy. To add a cost, add a ``CostTerm`` to this list."""
 
 from __future__ import annotations
 

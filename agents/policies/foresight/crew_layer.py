@@ -1,4 +1,8 @@
-"""The planner's upper layer: who walks with whom, where to search, and which robots serve whom."""
+"""The upper layer of the default policy: which persons walk together, where to search, and which robots serve whom.
+
+Persons who walk together are a *party*. The robots that serve one person are a *branch*. A *hideout* is the position at
+which robots search for a lost person.
+"""
 
 from __future__ import annotations
 
@@ -20,51 +24,64 @@ from planning.paths.geodesic import GeodesicMap
 from planning.trees.relays import count_links
 from protocol.messages import Point
 
-JOINS_M: Final = 3.5
-PARTS_M: Final = 6.0
-"""Two persons walk together from when the path between them is so short until it is so long."""
+JOINING_M: Final = 3.5
+"""Two persons form a party when the path between them is shorter than this length."""
+PARTING_M: Final = 6.0
+"""Two persons stay a party until the path between them reaches this length."""
 
-ALLOTS_S: Final = 1.4
-"""The branches stand for so long, unless persons or robots come or go."""
+ALLOTMENT_S: Final = 1.4
+"""Time for which the branches are kept, unless persons or robots come or go."""
 
 SOON_S: Final = 2.0
+"""The tree is planned for where the persons will be after this time."""
 LATER_S: Final = 7.0
-"""The tree is for where the persons will be after the first time. The second gives the warning."""
+"""A person is reported as at risk if the robots will be too few for them after this time."""
 
 HIDEOUT_M: Final = 3.0
-"""A search goes where the person is most likely to be within this distance."""
+"""Radius around a hideout within which the chances of the search map are added up."""
 
-FADES_M: Final = 20.0
-"""A place so much farther from the robots counts 1/e."""
+SEARCH_DISCOUNT_M: Final = 20.0
+"""The value of a hideout falls to 1/e over this distance from the nearest robot."""
 
-KEEPS: Final = 3.0
-"""The search turns to another place only if that is so many times as good."""
+KEPT_HIDEOUT_FACTOR: Final = 3.0
+"""The search turns to another hideout only if that has this many times the value of the current hideout."""
 
 
 @dataclass(frozen=True, eq=False)
 class CrewMemory:
-    """What one plan hands on to the next."""
+    """The state that one plan of the default policy passes to the next."""
 
     allotment: Allotment | None = None
     allotted_s: float = -math.inf
+    """The mission time at which ``allotment`` was made."""
     allotted_for: object = None
-    """The persons, their parties and the robots of that allotment."""
+    """The parties, the robots and the sought persons for which ``allotment`` was made."""
     parties: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    """Person → all who walk together with that person, the person included."""
     hideouts: Mapping[str, Point] = field(default_factory=dict)
     """Person who is sought → where the robots go to look."""
     kept: Mapping[str, object] = field(default_factory=dict)
+    """Person → their itinerary or ranging posts (:func:`agents.policies.foresight.scene_maker.keep`)."""
 
 
 def choose_hideout(
     roadmap: Roadmap, search_map: SearchMap, now_s: float, robots: Floats, before: Point | None
 ) -> Point:
-    """Where robots at these positions (k, 2) should look for a person next; metres, map frame."""
+    """Where robots at these positions (k, 2) should search for a person next; metres, map frame.
+
+    Among the positions at which the person may be, the result has the greatest
+
+        value = (chance that the person is within HIDEOUT_M) · exp(-away_m / SEARCH_DISCOUNT_M)
+
+    ``away_m`` is the path length from the nearest robot. The value of the previous hideout, ``before``, is multiplied
+    by ``KEPT_HIDEOUT_FACTOR``.
+    """
     table = roadmap.destinations
     chances = roadmap.search_maps.chances(search_map, now_s)
     away_m = np.min([table.lengths_again(table.geodesics.nearest(robot)) for robot in robots], axis=0)
-    worth = (chances > 0.0) * ((table.between < HIDEOUT_M) @ chances) * np.exp(-away_m / FADES_M)
-    worth *= np.where((table.places == before).all(axis=1), KEEPS, 1.0)
-    x, y = table.places[worth.argmax()].tolist()
+    values = (chances > 0.0) * ((table.between < HIDEOUT_M) @ chances) * np.exp(-away_m / SEARCH_DISCOUNT_M)
+    values *= np.where((table.places == before).all(axis=1), KEPT_HIDEOUT_FACTOR, 1.0)
+    x, y = table.places[values.argmax()].tolist()
     return x, y
 
 
@@ -72,13 +89,16 @@ def find_parties(
     crew: Sequence[Expected], geodesics: GeodesicMap, before: Mapping[str, frozenset[str]]
 ) -> dict[str, frozenset[str]]:
     """Person → all who walk together with that person, the person included."""
-    parties = {one.target.name: frozenset({one.target.name}) for one in crew}
+    parties = {person.target.name: frozenset({person.target.name}) for person in crew}
     places = {
-        one.target.name: geodesics.nearest(one.forecast.during(slice(1)).middle) for one in crew if not one.is_sought
+        person.target.name: geodesics.nearest(person.forecast.during(slice(1)).middle)
+        for person in crew
+        if not person.is_sought
     }
+
     for name, place in places.items():
         for other in (other for other in places if other < name):
-            within_m = PARTS_M if other in before.get(name, ()) else JOINS_M
+            within_m = PARTING_M if other in before.get(name, ()) else JOINING_M
             if math.dist(place, places[other]) < within_m and geodesics.length(place, places[other]) < within_m:
                 joined = parties[name] | parties[other]
                 parties |= dict.fromkeys(joined, joined)
@@ -93,45 +113,50 @@ def allot_robots(
     parties: Mapping[str, frozenset[str]],
     before: Allotment | None,
 ) -> Allotment:
-    """Give robots to persons.
+    """Allot the robots to the persons (:mod:`agents.policies.foresight.branches`).
 
     Args:
-        crew: by falling priority.
-        moves: of each robot that chains may count on.
-        placements: number of the last stops, which are the map's placements.
+        crew: the persons, by falling priority.
+        moves: the moves of each robot that chains may use.
+        placements: the number of the map's placements, which are the last of the stops.
         times_s: (t,) the times of the forecasts.
-        parties: who walks with whom.
+        parties: person → all who walk together with that person.
         before: the last allotment.
     """
     if len(crew) == 1:  # there is nothing to share out
         name = crew[0].target.name
         state: BranchState = "sought" if crew[0].is_sought else "kept"
         return Allotment({name: tuple(moves)}, {name: state}, crew[0].relays_needed or 0)
+
     network = crew[0].network
     # The tree needs no finer stops than the placements, and those where the base station and the robots are.
     rows = np.array([0, *(1 + robot.row for robot in moves.values()), *range(-placements, 0)])
     linked = network.linked[np.ix_(rows, rows)]
     joined = _joined(linked)
-    # A search takes no robots from those who are held, unless it is urgent.
-    ranked = sorted(crew, key=lambda one: one.is_sought and not one.target.is_urgent)
+
+    # A search takes no robots from persons who have contact, unless it is urgent.
+    ranked = sorted(crew, key=lambda person: person.is_sought and not person.target.is_urgent)
     demands = []
-    for one in ranked:
+    for person in ranked:
         first, second = np.searchsorted(times_s, (SOON_S, LATER_S)).tolist()
-        soon = _reached_from(one, rows, joined, one.forecast.during(slice(first + 1)).middle)
-        later = _reached_from(one, rows, joined, one.forecast.during(slice(second + 1)).middle)
-        is_located = one.target.is_located
-        demands.append(BranchDemand(one.target.name, parties[one.target.name], soon, later, one.is_sought, is_located))
+        soon = _reached_from(person, rows, joined, person.forecast.during(slice(first + 1)).middle)
+        later = _reached_from(person, rows, joined, person.forecast.during(slice(second + 1)).middle)
+        is_located = person.target.is_located
+        demands.append(
+            BranchDemand(person.target.name, parties[person.target.name], soon, later, person.is_sought, is_located)
+        )
+
     drives_s = {name: np.sqrt(robot.efforts_s2[0, rows], dtype=np.float64) for name, robot in moves.items()}
     return Brancher(linked, drives_s, before).allot(demands)
 
 
 def _joined(linked: Bools) -> Bools:
-    """Which stops (n,) some chain joins to the first."""
+    """Which stops (n,) a chain can join to the base station, which is stop 0."""
     return np.asarray(count_links(linked, np.arange(len(linked)) == 0) >= 0)
 
 
 def _reached_from(person: Expected, rows: Ints, joined: Bools, position: Floats) -> Bools:
-    """Which of some stops are linked with a position (2,) of the person; the nearest one if no chain reaches it."""
+    """Which of the stops ``rows`` are linked with the person at ``position``; the nearest if no chain gets there."""
     network = person.network
     position = pulled_inside(network.links.sight, position)
     reaching = network.reaching(position)[rows, 0] & joined

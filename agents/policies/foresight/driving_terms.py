@@ -1,4 +1,7 @@
-"""Cost terms of driving itself: metres, changes of mind, and positions that are taken."""
+"""Cost terms of driving itself: the distance, changes of goal, and occupied positions.
+
+The constants in the equations are fields of ``FORESIGHT_COSTS``.
+"""
 
 from __future__ import annotations
 
@@ -14,17 +17,25 @@ from planning.readiness.moves import measure_crowding
 
 
 class Driving(CostTerm):
-    """The metres driven. They cost more for robots that are faster than the person, which can wait and see."""
+    """The cost of the distance driven. It is higher for robots that are faster than the person: they can wait and see.
+
+        cost = metre · advantage² · length of the move
+
+    ``advantage`` is the ratio of the robots' speed to the person's, limited to the range from 1 to ``at_leisure``.
+    """
 
     name = "driving"
 
     def cost(self, robot: RobotMoves) -> Floats:
-        """In proportion to the length of the path."""
+        """The cost (c,) of each move, in proportion to its length."""
         return FORESIGHT_COSTS.metre * self.scene.advantage**2 * robot.lengths_m
 
 
 class GoalChange(CostTerm):
-    """Another goal than before. Without this term, robots would follow every whim of the forecast."""
+    """The cost of a new goal. Without this term, robots would follow every small change of the forecast.
+
+    cost = change if the goal differs from the robot's previous goal, else 0
+    """
 
     name = "goal_change"
 
@@ -35,16 +46,20 @@ class GoalChange(CostTerm):
 
 
 class NearObstacle(CostTerm):
-    """Coming near to a lost robot, or to a person who stands: neither makes way."""
+    """The cost of coming near to a lost robot or to a standing person. Neither of them makes way.
+
+    cost = barred · step_s · Σ max(1 - distance / apart_m, 0), over the move's moments and the obstacles in sight
+    """
 
     name = "near_obstacle"
 
     def cost(self, robot: RobotMoves) -> Floats | None:
-        """For each moment near one. Staying at one is forbidden; other goals there are no moves."""
+        """The cost (c,) of each move. Staying at an obstacle is forbidden; no other move ends at an obstacle."""
         model = self.scene.model
         obstacles = self.scene.team.obstacles
         if not len(obstacles):
             return None
+
         standing = np.repeat(obstacles[:, None], FORESIGHT_COSTS.moments, axis=1)
         walls = self.scene.network.target_links.sight.triangles
         apart_m = 0.5 * (robot.apart_m + model.apart_m)
@@ -55,13 +70,16 @@ class NearObstacle(CostTerm):
 
 
 class TakenGoal(CostTerm):
-    """A goal too near to that of another robot."""
+    """Forbids a goal that is too near to the goal of another robot.
+
+    cost = FORBIDDEN if the two goals are less than apart_m apart, else 0
+    """
 
     name = "taken_goal"
     follows_others = True
 
     def cost(self, robot: RobotMoves) -> Floats:
-        """Forbidden, unless the robot may oust the other one and is clearly there first."""
+        """The cost (c,) of each move. While ``scene.ousts``, a robot may take a goal that it clearly reaches first."""
         taken = np.zeros(len(robot.goals), dtype=np.bool_)
         reach_m = robot.lengths_m.max()
         for other in self.scene.others(robot):
@@ -69,7 +87,7 @@ class TakenGoal(CostTerm):
             apart_m = 0.5 * (robot.apart_m + other.apart_m)
             if math.dist(goal, robot.goals[0].tolist()) < reach_m + apart_m:
                 meanwhile_m = other.lengths_m[other.chosen] * (robot.kind.speed_m_s / other.kind.speed_m_s)
-                near = np.hypot(robot.goals[:, 0] - x, robot.goals[:, 1] - y) < apart_m - SAME_M
-                later = robot.lengths_m + apart_m > meanwhile_m
-                taken |= near & later if self.scene.ousts else near
+                is_near = np.hypot(robot.goals[:, 0] - x, robot.goals[:, 1] - y) < apart_m - SAME_M
+                is_later = robot.lengths_m + apart_m > meanwhile_m
+                taken |= (is_near & is_later) if self.scene.ousts else is_near
         return np.where(taken, FORBIDDEN, 0.0)

@@ -1,8 +1,9 @@
-"""The cost term with which spares that a person has left behind make a chain along the other branch of a ring.
+"""The cost term that sends spares which a person has left behind along the other side of a ring of corridors.
 
-By sight, such spares are too late wherever the standing chain needs them. The other terms judge one robot at a time, so
-the spare that would reach a corner of the far branch turns back for lack of a relay, and the one that should be that
-relay sees no reason to. This term gives all of them their posts at once.
+With links by sight, such spares are too late wherever the current chain needs them. But they can form a *far chain*,
+which meets the person from the other side. The other terms judge one robot at a time. So the spare that would reach a
+corner of the far chain turns back for lack of a relay, and the spare that should be that relay has no reason to go.
+This term gives all of these spares their posts at once.
 """
 
 from __future__ import annotations
@@ -18,21 +19,26 @@ from agents.policies.foresight.outlook import NEVER_S
 from agents.policies.foresight.scene import MoveScene
 from planning.arrays import Floats, Ints
 
-LEFT_S: Final = 8.0
-"""A spare is left behind if it would need so long to make up its distance to a person who stood."""
+LEFT_BEHIND_S: Final = 8.0
+"""A spare is left behind if it would need more than this time to drive to the person's position."""
 
 LEAST_CHANCE: Final = 0.15
-"""A far chain has to see the person with this chance, somewhere that the standing chain does not."""
+"""Least chance that the end of a far chain sees the person at a moment at which the current chain does not."""
 
-FADES_S: Final = 60.0
-"""A chain that takes so long to make counts 1/e. So the spares keep to the chain that they have begun."""
+DISCOUNT_S: Final = 60.0
+"""The value of a far chain falls to 1/e if it takes this time to form. So the spares finish a chain once begun."""
 
-SECOND: Final = 2.0
-"""Cost of each second to the post. It outweighs the calls along the standing chain."""
+COST_PER_S: Final = 2.0
+"""Cost of each second of driving to the post. It outweighs the terms that call spares along the current chain."""
 
 
 class FarBranch(CostTerm):
-    """For a spare that is left behind: the time to its post in a chain that meets the person from the other side."""
+    """The cost of the time that a left-behind spare needs to its post in the far chain.
+
+        cost = COST_PER_S · (needs_s - least needs_s of all moves)
+
+    ``needs_s`` is the driving time from the goal of the move to the post.
+    """
 
     name = "far_branch"
     scope = "branch"
@@ -40,7 +46,7 @@ class FarBranch(CostTerm):
     def __init__(self, scene: MoveScene) -> None:
         super().__init__(scene)
         self._posts: dict[int, int] = {}
-        """Row of a spare → its stop."""
+        """Row of a spare → the index of its post among the stops."""
 
         is_guessed = not scene.target.has_route and bool(scene.later.purpose)
         if scene.network.links.radio is None and is_guessed and (spares := _list_left_behind(scene)):
@@ -50,25 +56,28 @@ class FarBranch(CostTerm):
             self._posts = {spares[row].row: int(stops[column]) for row, column in zip(rows, columns, strict=True)}
 
     def cost(self, robot: RobotMoves) -> Floats | None:
-        """None for the other robots."""
+        """The cost (c,) of each move; None for a robot without a post in the far chain."""
         if robot.row not in self._posts:
             return None
         needs_s = np.sqrt(np.minimum(robot.efforts_s2[:, self._posts[robot.row]], NEVER_S**2), dtype=np.float64)
-        return np.asarray(SECOND * (needs_s - needs_s.min()))
+        return np.asarray(COST_PER_S * (needs_s - needs_s.min()))
 
 
 def _list_left_behind(scene: MoveScene) -> list[RobotMoves]:
     geodesics = scene.model.graph.geodesics
     person = geodesics.nearest(scene.person.middle)
     spares = (scene.moves[row] for row in scene.rows if row not in (*scene.team.relays, *scene.homeward))
-    return [one for one in spares if geodesics.length(person, one.goals[0]) > LEFT_S * one.kind.speed_m_s]
+    return [one for one in spares if geodesics.length(person, one.goals[0]) > LEFT_BEHIND_S * one.kind.speed_m_s]
 
 
 def _choose_chain(scene: MoveScene, efforts_s2: Floats, spares: list[int]) -> Ints:
-    """The stops of the best chain that the spares of some rows can make, from its end inward; none if none is worth it.
+    """The stops of the best far chain for the spares with these rows, from its end inward; empty if there is none.
 
-    Its end is out of sight of the other robots, because the other terms call spares along the standing chain.
-    ``efforts_s2`` (n,) has the square of the time that the nearest spare needs to each stop.
+    The end is out of sight of the other robots, because the other terms call spares along the current chain.
+    ``efforts_s2`` (n,) has the squared driving time of the nearest spare to each stop. The best chain has the greatest
+
+        value = (chance that its end sees the person while the current chain does not)
+                · exp(-sqrt(Σ efforts_s2 of its stops) / DISCOUNT_S)
     """
     network = scene.network
     chances = scene.outlook.find_chances_beyond(scene.standing_chain)
@@ -78,19 +87,19 @@ def _choose_chain(scene: MoveScene, efforts_s2: Floats, spares: list[int]) -> In
 
     # For each length, the least effort of a chain from the base station to each stop, and the stop before it.
     least_s2 = np.where(np.arange(len(is_fit)) == 0, 0.0, np.inf)
-    befores: list[Ints] = []
-    worths = []
+    predecessors: list[Ints] = []
+    values = []
     for _ in spares:
         over_s2 = np.where(network.linked, least_s2[:, None], np.inf)
-        befores.append(over_s2.argmin(axis=0))
+        predecessors.append(over_s2.argmin(axis=0))
         least_s2 = np.where(is_fit, over_s2.min(axis=0) + efforts_s2, np.inf)
-        is_shortest = network.relays == len(befores)
-        worths.append(is_shortest * chances * np.exp(-np.sqrt(least_s2) / FADES_S))
+        is_shortest = network.relays == len(predecessors)
+        values.append(is_shortest * chances * np.exp(-np.sqrt(least_s2) / DISCOUNT_S))
 
-    if np.max(worths) <= 0.0:
+    if np.max(values) <= 0.0:
         return np.empty(0, dtype=np.int64)
-    last, end = np.unravel_index(np.argmax(worths), np.shape(worths))
+    last, end = np.unravel_index(np.argmax(values), np.shape(values))
     stops = [int(end)]
-    for before in befores[last:0:-1]:
+    for before in predecessors[last:0:-1]:
         stops.append(int(before[stops[-1]]))
     return np.array(stops, dtype=np.int64)

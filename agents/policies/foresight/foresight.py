@@ -1,10 +1,14 @@
 """Sightline's own policy: a receding-horizon planner that gives each robot a move of a few metres twice a second.
 
-It forecasts where each person may walk, gives the robots to the persons (:mod:`agents.policies.foresight.branches`),
-lets each robot take its cheapest move (:mod:`agents.policies.foresight.choice`), and reads the tree off the goals
-(:mod:`agents.policies.foresight.chain`).
+Each plan has four steps:
+
+1. Forecast where each person may walk.
+2. Allot the robots to the persons (:mod:`agents.policies.foresight.branches`).
+3. Let each robot take its cheapest move (:mod:`agents.policies.foresight.choice`).
+4. Derive the tree of links from the goals (:mod:`agents.policies.foresight.chain`).
+
 A team that cannot spare an escort takes posts instead (:mod:`agents.leading.planner.who_plans`).
-Other features are no special cases here:
+Other features need no special cases here. The table shows how each of them is modelled:
 
 ==================  ==========================================================================
 router, node        a link of the link model
@@ -13,8 +17,8 @@ links by radio      another link model; only the link to a ranged person needs s
 radio quality       a cost term
 second chain        a cost term
 meeting place       a target that stands and is not ranged
-far person          goals that make no chain yet; they are ordered all the same
-too few robots      the aim is the farthest stop towards the person that the robots can reach
+far person          goals that make no chain yet; the robots are sent there anyway
+too few robots      the chain aims at the farthest position towards the person that it reaches
 unexplored space    a cost term
 person who stands   a cost term that draws robots to posts with good angles
 worn tag            a cost term that spreads the robots around the person
@@ -35,11 +39,11 @@ from agents.policies.abilities import Abilities
 from agents.policies.foresight.branches import Allotment
 from agents.policies.foresight.chain import ChainReader, join_chains
 from agents.policies.foresight.constants import FORESIGHT_COSTS
-from agents.policies.foresight.crew_layer import ALLOTS_S, CrewMemory, allot_robots, choose_hideout, find_parties
+from agents.policies.foresight.crew_layer import ALLOTMENT_S, CrewMemory, allot_robots, choose_hideout, find_parties
 from agents.policies.foresight.lineup import line_up
 from agents.policies.foresight.moves import Lineup, RobotMoves
 from agents.policies.foresight.scene import MoveScene
-from agents.policies.foresight.scene_maker import DURING, Expected, SceneMaker, goals_of, keep
+from agents.policies.foresight.scene_maker import MOVE_MOMENTS, Expected, SceneMaker, goals_of, keep
 from agents.policies.request import PlanRequest
 from agents.policies.site import Site
 from agents.policies.situation import PlannedPosts, Situation
@@ -48,15 +52,15 @@ from agents.tracking.forecast import PathForecast
 from planning.environment.certain_sight import pulled_inside
 from protocol.messages import Branch, ChainReason, Plan, Point
 
-WEIGHTS: Final = {"at_risk": FORESIGHT_COSTS.at_risk, "given_up": FORESIGHT_COSTS.given_up}
-"""The state of a person for whom the robots are too few → how much that person's costs count."""
+STATE_WEIGHTS: Final = {"at_risk": FORESIGHT_COSTS.at_risk, "given_up": FORESIGHT_COSTS.given_up}
+"""State of a person for whom the robots are too few → the weight of that person's costs."""
 
 FIRST_RANGE_S: Final = 1.0
-"""A person who has just come in is not reported as sought before the first range has had so long to arrive."""
+"""Time to wait for the first range before a person who has just come in is reported as sought."""
 
 
 class Foresight:
-    """Plans the next moves of a team on one site. Every answer is a function of its arguments alone."""
+    """Plans the next moves of a team on one site. Every result depends only on the arguments of the call."""
 
     abilities: Final = Abilities(crews=True, fleets=True, batteries=True, is_steady=True, pursues_s=SEARCH.pursued_s)
 
@@ -72,29 +76,38 @@ class Foresight:
         names = list(situation.robots)
         if not names:
             return PlannedPosts.of(self._plan_without_robots(request))
+
+        # Forecast each person. A view is the request as if that person were the only one.
         views = [request.for_target(target) for target in request.targets]
         memory = request.memory.of_policy if isinstance(request.memory.of_policy, CrewMemory) else CrewMemory()
         hideouts = self._choose_hideouts(situation, views, memory)
         forecasts = {one.name: maker.forecast(one, hideouts.get(one.name)) for one in request.targets}
+
+        # List the robots' moves, and allot the robots to the persons.
         lineups = _line_up(situation, views, maker.model.lead_s)
         located = [one for name, one in forecasts.items() if name not in hideouts] or [*forecasts.values()]
         moves, stops = maker.model.list_moves(
-            lineups[0], PathForecast.of_all([one.during(slice(DURING)) for one in located])
+            lineups[0], PathForecast.of_all([one.during(slice(MOVE_MOMENTS)) for one in located])
         )
         expected = maker.expect(request, stops, [*forecasts.values()], len(moves))
         crew = [one._replace(is_sought=one.target.name in hideouts) for one in expected]
         memory = self._allot(request, crew, dict(zip(names, moves, strict=True)), replace(memory, hideouts=hideouts))
         allotment = memory.allotment
-        scenes = []
         assert allotment is not None
+
+        # Let the robots choose, with one scene for each person.
+        scenes = []
         for name, person, team in zip(forecasts, crew, lineups, strict=True):
-            weight = WEIGHTS.get(allotment.states[name], 1.0) / len(memory.parties[name])
+            weight = STATE_WEIGHTS.get(allotment.states[name], 1.0) / len(memory.parties[name])
             scenes.append(maker.stage(situation, team, moves, person, allotment.robots[name], weight))
         chosen = maker.choose(scenes, situation, memory.kept)
+
+        # Robots may have exchanged their goals, and their branches with them.
         successors = {names[move.chosen_by]: name for name, move in chosen.items() if move.chosen_by is not None}
         allotment = allotment.renamed(successors)
         kept = {one.target.name: keep(one, chosen) for one in scenes}
         tree = self._read_tree(request, crew, scenes, allotment, goals_of(chosen))
+
         for scene in scenes:
             scene.crew = ()  # the cycle would keep the tables of this plan until the next full garbage collection
         return PlannedPosts.of(
@@ -106,7 +119,7 @@ class Foresight:
         )
 
     def _plan_without_robots(self, request: PlanRequest) -> Plan:
-        """The base station alone, with its link to each person to whom that may hold."""
+        """The plan of the base station alone. It has a direct link to each person who may be in its reach."""
         base = self._team.base
         edges = []
         needs = {}
@@ -116,6 +129,7 @@ class Foresight:
             holds = not possible or np.any(request.links.direct(self._team.base_position, inside))
             needs[target.name] = 0 if holds else max(int(self._roadmap.relays_needed(inside[:1])[0]), 0)
             edges += [(base, target.name)] if holds else []
+
         branches = (
             Branch(agent=name, state="given_up" if needed else "kept", relays_needed=needed)
             for name, needed in needs.items()
@@ -147,24 +161,24 @@ class Foresight:
             robots = allotment.robots[name]
             scene.rows = [row for row, robot in enumerate(goals) if robot in robots]  # after the exchanges of goals
             reader = ChainReader(scene, request, self._team.base, goals)
-            chains.append(
-                reader.plan(needed, [edge for one in chains for edge in one.edges], is_sought=person.is_sought)
-            )
+            tree = [edge for chain in chains for edge in chain.edges]
+            chains.append(reader.plan(needed, tree, is_sought=person.is_sought))
             state = allotment.states[name]
             if state == "sought" and request.for_target(person.target).lost_for_s < FIRST_RANGE_S:
                 state = "kept"
             branches.append(Branch(agent=name, state=state, robots=robots, relays_needed=needed or 0))
+
         named = [one for one in branches if one.agent in self._team.named_persons]
         return join_chains(chains, named, allotment.relays_needed)
 
     def _is_sought(self, view: PlanRequest) -> bool:
-        """Whether the one person of a request has never been ranged, or not for long."""
+        """Whether the only person of a request has never been ranged, or has been lost for ``pursues_s``."""
         return view.target.position is None or view.lost_for_s >= self.abilities.pursues_s
 
     def _choose_hideouts(
         self, situation: Situation, views: Sequence[PlanRequest], memory: CrewMemory
     ) -> dict[str, Point]:
-        """Where to look for each person who has not been ranged for long."""
+        """Person → the position at which robots search for them. Only sought persons have an entry."""
         hideouts = {}
         allotted = {} if memory.allotment is None else memory.allotment.robots
         for view in views:
@@ -173,9 +187,11 @@ class Foresight:
             if search_map is not None and self._is_sought(view):
                 start = self._team.starts[name]
                 is_unseen = not view.links.in_sight.linked([*view.onset.places.values()], [start]).any()
-                if view.target.position is None and view.lost_for_s < self.abilities.pursues_s and is_unseen:
+                is_new = view.target.position is None and view.lost_for_s < self.abilities.pursues_s
+                if is_new and is_unseen:
                     hideouts[name] = start  # a person who was never ranged is most likely still there
                     continue
+
                 own = [at for robot, at in situation.robots.items() if robot in allotted.get(name, ())]
                 robots = np.array(own or [*situation.robots.values()])
                 hideouts[name] = choose_hideout(
@@ -186,19 +202,20 @@ class Foresight:
     def _allot(
         self, request: PlanRequest, crew: Sequence[Expected], moves: Mapping[str, RobotMoves], memory: CrewMemory
     ) -> CrewMemory:
-        """The memory with the present parties, and with new branches if these are due."""
+        """The memory with the current parties and a new allotment; the old memory if its allotment is still valid."""
         parties = find_parties(crew, self._roadmap.destinations.geodesics, memory.parties)
         serving = {name: robot for name, robot in moves.items() if name not in request.homeward}
         facts = [*parties.items()], [*serving], [*memory.hideouts]
-        if facts == memory.allotted_for and request.time_s < memory.allotted_s + ALLOTS_S:
+        if facts == memory.allotted_for and request.time_s < memory.allotted_s + ALLOTMENT_S:
             return memory
+
         model = self._scenes.model
         allotment = allot_robots(crew, serving, len(model.graph), model.forecast_times_s, parties, memory.allotment)
         return replace(memory, allotment=allotment, allotted_s=request.time_s, allotted_for=facts, parties=parties)
 
 
 def _line_up(situation: Situation, views: Sequence[PlanRequest], lead_s: float) -> list[Lineup]:
-    """The lineup for each person, given the request for each. It has that person's own relays."""
+    """One lineup for each person's request in ``views``. The lineups differ only in their relays."""
     names = list(situation.robots)
     lineups = [line_up(situation, view, lead_s) for view in views]
     obstacles = np.unique(np.concatenate([one.obstacles for one in lineups]), axis=0)

@@ -12,44 +12,50 @@ from agents.policies.foresight.scene import MoveScene
 from planning.arrays import Floats
 from planning.trees.relays import count_links
 
-METRE: Final = 1.0
-"""Cost of each metre that is left. A whole move outweighs turns and crowding, and not a second of broken chain."""
+COST_PER_M: Final = 1.0
+"""Cost of each metre that remains. A whole move outweighs turns and crowding, but not a second of broken chain."""
 
 AT_HOME_M: Final = 0.6
-"""Nearer goals cost nothing: goals lie on a lattice."""
+"""All goals within this distance of the charging position cost the same, because goals lie on a lattice."""
 
-NEEDED: Final = 0.2
-"""A robot stays while it adds so much to the chance that a person is in contact."""
+NEEDED_CHANCE: Final = 0.2
+"""A robot stays while it raises the chance that a person is in contact by more than this amount."""
 
 
 class WayHome(CostTerm):
-    """How far a robot that is to charge is from its charging position after the move.
+    """The cost of the distance that a robot which has to charge still has to drive after the move.
 
-    A robot whose time has run out is not planned here: the leader sends it home, whatever becomes of the chain.
+        cost = COST_PER_M · (left_m - least left_m of all moves)
+
+    ``left_m`` is the path length from the goal of the move to the charging position, and at least ``AT_HOME_M``. A
+    robot whose time has run out is not planned here: the leader sends it home even if the chain breaks.
     """
 
     name = "way_home"
 
     def cost(self, robot: RobotMoves) -> Floats | None:
-        """None until it is relieved: it would stretch its links until the chain nearly breaks."""
+        """The cost (c,) of each move; None until the robot is relieved, or it would stretch the chain too far."""
         home = self.scene.homeward.get(robot.row)
         if home is None or any(robot.row in one.team.relays for one in self.scene.crew):
             return None
+
         geodesics = self.scene.model.graph.geodesics
         left_m = np.maximum(geodesics.lengths(geodesics.nearest(home), robot.goals), AT_HOME_M)
         if left_m[0] > AT_HOME_M and any(_is_needed(one, robot) for one in self.scene.crew):
             return None
-        return np.asarray(METRE * (left_m - left_m.min()))
+        return np.asarray(COST_PER_M * (left_m - left_m.min()))
 
 
 def _is_needed(scene: MoveScene, robot: RobotMoves) -> bool:
-    """Whether the person's contact still depends on the robot. The tree names its relief before that has arrived."""
+    """Whether the person's contact still depends on the robot. The tree lists a relieving robot before it arrives."""
     positions = np.vstack([scene.model.base, scene.team.positions])
     network = scene.network
     linked = network.links.linked(positions, positions)
     reaches = network.target_links.linked(scene.person.places[:, 0], positions)
+
+    # The chance of contact with the robot, and without it.
     chances = []
     for usable in (np.ones(len(positions), dtype=np.bool_), np.arange(len(positions)) != 1 + robot.row):
         joined = count_links(linked & usable & usable[:, None], np.arange(len(positions)) == 0) >= 0
         chances.append(scene.person.chances @ reaches[:, joined].any(axis=1))
-    return bool(chances[0] > chances[1] + NEEDED)
+    return bool(chances[0] > chances[1] + NEEDED_CHANCE)

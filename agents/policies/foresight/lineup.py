@@ -1,4 +1,4 @@
-"""Reads from a plan request how the robots stand when their moves begin."""
+"""Builds the *lineup* from a plan request: the state of the robots when their moves begin."""
 
 from __future__ import annotations
 
@@ -14,16 +14,18 @@ from agents.tracking.target import Target
 from planning.paths.polyline import length, walk
 from protocol.messages import Point
 
-PITCH_M: Final = 0.3
-"""Distance between the positions that stand for a path on which a lost robot may be."""
+OBSTACLE_SPACING_M: Final = 0.3
+"""Spacing of the obstacle points that represent a path on which a lost robot may be."""
 
 
 def line_up(situation: Situation, request: PlanRequest, lead_s: float) -> Lineup:
-    """The robots of a situation, in its order, if their moves begin so many seconds after the request."""
+    """The lineup of a situation's robots, in the same order, if their moves begin ``lead_s`` after the request."""
     names = list(situation.robots)
     before = () if situation.previous is None else situation.previous.placements
     sent = {placement.robot: placement.position for placement in before}
-    between = (walk(path, np.arange(PITCH_M, length(path), PITCH_M)) for path in request.lost.values())
+    between = (
+        walk(path, np.arange(OBSTACLE_SPACING_M, length(path), OBSTACLE_SPACING_M)) for path in request.lost.values()
+    )
     standing = np.reshape(_find_standing(request.target), (-1, 2))
     backlog_s = np.array([request.onset.backlog_s.get(name, 0.0) for name in names])
     return Lineup(
@@ -42,6 +44,7 @@ def _find_standing(target: Target) -> list[Point]:
     track = target.track
     if track is None:
         return list(target.announced_path[:1]) if len(set(target.announced_path)) == 1 else []
+
     stands = ~track.velocities.any(axis=1)
     has_paused = track.stop is not None and track.time_s >= track.stop.time_s + FORESIGHT_COSTS.pause_s
     if stands.mean() < FORESIGHT_COSTS.standing or not has_paused:

@@ -1,4 +1,7 @@
-"""Cost terms of the links during a move and at its end: whether they hold, and how good they are."""
+"""Cost terms of the links during a move and at its end: whether they hold, and how good they are.
+
+The constants in the equations are fields of ``FORESIGHT_COSTS`` and of the scene's ``urgency``.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +20,13 @@ from planning.readiness.moves import price_breaks
 
 
 class BrokenLinks(CostTerm):
-    """The time for which the chain is broken on each forecast path of each person, and robots are cut off."""
+    """The cost of the time during a move for which a chain is broken, or robots are cut off from the base station.
+
+        cost = step_s · Σ_moments (broken · Σ_persons weight · P(chain is broken) + parted · robots that are cut off)
+
+    P is the total chance of the person's forecast paths on which no chain reaches them. ``parted`` is
+    ``parted_at_first``, or ``broken`` once ``scene.insists``.
+    """
 
     name = "broken_links"
     comes_last = True
@@ -33,7 +42,7 @@ class BrokenLinks(CostTerm):
         self._target_links = min(scene.crew, key=lambda one: bool(one.target.announced_path)).network.target_links
 
     def cost(self, robot: RobotMoves) -> Floats:
-        """Exact for the move that is cheapest in all; the others are only added up until they are dearer."""
+        """The cost (c,) of each move. It is exact for the cheapest move; other sums stop once they exceed that one."""
         scene = self.scene
         step_s = self.scene.model.step_s
         network = self.scene.network
@@ -46,13 +55,16 @@ class BrokenLinks(CostTerm):
 
 
 class Rejoining(CostTerm):
-    """For a robot that would be left behind: how long it needs, after the move, to be linked with the others again."""
+    """The cost of the time that a robot which would be cut off needs, after the move, to rejoin the other robots.
+
+    cost = broken · driving time from the goal to the nearest stop that is linked with the joined members
+    """
 
     name = "rejoining"
     follows_others = True
 
     def cost(self, robot: RobotMoves) -> Floats | None:
-        """As for a chain that is broken so long."""
+        """The cost (c,) of each move; None for a robot that would not be cut off."""
         linked = self.scene.left_behind.get(robot.row)
         if linked is None:
             return None
@@ -61,29 +73,37 @@ class Rejoining(CostTerm):
 
 
 class LinkQuality(CostTerm):
-    """The packets that the best chain loses after the move, because its links are hard for the radio."""
+    """The cost of the packets that the best chain loses after the move, because its links are weak.
+
+    cost = repeat · Σ (expected transmissions of a packet - 1), over the links of the chain with the least sum
+    """
 
     name = "link_quality"
     scope = "branch"
     follows_others = True
 
     def cost(self, robot: RobotMoves) -> Floats | None:
-        """By the transmissions that a packet needs beyond one for each link. Broken chains are another term's."""
+        """The cost (c,) of each move. A move without a chain counts like the worst chain; see :class:`BrokenLinks`."""
         scene = self.scene
         radio = self.scene.radio
         network = self.scene.network
         if radio is None:
             return None
+
         routers = np.reshape([*network.links.working_routers.values()], (-1, 2))
         goals = [other.goals[other.chosen] for other in scene.others(robot)]
         others = np.vstack([scene.model.base, *goals, routers])
         aim = scene.soon.middle[None]
+
+        # The fewest retransmissions between any two of the other members, by the Floyd-Warshall algorithm.
         among = _repeats(radio, network.links, others, others)
         for over in range(len(among)):
             among = np.minimum(among, among[:, over, None] + among[over])
         ends = len(others) if network.target_links.routers else len(others) - len(routers)
         inward = among[0]
         outward = (among[:, :ends] + _repeats(radio, network.target_links, aim, others[:ends])).min(1)
+
+        # The best chain runs either over this robot or past it.
         own = _repeats(radio, network.links, robot.goals, others)
         to_aim = np.minimum((own + outward).min(axis=1), _repeats(radio, network.target_links, aim, robot.goals)[0])
         repeats = np.minimum((own + inward).min(axis=1) + to_aim, outward[0])
@@ -92,12 +112,15 @@ class LinkQuality(CostTerm):
 
 
 def _repeats(radio: RadioModel, links: LinkModel, starts: Floats, ends: Floats) -> Floats:
-    """How often a packet is sent again between positions (m, 2) and (n, 2): (m, n); inf without a direct link."""
+    """Expected retransmissions (m, n) of a packet between positions (m, 2) and (n, 2); inf without a direct link."""
     return np.where(links.between(starts, ends), count_repeats(radio, links, starts, ends), np.inf)
 
 
 def count_repeats(radio: RadioModel, links: LinkModel, starts: Floats, ends: Floats) -> Floats:
-    """The same for any two positions, as if they had a link. One by radio counts as bad as its margin allows for."""
+    """Expected retransmissions (m, n) of a packet between positions (m, 2) and (n, 2), as if all were linked.
+
+    A link by radio is taken to be as weak as the planning margin allows.
+    """
     if links.radio is not None:
         return 1.0 / links.sure_share(starts[:, None], ends) - 1.0
     return transmissions(radio, links.lengths_m(starts[:, None], ends)) - 1.0

@@ -1,6 +1,7 @@
 """The cost term that takes spares along towards unexplored space.
 
-The other terms see no corner beyond the frontier, so they would leave the spares behind a person who walks there.
+The *frontier* is the border of the explored floor. The other terms see no corner beyond it, so they would leave the
+spares behind a person who walks there.
 """
 
 from __future__ import annotations
@@ -16,21 +17,29 @@ from planning.arrays import Floats
 from planning.world.corrected_floor import frontier_distances_m
 
 MOMENTS: Final = 5
-"""Number of the later moments that count, which is 8 s: about what a scanner looks ahead of a walker."""
+"""Number of forecast moments after the move that count. They span 8 s: about as far as a scanner sees ahead."""
 
 NEAR_M: Final = 2.5
-"""A forecast path that comes so near to the frontier may lead beyond it."""
+"""A forecast path that comes within this distance of the frontier may lead beyond it."""
 
-FIRST_M: Final = 1.5
-NEXT_M: Final = 1.5
-"""How far the first spare may be from where the person will be, and how much farther each next one."""
+FIRST_SPARE_M: Final = 1.5
+"""Distance from the person's future position that costs the nearest spare nothing."""
+NEXT_SPARE_M: Final = 1.5
+"""Additional distance that each further spare may keep without cost."""
 
-METRE: Final = 0.6
-"""Price of each further metre for the first spare; it falls with the rank. A move has to outweigh a change of goal."""
+COST_PER_M: Final = 0.6
+"""Cost of each further metre for the nearest spare. It is high enough for a move to outweigh a change of goal."""
 
 
 class LookAhead(CostTerm):
-    """How far a spare is from where the person will be, if the person may be about to leave the explored floor."""
+    """The cost of a spare's distance from a person who may be about to leave the explored floor.
+
+        beyond_m = max(path length from the goal to the person - FIRST_SPARE_M - rank · NEXT_SPARE_M, 0)
+        cost = exposure · COST_PER_M / (1 + rank / 4) · (beyond_m - least beyond_m of all moves)
+
+    ``exposure`` is the chance that the person comes near to the frontier. The nearest spare has ``rank`` 0. If there is
+    no spare, the last relay takes its role.
+    """
 
     name = "look_ahead"
     scope = "branch"
@@ -40,17 +49,19 @@ class LookAhead(CostTerm):
         self._costs: dict[int, Floats] = {}
         if not len(scene.frontier):
             return
+
         ahead = scene.later.during(slice(MOMENTS))
         geodesics = scene.model.graph.geodesics
         exposure = ahead.chances @ (frontier_distances_m(scene.frontier, ahead.places).min(axis=1) < NEAR_M)
         focus = geodesics.nearest(ahead.during(slice(2)).middle)
+
         scouts = [scene.moves[row] for row in scene.rows if row not in scene.relays]
         scouts = scouts or [scene.moves[scene.relays[-1]]]
         away_m = [(robot.row, geodesics.lengths(focus, robot.goals)) for robot in scouts]
         for rank, (row, lengths_m) in enumerate(sorted(away_m, key=lambda one: float(one[1][0]))):
-            beyond_m = np.maximum(lengths_m - FIRST_M - rank * NEXT_M, 0.0)
-            self._costs[row] = exposure * METRE / (1.0 + 0.25 * rank) * (beyond_m - beyond_m.min())
+            beyond_m = np.maximum(lengths_m - FIRST_SPARE_M - rank * NEXT_SPARE_M, 0.0)
+            self._costs[row] = exposure * COST_PER_M / (1.0 + 0.25 * rank) * (beyond_m - beyond_m.min())
 
     def cost(self, robot: RobotMoves) -> Floats | None:
-        """None for relays, and where nothing is unexplored."""
+        """The cost (c,) of each move; None for the other robots, and if nothing is unexplored."""
         return self._costs.get(robot.row)

@@ -1,4 +1,9 @@
-"""The moves that a robot can make: goals some metres away, and where it is on the path to each at each moment."""
+"""Lists the *moves* that each robot can make: goals a few metres away, and the robot's track to each goal.
+
+The goals lie on a lattice around the robot. A track has one position for each of the t *moments*, the time steps of a
+move. A *placement* is one of the N candidate positions for relays that are spread over the whole floor. The n *stops*
+are all positions at which a member of a chain can stand in this plan. An *effort* is a squared driving time.
+"""
 
 from __future__ import annotations
 
@@ -24,62 +29,64 @@ from planning.world.door_mouths import DoorMouths
 from protocol.messages import Point
 
 ROWS: Final = 3.75
-"""Rows of the lattice within a move. So a robot has some fifty moves, at any speed."""
+"""Number of lattice rows that a robot crosses in one move. So a robot has about fifty moves, at any speed."""
 
-BEYOND: Final = 0.7
-"""Goals lie up to so many rows farther than a robot gets. Otherwise it would zigzag to whichever is just in reach."""
+EXTRA_ROWS: Final = 0.7
+"""Number of lattice rows by which goals may lie beyond the distance that a robot drives in one move. Without them, the
+robot would zigzag to whichever goal is just in reach."""
 
 SAME_M: Final = 1e-6
+"""Two positions or lengths that differ by less than this tolerance count as equal."""
 
-ROUND_M: Final = 1.0
-"""A goal is no move if robots that stand make the path there so much longer."""
+MOST_DETOUR_M: Final = 1.0
+"""A goal is dropped if robots that block a passage make the path to it longer by this length."""
 
-TURNS: Final = 0.5 + 0.25 * np.pi
+TURN_DELAY_FACTOR: Final = 0.5 + 0.25 * np.pi
 """A robot on wheels loses this multiple of its braking time when it turns to set off."""
 
 
 @dataclass(frozen=True, eq=False)
 class Lineup:
-    """The k robots when their moves begin. Metres, map frame."""
+    """The state of the k robots when their moves begin. Metres, map frame."""
 
     names: Sequence[str]
     positions: Floats
-    """(k, 2) float, in free space."""
+    """(k, 2) float: the robots' positions, in free space."""
     goals: Floats
-    """(k, 2) float: where they were sent last."""
+    """(k, 2) float: the robots' previous goals."""
     late_s: Floats
     """(k,) float: how long after the moves begin each robot leaves its position; below 0 if it leaves before."""
     relays: Sequence[int]
-    """Rows of the robots of the standing chain, from the base station outward."""
+    """Rows of the robots of the current chain, from the base station outward."""
     obstacles: Floats
     """(m, 2) float: positions where no robot can stand."""
     blocked: Blocked = ()
-    """The ground that no robot can drive through."""
+    """The reserved areas that no robot can drive through."""
 
 
 @dataclass(eq=False)
 class RobotMoves:
-    """The c moves of one robot. With the first one it stays."""
+    """The c moves of one robot. Move 0 is to stay in place."""
 
     row: int
     """The robot's row in the lineup."""
     kind: RobotKind
     apart_m: float
-    """Least distance between the positions of two robots of its kind. Between two kinds it is the mean."""
+    """Least distance between two robots of this kind. For robots of two kinds, take the mean of their values."""
     goals: Floats
-    """(c, 2) float, metres."""
+    """(c, 2) float, metres: the goal of each move. ``goals[0]`` is the robot's position."""
     lengths_m: Floats
-    """(c,) float: of the paths there."""
+    """(c,) float: the length of the path to each goal."""
     arrives_s: Floats
-    """(c,) float: when it can expect to be at the goal."""
+    """(c,) float: the expected time of arrival at each goal, from the start of the moves."""
     tracks: Floats
-    """(c, t, 2) float, metres: where it is at each moment."""
+    """(c, t, 2) float, metres: the robot's position at each moment of each move."""
     onward_m: Float32s
-    """(c, N): how far it is from the goal to each placement; inf if the robot does not fit through the way there."""
+    """(c, N): the path length from each goal to each placement; inf if the robot is too wide to get there."""
     efforts_s2: Float32s
-    """(c, n): the square of the time that the robot needs, after the move, to take each stop of a chain."""
+    """(c, n): the square of the time that the robot needs, after each move, to reach each stop."""
     chosen: int
-    """The present choice; at first the move that leads on to where the robot was sent last."""
+    """The index of the chosen move. At first it is the move that ends nearest to the robot's previous goal."""
     costs: dict[str, Floats] = field(default_factory=dict)
     """Name of a cost term → its cost of each move, (c,)."""
 
@@ -97,12 +104,12 @@ class MoveModel:
     """Lists the moves of a team's robots on one map. All moves take the same time, so a slow robot's are short.
 
     Args:
-        graph: N placements on points, of the smallest robots.
+        graph: the N placements of the smallest robots. They must be points, not cells.
         base: position of the base station, metres, map frame.
-        speed_m_s: of the fastest robots.
+        speed_m_s: the speed of the fastest robots.
         apart_m: least distance between the positions of two of the largest robots.
-        braking_s: longest time that a robot needs to stand.
-        waits_m: how near to the person one of the largest robots has to wait for them.
+        braking_s: longest time that a robot needs to stop.
+        waits_m: distance from the person within which one of the largest robots has to wait for them.
         fleet: the kind of each robot; None: all are as these arguments say.
         mouths: where no robot may park; None: those of the graph's own map and radius.
     """
@@ -126,6 +133,7 @@ class MoveModel:
         self.speed_m_s = speed_m_s
         self.apart_m = apart_m
         self.braking_s = braking_s
+
         self.move_s = float(np.clip(FORESIGHT_COSTS.move_m / speed_m_s, *FORESIGHT_COSTS.move_s))
         self.step_s = self.move_s / FORESIGHT_COSTS.moments
         """Time between two moments of a move."""
@@ -159,24 +167,30 @@ class MoveModel:
                 numbers.setdefault((x, y), 1 + len(starts) + len(numbers))
         points = [self.base, *starts, *numbers]
         stops = Stops(np.vstack([points, self.graph.positions]), next(iter(self._lattices.values())).sight(points))
+
+        # Add a path on which the person keeps standing.
         standing = np.tile(person.start, (1, person.places.shape[1], 1))
         paths = np.concatenate([person.places, standing])
         chances = np.append((1.0 - person.stands) * person.chances, person.stands)
         return [self._list(team, row, numbers, stops, paths, chances) for row in range(len(starts))], stops
 
     def are_taken(self, goals: Floats, others: Floats, apart_m: float | None = None) -> Bools:
-        """Which goals (c, 2) are too near to any of some positions (m, 2), metres: (c,) bool.
+        """Which goals (c, 2) are too near to any of the positions ``others`` (m, 2), metres: (c,) bool.
 
-        The goals are of a robot with this ``apart_m``, or of the largest. Whatever is at the positions may be as large.
+        ``apart_m`` is that of the robot that has these goals; by default, that of the largest robot. The positions are
+        taken to be occupied by robots of the largest size.
         """
         least_m = 0.5 * (self.apart_m + (apart_m or self.apart_m)) - SAME_M
         return np.asarray((np.square(goals[:, None] - others).sum(axis=2) < least_m**2).any(axis=1))
 
     def _reach_m(self, kind: RobotKind) -> float:
-        return (ROWS + BEYOND) * (self.move_s * kind.speed_m_s / ROWS)
+        return (ROWS + EXTRA_ROWS) * (self.move_s * kind.speed_m_s / ROWS)
 
     def _are_own_stops(self, around: Neighbourhood) -> Bools:
-        """Which positions (c,) are not at the team's placements. A wide robot stands beside those near walls."""
+        """Which positions (c,) need a stop of their own, because they are not exactly at a placement.
+
+        A wide robot stands beside the placements that are near to walls.
+        """
         return np.asarray(
             (around.placements < 0) | (around.positions != self.graph.positions[around.placements]).any(1)
         )
@@ -187,7 +201,7 @@ class MoveModel:
         geodesics = kind.graph.geodesics
         goals = around.positions
         lengths_m = around.between_m[0]
-        leaves_s = late_s + kind.braking_s * (TURNS * (lengths_m > SAME_M))
+        leaves_s = late_s + kind.braking_s * (TURN_DELAY_FACTOR * (lengths_m > SAME_M))
         driven_m = (self._times_s - leaves_s[:, None]) * kind.speed_m_s
         tracks = drive(goals[0], goals, driven_m, geodesics.environment.triangles, geodesics.paths)
         return leaves_s + lengths_m / kind.speed_m_s, tracks
@@ -215,45 +229,51 @@ class MoveModel:
     def _list(
         self, team: Lineup, row: int, numbers: dict[Point, int], stops: Stops, paths: Floats, chances: Floats
     ) -> RobotMoves:
-        """The moves of one robot. ``numbers`` has the stop of each lattice point."""
+        """The moves of one robot. ``numbers`` has the index of each lattice point among the stops."""
         kind = self._fleet.get(team.names[row], self._usual)
         smaller_m = self._widest_m - kind.clear_radius_m
         apart_m = self.apart_m - 2.0 * smaller_m
         waits_m = self.waits_m - smaller_m
+
+        # Find the stop of each goal around the robot. Drop the goals that are occupied, or need a detour.
         taken = self.are_taken(stops.positions, team.obstacles, apart_m)
         x, y = team.positions[row].tolist()
         placements = len(self.graph)
         around = self._lattices[kind].around((x, y))
         first_placement = len(taken) - placements
         on_lattice = np.array([numbers.get((x, y), 0) for x, y in around.positions.tolist()])
-        own: Ints = np.where(self._are_own_stops(around), on_lattice, first_placement + around.placements)
-        free = np.append(True, ~taken[own[1:]])
-        own[0] = 1 + row
+        stop_rows: Ints = np.where(self._are_own_stops(around), on_lattice, first_placement + around.placements)
+        is_free = np.append(True, ~taken[stop_rows[1:]])
+        stop_rows[0] = 1 + row
         if (detours := find_detours(kind, team.blocked)) is not None:
-            free[1:] &= detours.lengths_m((x, y), around.positions[1:]) < around.between_m[0, 1:] + ROUND_M
-        arrives_s, tracks = (one[free] for one in self._drives(kind, (x, y), team.late_s[row]))
-        goals = around.positions[free]
-        onward_m = around.onward_m[free]
+            is_free[1:] &= detours.lengths_m((x, y), around.positions[1:]) < around.between_m[0, 1:] + MOST_DETOUR_M
+
+        arrives_s, tracks = (array[is_free] for array in self._drives(kind, (x, y), team.late_s[row]))
+        goals = around.positions[is_free]
+        onward_m = around.onward_m[is_free]
         if detours is not None:
             onward_m = np.array([detours.to_placements_m((x, y)) for x, y in goals.tolist()], dtype=np.float32)
         onward_m = self._add_climbing(kind, goals, onward_m)
         waits_s = self._expect_waits(goals[0], tracks, paths, chances, waits_m)
         left_m = (np.maximum(arrives_s - self.move_s, 0.0) + waits_s) * kind.speed_m_s
-        # Far from a robot the placements are fine enough, so it takes no lattice point of another robot.
+
+        # Map each stop to its column of lengths_m, or to -1 if the robot cannot take it. Far from a robot the
+        # placements are fine enough, so it takes no lattice point of another robot.
         columns = np.full(len(taken), -1)
-        columns[own[free]] = placements + np.flatnonzero(free)
+        columns[stop_rows[is_free]] = placements + np.flatnonzero(is_free)
         columns[first_placement:] = np.where(taken[first_placement:], -1, np.arange(placements))
         if isinstance(kind.graph, WiderPlacements):
             columns[first_placement:][~kind.graph.alike] = -1
-        lengths_m = np.hstack([onward_m, around.between_m[free]])
-        # To set off takes every robot the same time.
+
+        lengths_m = np.hstack([onward_m, around.between_m[is_free]])
+        # Setting off takes every robot the same time.
         pace = FORESIGHT_COSTS.set_off_m * (kind.speed_m_s / self.speed_m_s), float(kind.speed_m_s)
         return RobotMoves(
             row=row,
             kind=kind,
             apart_m=apart_m,
             goals=goals,
-            lengths_m=around.between_m[0, free].astype(np.float64),
+            lengths_m=around.between_m[0, is_free].astype(np.float64),
             arrives_s=arrives_s + waits_s,
             tracks=tracks,
             onward_m=onward_m,

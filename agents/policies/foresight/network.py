@@ -1,4 +1,7 @@
-"""The links among all stops where members of a chain can stand, and how many relays a target needs."""
+"""The links among the *stops* of one plan, and the number of relays that a person (the *target*) needs.
+
+A stop is a position at which a member of a chain can stand.
+"""
 
 from __future__ import annotations
 
@@ -14,13 +17,13 @@ from planning.trees.relays import count_links
 
 
 class StopNetwork:
-    """The n stops of one plan under one link model.
+    """The links among the n stops of one plan under one link model.
 
     Args:
-        stops: the base station is the first.
-        links: between members of the team.
-        target_links: between a member and the target.
-        direct: the attribute of that name, if it is known.
+        stops: the stops; the base station is the first.
+        links: the link model between members of the team.
+        target_links: the link model between a member and the target.
+        direct: the value of :attr:`direct`, if the caller has computed it.
     """
 
     def __init__(self, stops: Stops, links: LinkModel, target_links: LinkModel, direct: Bools | None = None) -> None:
@@ -35,12 +38,12 @@ class StopNetwork:
 
     @cached_property
     def relays(self) -> Ints:
-        """(n,): the fewest relays of a chain that ends at each stop, with the one there; -1 if no chain reaches it."""
+        """(n,): the fewest relays of a chain that ends with a relay at each stop; -1 if no chain reaches it."""
         return count_links(self.linked, np.arange(len(self.linked)) == 0)
 
     @cached_property
     def as_drawn(self) -> LinkModel:
-        """The links between members without room to spare. A link that stands may graze a corner."""
+        """The links between members on the map as drawn, without a margin. An existing link may graze a corner."""
         return replace(self.links, sight=self.target_links.sight)
 
     def reaching(self, targets: Floats) -> Bools:
@@ -53,7 +56,10 @@ class StopNetwork:
         return int(relays.min()) if len(relays) else None
 
     def farthest_towards(self, target: Floats, relays: int) -> Floats:
-        """The stop (2,) of a shortest chain to a target that comes after so many relays. The chain must need more."""
+        """The stop (2,) that follows the first ``relays`` relays on a shortest chain to a target.
+
+        The chain must need more relays than that.
+        """
         onward = count_links(self.linked, self.reaching(target[None])[:, 0])
         rows = np.flatnonzero((self.relays == relays + 1) & (onward >= 0))
         positions = self.stops.positions[rows]

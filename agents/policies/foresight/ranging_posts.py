@@ -1,8 +1,9 @@
-"""The posts from which robots range a person who stands, so that the feasible set is no ring and has no mirror image.
+"""Chooses posts from which robots range a standing person, so that the feasible set is no ring and has no mirror image.
 
-While the set would stay wide (:mod:`agents.tracking.ambiguity`), the robot that narrows it most gets a post beside the
-person. That may be a spare from afar, a relay that can take a step, or the only robot that sees the person. No post
-cuts anybody off from the base station. Robots that keep the set small keep their posts until the person walks on.
+The *feasible set* has all positions that agree with the ranges. Its *reach* is how far it extends from the person
+(:mod:`agents.tracking.ambiguity`). While the reach would stay large, the robot that reduces it most gets a post beside
+the person. That may be a distant spare, a relay that can take a step, or the only robot that sees the person. No post
+cuts a member off from the base station. Robots that keep the set small keep their posts until the person walks on.
 """
 
 from __future__ import annotations
@@ -26,23 +27,24 @@ GUESSES: Final = 6
 """Number of positions that represent where the person may stand."""
 
 NEAR_M: Final = 4.0
-"""New posts lie within this distance of one of them."""
+"""New posts lie within this distance of a possible position of the person. A robot within this distance of its post
+drives straight there."""
 
-GOOD_M: Final = 1.2
-"""A set that reaches no farther is small enough."""
+GOOD_REACH_M: Final = 1.2
+"""A feasible set with at most this reach is small enough."""
 
-WORTH: Final = 0.7
-"""A robot takes another post only if that shortens the reach to this share."""
+NARROWING_SHARE: Final = 0.7
+"""A robot takes another post only if that reduces the set's reach to less than this share."""
 
-STAYS_S: Final = 20.0
-"""The person is expected to stand for about so long. So a fair post nearby is better than a perfect one far away."""
+STANDING_S: Final = 20.0
+"""Time for which the person is expected to stand. So a fair post nearby is better than a perfect post far away."""
 
-FOLLOWS_M: Final = 2.5
-"""Robots that are so near to each other may exchange their posts: one takes over the other's links in a moment."""
+EXCHANGE_M: Final = 2.5
+"""Robots within this distance of each other may exchange posts, because each takes over the other's links quickly."""
 
 
 RETRY_S: Final = 8.0
-"""If the set is still wide after so long, the posts are chosen anew: a robot may not get to its post."""
+"""If the set is still wide after this time, the posts are chosen anew: a robot may be unable to reach its post."""
 
 
 def choose_posts(scene: MoveScene, before: RangingPosts | None) -> RangingPosts | None:
@@ -55,15 +57,19 @@ def choose_posts(scene: MoveScene, before: RangingPosts | None) -> RangingPosts 
     target = scene.target
     if target.standing is None or target.region is None or scene.ranging.tag is not None:
         return None
+
     guesses = target.standing[np.linspace(0, len(target.standing) - 1, GUESSES).astype(np.int64)]
     person = pulled_inside(scene.network.target_links.sight, guesses)
     possible = np.array(target.region.samples)
     names = scene.team.names
     now_s = target.region.time_s
+
+    # Keep the previous posts while they make the set small, or have not had the time to do so.
     if before is not None and before.names == names:
-        since_s = now_s if np.ptp(possible, axis=0).max() < 2.0 * GOOD_M else before.since_s
+        since_s = now_s if np.ptp(possible, axis=0).max() < 2.0 * GOOD_REACH_M else before.since_s
         if now_s < since_s + RETRY_S and (posts := _Team(scene, person, possible, before.of_row).choose()):
             return RangingPosts(posts, names, since_s)
+
     posts = _Team(scene, person, possible, {}).choose()
     return RangingPosts(posts, names, now_s) if posts else None
 
@@ -78,11 +84,15 @@ class _Team:
         network = scene.network
         team = scene.team
         self._scene = scene
+
         deaf = {1 + row for row, name in enumerate(team.names) if name in scene.target.without_radio}
         busy = {*scene.homeward, *(row for other in scene.crew if other is not scene for row in other.rows)}
         self._free = [1 + row for row in scene.rows if row not in busy and 1 + row not in deaf]
+        """The members that may get a post: they have a ranging radio, and serve only this person."""
         self._radios = [member for member in range(1 + len(team.names)) if member not in deaf]
+        """The members that have a ranging radio."""
         self._posted = {member for member in self._free if member - 1 in posts}
+
         members = np.vstack([scene.model.base, team.positions])
         for member in self._posted:
             members[member] = posts[member - 1]
@@ -94,7 +104,7 @@ class _Team:
         self._ambiguity = Ambiguity(self._stops, person, possible, network.target_links)
 
     def choose(self) -> dict[int, Floats]:
-        """The posts after at most one change; none if the person or a post is not joined to the base station."""
+        """Robot's row → its post, after at most one change; empty if the person or a post has no chain."""
         ambiguity = self._ambiguity
         joined = count_links(self._link(self._at), np.array(self._at) == 0) >= 0
         seeing = [member for member in self._radios if joined[member] and ambiguity.sees[member].any()]
@@ -102,22 +112,26 @@ class _Team:
         nearest = {*[member for member in seeing if member][:1]}
         if not seeing or not nearest <= set(self._free) or not joined[[*self._posted]].all():
             return {}
+
         posted = nearest | self._posted
         if (move := self._find_best_move(joined)) is not None:
             posted.add(move[0])
             self._at[move[0]] = move[1]
+
+        # Release the robots whose ranges add little, the farthest first. The others keep their positions as posts.
         needed = self._radios
-        enough_m = max(self._reach_m(self._radios), WORTH * GOOD_M)
+        enough_m = max(self._reach_m(self._radios), NARROWING_SHARE * GOOD_REACH_M)
         for member in reversed(seeing):
             rest = [one for one in needed if one != member]
             if member in self._free and member not in posted and self._reach_m(rest) <= enough_m:
                 needed = rest
         posted |= set(needed) & set(seeing) & set(self._free)
+
         posted |= self._find_carriers(posted)
         return _move_up(self._scene, {member - 1: self._stops[self._at[member]] for member in sorted(posted)})
 
     def _find_carriers(self, posted: set[int]) -> set[int]:
-        """The robots that join the posts to the base station. They stay, or they would count on a robot that passes."""
+        """The robots that join the posts to the base station. They get posts too, so that they do not drive off."""
         linked = self._link(self._at)
         usable = np.ones(len(self._at), dtype=np.bool_)
         others = [member for member in self._free if member not in posted]
@@ -128,22 +142,31 @@ class _Team:
         return {member for member in others if usable[member]}
 
     def _reach_m(self, members: list[int]) -> float:
+        """The reach of the feasible set if only these members range the person."""
         return self._ambiguity.of([self._at[member] for member in members])
 
     def _find_best_move(self, joined: Bools) -> tuple[int, int] | None:
-        """The member and the stop that narrow the set most; None if it is small enough, or no move is worth it."""
+        """The member and the stop that narrow the set most; None if the set is small enough, or no move gains enough.
+
+        A move has to reduce the reach from ``now_m`` to a ``reach_m`` below ``NARROWING_SHARE · now_m``. Then
+
+            gain = (now_m - max(reach_m, NARROWING_SHARE · GOOD_REACH_M)) · exp(-driving time / STANDING_S)
+        """
         now_m = self._reach_m(self._radios)
         best = None
         most_m = 0.0
-        for member in self._free if now_m > GOOD_M else ():
+        for member in self._free if now_m > GOOD_REACH_M else ():
             stops = np.flatnonzero(self._find_open(member, joined))
             if not len(stops):
                 continue
+
             reach_m = self._ambiguity.with_each(stops, [one for one in self._radios if one != member])
             robot = self._scene.moves[member - 1]
             driven_m = robot.kind.graph.geodesics.lengths(robot.goals[0], self._stops[stops])
-            gains_m = (now_m - np.maximum(reach_m, WORTH * GOOD_M)) * (reach_m < WORTH * now_m)
-            gains_m *= np.exp(-driven_m / (robot.kind.speed_m_s * STAYS_S))
+            gains_m = (now_m - np.maximum(reach_m, NARROWING_SHARE * GOOD_REACH_M)) * (
+                reach_m < NARROWING_SHARE * now_m
+            )
+            gains_m *= np.exp(-driven_m / (robot.kind.speed_m_s * STANDING_S))
             if gains_m.max() > most_m:
                 best = (member, int(stops[gains_m.argmax()]))
                 most_m = gains_m.max()
@@ -157,6 +180,7 @@ class _Team:
         is_open = scene.moves[member - 1].kind.graph.free.contains(self._stops)
         is_open &= self._ambiguity.sees.any(axis=1) & ~scene.model.are_taken(self._stops, taken)
         is_open[: len(self._at)] = False
+
         among = self._link(others)
         wanted = joined[others]
         linked = scene.network.links.linked(self._stops[others], self._stops)
@@ -171,30 +195,31 @@ class _Team:
 
 
 def _move_up(scene: MoveScene, posts: dict[int, Floats]) -> dict[int, Floats]:
-    """The same posts, exchanged so that no robot has to get past another. That one may stand in the only door."""
-    for one, other in combinations([*posts], 2):
-        first = scene.moves[one]
-        second = scene.moves[other]
-        if first.kind == second.kind and _way_m(first, second.goals[0]) < FOLLOWS_M:
-            kept_m = math.hypot(_way_m(first, posts[one]), _way_m(second, posts[other]))
-            if math.hypot(_way_m(first, posts[other]), _way_m(second, posts[one])) < kept_m:
-                posts[one], posts[other] = posts[other], posts[one]
+    """The same posts, exchanged so that no robot has to pass another robot, which may stand in the only door."""
+    for first_row, second_row in combinations([*posts], 2):
+        first = scene.moves[first_row]
+        second = scene.moves[second_row]
+        if first.kind == second.kind and _path_length_m(first, second.goals[0]) < EXCHANGE_M:
+            kept_m = math.hypot(_path_length_m(first, posts[first_row]), _path_length_m(second, posts[second_row]))
+            swapped_m = math.hypot(_path_length_m(first, posts[second_row]), _path_length_m(second, posts[first_row]))
+            if swapped_m < kept_m:
+                posts[first_row], posts[second_row] = posts[second_row], posts[first_row]
     return posts
 
 
-def _way_m(robot: RobotMoves, position: Floats) -> float:
+def _path_length_m(robot: RobotMoves, position: Floats) -> float:
     geodesics = robot.kind.graph.geodesics
     return geodesics.length(robot.goals[0], geodesics.nearest(position))
 
 
 def aim_at_posts(scene: MoveScene, chosen: Sequence[ChosenMove]) -> list[ChosenMove]:
-    """The moves by row, where each robot that is near its post drives straight there. Few moves end at a post."""
+    """The chosen moves, with the post as the goal of each robot that is near it. Posts rarely lie on its lattice."""
     posts = {} if scene.ranging_posts is None else scene.ranging_posts.of_row
     near = {
         robot.row: post
         for robot, move in zip(scene.moves, chosen, strict=True)
         if move.chosen_by is not None
         and (post := posts.get(move.chosen_by)) is not None
-        and _way_m(robot, post) < NEAR_M
+        and _path_length_m(robot, post) < NEAR_M
     }
     return [move._replace(goal=near.get(row, move.goal)) for row, move in enumerate(chosen)]

@@ -12,30 +12,37 @@ from agents.policies.foresight.cost_term import CostTerm
 from agents.policies.foresight.moves import RobotMoves
 from planning.arrays import Floats
 
-METRE: Final = 10.0
-"""Cost of each metre that is left. It outweighs being ready for a walk that the person has not begun."""
+COST_PER_M: Final = 10.0
+"""Cost of each metre that remains to the post. It outweighs being ready for a walk that the person has not begun."""
 
 
 class RangingPost(CostTerm):
-    """How far a robot is from its post after the move (:mod:`agents.policies.foresight.ranging_posts`)."""
+    """The cost of a robot's distance from its ranging post (:mod:`agents.policies.foresight.ranging_posts`).
+
+        cost = COST_PER_M · (left_m - least left_m of all moves)
+
+    ``left_m`` is the distance from the goal of the move to the post: by the shortest path, or along the team's links if
+    that is longer.
+    """
 
     name = "ranging_post"
     scope = "branch"
 
     def cost(self, robot: RobotMoves) -> Floats | None:
-        """None for a robot without such a post."""
+        """The cost (c,) of each move; None for a robot without a ranging post."""
         posts = self.scene.ranging_posts
         if posts is None or (post := posts.of_row.get(robot.row)) is None:
             return None
+
         geodesics = robot.kind.graph.geodesics
         left_m = geodesics.lengths(geodesics.nearest(post), robot.goals)
         along_m = self._along_links_m(robot, post)
         if np.isfinite(along_m).any():
             left_m = np.maximum(left_m, np.minimum(along_m, along_m[np.isfinite(along_m)].max()))
-        return np.asarray(METRE * (left_m - left_m.min()))
+        return np.asarray(COST_PER_M * (left_m - left_m.min()))
 
     def _along_links_m(self, robot: RobotMoves, post: Floats) -> Floats:
-        """The way (c,) from each goal to a post along the team's links. The shortest path may lead out of contact."""
+        """The distance (c,) from each goal to a post along the team's links. A shortest path may lose contact."""
         scene = self.scene
         links = self.scene.network.links
         nodes = np.vstack([post, scene.model.base, np.delete(scene.team.positions, robot.row, axis=0)])

@@ -1,4 +1,8 @@
-"""All that the cost terms of one plan share for one person: the robots and their moves, the forecast, the links."""
+"""The *scene*: the data that all cost terms of one plan share for one person, such as moves, forecast and links.
+
+A *row* is the index of a robot in the lineup. A *stop* is a position at which a member of a chain can stand. The
+*standing* chain is that of the last plan.
+"""
 
 from __future__ import annotations
 
@@ -28,21 +32,21 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, eq=False)
 class RangingPosts:
-    """The posts for one person who stands. One plan hands them on to the next."""
+    """The posts from which robots range one standing person. One plan passes them to the next."""
 
     of_row: Mapping[int, Floats]
     """The row of each robot that has a post → that post (2,), metres."""
     names: Sequence[str]
     """The names of the robots, by row."""
     since_s: float
-    """When they were chosen, or the set was last small; mission time."""
+    """The mission time at which the posts were chosen, or at which the feasible set was last small."""
 
 
 @dataclass(eq=False, kw_only=True)
 class MoveScene:
-    """One plan while its robots choose. The last three fields change from one choice to the next.
+    """The state of one plan while its robots choose. The last three fields change from one choice to the next.
 
-    Each person has a scene. These share the robots' moves, and the first one has the fields that change.
+    Each person has a scene. All scenes share the robots' moves. The changing fields are used only in the first scene.
     """
 
     model: MoveModel
@@ -75,9 +79,9 @@ class MoveScene:
     frontier: Floats = field(default_factory=lambda: np.empty((0, 2, 2)))
     """(f, 2, 2) float, metres: the borders of the floor beyond which robots can explore."""
     itinerary: Draft | None = None
-    """For an announced path."""
+    """The robots' itinerary if the person has announced a path; else None."""
     ranging_posts: RangingPosts | None = None
-    """For a person who stands."""
+    """The posts from which robots range the person, if the person stands; else None."""
 
     ousts: bool = True
     """Whether a robot may take a goal that another robot has chosen, if it is clearly there first."""
@@ -98,7 +102,7 @@ class MoveScene:
 
     @cached_property
     def advantage(self) -> float:
-        """How many times as fast as the person the robots are: from 1 up to the ratio at which they are at leisure."""
+        """The ratio of the robots' speed to the person's, limited to the range from 1 to ``at_leisure``."""
         return float(np.clip(self.model.speed_m_s / self.target_speed_m_s, 1.0, FORESIGHT_COSTS.at_leisure))
 
     @cached_property
@@ -119,9 +123,11 @@ class MoveScene:
 
     @property
     def is_attended(self) -> bool:
-        """Whether the person needs no escort, because the plan places robots beside a person who stands.
+        """Whether the person needs no escort.
 
-        Nor does a robot at the end of the team's reach. Nobody ranges it, so an escort would only leave the chain.
+        That is so if the plan itself places robots beside a standing person. It is also so if the target is a robot
+        that reports its pose and is beyond the team's reach. No radio has to range such a target, so an escort would
+        only leave the chain.
         """
         if self.target.reports_pose and not self.is_aim_person:
             return True
@@ -131,7 +137,7 @@ class MoveScene:
 
     @property
     def standing_chain(self) -> Ints:
-        """The stops of base station and relays."""
+        """The indices of the stops at which the base station and the current relays are."""
         return 1 + np.array([-1, *self.team.relays])
 
     @cached_property
@@ -141,17 +147,20 @@ class MoveScene:
 
     @cached_property
     def orders(self) -> list[tuple[int, ...]]:
-        """Some orders in which the robots that take part could make chains; the relays keep their order in all."""
+        """Candidate orders of the robots' rows along a chain. The current relays keep their order in all of them."""
         team = self.team
         geodesics = self.model.graph.geodesics
         ends = (geodesics.nearest(end) for end in (self.model.base, self.soon.middle))
         from_base_m, to_aim_m = (
             np.array([min(geodesics.length(end, robot), NO_WAY_M) for robot in team.positions]) for end in ends
         )
+
+        # Only the relays, and the spares nearest to the aim, take part.
         spare = np.array([row not in self.relays for row in range(len(team.positions))])
         most = self.target.chains * int(self.network.relays.max()) + FORESIGHT_COSTS.more_robots
         rows = np.lexsort((to_aim_m, spare))
         rows = rows[np.isin(rows, self.rows)][: max(most, len(self.relays) + 1)]
+
         orders = []
         for ranks in (from_base_m, -to_aim_m, from_base_m - to_aim_m, np.where(spare, -to_aim_m, -np.inf)):
             order = rows[np.argsort(ranks[rows], kind="stable")]
@@ -168,7 +177,7 @@ class MoveScene:
         return tried[int(self.outlook.price(np.array([one.least() for _, one in tried])).argmin())]
 
     def follow(self, turns: Sequence[RobotMoves]) -> None:
-        """Let the robots that take part in chains keep this order of choosing, which all persons share."""
+        """Make the order of this scene's robots agree with ``turns``, the order of choosing that all scenes share."""
         members = [robot for robot in turns if robot in self.members]
         if members != self.members:
             efforts_s2 = np.array([robot.efforts_s2[robot.chosen] for robot in reversed(members)])
@@ -182,18 +191,18 @@ class MoveScene:
 
     @cached_property
     def turns(self) -> list[RobotMoves]:
-        """All robots in the order in which they choose. Those that no chain needs come last, and only make way."""
+        """All robots in the order in which they choose. Robots that no chain needs come last, and only make way."""
         waiting = [[*scene.members] for scene in self.crew if scene.rows]
         turns: list[RobotMoves] = []
         while heads := [members[0] for members in waiting if members]:
-            # A robot of the trunk chooses after the robots beyond it on every branch, where the orders allow that.
+            # A robot that several branches share chooses after the robots beyond it, where the orders allow that.
             robot = min(heads, key=lambda one: sum(one in members[1:] for members in waiting))
             turns.append(robot)
             waiting = [[one for one in members if one is not robot] for members in waiting]
         return [*turns, *(robot for robot in self.moves if robot not in turns)]
 
     def others(self, robot: RobotMoves) -> list[RobotMoves]:
-        """All robots but one."""
+        """The moves of all robots except this robot."""
         return [other for other in self.moves if other is not robot]
 
     def tracks(self, robots: Sequence[RobotMoves]) -> Floats:

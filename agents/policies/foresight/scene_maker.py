@@ -1,4 +1,7 @@
-"""Sets up the scenes of one plan, one for each person, and lets the robots choose in them."""
+"""Builds the scenes of one plan, one for each person, and lets the robots choose their moves in them.
+
+A *scene* has the data that the cost terms share (:mod:`agents.policies.foresight.scene`).
+"""
 
 from __future__ import annotations
 
@@ -32,9 +35,9 @@ from planning.method_cache import cache_method
 from protocol.messages import Point
 
 KEPT_MODELS: Final = 4
-"""Link models whose tables are kept."""
+"""Number of link models whose tables are cached."""
 
-DURING: Final = 1 + FORESIGHT_COSTS.moments
+MOVE_MOMENTS: Final = 1 + FORESIGHT_COSTS.moments
 """Number of moments of a forecast that cover the moves, including their start."""
 
 
@@ -43,18 +46,15 @@ class Expected(NamedTuple):
 
     target: Target
     forecast: PathForecast
-    """For a person who is sought: at the hideout."""
+    """The person's possible paths. A sought person is forecast to stand where the robots search."""
     network: StopNetwork
     relays_needed: int | None
-    """For this person alone; None if no chain reaches the person."""
+    """The fewest relays for this person alone; None if no chain reaches the person."""
     is_sought: bool = False
 
 
 class SceneMaker:
-    """Builds the scenes in which the robots choose their moves.
-
-    It keeps the tables of one site.
-    """
+    """Builds the scenes in which the robots choose their moves, and caches the tables of one site."""
 
     def __init__(self, site: Site) -> None:
         briefing = site.roadmap.briefing
@@ -85,7 +85,7 @@ class SceneMaker:
         robots: Collection[str],
         weight: float,
     ) -> MoveScene:
-        """The scene of one person, whom these robots serve."""
+        """The scene of one person, whom ``robots`` serve. If they are too few, the chain aims as far as it reaches."""
         request = situation.plan_request
         radio = self._radio
         aim = person.forecast
@@ -93,6 +93,7 @@ class SceneMaker:
             here = pulled_inside(request.links.sight, aim.during(slice(1)).middle)[0]
             end = person.network.farthest_towards(here, len(robots))
             aim = PathForecast.standing_at(end, aim.places.shape[1], aim.space)
+
         routers = () if situation.previous is None else situation.previous.routers
         return MoveScene(
             model=self.model,
@@ -101,7 +102,7 @@ class SceneMaker:
             network=person.network,
             target=person.target,
             target_speed_m_s=self._speed_m_s(person.target),
-            person=person.forecast.during(slice(1, DURING)),
+            person=person.forecast.during(slice(1, MOVE_MOMENTS)),
             aim=aim,
             radio=radio.model if radio.weighs_links or radio.model.model == "path-loss" else None,
             ranging=self._ranging,
@@ -121,6 +122,8 @@ class SceneMaker:
         """The move of each robot. ``kept`` has what the last plan left for each person (:func:`keep`)."""
         for scene in scenes:
             scene.crew = scenes
+
+        # Prepare the ranging posts and the itinerary of each person who has robots.
         for scene in (one for one in scenes if one.rows):
             scene.follow(scenes[0].turns)
             target = scene.target
@@ -132,6 +135,7 @@ class SceneMaker:
                 path = np.array(target.announced_path)
                 before = before if isinstance(before, Itinerary) else None
                 scene.itinerary = maker.draft(path, self.model.lead_s, scene.members, before)
+
         request = situation.plan_request
         relays = [scenes[0].team.names[row] for one in scenes for row in one.relays]
         has_leash = request.links.radio is not None and self._team.base not in request.unheard
@@ -141,7 +145,7 @@ class SceneMaker:
         return dict(zip(situation.robots, chosen, strict=True))
 
     def forecast(self, target: Target, hideout: Point | None = None) -> PathForecast:
-        """Where a target may be at the model's forecast times; at the hideout, if it is sought."""
+        """Where a target may be at the model's forecast times. A sought target is taken to stand at ``hideout``."""
         forecaster = self._forecaster(self._speed_m_s(target))
         times_s = self.model.forecast_times_s
         if hideout is not None:
@@ -193,7 +197,7 @@ def goals_of(chosen: Mapping[str, ChosenMove]) -> dict[str, Point]:
 
 
 def keep(scene: MoveScene, chosen: Mapping[str, ChosenMove]) -> Itinerary | RangingPosts | None:
-    """What the next plan needs for the person of a scene. A robot that has taken another's goal takes its post too."""
+    """The state that the next plan needs for a scene's person. Robots that exchanged goals exchange posts too."""
     if scene.itinerary is not None:
         return scene.itinerary.itinerary
     if (posts := scene.ranging_posts) is None:
@@ -203,12 +207,15 @@ def keep(scene: MoveScene, chosen: Mapping[str, ChosenMove]) -> Itinerary | Rang
 
 
 def _links_to(target: Target, links: LinkModel, floor: Environment) -> LinkModel:
-    """The same links on the map as drawn. The chain to a ranged person ends at a member in sight, and at no router."""
+    """The link model between a member and the target, on the map as drawn.
+
+    The chain to a ranged person has to end at a member in sight of them, and not at a router.
+    """
     return replace(links if target.announced_path else links.in_sight.without_routers, sight=floor)
 
 
 def _keeps_off_m(team: Team, rates: Rates, ranging: Ranging) -> float:
-    """About how near to the person a robot has to wait (:mod:`agents.scene.hazards`), between centres."""
+    """Approximate distance of centres within which a robot has to wait for the person (:mod:`agents.scene.hazards`)."""
     unnoticed_s = 2.0 / rates.control_hz + (0.0 if team.all_announce else 1.0 / ranging.rate_hz)
     touching_m = team.envelope.clear_radius_m + team.person_radius_m
     return touching_m + team.person_speed_m_s * unnoticed_s + FORESIGHT_COSTS.unsure_m

@@ -1,4 +1,7 @@
-"""Cost terms that keep the team ready for the death of a relay."""
+"""Cost terms that keep the team ready for the failure of a relay.
+
+The constants in lower case in the equations are fields of ``FORESIGHT_COSTS``.
+"""
 
 from __future__ import annotations
 
@@ -15,14 +18,20 @@ from planning.segments import find_clear
 from planning.world.doorways import find_doors
 
 BESIDE_M: Final = 1.5
-"""A spare that is so near to a relay can take its place at once."""
+"""A spare within this distance of a relay can replace it at once."""
 
-THROUGH: Final = 0.7
+PASSING_SHARE: Final = 0.7
 """A robot gets its next goal before it has driven this share of a move."""
 
 
 class Standby(CostTerm):
-    """For a spare: how long the worst gap would last, if one relay of the standing chain died after the move."""
+    """The cost of the time that spares would need to close the gap if a current relay failed after the move.
+
+        gap_s = min(driving time of the nearest spare to a stop that closes the gap, longest_gap_s)
+        cost = standby · (greatest gap_s + mean gap_s), over the relays that the chain depends on
+
+    The mean makes a second spare wait near the gaps that the first spare does not serve.
+    """
 
     name = "standby"
     scope = "branch"
@@ -33,6 +42,7 @@ class Standby(CostTerm):
         needs_escort = scene.target.has_route or not scene.target.is_foretold
         escort = min(scene.rows, key=away_m.item, default=None) if needs_escort else None
         spares = [scene.moves[row] for row in scene.rows if row not in (escort, *scene.team.relays, *scene.homeward)]
+
         bridges = _find_bridges(scene) if spares else []
         self._needs_s = {
             spare.row: np.sqrt(np.column_stack([spare.efforts_s2[:, stops].min(axis=1) for stops in bridges]))
@@ -42,9 +52,10 @@ class Standby(CostTerm):
         """Row of a spare → the time (c, g) that it needs to each of g gaps after each of its moves."""
 
     def cost(self, robot: RobotMoves) -> Floats | None:
-        """With the other spares at their goals. The other gaps count a little, so that a second spare takes these."""
+        """The cost (c,) of each move, with the other spares at their goals; None for relays and the escort."""
         if robot.row not in self._needs_s:
             return None
+
         others_s = [one[self.scene.moves[row].chosen] for row, one in self._needs_s.items() if row != robot.row]
         gaps_s = np.minimum(self._needs_s[robot.row], np.min(others_s, axis=0) if others_s else np.inf)
         gaps_s = np.minimum(gaps_s, FORESIGHT_COSTS.longest_gap_s)
@@ -52,7 +63,10 @@ class Standby(CostTerm):
 
 
 class InDoor(CostTerm):
-    """A goal in a door. A robot that waits there blocks people, and one that dies there blocks the team."""
+    """The cost of a goal in a door. A robot that waits there blocks people, and a robot that fails blocks the team.
+
+    cost = FORBIDDEN if the robot would park in the mouth of a narrow door, in_door for any other goal in a door, else 0
+    """
 
     name = "in_door"
 
@@ -61,9 +75,11 @@ class InDoor(CostTerm):
         self._gaps = find_doors(scene.network.target_links.sight).gaps(scene.model.apart_m)
 
     def cost(self, robot: RobotMoves) -> Floats:
-        """Parking at a narrow door is forbidden. A goal that lies most of a move away is only driven through."""
+        """The cost (c,) of each move. A goal that lies most of a move away is only driven through, not parked at."""
         model = self.scene.model
-        parks = model.mouths.contain(robot.goals) & (robot.lengths_m < THROUGH * model.move_s * robot.kind.speed_m_s)
+        parks = model.mouths.contain(robot.goals) & (
+            robot.lengths_m < PASSING_SHARE * model.move_s * robot.kind.speed_m_s
+        )
         return np.where(parks, FORBIDDEN, FORESIGHT_COSTS.in_door * ~find_clear(robot.goals, self._gaps, 0.0))
 
 
@@ -73,6 +89,7 @@ def _find_bridges(scene: MoveScene) -> list[Bools]:
     positions = scene.network.stops.positions
     chain = scene.standing_chain.tolist()
     sides = [*(linked[stop] for stop in chain), scene.network.reaching(scene.soon.middle[None])[:, 0]]
+
     bridges = []
     for place, stop in enumerate(chain[1:], 1):
         stops = sides[place - 1] & sides[place + 1]

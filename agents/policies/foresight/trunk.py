@@ -1,8 +1,8 @@
-"""The cost term that gives slow robots the posts near the base station.
+"""The cost term that gives slow robots the posts near the base station, on the *trunk* that all chains share.
 
 A robot that is much slower than the person and than its teammates is too late wherever the other terms would call it.
-So it takes a post where it saves the fast robots most relays, wherever the person goes, and stays there like a router.
-It keeps joined to the base station without the fast robots. Otherwise these would have to wait whenever it falls
+So it takes the post at which it saves the fast robots most relays, wherever the person goes, and stays there like a
+router. It stays joined to the base station without the fast robots. Otherwise they would have to wait whenever it falls
 behind.
 """
 
@@ -21,32 +21,39 @@ from planning.arrays import Bools, Floats
 from planning.environment.connectivity import component_labels
 from planning.paths.carving import carve
 
-SLOW: Final = 0.6
-"""A slow robot has less than this share of the speed of the fastest."""
+SLOW_SHARE: Final = 0.6
+"""A slow robot has less than this share of the speed of the fastest robot."""
 
-SECOND: Final = 1.0
-"""Cost of each second to the post. A move has to outweigh a turn and a change of goal."""
+COST_PER_S: Final = 1.0
+"""Cost of each second of driving to the post. It is high enough for a move to outweigh a turn and a change of goal."""
 
-FADES_S: Final = 60.0
-"""A post that takes so long to reach counts 1/e. So a robot leaves its post only for a clearly better one."""
+DISCOUNT_S: Final = 60.0
+"""The value of a post falls to 1/e at this driving time. So a robot leaves its post only for a clearly better post."""
 
-LEAST_SAVED: Final = 0.05
-"""A post has to save so many relays on average."""
+LEAST_SAVED_RELAYS: Final = 0.05
+"""Least number of relays that a post has to save on average."""
 
-IN_WAY: Final = 0.5
-"""A post beside a corner counts so much: the shortest paths of the person and of the fast robots lead through it."""
+CORNER_FACTOR: Final = 0.5
+"""Factor for the value of a post beside a corner, where the shortest paths of the person and the fast robots pass."""
 
 SAMPLES: Final = 48
-"""About so many placements stand for wherever the person may go some day. They count as much as the forecast."""
+"""Approximate number of placements that represent all future goals of the person. Together they have the same weight as
+the forecast."""
 
 
 def is_slow(scene: MoveScene, robot: RobotMoves) -> bool:
     """Whether a robot keeps up neither with the person nor with the fastest robots."""
-    return robot.kind.speed_m_s < min(SLOW * scene.model.speed_m_s, scene.target_speed_m_s)
+    return robot.kind.speed_m_s < min(SLOW_SHARE * scene.model.speed_m_s, scene.target_speed_m_s)
 
 
 class TrunkPost(CostTerm):
-    """For a slow robot: the time to its post, and moves after which it needs a fast robot for its own link."""
+    """The cost of a slow robot's driving time to its post, and of a goal at which it needs a fast robot as a relay.
+
+        cost = COST_PER_S · (needs_s - least needs_s of all moves) + (2 · COST_PER_S · move_s if the goal is not joined)
+
+    ``needs_s`` is the driving time from the goal of the move to the post. A goal is joined if it is linked with the
+    base station, directly or over slow robots.
+    """
 
     name = "trunk_post"
 
@@ -56,22 +63,27 @@ class TrunkPost(CostTerm):
         self._posts = self._choose_posts() if self._slow else {}
 
     def cost(self, robot: RobotMoves) -> Floats | None:
-        """None for the other robots."""
+        """The cost (c,) of each move; None for robots that are not slow, or have to charge."""
         if robot not in self._slow:
             return None
+
         scene = self.scene
         links = self.scene.network.links
         others = np.array([scene.model.base, *(one.goals[one.chosen] for one in self._slow if one is not robot)])
         labels = component_labels(links.linked(others, others))
         is_joined = links.linked(others[labels == labels[0]], robot.goals).any(axis=0)
-        costs = np.where(is_joined, 0.0, 2.0 * SECOND * scene.model.move_s)
+        costs = np.where(is_joined, 0.0, 2.0 * COST_PER_S * scene.model.move_s)
+
         if robot.row in self._posts:
             needs_s = self._time_to_post_s(robot)
-            costs += SECOND * (needs_s - needs_s.min())
+            costs += COST_PER_S * (needs_s - needs_s.min())
         return costs
 
     def _time_to_post_s(self, robot: RobotMoves) -> Floats:
-        """After each move, (c,). The path leads round robots that stand nearby: no short move gets past them."""
+        """The driving time (c,) to the post after each move.
+
+        The path leads around robots that stand nearby, because no short move gets past them.
+        """
         post = self._posts[robot.row]
         here = robot.goals[0]
         needs_s = np.sqrt(np.minimum(robot.efforts_s2[:, post], NEVER_S**2), dtype=np.float64)
@@ -82,6 +94,7 @@ class TrunkPost(CostTerm):
         ]
         if not discs or needs_s[0] == 0.0:
             return needs_s
+
         direct = robot.kind.graph.geodesics
         around = carve(direct, discs, 0.5 * robot.apart_m, here[None])
         goal = direct.nearest(self.scene.network.stops.positions[post])
@@ -93,7 +106,13 @@ class TrunkPost(CostTerm):
         return needs_s
 
     def _choose_posts(self) -> dict[int, int]:
-        """Row of a slow robot → its stop. The best pair comes first, and each post is linked with an earlier one.
+        """Row of a slow robot → the stop of its post. Each post is linked with the base station or an earlier post.
+
+        The choice is greedy. The next pair of robot and stop has the greatest
+
+            value = expected number of relays saved · exp(-driving time / DISCOUNT_S)
+
+        Beside a corner, the value is multiplied by ``CORNER_FACTOR``.
 
         Complexity: O(r n² M) for chains of up to r relays, n stops and M positions of the person.
         """
@@ -101,24 +120,28 @@ class TrunkPost(CostTerm):
         network = self.scene.network
         targets, chances = self._destinations()
         beyond = _count_beyond(network.linked, network.reaching(targets))
+
         corners = scene.model.graph.free.reflex_vertices
         stops = network.stops.positions
         is_in_way = KDTree(corners).query(stops)[0] < scene.model.apart_m if len(corners) else False
-        soon = {robot.row: np.exp(-np.sqrt(robot.efforts_s2[0]) / FADES_S) for robot in self._slow}
+        discounts = {robot.row: np.exp(-np.sqrt(robot.efforts_s2[0]) / DISCOUNT_S) for robot in self._slow}
         # A fast robot leaves its post only when it is needed elsewhere. So a slow one relieves it from a stop nearby.
         held = [robot.goals[0] for robot in scene.moves if robot.chosen == 0 and robot not in self._slow]
         is_free = ~scene.model.are_taken(stops, np.reshape(held, (-1, 2)))
+
         needed = beyond[0]
         joined = network.linked[0]
         posts = dict[int, int]()
-        while soon:
+        while discounts:
             saved = np.maximum(needed - beyond, 0.0) @ chances
-            worth = np.where(joined & is_free & (saved >= LEAST_SAVED), saved, 0.0) * np.where(is_in_way, IN_WAY, 1.0)
-            row = max(soon, key=lambda one: float((worth * soon[one]).max()))
-            own = worth * soon.pop(row)
-            if own.max() <= 0.0:
+            is_useful = joined & is_free & (saved >= LEAST_SAVED_RELAYS)
+            values = np.where(is_useful, saved, 0.0) * np.where(is_in_way, CORNER_FACTOR, 1.0)
+            row = max(discounts, key=lambda one: float((values * discounts[one]).max()))
+            discounted = values * discounts.pop(row)
+            if discounted.max() <= 0.0:
                 break
-            post = posts[row] = int(own.argmax())
+
+            post = posts[row] = int(discounted.argmax())
             needed = np.minimum(needed, beyond[post])
             joined = joined | network.linked[post]
         return posts

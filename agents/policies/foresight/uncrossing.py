@@ -1,4 +1,4 @@
-"""Robots whose paths meet exchange their goals, so that nobody has to overtake."""
+"""Lets robots whose paths meet exchange their goals, so that no robot has to overtake another."""
 
 from __future__ import annotations
 
@@ -18,28 +18,36 @@ PARKS_S: Final = 0.7
 
 
 def uncross(scene: MoveScene) -> Ints:
-    """Whose goal each robot takes, (k,). Robots whose paths meet exchange goals if the sum of squared times falls.
+    """For each robot (k,), the row of the robot whose goal it takes.
 
-    Otherwise the first robot in a door would have to wait there for one behind it that goes farther. A robot that stays
-    is only sent on by one that would drive through it. No robot takes a goal where it does not fit, or one that would
-    park it in a narrow door which the other robot would only have driven through.
+    Two robots whose paths meet exchange their goals if that lowers the sum of their squared driving times. Otherwise
+    the first robot in a door would have to wait there for a robot behind it that goes farther. A robot that stays is
+    sent on only by a robot that would drive through it. No robot takes a goal where it does not fit. Nor does it take a
+    goal that would park it in a narrow door which the other robot would only have driven through.
     """
     moves = scene.moves
     own_m = np.array([robot.apart_m for robot in moves])
     apart_m = 0.5 * (own_m[:, None] + own_m)
     goals = np.array([robot.goals[robot.chosen] for robot in moves])
     tracks = scene.tracks(moves)[1:]
+
+    # Find the pairs whose tracks cross at the same moment, or that both drive and whose paths meet at any time.
     through = np.linalg.norm(tracks[:, None] - tracks, axis=3).min(axis=2) < FORESIGHT_COSTS.through * apart_m
     paths = np.concatenate([tracks, goals[:, None]], axis=1)
     going = np.array([robot.chosen > 0 for robot in moves])
     meet = np.linalg.norm(paths[:, None, :, None] - paths[:, None], axis=4).min(axis=(2, 3)) < apart_m
     pairs = np.argwhere(np.triu(through | (meet & going & going[:, None]), 1))
+
     owners = np.arange(len(moves))
     for pair in (*pairs, *pairs):  # one exchange can make another worthwhile
         if going[pair].all() and scene.homeward.keys() & pair.tolist():
             continue  # a robot on its way to charge would be turned back
+
+        # times_s[i][j] is the time of the pair's robot i to the goal of its robot j.
         times_s = [[_time_s(moves[row], goal, scene.team.blocked) for goal in goals[owners[pair]]] for row in pair]
-        if (scene.model.mouths.contain(goals[owners[pair]]) & np.less((times_s[1][0], times_s[0][1]), PARKS_S)).any():
+        is_in_mouth = scene.model.mouths.contain(goals[owners[pair]])
+        would_park = np.less((times_s[1][0], times_s[0][1]), PARKS_S)
+        if (is_in_mouth & would_park).any():
             continue
         if math.hypot(times_s[0][1], times_s[1][0]) < math.hypot(times_s[0][0], times_s[1][1]) - SAME_M:
             owners[pair] = owners[pair[::-1]]
