@@ -1,4 +1,4 @@
-"""What one plan of posts hands on to the next: which posts to keep, and whom to keep covered."""
+"""The state that one plan of posts passes to the next: which posts to keep, and which persons to keep covered."""
 
 from __future__ import annotations
 
@@ -16,28 +16,29 @@ from agents.tracking.target import Target
 from planning.arrays import Floats
 from protocol.messages import Point, RobotTask
 
-RECALLED_S: Final = 3.0
-"""An older memory is void, because another planner has given the goals since."""
+MOST_AGE_S: Final = 3.0
+"""Greatest age of a memory. An older memory is discarded, because another planner has given the goals since."""
 
-LEFT_M: Final = 8.0
-"""A post is remembered if its robot gives it up for one that is so far away."""
+DISTANT_POST_M: Final = 8.0
+"""An abandoned post is remembered if the robot's new post is farther from it than this distance."""
 
-LEFT_S: Final = 10.0
-"""It is remembered for so long."""
+ABANDONED_POST_S: Final = 10.0
+"""Time for which an abandoned post is remembered."""
 
 AT_GOAL_M: Final = 0.4
-"""A robot that is so near to the goal of its task has arrived."""
+"""A robot within this distance of the goal of its task has arrived."""
 
 
 @dataclass(frozen=True, eq=False)
 class CoverMemory:
-    """What one plan hands on to the next. Times are mission time."""
+    """The state that one plan of posts passes to the next. Times are mission time."""
 
     demands: Mapping[str, Demand] = field(default_factory=dict)
-    """Of each person, by falling priority."""
+    """Person → their demand, by falling priority."""
     posts: Mapping[str, Point] = field(default_factory=dict)
+    """Robot → its post; metres, map frame."""
     left: Mapping[str, tuple[Point, float]] = field(default_factory=dict)
-    """Robot → the post that it has lately given up for a distant one, and when."""
+    """Robot → the post that it has lately abandoned for a distant post, and when."""
     weak_s: float = -math.inf
     """When the first person's own link last had no margin to spare."""
 
@@ -45,8 +46,9 @@ class CoverMemory:
 def recall(request: PlanRequest) -> CoverMemory:
     """The memory of the last plan of posts, with the posts that the robots have really been given."""
     memory = request.memory.of_posts if isinstance(request.memory.of_posts, CoverMemory) else CoverMemory()
-    if not any(request.time_s < one.time_s + RECALLED_S for one in memory.demands.values()):
+    if not any(request.time_s < one.time_s + MOST_AGE_S for one in memory.demands.values()):
         return CoverMemory(posts={one.robot: one.goal for one in request.in_mode(Mode.AT_POST)})
+
     # Robots that cannot pass each other may have swapped their posts.
     placements = () if request.previous is None else request.previous.placements
     taken = {one.robot: one.position for one in placements if one.robot in memory.posts}
@@ -72,19 +74,22 @@ def all_stand(request: PlanRequest) -> bool:
 
 def note_posts(memory: CoverMemory, posts: Mapping[str, Point], now_s: float) -> CoverMemory:
     """The memory with the robots' new posts; metres, map frame."""
-    left = {name: one for name, one in memory.left.items() if now_s < one[1] + LEFT_S}
-    left |= {name: (at, now_s) for name, at in memory.posts.items() if math.dist(at, posts.get(name, at)) > LEFT_M}
+    left = {name: one for name, one in memory.left.items() if now_s < one[1] + ABANDONED_POST_S}
+    left |= {
+        name: (at, now_s) for name, at in memory.posts.items() if math.dist(at, posts.get(name, at)) > DISTANT_POST_M
+    }
     return replace(memory, posts=posts, left=left)
 
 
 def list_covered(request: PlanRequest, memory: object) -> list[Floats]:
-    """The groups of positions (m, 2) that must stay covered, given the memory of a plan of posts, if that is in force.
+    """The groups of positions (m, 2) that must stay covered. ``memory`` is that of the plan of posts, if any.
 
-    Nobody holds robots back from a person before them who is in need.
+    The list ends at the first person in need. So persons of lower priority do not hold robots back from that person.
     """
     if not isinstance(memory, CoverMemory) or any(one.name not in memory.demands for one in request.targets):
         persons = takewhile(lambda one: is_linked(one, request) and not one.is_meeting_place, request.targets)
         return [guess_positions(one) for one in persons if one.track or one.announced_path]
+
     kept: list[Floats] = []
     for person in request.targets:
         kept += (demand := memory.demands[person.name]).kept

@@ -1,4 +1,8 @@
-"""The posts and spots of one floor, and their links by what the team knows of its radio."""
+"""Chooses the candidate posts of one floor, and caches their links to each other and to the floor's spots.
+
+A *post* is a position at which a robot stops. A *spot* is a sample point of the floor at which a person may need a
+link.
+"""
 
 from __future__ import annotations
 
@@ -17,28 +21,29 @@ from planning.trees.relays import count_links
 from planning.world.doorways import find_doors
 from protocol.messages import Point
 
-POSTS: Final = 500
-"""Posts are so far apart that a floor has at most about so many."""
+MOST_POSTS: Final = 500
+"""Approximate greatest number of candidate posts on a floor. It sets their spacing."""
 
-MOST_FLOOR: Final = 0.9
-"""The length of the chain that a floor needs is that for this share of it."""
+REACHED_SHARE: Final = 0.9
+"""Share of the candidate posts that a chain must reach for its robots to count as enough for the floor."""
 
 
 def find_in_the_way(roadmap: Roadmap, places: Floats) -> Bools:
-    """At which of some places (n, 2) a robot would block a door or stairs."""
+    """At which of ``places`` (n, 2) a robot would block a door or stairs."""
     lanes = find_doors(roadmap.world.likely).lanes(roadmap.team.envelope.clear_radius_m)
     is_clear = find_clear(np.array(places), np.ascontiguousarray(lanes), 0.0)
     return np.asarray(~is_clear | roadmap.graph.free.space.are_on_steps(places))
 
 
 def choose_posts(roadmap: Roadmap) -> Ints:
-    """The rows of those placements that serve as posts: no two close together, and those in doors only where needed."""
+    """The rows of the placements that serve as candidate posts. They are spread out, and avoid doors if possible."""
     graph = roadmap.graph
     is_left = ~graph.free.space.are_on_steps(graph.positions)
     ranks = -graph.visible.sum(axis=1) + len(graph.positions) * find_in_the_way(roadmap, graph.positions)
-    apart_m = 0.8 * math.sqrt(graph.free.area / POSTS)
+    apart_m = 0.8 * math.sqrt(graph.free.area / MOST_POSTS)
+
     rows = []
-    for row in np.argsort(ranks, kind="stable").tolist():  # those that see most go first
+    for row in np.argsort(ranks, kind="stable").tolist():  # placements that see most go first
         if is_left[row]:
             rows.append(row)
             is_left &= ~(graph.visible[row] & (cdist(graph.positions[[row]], graph.positions)[0] < apart_m))
@@ -49,9 +54,9 @@ class CoverTables:
     """The links of p posts under one link model. Positions are metres in the map frame.
 
     Args:
-        roadmap: has the floor and its spots.
-        posts: (p, 2).
-        belief: has that model.
+        roadmap: provides the floor and its spots.
+        posts: (p, 2), the candidate posts.
+        belief: provides the link model.
     """
 
     def __init__(self, roadmap: Roadmap, posts: Floats, belief: LinkBelief) -> None:
@@ -66,7 +71,7 @@ class CoverTables:
 
     @cached_property
     def model_db(self) -> Floats:
-        """(p, p): what the model says of the margins between the posts."""
+        """(p, p): the margins between the posts, by the link model."""
         rows, columns = np.triu_indices(len(self._posts))
         found = np.empty((len(self._posts), len(self._posts)))
         found[rows, columns] = found[columns, rows] = self.links.expected_margins_db(*self._posts[[rows, columns]])
@@ -74,12 +79,12 @@ class CoverTables:
 
     @cached_property
     def robots_needed(self) -> int:
-        """How many robots make a chain whose last one stands almost anywhere."""
+        """Number of robots with which a chain can end at almost any post (``REACHED_SHARE``)."""
         hops = self._hops
-        return 1 + int(np.quantile(hops[hops >= 0], MOST_FLOOR, method="lower")) if (hops >= 0).any() else 0
+        return 1 + int(np.quantile(hops[hops >= 0], REACHED_SHARE, method="lower")) if (hops >= 0).any() else 0
 
     def robots_to(self, position: Point) -> int:
-        """How many robots make a chain whose last one stands near a position; 0 if no chain gets there."""
+        """Number of robots in a chain whose last robot stands near a position; 0 if no chain gets there."""
         away_m = cdist([position], self._posts)[0]
         is_seen = self.drawn.in_sight.between(np.array([position]), self._posts)[0]
         return 1 + max(int(self._hops[np.lexsort((away_m, ~is_seen))[0]]), -1)
@@ -91,7 +96,7 @@ class CoverTables:
         return count_links(linked, self.links.linked([self._base], self._posts)[0])
 
     def posts_cover(self, columns: Ints) -> Floats:
-        """The chance (p, n) that each post covers each of some spots of the floor."""
+        """The chance (p, n) that each post covers each of the n spots with the indices ``columns``."""
         if len(new := columns[~self._has_column[columns]]):
             self._covers[:, new] = self._cover(self._posts, self._spots[new])
             self._has_column[new] = True

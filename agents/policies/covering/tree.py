@@ -1,4 +1,11 @@
-"""Reads the chains to the persons off the robots' goals."""
+"""Derives the chains from the base station to the persons, once the robots have their goals.
+
+Each chain is a cheapest path. With ``chance`` as the probability that a link holds, the link costs
+
+    HOP_COST - ln(chance + 1e-6) + (HOMEWARD_COST if one of its ends has to charge)
+
+A link of the previous plan has ``KEPT_HOP_COST`` in place of ``HOP_COST``, so a chain changes only for a better chain.
+"""
 
 from __future__ import annotations
 
@@ -15,34 +22,40 @@ from agents.policies.covering.demand import Demand
 from agents.policies.request import PlanRequest
 from protocol.messages import Branch, ChainReason, Placement, Plan, Point, Router
 
-HOP = 0.1
-KEPT_HOP = 0.02
-"""The cost of a link in a chain, beside the logarithm of its chance; and that of a link which a chain has now."""
+HOP_COST = 0.1
+"""Fixed cost of a new link in a chain."""
+KEPT_HOP_COST = 0.02
+"""Fixed cost of a link that the previous plan has already."""
 
-HOMEWARD: Final = 0.5
-"""What a link costs more if one of its ends has to charge."""
+HOMEWARD_COST: Final = 0.5
+"""Extra cost of a link if one of its ends is a robot that has to charge."""
 
-COVERED: Final = 0.1
-"""Posts leave a person out if they cover them with a smaller chance."""
+LEAST_COVER_CHANCE: Final = 0.1
+"""A person whom the posts cover with a smaller chance is reported as at risk or given up."""
 
 
 def read_tree(team: Team, request: PlanRequest, demands: Mapping[str, Demand], goals: Mapping[str, Point]) -> Plan:
-    """The plan whose chains are the routes that will lose least. A chain changes only for a better one.
+    """The plan with these goals, whose chains are the routes that will lose the fewest packets.
 
-    ``goals`` are metres in the map frame. A robot that has to charge relays from where it is, while no other can.
+    ``goals`` are metres in the map frame. A robot that has to charge relays from its current position while no other
+    robot can.
     """
     routers = request.links.working_routers
     persons = {name: tuple(one.middle.tolist()) for name, one in demands.items()}
     members = {team.base: team.base_position, **goals, **routers, **persons}
     members |= {name: request.onset.places[name] for name in request.homeward if name in goals}
     places = np.array([*members.values()])
+
     before = () if request.previous is None else request.previous.edges
     chances = request.belief.cover(places, places)
     graph: nx.DiGraph[str] = nx.DiGraph()
-    for (i, one), (j, other) in combinations(enumerate(members), 2):
-        cost = (KEPT_HOP if (one, other) in before or (other, one) in before else HOP) - math.log(chances[i, j] + 1e-6)
-        cost += HOMEWARD * (one in request.homeward or other in request.homeward)
-        graph.add_edges_from((ends for ends in ((one, other), (other, one)) if ends[0] not in persons), weight=cost)
+    for (i, first), (j, second) in combinations(enumerate(members), 2):
+        is_kept = (first, second) in before or (second, first) in before
+        cost = (KEPT_HOP_COST if is_kept else HOP_COST) - math.log(chances[i, j] + 1e-6)
+        cost += HOMEWARD_COST * (first in request.homeward or second in request.homeward)
+        directions = ((first, second), (second, first))
+        graph.add_edges_from((ends for ends in directions if ends[0] not in persons), weight=cost)
+
     routes = nx.single_source_dijkstra_path(graph, team.base)
     edges = tuple(dict.fromkeys(edge for name in persons for edge in pairwise(routes[name])))
     relays = [name for _, name in edges if name in goals]
@@ -54,7 +67,7 @@ def read_tree(team: Team, request: PlanRequest, demands: Mapping[str, Demand], g
         radios = np.array([team.base_position, *goals.values(), *joined])
         if (
             name == request.targets[0].name
-            or request.belief.cover(radios, demands[name].guesses).max(axis=0).mean() >= COVERED
+            or request.belief.cover(radios, demands[name].guesses).max(axis=0).mean() >= LEAST_COVER_CHANCE
         ):
             return "kept"
         return "given_up" if demands[name].is_overdue else "at_risk"
