@@ -1,6 +1,7 @@
-"""By which rule does a leader decide who stands where?
+"""By which rule does a leader decide where each robot stands?
 
-Start with :mod:`agents.policies.policy`. What a policy of somebody else's needs can be imported from here.
+That rule is the *policy*. Start with :mod:`agents.policies.policy`. This package exports all names that you need to
+write a policy of your own.
 """
 
 from agents.policies.abilities import Abilities

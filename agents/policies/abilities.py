@@ -1,4 +1,4 @@
-"""What a policy says of itself. The tables for planning depend on it."""
+"""The features that a policy declares to handle itself. They decide which planning tables are built."""
 
 from __future__ import annotations
 
@@ -23,5 +23,5 @@ class Abilities:
     is_steady: bool = False
     """Whether the policy's result changes only when persons or robots move. The leader then calls it less often."""
     pursues_s: float = SEARCH.leave_s
-    """For how long after the last range measurement the policy goes on following the person. After that time, all
+    """Time after the last range measurement for which the policy goes on following the person. After that time, all
     robots search for the person."""

@@ -1,4 +1,7 @@
-"""What a site needs of a planner of whole chains. :mod:`agents.peer.planners` hands in that of the thesis."""
+"""The interface through which a :class:`~agents.policies.site.Site` calls a planner of whole relay chains.
+
+:mod:`agents.peer.planners` supplies the planner of the thesis.
+"""
 
 from __future__ import annotations
 
@@ -16,22 +19,22 @@ class ChainPlanner(Protocol):
     """Plans chains between the base station and one person. Positions are metres in the map frame."""
 
     graph: PlacementGraph
-    """Where relays can stand, with the links that need no router."""
+    """The candidate positions of relays, with the links that need no router."""
     links: LinkModel
-    """Says which positions are linked without a router."""
+    """Tells which positions are linked without a router."""
     routing: RoutedChain
     """Finds the routers that a chain runs over."""
 
     def cheapest_relays(
         self, agent: Whereabouts, robots: Mapping[str, Point], standing: Sequence[str], obstacles: Sequence[Point], /
     ) -> dict[str, Point] | None:
-        """The relays of the cheapest chain, from the base station outward; None if these robots make none.
+        """The relays of the cheapest chain, from the base station outward; None if the robots cannot form a chain.
 
-        ``standing`` names the present relays in that order, and no relay is posted at one of the ``obstacles``.
+        ``standing`` names the current relays in that order. No relay is posted at one of the ``obstacles``.
         """
 
     def relays_for(self, aim: Aim, /) -> int:
-        """Least number of relays that reach an aim; ``NO_CHAIN`` if no chain does."""
+        """Least number of relays of a chain that reaches the positions of an aim; ``NO_CHAIN`` if no chain does."""
 
     def plan(
         self, agent: Whereabouts, robots: Mapping[str, Point], previous: Plan | None, obstacles: Sequence[Point], /

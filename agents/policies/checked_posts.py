@@ -1,4 +1,4 @@
-"""Asks a policy, checks its answer, and makes a plan of it."""
+"""Calls a policy, checks the goals (*posts*) that it returns, and completes them to a plan."""
 
 from __future__ import annotations
 
@@ -19,59 +19,64 @@ from protocol.messages import ChainReason, Placement, Plan, Point
 
 
 class UnfitPosts(ValueError):
-    """A policy's answer cannot be ordered. The text is a sentence with a remedy."""
+    """The result of a policy cannot be sent to the robots. The text says what is wrong and how to correct it."""
 
 
 def ask_policy(policy: Policy, site: Site, situation: Situation, *, moves_kept_goals: bool = True) -> PlannedPosts:
-    """A policy's answer, with a plan that gives each robot exactly one position.
+    """Call a policy, and return its result with a plan that gives each robot exactly one position.
 
     A robot that the policy leaves out keeps its goal. With ``moves_kept_goals``, that goal too is moved to a free
     position when the person or another robot's goal comes near it.
 
     Raises:
-        UnfitPosts: the answer has another form, or names a robot that takes no part, a position where none can stand,
-            or a relay that does not see the one before.
+        UnfitPosts: the result has the wrong type, names a robot that is not available, has a position where no robot
+            can stand, or has a relay without a link to the previous relay.
         FailedPolicy: the policy raises an exception.
     """
     check = _Check(policy, site, moves_kept_goals=moves_kept_goals)
     posts = check.ask(situation)
-    return (
-        posts
-        if isinstance(posts, PlannedPosts)
-        else PlannedPosts.of(check.complete(posts, situation), attended=posts.attended)
-    )
+    if isinstance(posts, PlannedPosts):
+        return posts
+    return PlannedPosts.of(check.complete(posts, situation), attended=posts.attended)
 
 
 class _Check:
+    """Calls one policy on one site, and checks its result."""
+
     def __init__(self, policy: Policy, site: Site, *, moves_kept_goals: bool) -> None:
         self._policy = policy
         self._site = site
         self._moves_kept_goals = moves_kept_goals
-        self._who = f"the policy {name_policy(type(policy))}"
+        self._label = f"the policy {name_policy(type(policy))}"
 
     def complete(self, posts: Posts, situation: Situation) -> Plan:
-        """The plan of posts that a policy has given without one."""
+        """Build the plan for posts that a policy has returned without a plan."""
         site = self._site
         relays = {name: self._checked(name, place, situation) for name, place in posts.relays.items()}
-        row = [site.base, *relays.values()]
-        if posts.relays == situation.relays:  # the last chain, which a death or a shut door may have broken
-            whole = [*takewhile(lambda pair: site.joins(*pair), pairwise(row))]
-            relays = dict(islice(relays.items(), len(whole)))
-            row = row[: 1 + len(whole)]
+        members = [site.base, *relays.values()]
+
+        # The policy repeats the previous chain. A failed robot or a shut door may have broken it, so cut it at the gap.
+        if posts.relays == situation.relays:
+            intact_links = [*takewhile(lambda pair: site.joins(*pair), pairwise(members))]
+            relays = dict(islice(relays.items(), len(intact_links)))
+            members = members[: 1 + len(intact_links)]
             posts = Posts(relays, posts.spares)
-        for (before, place), name in zip(pairwise(row), relays, strict=True):
+
+        for (before, place), name in zip(pairwise(members), relays, strict=True):
             if not site.joins(before, place):
                 lacks = "out of reach of" if site.environment.line_of_sight(before, place) else "out of sight of"
                 raise UnfitPosts(
-                    f"{self._who} sends {name} to {self._name_place(place)}, {lacks} the previous chain member at "
+                    f"{self._label} sends {name} to {self._name_place(place)}, {lacks} the previous chain member at "
                     f"{self._name_place(before)}: choose positions that see each other, as Site.chain does"
                 )
+
         placements = [Placement(robot=name, position=place) for name, place in relays.items()]
         placements += self._spares(situation, posts, relays.values())
-        reaches = site.joins(row[-1], situation.agent)
+
+        reaches = site.joins(members[-1], situation.agent)
         if reaches:
-            row.append(situation.agent)
-        weights = [float(site.links.direct_weights(one, [other])[0]) for one, other in pairwise(row)]
+            members.append(situation.agent)
+        weights = [float(site.links.direct_weights(one, [other])[0]) for one, other in pairwise(members)]
         edges, routers = site.routing.links([*relays.items()], situation.whereabouts if reaches else None)
         needed = site.relays_needed(situation.whereabouts)
         return Plan(
@@ -84,64 +89,72 @@ class _Check:
         )
 
     def ask(self, situation: Situation) -> Posts:
-        """The policy's answer, if it has the right form."""
+        """Call the policy, and check the types in its result."""
         try:
             posts: object = self._policy.plan(situation)
         except Exception as problem:
             place = locate(type(self._policy), problem)
-            raise FailedPolicy(f"{place}: {self._who} raised {type(problem).__name__}: {problem}") from problem
+            raise FailedPolicy(f"{place}: {self._label} raised {type(problem).__name__}: {problem}") from problem
+
         if not isinstance(posts, Posts):
-            raise UnfitPosts(f"{self._who} returns {reprlib.repr(posts)}: return Posts(relays, spares) from plan")
+            raise UnfitPosts(f"{self._label} returns {reprlib.repr(posts)}: return Posts(relays, spares) from plan")
         parts: dict[str, object] = {"relays": posts.relays, "spares": posts.spares}
         for part, places in parts.items():
             if not isinstance(places, Mapping):
                 raise UnfitPosts(
-                    f"{self._who} gives {reprlib.repr(places)} as {part}: give a dict from the name of a robot to its "
-                    "position, such as {'robot1': (5.0, 11.0)}"
+                    f"{self._label} gives {reprlib.repr(places)} as {part}: give a dict from the name of a robot to "
+                    "its position, such as {'robot1': (5.0, 11.0)}"
                 )
         return posts
 
     def _spares(self, situation: Situation, posts: Posts, taken: Iterable[Point]) -> list[Placement]:
-        """A place for each robot that is no relay. A goal that may be moved is clear of all others."""
-        sent = {} if situation.previous is None else {it.robot: it.position for it in situation.previous.placements}
+        """A position for each robot that is not a relay. A goal that may be moved is kept clear of all others."""
+        sent = (
+            {}
+            if situation.previous is None
+            else {placement.robot: placement.position for placement in situation.previous.placements}
+        )
         occupied = [*taken, *situation.obstacles]
         found = []
         for name, here in situation.robots.items():
             if name in posts.relays:
                 continue
-            wish = self._checked(name, posts.spares.get(name, sent.get(name, here)), situation)
+            wanted = self._checked(name, posts.spares.get(name, sent.get(name, here)), situation)
             may_move = self._moves_kept_goals or name in posts.spares
-            place = self._clear(wish, [*occupied, situation.agent], here) if may_move else wish
+            place = self._clear(wanted, [*occupied, situation.agent], here) if may_move else wanted
             occupied.append(place)
             found.append(Placement(robot=name, position=place, spare=True))
+
         if unknown := posts.spares.keys() - situation.robots.keys():
             raise self._unknown(min(unknown), situation)
         return found
 
-    def _clear(self, wish: Point, occupied: list[Point], here: Point) -> Point:
-        """The wish, or the place nearest to it that is clear of all others; where the robot is if none is."""
+    def _clear(self, wanted: Point, occupied: list[Point], here: Point) -> Point:
+        """The position nearest to ``wanted`` that is clear of ``occupied``; ``here`` if there is none."""
         graph = self._site.placements
-        order = np.argsort(graph.distances_from(wish), kind="stable")
-        for place in chain([wish], (self._site.inside(graph.positions[row]) for row in order)):
+        order = np.argsort(graph.distances_from(wanted), kind="stable")
+        for place in chain([wanted], (self._site.inside(graph.positions[row]) for row in order)):
             if all(math.dist(place, other) >= self._site.apart_m for other in occupied):
                 return place
         return here
 
     def _checked(self, name: str, place: Point, situation: Situation) -> Point:
-        """A place where a robot of the team can stand, from a policy that may answer anything."""
+        """Validate a goal from the policy, which may be any object. Returns the nearest position for a robot."""
         if name not in situation.robots:
             raise self._unknown(name, situation)
         try:
             x, y = (float(value) for value in place)
         except (TypeError, ValueError) as problem:
             raise UnfitPosts(
-                f"{self._who} sends {name} to {reprlib.repr(place)}, which is not a position: give (x, y) in metres"
+                f"{self._label} sends {name} to {reprlib.repr(place)}, which is not a position: give (x, y) in metres"
             ) from problem
+
         inside = self._site.inside((x, y)) if math.isfinite(x + y) else (math.inf, math.inf)
         is_near = math.dist(inside, (x, y)) <= self._site.placements.radius_m
-        if not (is_near or (math.isfinite(x + y) and self._site.may_be_floor((x, y)))):
+        is_accepted = is_near or (math.isfinite(x + y) and self._site.may_be_floor((x, y)))
+        if not is_accepted:
             raise UnfitPosts(
-                f"{self._who} sends {name} to {self._name_place((x, y))}, where no robot can stand: choose a "
+                f"{self._label} sends {name} to {self._name_place((x, y))}, where no robot can stand: choose a "
                 "placement, or a position that Site.inside returns"
             )
         return inside
@@ -152,5 +165,5 @@ class _Check:
 
     def _unknown(self, name: str, situation: Situation) -> UnfitPosts:
         return UnfitPosts(
-            f"{self._who} sends {name}, which is not available: choose among {', '.join(situation.robots)}"
+            f"{self._label} sends {name}, which is not available: choose among {', '.join(situation.robots)}"
         )

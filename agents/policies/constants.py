@@ -1,10 +1,10 @@
-"""What all policies assume of chains and of a person's reach.
+"""Constants that all policies share: the cost of a chain, and how far a person may walk.
 
-Each field says what it does and where it comes from; its unit stands in its name. *Chosen* means set by judgement, not
-measured. *Computed* means that it follows from something else, which is named.
+Each field says what it does and where its value comes from; its unit is in its name. *Chosen* means set by judgement,
+not measured. *Computed* means that the value follows from another quantity, which is named.
 
-Tolerances of arithmetic are no choices; they stand where they are used. Planners read :data:`DEPLOYMENTS` when they are
-built: a test that wants other values puts another :class:`DeploymentConstants` in its place before.
+Numerical tolerances are defined where they are used. Planners read :data:`DEPLOYMENTS` when they are built. A test that
+needs other values replaces it with another :class:`DeploymentConstants` before it builds a planner.
 """
 
 from __future__ import annotations
@@ -14,33 +14,34 @@ from dataclasses import dataclass, field
 
 @dataclass(frozen=True, slots=True)
 class ChainConstants:
-    """What a chain costs, and for what places chains are made (:mod:`agents.thesis.deployments.proposals`)."""
+    """The cost of a chain, and where proposed chains lead (:mod:`agents.thesis.deployments.proposals`)."""
 
     metres_per_weight: float = 3.0
-    """Metres of driving that are worth a virtual weight of 1 (thesis eq. 25-26). Chosen."""
+    """Metres of driving that cost as much as a virtual weight of 1 (thesis eq. 25-26). Chosen."""
     relay_m: float = 1.5
     """Extra metres of driving that are accepted to save a relay, besides what its link costs. Chosen."""
     lateness: float = 3.0
     """Factor for metres that a robot drives while the person already needs that robot at its post. Chosen."""
     unseen_m: float = 60.0
-    """Penalty in metres of driving if the last relay sees none of its aim. Chosen: high, so that sight comes first."""
+    """Penalty, in metres of driving, if the last relay sees none of the positions that it should see. Chosen: high, so
+    that sight comes first."""
     previews_m: tuple[float, ...] = (0.0, 1.5, 4.0, 8.0, 16.0)
     """How far ahead on the person's announced path each proposed chain reaches. Chosen."""
     piece_m: float = 0.5
     """Spacing of the points on a path at which the planner checks that a chain's end sees the person. Chosen."""
     keeping_s: float = 0.3
-    """A proposal replaces the standing chain only if it holds so many seconds longer. Chosen."""
+    """A proposed chain replaces the current chain only if it holds longer by at least this time. Chosen."""
     transmission_s: float = 0.5
-    """Seconds of a chain that one transmission fewer for each packet is worth, if radio weighs the links. Chosen: a
-    link that takes four gives way to two good ones."""
+    """Value of saving one transmission for each packet, in seconds for which a chain holds. It applies if links are
+    weighted by radio. Chosen: two good links then replace a link that needs four transmissions."""
     most_cells: int = 6000
-    """Cells of a map that relays can stand in, at most. Computed: a matrix over pairs of so many takes
-    0.29 GB, and both placement graph and planner keep one."""
+    """Greatest number of map cells in which relays can stand. Computed: a matrix over all pairs of these cells takes
+    0.29 GB, and both the placement graph and the planner keep such a matrix."""
 
 
 @dataclass(frozen=True, slots=True)
 class ReachConstants:
-    """Where a person who announces nothing may go (:mod:`agents.policies.reachable_ways`)."""
+    """Constants for the possible paths of a person who announces no path (:mod:`agents.policies.reachable_ways`)."""
 
     unknown: int = 100
     """Number of positions that represent the whole map before the first range. Chosen."""
@@ -58,8 +59,8 @@ class ReachConstants:
     staying: int = 4
     """Greatest number of positions in the estimate at which the person may stay. Chosen."""
     insistence: float = 2.0
-    """For a person at top speed, a path straight ahead is e to this power times as likely as one at right angles.
-    Chosen."""
+    """For a person at top speed, a path straight ahead is exp(``insistence``) times as likely as a path at right
+    angles. Chosen."""
     heading_m: float = 1.5
     """The direction of a path is measured after this distance. Paths that end closer together count as one. Chosen."""
 
@@ -71,7 +72,7 @@ class DeploymentConstants:
     chain: ChainConstants = field(default_factory=ChainConstants)
     reach: ReachConstants = field(default_factory=ReachConstants)
     apart_m: float = 0.1
-    """Least free distance between any two discs at their goals. Chosen: far more than rounding."""
+    """Least gap between the discs of any two robots at their goals. Chosen: far more than rounding errors."""
 
 
 DEPLOYMENTS = DeploymentConstants()

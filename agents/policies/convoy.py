@@ -1,4 +1,4 @@
-"""The convoy: the cheapest chain for where the person is now, and all other robots go along with the person."""
+"""The convoy policy: the cheapest chain to the person's current position, while all other robots follow the person."""
 
 from __future__ import annotations
 
@@ -8,20 +8,20 @@ from protocol.messages import Point
 
 
 class Convoy:
-    """Ignores where the person may go. At each corner, a robot is there that can become the next relay."""
+    """A policy without a forecast. The spares follow the person, so one of them is at each corner to become a relay."""
 
     def __init__(self, site: Site) -> None:
         self._site = site
 
     def plan(self, situation: Situation) -> Posts:
-        """Post the cheapest chain's relays, or keep the present ones if there is none. The others follow the person."""
+        """Post the cheapest chain's relays, or keep the current relays if there is no chain. The spares follow."""
         relays = self._site.chain(situation, situation.agent)
         if relays is None:
             relays = self._find_joined(situation)
         return Posts(relays, {name: situation.agent for name in situation.robots if name not in relays})
 
     def _find_joined(self, situation: Situation) -> dict[str, Point]:
-        """The present relays up to the first gap, which a relay that has dropped out or a new wall may have left."""
+        """The current relays up to the first gap. A failed relay or a new wall may have opened such a gap."""
         joined = {}
         last = self._site.base
         for name, position in situation.relays.items():

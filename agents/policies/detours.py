@@ -1,6 +1,7 @@
-"""How far robots have to drive when others that no longer move block a door or a passage.
+"""Shortest paths for robots when other robots that no longer move block a door or a passage.
 
-The map keeps such a passage, because there are teammates on both sides of it. Only the lengths of paths change.
+The map keeps such a passage, because there are teammates on both sides of it. Only the lengths of paths change. A
+*placement* is a candidate position for a relay.
 """
 
 from __future__ import annotations
@@ -23,33 +24,38 @@ from planning.world.corrected_floor import floor_like
 from protocol.messages import Capsule, Point
 
 Blocked: TypeAlias = tuple[Capsule, ...]
-"""The ground of the robots that do not move; metres, map frame."""
+"""The reserved areas of the robots that do not move; metres, map frame."""
 
-KEPT_POINTS: Final = 1024
+CACHED_STARTS: Final = 1024
+"""Number of start positions for which the path lengths to all placements are cached."""
 
 INSIDE_M: Final = 0.02
+"""A position outside the remaining free space is moved this far inside its border."""
 
 
 @lru_cache(maxsize=8)
 def find_detours(kind: RobotKind, blocked: Blocked) -> Detours | None:
-    """The paths of one kind of robot past some ground; None if that closes no passage."""
+    """The shortest paths of one kind of robot around the blocked areas; None if these areas close no passage."""
     if not blocked:
         return None
+
     grown = (
-        shapely.buffer(shapely.LineString([one[:2], one[2:4]]), one[4] + kind.clear_radius_m, quad_segs=4)
-        for one in blocked
+        shapely.buffer(shapely.LineString([area[:2], area[2:4]]), area[4] + kind.clear_radius_m, quad_segs=4)
+        for area in blocked
     )
     free = kind.graph.free.polygon
     shapes = shapely.get_parts(shapely.union_all([*grown])).tolist()
+
     # An obstacle closes a passage if the floor touches it on separate sides.
-    closing = [one for one in shapes if shapely.get_num_geometries(shapely.line_merge(one.boundary & free)) > 1]
+    closing = [area for area in shapes if shapely.get_num_geometries(shapely.line_merge(area.boundary & free)) > 1]
     return Detours(kind.graph, shapely.union_all(closing)) if closing else None
 
 
 def find_path(kind: RobotKind, start: Point, goal: Point, blocked: Blocked) -> Floats:
     """The path (m, 2) that a robot takes between the free points nearest to two positions.
 
-    It leads round the blocked passages if it can, and else up to them. It is only the start if the floor has no path.
+    The path leads around the blocked passages if that is possible. Otherwise it is the shortest path on the unblocked
+    floor. If the floor has no path at all, the result has only the start.
     """
     geodesics = kind.graph.geodesics
     if not geodesics.joins(start, goal):
@@ -62,24 +68,25 @@ def find_path(kind: RobotKind, start: Point, goal: Point, blocked: Blocked) -> F
 
 
 class Detours:
-    """Shortest paths in what some obstacles leave of a graph's free space. Positions are metres in the map frame.
+    """Shortest paths in a graph's free space without some closed areas. Positions are metres in the map frame.
 
     Args:
-        graph: N placements.
-        closed: where no robot's centre can be.
+        graph: the N placements and their free space.
+        closed: the areas in which no robot's centre can be.
     """
 
     def __init__(self, graph: PlacementGraph, closed: shapely.Geometry) -> None:
         self._graph = graph
-        self._left = shapely.difference(graph.free.polygon, closed)
-        self._inside = shapely.buffer(self._left, -INSIDE_M, join_style="mitre")
+        self._remaining = shapely.difference(graph.free.polygon, closed)
+        self._inside = shapely.buffer(self._remaining, -INSIDE_M, join_style="mitre")
         self._parts: list[tuple[GeodesicTable, Ints]] = []
-        """For each part of the floor that was asked for, the paths to its placements, and the rows of these."""
-        self.to_placements_m = cache_method(self._to_placements_m, KEPT_POINTS)
-        """The lengths (N,) from a position to the placements; inf where no path leads. Read only."""
+        """For each connected part of the floor that was queried: the paths to its placements, and their rows in the
+        graph."""
+        self.to_placements_m = cache_method(self._to_placements_m, CACHED_STARTS)
+        """The path lengths (N,) from a position to the placements; inf where there is no path. Do not modify them."""
 
     def lengths_m(self, start: Point, ends: Floats) -> Floats:
-        """The lengths (n,) from a position to some others (n, 2); inf where no path leads."""
+        """The path lengths (n,) from ``start`` to each of ``ends`` (n, 2); inf where there is no path."""
         lengths_m = np.full(len(ends), math.inf)
         if (found := self._part_at(start)) is not None:
             geodesics = found[0].geodesics
@@ -88,11 +95,11 @@ class Detours:
         return lengths_m
 
     def length_m(self, start: Point, end: Point) -> float:
-        """The length from one position to the free point nearest to another; inf if no path leads there."""
+        """The path length from ``start`` to the free point nearest to ``end``; inf if there is no path."""
         return float(self.lengths_m(start, np.array([self._pull_inside(end)]))[0])
 
     def paths_from(self, start: Point) -> GeodesicMap:
-        """The shortest paths in the part of the floor that has a position."""
+        """The shortest paths in the connected part of the floor that contains ``start``."""
         return self._graph.geodesics if (found := self._part_at(start)) is None else found[0].geodesics
 
     def _to_placements_m(self, start: Point) -> Floats:
@@ -102,19 +109,20 @@ class Detours:
         return lengths_m
 
     def _pull_inside(self, position: Point) -> Point:
-        if shapely.contains_xy(self._left, *position) or self._inside.is_empty:
+        if shapely.contains_xy(self._remaining, *position) or self._inside.is_empty:
             return position
         x, y = shapely.get_coordinates(shapely.shortest_line(self._inside, shapely.Point(position)))[0].tolist()
         return x, y
 
     def _part_at(self, position: Point) -> tuple[GeodesicTable, Ints] | None:
+        """The path table and the placements' rows for the part of the floor at a position; None if it is invalid."""
         position = self._pull_inside(position)
         placements = self._graph.positions
         for part in self._parts:
             if part[0].geodesics.environment.contains([position])[0]:
                 return part
         try:
-            floor = floor_like(self._graph.free, self._left, position)
+            floor = floor_like(self._graph.free, self._remaining, position)
         except InvalidEnvironment:
             return None
         rows = np.flatnonzero(floor.contains(placements))

@@ -15,9 +15,10 @@ from planning.paths.polyline import tail
 
 
 def expect_whereabouts(roadmap: Roadmap, request: PlanRequest) -> Whereabouts:
-    """Where the target may be at the onset of the request, and where it may go from there."""
+    """Where the person may be when the new plan begins, and where they may go from there."""
     target = request.target
     team = roadmap.team
+
     if target.is_meeting_place:  # no link to the person can be promised
         found = replace(announce(target.announced_path), announced=False)
     elif target.announced_path:
@@ -34,4 +35,5 @@ def expect_whereabouts(roadmap: Roadmap, request: PlanRequest) -> Whereabouts:
             region = roadmap.reachable_ways.likely(region, ranging, silent)
         ways = roadmap.reachable_ways
         found = ways.whereabouts(region, target.drift_m_s, request.lead_s, search_map, request.time_s)
+
     return found.moved(partial(pulled_inside, roadmap.links.sight)) if team.envelope.margin_m else found

@@ -1,4 +1,7 @@
-"""How the planners see each robot: its speed, its size, and the placements that it can reach."""
+"""The planners' model of each robot: its speed, its size, and the placements that it can reach.
+
+A *placement* is a candidate position for a relay.
+"""
 
 from __future__ import annotations
 
@@ -14,25 +17,25 @@ from planning.world.door_radii import SAME_M
 from planning.world.world import World
 
 KEEPS_UP: Final = 0.75
-"""A robot escorts only a person of whose speed it has this share."""
+"""A robot can escort a person only if its top speed is at least this share of the person's."""
 
 
 @dataclass(frozen=True)
 class RobotKind:
-    """Robots that the planners cannot tell apart."""
+    """The properties of a group of robots that the planners treat as equal."""
 
     speed_m_s: float
     clear_radius_m: float
-    """Its radius and its margin."""
+    """The robot's radius plus its margin."""
     braking_s: float
     graph: PlacementGraph
-    """Where it can drive. The placements of all kinds of a team have the same numbers."""
+    """Where the robot can drive. A placement has the same index in the graphs of all kinds of a team."""
     climb_m_s: float | None = None
-    """Its pace on stairs; None if it takes none."""
+    """The robot's speed on stairs; None if it cannot climb stairs."""
 
     @property
     def stretch(self) -> float:
-        """How many more metres the robot could have driven on the level, for each metre of stairs."""
+        """The time that the robot loses on each metre of stairs, in metres of driving on a level floor."""
         return 0.0 if self.climb_m_s is None else max(self.speed_m_s / self.climb_m_s - 1.0, 0.0)
 
 
@@ -41,10 +44,11 @@ Fleet: TypeAlias = Mapping[str, RobotKind]
 
 
 def alike(team: Team, graph: PlacementGraph) -> Fleet:
-    """The robots of a team as if each were the largest and the slowest, on a graph that is made for that size."""
+    """The fleet in which every robot counts as the largest and the slowest. ``graph`` is made for that size."""
     paces_m_s = [one.climb_m_s for one in team.robots.values()]
     clear_m = team.envelope.clear_radius_m
     climb_m_s = None if None in paces_m_s else min(filter(None, paces_m_s), default=None)
+
     if graph.free.building is not None and climb_m_s is None:
         graph = widen(graph, 0.0, team.base_position, wheels_m=clear_m)
     kind = RobotKind(team.least_robot_speed_m_s, clear_m, team.envelope.braking_s, graph, climb_m_s)
@@ -52,7 +56,9 @@ def alike(team: Team, graph: PlacementGraph) -> Fleet:
 
 
 def each_its_own(team: Team, graph: PlacementGraph, world: World) -> Fleet:
-    """The robots of a team as they are, given the graph of the smallest on the map of the team's lines of sight.
+    """The fleet in which every robot has its own size and speed.
+
+    ``graph`` is the graph of the smallest robot, on the map in which the team's lines of sight are planned.
 
     Raises:
         NothingLeft: a robot has no room near the base station.
@@ -63,6 +69,7 @@ def each_its_own(team: Team, graph: PlacementGraph, world: World) -> Fleet:
         more_m = clear_radius_m - team.envelope.margin_m - graph.radius_m
         if more_m <= SAME_M and not on_wheels:
             return graph
+
         lanes = world.lanes(team.door_radii, clear_radius_m)
         wheels_m = clear_radius_m if on_wheels else None
         return widen(graph, more_m * (more_m > SAME_M), team.base_position, lanes, wheels_m)

@@ -1,14 +1,21 @@
-"""The one test of whether a drive keeps the team's links.
+"""Tests whether the team keeps its links while a robot drives. All planners use this one test.
 
-The leash applies it to the next metres of each robot (:mod:`agents.leading.planner.leash`). The posts, the mender and
-the default policy apply it to whole drives, and avoid goals that the leash would bar.
+The *leash* (:mod:`agents.leading.planner.leash`) applies the test to the next metres of each robot, and holds back a
+robot that fails it. The planner of posts, the mender and the default policy apply it to whole drives, and so avoid
+goals that the leash would forbid.
 
-A step is permitted if each member's best route to the base station stays good by the team's belief, or about as good
-as it is, but for a short dip. A robot that carries others keeps the doubt that its drive adds as a reserve.
+A drive is tested in steps. The margin of a route from the base station is that of its weakest link, by the team's
+belief about links. A step is permitted if the best route to each member of the team satisfies
 
-Links to agents are the hardest to predict, so for them the rule is *make before break*, as in the thesis. A robot on an
-agent's only measured route is *tied* to that agent (:mod:`agents.policies.ties`). It may follow or move up. It drives
-away only when another route is measured to be good, or as far as its link towards the agent stays ample.
+    route_db(step) >= min(GOOD_DB, route_db(now) - SLACK_DB)
+
+A short dip below that limit is permitted too. If the driving robot is a relay, its links count as weaker by the
+uncertainty that the drive adds to them.
+
+Links to persons are the hardest to predict, so for them the rule is *make before break*, as in the thesis. A robot on a
+person's only measured route is *tied* to that person (:mod:`agents.policies.ties`). It may follow the person or come
+nearer. It drives away only when another route is measured to be good, or as far as its link towards the person keeps an
+ample margin.
 """
 
 from __future__ import annotations
@@ -29,65 +36,70 @@ from planning.paths.polyline import length, walk
 from protocol.messages import Point
 
 AHEAD_S: Final = 2.0
-"""A robot's path is judged as far as the robot drives in this time."""
+"""The leash tests the stretch of path that a robot drives in this time, plus ``AHEAD_M``."""
 
 AHEAD_M: Final = 0.6
-"""The path is judged so much farther."""
+"""Length of path that is tested in addition to the distance that a robot drives in ``AHEAD_S``."""
 
 STEPS: Final = 10
-"""That stretch is judged in so many steps."""
+"""Number of steps into which the tested stretch of path is divided."""
 
 SLACK_DB: Final = 1.0
-"""A route that is weak already may get so much weaker."""
+"""Margin that a route may lose although it is weak already."""
 
 DIP_STEPS: Final = 2
-"""A route may be weak for so many steps, as in the shadow of a corner, if it does not fail there."""
+"""Number of steps for which a route may be weak, as in the shadow of a corner, if it does not fail there."""
 
 TRIES: Final = 3
-"""A planner rules out the goals beyond a break so often in one plan."""
+"""Greatest number of times in one plan that a planner excludes the goals beyond a :class:`Break` and tries again."""
 
 
 class Trial(NamedTuple):
-    """What k steps of one robot would do to n radios, of which the first m are members and the others routers."""
+    """The predicted links of n radios at k steps of one robot. The first m radios are members, the rest routers."""
 
     links_db: Floats
     """(k, n, n): the margins of all links."""
     routes_db: Floats
     """(k, n): the least margin on the best route from the base station to each radio."""
     is_weak: Bools
-    """(k, m): whose route gets too weak."""
+    """(k, m): whether the route to each member is too weak at each step."""
     is_exempt: Bools
-    """(k,): the steps that no prediction bars."""
+    """(k,): the steps that are permitted whatever the prediction is."""
 
     def count_permitted(self, is_barred: Bools | bool = False) -> int:
-        """How many steps the robot may take, its position included, if some (k,) are barred for other reasons too."""
+        """Number of steps that the robot may take, counting its current position as the first.
+
+        ``is_barred`` (k,) marks steps that are forbidden for other reasons.
+        """
         is_barred = (self.is_weak.any(axis=1) | is_barred) & ~self.is_exempt
         return 1 + int(np.append(is_barred[1:], True).argmax())
 
 
 class Break(NamedTuple):
-    """Where a robot cannot drive on."""
+    """The point at which a robot has to stop on the path to its goal, because it would break a link."""
 
     robot: str
     beyond: Point
-    """The first step of its path that is barred; metres, map frame."""
+    """The first forbidden step of the robot's path; metres, map frame."""
     left_m: float
-    """How far it is then from its goal."""
+    """The length of the path that remains from the last permitted step to the goal."""
     is_tied: bool = False
-    """Whether a tie stops the robot, so that another robot may pass there."""
+    """Whether a tie to a person stops the robot. Another robot may then still pass that point."""
 
 
 class KeptLinks:
-    """The links of the members that a leader hears, while their robots drive. It has to hear the base station.
+    """Predicts the links among the members that the leader hears, while robots drive.
+
+    The leader must be in contact with the base station.
 
     Args:
-        roadmap: has the robots' paths.
-        request: has the positions, and the belief about links.
-        relays: the planned ones. They and the present ones carry others.
+        roadmap: provides the robots' paths.
+        request: provides the positions, and the belief about links.
+        relays: the planned relays. These robots and the current relays keep a reserve on their links.
 
     Attributes:
-        names: of the m members.
-        places: (n, 2), of the members and then of the routers; metres, map frame.
+        names: the names of the m members.
+        places: (n, 2), the positions of the members and then of the routers; metres, map frame.
     """
 
     def __init__(self, roadmap: Roadmap, request: PlanRequest, relays: Collection[str]) -> None:
@@ -97,57 +109,72 @@ class KeptLinks:
         self._request = request
         self.names = [*heard]
         self.places = np.array([*heard.values(), *request.links.working_routers.values()], dtype=np.float64)
+
         self._links_db = request.belief.between(self.places, self.places).margins_db
         self._base = self.names.index(roadmap.team.base)
         self._routes_db = _find_routes_db(self._links_db[None], self._base)[0]
         self._least_db = np.minimum(GOOD_DB, self._routes_db[: len(heard)] - SLACK_DB)
+
         routes = (request.margins.fewest_hops.get(one.name, ()) for one in request.targets)
         self._relays = {*relays, *(name for route in routes for name in route)}
         self._ties = find_ties(roadmap, request)
 
     def regains_route(self, robot: str, goal: Point) -> bool:
-        """Whether a robot's route by radio is failing, and its goal has a good one.
+        """Whether a robot's radio route to the base station is failing, and would be good at its goal.
 
-        A failing route is not worth keeping. Each step adds doubt, so the test would hold that robot there for good.
+        Such a robot is exempt from the test. Each step adds uncertainty, so the test would hold it in place for ever.
         """
         request = self._request
         if request.links.radio is None or self._routes_db[self.names.index(robot)] >= FAILING_DB:
             return False
+
         joined = self.places[self._routes_db >= GOOD_DB]
         is_weak = request.margins.routes_db.get(robot, 0.0) < GOOD_DB
         return is_weak and bool(request.belief.between(np.array([goal]), joined).holds.any())
 
     def try_steps(self, robot: str, steps: Floats, *, carries: bool = False) -> Trial:
-        """Judge some steps (k, 2) of a robot, from its position on. ``carries``: it does so although it is no relay."""
+        """Predict the links at some steps (k, 2) of a robot. The first step is its current position.
+
+        With ``carries``, the robot keeps the reserve of a relay even if it is not one.
+        """
         request = self._request
         row = self.names.index(robot)
+
         believed = request.belief.between(steps, self.places)
         reserve_db = (carries or robot in self._relays) * (believed.doubts_db - believed.doubts_db[0]).clip(0.0)
         links_db = np.repeat(self._links_db[None], len(steps), axis=0)
         links_db[:, row] = links_db[:, :, row] = believed.margins_db - reserve_db
+
         routes_db = _find_routes_db(links_db, self._base)
         is_weak = routes_db[:, : len(self.names)] < self._least_db
-        # A robot that has just overrun the end of its link is not free to go on, while the reports lag behind.
+
+        # Link reports lag behind. A robot that has just driven out of range, but is still reported, must not drive on.
         route = request.margins.fewest_hops.get(robot)
         if route and {*self.names, *request.links.working_routers}.issuperset(route):
             is_weak[:, row] |= routes_db[:, row] < FAILING_DB
-        # The model is poor within a stairwell, and a robot that waits there bars it. So only measurements stop one.
+
+        # The model is poor within a stairwell, and a waiting robot blocks it. So only measurements stop a robot there.
         is_ample = request.margins.routes_db.get(robot, 0.0) >= AMPLE_DB
         is_exempt = is_ample & np.logical_or.accumulate(request.world.free.space.are_on_stairs(steps))
+
         fails = (is_weak & (routes_db[:, : len(self.names)] < FAILING_DB)).any(axis=1)
         return Trial(links_db, routes_db, is_weak, is_exempt | _find_dips(is_weak.any(axis=1), fails))
 
     def give_up(self, links_db: Floats) -> None:
-        """Let no later trial count on a link that a robot is about to lose on steps with these margins (k, n, n)."""
+        """Lower the stored link margins, so that later trials do not rely on a link that a robot is about to lose.
+
+        ``links_db`` (k, n, n) has the margins at the robot's next steps.
+        """
         worse_db = np.minimum(self._links_db, np.minimum.accumulate(links_db))
         is_joined = (_find_routes_db(worse_db, self._base)[:, : len(self.names)] >= self._least_db).all(axis=1)
         if is_joined.any():
             self._links_db = worse_db[is_joined][-1]
 
     def find_tie_end(self, robot: str, goal: Point, escorts: str | None = None) -> tuple[int, str] | None:
-        """How many steps towards a goal a robot's ties permit, its position included, and whose tie ends them.
+        """The number of steps towards a goal that a robot's ties permit, and the person whose tie sets that limit.
 
-        Returns None if they permit the whole drive. A tie to the agent whom the robot ``escorts`` does not count.
+        The current position counts as the first step. Returns None if the ties permit the whole drive. A tie to the
+        person whom the robot ``escorts`` is ignored.
         """
         if not (ties := [one for one in self._ties.get(robot, ()) if one.agent != escorts]):
             return None
@@ -155,19 +182,25 @@ class KeptLinks:
         steps = self._list_steps(robot, goal)
         count, agent = min((tie.count_steps(self._roadmap, steps), tie.agent) for tie in ties)
 
-        # A robot that waits on a flight bars it. So it waits before the flight, and one that is on it climbs on.
+        # A robot that waits on stairs blocks them. So it waits before the stairs, or climbs on if it is on them.
         level = np.flatnonzero(~self._request.world.free.space.are_on_steps(steps[:count]))
         if count == len(steps) or not len(level):
             return None
         return int(level[-1]) + 1, agent
 
     def drive(self, goals: Mapping[str, Point]) -> Break | None:
-        """Move some robots towards their goals in turns, each as far as it may. Returns the worst break, if any."""
-        free = {name: goal for name, goal in goals.items() if name in self.names}
-        paths = {name: self._list_steps(name, goal) for name, goal in free.items()}
-        exempt = {name for name, goal in free.items() if self.regains_route(name, goal)}
+        """Simulate robots that drive towards their goals in turns, each as far as the test permits.
+
+        Returns the first break that a tie causes, or else the break that is farthest from its goal. Returns None if all
+        robots arrive. The simulation changes :attr:`places`.
+        """
+        heard_goals = {name: goal for name, goal in goals.items() if name in self.names}
+        paths = {name: self._list_steps(name, goal) for name, goal in heard_goals.items()}
+        exempt = {name for name, goal in heard_goals.items() if self.regains_route(name, goal)}
+
         for name, steps in paths.items():
-            if len(steps) > 1 and name not in exempt and (end := self.find_tie_end(name, free[name])) is not None:
+            is_tested = len(steps) > 1 and name not in exempt
+            if is_tested and (end := self.find_tie_end(name, heard_goals[name])) is not None:
                 x, y = steps[end[0]].tolist()
                 return Break(name, (x, y), length(steps[end[0] - 1 :]), is_tied=True)
 
@@ -177,10 +210,12 @@ class KeptLinks:
             for name, steps in paths.items():
                 if len(steps) > 1:
                     trial = self.try_steps(name, steps[: STEPS + 1])
-                    if last := (len(trial.links_db) if name in exempt else trial.count_permitted()) - 1:
+                    permitted = len(trial.links_db) if name in exempt else trial.count_permitted()
+                    if last := permitted - 1:
                         self.places[self.names.index(name)], self._links_db = steps[last], trial.links_db[last]
                         paths[name] = steps[last:]
                         has_moved = True
+
         breaks = (
             Break(name, (steps.item(1, 0), steps.item(1, 1)), length(steps))
             for name, steps in paths.items()
@@ -189,6 +224,7 @@ class KeptLinks:
         return max(breaks, key=lambda one: one.left_m, default=None)
 
     def _list_steps(self, robot: str, goal: Point) -> Floats:
+        """The steps (k, 2) on a robot's path to a goal, beginning with its position."""
         kind = self._roadmap.fleet[robot]
         x, y = self.places[self.names.index(robot)].tolist()
         path = find_path(kind, (x, y), goal, self._request.blocked)
@@ -197,17 +233,17 @@ class KeptLinks:
 
 
 def find_break(roadmap: Roadmap, request: PlanRequest, posts: Mapping[str, Point]) -> Break | None:
-    """Where the leash would stop a relay for good on its way to its post; None if nowhere, or there is no leash."""
+    """Where the leash would stop a relay on the path to its post; None if it would not, or if there is no leash."""
     return None if roadmap.team.base in request.unheard else KeptLinks(roadmap, request, posts).drive(posts)
 
 
 def find_step_m(speed_m_s: float) -> float:
-    """The spacing at which the path of a robot with some top speed is judged."""
+    """The distance between two tested steps on the path of a robot with this top speed."""
     return (AHEAD_M + AHEAD_S * speed_m_s) / STEPS
 
 
 def _find_dips(is_weak: Bools, fails: Bools) -> Bools:
-    """At which weak steps (k,) no route fails, and all recover within ``DIP_STEPS``."""
+    """Which steps (k,) lie in a dip: a route is weak, but none fails, and all recover within ``DIP_STEPS``."""
     recovers = ~is_weak
     for _ in range(DIP_STEPS):
         recovers[:-1] |= recovers[1:] & ~fails[:-1]
@@ -215,7 +251,7 @@ def _find_dips(is_weak: Bools, fails: Bools) -> Bools:
 
 
 def _find_routes_db(margins_db: Floats, base: int) -> Floats:
-    """The least margin (k, n) on the best route from one member to each, in k networks with these links (k, n, n)."""
+    """The least margin (k, n) on the best route from ``base`` to each radio, for k sets of link margins (k, n, n)."""
     routes_db = margins_db[:, base].copy()
     routes_db[:, base] = math.inf
     while ((over_db := np.minimum(routes_db[:, :, None], margins_db).max(axis=1)) > routes_db).any():

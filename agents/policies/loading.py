@@ -19,6 +19,7 @@ SOCKET: Final = Socket(
     "docs/guides/compare.md says what a policy does",
     (FORESIGHT,),
 )
+"""Loads policies: the built-in ones by their short names, and others as ``module:Class``."""
 
 
 DEFAULT: Final = "agents.policies.foresight.foresight:Foresight"
@@ -29,7 +30,7 @@ WHOLE_DEPLOYMENTS: Final = "agents.thesis.deployments.policy:WholeDeployments"
 
 
 def policy_of(planning: PlanningChoices) -> PolicyChoice:
-    """The policy that a mission names; else the default, or the reference policy for one of the thesis' methods."""
+    """The policy that a mission names. Without one: the default, or the reference policy if a thesis method is set."""
     if planning.policy is not None:
         return planning.policy
     asks_for_reference = (planning.placements, planning.search, planning.topology) != ("points", "chain", "optimum")
@@ -37,7 +38,7 @@ def policy_of(planning: PlanningChoices) -> PolicyChoice:
 
 
 def abilities_of(planning: PlanningChoices) -> Abilities:
-    """What the mission's policy says that it does itself. One that cannot be loaded fails when it is built."""
+    """The abilities of the mission's policy. The defaults if it cannot be loaded: building it reports that error."""
     try:
         return stated_abilities(check_policy(policy_of(planning)))
     except UnfitPlugIn:
@@ -54,12 +55,13 @@ def check_policy(choice: PolicyChoice) -> type[Any]:
     """Return the class of a policy if it can be built from a site.
 
     Raises:
-        UnfitPlugIn: it cannot be loaded, or takes something else.
+        UnfitPlugIn: the class cannot be loaded, or its constructor needs other arguments.
     """
     short = (*SOCKET.usual, *SOCKET.built_in)
     is_unknown = ":" not in choice.policy and choice.policy not in short
     if is_unknown and (near := difflib.get_close_matches(choice.policy, short, n=1)):
         raise UnfitPlugIn(f"is not a known policy; did you mean '{near[0]}'")
+
     found = SOCKET.load(choice.policy, choice.folder, ("plan",))
     try:
         inspect.signature(found).bind(None)

@@ -1,4 +1,8 @@
-"""Where the robots are when a new plan begins, and what they still have to drive if they drive in stages."""
+"""The start state (*onset*) of a new plan: where the robots are, and which motion they still have to finish.
+
+Unfinished motion exists only if the robots drive in *stages*: sections of a joint motion that the leader releases one
+after the other. A *way* is the path of one member through the stages.
+"""
 
 from __future__ import annotations
 
@@ -22,7 +26,7 @@ class Discontinuity(ValueError):
 
 @dataclass(frozen=True)
 class Onset:
-    """Where a new motion begins."""
+    """The state from which a new motion begins."""
 
     plan: int
     revision: int
@@ -34,7 +38,7 @@ class Onset:
     kept: OrderedMotion | None = None
     """Stages before the onset that are released and not yet finished by all."""
     backlog_s: Mapping[str, float] = field(default_factory=dict)
-    """How long each robot drives in those of them that it has not finished, at full speed."""
+    """Robot → the time that it needs, at full speed, for the kept stages that it has not finished."""
     stays: Mapping[str, Point] = field(default_factory=dict)
     """Always empty, since no robot hands back released stages."""
 
@@ -43,7 +47,7 @@ class Onset:
         return self
 
     def continued(self, motion: OrderedMotion) -> OrderedMotion:
-        """The kept stages, followed by a motion that begins at ``places``, with the numbers of the onset.
+        """The kept stages followed by ``motion``, which begins at ``places``. Plan and stage numbers are the onset's.
 
         A stage without motion separates them, so that no two successive stages were planned apart. Unscheduled members
         and the certified lines of sight are those of ``motion``. A robot that joins the plan stands during the kept
@@ -54,12 +58,13 @@ class Onset:
         """
         ways = {way.member: way for way in motion.ways}
         for way in motion.ways:
-            if way.scheduled and (
-                way.member not in self.places or math.dist(way.waypoints[0], self.places[way.member]) > SAME_PLACE_M
-            ):
+            if not way.scheduled:
+                continue
+            if way.member not in self.places or math.dist(way.waypoints[0], self.places[way.member]) > SAME_PLACE_M:
                 raise Discontinuity(
                     f"the motion starts {way.member} at {describe_place(way.waypoints[0])}, but the robot is elsewhere"
                 )
+
         if self.kept is not None:
             before = {way.member: way for way in self.kept.ways if way.scheduled}
             stages = end_stage(self.kept) - self.kept.first_stage
@@ -69,6 +74,7 @@ class Onset:
                 else _stretch(way, stages + 1)
                 for name, way in ways.items()
             }
+
         return structs.replace(
             motion,
             plan=self.plan,
@@ -80,7 +86,7 @@ class Onset:
 
 
 def _join(before: MemberWay, after: MemberWay) -> MemberWay:
-    """One way after the other, with a stop between them."""
+    """Concatenate two ways of one member, with a stage without motion between them."""
     last = before.stages[-1]
     return structs.replace(
         after,
@@ -90,7 +96,7 @@ def _join(before: MemberWay, after: MemberWay) -> MemberWay:
 
 
 def _standing(way: MemberWay, stages: int) -> MemberWay:
-    """A member that stands for so many stages where its way begins."""
+    """The way of a member that waits at the start of ``way`` for this number of stages."""
     return structs.replace(way, waypoints=way.waypoints[:1], stages=(0,) * (stages + 1))
 
 

@@ -1,7 +1,8 @@
-"""The seam to a policy: it is told how a team stands, and answers where each robot should be.
+"""The interface of a policy: it receives the state of the team, and returns a goal for each robot.
 
-Sightline does the rest. It makes a plan of the answer, and the robots drive there on ground that each holds alone
-(:mod:`agents.steering`), or in certified stages. So no policy can make robots collide.
+Sightline does the rest. It turns the goals into a plan. The robots drive there within areas that are reserved for one
+robot each (:mod:`agents.steering`), or in stages that are certified to be free of collisions. So no policy can make
+robots collide.
 """
 
 from __future__ import annotations
@@ -27,6 +28,6 @@ class Policy(Protocol):
 
 
 def build_policy(choice: PolicyChoice, site: Site) -> Policy:
-    """Build a policy, which may raise anything."""
+    """Build the chosen policy for a site. Its constructor may raise any exception."""
     made: type[Policy] = check_policy(choice)
     return made(site)

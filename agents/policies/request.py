@@ -27,20 +27,21 @@ from protocol.messages import Capsule, Gap, Offer, Plan, Point, RobotTask
 
 @dataclass(frozen=True)
 class Rung:
-    """Where a part of the team stands on the ladder (:mod:`agents.leading.planner.ladder`)."""
+    """The step of the recovery ladder that a cut-off partition has reached (:mod:`agents.leading.planner.ladder`)."""
 
     name: Literal["mending", "returning", "going_home", "failed"]
     robot: str = ""
+    """The robot that drives back towards the base station."""
     goal: Point | None = None
-    """The robot that drives back, and where to; metres, map frame."""
+    """The goal of the robot that drives back; metres, map frame."""
     until_s: float = 0.0
     """The mission time at which the next rung follows."""
     left_m: float = 0.0
-    """How far the mender's robots had left to drive when they last got on."""
+    """The distance that the mender's robots still had to drive when they last made progress."""
     is_second: bool = False
-    """Whether the other one of the first two rungs has been tried."""
+    """Whether both ``mending`` and ``returning`` have now been tried. Either of them can come first."""
     late: tuple[str, ...] = ()
-    """The robots that have not got home in time."""
+    """The robots that have not reached home in time."""
 
 
 @dataclass(frozen=True)
@@ -54,12 +55,12 @@ class DoorTimer:
     checks: int = 0
     """How often a spare has been sent."""
     seen_s: float = math.inf
-    """Since when the spare that was sent last has had the door in view."""
+    """The mission time since which the spare that was sent last has had the door in view."""
 
 
 @dataclass(frozen=True, eq=False)
 class PlanMemory:
-    """What one plan hands on to the next. A new leader begins with an empty memory."""
+    """The state that one plan passes to the next. A new leader begins with an empty memory."""
 
     search_map: SearchMap | None = None
     """The entry of ``search_maps`` for a policy that plans for one person."""
@@ -68,21 +69,22 @@ class PlanMemory:
     notes: dict[Any, Any] = field(default_factory=dict)
     """The dictionary that a policy may write to (:attr:`agents.policies.situation.Situation.notes`)."""
     search_maps: Mapping[str, SearchMap] = field(default_factory=dict)
-    """Person → what the team knows from silence. A person who is ranged, or announces a path, has no entry."""
+    """Person → where they can be although no radio ranges them. A person who is ranged, or announces a path, has no
+    entry."""
     closing: Mapping[str, tuple[Mapping[str, Point], Point]] = field(default_factory=dict)
-    """Person → the posts with which their gap is being closed, and the position beyond it that these reach."""
+    """Person → the posts that close the gap in their chain, and the position beyond the gap that these posts reach."""
     rung: Rung | None = None
-    """None while the robots hear the base station well."""
+    """The current step of the recovery ladder; None while the robots have good contact with the base station."""
     keeps_links: bool = False
-    """Whether the leash kept the links of the last plan, in place of the robots."""
+    """Whether the leash protected the links of the last plan, so that the robots did not have to."""
     contact_s: Mapping[str, float] = field(default_factory=dict)
-    """Person → when a measured route by radio last led to them."""
+    """Person → the last mission time at which a measured radio route led to them."""
     of_posts: object = None
-    """What the last plan of posts has handed on."""
+    """The memory of the last plan of posts (:mod:`agents.policies.covering.memory`)."""
     posts_until_s: float = -math.inf
-    """Until when the robots take posts (:mod:`agents.leading.planner.who_plans`)."""
+    """The mission time until which the robots take posts (:mod:`agents.leading.planner.who_plans`)."""
     held_s: float = math.inf
-    """Since when the leash has left the persons without an escort."""
+    """The mission time since which the leash has left the persons without an escort."""
     posts_why: Transition = Transition.POSTS_KEPT
     """Why the robots take posts."""
     doors: tuple[DoorTimer, ...] = ()
@@ -90,7 +92,7 @@ class PlanMemory:
 
     @property
     def on_another_map(self) -> PlanMemory:
-        """What still holds when the map has been revised. The rest refers to other tables."""
+        """The memory after a revision of the map. It lacks the policy's state, which refers to the old map's tables."""
         return replace(self, of_policy=None, notes={})
 
 
@@ -99,7 +101,7 @@ class Bids:
     """The outcome of an auction."""
 
     aims: tuple[Aim, ...]
-    """Aims of the auction lot, to whose places in this order the offers refer."""
+    """The aims of the auction lot. The offers refer to the positions of these aims, in this order."""
     offers: Mapping[str, Sequence[Offer]]
     """Bidder → its offers."""
 
@@ -117,32 +119,35 @@ class PlanRequest:
     robots: Mapping[str, RobotTraits]
     """The traits of each robot on the roster."""
     onset: Onset
-    """Where the robots that take part will be when they get their tasks, or can begin a new motion in stages."""
+    """The start state: where the available robots will be when they get their tasks, or when they can begin a new
+    motion in stages."""
     time_s: float = 0.0
     """Mission time of the request."""
     lead_s: float = 0.0
-    """How long it takes until the onset of a motion in stages; 0 if robots steer themselves."""
+    """Time from the request until a new motion in stages begins; 0 if robots steer themselves."""
     previous: Plan | None = None
     """The leader's current plan; None before the first."""
     heading: Mapping[str, Point] = field(default_factory=dict)
-    """Goals of the motion in stages under way; empty if it ends before them, or there is none: see :attr:`tasks`."""
+    """The goals of the current motion in stages. Empty if that motion ends before its goals, or if the robots follow
+    :attr:`tasks` instead."""
     lost: Mapping[str, Floats] = field(default_factory=dict)
     """Robot that takes no part, because it is lost or set aside → positions where it may be, (m, 2) float."""
     in_way: Floats | None = None
-    """Always None: the leader does not say where the person is in the way, since robots make way by themselves."""
+    """Always None. Robots make way for the person by themselves, so the leader does not plan for that."""
     sent: Mapping[str, Point] = field(default_factory=dict)
-    """Robots that operators have sent somewhere, and where to. The chain does without them."""
+    """Robot that an operator has sent somewhere → its goal. The chain is planned without these robots."""
     homeward: Mapping[str, Point] = field(default_factory=dict)
     """Robots that have to be replaced because their batteries are low, and where they charge. No chain should count on
     them."""
     recalled: frozenset[str] = frozenset()
-    """The robots of :attr:`sent` that no operator has sent there: their batteries call them home at once."""
+    """The robots in :attr:`sent` that must go home at once to charge. No operator has sent them."""
     must_arrive: bool = False
-    """Whether a robot has been sent home whatever becomes of the chain."""
+    """Whether a robot has been sent home and has to get there even if the chain breaks."""
     tree_rests: bool = False
-    """Whether the tree of a team in stages has only just changed. Then it stays, unless it makes no chain."""
+    """Whether the tree of a team that drives in stages has just changed. The tree is then kept, unless it gives no
+    chain."""
     bids: Bids | None = None
-    """Offers of the auction just before; None without one."""
+    """The offers of the auction that preceded this request; None if there was no auction."""
     memory: PlanMemory = field(default_factory=PlanMemory)
     tasks: tuple[RobotTask, ...] = ()
     """The tasks that the robots follow at present; empty if they drive in stages."""
@@ -151,15 +156,15 @@ class PlanRequest:
     gap: Gap | None = None
     """The gap in the chain that the present tasks are to close."""
     held_up: frozenset[str] = frozenset()
-    """The robots that have lately not got on towards a gap."""
+    """The robots that have lately made no progress towards a gap."""
     blocked: tuple[Capsule, ...] = ()
-    """The ground of the robots that are silent, lost or stuck. Nobody drives through it."""
+    """The reserved areas of the robots that are silent, lost or stuck. No other robot drives through them."""
     margins: Margins = field(default_factory=Margins)
-    """What is measured of the links; empty if the robots drive in stages."""
+    """The measured margins of the links; empty if the robots drive in stages."""
 
     @cached_property
     def belief(self) -> LinkBelief:
-        """The margin between any two positions, by the model and by what is measured."""
+        """The expected margin between any two positions, from the link model and the measurements."""
         return LinkBelief(self.links, self.world.likely, self.margins)
 
     @cached_property
@@ -173,7 +178,7 @@ class PlanRequest:
 
     @property
     def target(self) -> Target:
-        """The one target. Raises ValueError if there are more, or none."""
+        """The only target. Raises ValueError if there are several targets, or none."""
         if len(self.targets) != 1:
             raise ValueError(f"the plan request has {len(self.targets)} targets, but this policy plans for one person")
         return self.targets[0]
@@ -206,11 +211,11 @@ class PlanRequest:
 
     @property
     def lost_for_s(self) -> float:
-        """For how long the team has missed the person; 0 while it has not."""
+        """Time since the team lost the person's position; 0 if it has not lost it."""
         search_map = self.memory.search_map
         return 0.0 if search_map is None else self.time_s - search_map.begun_s
 
     @property
     def has_contact(self) -> bool:
-        """Whether a measured route by radio has lately led to the one target."""
+        """Whether a measured radio route has led to the only target within the last ``SEARCH.leave_s``."""
         return self.time_s < self.memory.contact_s.get(self.target.name, -math.inf) + SEARCH.leave_s

@@ -1,4 +1,7 @@
-"""The tables that planning derives from one world for one team. Each is built when it is first needed."""
+"""The tables that planning derives from one world for one team. Each table is built when it is first needed.
+
+Most tables refer to *placements*: candidate positions for relays, spread over the floor.
+"""
 
 from __future__ import annotations
 
@@ -37,13 +40,17 @@ from planning.world.world import World
 from protocol.messages import Point
 
 PLACEMENTS_PER_LINK: Final = 4.0
-"""Where links are short, placements are so close together that this many lie along the longest link."""
+"""Number of placements along the longest link. It sets the spacing of the placements if links are short."""
 
-MOST_GRID: Final = 1500
+MOST_GRID_POINTS: Final = 1500
 """Short links make the grid of placements finer only up to this number of points."""
 
 LEAST_RADIUS_M: Final = 0.02
-"""A small and exact robot keeps so far inside the map in which the links of its less exact teammates are planned."""
+"""Least radius for which placements are made.
+
+Links are planned in a map that is shrunk by the margin of the least accurate robot. A small and accurate robot stays at
+least this far inside that map.
+"""
 
 
 class Roadmap:
@@ -52,7 +59,7 @@ class Roadmap:
     Reading a table raises ValueError if the map cannot be planned on.
 
     Args:
-        briefing: has the team, the radio, and the kind of placements.
+        briefing: provides the team, the radio, and the kind of placements.
         world: the floor.
         plan_chains: builds the planner of whole deployments for a roadmap, when one is first needed.
         deployments: that planner for this team and floor, if there is one already.
@@ -82,7 +89,7 @@ class Roadmap:
 
     @cached_property
     def abilities(self) -> Abilities:
-        """What the mission's policy does itself."""
+        """The features that the mission's policy handles itself."""
         return abilities_of(self._planning)
 
     @cached_property
@@ -92,9 +99,10 @@ class Roadmap:
 
     @cached_property
     def graph(self) -> PlacementGraph:
-        """Where relays can stand, how far it is between them, and which see each other, at any distance.
+        """The placements, the path lengths between them, and their lines of sight of any length.
 
-        A policy that plans for fleets gets the placements of the smallest robots, and any other those of the largest.
+        A policy that plans for fleets gets the placements of the smallest robots. Any other policy gets the placements
+        of the largest robots.
         """
         if self.placement_kind == "cells":
             return self.deployments.graph
@@ -102,7 +110,7 @@ class Roadmap:
 
     @cached_property
     def mouths(self) -> DoorMouths:
-        """Where no robot may park. The points of :attr:`graph` lie outside them."""
+        """The areas at doors in which no robot may park. The placements of :attr:`graph` lie outside them."""
         return DoorMouths(self.world.likely, self._robots.radius_m, self._robots.margin_m)
 
     @property
@@ -111,11 +119,11 @@ class Roadmap:
         return policy_of(self.briefing.planning).policy == DEFAULT
 
     def runs(self, planner: str) -> bool:
-        """Whether one of the leader's planners or passes is on (:mod:`agents.optional_planners`)."""
+        """Whether one of the leader's planners or passes is enabled (:mod:`agents.optional_planners`)."""
         return planner not in OPTIONAL_PLANNERS or planner not in self.briefing.planning.without
 
     def park(self, robot: str, position: Point) -> Point:
-        """Where a robot stands that is to wait at a position: there, or just outside the mouth of a door. Metres."""
+        """Where a robot parks if it has to wait at a position: there, or just outside the mouth of a door. Metres."""
         graph = self.fleet[robot].graph
         x, y = self.mouths.move_out(np.array([position]), graph.free, graph.environment)[0].tolist()
         return x, y
@@ -140,12 +148,12 @@ class Roadmap:
 
     @cached_property
     def search_maps(self) -> SearchMaps:
-        """Tells where a person may be whom nobody ranges."""
+        """Estimates where a person may be while no radio ranges them."""
         return SearchMaps(self.links.in_sight, self.destinations, self.team.person_speed_m_s)
 
     @cached_property
     def search_party(self) -> SearchParty:
-        """Spreads the robots that look for such a person."""
+        """Spreads the robots that search for a lost person."""
         return SearchParty(
             self.links,
             self.graph,
@@ -158,7 +166,7 @@ class Roadmap:
 
     @cached_property
     def reachable_ways(self) -> ReachableWays:
-        """Gives the whereabouts of a person who is only ranged, for policies that read them."""
+        """Predicts the paths of a person who announces none, for policies that read ``Situation.whereabouts``."""
         team = self.team
         table = self.destinations
         return ReachableWays(table.geodesics, team.person_speed_m_s, self.links.in_sight, team.base_position, table)
@@ -171,10 +179,13 @@ class Roadmap:
         return self._deployments
 
     def relays_needed(self, points: ArrayLike, among: Bools | bool = True, *, is_ranged: bool | None = None) -> Ints:
-        """The fewest relays for a person at each of ``points`` (m, 2), metres: (m,) int; NO_CHAIN if none will do.
+        """The fewest relays (m,) for a person at each of ``points`` (m, 2); ``NO_CHAIN`` where no chain reaches.
 
-        Relays stand only at the placements ``among`` (N,) of :attr:`graph`. Without ``is_ranged``, a link by radio
-        to the person suffices, and nobody has to see them. By default, :attr:`ends_in_sight` decides that.
+        Args:
+            points: metres, map frame.
+            among: (N,), the placements of :attr:`graph` at which relays may stand.
+            is_ranged: whether the last relay has to see the person. If False, a radio link to the person suffices. By
+                default, :attr:`ends_in_sight` decides.
         """
         positions = np.array(points, dtype=np.float64).reshape(-1, 2)
         if self._robots.margin_m:  # a person may be nearer to a wall than sight is planned
@@ -182,7 +193,7 @@ class Roadmap:
         return np.where(self.links.sight.contains(positions), self._count_relays(positions, among, is_ranged), NO_CHAIN)
 
     def most_relays_needed(self) -> int:
-        """The fewest relays that suffice wherever the person goes, as far as chains reach."""
+        """The number of relays that suffices for every position of the person that some chain can reach."""
         return int(self._count_relays(self.graph.probes).max())
 
     def _count_relays(self, positions: Floats, among: Bools | bool = True, is_ranged: bool | None = None) -> Ints:
@@ -192,12 +203,15 @@ class Roadmap:
 
     @property
     def ends_in_sight(self) -> bool:
-        """Whether a chain is counted up to a robot that sees the person, and so ranges them.
+        """Whether a chain has to end at a robot that sees the person, and so can range them.
 
-        It is not if the persons announce their routes, or if routers can serve their devices without locating them.
+        This is not required if the persons announce their routes, or if routers can serve their devices without
+        locating them.
         """
         has_device = not self.team.persons.keys().isdisjoint(self.team.peers)
-        return not (self.team.all_announce or (self._radio.routers and has_device and self.has_default_policy))
+        if self.team.all_announce:
+            return False
+        return not (self._radio.routers and has_device and self.has_default_policy)
 
     @cached_property
     def linked_graph(self) -> PlacementGraph:
@@ -219,6 +233,7 @@ class Roadmap:
         if self._tells_apart:
             beyond_m = (one.radius_m + (one.margin_m - margin_m) for one in self.team.robots.values())
             radius_m = max(min(beyond_m), LEAST_RADIUS_M)
+
         return CompiledMap(
             self.links.sight,
             radius_m=radius_m,
@@ -231,6 +246,7 @@ class Roadmap:
 
     @cached_property
     def _tells_apart(self) -> bool:
+        """Whether the robots differ from each other, and the policy plans with those differences."""
         kinds = {
             (one.radius_m, one.margin_m, one.speed_m_s, one.braking_s, one.climb_m_s)
             for one in self.team.robots.values()
@@ -239,14 +255,17 @@ class Roadmap:
 
     @property
     def placement_kind(self) -> Literal["cells", "points"]:
-        """That of the briefing, but points on a revised map: cells take too long to be made for each revision."""
+        """The kind of placements in the briefing. A revised map always has points, because cells are slow to build."""
         return "points" if self.world.is_revised else self._planning.placements
 
     @cached_property
     def spacing_m(self) -> float | None:
-        """The spacing of the grid of placements; None: the spacing that suits the map."""
+        """The spacing of the grid of placements; None if the default spacing for the map applies."""
         if self._planning.spacing_m is not None or not self.links.is_limited:
             return self._planning.spacing_m
+
         free = self._compiled.free
-        wanted_m = max(self._radio.planned_reach_m / PLACEMENTS_PER_LINK, math.sqrt(free.area / (HEXAGON * MOST_GRID)))
+        wanted_m = max(
+            self._radio.planned_reach_m / PLACEMENTS_PER_LINK, math.sqrt(free.area / (HEXAGON * MOST_GRID_POINTS))
+        )
         return wanted_m if wanted_m < choose_spacing(self.links.sight, free) else None

@@ -1,6 +1,6 @@
 """The modes of a robot as its leader sees them, and the one table of their transitions and timers.
 
-A row says which mode follows from a condition, and what the task then tells others as its ``source`` and ``reason``.
+A row gives the mode that follows from a condition, and the ``source`` and ``reason`` that the robot's task then has.
 :data:`agents.leading.planner.team_planner.STEPS` says which step of a plan tests each condition, and in which order.
 ``make docs`` makes the manual's tables from that list and from this table.
 """
@@ -13,47 +13,49 @@ from typing import Any, Final, NamedTuple, Self
 from agents.tracking.constants import SEARCH
 
 LISTENS_S: Final = 2.0
-"""A robot that has driven back listens for the base station for so long."""
+"""Time for which a robot that has driven back listens for the base station."""
 
 STALLED_S: Final = 5.0
-"""Robots give up closing a gap when none has got nearer to its post for so long."""
+"""Robots give up closing a gap when none of them has come nearer to its post for this time."""
 
 STALLED_BY_SIGHT_S: Final = 15.0
-"""The same for a large team by sight, which may rightly wait for a robot that was on its way when it fell silent."""
+"""Time without progress after which a large team with links by sight gives up closing a gap. Such a team may have good
+reason to wait for a robot that was still driving when it fell silent."""
 
 OUTAGE_S: Final = 60.0
-"""If the base station has failed, robots without a person or a majority stand for so long before they go home. Where
-peers relay nothing, every short outage looks like that."""
+"""Time for which robots without a person or a majority wait before they go home, if the base station has failed. If
+peers do not forward messages, every short outage looks like such a failure."""
 
 FINISHES_S: Final = 30.0
-"""A robot that closes a gap drives on for at most so long after its route has failed."""
+"""Longest time for which a robot that closes a gap drives on after its route has failed."""
 
 RETURNS_S: Final = 4.0
-"""The robots of a failed route get this time to return, beside the time for a short drive."""
+"""Time that the robots of a failed route get to return, in addition to the time for a short drive."""
 
 AWAITS_PERSON_S: Final = 30.0
-"""The robots of a failed route wait for so long for an agent whom the device sends back."""
+"""Time for which the robots of a failed route wait for a person whose device tells them to go back."""
 
 HELD_S: Final = 3.0
-"""A team whose escort the leash has held for so long, and far from the person, cannot spare an escort."""
+"""A team cannot spare an escort if the leash has held its escort far from the person for this time."""
 
 HELD_WITH_SPARE_S: Final = 12.0
-"""The same while a spare is on its way."""
+"""Time for which the leash may hold the escort far from the person while a spare is on its way."""
 
 STAYS_S: Final = 10.0
-"""Robots keep to posts for so long after the last reason for them, so that two planners do not take turns."""
+"""Time for which robots keep to posts after the last reason for posts, so that two planners do not alternate."""
 
 STAYS_BY_SIGHT_S: Final = 2.0
-"""The same by sight, where a person is lost at the next corner unless an escort follows soon."""
+"""Time for which robots with links by sight keep to posts after the last reason for posts. It is short, because the
+person is lost at the next corner unless an escort follows soon."""
 
 DOOR_WAITS_S: Final = 20.0
-"""A shut door is left alone for so long. Each check doubles that time, so a door that stays shut costs few drives."""
+"""Time before a shut door is checked. Each check doubles it, so a door that stays shut causes few drives."""
 
 SPARED_S: Final = 10.0
-"""A robot checks a door only while the others make a chain to wherever the person can be within this time."""
+"""A robot checks a door only while the other robots can keep contact wherever the person walks within this time."""
 
 LOOKS_S: Final = 3.0
-"""A robot looks at a shut door for so long. It takes eight scans to clear an obstacle."""
+"""Time for which a robot looks at a shut door. It takes eight scans to clear an obstacle from the map."""
 
 CHECKS_S: Final = 60.0
 """A robot gives up a check after this time. It sets out only if the drive takes at most half as long."""
@@ -79,14 +81,16 @@ class Mode(Enum):
 
 
 class Row(NamedTuple):
-    """One transition."""
+    """One row of the table of transitions."""
 
     mode: Mode
-    """The mode that follows."""
+    """The mode that the robot enters."""
     source: str
+    """The task's ``source``: the name of the planner that has given the task."""
     reason: str
-    """How the task's reason begins; empty if the plan words all of it."""
+    """The beginning of the task's ``reason``; empty if the plan supplies the whole text."""
     condition: str
+    """When the transition is taken, in words for the log and the manual."""
 
 
 class Transition(Enum):

@@ -1,7 +1,7 @@
-"""Which routers a chain runs over, and which links that makes.
+"""Finds the routers that a chain runs over, and the single links that result.
 
-Searches for chains say which robots stand where. They count with routers through the links of
-:mod:`planning.placements.router_links`; here these links become lines of sight again.
+A search for a chain returns only the positions of robots. It treats a connection over routers as one link
+(:mod:`planning.placements.router_links`). This module splits such a link into its lines of sight.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from planning.placements.router_links import RoutedSight, link_over_routers
 from protocol.messages import NamedEdge, Point, Router
 
 Stop: TypeAlias = tuple[str, Point]
-"""A member of a chain or a router, and where it stands."""
+"""The name and the position of a chain's member or of a router."""
 
 
 class RoutedChain:
@@ -27,11 +27,11 @@ class RoutedChain:
 
     Args:
         graph: placements of the relays, linked by sight.
-        base: the base station.
+        base: name and position of the base station.
         agent: name of the person.
-        routers: name → where it stands, metres.
-        may_end: whether a chain may end at a router, which ranges nobody.
-        robot: what the weight of each link contains for a robot.
+        routers: name of each router → its position, metres.
+        may_end: whether a chain may end at a router. A router cannot range the person.
+        robot: the part of each link's weight that is the cost of one robot.
     """
 
     def __init__(
@@ -48,7 +48,7 @@ class RoutedChain:
         self._agent = agent
         self._names = tuple(routers)
         self.routers = np.array(list(routers.values()), dtype=np.float64).reshape(-1, 2)
-        """(R, 2) float, metres."""
+        """(R, 2) float, metres: the positions of the routers."""
         self.may_end = may_end
         self.graph = graph
         """The placements with all links, also over routers."""
@@ -56,7 +56,7 @@ class RoutedChain:
             self.graph = link_over_routers(graph, self.routers, robot, None if may_end else base[1])
 
     def reaches(self, place: Point, agent: Whereabouts) -> bool:
-        """Whether routers link a place with one where the person may be or go."""
+        """Whether routers link ``place`` with a position where the person may be or go. It needs ``may_end``."""
         if not self._names or not self.may_end:
             return False
         return any(np.isfinite(self.graph.direct_weights(place, aim.places)).any() for aim in agent.aims)
@@ -66,9 +66,11 @@ class RoutedChain:
         stops = [self._base, *relays]
         if agent is not None:
             stops.append((self._agent, self._meeting_place(stops[-1][1], agent)))
+
         sight = self.graph.sight
         if not isinstance(sight, RoutedSight):
             return stops
+
         found = stops[:1]
         for (_, before), stop in pairwise(stops):
             if stop[0] != self._agent or self.may_end:
@@ -81,8 +83,8 @@ class RoutedChain:
     ) -> tuple[tuple[NamedEdge, ...], tuple[Router, ...]]:
         """The lines of sight of a chain, from the base station outward, and the routers that it runs over.
 
-        A chain may come back to a router, if a relay stands there for where the person will be soon. Then that hangs
-        beside the chain, and the links are a tree all the same.
+        A chain may pass a router twice, if it visits a relay that waits for where the person will be soon. That relay
+        then becomes a side branch, so the links still form a tree.
         """
         stops = self.stops(relays, agent)
         joined = {stops[0][0]}
@@ -91,11 +93,12 @@ class RoutedChain:
             if name not in joined:
                 links.append((before, name))
                 joined.add(name)
+
         routers = {name: place for name, place in stops if name in self._names}
         return tuple(links), tuple(Router(name=name, position=place) for name, place in routers.items())
 
     def _meeting_place(self, end: Point, agent: Whereabouts) -> Point:
-        """Where the end of the chain is linked with the person: where they are now, if possible."""
+        """The person's position for the chain's last link: their current position, if ``end`` is linked with it."""
         if not self._names or not self.may_end:
             return agent.center
         places = np.concatenate([[agent.center], *(aim.places for aim in agent.aims)])

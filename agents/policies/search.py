@@ -1,4 +1,4 @@
-"""The plan of a team that looks for its only person, whom nobody ranges. Any policy may fall back on it."""
+"""Plans the search for a team's only person when no radio ranges them. Any policy may fall back on this plan."""
 
 from __future__ import annotations
 
@@ -10,13 +10,13 @@ from protocol.messages import Branch, ChainReason, Placement, Plan
 
 
 def plan_search(roadmap: Roadmap, situation: Situation, *, keeps_relays: bool) -> Plan:
-    """Send robots to where they see most of where the person may be (:mod:`agents.policies.search_party`).
+    """Send robots to where they see most of the person's possible positions (:mod:`agents.policies.search_party`).
 
     Args:
-        roadmap: of the team's floor.
-        situation: with at least one robot, and a request that has a search map.
+        roadmap: the planning tables of the team's floor.
+        situation: must have at least one robot, and a request with a search map.
         keeps_relays: whether the relays stay, because the person has probably just gone round a corner. If all robots
-            are relays, the last one looks: from its position the person is out of sight.
+            are relays, the last relay searches, since it does not see the person from its post.
     """
     request = situation.plan_request
     robots = situation.robots
@@ -24,6 +24,8 @@ def plan_search(roadmap: Roadmap, situation: Situation, *, keeps_relays: bool) -
     search_map = request.memory.search_map
     previous = situation.previous
     assert search_map is not None
+
+    # Keep the previous chain up to the last relay that stays. At least one robot has to be free to search.
     chain = Plan(placements=(), edges=(), cost=0.0, relays_needed=0)
     if keeps_relays and previous is not None and len(situation.relays) == len(previous.relays):
         chain = previous
@@ -31,6 +33,7 @@ def plan_search(roadmap: Roadmap, situation: Situation, *, keeps_relays: bool) -
     end = relays[-1].robot if relays else team.base
     edges = chain.edges[: 1 + next((row for row, edge in enumerate(chain.edges) if edge[1] == end), -1)]
     routers = tuple(router for router in chain.routers if any(router.name in edge for edge in edges))
+
     staying = {relay.robot: relay.position for relay in relays}
     goals = roadmap.search_party.places(
         roadmap.search_maps.chances(search_map, request.time_s),
@@ -39,6 +42,7 @@ def plan_search(roadmap: Roadmap, situation: Situation, *, keeps_relays: bool) -
         [*situation.obstacles, *staying.values()],
         [team.base_position, *staying.values(), *(router.position for router in routers)] if keeps_relays else [],
     )
+
     looking = tuple(Placement(robot=name, position=goal, spare=True) for name, goal in goals.items())
     return structs.replace(
         chain,

@@ -1,13 +1,17 @@
-"""Where robots go to look for a person who has been lost for long.
+"""Chooses where robots go to search for a person who has been lost for a long time.
 
-A chain finds a person round the next corner. Farther off, only its end finds anything, and slowly. So the robots leave
-the chain and spread: each goes to the place from which it soon sees most of where the person may be
-(:mod:`agents.tracking.search_map`) and no other robot looks.
+A chain finds a person who is just round the next corner. Farther away, only its last robot could find them, and slowly.
+So the robots leave the chain and spread out. Each robot goes to a placement (a candidate position) that it reaches
+soon, and from which it sees much of the search map (:mod:`agents.tracking.search_map`):
 
-Robots and places are chosen one after another, the best pair first. That is no optimum, but near it in tests.
+    gain(placement) = probability that the person is in sight of it, and of no goal that is chosen already
+    value(robot, placement) = gain(placement) · exp(-driving time / SEARCH.patience_s)
 
-Where radio ends at walls, a robot that finds the person out of sight of all others cannot report it. So as long as
-there is a chain, the others look from where its members or each other see them, if anything can be seen from there.
+The value of a robot's previous goal is multiplied by ``SEARCH.keeping``. The choice is greedy: the pair of robot and
+placement with the highest value comes first. The result is not optimal, but near the optimum in tests.
+
+If walls block the radio, a robot that finds the person out of sight of all other robots cannot report it. So while a
+chain exists, the searching robots prefer placements that are linked with the chain, directly or over each other.
 """
 
 from __future__ import annotations
@@ -28,16 +32,16 @@ from protocol.messages import Point
 
 
 class SearchParty:
-    """Spreads robots over one map.
+    """Spreads searching robots over one map.
 
     Args:
         environment: the map in which robots see the person, or the link model on it.
-        graph: N places where robots can stand.
-        hides: (n, 2) float, metres: the places of the search map.
+        graph: the N placements at which robots can stand.
+        hides: (n, 2) float, metres: the positions of the search map.
         apart_m: least distance between two robots.
-        speed_m_s: of the robots.
-        joined: whether radio ends at walls.
-        fleet: the robots that have another speed than this one, or do not reach all of these places.
+        speed_m_s: the speed of the robots.
+        joined: whether walls block the radio.
+        fleet: the kinds of the robots that have another speed, or cannot reach all placements.
     """
 
     def __init__(
@@ -61,7 +65,7 @@ class SearchParty:
 
     @cached_property
     def _sees(self) -> Bools:
-        """(N, n) bool: what is seen from where."""
+        """(N, n) bool: which placements see which positions of the search map."""
         return self._links.in_sight.between(self._graph.positions, self._hides)
 
     def places(
@@ -72,68 +76,72 @@ class SearchParty:
         obstacles: Sequence[Point] = (),
         chain: Sequence[Point] = (),
     ) -> dict[str, Point]:
-        """Where each robot goes; one for which nothing is left to look at stays where it is.
+        """The goal of each robot. A robot stays where it is if nothing is left for it to search.
 
         Args:
-            chances: (n,) float: how likely the person is at each place of the search map.
-            robots: their positions, in free space.
-            before: where they were sent last.
-            obstacles: places where nobody else can stand.
-            chain: places of the base station and of relays that stay; empty if none do.
+            chances: (n,) float: the probability that the person is at each position of the search map.
+            robots: the robots' positions, in free space.
+            before: the robots' previous goals.
+            obstacles: positions that are occupied.
+            chain: the positions of the base station and of the relays that stay; empty if no chain is kept.
 
         Complexity: O(k N n) for k robots.
         """
-        chosen = SEARCH
         places = self._graph.positions
-        left = chances.astype(np.float64)
-        free = np.ones(len(places), dtype=np.bool_)
+        unseen = chances.astype(np.float64)
+        is_free = np.ones(len(places), dtype=np.bool_)
         for obstacle in obstacles:
-            free &= self._clear_of(obstacle)
-        soon = {name: np.exp(-self._drives_s(name, here) / chosen.patience_s) for name, here in robots.items()}
+            is_free &= self._clear_of(obstacle)
+
+        discounts = {name: np.exp(-self._drives_s(name, here) / SEARCH.patience_s) for name, here in robots.items()}
         for name, goal in before.items():
-            if name in soon:
-                soon[name] = np.where(np.all(self._places_of(name) == goal, axis=1), chosen.keeping, 1.0) * soon[name]
+            if name in discounts:
+                is_previous = np.all(self._places_of(name) == goal, axis=1)
+                discounts[name] = np.where(is_previous, SEARCH.keeping, 1.0) * discounts[name]
+
         goals: dict[str, Point] = {}
-        heard = self._in_view(chain) if self._joined and chain else None
+        is_linked = self._in_view(chain) if self._joined and chain else None
         while len(goals) < len(robots):
-            gains = np.where(free, self._sees @ left, 0.0)
-            if heard is not None and (gains * heard).any():
-                gains *= heard
-            worth = {name: gains * soon[name] for name in robots if name not in goals}
-            name = max(worth, key=lambda one: float(worth[one].max()))
-            place = int(worth[name].argmax())
-            if worth[name][place] <= 0.0:
+            gains = np.where(is_free, self._sees @ unseen, 0.0)
+            if is_linked is not None and (gains * is_linked).any():
+                gains *= is_linked
+            values = {name: gains * discounts[name] for name in robots if name not in goals}
+            name = max(values, key=lambda one: float(values[one].max()))
+            place = int(values[name].argmax())
+            if values[name][place] <= 0.0:
                 break
+
             x, y = self._places_of(name)[place].tolist()
             goals[name] = (x, y)
-            left[self._sees[place]] = 0.0
-            free &= self._clear_of((x, y))
-            if heard is not None and heard[place]:
-                heard |= self._in_view([(x, y)])
+            unseen[self._sees[place]] = 0.0
+            is_free &= self._clear_of((x, y))
+            if is_linked is not None and is_linked[place]:
+                is_linked |= self._in_view([(x, y)])
+
         return self._settle(goals, robots, obstacles)
 
     def _places_of(self, robot: str) -> Floats:
-        """Where a robot stands at each of the places, (N, 2), metres."""
+        """The positions (N, 2) at which this robot stands for each of the placements; metres."""
         return (self._fleet[robot].graph if robot in self._fleet else self._graph).positions
 
     def _drives_s(self, robot: str, here: Point) -> Floats:
-        """How long a robot drives to each of the places, (N,); inf if it cannot get there."""
+        """A robot's driving time (N,) to each placement; inf if it cannot get there."""
         if (kind := self._fleet.get(robot)) is None:
             return self._graph.distances_from(here) / self._speed_m_s
         return kind.graph.distances_from(here) / kind.speed_m_s
 
     def _in_view(self, chain: Sequence[Point]) -> Bools:
-        """Which places (N,) somebody of a chain sees."""
+        """Which placements (N,) are linked with a member of a chain."""
         return np.asarray(self._links.linked(chain, self._graph.positions).any(axis=0))
 
     def _clear_of(self, taken: Point) -> Bools:
-        """Which places (N,) a robot can stand at beside somebody."""
+        """Which placements (N,) leave enough room to an occupied position."""
         return np.asarray(np.hypot(*(self._graph.positions - taken).T) > self._apart_m)
 
     def _settle(
         self, goals: Mapping[str, Point], robots: Mapping[str, Point], obstacles: Sequence[Point]
     ) -> dict[str, Point]:
-        """The goals, and a place for each of the others: where it is, or the nearest that is clear of all goals."""
+        """Add a goal for each robot without one: its position, or the nearest free placement if that is occupied."""
         settled = dict(goals)
         for name in sorted(robots.keys() - goals.keys()):
             here = robots[name]

@@ -1,4 +1,4 @@
-"""What a policy knows of map and team, and what it can ask the planner."""
+"""The site: a policy's access to the map, the team, and the planner of chains."""
 
 from __future__ import annotations
 
@@ -93,7 +93,7 @@ class Site:
         return bool(self._planner.links.direct(one, other))
 
     def joins(self, one: Point, other: Point) -> bool:
-        """Whether there is a line of sight between two places, or a way over routers."""
+        """Whether two positions are linked, by a line of sight or over routers."""
         return self.sees(one, other) or (
             len(self.routing.routers) > 0 and bool(np.isfinite(self.links.direct_weights(one, [other])[0]))
         )
@@ -127,15 +127,15 @@ class Site:
         return Posts({relay.robot: relay.position for relay in plan.relays}, spares)
 
     def search(self, situation: Situation, *, keeps_relays: bool) -> PlannedPosts:
-        """The posts of robots that look for a person whom nobody ranges (:mod:`agents.policies.search`)."""
+        """The posts of robots that search for a person whom no radio ranges (:mod:`agents.policies.search`)."""
         return PlannedPosts.of(plan_search(self.roadmap, situation, keeps_relays=keeps_relays))
 
     def relays_needed(self, whereabouts: Whereabouts) -> int:
-        """Least number of relays for a person who may be there; :data:`NO_CHAIN` if no chain reaches them."""
+        """Least number of relays for the person's current whereabouts; :data:`NO_CHAIN` if no chain reaches them."""
         return self._planner.relays_for(whereabouts.aims[0])
 
     def may_be_floor(self, place: Point) -> bool:
-        """Whether the person can be at a position that the map lacks: in unexplored space, or among things."""
+        """Whether the person can be at a position off the map's floor: in unexplored space, or among obstacles."""
         if not isinstance(self._source, Roadmap):
             return False
         world = self._source.world

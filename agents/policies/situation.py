@@ -1,4 +1,4 @@
-"""What a policy is told, and what it answers."""
+"""The input of a policy (:class:`Situation`) and its result (:class:`Posts`)."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ class Situation:
     request: PlanRequest | None = None
     """Everything that the leader knows. It is None only in a situation that you build yourself."""
     space: Space = ONE_FLOOR
-    """Of all these positions."""
+    """Measures distances between these positions, and finds their storeys."""
 
     @property
     def plan_request(self) -> PlanRequest:
@@ -107,11 +107,11 @@ class PlannedPosts(Posts):
 
     plan: Plan
     short_moves: bool = False
-    """Whether the goals are a few metres away, and the next plan will replace them. Then all that counts is haste."""
+    """Whether the goals are only a few metres away, and the next plan will replace them. Then only speed counts."""
     costs: Mapping[str, Mapping[str, float]] = field(default_factory=dict)
     """Robot → name of each cost term → its cost of the chosen move. The recording shows them."""
     memory: object = None
-    """Comes back in the next request, as ``memory.of_policy``."""
+    """Any state of the policy. The next request returns it as ``memory.of_policy``."""
     why: Transition = Transition.POLICY_PLANS
     """The transition of the robots that drive to these posts. The leader sets it."""
 

@@ -1,4 +1,4 @@
-"""The baseline of a comparison: robots that stand still."""
+"""The baseline policy for comparisons: all robots stand still."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ class Still:
 
 
 def _keep_goals(situation: Situation) -> Plan:
-    """A plan without links, in which each robot has its last goal, or else its position."""
+    """A plan without links, in which each robot keeps its last goal, or its position if it had no goal."""
     before = () if situation.previous is None else situation.previous.placements
     goals = {one.robot: one.position for one in before}
     placements = tuple(

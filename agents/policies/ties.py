@@ -1,7 +1,9 @@
-"""Which robots carry an agent's only measured route, and which moves take them away from that agent.
+"""Finds the robots on a person's only measured route, and the moves that would take them away from that person.
 
-A robot has driven away if its path to the agent has grown. It also has if it has put a wall between itself and the next
-member of the route without coming nearer: a path hardly grows in the first metres behind a corner.
+Such a robot is *tied* to the person, whom the code calls ``agent``. A robot has driven away if its path to the person
+has grown. It has also driven away if it has put a wall between itself and the next member of the route without coming
+nearer. This second test is needed because a path hardly grows in the first metres behind a corner.
+
 :mod:`agents.policies.kept_links` forbids such moves, and :mod:`agents.leading.planner.going_back` undoes them.
 """
 
@@ -27,50 +29,56 @@ from planning.paths.geodesic import NO_WAY_M
 from protocol.messages import Point
 
 ASIDE_M: Final = 2.0
-"""A post that is at most so much farther from an agent, or nearer, lies beside the robot, as to clear a door."""
+"""A move that changes the path length to the person by at most this much is a step aside, such as out of a door."""
 
-WALL_DB: Final = 4.0
-"""A link that loses so much by the model on so short a move has got another wall."""
+WALL_LOSS_DB: Final = 4.0
+"""If a link loses this much margin on a step aside, by the link model, it now crosses another wall."""
 
-LEFT_M: Final = 0.5
-"""After a break, a robot has driven away from an agent if its path to them has grown by so much."""
+DRIVEN_AWAY_M: Final = 0.5
+"""After a route has failed, a robot has driven away from a person if its path to them has grown by this length."""
 
-SURELY: Final = 0.9
-"""That has to be so likely. A track that has split must not turn a robot round that is on the right way."""
+DRIVEN_AWAY_CHANCE: Final = 0.9
+"""Least probability with which a robot must have driven away before it counts as having left.
+
+The value is high, so that a track that has split does not turn back a robot that drives in the right direction.
+"""
 
 WALKED_ON_M: Final = 4.0
-"""An agent who is seen so far beyond the place where their link has failed is not coming back."""
+"""A person who is located this far beyond the position where their link failed is not coming back."""
 
 
 @dataclass(frozen=True, eq=False)
 class Tie:
-    """What binds a robot to an agent whose only measured route it carries. Positions are metres in the map frame."""
+    """The tie of a robot to a person whose only measured route runs over it. Positions are metres in the map frame."""
 
     agent: str
+    """The person's name."""
     place: Point
-    """The free point nearest to the agent. If they have no position, the next member or the robot stands in."""
+    """The free point nearest to the person. If they have no position, the next member's or the robot's is used."""
     away_m: float
-    """The length of the path from there to the robot."""
+    """The length of the path from ``place`` to the robot."""
     served: Floats
-    """(g, 2): where the next member of the route may be, on the agent's side."""
+    """(g, 2): the possible positions of the next member of the route, on the person's side."""
     links: LinkModel
     model_db: float
+    """The margin of the link from the robot to the next member, by the link model."""
     measured_db: float
-    """The margin of the link to that member, by the model and as measured."""
+    """The measured margin of the link from the robot to the next member."""
 
     def find_leaving(self, places: Floats, away_m: Floats) -> Bools:
-        """At which of some posts (n, 2) the robot would have left, given their paths' lengths (n,) to the agent."""
+        """At which ``places`` (n, 2) the robot would have left the person. ``away_m`` (n,) has their path lengths."""
         is_leaving = np.zeros(len(places), dtype=np.bool_)
         rows = np.flatnonzero(away_m > self.away_m - ASIDE_M)
         model_db = _predict_db(self.links, places[rows], self.served)
-        is_away = (away_m[rows] > self.away_m + ASIDE_M) | (model_db < self.model_db - WALL_DB)
+        is_away = (away_m[rows] > self.away_m + ASIDE_M) | (model_db < self.model_db - WALL_LOSS_DB)
         is_leaving[rows] = is_away & ~self._stays_ample(model_db)
         return is_leaving
 
     def count_steps(self, roadmap: Roadmap, steps: Floats) -> int:
-        """How many steps (k, 2) of a drive the robot may take, its position included.
+        """How many of the steps (k, 2) of a drive the robot may take, counting its position as the first.
 
-        On a drive that leaves the agent, it may only move up, and go on as far as its link stays ample.
+        On a drive that leaves the person, the robot may first come nearer to them. From there it may go on as far as
+        its link keeps an ample margin.
         """
         away_m = measure_away_m(roadmap, self.place, steps)
         is_leaving = self.find_leaving(steps, away_m)
@@ -83,19 +91,23 @@ class Tie:
         return moved_up + 1 + int(np.append(is_barred, True).argmax())
 
     def _stays_ample(self, model_db: Floats) -> Bools:
-        """Whether the link is ample, and stays so where the model says this (n,). The model can only take away."""
+        """Whether the link has an ample margin now, and keeps it at positions with these modelled margins (n,).
+
+        A measurement below the model lowers the prediction by the difference. One above the model does not raise it.
+        """
         if self.measured_db < AMPLE_DB:
             return np.zeros(len(model_db), dtype=np.bool_)
         return np.asarray(model_db + min(self.measured_db - self.model_db, 0.0) >= AMPLE_DB)
 
 
 def find_ties(roadmap: Roadmap, request: PlanRequest) -> dict[str, list[Tie]]:
-    """Robot → its ties. Nobody is tied to an agent while one with a higher priority has lost contact."""
+    """Robot → its ties. No robot is tied to a person while a person of higher priority has lost contact."""
     ties: dict[str, list[Tie]] = {}
     for agent in (one for one in request.targets if not one.is_meeting_place):
         for robot, served, measured_db in _list_carriers(roadmap, request, agent):
-            # Nothing tells where the link to an agent without a position ends. A robot tries that only once.
-            if not len(served) and measured_db >= AMPLE_DB and agent.name not in request.margins.failures:
+            # The range of the link to a person without a position is unknown. Robots may test it until it fails once.
+            may_test_range = measured_db >= AMPLE_DB and agent.name not in request.margins.failures
+            if not len(served) and may_test_range:
                 continue
             tie = _tie(roadmap, request, agent, robot, served, measured_db if len(served) else -math.inf)
             ties.setdefault(robot, []).append(tie)
@@ -107,7 +119,7 @@ def find_ties(roadmap: Roadmap, request: PlanRequest) -> dict[str, list[Tie]]:
 
 
 def is_awaited(roadmap: Roadmap, request: PlanRequest, agent: Target) -> bool:
-    """Whether an agent's route has lately failed although its robots are heard, and the agent may be coming back."""
+    """Whether a person's route has lately failed although its robots are heard, and the person may be coming back."""
     route = request.margins.good_routes.get(agent.name)
     if route is None or not request.unheard.keys().isdisjoint(route.robots):
         return False
@@ -123,25 +135,29 @@ def is_awaited(roadmap: Roadmap, request: PlanRequest, agent: Target) -> bool:
 
 
 def has_left(roadmap: Roadmap, request: PlanRequest, agent: Target, then: Point, now: Point) -> bool:
-    """Whether a robot has driven away from an agent between two positions. Without the agent's, any move counts."""
+    """Whether a robot has driven away from a person by moving from ``then`` to ``now``.
+
+    If the person's position is unknown, any move longer than ``DRIVEN_AWAY_M`` counts.
+    """
     if not len(places := _locate(agent)):
-        return math.dist(then, now) > LEFT_M
+        return math.dist(then, now) > DRIVEN_AWAY_M
 
     grown_m = measure_away_m(roadmap, now, places) - measure_away_m(roadmap, then, places)
     then_db, now_db = request.belief.drawn.expected_margins_db(np.array([then, now])[:, None], places)
-    is_away = (grown_m > LEFT_M) | ((grown_m > -ASIDE_M) & (now_db < then_db - WALL_DB))
-    return bool(is_away.mean() >= SURELY)
+    is_behind_wall = (grown_m > -ASIDE_M) & (now_db < then_db - WALL_LOSS_DB)
+    is_away = (grown_m > DRIVEN_AWAY_M) | is_behind_wall
+    return bool(is_away.mean() >= DRIVEN_AWAY_CHANCE)
 
 
 def measure_away_m(roadmap: Roadmap, position: Point, places: Floats) -> Floats:
-    """The lengths (n,) of the paths from a position to some places (n, 2), whatever blocks them for robots. Metres."""
+    """The path lengths (n,) from a position to ``places`` (n, 2), in metres. Blocked passages count as open."""
     paths = roadmap.graph.geodesics
     lengths_m = paths.lengths(paths.nearest(position), np.array([paths.nearest(one) for one in places]))
     return np.minimum(lengths_m, NO_WAY_M)  # all places are equally far from a storey that no robot reaches
 
 
 def _list_carriers(roadmap: Roadmap, request: PlanRequest, agent: Target) -> Iterator[tuple[str, Floats, float]]:
-    """Each robot that an agent cannot do without, where (g, 2) the member after it is, and the margin of that link."""
+    """Yield each robot that a person's route depends on, with the next member's positions (g, 2) and link margin."""
     margins = request.margins
     places = {**margins.places, **request.onset.places, **request.links.working_routers}
     robots = request.onset.places.keys() - {roadmap.team.base}
@@ -167,12 +183,12 @@ def _tie(roadmap: Roadmap, request: PlanRequest, agent: Target, robot: str, serv
 
 
 def _locate(agent: Target) -> Floats:
-    """Equally likely positions (g, 2) of an agent; none if nothing is known."""
+    """Equally likely positions (g, 2) of a person; an empty array if their position is unknown."""
     if agent.track is not None or agent.announced_path:
         return guess_positions(agent)
     return np.reshape(() if agent.position is None else agent.position, (-1, 2))
 
 
 def _predict_db(links: LinkModel, places: Floats, served: Floats) -> Floats:
-    """The model's median margin (n,) from each of some places (n, 2) to a member who is at one of others (g, 2)."""
+    """The modelled margin (n,) from each of ``places`` (n, 2) to a member: the median over ``served`` (g, 2)."""
     return np.asarray(np.median(links.expected_margins_db(places[:, None], served), axis=1))

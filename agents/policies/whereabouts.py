@@ -1,11 +1,11 @@
-"""Where the person may be, now and some metres on: what deployments and motions are planned for.
+"""Where the person may be now and after some more metres. Deployments and motions are planned for these whereabouts.
 
-The same values describe both kinds of persons. A person who announces a path is at one position and takes that path. An
-independent person may be anywhere in a set and go anywhere from there, so they have many paths, some likelier than
-others (:mod:`agents.policies.reachable_ways`).
+The same values describe both kinds of persons. A person who announces a path is at one position and takes that path.
+Any other person may be anywhere in their feasible set, and may go anywhere from there. So they have many possible
+paths, some likelier than others (:mod:`agents.policies.reachable_ways`).
 
-Planners use two things: the *ways*, on which they test how long a chain holds, weighted by chance; and the *aims*, sets
-of places that the last relay of a proposed chain should see.
+Planners use two parts of the whereabouts. The *ways* are the possible paths, on which planners test how long a chain
+holds. The *aims* are sets of positions that the last relay of a proposed chain should see.
 """
 
 from __future__ import annotations
@@ -24,17 +24,17 @@ from protocol.messages import ChainReason, Point
 
 @dataclass(frozen=True, eq=False)
 class Aim:
-    """Places that the last relay of a chain should see."""
+    """A set of positions that the last relay of a chain should see."""
 
     places: Floats
-    """(m, 2) float, metres."""
+    """(m, 2) float, metres: the positions."""
     shares: Floats
-    """(m,) float, sum 1: weights of the places where no relay sees them all. The cost of the last link is averaged with
-    them, too; a place of weight 0 only has to be seen."""
+    """(m,) float, sum 1: the weights of the positions, for the case that no relay sees them all. The cost of the last
+    link is averaged with these weights, too. A position of weight 0 only has to be seen."""
     ahead_m: float
     """Distance that the person walks to the farthest of these positions."""
     why: ChainReason
-    """The reason to give for a chain whose end sees them all."""
+    """The reason that a plan gives for a chain whose last relay sees all these positions."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -42,15 +42,15 @@ class Whereabouts:
     """Where the person may be and go."""
 
     center: Point
-    """Middle of where it may be now."""
+    """The middle of the person's possible positions at present."""
     ways: tuple[Floats, ...]
-    """(m, 2) float each, metres: polylines that it may follow, each from where it may be now to where it stops."""
+    """The person's possible paths. Each is a polyline (m, 2), in metres, from a possible position to a stop."""
     chances: Floats
     """(number of ways,) float, sum 1: probability of each way."""
     aims: tuple[Aim, ...]
-    """What chains are proposed for: the first for where the person is now, the others for later."""
+    """The aims for which chains are proposed: the first for where the person is now, the others for later."""
     announced: bool
-    """Whether the person has announced a path; then there is only that one."""
+    """Whether the person has announced a path. That path is then the only one in ``ways``."""
 
     def moved(self, move: Callable[[Floats], Floats]) -> Whereabouts:
         """These whereabouts with all positions moved: ``move`` takes and returns (n, 2), metres."""
@@ -62,11 +62,12 @@ class Whereabouts:
 def announce(way: Sequence[Point] | Floats) -> Whereabouts:
     """The whereabouts of a person at the beginning of their announced path (m, 2), metres, m ≥ 1."""
     points = np.asarray(way, dtype=np.float64).reshape(-1, 2)
-    chosen = constants.DEPLOYMENTS.chain
+    chain_constants = constants.DEPLOYMENTS.chain
     center = (float(points[0, 0]), float(points[0, 1]))
+
     aims = []
-    for ahead_m in sorted({min(preview, length(points)) for preview in chosen.previews_m}):
-        pieces = walk(points, np.linspace(0.0, ahead_m, 1 + math.ceil(ahead_m / chosen.piece_m)))
+    for ahead_m in sorted({min(preview, length(points)) for preview in chain_constants.previews_m}):
+        pieces = walk(points, np.linspace(0.0, ahead_m, 1 + math.ceil(ahead_m / chain_constants.piece_m)))
         shares = np.zeros(len(pieces))
         shares[-1] = 1.0
         aims.append(Aim(pieces, shares, ahead_m, ChainReason(agent=center, ahead_m=ahead_m)))
