@@ -51,7 +51,7 @@ def test_after_a_break_of_a_minute_the_track_is_run_through_what_has_happened():
     assert walk.report.age_s > 55.0
     assert walk.until(67.0) < 1.5
     assert walk.report.age_s < 2.0
-    assert walk.report.stride == pytest.approx(0.65 / 0.7, abs=0.06), "so long a walk tells the stride from its slips"
+    assert walk.report.stride == pytest.approx(0.65 / 0.7, abs=0.06), "a long walk tells the stride from its slips"
     assert max(len(one.marks) for one in walk.sent) <= MOST_MARKS
     assert len(walk.sent[-1].marks) == 2, "what the team has confirmed is not repeated"
 

@@ -63,7 +63,7 @@ class State:
     turn: int = 0
     """How many trees have been wished."""
     late: int = 0
-    """How often so much time has passed that what is open has to be given up."""
+    """Number of timeouts, after which an open proposal has to be given up."""
     refused: int = 0
     said: int = 0
 
