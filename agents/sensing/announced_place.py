@@ -1,7 +1,7 @@
 """Keeps the last position of a person who announces their path.
 
-The clocks of the two peers need not agree. The age of a message is the time by which it took longer to arrive than the
-fastest message of the same sender.
+The clocks of the two peers need not agree. The fastest message of a sender is assumed to have arrived without delay.
+The delay of every other message is measured against that one.
 """
 
 from __future__ import annotations
@@ -40,8 +40,8 @@ class AnnouncedPlace:
         self._spoke_s = -math.inf
         """The time of the person's last message, by their clock."""
         self._ahead_s = math.inf
-        """The least difference between a message's arrival by this peer's clock and its sending by the person's
-        clock."""
+        """The least value of (arrival time - sending time) of all messages. The arrival is read on this peer's clock,
+        and the sending on the person's clock."""
         self._incarnation = -1
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:

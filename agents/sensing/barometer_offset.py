@@ -3,10 +3,10 @@
 The offset is measured where the team knows the storey. It is not constant: a sensor drifts with its temperature (a
 BMP280 by 1.5 Pa/K), and the door of a pressurised stairwell adds as much as a storey does. So there are two offsets:
 
-- The *calibrated* offset takes every change of pressure for a change of height.
-- The *followed* offset absorbs each change of pressure that no walk explains: a jump that is quicker than a climb, a
-  drift that is slower, and a change that would lead over stairs outside the feasible set (the positions that agree with
-  the ranges).
+- The *calibrated* offset treats every change of pressure as a change of height.
+- The *followed* offset absorbs each change of pressure that no walk explains. That is a jump (quicker than a climb), a
+  drift (slower than a climb), or a change that needs stairs outside the feasible set. The *feasible set* holds the
+  positions that agree with the ranges.
 
 Either offset may be wrong, so the person is anywhere between the two heights that they give. If the feasible set
 contradicts both, the barometers are ignored until they have followed the person from one known storey to another.
@@ -27,13 +27,13 @@ KNOWN_READINGS = 120
 """The calibrated offset is the median of at most this many readings on a known storey."""
 
 LEAST_READINGS = 3
-"""Least number of readings that calibrate the offset, or that refute it."""
+"""Least number of readings that are needed to calibrate the offset, or to reject it as wrong."""
 
 CLIMB_SPEED_M_S = 0.7
 """Greatest vertical speed of a person on stairs."""
 
 NOISE_M = 0.7
-"""A change of height that exceeds a climb by more than this is a jump of the pressure."""
+"""A change of height counts as a jump of the pressure if it exceeds the fastest climb by more than this."""
 
 RECENT_S = 3.0
 """Length of the time window in which a jump of the pressure is looked for."""
@@ -48,7 +48,7 @@ LEVEL_M: Final = 0.9
 """A height within this distance of a storey's elevation counts as being on that storey."""
 
 GAP_S: Final = 2.0
-"""If two readings are farther apart than this, the person may have taken stairs unnoticed."""
+"""If more than this time passes between two readings, the person may have used stairs unnoticed."""
 
 
 class Reach(NamedTuple):
@@ -78,11 +78,12 @@ class BarometerOffset:
         self._jumped_s = -math.inf
         self._contradictions = 0
         self._proven_m: set[float] | None = None
-        """The known elevations at which the barometers have been right since the set refuted them."""
+        """The elevations of the known storeys on which the offset has been calibrated since the feasible set
+        contradicted the barometers. None if the set has never contradicted them."""
 
     @property
     def is_refuted(self) -> bool:
-        """Whether the set has contradicted the barometers, and they have not proven right since."""
+        """Whether the feasible set has contradicted the barometers, and fewer than two storeys were known since."""
         return self._proven_m is not None and len(self._proven_m) < 2
 
     @property
@@ -93,7 +94,7 @@ class BarometerOffset:
         return self._height_m - self._calibrated_m, self._height_m - self._followed_m
 
     def note(self, height_m: float, reach: Reach, now_s: float) -> None:
-        """Update both offsets with the person's barometric height above the base station, offset included."""
+        """Update both offsets. ``height_m`` is the person's barometric height above the base station, uncorrected."""
         self._height_m = height_m
         if not math.isnan(self._calibrated_m):
             if not reach.has_lift:
@@ -141,7 +142,10 @@ class BarometerOffset:
         self._recent = deque([(now_s, before_m)])
 
     def _take_up_drift(self, passed_s: float) -> None:
-        """Pull the height towards a nearby storey. If it leaves that storey anyway, a climb has begun: undo that."""
+        """Absorb drift: shift the followed offset so that the height approaches a nearby storey.
+
+        If the height leaves that storey anyway, the change was a climb, and the shift is undone, up to :data:`LEVEL_M`.
+        """
         off_m = min((self._height_m - self._followed_m - storey_m for storey_m in self._storeys_m), key=abs)
         if abs(off_m) <= LEVEL_M:
             step_m = math.copysign(min(abs(off_m), MOST_DRIFT_M_S * passed_s), off_m)
@@ -158,7 +162,7 @@ class BarometerOffset:
     def _keep_to_set(self, reach: Reach, now_s: float) -> None:
         """Shift the followed offset so that the height stays within the elevations of the feasible set.
 
-        A person cannot skip elevations that the set lacks, unless readings were missing meanwhile.
+        The set may have gaps in elevation. The height cannot cross such a gap, unless readings were missing meanwhile.
         """
         elevation_m = self._height_m - self._followed_m
         before_m = self._recent[-1][1] if self._recent and now_s < self._recent[-1][0] + GAP_S else elevation_m

@@ -5,11 +5,11 @@ Two barometers side by side may differ by the equivalent of many metres, but wea
     elevation_m = (base_pa - pressure_pa) / PA_PER_M - offset_m
 
 The offset is measured where the team knows the storey: at the person's start, and whenever the feasible set (the
-positions that agree with the ranges) lies on one storey alone. Such a height is good to 0.29 m (arXiv 2601.02184).
+positions that agree with the ranges) lies on one storey alone. Such a height is accurate to 0.29 m (arXiv 2601.02184).
 
 The height only narrows down what the set allows, and is ignored where it agrees with no part of the set.
-:mod:`agents.sensing.barometer_offset` allows for drift and for jumps of the pressure. Every working barometer is noisy,
-so a value that is repeated counts as no reading.
+:mod:`agents.sensing.barometer_offset` handles drift and jumps of the pressure. Every working barometer is noisy, so a
+value that is repeated counts as no reading.
 """
 
 from __future__ import annotations
@@ -45,13 +45,14 @@ BASE_HOLDS_S: Final = 30.0
 """A reading of the base station serves as the reference pressure for this long."""
 
 AT_START_S: Final = 2.0
-"""A person who has just come in is taken to be at the height of their start for this long."""
+"""A person who has just entered is assumed to be at the height of their start position for this long."""
 
 FROZEN_S: Final = 4.0
 """A barometer that repeats one value for this long is reported as faulty."""
 
 APART_M: Final = 1.8
-"""A fault is reported if the calibrated and the followed offset differ by more than this. Noise alone makes 0.4 m."""
+"""A fault is reported if the two estimates of the offset differ by more than this. Noise alone causes 0.4 m. The two
+estimates are explained in :mod:`agents.sensing.barometer_offset`."""
 
 
 class BarometerFault(NamedTuple):
@@ -63,7 +64,7 @@ class BarometerFault(NamedTuple):
 
 
 class _Repeats:
-    """Tells the new readings of one barometer from the values that a frozen sensor repeats."""
+    """Distinguishes the new readings of one barometer from the values that a frozen sensor repeats."""
 
     def __init__(self) -> None:
         self._last_pa: deque[float] = deque(maxlen=2)  # a frozen sensor's last digit may still flicker
@@ -123,7 +124,7 @@ class HeightWatch:
         building: in which the person walks.
         person: their name, start, and time of entry.
         base: the name of the base station.
-        outlines: returns the rings of the person's feasible set as it was last recorded; none if there is no set.
+        outlines: returns the outlines of the person's feasible set as it was last recorded; empty if there is no set.
     """
 
     hears = frozenset({"pressure"})
@@ -213,7 +214,7 @@ class HeightWatch:
         return lie_between(self.building, *self.bounds_m(now_s), positions)
 
     def narrow(self, rings: Sequence[Sequence[Point]], now_s: float) -> list[tuple[Sequence[Point], float, float]]:
-        """The outlines of a set that agree with the barometers, each with its lowest and highest remaining elevation.
+        """The outlines of a set that agree with the barometers, each with its lowest and highest allowed elevation.
 
         If no outline agrees, all are returned with their whole span.
         """

@@ -17,7 +17,8 @@ LATEST_S: Final = 1.0
 """Greatest age of a range that counts as one of the latest. A person walks about straight for this long."""
 
 OUTLIER_BOUNDS: Final = 4.0
-"""A range is an outlier if it exceeds the prediction from the two ranges before it by more than this many bounds."""
+"""Each range is predicted from the two ranges before it. It is an outlier if
+range - prediction > OUTLIER_BOUNDS * bound."""
 
 
 class ReadRange(NamedTuple):
@@ -35,7 +36,7 @@ class LatestRanges(NamedTuple):
 
     ranges: tuple[ReadRange, ...] = ()
     prove_sight: bool = True
-    """Whether the ranges prove a line of sight, because none is known to have passed a wall."""
+    """Whether the ranges prove a line of sight. They do as long as no range is known to have passed a wall."""
 
     @property
     def anchors(self) -> tuple[Point, ...]:
@@ -48,9 +49,9 @@ class Gap(NamedTuple):
 
     least_m: float
     body_s: float
-    """The time at which the body was at that position, or an earlier time."""
+    """The time of the robot's position in this gap, or an earlier time."""
     agent_s: float
-    """The time at which the person was at that distance."""
+    """The time of the person's position in this gap."""
 
 
 class Receding(NamedTuple):
@@ -62,14 +63,17 @@ class Receding(NamedTuple):
 
 
 def read_receding(own: Sequence[TimedRange], age_s: float, radios: LearnedBounds, space: Space = ONE_FLOOR) -> Receding:
-    """The gap to the person and their speed away, from the last three ranges of a robot that drives straight at them.
+    """The gap to the person, and how fast the person moves away, from a robot's last three ranges.
 
-    The newest range may be an outlier, so it is capped at the prediction from the two ranges before it, plus its bound.
-    If it exceeds the prediction by more than :data:`OUTLIER_BOUNDS` bounds, the prediction replaces it.
+    The robot is assumed to drive straight at the person.
+
+    The newest range may be an outlier. So it is predicted from the two ranges before it, and capped at
+    prediction + bound. If the range exceeds the prediction by more than :data:`OUTLIER_BOUNDS` bounds, the prediction
+    replaces it.
 
     Args:
         own: the three ranges, oldest first.
-        age_s: the time from when the robot was at the newest range's anchor until that range's time.
+        age_s: how much older the newest range's anchor is than the time stamp of that range.
         radios: what is known of the radios' errors.
         space: of the anchors.
     """
@@ -101,10 +105,10 @@ def read_latest(log: Iterable[TimedRange], radios: LearnedBounds, since_s: float
 
 
 def read_least(own: TimedRange, radios: LearnedBounds) -> float:
-    """The least distance, metres, between the person at the time of a range and the body that measured it.
+    """The least distance, metres, between the robot that measured a range and the person at that time.
 
-    The pose error is taken out of the bound again, because it does not change the true distance. With a worn tag, the
-    result holds only if the person was in sight.
+    The bound of a range includes the robot's pose error. That error does not change the true distance, so it is
+    subtracted from the bound. With a worn tag, the result holds only if the person was in sight.
     """
     stated_m = own.bound_m if isinstance(own.bound_m, tuple) else (own.bound_m, own.bound_m)
     range_m, (below_m, _) = radios.read(own.peer.rpartition(".")[0], own.range_m, stated_m, radios.stopped_by_walls)

@@ -5,7 +5,7 @@ A person may be lying if they have called mayday, or if ranges are too short for
 person walk faster than anybody crawls.
 
 From farther away, ranges cannot tell a low tag from a high one. So a robot without a scanner treats a person as lying
-if they do not walk, and their tag is near enough for their body to be in the robot's path.
+if the person is near and does not walk. Near means that a lying body could reach from the tag into the robot's path.
 """
 
 from __future__ import annotations
@@ -28,7 +28,8 @@ LEAST_WALKING_M_S = 0.5
 """Least speed at which a person counts as walking."""
 
 WALKED_S = 4.0
-"""A person has to keep up the walking speed in each part of this time. A single jump of the estimate is no walk."""
+"""Length of the time window in which walking is detected. The person has to reach the walking speed in each part of the
+window, so that a single jump of the estimate does not count as walking."""
 
 SLOW_PACE: Final = 0.8
 """A slow person walks at this share of their top speed."""
@@ -37,16 +38,18 @@ CALLED_S: Final = 120.0
 """A person who walks on after a mayday may still collapse within this time."""
 
 SETTLES_S: Final = 2.0
-"""For this long after a call, the estimate may still catch up with a person who has fallen, and overshoot."""
+"""For this long after a mayday, the estimated position is ignored. It may still be catching up with a person who has
+fallen, and may overshoot."""
 
 SHORTER_M = 0.1
-"""A range is too short if it is this much shorter than the range to a person who stands against the robot."""
+"""The shortest range to an upright person occurs when the person touches the robot. A range is too short if it is below
+that range by more than this."""
 
 SHORT_IN_A_ROW = 2
 """A tag counts as low after this many ranges in a row that are too short."""
 
 WARY_M = 1.0
-"""A robot without a scanner assumes a lying person from this distance beyond the reach of their body."""
+"""A robot without a scanner assumes that the person is lying if range < both radii + :data:`BODY_M` + this margin."""
 
 WARY_S = 1.0
 """A robot without a scanner keeps assuming a lying person for this long after a near range."""
@@ -64,7 +67,7 @@ class LyingWatch:
     Args:
         person: whom it watches.
         robot: the traits of this voter; None for the base station.
-        position: returns where the person probably is at a mission time; None unless that is fresh.
+        position: returns where the person probably is at a mission time; None if there is no recent estimate.
         space: of the positions.
     """
 
@@ -85,9 +88,9 @@ class LyingWatch:
         self._walks_m_s = min(LEAST_WALKING_M_S, SLOW_PACE * person.speed_m_s)
         self._is_blind = robot is not None and not robot.scanner
         self._until_s = -math.inf
-        """The person may be lying until they have walked after this time."""
+        """The person counts as possibly lying. Only a walk later than this time ends that state."""
         self._called_until_s = -math.inf
-        """After a mayday, the person counts as having called until they have walked after this time."""
+        """A mayday stays in force until the person walks. Only a walk later than this time counts."""
         self._walked_s = self._looks_s = self._tells_s = self._near_s = self._slant_s = -math.inf
         self._own: LyingReport | None = None
         self._shorts = 0
@@ -104,7 +107,7 @@ class LyingWatch:
         return not self._walks and self._walked_s < self._called_until_s
 
     def note_slant(self, slant: Slant | None, now_s: float) -> None:
-        """Take this voter's 3D distance to the tag; None if the range is horizontal, and so says nothing of heights."""
+        """Take this voter's 3D distance to the tag. ``slant`` is None if only a horizontal range is known."""
         if slant is None:
             return
         if self._is_blind:
@@ -117,7 +120,7 @@ class LyingWatch:
             self._find(LyingReport(agent=self._person, why="low_tag", since_s=now_s))
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
-        """Take calls and reports, look whether the person walks, and repeat what this voter has found."""
+        """Take maydays and reports, check whether the person walks, and repeat this voter's own report."""
         if isinstance(event, Heard):
             said = event.envelope.body
             if isinstance(said, LyingReport) and said.agent == self._person:
@@ -137,7 +140,7 @@ class LyingWatch:
         return ()
 
     def _note_call(self, until_s: float) -> None:
-        """Note a mayday. The walk before a new call proves nothing, because people call as they fall."""
+        """Note a mayday. Forget the walk before a new mayday, because people call while they fall."""
         if until_s > self._called_until_s:
             self._called_until_s = until_s
             self._walks = False
@@ -149,7 +152,7 @@ class LyingWatch:
             self._until_s = until_s
 
     def _tell(self, now_s: float) -> Iterable[Effect]:
-        """Publish this voter's own finding when that is due. Log it too, unless it was repeated lately."""
+        """Publish this voter's own report when it is due. Log the report too, unless it only repeats a recent one."""
         if self._own is None or now_s < self._tells_s:
             return ()
         is_news = now_s > self._tells_s + AGAIN_S
@@ -186,5 +189,5 @@ def describe_lying(person: str, why: str) -> str:
 
 
 def _until_s(report: LyingReport, now_s: float) -> float:
-    """The time after which a walk ends a report's effect. A report dated in the future counts from now."""
+    """The time from which walking cancels a report. A report that is dated in the future counts from now."""
     return min(report.since_s, now_s) + CALLED_S * (report.why == "mayday")

@@ -3,18 +3,18 @@
 The *feasible set* holds all positions that agree with the ranges. The *anchor* of a range is the position of the radio
 that measured it. Its *bound* is the most by which it can be too short.
 
-A range z from a radio gives two constraints. The person is no farther from the radio than z plus the bound. And the
-person is either hidden from the radio, or no nearer than z less the bound and what the tag adds in sight
-(:attr:`agents.briefing.Ranging.longer_m`). So a range keeps a disc, less the part of a smaller disc that the radio
-surely sees. A range of many metres also removes a disc that is smaller by :data:`WALLS_M`, whatever walls are in it. An
-answer proves no sight, and silence changes nothing. Obstacles that the floor plan lacks hide the person too, so the
-smaller disc ends at the nearest such obstacle (:mod:`agents.sensing.things_between`).
+A range z from a radio gives two constraints. First, distance <= z + bound. Second, if the radio sees the person,
+distance >= z - bound - longer_m. Here :attr:`agents.briefing.Ranging.longer_m` is the tag's extra error in line of
+sight. So the set is cut to an outer disc. Of an inner disc, the part that the radio surely sees is removed. Walls add
+at most :data:`WALLS_M` to a range, so positions nearer than z - bound - longer_m - WALLS_M are removed even if they are
+hidden. An answer proves no sight, and silence changes nothing. Obstacles that the floor plan lacks hide the person too,
+so the inner disc ends at the nearest such obstacle (:mod:`agents.sensing.things_between`).
 
 Most hidden positions agree with such ranges. They stay out of the set only because the person cannot have walked there.
 So the set is one region of free space, which grows around walls at every step, and never through them.
 
 These errors have no strict bound. A range that is too long for the whole set counts only as an upper bound. The set
-begins again if that keeps happening, or if a range is too short for all of it.
+begins again if that keeps happening, or if a range is too short for the whole set.
 """
 
 from __future__ import annotations
@@ -39,20 +39,22 @@ from planning.environment.visible_region import visible_region
 from protocol.messages import Point
 
 CACHE_SIZE: Final = 1024
-"""Size of the caches of steps and walks. A peer replays its last ranges when it folds them into its log's base, and the
-peers of a simulation replay the same ranges one after another."""
+"""Size of the caches of updates and walks. The same ranges are processed several times: a peer replays them when it
+compacts its log, and all peers of a simulation replay them one after another."""
 
 WALLS_M: Final = 4.5
-"""Walls add at most this much more to a range. The longest of 6,473 published ranges out of sight is 5.1 m too long."""
+"""Greatest extra length that walls are assumed to add to a range. Among 6,473 published ranges without line of sight,
+the greatest error is 5.1 m."""
 
 STRIDE_M: Final = 0.5
 """A walk is computed in steps of this length, short enough not to lead through walls."""
 
 LEAST_WALK_M: Final = 0.05
-"""A shorter walk widens the next range instead of the region. The ranges of one period arrive milliseconds apart."""
+"""A walk shorter than this does not grow the region, but is added to the bound of the next range. This saves work,
+because the ranges of one period arrive milliseconds apart."""
 
 SIMPLER_M: Final = 0.01
-"""Tolerance by which the outline is simplified before each step of a walk. The step is longer by as much."""
+"""Tolerance by which the outline is simplified before each step of a walk. The tolerance is added to the step."""
 
 LONG_WALK_M = 60.0
 """A walk that is longer than this is computed without regard to walls, which then hardly matter any more."""
@@ -61,14 +63,16 @@ SHORT_WALK_M = 1.5
 """Replaces :data:`LONG_WALK_M` while the host is short of processor time."""
 
 SLIVER_SHARE = 0.25
-"""A lower bound is left out if it would keep less than this share of the set, and less than :data:`SLIVER_M2`."""
+"""A range's lower bound is ignored if only a sliver of the set would remain. A *sliver* is smaller than this share of
+the set, and smaller than :data:`SLIVER_M2`."""
 
 SLIVER_M2 = 0.5
-"""Greatest area of a sliver. A range that leaves only a sliver is more likely an outlier, and a set that has missed a
-person at top speed takes long to reach them again."""
+"""Greatest area of a sliver. A range that leaves only a sliver is probably an outlier. Trusting it is risky: once the
+set has lost a person who walks at top speed, it takes long to reach the person again."""
 
 MISFITS = 3
-"""The set begins again when this many of the last sixteen ranges were too long for all of it."""
+"""A *misfit* is a range that is too long for the whole set. The set begins again when this many of the last sixteen
+ranges were misfits."""
 
 MISFIT_MASK = 0xFFFF
 """Bit mask that keeps the last sixteen ranges in :attr:`RangedRegion.misfits`."""
@@ -76,7 +80,7 @@ MISFIT_MASK = 0xFFFF
 _SIDES: Final = 48
 _CIRCLE: Final = np.array([(math.cos(n * math.tau / _SIDES), math.sin(n * math.tau / _SIDES)) for n in range(_SIDES)])
 AROUND: Final = 1.0 / math.cos(math.pi / _SIDES)
-"""Factor on the radius by which the polygon of :func:`disc` contains the circle, and is not inscribed in it."""
+"""Multiply a radius by this factor so that the polygon of :func:`disc` contains the whole circle."""
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -86,13 +90,13 @@ class RangedRegion:
     shape: shapely.Geometry
     """Polygons in free space; metres, map frame."""
     misfits: int = 0
-    """A bit for each of the last ranges, the newest lowest: 1 if it was too long for all of the region."""
+    """One bit for each of the last ranges: 1 if the range was too long for the whole region. Bit 0 is the newest."""
     restarts: int = 0
     """How often the set has begun again."""
 
 
 class OneSidedSteps:
-    """The steps from one region to the next on one map. All sets on that map share one instance and its caches.
+    """Computes the next region from the last, on one map. All sets on that map share one instance and its caches.
 
     Args:
         room: where the centre of the person can be.
@@ -118,7 +122,7 @@ class OneSidedSteps:
     def _taken(
         self, held: RangedRegion | None, walked_m: float, anchor: Point, range_m: float, bound_m: float, clear_m: float
     ) -> tuple[RangedRegion | None, float]:
-        """The region after a range, and the length of the walk by which it has yet to grow.
+        """The region after a range, and the walked distance that is not yet included in that region.
 
         ``walked_m`` is how far the person may have walked since ``held``. The other arguments are those of
         :meth:`OneSidedSet.measure`.
@@ -145,7 +149,10 @@ class OneSidedSteps:
     def _begin(
         self, anchor: Point, range_m: float, bound_m: float, clear_m: float, restarts: int
     ) -> RangedRegion | None:
-        """The region of one range; None if it has no floor. After a contradiction, only its upper bound counts."""
+        """The region that a single range allows; None if it contains no free space.
+
+        After a contradiction (``restarts`` > 0), only the range's upper bound is used.
+        """
         shape = self._floor_within(anchor, range_m + bound_m)
         if not restarts:
             rest = self._without_near(shape, anchor, range_m, bound_m, clear_m)
@@ -167,13 +174,13 @@ class OneSidedSteps:
     def _without_near(
         self, shape: shapely.Geometry, anchor: Point, range_m: float, bound_m: float, clear_m: float
     ) -> shapely.Geometry:
-        """A region less the positions that are too near for a range, in sight of its anchor or through walls."""
+        """Remove the positions from a region that are too near to the anchor to agree with a range."""
         least_m = range_m - bound_m - self._longer_m
         moved_m = max(bound_m - self._stated_m, 0.0)
         if least_m <= 0.0 or not shapely.dwithin(shape, shapely.points(anchor), least_m):
             return shape
 
-        # Even walls cannot make a range from the innermost disc this long.
+        # The nearest positions are excluded even if they are hidden, because walls add at most WALLS_M.
         if least_m > WALLS_M and shapely.dwithin(shape, shapely.points(anchor), least_m - WALLS_M):
             shape = areas(shapely.difference(shape, disc(anchor, least_m - WALLS_M)))
         if (least_m := min(least_m, clear_m - moved_m)) <= 0.0:
@@ -205,7 +212,7 @@ class OneSidedSteps:
         return self._step(self._strides(held, strides), distance_m - strides * STRIDE_M)
 
     def leap(self, held: RangedRegion, distance_m: float) -> RangedRegion:
-        """A region with all floor within a distance of it, whatever walls are between."""
+        """Grow a region by a distance without regard to walls, and keep the part in free space."""
         near = widened(shapely.convex_hull(held.shape), distance_m)
         return replace(held, shape=areas(self._room.free_part(near)))
 
@@ -246,11 +253,11 @@ class OneSidedSet:
 
     @property
     def radios(self) -> LearnedBounds:
-        """The stated errors of the radios. None are learned, since they depend on the position, not the radio."""
+        """The stated errors of the radios. Nothing is learned, because the errors depend on the person's position."""
         return self._sight.stated
 
     def doubt_walls(self, sight: _Sight) -> None:
-        """Begin again on a newer map that lacks some doubted walls: a wrong wall may have made the set false."""
+        """Begin again if a newer map has dropped doubtful walls. A wrong wall may have made the set wrong."""
         if sight.since_s > self._sight.since_s:
             self._sight = sight
             self.held = None

@@ -1,9 +1,9 @@
 """Measures the errors of a radio by its ranges to team members, whose positions are known.
 
-The built-in radio ranges one member with each range request to the person (:mod:`agents.simulated.teammate_ranges`). A
-real radio reports whichever ranges it has (:class:`agents.driver.Ranged`). Only members that stand still count, because
-the position of a driving member is out of date when it is received. A range through unexplored space does not count
-either, because walls may be in that space.
+A *check* is such a range. The simulated radio ranges one member with each range request to the person
+(:mod:`agents.simulated.teammate_ranges`). A real radio reports whichever ranges it has (:class:`agents.driver.Ranged`).
+Only members that stand still count, because the position of a driving member is out of date when it is received. A
+range through unexplored space does not count either, because walls may be in that space.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ class RadioChecks:
     Args:
         team: says who has a ranging radio.
         ranging: what is known of these radios.
-        radio: says how far they reach.
+        radio: says how far the radios reach.
         name: of this peer.
         floor: returns the present map.
         state_of: returns the last report of a peer; None if that peer is absent.
@@ -48,7 +48,7 @@ class RadioChecks:
         self._turn = 0
 
     def next_member(self) -> tuple[str, Point] | None:
-        """Name and position of the team member whose turn it is to be ranged; None if none stands."""
+        """Name and position of the team member whose turn it is to be ranged; None if no member stands still."""
         for _ in self._others:
             self._turn = (self._turn + 1) % len(self._others)
             other = self._others[self._turn]
@@ -74,7 +74,7 @@ class RadioChecks:
         if hidden and unwalled is not None and unwalled.line_of_sight(anchor, place):
             return None
 
-        if range_m is None:  # silence shows that walls stop the radio, unless distance or an unknown wall explains it
+        if range_m is None:  # silence behind a known wall and within reach shows that walls block the signal
             distance_m = math.dist(anchor, place)
             is_stopped_by_wall = hidden and distance_m <= self._reach_m
             return Check(0.0, distance_m, hidden=True, answered=False) if is_stopped_by_wall else None

@@ -9,7 +9,7 @@ import numpy as np
 from estimation.measurements.learned_bounds import LearnedBounds, Span
 
 NOTABLE_M: Final = 0.02
-"""A smaller offset of a radio is not mentioned."""
+"""The log mentions the offset of a radio only if it is at least this large."""
 
 
 def findings(known: LearnedBounds, peer: str, speaks_for_all: bool) -> dict[str, str]:

@@ -12,7 +12,7 @@ from estimation.measurements.learned_bounds import Check, LearnedBounds, Span
 from protocol.messages import KnownRadios, RadioErrors, RangeCheck, SharedError
 
 ROUNDING_M: Final = 1e-6
-"""A received error interval may be this much narrower than the stated one, through rounding."""
+"""Tolerance for rounding: a received error interval may be this much narrower than the mission states."""
 
 COVARIANCE_TOLERANCE: Final = 1e-6
 """Tolerance for the symmetry and the eigenvalues of a received covariance, relative to its largest entry."""
@@ -82,7 +82,7 @@ def radios_of(said: KnownRadios | None, stated: LearnedBounds) -> LearnedBounds:
         stated: what the mission states of the radios.
 
     Raises:
-        ValueError: the message narrows the stated bound, or its covariance is invalid. No correct peer sends that.
+        ValueError: the message narrows the stated bound, or its covariance is invalid. No correct peer does so.
     """
     if said is None:
         return stated

@@ -1,13 +1,13 @@
 """Takes the ranges of one period into the person's feasible set together, and keeps the result for a peer's readers.
 
 A *batch* opens with the first new range. It closes when every peer that ranged in the period before has sent a new
-range, or after half a period. Only then does the set change. So ranges seldom come out of order, which would cost a
-replay, and the set is worked out once a period, however often it is read.
+range, or after half a period. Only then does the set change. This has two benefits. Ranges are seldom processed out of
+order, which would need a replay. And the set is computed only once a period, however often it is read.
 
 Readers get the *snapshot*, the set after the last batch, and never wait for newer ranges. A set that lacks some ranges
-is larger, and still contains the person. So a peer whose host is *short* of processor time rests between two batches,
-takes only the newest range of each peer, and does not follow a lost person round walls. It then drives more carefully,
-and goes on answering votes.
+is larger, and still contains the person. A peer uses this when its host is *short* of processor time. It pauses between
+two batches, and takes only the newest range of each peer. It also lets the set of a lost person grow through walls. The
+peer then drives more carefully, and goes on answering votes.
 """
 
 from __future__ import annotations
@@ -27,8 +27,8 @@ BREATH_S: Final = 0.002
 """Pause before the next ranges of a batch are taken, so that the peer can handle waiting messages."""
 
 LATE_S: Final = 0.05
-"""A peer that wakes this late twice within :data:`SHORT_S` is short of processor time, and takes one range at a
-time."""
+"""A wake-up is late if its delay exceeds this. After two late wake-ups within :data:`SHORT_S`, a peer counts as short
+of processor time, and processes one range at a time."""
 
 SHORT_S: Final = 4.0
 """A peer counts as short of processor time for this long after its second late wake-up."""
@@ -37,12 +37,12 @@ REST_S: Final = 0.4
 """Time between two batches on a host that is short of processor time."""
 
 STEP_S: Final = 0.5
-"""On a host that is short of processor time, the snapshot grows ahead in steps of this time, so that its readers share
-one outline."""
+"""On a host that is short of processor time, the age of the snapshot is rounded up to a multiple of this time. Several
+readers then share one outline."""
 
 FRESH_PERIODS: Final = 2.5
-"""For this many ranging periods after the last range, readers widen the snapshot's region themselves. Later it is
-widened here, around the walls."""
+"""For this many ranging periods after the last range, readers get the snapshot unchanged, and widen it themselves.
+After that, :meth:`RangeBatches.where` widens the snapshot, around the walls."""
 
 
 class RangeBatches:
@@ -104,7 +104,7 @@ class RangeBatches:
 
         if self.is_short and self._until_s == math.inf:
             self._ranges.thin_out()
-            self._until_s = now_s  # or new ranges would keep the batch open for ever
+            self._until_s = now_s  # otherwise new ranges would keep the batch open for ever
         if not self._ranges.follow(self._until_s, 1 if self.is_short else RANGES_PER_WAKE):
             self.next_s = now_s + BREATH_S
             return
@@ -117,7 +117,7 @@ class RangeBatches:
         self._where = None
 
     def state_at(self, time_s: float) -> PersonSet:
-        """A copy of the snapshot, grown by what the person can have walked until a time."""
+        """A copy of the snapshot, grown by the distance that the person can have walked until ``time_s``."""
         state = deepcopy(self.snapshot)
         if self.time_s > -math.inf:
             passed_s = abs(time_s - self.time_s)

@@ -3,8 +3,9 @@
 A *digest* lists the ranges that a peer has. A *base* is the feasible set after all ranges up to some time, and replaces
 those ranges in the log.
 
-A received message may be wrong in any way. It is dropped if it names a peer that is no voter, a position outside the
-map, a time that no clock shows yet, or a range number higher than a process can have counted since the mission began.
+A received message may be wrong in any way. It is dropped if it names a peer that is no *voter* (the base station or a
+robot), a position outside the map, or a time in the future. Each process numbers its ranges. So a message is also
+dropped if a number is too high for the time since the mission began.
 """
 
 from __future__ import annotations
@@ -31,16 +32,16 @@ from planning.space import Space
 from protocol.messages import ConvexPiece, HeardRanges, Point, RangeBase, RangeDigest, Ring, SharedRange
 
 MOST_RANGES: Final = 32
-"""Most ranges in one message."""
+"""Greatest number of ranges in one message."""
 
 MOST_SOURCES: Final = 128
-"""Most sources of ranges; each process of each peer is one."""
+"""Greatest number of sources. A *source* is one process of one peer, so each restart adds a source."""
 
 MOST_BEYOND: Final = 256
-"""Most numbers that a digest lists for a source beyond its first gap; further ones are left out."""
+"""A digest lists the range numbers that follow a source's first missing range. It lists at most this many."""
 
 NUMBER_SLACK: Final = 16
-"""A source's range numbers may exceed the count that follows from its clock and rate by this many."""
+"""Tolerance for range numbers. A source's number may be at most rate * mission time + this tolerance."""
 
 
 BEFORE_S: Final = 10.0
@@ -86,9 +87,9 @@ def digest_to_wire(digest: Digest) -> RangeDigest:
 
 
 def base_to_wire(base: LogBase[PersonSet]) -> RangeBase:
-    """The message of a base. It is exact, unless the last range was doubted and left out.
+    """The message of a base. It is exact, unless the last range was left out as a probable outlier.
 
-    The walk since the range before is then added to ``slack_m``.
+    In that case, the distance that the person may have walked since the previous range is added to ``slack_m``.
     """
     time_s, source, number = base.key
     owner, start = _parts(source)

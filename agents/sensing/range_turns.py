@@ -1,8 +1,8 @@
 """Decides which ranges are *spare*: the feasible set leaves them out, to save processor time.
 
-Every range costs every peer a step of the set, so n peers that see the person would take n² steps a period. A peer that
-stands looks from the same side as before, and adds little to what the others have just measured. So where many peers
-see the person, the standing peers take turns. A range that is left out can only make the set larger.
+Every peer updates its set once for every range. So n peers that see the person would make n² updates a period. A peer
+that stands still measures from the same side as before, and adds little to what the others have just measured. So where
+many peers see the person, the standing peers take turns. A range that is left out can only make the set larger.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ class RangeTurns:
     Args:
         name: of this peer.
         period_s: time between two of its ranges.
-        pose_error_m: by how much its pose may waver while it stands.
+        pose_error_m: by how much its pose estimate may vary while it stands still.
     """
 
     def __init__(self, name: str, period_s: float, pose_error_m: float) -> None:
@@ -41,7 +41,7 @@ class RangeTurns:
         """Where this peer measured its last range that was not spare."""
 
     def is_spare(self, anchor: Point, seen_by: Collection[str], radios: LearnedBounds, now_s: float) -> bool:
-        """Whether the set can do without a new range of this peer. All ranges count while the radios are in doubt.
+        """Whether a new range of this peer is spare. No range is spare while the radios' errors are uncertain.
 
         Args:
             anchor: where it was measured, metres, map frame.

@@ -1,8 +1,8 @@
 """Simulates a ranging radio over the bus: a peer's :class:`Ranger` sends a range request, and the person answers.
 
-The asker sends its position. If no wall is between and the person is within the radio's reach, the person's process
-answers with the distance, whose error is bounded; else it does not answer. It reveals nothing else about the person's
-position. :mod:`agents.simulated.transponder` is the component that answers.
+The asker sends its position. The person's process answers only if no wall is between and the person is within the
+radio's reach. The answer is the distance, with a bounded error. It reveals nothing else about the person's position.
+:mod:`agents.simulated.transponder` is the component that answers.
 
 *Both may move* while a request and its answer travel. The range refers to the position that the asker sent, wherever
 the asker is by now. The person measures at some moment between request and answer. So when the answer arrives, the
@@ -11,12 +11,12 @@ bound is widened by this distance. Answers later than :data:`LATE_S` are ignored
 
 An asker that does not know exactly where it is widens the bound by its pose error, too.
 
-In virtual time the built-in radio reads the distance off the true world (:mod:`agents.simulated.person_ranges`). A
-request is sent only during a fault of the person's process or link. A live run on one machine reads the true world too,
-while its answers come late.
+This simulated radio is called the *built-in radio*. In virtual time it reads the distance directly from the simulated
+world (:mod:`agents.simulated.person_ranges`). A request is sent only during a fault of the person's process or link. A
+live run on one machine also reads the simulated world directly, as long as answers come late.
 
-With each request the built-in radio also ranges a team member (:mod:`agents.sensing.radio_checks`). The result shows
-the radio's errors, and is sent with the next range.
+With each request the built-in radio also ranges a team member (:mod:`agents.sensing.radio_checks`). Such a range is a
+*check*. It shows the radio's errors, and is sent with the next range.
 
 A real radio measures by itself and reports through :meth:`agents.driver.RobotDriver.ranges`; the requests then remain
 unanswered.
@@ -44,8 +44,9 @@ LATE_S: Final = 0.3
 """Answers that take longer than this are ignored."""
 
 AHEAD: Final = 0.25
-"""All peers range at the same moments, so that their ranges enter the set as one batch. They range this share of a
-period before each multiple of the period, because the leader plans at some of those multiples."""
+"""All peers range at the same moments, so that their ranges enter the feasible set together. Those moments are this
+share of a period before each multiple of the period. So the ranges are ready when the leader plans, which it does at
+some of those multiples."""
 
 MOST_OPEN: Final = 8
 """Greatest number of requests that wait for an answer."""
@@ -60,7 +61,7 @@ class Ranger:
         ranging: has the rate, and the known errors.
         name: of this peer.
         estimate: receives the ranges.
-        checks: compares ranges to team members with their distances; None: nobody does.
+        checks: compares ranges to team members with their distances; None: no comparison is made.
     """
 
     hears = frozenset({"range_reply"})
@@ -79,8 +80,8 @@ class Ranger:
         self._checks = checks
         self._simulated: deque[Check] = deque(maxlen=MOST_CHECKS)
         self._real: deque[Check] = deque(maxlen=MOST_CHECKS)
-        """The checks of a real radio. They are kept apart, since the built-in radio says nothing of a real one's
-        errors."""
+        """The checks of a real radio. They are kept separately, because the checks of the built-in radio say nothing
+        about the errors of a real radio."""
         self._robot = robot
         self._person = person
         self._estimate = estimate
@@ -89,9 +90,10 @@ class Ranger:
         period_s = 1.0 / ranging.rate_hz
         self._asking = Rhythm(period_s, -AHEAD * period_s)
         self._reading: tuple[float | None, float] | None = None
-        """The range that the built-in radio has just read without the bus, if it has tried, and its age."""
+        """The range that the built-in radio has just read directly from the simulated world, and its age. The range is
+        None if the person did not answer. The whole value is None if no reading was tried."""
         self._is_answered = person.simulated and robot.ranges
-        """Whether this peer has the built-in radio, and a person's process plays that radio."""
+        """Whether this peer has the built-in radio, and the person's process simulates the answers."""
         self.answered_late_s = -math.inf
         """When an answer has last come too late to count."""
         self._asked = 0
@@ -128,11 +130,11 @@ class Ranger:
         return ()
 
     def stop_asking(self) -> None:
-        """Switch the built-in radio off, because a kit measures the ranges."""
+        """Switch the built-in radio off, because ranging hardware measures the ranges."""
         self._is_answered = False
 
     def member_to_range(self, now_s: float) -> tuple[str, Point] | None:
-        """The team member that the built-in radio is to range with the request that is due; else None."""
+        """The team member that the built-in radio should range now; None if no request is due, or no member stands."""
         is_due = now_s >= self.next_s - EARLY_S
         return self._checks.next_member() if self._checks is not None and is_due else None
 
@@ -147,7 +149,7 @@ class Ranger:
 
     def _ask(self, position: Point, now_s: float) -> Effect:
         self._asked += 1
-        # The time keeps correlations distinct after a restart, when the count begins anew.
+        # The count begins anew after a restart. The time keeps the identifiers of the requests distinct.
         correlation = f"{self._asked}.{max(0, round(1e3 * now_s))}"
         self._open[correlation] = (now_s, position)
         if len(self._open) > MOST_OPEN:
@@ -176,7 +178,7 @@ class Ranger:
     def _share(
         self, anchor: Point, range_m: float, bound_m: float, checks: deque[Check], now_s: float, age_s: float
     ) -> Iterable[Effect]:
-        """Share a range, and what was learned of its radio since the last one."""
+        """Share a range, together with the checks that its radio has made since the previous range."""
         range_m, bound_m = self._ranging.corrected(self._name, range_m, bound_m, self._person.range_bias_m)
         self._estimate.checked(checks)
         checks.clear()

@@ -48,7 +48,10 @@ def region_of(said: OneSidedRegion, room: Environment) -> RangedRegion | None:
 
 
 def box_around(shape: shapely.Geometry | None) -> tuple[Point, ConvexPiece]:
-    """An origin and a rectangular piece that contain a region, for programs that read only a ``RangeBase``'s pieces."""
+    """The bounding box of a region, as an origin and one convex piece.
+
+    It is for programs that read only the pieces of a ``RangeBase``, and not its region.
+    """
     x0, y0, x1, y1 = (0.0, 0.0, 0.0, 0.0) if shape is None else shapely.bounds(shape).tolist()
     wide_m = x1 - x0
     high_m = y1 - y0

@@ -1,13 +1,13 @@
 """Shares the ranges to a person among the voters, and keeps the feasible set: all positions that agree with them.
 
-Peers exchange ranges, not estimates (:mod:`estimation.measurements.shared_ranges`). Each peer publishes a new range at
-once, and once a second a *digest*, which lists all ranges that it has. Peers that lack ranges receive them
-(:mod:`protocol.shared_estimate`), or, if nobody keeps these any more, a *base*: the set after those ranges. Whatever is
-lost, duplicated or late, every peer's set contains the person. Peers with the same ranges have the same set, to the
-last bit.
+The *voters* are the base station and the robots. They exchange ranges, not estimates
+(:mod:`estimation.measurements.shared_ranges`). Each peer publishes a new range at once, and once a second a *digest*,
+which lists all ranges that it has. Peers that lack ranges receive them (:mod:`protocol.shared_estimate`). If no peer
+keeps those ranges any more, a *base* is sent instead: the set after those ranges. Whatever is lost, duplicated or late,
+every peer's set contains the person. Peers with the same ranges have the same set, to the last bit.
 
-A process that starts again numbers its ranges under a new name. It sends a digest out of turn as soon as it receives a
-digest that lists any ranges. So it has caught up with the others a moment after its first link.
+A process that starts again numbers its ranges under a new name. It sends an extra digest as soon as it receives a
+digest that lists any ranges. So the process has caught up with the others a moment after its first link.
 """
 
 from __future__ import annotations
@@ -54,30 +54,33 @@ DIGEST_S: Final = 1.0
 """Time between two digests."""
 
 CALM_DIGEST_S: Final = 2.5
-"""While no messages get lost and a peer knows of no range that it lacks, only programs that watch get each digest. The
-other peers get a digest at this interval."""
+"""Time between two digests to the other peers, while no messages get lost and this peer lacks no range that it knows
+of. Monitoring programs still get every digest."""
 
 SELDOM_S: Final = 1.9
-"""The least time between two records of the set, for a peer that stands by or is short of processor time."""
+"""Least time between two records of the set, for a peer that is short of processor time or *stands by*. A peer stands
+by while other peers plan with the set and report it."""
 
 FLIGHT_S: Final = 0.3
-"""Ranges younger than this at the time of a digest may still have been on their way to its sender."""
+"""Time that a range may need to reach a peer. A younger range is not sent again, even if the peer's digest lacks it."""
 
 KEPT_S: Final = 3.0
 """Ranges stay in the log at least this long, even if every peer has them, so that logs can be compared."""
 
 SETTLED_S: Final = 2.0
-"""Ranges of this age should have reached everybody, so that logs up to then can be compared."""
+"""Ranges of this age should have reached every peer. So the logs are compared only up to this long ago."""
 
 HORIZON_S: Final = 30.0
 """A peer waits this long for missing ranges, and keeps ranges this long for peers that lack them. A peer that was away
 for longer receives a base."""
 
 MOST_CHECKS: Final = 8
-"""Greatest number of ranges to team members that are sent with one range to the person. The latest are kept."""
+"""Greatest number of *checks* that are sent with one range to the person. The latest checks are kept. A check is a
+range to a team member, and shows the errors of a radio."""
 
 REPEATED: Final = 3
-"""Number of a peer's latest ranges in each message, since a lost range enlarges the set until the next digest."""
+"""Each message carries this many of the peer's latest ranges. Without this repetition, a lost range would leave the set
+larger until the next digest."""
 
 
 class SharedEstimate:
@@ -91,11 +94,13 @@ class SharedEstimate:
         incarnation: of its process; each process numbers its ranges from 0.
         sight: returns the :class:`AgentSight` of the present map.
         seed: decides whose turn it is to answer.
-        begun_s: mission time when its process began. Records are due from then on: processes begin one after the other,
-            and each takes some 20 ms to work out the set, so together they would delay one another's control loops.
+        begun_s: mission time when its process began. Records of the set are timed from then on, so that processes
+            record at different moments. A record takes about 20 ms, and simultaneous records would delay the control
+            loops.
         is_calm: tells at a mission time whether messages have lately all arrived.
         things: returns the shapes (n,) of the obstacles that block sight, and that the floor plan lacks.
-        is_relayed: whether peers relay. Their links repeat what is lost, so a calm team sends each range once.
+        is_relayed: whether peers relay. Relayed links resend lost messages, so each range is sent only once while
+            ``is_calm`` is true.
     """
 
     hears = frozenset({"ranges", "range_digest", "range_base"})
@@ -127,7 +132,7 @@ class SharedEstimate:
         self._things = things
         self._speed_m_s = person.speed_m_s
         self._sights = [first]
-        """The walls that ranges are read with, each from its time on."""
+        """The recent versions of the map's walls. Each version applies to the ranges from its ``since_s`` on."""
         self._vetting = Vetting(voters, ranging, first)
 
         self._ranges: SharedRanges[PersonSet] = SharedRanges(
@@ -154,21 +159,22 @@ class SharedEstimate:
         self._joining = True
         """Whether this peer has yet to receive a digest that lists any ranges."""
         self._asks_s = math.inf
-        """When to send a digest out of turn."""
+        """When to send an extra digest."""
         self._shown: dict[str, tuple[float, Mapping[str, KnownRanges]]] = {}
-        """Peer → arrival time and content of its digest, if that has come since this peer's last digest."""
+        """Peer → arrival time and content of its digest. It is cleared whenever this peer sends its own digest."""
         self._recording = Rhythm(RECORD_S, begun_s)
         self.recorded: TargetSet | None = None
-        """The set as it was last recorded; readers that need no newer one save the work."""
+        """The set as it was last recorded. Readers that need no newer set use this one, to save processor time."""
         self.is_wanted: Callable[[float], bool] = lambda _: True
         """Says whether the set is recorded at a time. The set of a person who has left would only grow."""
         self.stands_by: Callable[[float], bool] = lambda _: False
-        """Says at a time whether other peers plan with the set and report it. The guard reads the present set."""
+        """Says whether this peer stands by at a given time, and so may record the set less often. The guard (the
+        collision monitor) is not affected: it reads the present set."""
         self.follows: Callable[[float], bool] = lambda _: False
-        """Says at a time whether this peer is a robot that obeys another peer."""
+        """Says whether, at a given time, this peer is a robot that obeys another peer."""
         self.position_in: Callable[[TargetSet], Point] = lambda target: target.center
-        """Returns the position that is reported with the present set. A tracker may know a likelier position than its
-        centre."""
+        """Returns the position that is reported with the present set. A tracker may know a likelier position than the
+        centre of the set."""
         self.storeys_of: Callable[[Sequence[Sequence[Point]], Point, float], tuple[str, ...]] = lambda *_: ()
         """Returns the names of the storeys that a set allows, given its outlines, the reported position and the
         time."""
@@ -234,25 +240,31 @@ class SharedEstimate:
             yield from self._report_radios()
 
     def _is_spared(self, now_s: float) -> bool:
-        """Whether this peer may skip a record: it has a recent one, and stands by or is short of processor time."""
+        """Whether this peer may skip a record.
+
+        It may if its last record is recent, and it either stands by or is short of processor time.
+        """
         is_recent = self.recorded is not None and now_s < self.recorded.time_s + SELDOM_S
         return is_recent and (self.is_short or self.stands_by(now_s))
 
     def _look_at_walls(self) -> None:
-        """If the map has come to doubt walls, read the ranges from then on without them. The set begins again."""
+        """If the map has dropped doubtful walls, use the new map for all later ranges. The set then begins again."""
         if (sight := self._present_sight()).since_s > self._sights[-1].since_s:
             self._sights, self._vetting = [*self._sights[-3:], sight], Vetting(self._voters, self._ranging, sight)
 
     def record_from(self, time_s: float) -> None:
         """Record the set at ``time_s`` and then every :data:`RECORD_S`, instead of counting from the process's start.
 
-        The peers of one process record at the same moments. Most have the same set then, and it is worked out only
-        once.
+        The peers of one process record at the same moments. Most of these peers then have the same set, so the set is
+        computed only once.
         """
         self._recording = Rhythm(RECORD_S, time_s)
 
     def checked(self, checks: Iterable[Check]) -> None:
-        """Note this peer's ranges to team members. They go with the next range to the person that is not spare."""
+        """Note this peer's ranges to team members.
+
+        They are sent with the next range to the person that enters the set (:mod:`agents.sensing.range_turns`).
+        """
         self._checks = (*self._checks, *checks)[-MOST_CHECKS:]
 
     def measured(
@@ -285,7 +297,10 @@ class SharedEstimate:
         return (Publish(Ranges(ranges=tuple(map(range_to_wire, said)), agent=self.agent)),)
 
     def _find_clear_m(self, anchor: Point, range_m: float, bound_m: float, now_s: float) -> float:
-        """How far the view of the person is clear of obstacles. Only a worn tag is known to answer through them."""
+        """The distance from the anchor to the nearest unmapped obstacle that may hide the person.
+
+        It is infinite without a worn tag, because only a worn tag is known to answer through obstacles.
+        """
         if self._ranging.tag is None:
             return math.inf
         if self._own and range_m > self._own[-1].range_m + self._ranging.longer_m:
@@ -300,11 +315,11 @@ class SharedEstimate:
 
     @property
     def radios(self) -> LearnedBounds:
-        """What the ranges in the snapshot tell of the radios."""
+        """What the ranges that have entered the set tell about the radios' errors."""
         return self._batches.snapshot.radios
 
     def state_at(self, now_s: float) -> PersonSet:
-        """The snapshot (:mod:`agents.sensing.range_batches`), grown until now."""
+        """The set after the last batch of ranges (:mod:`agents.sensing.range_batches`), grown until now."""
         return self._batches.state_at(now_s)
 
     def target(self, now_s: float) -> TargetSet | None:
@@ -340,7 +355,7 @@ class SharedEstimate:
     def sees(self, now_s: float) -> bool | None:
         """Whether this peer has had a range within the last two ranging periods.
 
-        None if the peer may have no radio: it has never had a range, and does not use the built-in radio.
+        None if the peer may have no radio: it has never had a range, and does not use the simulated radio.
         """
         if not (self._own or self._asks):
             return None
@@ -356,7 +371,9 @@ class SharedEstimate:
         return self._own[-1] if self._own else None
 
     def gaps(self, now_s: float) -> tuple[Gap, ...]:
-        """The least distances to the person by this peer's last two ranges, one of which may be an outlier.
+        """A lower bound on the distance to the person from each of this peer's last two ranges.
+
+        One of the two ranges may be an outlier.
 
         Empty if those ranges are old or missing, or if poses are exact.
         """
@@ -384,7 +401,10 @@ class SharedEstimate:
         return self._batches.ranged_s.get(peer, -math.inf)
 
     def answered(self, peer: str, now_s: float) -> float:
-        """The share of a peer's range requests that the person answered, in the last seconds with any answer."""
+        """The share of a peer's range requests that the person answered in the last eight ranging periods.
+
+        Only the requests from the first to the last answer in that time are counted.
+        """
         times_s = [one.time_s for one in self._ranges.log if one.peer.rpartition(".")[0] == peer]
         times_s = [time_s for time_s in times_s if time_s > now_s - 4.0 * self._unseen_s]
         asked = 1 + round(2.0 * (max(times_s) - min(times_s)) / self._unseen_s) if times_s else 1
@@ -416,14 +436,15 @@ class SharedEstimate:
                 yield Record(LogLine(level="warning", text=text))
 
     def _sum_up(self, now_s: float) -> Iterator[Effect]:
-        """Fold old ranges into the base, and publish a digest."""
+        """Merge old ranges into the base, and publish a digest."""
         self._said_s = max(now_s, self._said_s)
         self._ranges.fold(now_s, KEPT_S if self._batches.next_s == math.inf else KEPT_S + now_s - self._batches.time_s)
         digest = self._ranges.digest(self._said_s)
 
         # This peer asks for ranges if it has just joined, or knows of some that it lacks.
         asks = self._joining or self._asks_s < math.inf or any(have.beyond for have in digest.heard.values())
-        # A source's lost last range leaves no gap, so only other digests reveal it. It may still be on its way.
+        # If a peer's newest range is lost, the numbers show no gap. Only the digests of others reveal the loss. Very
+        # recent digests are ignored, because the range may still arrive.
         asks = asks or any(misses(digest.heard, has) for at_s, has in self._shown.values() if at_s < now_s - FLIGHT_S)
         self._shown.clear()
 
@@ -478,7 +499,7 @@ class SharedEstimate:
         self._ranges.note(digest)
         self._shown[peer] = now_s, digest.heard
         if self._joining and digest.heard:
-            # This peer may have sent its first digest before it was linked with anybody who has what it lacks.
+            # Send another digest. The first may have gone out before there was a link to a peer with the ranges.
             self._joining = False
             self._asks_s = now_s
 

@@ -1,4 +1,4 @@
-"""Keeps the person's feasible set, given that they are in sight of each peer they answer, and walk through no walls.
+"""Keeps the person's feasible set, assuming that an answer proves line of sight, and that nobody walks through walls.
 
 The *feasible set* holds all positions that agree with the ranges and the map. The *tight set* is a union of convex
 pieces that agrees with the ranges alone. The *anchor* of a range is the position of the radio that measured it.
@@ -8,9 +8,9 @@ along lines of sight only. So, until the mission or the ranges say otherwise, ea
 from the tight set: pieces that the anchor does not see, and pieces that the person cannot have walked to since the
 previous range.
 
-The result is a region of free space: what the last range left in sight, widened by what the person can have walked
-since, around walls. A tight set alone would grow through walls: after ten seconds without a range, the person would
-seem to be in any room.
+The result is a region of free space. It starts as the part of the tight set that the last anchor sees. It then grows
+around walls, by the distance that the person can have walked since. A tight set alone would grow through walls: after
+ten seconds without a range, the person would seem to be in any room.
 """
 
 from __future__ import annotations
@@ -54,11 +54,12 @@ LEAST_SPACING_M: Final = 0.05
 """Least spacing of the grid to which poses are rounded."""
 
 KEPT_STEPS: Final = 1024
-"""Cached steps from one set to the next. A peer replays its last ranges again when it folds them, some seconds later,
-and the peers of a simulation replay the same ranges one after another."""
+"""Number of cached updates of the set. The same ranges are processed several times: a peer replays them when it
+compacts its log, and all peers of a simulation replay them one after another."""
 
 KEPT_WALKS: Final = 512
-"""Cached walked regions: a walk is continued, and all peers of a simulation look at the same set."""
+"""Number of cached regions that the person can have walked to. A longer walk continues a shorter one, and all peers of
+a simulation ask for the same regions."""
 
 KEPT_BASES: Final = 16
 """Number of sent bases (snapshots of the set for peers that lack old ranges) that are remembered."""
@@ -67,15 +68,17 @@ STRIDE_M: Final = 0.5
 """A walk is computed in steps of this length, short enough not to lead through walls."""
 
 HIDDEN_M: Final = 0.5
-"""Until the team knows whether radios are heard through walls, the person may be this much farther from the region in
-sight than range errors explain. The team knows once the whole set is hidden from a peer that ranges the person."""
+"""Extra margin for a range that may have passed a wall. The set then keeps pieces that are this much farther from the
+anchor's visible region than the range's errors explain. The team learns that ranges do pass walls when a peer gets a
+range although the whole set is hidden from that peer."""
 
 LONG_WALK_M: Final = 60.0
-"""After a walk that is longer than this, the tight set gives the region, since walls hardly matter any more."""
+"""After a walk that is longer than this, the region is simply the free part of the tight set. Walls then hardly matter
+any more."""
 
 SHORT_WALK_M: Final = 1.5
-"""Replaces :data:`LONG_WALK_M` while the host is short of processor time. Each stride of a larger region costs as much
-as several ranges."""
+"""Replaces :data:`LONG_WALK_M` while the host is short of processor time. In a larger region, each step of a walk costs
+as much processor time as several ranges."""
 
 
 class AgentSight:
@@ -126,9 +129,9 @@ class AgentSight:
         )
         """What is known of the radios before the first range."""
         self.taken = lru_cache(maxsize=KEPT_STEPS)(self._taken)
-        """A state, the moves that the set has yet to grow by, a range and its bounds → the next state."""
+        """Cached: (state, moves not yet applied to the set, range, its bounds) → the next state."""
         self.hidden = lru_cache(maxsize=KEPT_REGIONS)(partial(hidden_ground, room, self._certain, margin_m))
-        """Anchor position and tile → where the person may be hidden from that position."""
+        """Anchor and tile (a part of the map) → where in that tile the person may be hidden from the anchor."""
         self._regions = lru_cache(maxsize=KEPT_REGIONS)(self._region)
         """Position → everything that is seen from there, or from anywhere within the pose error."""
         self.step = lru_cache(maxsize=KEPT_STEPS)(self._step)
@@ -151,7 +154,7 @@ class AgentSight:
                 room, self._certain, margin_m, self.stated, self.region if ranging.needs_sight else None, ranging.rise_m
             )
         )
-        """The steps of the set if :attr:`has_regions` is true."""
+        """Computes the updates of the set if :attr:`has_regions` is true."""
 
     def begin(self) -> PersonSet:
         """The set before the first range."""
@@ -166,7 +169,7 @@ class AgentSight:
     def recall(self, base: RangeBase) -> SightedState | None:
         """The state behind a received base, if a peer of this process has sent it; else None.
 
-        It is the sender's own object, so that both peers share the cached steps.
+        The state is the sender's own object, so that both peers share the cached steps.
         """
         return self._sent.get(base)
 
@@ -178,9 +181,9 @@ class AgentSight:
         return state.value
 
     def region(self, place: Point) -> shapely.Geometry:
-        """Everything that may be seen from where a peer takes itself to be.
+        """Everything that a peer may see if its estimated position is ``place``.
 
-        Poses waver, even of a peer that stands. So poses that are near to each other share one region.
+        The pose estimate varies even while a peer stands still. So poses that are near to each other share one region.
         """
         pitch_m = self._pitch_m
         if pitch_m == 0.0:
@@ -232,7 +235,7 @@ class AgentSight:
         return describe(self.clip(what) if isinstance(what, TightSet) else self.walk(*what))
 
     def _step(self, before: TightSet, step: AgentMoved | Seen) -> tuple[TightSet, bool]:
-        """The next set, and whether the anchor of a range sees nothing of it."""
+        """The set after a move or a range, and whether the range's anchor sees no part of that set."""
         after = deepcopy(before)
         unseen = False
         match step:
@@ -256,21 +259,30 @@ class AgentSight:
         return after, unseen
 
     def is_open(self, anchor: Point, held: TightSet, moved_m: float) -> bool:
-        """Whether an anchor sees all of a set, and everything within ``moved_m`` of it."""
+        """Whether an anchor sees all of a set, and everything within ``moved_m`` of it.
+
+        The test is approximate, as :func:`agents.sensing.walls_between.sees_all` explains.
+        """
         corners, _ = held.corners
         free = self.room.contains(corners)
-        if free.any() and is_open_to(self._certain, anchor, corners, moved_m):  # else :attr:`clip` may lie elsewhere
+        if free.any() and is_open_to(self._certain, anchor, corners, moved_m):  # else `clip` may be outside the set
             return True
         if not sees(self._certain, anchor, corners[free]).all():
             return False
         return sees_all(self._certain, anchor, self.clip(held), moved_m)
 
     def is_followed_from(self, anchor: Point, common: CommonError, time_s: float) -> bool:
-        """Whether an anchor sees all positions at which the filter for the radios' common error puts the person."""
+        """Whether an anchor sees the outline of the positions that the filter ``common`` predicts for the person.
+
+        That filter estimates the error that all radios have in common, and tracks the person to do so.
+        """
         return bool(sees(self._certain, anchor, common.outline(time_s, self.stated.speed_m_s)).all())
 
     def _distances_m(self, anchor: Point, pieces: JoinedPolygons, slack_m: float) -> Floats:
-        """How far each piece is at least from what the anchor may see; roughly, where that is within ``slack_m``."""
+        """A lower bound on the distance from each piece to the region that the anchor may see.
+
+        A distance of at most ``slack_m`` may be reported as any value up to ``slack_m``.
+        """
         return distances_to_view(self.environment, anchor, self._blur_m, pieces, slack_m)
 
 
@@ -283,7 +295,7 @@ class SightedSet:
         seen: the sighting of the last range; None if that range contradicted the set.
         radios: what the ranges so far tell of the radios.
         walked_m: how far the person may have walked since the last range.
-        moves_m: moves that the tight set has yet to grow by.
+        moves_m: distances that the person may have moved, and that are not yet included in ``tight``.
     """
 
     def __init__(
@@ -312,7 +324,7 @@ class SightedSet:
         return twin
 
     def doubt_walls(self, sight: AgentSight) -> None:
-        """Begin again on a newer map that lacks some doubted walls: a wrong wall may have made the set false."""
+        """Begin again if a newer map has dropped doubtful walls. A wrong wall may have made the set wrong."""
         if sight.since_s > self._sight.since_s:
             self._sight = sight
             self.tight = sight.nothing
@@ -327,7 +339,7 @@ class SightedSet:
 
     @property
     def tight(self) -> TightSet:
-        """The set that ranges leave, without regard to walls; read only."""
+        """The set that agrees with the ranges, without regard to walls; read only."""
         for distance_m in self._moves_m:
             self._tight, _ = self._sight.step(self._tight, AgentMoved(distance_m))
         self._moves_m = ()
@@ -346,7 +358,8 @@ class SightedSet:
     def learn_from(self, record: TimedRange, bounds_m: tuple[float, float]) -> None:
         """Take a range into account, and learn from it about the radios. :meth:`take` is the cached form of this.
 
-        If the range changes how ranges are read, the earlier ranges were read wrongly, so the set begins again from it.
+        What is learned may change the correction or the error bounds of ranges. The earlier ranges were then
+        interpreted wrongly, so the set begins again from this range.
         """
         radio = record.peer.rpartition(".")[0]
         if record.checks:
@@ -359,7 +372,7 @@ class SightedSet:
         common = self.radios.common
         followed = in_sight or (common and self._sight.is_followed_from(record.anchor, common, record.time_s))
 
-        # Cut the set. Undo the cut if the range is doubted, unless it contradicts the set.
+        # Cut the set. Undo the cut if the range is a probable outlier. A range that contradicts the set is not undone.
         walked_m = max(0.0, moved_m - self._sight.pose_error_m)
         placed = AnchoredRange(record.time_s, *record.anchor, record.range_m, walked_m)
         settled = followed and self.tight.started and self.tight.rejections == 0
@@ -381,7 +394,7 @@ class SightedSet:
             self.measure(record.anchor, *read, moved_m, None if stopped else hidden)
 
     def _read(self, radio: str, range_m: float, bounds_m: tuple[float, float]) -> tuple[Reading, Reading]:
-        """A range as it is understood if the person was in sight, and if it may have come through a wall."""
+        """Two corrected forms of a range: for a line of sight, and for a path that may have passed a wall."""
         in_sight, hidden = (self.radios.read(radio, range_m, bounds_m, one) for one in (True, False))
         return Reading(*in_sight), Reading(*hidden)
 
@@ -404,17 +417,17 @@ class SightedSet:
         moved_m: float | None = None,
         hidden: Reading | None = None,
     ) -> None:
-        """Take a range into account, and that the anchor saw the person.
+        """Take a range into account, together with the fact that the anchor saw the person.
 
-        The bound covers the person's motion since the measurement. So positions farther than this from the region that
-        the anchor sees are excluded.
+        The bound covers the person's motion since the measurement. So a position is excluded if it is farther than the
+        bound from the anchor's visible region.
 
         Args:
             anchor_xy: (2,) float, where it was measured, metres.
             range_m: metres.
-            bound_m: ε, or (below, above), metres.
+            bound_m: the greatest error, metres; or a pair: how far the true distance may be below and above the range.
             moved_m: how far the person can be from where they answered; as far as the bound allows if not given.
-            hidden: how to read the range if a wall was between; None if none can have been.
+            hidden: the corrected range and its bounds if a wall was between; None if no wall can have been between.
         """
         x, y = np.asarray(anchor_xy, dtype=np.float64).tolist()
         bounds_m = bound_m if isinstance(bound_m, tuple) else (bound_m, bound_m)

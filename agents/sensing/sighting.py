@@ -21,33 +21,34 @@ class Sighting:
 
     held: TightSet
     anchor: Point | None
-    """Where the range was measured. If an answer proves sight, the person was in sight of this position."""
+    """The position of the radio that measured the range. The person was in sight of this position. None if an answer
+    does not prove a line of sight."""
     slack_m: float
     """How far the person may have been outside the region that the anchor sees."""
 
 
 @dataclass(frozen=True, slots=True)
 class AgentMoved:
-    """A step of the set: the person may have moved by ``distance_m``."""
+    """An update of the set: the person may have moved by ``distance_m``."""
 
     distance_m: float
 
 
 @dataclass(frozen=True, slots=True)
 class Seen:
-    """A step of the set: a range that was measured at ``anchor``, presumably in sight of the person."""
+    """An update of the set: a range that was measured at ``anchor``, presumably in sight of the person."""
 
     anchor: Point
     read: Reading
-    """How to read the range if no wall was between."""
+    """The corrected range and its error bounds if no wall was between the radio and the person."""
     hidden: Reading | None
-    """How to read the range if a wall was between; None if no wall can have been between."""
+    """The corrected range and its error bounds if a wall was between; None if no wall can have been between."""
     moved_m: float
-    """How far the person can be from where they were when they answered."""
+    """How far the person may have moved since their radio answered."""
     sight_m: float
-    """How far the set can be from the region in sight."""
+    """A polygon of the set is dropped if it is farther than this from the region that the anchor sees."""
     walk: tuple[Sighting, float] | None
-    """Where the person's walk began, and its greatest length; None if that adds nothing to the previous set."""
+    """The previous sighting, and how far the person may have walked since. None if this would not narrow the set."""
     through_walls: bool = False
     """Whether the range may have come through walls, so that it proves no sight."""
 

@@ -1,18 +1,19 @@
 """Tells whether the person's radio has failed, or is merely out of sight.
 
-The radio is silent in both cases. But the team knows where the person can have walked since the last answer, and what
-the *witnesses* see: the peers that ranged the person until then. If hardly any of that area is hidden from all
-witnesses, they should have got an answer. Then the radio has failed, and the person may still stand in front of a robot
-that gets no range. A radio that is heard through walls has failed wherever it falls silent, unless its reach ends
-somewhere. A worn tag fades with walls and distance, so it has failed only if it was near to a radio when it fell
-silent, and no ceiling was between them. On stairs that turn, the ceiling comes between them within a few metres. There
-the tag no longer counts as failed while the barometers put the person at the far end of the flight.
+The radio is silent in both cases. The *witnesses* are the peers that ranged the person until the last answer. The team
+knows what the witnesses see, and where the person can have walked since. If hardly any of that area is hidden from all
+witnesses, a witness should have got an answer. Then the radio has failed, and the person may still stand in front of a
+robot that gets no range. If the signal passes walls and has unlimited reach, every silence is a failure. The signal of
+a worn tag fades with walls and distance. So a silent tag counts as failed only if it was near a radio, with no ceiling
+between them. On stairs that turn, a few metres of walking put a ceiling between tag and radio. So the tag no longer
+counts as failed while the barometers put the person at the far end of such stairs.
 
-A robot that nobody hears may be cut off because its own radio sends nothing. So while others range the person, that
-robot's lack of ranges does not prove the person hidden, and it relies on their ranges.
+A robot that nobody hears may be cut off because its own radio sends nothing. Its lack of ranges then does not prove
+that the person is hidden. So that robot relies on the ranges of the other peers, as long as they have any.
 
-Ranges also end when the peers that measured them are cut off, as an escort is that hurries through a door. Such silence
-says nothing of the person's radio, and the robots behind have to drive on to close the gap.
+Ranges also end when the peers that measured them are cut off. That happens when the robot next to the person hurries
+through a door. Such silence says nothing of the person's radio, and the robots behind have to drive on to close the
+gap.
 
 A wall that no map has, such as a closed door, looks like a failure. So a failure is assumed only for :data:`FAILED_S`.
 """
@@ -36,17 +37,18 @@ from planning.unfolding import Unfolding
 from protocol.messages import Point
 
 FAILED_S: Final = 30.0
-"""For how long a radio that fell silent in sight is taken to have failed."""
+"""A radio that fell silent in line of sight is assumed to have failed for this long."""
 
 GONE_S: Final = 1.0
-"""A peer that is still linked has reported within this time after its last range."""
+"""The team waits this long after the last range before it checks whether the witnesses are cut off. A peer that is
+still linked has reported by then."""
 
 HIDDEN_M2: Final = 0.01
-"""A hidden area of this size explains the silence, m². A person who walks round a corner is in the first part of their
-region to be hidden, however much of the rest is in sight."""
+"""A hidden area of at least this size explains the silence, m². The size is small on purpose. A person who walks round
+a corner is in the first bit of the region that becomes hidden, even if all the rest is in sight."""
 
 NEAR_M: Final = 4.0
-"""Over this distance, a worn tag loses hardly any answers in sight, and few through a wall."""
+"""Up to this distance, a worn tag loses hardly any answers in line of sight, and few through a wall."""
 
 HiddenGround: TypeAlias = Callable[[Point, Tile], shapely.Geometry]
 """A position and a tile → where in that tile the person may be hidden from the position."""
@@ -66,7 +68,8 @@ class SilentRadio:
         building: None on a single floor.
         heights_m: returns the lowest and the highest elevation that the barometers allow at a time; None without any.
         reported_s: returns when another peer has last reported.
-        is_swayed: says whether the person's likeliest position may rest on false steps. It then explains no silence.
+        is_swayed: says whether the person's likeliest position may be based on wrongly detected footsteps. That
+            position is then not used to explain a silence.
     """
 
     def __init__(
@@ -99,8 +102,8 @@ class SilentRadio:
         self._judged: tuple[float, HiddenGround] | None = None
         """The time of the last range and the map, as they were when the silence was last judged."""
         self._turning_m: tuple[float, float] | None = None
-        """If the tag fell silent on stairs that turn: the elevations of their end near the radios, and their far
-        end."""
+        """The elevations of both ends of the turning stairs on which the tag fell silent. The end near the radios comes
+        first. None if the tag did not fall silent on such stairs."""
 
     def has_failed(self, position: Point, now_s: float) -> bool:
         """Whether the radio has failed. This is judged once the team has had no range for two ranging periods.
@@ -153,7 +156,7 @@ class SilentRadio:
         return self._hidden_m2(state.region, [place for place in places if place is not None]) < HIDDEN_M2
 
     def _is_beyond_ceiling(self, anchor: Point, now_s: float) -> bool:
-        """Whether the person is probably on another level than a position, and far from it on foot."""
+        """Whether the person is probably on another level than ``anchor``, and far from ``anchor`` on foot."""
         if (building := self._building) is None or (position := self._find_likeliest(now_s)) is None:
             return False
         around = Unfolding(building, anchor)
@@ -162,7 +165,10 @@ class SilentRadio:
         )
 
     def _find_turning_m(self, anchors: list[Point], now_s: float) -> tuple[float, float] | None:
-        """The elevations of both ends of a turning flight that the person is probably on; the anchors' end first."""
+        """The elevations of both ends of the turning stairs that the person is probably on; None if on no such stairs.
+
+        The end near the anchors comes first.
+        """
         if (building := self._building) is None or (position := self._find_likeliest(now_s)) is None:
             return None
         return building.turning_ends_m(position, anchors)
@@ -172,7 +178,7 @@ class SilentRadio:
         return None if target is None else self._estimate.position_in(target)
 
     def _has_passed_turn(self, now_s: float) -> bool:
-        """Whether the barometers allow the far end of the stairs on which the tag fell silent, and not the near one."""
+        """Whether the tag fell silent on turning stairs, and the barometers now allow only their far end."""
         if self._turning_m is None or self._heights_m is None:
             return False
         near_m, far_m = self._turning_m
@@ -180,7 +186,7 @@ class SilentRadio:
         return low_m <= far_m <= high_m and not low_m <= near_m <= high_m
 
     def _hidden_m2(self, region: shapely.Geometry, places: Iterable[Point]) -> float:
-        """The area of a region that may be hidden from all of some positions, or beyond the reach of radios there."""
+        """The area of the part of a region that no radio at ``places`` surely sees and reaches."""
         hidden = region
         for place in places:
             unheard = self._hidden()(place, tile_around(region))

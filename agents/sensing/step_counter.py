@@ -1,7 +1,8 @@
 """Feeds batches of raw readings to the step detector, in mission time.
 
-A phone or a sensor stamps its readings by a clock of its own, which may begin anywhere, drift, stop or jump. The offset
-of that clock is estimated as the least difference between arrival and sending among its latest batches.
+A phone or a sensor stamps its readings by a clock of its own, which may begin anywhere, drift, stop or jump. Such a
+phone or sensor is a *source*. The offset of its clock is estimated as the least value of (arrival time - sending time)
+among its latest batches.
 """
 
 from __future__ import annotations
@@ -16,16 +17,18 @@ from estimation.steps.detector import StepDetector
 from estimation.steps.step import MotionReading, Strides
 
 LATE_S: Final = 20.0
-"""Readings may arrive this late. That covers a stall of the phone's Wi-Fi, and the page's new connection after it."""
+"""Readings may arrive this late. That covers a stall of the phone's Wi-Fi, and the time that the phone's web page then
+needs to reconnect."""
 
 BATCHES: Final = 12
 """Number of latest batches from which the offset of a clock is estimated."""
 
 SLACK_S: Final = 0.1
-"""The offset changes only by more than this, so that jitter does not disturb the times between readings."""
+"""The offset is updated only if it would change by more than this. So network jitter does not disturb the times between
+readings."""
 
 TURN_S: Final = 2.0
-"""When the counted source has been silent for this long, the next source is counted instead."""
+"""Only one source is used at a time. When it has been silent for this long, the next source is used instead."""
 
 MOST_SOURCES: Final = 8
 """Number of sources that are remembered. Each reload of the phone's page is a new source."""
@@ -33,11 +36,11 @@ MOST_SOURCES: Final = 8
 
 @dataclass(slots=True)
 class _Source:
-    """The clock of one page or sensor."""
+    """The clock of one source: a phone's web page, or a sensor."""
 
     heard_s: float = -math.inf
     offset_s: float = math.inf
-    """Mission time less the source's time."""
+    """Mission time minus the source's time."""
     lags_s: deque[float] = field(default_factory=lambda: deque(maxlen=BATCHES))
 
     def note(self, sent_s: float, now_s: float) -> None:
@@ -61,7 +64,7 @@ class StepCounter:
         self._found: list[Strides] = []
 
     def feed(self, name: str, sent_s: float, readings: Sequence[MotionReading], now_s: float) -> bool:
-        """Take a batch, and return whether its source counts. Readings that come again are dropped.
+        """Take a batch, and return whether its source is the one in use. Repeated readings are dropped.
 
         Args:
             name: of the source.

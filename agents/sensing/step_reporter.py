@@ -27,10 +27,11 @@ DARK_S: Final = 2.0
 """A sensor counts as *dark* (it delivers nothing) if its last reading is older than this."""
 
 HISTORY_S: Final = 120.0
-"""After a longer break, the team learns only the last part of the path."""
+"""The path is kept for this long. After a longer loss of contact, the team learns only the last part of the path."""
 
 WITHIN_M: Final = 0.2
-"""Greatest distance between the path and its thinned form in a message, unless that would take too many marks."""
+"""A message carries a simplified path, which stays within this distance of the full path. The distance is exceeded if
+the message would otherwise need too many marks."""
 
 
 class StepReporter:
@@ -42,7 +43,7 @@ class StepReporter:
             times are mission time.
         now_s: the present time.
         late_s: by how much the sensor's findings may be late. The sensor counts as dark only after this time.
-        waits: whether nothing is published before the sensor's first reading, however late that comes. The team's track
+        waits: if true, nothing is published until the sensor's first reading arrives. The team's track of the person
             then begins with that reading.
     """
 

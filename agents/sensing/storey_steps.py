@@ -3,11 +3,11 @@
 A *layer* is a storey or a flight of stairs. A *gate* is the line across the first or the last step of a flight
 (:mod:`planning.building`). The *anchor* of a range is the position of the radio that measured it.
 
-A range z says that the person is no farther away in space than z plus the bound, whatever ceilings are between. So each
-layer keeps a disc, which is smaller the farther the layer is above or below the radio. A range bounds the distance from
-below only in the radio's own layer, and on the straight run of a flight that the radio looks along.
+A range z gives an upper bound, whatever ceilings are between: 3D distance <= z + error bound. So each layer keeps a
+disc, which is smaller the farther the layer is above or below the radio. A range bounds the distance from below only in
+the radio's own layer, and on the straight run of a flight that the radio looks along.
 
-If the radios are known to be stopped by walls, an answer also proves a line of sight.
+If walls are known to block the signal, an answer also proves a line of sight.
 
 Layers overlap at a gate. A region holds each position only once, in the layer on whose side of the gate it lies.
 """
@@ -35,11 +35,12 @@ ANTENNAS_M: Final = 1.5
 """The heights of a radio and of a tag above their floors differ by at most this much, unless more is stated."""
 
 SEAM_M: Final = 1e-3
-"""The part of a region in a layer reaches this far beyond a gate, so that rounding loses nobody who stands on it."""
+"""In each layer, a region reaches this far beyond a gate. Otherwise rounding could exclude a person who stands exactly
+on the gate."""
 
 
 class StoreySteps(OneSidedSteps):
-    """The steps from one region to the next in a building.
+    """Computes the next region from the last, in a building.
 
     Args:
         room, certain, margin_m, stated: as for :class:`OneSidedSteps`.
@@ -68,12 +69,12 @@ class StoreySteps(OneSidedSteps):
         ]
 
     def as_met(self, shape: shapely.Geometry) -> shapely.Geometry:
-        """A region with its parts near gates in both layers, so that a robot on either side keeps clear of them."""
+        """Copy the parts of a region near gates into the other layer, so that robots on both sides keep clear."""
         mirrored = self._building.across_gates([shape])
         return areas(shapely.union_all([shape, *mirrored])) if mirrored else shape
 
     def leap(self, held: RangedRegion, distance_m: float) -> RangedRegion:
-        """A region with all floor within a distance of it as seen from above, in every layer that it can get to."""
+        """Grow a region by a horizontal distance without regard to walls, in every layer that the person can reach."""
         parts = self._by_layer(held.shape)
         near = widened(
             shapely.convex_hull(shapely.union_all([self._moved(part, -index) for index, part in parts.items()])),
@@ -144,7 +145,7 @@ class StoreySteps(OneSidedSteps):
         return _joined(kept)
 
     def _in_sight(self, part: shapely.Geometry, layer: int, anchor: Point, moved_m: float) -> shapely.Geometry:
-        """The share of a region's ``part`` in a layer that a radio may see, if walls stop its signal."""
+        """The positions of ``part`` that the radio may see. ``part`` is the part of a region in ``layer``."""
         assert self._seen_from is not None
         own = self._building.layer_of(anchor)
         if layer == own:
@@ -165,7 +166,7 @@ class StoreySteps(OneSidedSteps):
         return areas(shapely.intersection(part, shapely.union_all(seen)))
 
     def _beyond(self, gate: Gate, anchor: Point, moved_m: float) -> shapely.Geometry:
-        """All of a storey that a radio on the flight, or at its other end, may see through the gate."""
+        """The part of a storey that a radio may see through a gate. The radio is on the flight, or at its other end."""
         inside_m, left_m = gate.measure(anchor, self._building.layer_of(anchor))
         looks_m = LANDING_M + self._stated_m if inside_m > OVERLAP_M + self._stated_m else CLEAR_M
         half_m = 0.5 * gate.width_m
@@ -198,15 +199,20 @@ class StoreySteps(OneSidedSteps):
         return _joined([*parts.values()])
 
     def _level_m(self, layer: int, range_m: float, *, is_straight: bool) -> float:
-        """The least horizontal distance that a range along a layer allows. ``is_straight``: it passes no turn."""
+        """The least horizontal distance that agrees with a range along a layer.
+
+        ``is_straight`` says that the line from the radio to the person passes no turn of the stairs.
+        """
         if (flight := self._building.flight_of(layer)) is None or range_m <= 0.0:
             return range_m
 
         rise_m = float(np.diff(self._building.heights_m(layer))[0])
-        # The range has lost the antennas' rise h already. Steps that rise by r add r² + 2 r h to its square.
+        # The height difference h of the antennas is already removed from the range.
+        # Stairs that rise by r add r² + 2 r h to the square of the range.
         level_m = math.sqrt(max(range_m**2 - rise_m * (rise_m + 2.0 * self._rise_m), 0.0))
 
-        # Over a level distance d, r is at most slope * d, plus the steps that a line saves by cutting across turns.
+        # Over a horizontal distance d, r <= slope * d + saved_m. A straight line cuts across the turns of the stairs,
+        # and saved_m is the rise of the steps that it skips.
         slope = self._building.slope_of(layer)
         saved_m = 0.0 if is_straight else slope * (len(flight.path) - 2) * flight.width_m
         lifted_m = slope * (saved_m + self._rise_m)
@@ -215,7 +221,7 @@ class StoreySteps(OneSidedSteps):
         return max(level_m, (math.sqrt(left_m2 + (lifted_m / stretch) ** 2) - lifted_m / stretch) / stretch)
 
     def _look_along(self, gate: Gate, anchor: Point) -> shapely.Geometry | None:
-        """What a radio on a storey surely sees of a flight's first run; None if it is not in front of the gate."""
+        """What a radio on a storey surely sees of a flight before its first turn; None if not in front of the gate."""
         flight = self._building.flight_of(gate.flight)
         inside_m, left_m = gate.measure(anchor, gate.storey)
         assert flight is not None

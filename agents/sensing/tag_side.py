@@ -1,6 +1,6 @@
 """The component of the person's peer that publishes the ranges which the tag measures itself.
 
-Many kits give the ranges at the tag, and range only a few radios at a time. The leader chooses those radios
+Many ranging kits give the ranges at the tag, and range only a few radios at a time. The leader chooses those radios
 (:mod:`agents.leading.radio_choice`). Without a message from the leader, the tag keeps the radios that answer, and tries
 the others in turn. The peer does not know where the radios are: each radio's peer adds its own position
 (:mod:`agents.sensing.told_ranger`).
@@ -75,7 +75,7 @@ class TagSide:
         return ()
 
     def _obey(self, said: TagRadios, now_s: float) -> None:
-        """Take a leader's choice of radios, unless the choice of a later leader still holds."""
+        """Take a leader's choice of radios, unless a newer leader has made a choice that is still valid."""
         radios = tuple(radio for radio in dict.fromkeys(said.radios) if radio in self._queue)
         if radios and (said.epoch >= self._epoch or now_s >= self._void_s):
             self.radios, self._epoch, self._void_s = radios[: self._most], said.epoch, now_s + said.valid_for_s

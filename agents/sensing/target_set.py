@@ -25,20 +25,21 @@ LEAST_SPACING_M: Final = 0.1
 """Least spacing of the grid of samples; a finer grid adds nothing."""
 
 SLIVER_SHARE: Final = 0.1
-"""A part of a set is taken for a sliver if its area is less than this share of the largest part's."""
+"""A part of a set counts as a *sliver* if its area is less than this share of the largest part's area."""
 
 RECORD_S: Final = 0.5
 """Period at which each peer records its set."""
 
 MISSED_S: Final = 2.0
-"""The set of a worn tag, whose errors have no strict bound, may miss the person for this long. Longer is a failure."""
+"""The errors of a worn tag have no strict bound, so the set may miss the person. A miss that lasts longer than this
+counts as a failure."""
 
 SIMPLER_M: Final = 0.01
 """Tolerance by which the outline is simplified before it is sampled and drawn."""
 
 WIDE_M: Final = 500.0
-"""In a region wider than this, each part gets a grid of its own: one grid would have nearly all its points between the
-parts."""
+"""In a region wider than this, each part gets a grid of its own. With a single grid, nearly all points would fall
+between the parts."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,13 +51,14 @@ class TargetSet:
     """
 
     time_s: float
-    """Mission time at which the set holds; it grows later, as the person may walk."""
+    """Mission time at which the set holds. Later the set is larger, because the person may walk."""
     center: Point
-    """The sample whose distance from its farthest sample is least: inside the set, and in free space."""
+    """The most central sample: its greatest distance to any other sample is the least. It is inside the set, and in
+    free space."""
     samples: tuple[Point, ...]
-    """Corners of the set and a grid inside, all in free space, but none in its slivers; never empty."""
+    """Corners of the set, and grid points inside it. All are in free space, and none is in a sliver. Never empty."""
     rings: tuple[tuple[Point, ...], ...]
-    """Outlines of its parts and of their holes; open rings."""
+    """Outlines of the set's parts and of their holes. The first point is not repeated at the end."""
     area_m2: float
     newest_s: float
     """Time of the newest range that the set takes into account."""
@@ -98,7 +100,7 @@ def describe(region: shapely.Geometry) -> TargetSet:
 
 
 def _without_slivers(region: shapely.Geometry) -> shapely.Geometry:
-    """The region without parts that are small beside the largest; the bound of a range reaches through thin walls."""
+    """The region without its slivers. They arise where the error bound of a range reaches through a thin wall."""
     parts = shapely.get_parts(region)
     if len(parts) == 1:
         return region

@@ -2,8 +2,8 @@
 
 A range through such an obstacle reads too long, as through a wall, although the floor plan shows a line of sight.
 Scanners find the obstacles, but peers learn of them at different times, and the feasible sets of all peers have to be
-equal. So the peer that measures a range looks the obstacles up, and sends with the range how far its view of the person
-is clear.
+equal. So only the peer that measures a range looks the obstacles up. With the range, it sends the distance to the
+nearest obstacle that may hide the person.
 """
 
 from __future__ import annotations
@@ -37,10 +37,11 @@ def find_clear_m(
     """The distance from a radio to the nearest obstacle that may hide the person. Metres, map frame.
 
     Args:
-        things: (n,) shapes that stop sight, and that the floor plan lacks.
+        things: (n,) shapes that block sight, and that the floor plan lacks.
         anchor: the position of the radio.
         pose_error_m: the greatest error of that position.
-        least_m: the least distance that the range allows in sight. Farther positions agree with it anyway.
+        least_m: the least distance that the range allows in line of sight. Farther obstacles do not matter, because
+            this lower bound excludes no position behind them.
         region: where the person was a moment ago; None: anywhere.
         walked_m: how far the person may have walked since.
 

@@ -1,8 +1,9 @@
 """Takes the ranges that a person's tag has measured to this peer's radio, and shares them as this peer's own.
 
-The person's peer reports the time of each range, by its own clock. This peer adds where it was then. The bound grows by
-what the person can have walked since, and by what both can have moved within the difference of the two clocks. So the
-set, the track and the guard's limit for the person need not know on which side a range was measured.
+The person's peer reports the time of each range, by its own clock. This peer adds where it was then. The error bound of
+the range grows by the distance that the person can have walked since. The two clocks may differ, so the bound also
+grows by the distance that both can move in that difference. After that, users of the range need not know on which side
+it was measured.
 """
 
 from __future__ import annotations
@@ -37,7 +38,7 @@ class ToldRanger(Ranger):
         self._is_answered = False
         self._speed_m_s = speed_m_s
         self._trail: deque[tuple[float, float, float]] = deque()
-        """Time, x and y of this peer's last poses, oldest first; empty while it is lost."""
+        """Time, x and y of this peer's last poses, oldest first; empty while this peer has no pose."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Note where this peer is, and share the range to it that the person's peer reports."""

@@ -18,13 +18,13 @@ from planning.environment import Environment
 from planning.environment.piece_distance import JoinedPolygons
 
 ROUNDING_M: Final = 1e-4
-"""Outlines of pieces are widened by this before they are joined, so that slivers remain polygons."""
+"""Convex pieces are widened by this before they are joined, so that very thin pieces remain polygons."""
 
 SEGMENTS: Final = 4
 """Number of segments that approximate a quarter of a circle."""
 
 OUTWARDS: Final = 1.0 / math.cos(math.pi / (4 * SEGMENTS))
-"""Factor on the radius by which a polygon with :data:`SEGMENTS` segments per quarter contains the circle."""
+"""Multiply a radius by this factor so that a polygon with :data:`SEGMENTS` segments per quarter contains the circle."""
 
 
 class WalkableGround:
@@ -39,7 +39,10 @@ class WalkableGround:
         self.polygon = room.polygon
 
     def clip(self, pieces: Sequence[Floats]) -> shapely.Geometry:
-        """The part of convex pieces, (n, 2) each, in free space; if none, the free point nearest to the first piece."""
+        """The part of some convex pieces, (n, 2) each, that lies in free space.
+
+        If no part does, the result is the free point that is nearest to the first piece.
+        """
         around = outlines(pieces)
         region: shapely.Geometry = shapely.union_all(around)
         if not self._room.surrounds(region):
@@ -51,7 +54,7 @@ class WalkableGround:
     def unclipped(self, pieces: JoinedPolygons) -> JoinedPolygons | None:
         """The pieces themselves if they surely contain the result of :meth:`clip`, apart from rounding; else None."""
         if not self._room.contains(pieces[0]).any():
-            return None  # perhaps nothing is left, and the nearest free point counts
+            return None  # `clip` may return the nearest free point, which is outside the pieces
         return pieces
 
     def walked(self, region: shapely.Geometry, distance_m: float) -> shapely.Geometry:

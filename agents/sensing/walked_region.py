@@ -1,7 +1,8 @@
 """The region that a person can have walked to by now, computed only as far as a query needs it.
 
-A robot asks at every step whether the person may be near. Mostly they are clearly far away or clearly near, and both
-can be decided from where they began to walk. The exact region round the walls costs a hundred times as much.
+A robot asks at every step whether the person may be near. Mostly the person is clearly far away or clearly near. Both
+cases can be decided from the region in which the walk began. The exact region round the walls costs a hundred times as
+much.
 """
 
 from __future__ import annotations
@@ -19,11 +20,14 @@ from planning.environment.piece_distance import JoinedPolygons, shortest_line
 from protocol.messages import Point
 
 SURE_M: Final = 1e-6
-"""Distances that differ by less than this may differ through rounding alone. The exact region then decides."""
+"""Tolerance for rounding errors. If a quick test is within this of its threshold, the exact region decides instead."""
 
 
 def can_walk(walls: Environment, room: Environment, anchor: Point | None, start: Point, end: Point) -> bool:
-    """Whether the straight path from ``start`` to ``end`` is free in ``room``, and begins in sight of any anchor."""
+    """Whether the straight path from ``start`` to ``end`` is free in ``room``.
+
+    If an ``anchor`` (the position of a radio) is given, it must also see ``start``.
+    """
     return room.line_of_sight(start, end) and (anchor is None or walls.line_of_sight(anchor, start))
 
 
@@ -35,8 +39,8 @@ class WalkedRegion:
         begin: computes the region in which the walk began, which lies inside the result; None if it is not known.
         walked_m: greatest length of the walk.
         hull: convex pieces that contain all positions where the walk may have begun; None if they are not known.
-        hull_walked_m: greatest length of the walk from there.
-        circle: centre and radius of a circle around the region; None: that of the hull, if there is one.
+        hull_walked_m: greatest length of the walk from the hull.
+        circle: centre and radius of a circle around the region; None: it is computed from the hull, if there is one.
         can_walk: says whether a walk may have begun at a position of the hull, and led straight to another position;
             None if that is not known.
         may_jump: whether the region may reach into another layer of a building, outside of the circle.

@@ -1,9 +1,12 @@
-"""Cuts the feasible set by a range that may have passed a wall, while it is unknown whether walls stop the radios.
+"""Cuts the feasible set by a range that may have passed a wall, while it is unknown whether walls block the signal.
 
-Such a range reads longer than the stated bound allows (:mod:`estimation.measurements.learned_bounds`). A wider bound
-for every range would enlarge the set even if walls do stop the radios. But only positions that the *anchor*, the
-position of the radio, does not see can be behind a wall. So the set keeps the positions that agree with the range as it
-is read in sight. Of the further positions that a wall would explain, it keeps only the hidden ones.
+The *feasible set* holds all positions that agree with the ranges, as a union of convex *pieces*. The *anchor* of a
+range is the position of the radio that measured it.
+
+A range through a wall reads longer than the stated bound allows (:mod:`estimation.measurements.learned_bounds`). A
+wider bound for every range would enlarge the set even if walls do block the signal. But the wider bound is needed only
+for positions that are hidden from the anchor. So the set keeps all positions that agree with the range within the
+narrow bound, which holds in line of sight. It also keeps the hidden positions that agree within the wider bound.
 """
 
 from __future__ import annotations
@@ -51,7 +54,10 @@ class Reading(NamedTuple):
 
 
 def sees_all(certain: Environment, anchor: Point, region: shapely.Geometry, moved_m: float) -> bool:
-    """Whether an anchor sees all of a region and everything within ``moved_m`` of it, so that no wall can be between.
+    """Whether an anchor sees every corner of a region, after the region is widened by ``moved_m``.
+
+    Callers conclude that no wall is between the anchor and the region. That is an approximation: the narrow shadow of a
+    pillar may fall between two corners, and is then missed.
 
     Args:
         certain: where lines of sight hold although poses are uncertain.
@@ -64,9 +70,10 @@ def sees_all(certain: Environment, anchor: Point, region: shapely.Geometry, move
 
 
 def is_open_to(certain: Environment, anchor: Point, corners: Floats, moved_m: float) -> bool:
-    """Whether no wall is between an anchor and some corners, (n, 2) metres, nor between those corners.
+    """Whether no wall is within ``moved_m`` of the convex hull of an anchor and some corners, (n, 2) metres.
 
-    Then :func:`sees_all` holds for every region that has no other corners.
+    If so, :func:`sees_all` holds for every region inside that hull. This test is quick, and may say no although the
+    walls are a little farther away.
     """
     return is_view_open(*anchor, corners, moved_m + 3.0 * ROUNDING_M, certain.triangles)
 
@@ -74,7 +81,7 @@ def is_open_to(certain: Environment, anchor: Point, corners: Floats, moved_m: fl
 def hidden_ground(
     room: Environment, certain: Environment, margin_m: float, anchor: Point, tile: Tile
 ) -> shapely.Geometry:
-    """Where the person can be and may be hidden from an anchor, wherever that is within its pose error.
+    """The free positions that may be hidden from an anchor. The anchor's pose error is taken into account.
 
     Args:
         room: where the centre of the person can be.
@@ -104,9 +111,9 @@ def cut(
         before: the set before; it stays as it is.
         certain: as for :func:`sees_all`.
         anchor: where the range was measured, metres.
-        in_sight: how to read the range if no wall was between.
-        hidden: how to read the range otherwise; it allows all distances that ``in_sight`` does. None: no wall was
-            between.
+        in_sight: the corrected range and its bounds if no wall was between.
+        hidden: the corrected range and its bounds if a wall was between. It allows all distances that ``in_sight``
+            allows. None: no wall was between.
         ground: anchor and tile → :func:`hidden_ground`.
     """
     after = deepcopy(before)
@@ -118,12 +125,12 @@ def cut(
         after.measure(anchor, *hidden)
         return after
 
-    # Add the hidden positions that are nearer or farther than the reading in sight allows.
+    # Add the hidden positions that are nearer or farther than `in_sight` allows.
     for least_m, most_m in ((hidden.least_m, in_sight.least_m), (in_sight.most_m, hidden.most_m)):
         part = _hidden_part(before, certain, anchor, least_m, most_m, ground)
         if part is None:
             continue
-        if after.rejections:  # in sight, the range would contradict the set
+        if after.rejections:  # without a wall, the range would contradict the set
             after = part
         else:
             after.include(part)
@@ -155,7 +162,11 @@ def _hidden_part(
 
 
 def _narrowed(held: TightSet, which: NDArray[np.bool_], within: Callable[[Tile], shapely.Geometry]) -> TightSet | None:
-    """Reduce a set to the convex hulls of what the chosen pieces share with an area; None if they share nothing."""
+    """Cut the chosen pieces of a set to an area, and drop the other pieces; None if nothing remains.
+
+    Each part of an intersection is replaced by its convex hull. If a hull has too many corners, its piece is kept
+    uncut. If there would be too many pieces, all chosen pieces are kept uncut. Both cases only make the set larger.
+    """
     indices = np.flatnonzero(which)
     polygons = held.polygons
     around = outlines([polygons[index] for index in indices.tolist()])
@@ -190,6 +201,6 @@ def _narrowed(held: TightSet, which: NDArray[np.bool_], within: Callable[[Tile],
 
 
 def sees(certain: Environment, anchor: Point, corners: Floats) -> NDArray[np.bool_]:
-    """Which points, (n, 2) metres, an anchor sees from anywhere within its pose error; see :func:`sees_all`."""
+    """Which points, (n, 2) metres, an anchor surely sees despite its pose error. ``certain``: see :func:`sees_all`."""
     places = pulled_inside(certain, np.vstack((anchor, corners)))
     return np.asarray(certain.line_of_sight(places[0], places[1:]))
