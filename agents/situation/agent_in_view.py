@@ -58,7 +58,7 @@ class AgentInView(Protocol):
         """Whether a peer at a position sees the person; None if that is unknown."""
 
     def measured_by(self, peer: str, now_s: float) -> bool | None:
-        """True if a peer's ranges show a link to the person, False if their lack shows no link, and else None."""
+        """Whether a peer's ranges show a link to the person; None if they tell nothing about the link."""
 
     def answered(self, peer: str, now_s: float) -> float:
         """The share of a peer's recent ranges that the person has answered."""
@@ -139,8 +139,8 @@ class RangedInView:
         self._links = links
         self._estimate = estimate
         self._silent_s = 2.5 / ranging.rate_hz if ranging.tag is None else math.inf
-        """Time without any range after which no peer has a link. It is infinite for a worn tag, which may be silent in
-        plain sight, and where the radio for messages still works."""
+        """Time without any range after which no peer has a link. This time is infinite if the person wears a ranging
+        tag. Such a tag may be silent in plain sight, while the radio for messages still works."""
 
     @property
     def heard_s(self) -> float:
@@ -166,8 +166,8 @@ class RangedInView:
     def seen_from(self, peer: str, place: Point, now_s: float) -> bool | None:
         """Whether a peer sees the person; None if that is unknown.
 
-        The peer's latest ranges decide if walls block its ranging radio. Otherwise the link model decides, if it gives
-        the same answer for the whole region.
+        The peer's latest ranges decide if walls block its ranging radio. Otherwise the link model decides, but only if
+        it gives the same answer for all samples of the region.
         """
         if (measured := self.measured_by(peer, now_s)) is not None:
             return measured
@@ -178,8 +178,9 @@ class RangedInView:
         return True if seen.all() else None if seen.any() else False
 
     def measured_by(self, peer: str, now_s: float) -> bool | None:
-        """Whether a peer has lately ranged the person; None if its ranges pass through walls, or its radio is deaf.
+        """Whether a peer has lately ranged the person.
 
+        The result is None if ranges pass through walls, or if the peer may have no ranging radio.
         If all ranging radios have fallen silent, no peer has a link.
         """
         estimate = self._estimate

@@ -4,8 +4,8 @@ A *concern* is something that is wrong at one moment. It becomes an alarm when i
 alarm is over when the concern has been absent for a while, so a concern that comes and goes makes one alarm. During
 such an absence, the alarm is marked as abated.
 
-A dead relay causes several concerns at once. The relay's alarm names them all, and their own alarms are marked as
-following from it.
+A dead relay causes several concerns at once. The relay's alarm names all these concerns. Their own alarms are marked as
+following from the relay's alarm.
 """
 
 from __future__ import annotations
@@ -25,7 +25,8 @@ REMEMBERED_S: Final = 10.0
 """An alarm that is over is still reported for this long."""
 
 TOGETHER_S: Final = 3.0
-"""The signs of one failure begin within this time, because links, leases and presence each have their own timeout."""
+"""Concerns that begin within this time of each other may come from one failure. They do not begin at the same moment,
+because links, leases and presence each have their own timeout."""
 
 SILENCES: Final = ("robot_silent", "router_silent")
 """The causes that mean a silent relay. If such a concern names a peer, its alarm also lists the effects of the
@@ -38,8 +39,8 @@ EFFECTS: Final = {
     "nobody_leads": "no elected leader is reachable",
     "few_voters": "one more failure would prevent an election",
 }
-"""Cause of a concern that a silent relay can bring about → its words in the relay's alarm. The relay's alarm also takes
-the remedy of the first effect, in this order."""
+"""The concerns that a silent relay can cause: ``cause`` → the words for it in the relay's alarm. That alarm also takes
+the remedy of the first such concern, in this order."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -135,8 +136,8 @@ class AlarmBook:
 def _effects_of(silent: _Entry, present: list[_Entry]) -> list[_Entry]:
     """The concerns that a relay's silence explains.
 
-    These began or came back together with the silence. If they include a broken chain to a person, the later silence of
-    that person counts too.
+    These concerns began or came back together with the relay's silence. If one of them is a broken chain to a person,
+    the later silence of that person counts too.
     """
     since = [one for one in present if one.returned_s >= silent.began_s - TOGETHER_S and not one.concern.follows_from]
     together = [

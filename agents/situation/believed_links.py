@@ -1,8 +1,8 @@
 """Finds the route from the base station to a person, and the robots and routers that every route needs.
 
 A link's measurement decides whether it holds, and the map decides where nothing is measured. A link that is in doubt
-does not count. Persons relay nothing, so each person is judged without the others. Only the peer that reports needs
-this, and only while the chain holds.
+does not count. Persons relay nothing, so each person is judged without the others. Only the peer that publishes the
+reports needs the route, and only while the chain holds.
 
 The route is the path with the least sum of link costs::
 
@@ -125,7 +125,9 @@ class BelievedLinks:
         return UNMEASURED_COST if found.rests_on == "map" else min(1.0 / (found.delivery or 1.0), UNMEASURED_COST)
 
     def _is_direct(self, found: LinkFinding, member: int, others_links: Bools) -> bool:
-        """Whether a link holds without a router, given the links (n,) of its other end by the map.
+        """Whether a link from ``member`` holds without a router.
+
+        ``others_links`` (n,) marks the members to which the map links the other end.
 
         Two peers also hear each other through a router that is no peer, and cannot tell that from a direct link.
         """

@@ -1,8 +1,9 @@
 """Watches whether the chain from the base station to a person holds, which of its links hold, and since when.
 
 A link's measurement decides (:mod:`agents.team.link_meter`). The map decides only where nothing is measured. Where
-peers relay, the chain holds only while probes come back (:mod:`agents.team.probes`). Every voter watches, so that a new
-leader knows since when the chain is broken.
+peers relay messages, the chain holds only while *probes* (test messages along the chain) come back
+(:mod:`agents.team.probes`). Every voter (the base station and each robot) watches the chain, so that a new leader knows
+since when the chain is broken.
 """
 
 from __future__ import annotations

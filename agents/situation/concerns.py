@@ -72,8 +72,8 @@ ACTING_S: Final = 5.0
 """An acting leader causes an alarm after this time. A short gap and the election after it are over by then."""
 
 AT_LIMIT_S: Final = 10.0
-"""The alarm about the team's limit lasts this much longer than the advice, so that a person who tries again raises no
-second alarm."""
+"""The alarm that the chain can reach no farther lasts this much longer than the advice that says so. A person who tries
+again then raises no second alarm."""
 
 MOST_NAMED: Final = 3
 """Greatest number of robots that an alarm names. If there are more, it gives only their number."""
@@ -82,10 +82,12 @@ AT_GOAL_M: Final = 0.5
 """A robot within this distance of its goal has arrived."""
 
 OPENS_S: Final = 120.0
-"""The time that a person usually needs to open the phone's page. The operator is told of later first steps."""
+"""The time that a person usually needs to open the phone's page. If their first steps arrive later than this, the
+operator is told."""
 
 LATE_START_TOLD_S: Final = 60.0
-"""Duration of the alarm about a track that has begun late. Nothing ends it otherwise if the start was right."""
+"""Duration of the alarm about a track that has begun late. If the track began at the right position, nothing else would
+end this alarm."""
 
 
 def chain_concerns(
@@ -114,7 +116,7 @@ def chain_concerns(
         rooms: the named rooms of the map.
         standing: the operators' instructions.
         gap: the gap that cuts the person off, if this peer plans for one.
-        likely: where a person with steps probably was when they were last heard.
+        likely: where the person probably was when last heard, if their phone reports steps.
         is_robot: whether the agent is a robot that reports its pose.
     """
     concerns = []
@@ -183,7 +185,10 @@ def chain_concerns(
 
 
 def unlocated_concerns(chain: ChainWatch, agent: str, nearest: NearestRadio | None, text: str) -> list[Concern]:
-    """What is wrong with the chain of a team without a ranging kit, given the radio that last heard the person best."""
+    """What is wrong with the chain of a team that has no ranging radios.
+
+    ``nearest`` is the radio that last heard the person best.
+    """
     if chain.holds is not False:
         return []
     if nearest is None:
@@ -195,7 +200,7 @@ def unlocated_concerns(chain: ChainWatch, agent: str, nearest: NearestRadio | No
 
 
 def track_concerns(agent: str, track: TrackReport | None) -> list[Concern]:
-    """A concern if the team has lost the track of a person with steps."""
+    """A concern if the team has lost the track of a person whose phone reports their steps."""
     if track is None or not track.is_lost:
         return []
     return [Concern("track_lost", f"the team has lost the track of {agent}", _ask_where(agent))]
@@ -293,7 +298,7 @@ def way_concerns(
     rooms: Sequence[Room] = (),
     instructions: Sequence[Instruction] = (),
 ) -> list[Concern]:
-    """One concern for each robot that the person blocks on its way to where an operator has sent it.
+    """One concern for each robot that an operator has sent somewhere, and that the person blocks.
 
     Args:
         standing: robot that makes no progress → its position, metres.
@@ -325,7 +330,7 @@ def way_concerns(
 def wall_concerns(
     doubted: Sequence[MapArea], now_s: float, rooms: Sequence[Room] = (), naming: Naming = PERSONS
 ) -> list[Concern]:
-    """A concern if measurements have lately contradicted a wall, given the areas that are doubted or seen through."""
+    """A concern if measurements have lately contradicted a wall. ``doubted`` has the areas of such walls."""
     newest = max(reversed(doubted), key=lambda area: area.since_s, default=None)
     if newest is None or now_s > newest.since_s + WALL_ALARM_S:
         return []

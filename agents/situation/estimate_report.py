@@ -1,4 +1,7 @@
-"""Makes the message ``estimate``, the team's one answer to where a person is, from their region and their track."""
+"""Makes the message ``estimate``, the team's one answer to where a person is.
+
+The message has the person's *region* (all positions where they may be) and their *track* (where they probably are).
+"""
 
 from __future__ import annotations
 

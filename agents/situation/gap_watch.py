@@ -23,7 +23,9 @@ TOGETHER_S: Final = 2.0
 
 
 class GapWatch:
-    """Reads what the voter's other components know. Robots that drive in stages never act, or count as cut off.
+    """Reads what the other components of this voter (the base station or a robot) know.
+
+    If the robots drive in stages (stop and go), no robot becomes an acting leader, and none counts as cut off.
 
     Args:
         team: has the voters.
@@ -58,7 +60,7 @@ class GapWatch:
         """Whether this voter is the acting leader of the base station's partition."""
         if not self._direction.acts or self._is_silent(self._team.base):
             return False
-        # The election counts the base station as present for longer than a robot waits before it acts.
+        # A robot starts to act before the election counts the base station as absent, so check the silences too.
         return self._silences is None or not self._silences.lacks_base(now_s)
 
     def follows_acting(self, now_s: float) -> bool:
@@ -90,8 +92,8 @@ class GapWatch:
 def find_cut_off(unheard: Mapping[str, Unheard], router_failures_s: Sequence[float] = ()) -> set[str]:
     """The unheard voters whose silence a gap explains.
 
-    Such a voter fell silent together with another voter or a router, and no member has since been where it should have
-    heard that voter.
+    Such a voter fell silent together with another voter or a router. Also, no member has since missed that voter from a
+    position that should have a link to it.
     """
     times_s = [*(voter.heard_s for voter in unheard.values()), *router_failures_s]
     return {

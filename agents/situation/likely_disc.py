@@ -1,4 +1,7 @@
-"""The disc in which a person with steps probably is, from the ``track`` of an estimate. The disc is no guarantee."""
+"""The disc in which a person probably is, if their phone reports their steps.
+
+The disc comes from the field ``track`` of an estimate. It is no guarantee.
+"""
 
 from __future__ import annotations
 
@@ -28,17 +31,20 @@ class LikelyDisc:
     walked_m: float = 0.0
     """The part of the radius that the person can have walked during ``later_s``."""
     middle_x_m: float = 0.0
-    """The x of the building's middle, in the building's frame. It is needed to find the layer of the centre."""
+    """The x of the building's middle, in the building's frame. It is needed to find the storey or flight of the
+    centre."""
 
 
 def likely_around(track: TrackReport, speed_m_s: float, later_s: float, building: Building | None = None) -> LikelyDisc:
-    """The disc some time after a track was reported. The track's radius already allows for steps missing until then.
+    """The disc some time after a track was reported.
+
+    If steps were missing before the report, the track's radius already includes that uncertainty.
 
     Args:
         track: the track of the team's estimate.
         speed_m_s: the person's greatest speed.
         later_s: time since the report; negative for a moment before it.
-        building: needed for a track that names a storey. Without it, the building is taken to lie within 500 m of the
+        building: needed for a track that names a storey. If None, the building is assumed to lie within 500 m of the
             origin of its frame.
     """
     walked_m = speed_m_s * abs(later_s)

@@ -1,13 +1,13 @@
 """Ranks the rooms in which a person may be. All views show this one answer, which the message ``estimate`` carries.
 
-The *region* holds all positions that agree with the measured ranges, so it says which rooms are possible. With a worn
-tag it reaches far behind walls, and the tracker's particles say which of these rooms are likely. The particles converge
-more than the ranges justify, so the areas keep a part of the weight::
+The *region* holds all positions that agree with the measured ranges, so it says which rooms are possible. If the person
+wears a ranging tag, the region reaches far behind walls, and the tracker's particles say which of these rooms are
+likely. The particles converge more than the ranges justify, so the areas keep a part of the weight::
 
     chance(room) = (1 − trust) · share of the region's area + trust · share of the particles
     trust = PARTICLE_TRUST · exp(−age_s / TRUST_FADES_S) / (1 + (whole_m2 / HALF_TRUST_M2)²)
 
-For a person with steps, the track's particles alone decide::
+If the person's phone reports their steps, the track's particles alone decide::
 
     chance(room) = TRACK_TRUST · exp(−radius_m / TRACK_TRUST_FADES_M) · share of the particles
 
@@ -36,7 +36,8 @@ from planning.space import Space
 from protocol.messages import MOST_LIKELY, LikelyRoom, Point
 
 WALL_M: Final = 0.05
-"""A region has to reach deeper than this into a room to touch it. The outlines of rooms run along or within walls."""
+"""A room counts only if the region reaches deeper than this into the room. The outlines of rooms run along or within
+walls."""
 
 DOORWAY_M: Final = 0.3
 """Floor within this distance of a named room is its doorway, and does not count as unnamed floor."""
@@ -52,14 +53,15 @@ TRUST_FADES_S: Final = 10.0
 """Without new ranges, the weight of the particles falls to 1/e in this time."""
 
 TRACK_TRUST: Final = 0.97
-"""Greatest sum of the rooms' chances by a track with steps. The rest stands for the places that no particle has
-tried."""
+"""Greatest sum of the rooms' chances if the track includes steps. The remaining chance is for places that have no
+particle."""
 
 TRACK_TRUST_FADES_M: Final = 40.0
 """The radius of a track with steps at which the sum of the rooms' chances has fallen to 1/e."""
 
 _Place: TypeAlias = tuple[str, str, bool]
-"""The name of a room, which is empty outside named rooms, the name of its level, and whether that is a flight."""
+"""A place: the room's name (empty outside named rooms), the name of the storey or flight, and whether it is a
+flight."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,6 +1,7 @@
-"""Finds the fixed radio that hears a person best. A team without a ranging kit knows no more about their position.
+"""Finds the fixed radio that hears a person best. Without ranging radios, nothing more is known of their position.
 
-Walls and the person's body weaken a signal more than a few metres of distance do, so no distance is derived from it.
+Walls and the person's body weaken a signal more than a few metres of distance do. So no distance is derived from the
+signal strength.
 """
 
 from __future__ import annotations

@@ -1,7 +1,8 @@
 """Keeps the calls for help that no operator has ended, and makes their alarms.
 
-The base station reads the calls and their answers from the texts that it stores, so the calls survive its restart. It
-repeats them to the robots, because any robot may become the leader, and the leader publishes the alarms.
+The base station reads the calls and their answers from the texts that it stores, so the calls survive its restart. The
+base station repeats the calls to the robots, because any robot may become the leader, and the leader publishes the
+alarms.
 """
 
 from __future__ import annotations
@@ -24,8 +25,8 @@ REPEAT_S: Final = 1.0
 """Time between two reports of the open calls."""
 
 MOST_QUOTED_CHARACTERS: Final = 200
-"""Greatest number of characters of a call that are repeated. The report has priority over voice, so it has to be
-short."""
+"""Greatest number of characters of a call that are repeated. The report of the calls has to be short, because it is
+sent with priority over voice messages."""
 
 
 class OpenCalls:

@@ -15,7 +15,10 @@ from protocol.messages import EstimateReport, NearestRadio
 
 @dataclass(frozen=True, slots=True)
 class PersonPlace:
-    """Where a person must be, which radio hears them best, and where they probably are. Each may be unknown."""
+    """Where a person must be, which radio hears them best, and where they probably are.
+
+    Each field may be None. :func:`place_at` gives ``nearest`` only if there is no ``disc``.
+    """
 
     disc: PersonDisc | None = None
     nearest: NearestRadio | None = None
@@ -23,7 +26,10 @@ class PersonPlace:
 
     @property
     def mark(self) -> LikelyDisc | PersonDisc | None:
-        """The disc for a view that has one mark for a person. A lost track is used only if there is no other disc."""
+        """The disc for a view that draws only one mark for a person.
+
+        This is ``likely`` if there is a track, and otherwise ``disc``. A lost track is used only if ``disc`` is None.
+        """
         if self.likely is None or (self.likely.is_lost and self.disc is not None):
             return self.disc
         return self.likely
@@ -38,6 +44,8 @@ def place_at(
     told: Sequence[tuple[float, EstimateReport]], at_s: float, speed_m_s: float, building: Building | None = None
 ) -> PersonPlace:
     """Where a person is at a mission time. Of the estimates just before and after, the smaller disc is taken.
+
+    The nearest radio is only a substitute for a position. So it is left out if there is a guaranteed disc.
 
     Args:
         told: the estimates of one person, each with its mission time in seconds, the oldest first.

@@ -60,14 +60,14 @@ PERSONAL_CAUSES: Final = frozenset(
         "estimator_failed",
     }
 )
-"""The causes for which each person of a crew can have their own alarm."""
+"""If there are several persons, each person can have their own alarm for these causes."""
 
 
 class WatchedEstimator(Protocol):
     """The part of a scenario's estimator that is reported (:mod:`agents.estimators.plugged_tracker`)."""
 
     def report(self, now_s: float) -> EstimatorReport | None:
-        """The estimator's latest result; None unless that is fresh."""
+        """The estimator's latest result; None if that result is too old."""
 
     def failure(self, now_s: float) -> str:
         """A sentence on the estimator's last failure; empty if it works."""
@@ -107,10 +107,10 @@ class PersonWatch:
         self._person = person
         self._place: LikelyPlace | None = None
         self._track: TrackReport | None = None
-        """Where a person with steps probably was when they were last located."""
+        """Where the person probably was when they were last located; None unless their phone reports steps."""
         self._last_track: tuple[float, TrackReport] | None = None
-        """The time and the track when the person's steps last arrived, or they were last in contact; None if that track
-        was lost."""
+        """The time and the track from the last moment at which the person was in contact, or their steps were recent.
+        None if the track was lost at that moment."""
         self._probes = probes
         self._peers = team.peers
         self._routers = team.routers
@@ -120,7 +120,7 @@ class PersonWatch:
         self._base = team.base
         self._voters = team.voters.voters
         self._rooms = links().sight.rooms
-        """The rooms of the plan; revisions of the map have none."""
+        """The rooms of the floor plan. Later revisions of the map have no rooms."""
         self._called = person.name if person.is_named else person.called
         self._is_named = person.is_named
         self._is_robot = person.is_robot
@@ -332,7 +332,7 @@ class PersonWatch:
         return likely_around(track, 0.0, now_s - time_s, building_of(self._rooms))
 
     def _measured(self, one: str, other: str, now_s: float) -> LinkFinding | None:
-        """What the peers have measured of a link. Without that, ranges decide on a voter's link to the person."""
+        """What the peers have measured of a link. If nothing is measured, ranges decide on a link to the person."""
         found = None if self._team_links is None else self._team_links.between(one, other, now_s)
         peer = one if other == self.name else other if one == self.name else ""
         if found is not None or peer not in self._voters:

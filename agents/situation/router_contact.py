@@ -1,7 +1,9 @@
-"""Follows which of the routers that run Sightline this peer reaches, and which silent routers need an alarm.
+"""Tracks which routers this peer reaches, and which silent routers need an alarm.
 
-A router that dies also cuts off the routers behind it. So a silent router is blamed only if one of its last neighbours
-is still reached, and should therefore hear it.
+Only routers that run Sightline are considered.
+
+A router that dies also cuts off the routers behind it. So a silent router causes an alarm only if this peer still
+reaches one of that router's last neighbours. Such a neighbour should hear the router.
 """
 
 from __future__ import annotations

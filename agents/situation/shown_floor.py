@@ -15,11 +15,11 @@ from planning.world.corrected_floor import SEAM_M
 from protocol.messages import MapArea
 
 SEEN_WALL_M: Final = 0.1
-"""A scanner sees only the face of a wall. The wall is taken to be this thick."""
+"""A scanner sees only the face of a wall. The wall is assumed to be this thick."""
 
 UNEXPLORED_DEPTH_M: Final = 1.0
-"""Depth of the strip that counts as unexplored where discovered floor ends inside a wall of the plan, and no scanner
-has seen a wall."""
+"""Discovered floor may end inside a wall of the plan, where no scanner has seen a wall. A strip of this depth beyond
+that end counts as unexplored."""
 
 
 class ShownFloor:

@@ -1,9 +1,10 @@
 """Publishes the state of the mission for programs outside the team: the messages ``estimate``, ``chain`` and ``alarm``.
 
 The leader publishes twice a second, and at once when a link breaks or holds again. Operators are at the base station.
-So while the base station hears no leader, the acting leader of its partition publishes, or else the base station
-itself. The base station also publishes the ``map``, once. All voters watch the chain, so that the next voter to publish
-knows how long each state has lasted.
+So if the base station hears no elected leader, the acting (unelected) leader of its partition publishes. If there is no
+acting leader either, the base station itself publishes. The base station also publishes the ``map``, once. All voters
+(the base station and the robots) watch the chain, so that the next voter to publish knows how long each state has
+lasted.
 """
 
 from __future__ import annotations
@@ -83,7 +84,8 @@ BEGIN_S: Final = 5.0
 """A peer raises no alarm for this long after its start, because the other peers are starting too."""
 
 BLIND_S: Final = 2.0
-"""A peer that has hung, and has not checked the chain for this long, no longer knows since when the chain holds."""
+"""If a peer hangs and does not check the chain for this long, it may have missed a break. It then forgets since when
+the chain has held."""
 
 
 class Leading(Protocol):
@@ -133,10 +135,10 @@ class SituationReports:
         now_s: the present time.
         team_links: what the peers measure of their links; None: nothing.
         is_inside: says whether a person is in the building at a time.
-        inform: gives a link model what the team has learned of its radio.
+        inform: adds to a link model what the team has learned about the radio signal.
         probes: tell from which peers probes come back; None: the team sends none.
         maydays: returns the alarms of the open calls for help at a time.
-        at_limit_s: returns when this peer last told each person that they are at the team's limit.
+        at_limit_s: returns when this peer last told each person that the chain can reach no farther.
         is_short: says whether this peer is short of processor time.
         routers: knows which routers this peer reaches; None: no router runs Sightline.
         sensor_faults: returns each peer's failed sensors at a time.
@@ -303,7 +305,10 @@ class SituationReports:
         return effects
 
     def _is_alone(self, now_s: float) -> bool:
-        """Whether this is the base station, and it has had no leader for a while or a break has cut the leader off."""
+        """Whether this peer is the base station and has to publish by itself.
+
+        That is the case if it has had no leader for a while, or if a break has cut the leader off.
+        """
         if self._allegiance.name != self._base or self._gaps.follows_acting(now_s):
             return False
         followed = self._allegiance.followed

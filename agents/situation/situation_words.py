@@ -49,7 +49,7 @@ def describe_chain(
         rooms: the named rooms of the map.
         lacks_probe: whether the chain is broken only because no probe comes back.
         is_only_ranged: whether only ranges, and no messages, cross the last link.
-        likely: where a person with steps probably was when they were last heard.
+        likely: where the person probably was when last heard, if their phone reports steps.
     """
     where = "" if holds else _describe_last(called, last, likely, rooms)
     since = f"for {describe_time(since_s)}"

@@ -1,7 +1,7 @@
 """Describes where a person is: the disc that contains them, their possible rooms, and the words that all views use.
 
-A :class:`PersonDisc` is guaranteed to contain the person. A :class:`LikelyDisc` comes from the track of a person with
-steps, and contains them about 95 times in 100.
+A :class:`PersonDisc` is guaranteed to contain the person. A :class:`LikelyDisc` comes from the track of a person *with
+steps* (whose phone reports their steps). It contains the person about 95 times in 100.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from planning.plane import beside, step_m
 from protocol.messages import EstimateReport, LikelyRoom, NearestRadio, Point
 
 SAME_ROOM_M: Final = 1.0
-"""A person who can have walked farther than this since the estimate may have left the rooms that it names."""
+"""If the person can have walked farther than this since the estimate, they may have left the estimate's rooms."""
 
 MOST_NAMED: Final = 4
 """Greatest number of rooms, or of storeys, in a text. If there are more, the text names one fewer and counts the
@@ -50,7 +50,8 @@ _ADJECTIVES: Final = frozenset({"ground", "upper", "lower", "middle", "top", *_O
 class PersonDisc:
     """A disc that contains the team's whole estimate of where the person is. Metres, map frame.
 
-    In a building, the centre is a position of the plane, and the disc contains the estimate as seen from above.
+    In a building, the centre is given in the plane in which all storeys lie side by side. The disc contains the
+    estimate as seen from above.
     """
 
     center: Point
@@ -64,7 +65,8 @@ class PersonDisc:
     flight: str = ""
     """The name of the flight on which the whole estimate lies, if it does."""
     middle_x_m: float = 0.0
-    """The x of the building's middle, in the building's frame. It is needed to find the layer of the centre."""
+    """The x of the building's middle, in the building's frame. It is needed to find the storey or flight of the
+    centre."""
     likely: tuple[LikelyRoom, ...] = ()
     """The likely rooms with their chances, as in the estimate."""
     age_s: float | None = None
@@ -80,7 +82,8 @@ class PersonDisc:
 def reach_m(center: Point, outline: Sequence[Sequence[Point]], *, has_layers: bool = True) -> float:
     """The distance from a point to the farthest corner of a region, as seen from above; 0 without an outline.
 
-    ``has_layers`` is False for a single floor, which may be wider than the layers of a building are apart.
+    The storeys of a building lie side by side in the plane, and the offset between them is removed from each distance.
+    ``has_layers`` is False for a single floor, which may be wider than that offset.
     """
     distance_m = step_m if has_layers else math.dist
     return max((distance_m(center, corner) for ring in outline for corner in ring), default=0.0)
@@ -95,7 +98,7 @@ def disc_around(
         estimate: the team's report.
         speed_m_s: the person's greatest speed.
         later_s: time since the report; negative for a moment before it.
-        building: needed for an estimate that names storeys. Without it, no flight is named, and the building is taken
+        building: needed for an estimate that names storeys. If None, no flight is named, and the building is assumed
             to lie within 500 m of the origin of its frame.
     """
     if (center := estimate.center) is None:
@@ -127,7 +130,9 @@ def disc_around(
 def disc_at(
     told: Sequence[tuple[float, EstimateReport]], at_s: float, speed_m_s: float, building: Building | None = None
 ) -> PersonDisc | None:
-    """The smaller of the discs that the last estimate before a time, and the first after it, give for that time.
+    """The disc that contains the person at ``at_s``.
+
+    The last estimate before that time and the first estimate after it each give a disc. The smaller disc is returned.
 
     ``told`` has the estimates of one person by mission time. The other arguments are those of :func:`disc_around`.
     """

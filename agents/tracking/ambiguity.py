@@ -1,17 +1,17 @@
 """Predicts how far the feasible set will reach from a standing person, for given positions of the ranging radios.
 
-The *feasible set* holds all positions that agree with the ranges, and it grows as if the person walked. So the ranges
-of one radio leave a ring that only walls cut, however long the radio measures and wherever it has been before. Only a
-second radio that looks from another side keeps the set small.
+The *feasible set* holds all positions that agree with the ranges, and it grows as if the person walked. So with one
+radio, the set is a ring around that radio, which only walls cut. It does not matter how long the radio has measured, or
+from where. Only a second radio that looks from another side keeps the set small.
 
 The *reach* along one radio's ring is the longest chord from the person to a point of the ring that remains::
 
     chord = 2 · range · |sin(½ arc / range)|,   for each arc in ARCS_M
 
-A point remains if it is in the radio's sight, and its range from every other radio that sees the person differs from
-the person's by less than ``SAME_RANGE_M``. It also has to be connected to the person along the ring, or lie within the
-reach of the present set. The reach of the set is the least reach along any ring, and at most ``WORST_M``. The result is
-its mean over the person's likely positions.
+A point remains if three conditions hold. First, the radio sees the point. Second, no other radio that sees the person
+can tell the point from the person: their ranges differ by less than ``SAME_RANGE_M``. Third, the point is connected to
+the person along the ring, or lies within the reach of the present set. The reach of the set is the least reach along
+any ring, and at most ``WORST_M``. The result is the mean of that reach over the person's likely positions.
 """
 
 from __future__ import annotations

@@ -1,5 +1,7 @@
 """Tracks which persons are in the building, and which are on their way out, as one voter believes it.
 
+A *voter* is the base station or a robot.
+
 A person with ``enters_s`` counts as inside from that time on, or as soon as a peer hears them. A person has left when
 the instruction ``leave`` applies to them. The leader gives that instruction itself if a person with ``leaves_s`` falls
 silent at their start after that time. A person who falls silent anywhere else is lost, and the team searches.
@@ -18,7 +20,7 @@ from agents.sensing.shared_estimate import SharedEstimate
 from protocol.messages import Instruction, Leaving
 
 AT_THE_DOOR_M: Final = 4.0
-"""A person is at the entrance if their whole feasible set lies within this distance of their start."""
+"""A person is at the entrance if all their possible positions lie within this distance of their start."""
 
 HEARD_S: Final = 0.6
 """Time for which a person counts as heard after a range or an announcement."""

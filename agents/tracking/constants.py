@@ -16,12 +16,12 @@ class ForecastConstants:
     ways: int = 24
     """Number of goals that a forecast picks to represent all possible goals of the person. Chosen."""
     errands: float = 0.12
-    """Share of short walks among the walks of a person who heads for far goals. Tried."""
+    """A person who heads for far goals still makes some short walks. This is their share of all walks. Tried."""
     strolls: float = 0.85
-    """Share of short walks among the walks of a person who strolls. Tried."""
+    """Share of the walks that are short, for a person who strolls through nearby rooms. Tried."""
     headways: tuple[float, float] = (0.7, 0.88)
-    """A person strolls if their best speed of progress is at most the first share of their walking speed. They head for
-    far goals if it is at least the second share (:mod:`agents.tracking.habit`). Measured."""
+    """Two limits on the ratio of a person's best speed of progress to their walking speed. Up to the first limit, the
+    person strolls. From the second limit on, they head for far goals (:mod:`agents.tracking.habit`). Measured."""
     errand_m: float = 5.0
     """The weight of a short walk's goal falls to 1/e over this distance. Chosen."""
     trip_m: float = 80.0
@@ -39,8 +39,8 @@ class ForecastConstants:
     """The probabilities of the goals are raised to this power, so that unlikely goals count more. Tried."""
 
     walking: float = 0.8
-    """Share of the top speed above which a person who announces nothing surely walks. Below it, the probability that
-    they stand rises linearly to 1 at speed zero. Chosen."""
+    """A person who announces nothing surely walks if they are faster than this share of their top speed. Below that
+    speed, the probability that they stand rises linearly to 1 at speed zero. Chosen."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,13 +51,14 @@ class SearchConstants:
     """The robots leave the chain to look for a person whom nobody has ranged for this time. Chosen: a person who has
     only gone round a corner is mostly found again within half of this time."""
     pursued_s: float = 30.0
-    """This time replaces ``leave_s`` if the robots have an estimate of the person's track. Chosen: they follow that
-    track with the chain behind them, and a chain that has been given up can take 20 s to rebuild."""
+    """This time replaces ``leave_s`` if the robots have an estimate of the person's track. Chosen: the robots can
+    follow that track without giving up the chain, and a chain that has been given up can take 20 s to rebuild."""
     filling_s: float = 20.0
     """After this time out of sight, a position is 63 % as likely to hide the person as a position that nobody has
     looked at. Chosen."""
     patience_s: float = 10.0
-    """The value of the view from a position falls to 1/e if a robot needs this much longer to get there. Chosen."""
+    """A robot prefers search positions that it can reach soon. The value of a position falls to 1/e with this much more
+    driving time. Chosen."""
     keeping: float = 2.0
     """A robot changes its goal only for a position that is better by this factor. Chosen."""
     nodes: int = 600

@@ -1,4 +1,7 @@
-"""Gives the leader the targets of all persons who are in the building, by falling priority."""
+"""Gives the leader the targets of all persons who are in the building, the highest priority first.
+
+A *target* is all that a tracker tells the planner about one person.
+"""
 
 from __future__ import annotations
 
@@ -31,8 +34,8 @@ class PersonTracker(Protocol):
 def rank_persons(persons: Mapping[str, Person], instructions: Sequence[Instruction]) -> list[str]:
     """The persons by falling priority.
 
-    First come those who have called for help, the earliest call first; then those whom an operator prefers, the latest
-    order first; then the others by ``priority``, and in the order of the scenario.
+    Persons who have called for help come first, the earliest call first. Next come the persons whom an operator
+    prefers, the latest order first. The others follow by ``priority``, and then in the order of the scenario.
     """
     calling = [one.agent for one in instructions if one.what == "mayday"]
     preferred = [one.agent for one in reversed(instructions) if one.what == "prefer"]

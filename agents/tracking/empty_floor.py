@@ -26,10 +26,11 @@ FARTHEST_M: Final = 9.0
 legs."""
 
 LEGS_M: Final = 0.6
-"""A hit within this distance of a position may be on the legs of somebody who walks there."""
+"""A scanner echo (a *hit*) within this distance of a position may come from the legs of a person who walks there."""
 
 OFF_WALL_M: Final = 0.1
-"""Least distance from all walls of a hit that may be a leg. At least one leg of a walker is this far from them."""
+"""A hit may be a leg only if it is at least this far from all walls. A walking person always has one leg this far from
+the walls."""
 
 OVERLOOKED_S: Final = 0.12
 """Time in which the weight of a particle that walks over empty floor falls to 1/e."""

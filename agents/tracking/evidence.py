@@ -37,8 +37,8 @@ UNLIKELY: Final = 0.01
 """Likelihood of an outlier, such as a range that is far off, or an answer through a wall. A perfect fit has 1."""
 
 FIX_M: Final = 0.3
-"""Standard deviation of a fix, and least standard deviation of a range, for a track with steps. The times of the steps
-are only roughly known, so a sharper measurement would not help."""
+"""For a track that includes the person's steps: the standard deviation of a :class:`Fix`, and the least standard
+deviation of a range. The times of the steps are only roughly known, so a sharper measurement would not help."""
 
 
 @dataclass(eq=False)
@@ -53,8 +53,8 @@ class Walks:
     lasts_s: float
     space: Space
     walked_m: float | None = None
-    """The distance that a person with steps has walked, or can have walked if the steps are unknown. None for a person
-    without steps."""
+    """The distance that the person has walked by their steps. While the steps are unknown, it is the greatest distance
+    that they can have walked. None if the person's phone reports no steps."""
     biases: dict[str, RadioBias] = field(default_factory=dict)
     """Peer → what the particles remember of its last range to a worn tag."""
 
@@ -98,8 +98,8 @@ class Moment(NamedTuple):
 class Fix(NamedTuple):
     """A direct measurement of the person's position and velocity, as particles.
 
-    A fix is too sharp for particles that move at random to hit it. So it replaces a track without a gait, and only
-    weighs a track with a gait.
+    A fix is so precise that randomly moving particles would miss it. So a fix replaces the track. The exception is a
+    track with a *gait* (a stride and a heading offset for each particle): there the fix only weighs the particles.
     """
 
     seen: ParticleTrack
@@ -107,8 +107,8 @@ class Fix(NamedTuple):
     def weigh(self, walks: Walks) -> Floats:
         """The log-likelihood (n,) of the fix, for particles that end ``off_m`` away from its mean.
 
-        The likelihood is exp(−½ (off_m / FIX_M)²) + UNLIKELY / (1 + off_m). The second term allows for a scanner that
-        has seen somebody else.
+        The likelihood is exp(−½ (off_m / FIX_M)²) + UNLIKELY / (1 + off_m). The second term covers the case that a
+        scanner has seen somebody else.
         """
         off_m = np.hypot(*walks.space.offsets(walks.space.mean(self.seen.places), walks.ends).T)
         return np.asarray(np.log(np.exp(-0.5 * (off_m / FIX_M) ** 2) + UNLIKELY / (1.0 + off_m)))

@@ -1,4 +1,4 @@
-"""Tells from a person's track at which blind corners the person may appear.
+"""Uses a person's track to find the blind corners at which the person may appear.
 
 A robot chooses its speed by the answer. No safety guarantee rests on it.
 """
@@ -27,7 +27,7 @@ TRACK_S: Final = 1.0
 """Greatest age of a track that can tell where to expect the person."""
 
 PARTICLE_STEP: Final = 8
-"""Only every n-th particle is checked, and this is n."""
+"""Only one in this number of particles is checked."""
 
 
 def is_expected_at(corners: Floats, places: Floats, velocities: Floats, within_m: float = EXPECTED_M) -> Bools:

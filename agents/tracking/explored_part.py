@@ -1,7 +1,7 @@
 """Cuts the feasible set down to its likely part on a floor that is only partly explored.
 
-The *feasible set* holds all positions that agree with the ranges. It relies on no scanned wall, so without a floor plan
-it is a long arc, most of which lies behind walls. The tracker starts from the explored part instead.
+The *feasible set* holds all positions that agree with the ranges. Scanned walls are not used to cut the set. So without
+a floor plan, the set is a long arc that lies mostly behind walls. The tracker starts from the explored part instead.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ RECENT_S: Final = 0.3
 """Greatest age of a range that shows that the person is in a peer's sight."""
 
 MOST_PEERS: Final = 2
-"""Number of ranging peers, the nearest first, to whose view the set is cut."""
+"""The set is intersected with the views of at most this number of ranging peers, the nearest first."""
 
 
 def explored_part(target: TargetSet, region: shapely.Geometry, floor: Environment, heard: LatestRanges) -> TargetSet:

@@ -1,4 +1,4 @@
-"""Builds a person's particle filter in a job outside the control loop, and again whenever the map changes."""
+"""Builds a person's particle filter in a background job, and again whenever the map changes."""
 
 from __future__ import annotations
 

@@ -42,7 +42,8 @@ START_PARTICLES: Final = 4
 """Number of particles that represent the estimate of the person's position and velocity."""
 
 PROBE_M: Final = 0.5
-"""Length of the step back along the person's heading that shows which goals they approach."""
+"""To find which goals the person approaches, path lengths from their position are compared with path lengths from a
+point this far behind them."""
 
 REST_S: Final = 1.0
 """A standing person is expected to set off after this time."""

@@ -5,8 +5,9 @@ an update of t seconds, with N(σ) for Gaussian noise, each particle does the fo
 
 1. It veers: heading ← heading + N(VEERS_RAD √t).
 2. With probability 1 − exp(−t / MEAN_CHANGE_S), it draws a new velocity (:meth:`FreeMotion.change`).
-3. With probability ``GOAL_SEEKING_SHARE``, it tries random goals. It accepts a goal whose shortest path begins at an
-   angle α to its heading with probability exp(AHEAD_EXPONENT (cos α − 1)), and follows that path.
+3. With probability ``GOAL_SEEKING_SHARE``, it tries random goals. Let α be the angle between its heading and the start
+   of the shortest path to a goal. It accepts that goal with probability exp(AHEAD_EXPONENT (cos α − 1)), and follows
+   that path.
 4. Without a goal it walks straight on. If a wall is in the way, it stays and draws a new velocity.
 5. It sways: position ← position + N(SWAYS_M √t).
 
@@ -34,8 +35,8 @@ SWAYS_M: Final = 0.1
 """Standard deviation of the noise that is added to a particle's position within a second."""
 
 MEAN_CHANGE_S: Final = 2.0
-"""Mean time until a particle stops, sets off or turns sharply. People do so less often, but whenever the person does,
-some particle has to do the same."""
+"""Mean time until a particle stops, sets off or turns sharply. People change their motion less often. But whenever the
+person changes it, some particle has to make the same change."""
 
 CHANGE_WEIGHT: Final = 0.4
 """Weight of a particle that has just stopped, set off or turned sharply."""

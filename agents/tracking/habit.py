@@ -23,8 +23,8 @@ FOOTPRINT_PERIOD_S: Final = 2.0
 """Least time between two footprints."""
 
 PROGRESS_INTERVALS: Final = 10
-"""Number of intervals between footprints over which progress is measured. Twice as many are kept, so that a person does
-not seem to stroll when they turn round at a far goal."""
+"""Number of intervals between footprints over which progress is measured. Twice as many intervals are kept, so that a
+person does not seem to stroll when they turn round at a far goal."""
 
 RESTS_M: Final = 1.0
 """A person rests while they stay within this distance of their last two footprints. The time of a rest is left out,
@@ -55,8 +55,9 @@ def share_of_errands(course: ParticleTrack, geodesics: GeodesicMap, speed_m_s: f
     """The share of the person's next walks that are short, from 0 to 1.
 
     The speed of progress is the length of the shortest path between two footprints, divided by the time between them.
-    The best such speed over :data:`PROGRESS_INTERVALS` is compared with the person's walking speed. As their ratio
-    rises through ``FORECAST.headways``, the share falls linearly from ``FORECAST.strolls`` to ``FORECAST.errands``.
+    The best such speed over :data:`PROGRESS_INTERVALS` is compared with the person's walking speed. As the ratio of
+    these speeds rises from the first to the second value of ``FORECAST.headways``, the share falls linearly from
+    ``FORECAST.strolls`` to ``FORECAST.errands``.
 
     Args:
         course: the track, with its footprints.

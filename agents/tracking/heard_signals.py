@@ -30,11 +30,11 @@ ALIKE_S: Final = 0.7
 """The readings within this time count as one measurement."""
 
 ALIKE_M: Final = 6.0
-"""For a person with steps, the readings along this walked distance count as one measurement. The error of the radio
-model depends on the position, so it changes only when the person walks."""
+"""If the person's phone reports steps, the readings along this walked distance count as one measurement. The error of
+the radio model depends on the position, so it changes only when the person walks."""
 
 STANDING_S: Final = 20.0
-"""For a person with steps who stands, the readings within this time count as one measurement."""
+"""If the reported steps show that the person stands, the readings within this time count as one measurement."""
 
 
 class HeardSignals(NamedTuple):

@@ -1,10 +1,10 @@
 """Runs the particle filter for a person whose steps arrive later than all other evidence.
 
 The steps are late by half a second, or by a whole break in contact. So there are two tracks. The *settled* track moves
-by the steps, and goes only as far in time as the steps are known. The *moments* since then, which hold the other
-measurements of each update, are kept. The *present* track is the settled track, run through these moments without
-steps. When more steps arrive, the settled track is run through the moments that they cover, and the present track is
-made anew.
+by the steps, and goes only as far in time as the steps are known. A *moment* holds the other measurements of one
+update. All moments after the settled track's time are kept. The *present* track is the settled track, run through these
+moments without steps. When more steps arrive, the settled track is run through the moments that they cover, and the
+present track is made anew.
 """
 
 from __future__ import annotations
@@ -37,8 +37,9 @@ RADIUS_SIGMAS: Final = 2.45
 """Radius, in standard deviations, of the circle that holds 95 % of a normal distribution in the plane."""
 
 RESUMED_RAD: Final = 0.12
-"""Scale of the error of a heading offset that another voter has published. The error follows Student's t with two
-degrees of freedom."""
+"""Scale of the error of a heading offset that another voter (the base station or a robot) has published. The *heading
+offset* is the angle between the phone's frame and the map. The error follows Student's t with two degrees of
+freedom."""
 
 LONGEST_S: Final = 1.0
 """Longest regular update of the settled track. A moment holds the ranges of only this much time."""
@@ -47,8 +48,8 @@ BEHIND_S: Final = 3.0
 """A settled track that lags the steps by more than this time skips moments to catch up."""
 
 MOST_MOMENTS: Final = 20
-"""Greatest number of updates of the settled track in one call, so that it does not hold up the control loop. The
-present track is limited to about as many."""
+"""Greatest number of updates of the settled track in one call, so that the call does not delay the control loop. The
+present track gets at most about the same number of updates."""
 
 
 class _Published(NamedTuple):
@@ -90,11 +91,11 @@ class LateSteps:
         return any(one is not None for one in (self.log.stepped_s, self._published, self._placed, self.settled))
 
     def note_published(self, report: TrackReport, now_s: float) -> None:
-        """Note the track that another voter has published. A new track begins from it if the own steps have a gap."""
+        """Note a track that another voter has published. A new track begins from it if the logged steps have a gap."""
         self._published = _Published(now_s, report)
 
     def place(self, position: Point, time_s: float) -> None:
-        """Begin anew from the position that an operator gives for a time, unless that is no newer than the last one."""
+        """Begin anew from a position that an operator gives for a time. Ignored unless it is the newest such time."""
         if time_s > self._placed_s:
             self._placed = _Placed(time_s, position)
             self._placed_s = time_s
@@ -125,15 +126,16 @@ class LateSteps:
     def _begin(self, follower: ParticleFilter, now_s: float, guess: ParticleTrack | None) -> ParticleTrack | None:
         """A new settled track; None if the existing one goes on.
 
-        A track begins from the first of these that applies: an operator's position, another voter's track, ``guess`` if
-        the first steps are missing, the ranges if they rule out the start, and the person's start.
+        A track begins from the first source that applies. (1) A position that an operator has given. (2) Another
+        voter's track. (3) ``guess``, if the first steps are missing. (4) The ranges, if they rule out the person's
+        start. (5) The person's start.
         """
         settled = self.settled
         published = self._published
         placed = self._placed
         self._placed = None
 
-        # Another voter's track counts only if it is newer than the own, and the logged steps do not reach back to that.
+        # Use another voter's track only if it is newer than the settled track, and steps after the latter are missing.
         known_s = now_s - KEPT_S if settled is None else settled.time_s
         has_gap = settled is None or known_s < self.log.since_s - LONGEST_S < math.inf
         published = published if has_gap and published is not None and published.time_s > known_s else None

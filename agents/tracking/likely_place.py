@@ -1,6 +1,7 @@
-"""Sums up the track of a person with steps as a likely position, and a radius of uncertainty.
+"""Sums up a track as a likely position and a radius of uncertainty, for a person whose phone reports steps.
 
-The particles underestimate the error. So, with r the distance from the position that holds 95 % of them::
+The particles underestimate the error. Let r be the radius around the likely position that holds 95 % of the particles.
+Then::
 
     radius_m = √((RADIUS_FACTOR · r)² + LEAST_M²)
 
@@ -40,7 +41,7 @@ walks on, so too few of them represent a person who has stopped."""
 
 ASKEW_SHARE: Final = 0.03
 """Greatest total probability of the askew particles outside the radius. The position presumes that the phone points
-ahead, but the radius also has to hold a person who always carries it in another way."""
+ahead, but the radius also has to hold a person who always carries the phone in another way."""
 
 LOST_M: Final = 10.0
 """Distance from the likely position beyond which a particle counts towards a lost track."""
@@ -50,7 +51,8 @@ LOST_SHARE: Final = 0.3
 another corridor makes the radius large, but the position is still useful."""
 
 AGREED_LENGTH: Final = 0.8
-"""The particles agree on a heading offset if the weighted mean of their unit vectors has at least this length."""
+"""The *heading offset* is the angle between the phone's frame and the map. The particles agree on it if the weighted
+mean of their offsets, as unit vectors, has at least this length."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -127,7 +129,10 @@ def state_radius_m(position: Point, guesses: Floats, space: Space, age_s: float 
 
 
 def _hold_askew_m(position: Point, settled: ParticleTrack, space: Space) -> float:
-    """The radius around a position outside which the askew particles have the total probability ``ASKEW_SHARE``."""
+    """The radius around a position that holds most askew particles.
+
+    The askew particles outside it have a total probability of at most ``ASKEW_SHARE``.
+    """
     gait = settled.gait
     assert gait is not None
     off_m = np.hypot(*space.offsets(position, settled.places).T) * gait.is_askew

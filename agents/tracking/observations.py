@@ -26,8 +26,8 @@ from protocol.messages import Point
 
 ASTRAY_SHARE: Final = 0.15
 """A track has gone astray if less than this share of its particles lies in the feasible set. Only then are the
-particles outside the set penalised. A person at top speed is at the set's edge, so a sound track would lag if it were
-cut to the set."""
+particles outside the set penalised. A person at top speed is at the set's edge, so a correct track would lag if the
+particles outside were always penalised."""
 
 
 class Observations:
@@ -110,8 +110,8 @@ class Observations:
 def _allows(shape: shapely.Geometry | None, heights: tuple[Building, float, float] | None, places: Floats) -> Bools:
     """Which of the positions (n, 2) agree with the feasible set and with the barometers.
 
-    The set's ``shape`` counts only if the track has gone astray. ``heights`` has the least and the greatest elevation,
-    which count unless no position lies between them.
+    The set's ``shape`` counts only if the track has gone astray. ``heights`` has the building, and the least and the
+    greatest elevation. These bounds are ignored if no position lies between them.
     """
     inside = np.ones(len(places), np.bool_) if shape is None else shapely.contains_xy(shape, *places.T)
     inside |= inside.mean() >= ASTRAY_SHARE

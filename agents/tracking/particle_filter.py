@@ -64,11 +64,11 @@ OFFSET_SECTORS: Final = 12
 """Number of equal sectors into which the heading offsets are sorted for resampling."""
 
 SECTOR_EXPONENT: Final = 1.0 / 3.0
-"""Each sector of offsets gets particles in proportion to its probability to this power. An unlikely way to carry the
-phone then keeps enough particles to follow the person, until walls or radios decide."""
+"""Each sector of offsets gets particles in proportion to its probability to this power. So enough particles remain for
+an unlikely orientation of the phone, until walls or ranges show which offset is right."""
 
 STEADY_EXPONENT: Final = 2.5
-"""While a person's steps are unknown, a particle that stops or turns has its usual weight to this power, and a particle
+"""While a person's steps are unknown, the weight of a particle that stops or turns is raised to this power. A particle
 that sets off loses no weight. There may be no range to correct such a track, so it has to keep up with a person who
 keeps walking."""
 
@@ -301,7 +301,8 @@ class ParticleFilter:
 def _steadied(weights: Floats, before: ParticleTrack) -> Floats:
     """The motion weights (n,), changed to favour particles that keep walking.
 
-    The particles that were walking get the mean weight 1, so their group loses nothing to the standing particles.
+    The particles that were walking get the mean weight 1, so together they lose no weight against the standing
+    particles.
     """
     walked = before.velocities.any(axis=1)
     steadied = weights**STEADY_EXPONENT
@@ -309,7 +310,7 @@ def _steadied(weights: Floats, before: ParticleTrack) -> Floats:
 
 
 def _share_particles(log_weights: Floats, offsets_rad: Floats) -> Floats:
-    """The logarithms (n,) of the shares by which particles are drawn, given their log-weights (n,), at most 0.
+    """The logarithms (n,) of the shares by which particles are drawn. ``log_weights`` (n,) must be at most 0.
 
     With the weights w, and both sums over the particles in the sector of particle i::
 

@@ -27,13 +27,15 @@ from agents.tracking.track import RadioBias
 from planning.arrays import Bools, Floats
 
 SCATTER_M: Final = 0.15
-"""Standard deviation of the errors in sight. Radios scatter by 0.1 m, but the particles are too few to follow that."""
+"""Standard deviation of the errors in sight. Real ranges scatter by only 0.1 m, but the particles are too few for such
+a narrow likelihood."""
 
 REPEATS_M: Final = 0.12
-"""Standard deviation of the change of a bias that lasts. It is also wider than the radios' true scatter."""
+"""Standard deviation of the change between two range errors while the bias lasts. Like ``SCATTER_M``, it is wider than
+the radios' true scatter."""
 
 LASTS_M: Final = 0.8
-"""Distance, moved by both ends together, over which the probability that a bias lasts falls to 1/e."""
+"""The probability that a bias lasts falls to 1/e when the radio and the tag have moved this distance in total."""
 
 MOST_LASTING: Final = 0.9
 """Probability that a bias lasts from one range to the next while both ends stand."""
@@ -47,11 +49,11 @@ BODY_DELAY = (0.33, 0.65)
 logarithm."""
 
 MISTAKEN_SHARE: Final = 0.03
-"""Share of the ranges that a particle takes to be in sight although they are not, or the other way round."""
+"""Probability that the map is wrong about the line of sight between a radio and a particle."""
 
 OUTLIER_DENSITY: Final = 0.003
-"""Density, 1/m, of an error that nothing explains. It halves at an error of one metre, so that a worse estimate is less
-likely."""
+"""Density, 1/m, of an error that nothing explains. This density halves at an error of one metre, so that a particle
+with a greater error is less likely."""
 
 HALF_ANSWERED_M: Final = 12.0
 """Distance in sight at which a worn tag answers with probability one half. Through a wall, the distance is halved."""
@@ -105,7 +107,7 @@ def fit_range(
     seen = np.interp(errors_m, _ERRORS_M, _CLEAR)
     hidden = np.interp(errors_m, _ERRORS_M, _HIDDEN)
     if tag == "body":
-        # The body hides the tag more often if the person walks away from the radio. ``away`` is the cosine of that.
+        # The body hides the tag more often if the person walks away from the radio. ``away`` is 1 if straight away.
         away = (arms * velocities).sum(axis=1) / np.maximum(distances_m * np.hypot(*velocities.T), 1e-9)
         seen += np.clip(0.4 + away, 0.1, 0.9) * (np.interp(errors_m, _ERRORS_M, _SHADOWED) - seen)
     sight_chances = np.where(in_sight, 1.0 - MISTAKEN_SHARE, MISTAKEN_SHARE)

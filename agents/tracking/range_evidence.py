@@ -34,17 +34,18 @@ FAR_OFF_SIGMAS: Final = 5.0
 likelihood, all wrong particles would weigh the same, however far off they are."""
 
 TAG_SILENCE_S: Final = 0.7
-"""Duration of silence over which the weight of a particle falls to 1/e, if a worn tag should surely answer from there.
-A single missing answer is weak evidence, because whatever hides a tag hides it for some time."""
+"""Suppose that a worn tag would surely answer from a particle's position. The weight of that particle then falls to 1/e
+during a silence of this duration. A single missing answer is weak evidence, because whatever hides a tag hides it for
+some time."""
 
 ANSWERED_S: Final = 2.0 * TAG_SILENCE_S
 """The answers of a worn tag within this time count as one measurement. If a distant tag answers at all, it is probably
 in sight."""
 
 HIDDEN_S: Final = 2.0
-"""For a track with steps, a silence of this duration counts as one measurement. The cloud of such a track is narrow and
-may be a metre off. With more weight on silence, it would lose its heading at each corner that hides the person a moment
-sooner than expected."""
+"""For a track that includes the person's steps, a silence of this duration counts as one measurement. The cloud of such
+a track is narrow and may be a metre off. So a corner may hide the person a moment sooner than expected. With more
+weight on silence, the track would lose its heading at each such corner."""
 
 LEAST_SCATTER_M: Final = 0.1
 """Least standard deviation that is assumed for a range. The particles are too few to follow sharper ranges."""
@@ -102,8 +103,8 @@ class Silence(NamedTuple):
     """The missing ranges. The radio that first misses an answer shows to which side the person has turned.
 
     The likelihood of a particle is MISSED_LIKELIHOOD^lost. ``lost`` is 2 if any peer in ``silent`` has a link to the
-    particle, plus 1 for each such link of a peer that has missed just one answer. For a track with steps, the exponent
-    is scaled by min(lasts_s / HIDDEN_S, 1).
+    particle, and otherwise 0. Each peer that has missed just one answer adds 1 if it has a link to the particle. For a
+    track with steps, the exponent is scaled by min(lasts_s / HIDDEN_S, 1).
     """
 
     model: RangingModel

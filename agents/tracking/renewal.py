@@ -1,8 +1,8 @@
 """Adds fresh particles to the filter, so that a track that has gone wrong finds the person again.
 
-A track without steps draws fresh particles from the *feasible set*, which holds all positions that agree with the
-ranges. It does so at every update, and gives them more weight while a worn tag is lost. If the set rules the track out,
-the whole track is drawn anew.
+A track *with steps* uses the steps that the person's phone reports. A track without steps draws fresh particles from
+the *feasible set*, which holds all positions that agree with the ranges. The track draws them at every update, and
+gives them more weight while a worn tag is lost. If the set rules the track out, the whole track is drawn anew.
 
 A track with steps is more precise than the feasible set. The weight of its fresh particles depends on its *doubt*,
 which adds up how much walls and measurements have contradicted the track (:func:`update_doubt`). As a share of the
@@ -45,17 +45,19 @@ LOST_WEIGHT: Final = 0.05
 would survive resampling."""
 
 FOUND_WEIGHT_PER_S: Final = 10.0
-"""Weight of a fresh particle for each second of the update, while only a single radio has found a lost tag again. The
-ring of that radio's range passes several rooms, and the old particles would stay in whichever room they are."""
+"""Applies while only a single radio ranges a tag that was lost. The weight of a fresh particle is then this value times
+the duration of the update. The ring of that radio's range passes several rooms, and the old particles would stay in
+whichever room they are."""
 
 BASELINE_M: Final = 4.0
-"""Distance that a single radio has to move after it has found a lost tag, to locate the tag as well as two radios."""
+"""A single radio that has found a lost tag has to move this far. Its ranges then locate the tag as well as two radios
+would."""
 
 STALE_S: Final = 3.0
 """A track without steps that is older than this is dropped. A worn tag that is silent for longer than this is lost."""
 
 LAG_M: Final = 1.0
-"""Greatest distance by which a sound track lags behind the feasible set."""
+"""Greatest distance by which a correct track lags behind the feasible set."""
 
 JUDGED_PARTICLES: Final = 20
 """Approximate number of particles by which a track is compared with the feasible set."""
@@ -79,7 +81,7 @@ MOST_FRESH_WEIGHT: Final = 0.1
 """Upper limit of the total weight of the near fresh particles, and also of the far ones."""
 
 USUAL_PER_M: Final = 0.5
-"""Doubt that is subtracted for each metre walked, because even a sound track is contradicted a little."""
+"""Doubt that is subtracted for each metre walked, because even a correct track is contradicted a little."""
 
 USUAL_PER_S: Final = 0.1
 """Doubt that is subtracted for each second."""
@@ -91,7 +93,8 @@ MOST_DOUBT: Final = 10.0
 """Upper limit of the doubt."""
 
 FOUND_SHARE: Final = 0.95
-"""Quantile of the fresh particles' log-likelihoods that stands for the best alternative to the track."""
+"""The track is compared with the best fresh particles. Their fit is this quantile of the log-likelihoods of all fresh
+particles."""
 
 
 class LostTag(NamedTuple):
@@ -112,9 +115,9 @@ def weigh_fresh(places: Floats, middle: Point, space: Space) -> Floats:
 def can_go_on(before: ParticleTrack, moment: Moment, speed_m_s: float) -> bool:
     """Whether a track without steps is recent, and most of its particles can walk to the moment's feasible set.
 
-    Any other track has to be drawn anew, because fresh particles would not replace it in time: the filter takes a
-    single range that contradicts all particles for an outlier. By the next update the set has grown, and overlaps the
-    edge of the wrong track again.
+    Any other track has to be drawn anew, because fresh particles would not replace it in time. If a single range
+    contradicts all particles, the filter treats that range as an outlier. By the next update the set has grown, and
+    overlaps the edge of the wrong track again.
     """
     lasts_s = moment.time_s - before.time_s
     if not 0.0 <= lasts_s <= STALE_S:
@@ -130,8 +133,9 @@ def can_go_on(before: ParticleTrack, moment: Moment, speed_m_s: float) -> bool:
 def follow_tag(before: ParticleTrack, moment: Moment, middle: Point, lasts_s: float, space: Space) -> LostTag:
     """Decide whether the worn tag of a track without steps is lost, and how much fresh particles weigh.
 
-    A tag is lost after ``STALE_S`` of silence. It stays lost until two radios on its level range it, or one radio from
-    two positions that are ``BASELINE_M`` apart. ``middle`` is the mean of the particles.
+    A tag is lost after ``STALE_S`` of silence. It stays lost until two radios on its level range it. One radio is
+    enough if it ranges the tag from two positions that are ``BASELINE_M`` apart. ``middle`` is the mean of the
+    particles.
     """
     assert moment.region is not None
     is_silent = moment.time_s > moment.region.newest_s + STALE_S

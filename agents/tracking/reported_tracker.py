@@ -1,8 +1,8 @@
 """Tracks an agent that is a robot, and reports its own pose and perhaps a route (thesis §1.1).
 
-Each report is a fix for the same kind of track that a ranged person has, so the planners treat both alike. A route only
-sharpens the forecast. While no reports arrive, the track spreads to positions that have no link to any member of the
-team.
+Each report is a *fix*: a direct measurement of position and velocity. The fixes make the same kind of track that a
+ranged person has, so the planners treat the robot like a person. A route only sharpens the forecast. While no reports
+arrive, the track spreads to positions that have no link to any member of the team.
 """
 
 from __future__ import annotations
@@ -46,7 +46,7 @@ STANDS_M_S: Final = 0.05
 """A reported speed below this is noise, and the robot counts as standing."""
 
 BOUND_SIGMAS: Final = 3.0
-"""Number of standard deviations that the bound on a pose's error is taken to be."""
+"""The bound on a pose's error is assumed to equal this number of standard deviations."""
 
 
 class ReportedTracker(AnnouncedTracker):

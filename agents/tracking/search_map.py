@@ -1,12 +1,12 @@
 """The search map: where a person may be whom nobody has ranged for a while.
 
 If robots see a position and get no answer from there, the person is not there. So the map holds, for each of n sample
-positions, the earliest time at which the person can be there unseen. A position in sight is empty. Once it is out of
-sight again, the person can return no sooner than by walking there from a position that stayed hidden.
+positions, the earliest time at which the person can be there unseen. A position in sight is empty. When the position is
+out of sight again, the person first has to walk there from a position that stayed hidden.
 
-Answers can be lost, and a wall can stop them. So the map is a guess that tells the team where to look. It never narrows
-the *feasible set* (:mod:`agents.sensing.shared_estimate`), which surely contains the person and keeps robots clear of
-them.
+Answers can be lost, and a wall can block the signal. So the map is a guess that tells the team where to look. It never
+narrows the *feasible set* (:mod:`agents.sensing.shared_estimate`), which surely contains the person and keeps robots
+clear of them.
 """
 
 from __future__ import annotations
@@ -26,8 +26,8 @@ from planning.links.link_model import LinkModel
 from planning.paths.geodesic_table import GeodesicTable
 
 SOON_S = 0.1
-"""Time that is added to how long the person can have been at each position. With it, a position that they can only just
-have reached still has some weight."""
+"""This time is added to ``there_s`` in :meth:`SearchMaps.chances`. So a position still has some weight if the person
+can only just have reached it."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -61,8 +61,8 @@ class SearchMaps:
         self._speed_m_s = speed_m_s
         apart_m = (table.between + np.diag(np.full(len(table.places), np.inf))).min(axis=1, initial=np.inf)
         self._between_s = np.maximum(0.0, table.between - apart_m) / speed_m_s
-        """(n, n): the walking time between two positions, less the time from the second to its nearest neighbour. The
-        person is mostly between the sample positions, and so may arrive that much sooner."""
+        """(n, n): the walking time from position i to position j, minus the walking time from j to its nearest
+        neighbour. The person is mostly between the sample positions, and so may arrive that much sooner."""
 
     @property
     def places(self) -> Floats:
@@ -139,8 +139,8 @@ class SearchMaps:
         """The positions (m, 2), metres, at which the person may be; empty if the robots see all such positions.
 
         The map's positions are too far apart for a person who has just gone round a corner. So the samples of the
-        feasible set count too, unless they were in sight, or the nearest position of the map shows that the person
-        cannot be there yet.
+        feasible set count too. A sample is left out if it was in sight, or if the map shows that the person cannot be
+        there yet.
         """
         places = self._table.places[known.since_s <= now_s]
         if target is None:

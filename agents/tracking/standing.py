@@ -31,11 +31,13 @@ LASTS_S: Final = 1.5
 """Time for which the ranges have to keep agreeing. A person who only pauses, or walks past a radio, does not stand."""
 
 REPEATS_M: Final = 0.12
-"""Greatest deviation from the median for a radio's position to count as standing, and for its range as repeated."""
+"""A radio stands if its coordinates stay within this distance of their medians. Its range repeats if the range stays
+within this distance of its median."""
 
 DRIFT_M = 0.2
-"""Least difference between the median residuals of the two halves of the window that counts as a drift. A slow walker
-stays within the ranges' error bounds, but makes the residuals drift."""
+"""A *residual* is the distance from a radio to a candidate position, minus the measured range. The residuals drift if
+their medians in the two halves of the window differ by more than this. A slow walker stays within the ranges' error
+bounds, but makes the residuals drift."""
 
 DRIFT_NOISES = 3.0
 """A drift also has to exceed this multiple of the residuals' noise."""

@@ -1,8 +1,8 @@
 """The log of the steps that one peer has received from a person.
 
 The steps arrive as *marks*: points of the walked path in the phone's frame, with their time by the person's clock. The
-clocks need not agree. The person's clock is taken to be behind by the least difference between the time of arrival and
-the time of sending of any message.
+clocks need not agree. The offset between the clocks is estimated as the minimum of (time of arrival − time of sending)
+over all messages.
 """
 
 from __future__ import annotations
@@ -91,7 +91,7 @@ class StepLog:
         return bool(self._marks) and self._marks[0].x_m == self._marks[0].y_m == 0.0
 
     def walked(self, since_s: float, until_s: float) -> Walked:
-        """The path walked between two times by this peer's clock. It is None in the result if the steps are unknown."""
+        """The path walked between two times by this peer's clock. Its ``path_m`` is None if the steps are unknown."""
         ahead_rad = self._north_rad - 0.5 * math.pi if self._has_north and self._north_rad is not None else None
         if since_s < self.since_s - GAP_S / 4.0 or not since_s < until_s <= self.until_s:
             return Walked(None, ahead_rad=ahead_rad)

@@ -63,7 +63,8 @@ SWAYS_M: Final = 0.07
 """Standard deviation of how far a person shifts within a second, without a step."""
 
 FALSE_SHARE: Final = 0.025
-"""Probability that the steps of one update are false. With the same probability, the person took twice as many."""
+"""Probability that the person did not take the steps that are reported for one update. With the same probability, the
+person took twice as many steps as reported."""
 
 TURN_RAD: Final = 0.4
 """The phone has turned if its heading differs by more than this angle from a recent heading."""
@@ -75,8 +76,8 @@ TURNED_IN_HAND_SHARE: Final = 0.01
 """Probability that only the phone has turned, and not the person, at each update during a turn."""
 
 TRIED_TURN_SHARE: Final = 0.08
-"""Share of the particles that assume that only the phone has turned. It exceeds the true probability, so each of them
-gets a lower weight. Fewer particles could not follow the person afterwards."""
+"""Share of the particles that assume that only the phone has turned. This share exceeds the true probability, so each
+of these particles gets a lower weight. Fewer particles could not follow the person afterwards."""
 
 NORTH_RAD: Final = 0.2
 """Standard deviation of the walking direction that a compass gives, if the phone points ahead."""
@@ -85,20 +86,21 @@ AHEAD_SHARE: Final = 0.9
 """Probability that the phone points ahead. It is high, because the person reads the advice on the phone."""
 
 TRIED_AHEAD_SHARE: Final = 0.4
-"""Share of the particles that begin with a phone that points ahead. It is below the true probability, so each of them
-gets a greater weight. The others must cover all directions, as a phone at the ear or in a pocket may point anywhere."""
+"""Share of the particles that begin with a phone that points ahead. This share is below the true probability, so each
+of these particles gets a greater weight. The other particles must cover all directions, as a phone at the ear or in a
+pocket may point anywhere."""
 
 WALL_M: Final = 0.35
-"""Distance walked straight into a wall over which a particle's weight falls to 1/e. At an angle to the wall, the loss
+"""A particle's weight falls to 1/e if its steps lead this far straight into a wall. At an angle to the wall, the loss
 scales with the squared sine. People walk along walls, and a greater loss for grazing would favour every hall over the
 right corridor."""
 
 DOOR_M: Final = 0.65
-"""Length of a sidestep to an opening over which a particle's weight falls to 1/e. People aim at doors, but particles do
-not."""
+"""A particle's weight falls to 1/e if it has to step this far sideways to reach an opening. People aim at doors, but
+particles do not."""
 
 OPENING_M: Final = 1.0
-"""Free distance ahead that a particle needs after a sidestep, for the gap to count as an opening."""
+"""A gap in a wall counts as an opening if a particle has this much free distance ahead after its sidestep."""
 
 STEEP_RAD: Final = math.radians(35.0)
 """A particle looks for an opening if it would have to slide off by more than this angle."""

@@ -30,7 +30,8 @@ class Target:
     is_heard: bool = True
     """False if a person who announces a path is not heard at present, and is assumed to have followed that path."""
     is_meeting_place: bool = False
-    """Whether the person is only expected at this position, and is elsewhere. The chain ends before it."""
+    """Whether the person is only expected at this position, and is still elsewhere. The chain ends short of this
+    position."""
     region: TargetSet | None = None
     """The feasible set, which surely contains the person."""
     drift_m_s: Point = (0.0, 0.0)
@@ -39,7 +40,7 @@ class Target:
     """Likely positions and velocities. The track guides the robots, and no safety guarantee rests on it."""
     standing: Floats | None = None
     """(n, 2): where the person has probably stood for the last seconds. None unless the ranges show that the person
-    stands, and always None for a team that drives in stages."""
+    stands, and always None if the robots drive in stages (stop and go)."""
     ranged_by: frozenset[str] = frozenset()
     """Names of the peers that range the person at present."""
     without_radio: frozenset[str] = frozenset()
@@ -47,7 +48,7 @@ class Target:
     chains: int = 1
     """How many chains without a common relay should reach the target: 1 or 2."""
     is_urgent: bool = False
-    """Whether the person has called for help, or an operator prefers them. A search for them comes before others."""
+    """Whether the person has called for help, or an operator prefers them. This person is searched for first."""
     has_called: bool = False
     """Whether the person has called for help, and has not walked on. Robots then check which room the person is in."""
     leaves_at: Point | None = None

@@ -65,7 +65,7 @@ class Gait:
     trails: Floats
     """(n, k, 2), metres: the last positions of each particle, a few steps apart, the oldest first."""
     path: tuple[Point, ...] = ()
-    """The likeliest positions from before the trails begin, the oldest first."""
+    """The likeliest positions that are older than the trails, the oldest first."""
     trailed_m: float = 0.0
     """The distance that the person has walked since the last position of the trails."""
     headings_rad: tuple[float, ...] = ()
@@ -135,7 +135,8 @@ class ParticleTrack:
     """Whether the worn tag fell silent for a long time, and has not been ranged from two positions on its storey
     since."""
     found_from: Point | None = None
-    """The first position from which a lost tag was ranged again, until there is a second one."""
+    """The first position from which a radio has ranged a lost tag again. It is kept until the tag is ranged from a
+    second position."""
     gait: Gait | None = None
     is_stepped: bool = False
     """Whether the person's steps have gone into the track. A phone may be wrong or lie, so no robot's safety may rest

@@ -7,8 +7,8 @@ not use its track is on *standby*: it only notes where the centre of the set goe
 person walks (:mod:`agents.tracking.habit`).
 
 A person's steps go only into the track of the base station, and of a robot while it leads
-(:mod:`agents.tracking.late_steps`). The other robots track the person from ranges, because a robot's guard ignores a
-track that rests on steps.
+(:mod:`agents.tracking.late_steps`). The other robots track the person from ranges, because a robot's safety check (its
+*guard*) ignores a track that rests on steps.
 """
 
 from __future__ import annotations
@@ -57,7 +57,7 @@ FRESH_S: Final = 0.2
 """Greatest age of a track from which the reported position is taken."""
 
 SHORT_SLACK_S: Final = 0.4
-"""Additional age of a track that a peer accepts while it is short of processor time."""
+"""A peer that is short of processor time accepts a track that is this much older than usual."""
 
 COMPARED_PARTICLES: Final = 100
 """Approximate number of particles among which the most central one is sought."""
@@ -66,7 +66,8 @@ STEPPED_PERIOD_S: Final = 0.5
 """Longest time between two updates of a track with steps. The shortest is :data:`FRESH_S`."""
 
 STANDBY_S: Final = 2.4
-"""Age of a track at which a peer goes on standby. A peer that plans updates its track more often."""
+"""A peer goes on standby if its track has not been updated for this long. While a peer plans, its updates come more
+often."""
 
 
 class AnnouncedTracker:
@@ -131,7 +132,8 @@ class RangedTracker:
         reports: the latest reports, with the positions of the other peers.
         estimate: the shared feasible set, and its ranges; None without a ranging kit.
         tables: returns the precomputed tables of the present map.
-        planning: gives the number of chains that the person should have, and whether robots can take posts beside them.
+        planning: gives the number of chains that the person should have, and whether robots can be placed beside the
+            person.
         height: bounds the person's elevation in a building by barometers.
         has_called: returns whether the person has called for help, and does not walk.
         leads: returns whether this peer is the leader or an acting leader.

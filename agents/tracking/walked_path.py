@@ -1,8 +1,8 @@
-"""Keeps the path that a person with steps has probably walked.
+"""Keeps the path that a person has probably walked, if their phone reports their steps.
 
 The path is the history of a likely particle, and not the series of past estimates. So it leads through doors, and is
 corrected when a later turn shows which corridor the person had taken. Each particle keeps its recent positions as its
-*trail*. All particles share one path from before their trails.
+*trail*. For the time before the trails, all particles share one path.
 """
 
 from __future__ import annotations

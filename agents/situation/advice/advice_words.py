@@ -13,7 +13,7 @@ BY_STRICTNESS: Final[tuple[Counsel, ...]] = ("go", "slow", "wait", "back")
 """The kinds of advice, the mildest first."""
 
 PACES: Final[dict[Counsel, float]] = {"go": 1.0, "slow": 0.5, "wait": 0.0, "back": 0.0}
-"""The share of their speed at which a person who follows the advice moves forward."""
+"""Kind of advice → the speed at which the person then moves forward, as a share of their full speed."""
 
 REACTS_S: Final = 0.7
 """Time from an advice until a person follows it."""
@@ -51,7 +51,8 @@ WITHOUT_CONTACT: Final = (OUT_OF_CONTACT, WAY_OUT, INTERRUPTED, NO_BASE, LONG_NO
 def denies_contact(what: Counsel, text: str, chain: ChainReport) -> bool:
     """Whether an advice implies that the person has no contact, whatever the report of their chain says.
 
-    "Go back" implies that, unless the team has given up a person, who is then sent back while still in contact.
+    "Go back" implies that the person has no contact. The exception is a team that has given up following a person: that
+    person is sent back while still in contact.
     """
     return text in WITHOUT_CONTACT or (what == "back" and not any(one.state == "given_up" for one in chain.persons))
 

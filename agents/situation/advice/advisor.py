@@ -1,8 +1,9 @@
 """Tells the person in time to slow down or wait, so that they do not walk out of contact.
 
 Every voter (the base station or a robot) has this component. It is idle unless the voter is the elected or the acting
-leader. It takes a snapshot, lets :mod:`agents.situation.advice.rules` judge it in a background job, and publishes the
-result. A *pace* is a share of the person's full speed.
+leader. It takes a snapshot of the person and the team, lets :mod:`agents.situation.advice.rules` judge the snapshot in
+a background job, and publishes the result. An *acting leader* leads a partition that has no elected leader. A *pace* is
+a share of the person's full speed.
 """
 
 from __future__ import annotations
@@ -45,7 +46,7 @@ from planning.steering.rollouts import MOMENT_S
 from protocol.messages import Advice, DeploymentOrder, DrivingReport, Point, RobotTask, State
 
 ADVISING: Final = "advising"
-"""Name of the job that runs beside the control loop."""
+"""Name of the background job that chooses the advice."""
 
 LOOK_S: Final = 0.25
 """Time between two snapshots while the person or a robot moves."""
@@ -72,7 +73,8 @@ FULL_PACE: Final = 0.8
 """A person who walks at this pace or faster has not slowed down."""
 
 SETTLED_S: Final = 2.0
-"""Time after which the estimate shows whether the person has followed an advice. A warning also lasts this long."""
+"""Time after which the estimate shows whether the person has followed an advice. The warning of a robot on the stairs
+also stays for this long."""
 
 FIRST_ROUTER_S: Final = 2.5
 """Mission time before which no router is asked for. At the start, a few lost packets make a link look weak."""
@@ -114,8 +116,9 @@ class Advisor:
         body: this peer's own body, if it is a robot.
         holds: says whether the chain holds; None: unknown.
         is_inside: says whether the person is in the building at a time.
-        inform: gives a link model what the team has learned of its radio.
-        direction: has the gap, if there is one, and says whether this peer acts; None: only a leader advises.
+        inform: adds to a link model what the team has learned about the radio signal.
+        direction: has the gap in the chain, if there is one, and says whether this peer is an acting leader; None: only
+            an elected leader advises.
         margins: returns what is measured of the links.
         carried: knows which routers the person still carries; None: all that they started with.
         is_leaving: says whether the person has said that they are leaving.
@@ -172,7 +175,8 @@ class Advisor:
         """The unit vector along which the person last walked. They still want to go there after an advice has stopped
         them."""
         self._warned_s = self.at_limit_s = -math.inf
-        """When this peer last saw a robot on the stairs ahead, and last told the person of the team's limit."""
+        """``_warned_s`` is when this peer last saw a robot on the stairs ahead. ``at_limit_s`` is when this peer last
+        told the person that the chain can reach no farther."""
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Start the job that chooses the advice when it is due, and publish the advice when the job is done."""
@@ -281,7 +285,8 @@ class Advisor:
     def _measure_link(self, modes: set[Mode]) -> float | None:
         """The margin of the person's link, dB; None if it is not measured.
 
-        A line of sight has the margin inf or -inf, and counts only while robots do not simply follow the person.
+        A link by sight has the margin inf if it holds, and -inf if it is broken. The result is None while all robots
+        simply follow the person.
         """
         margins = self._margins()
         name = self._person.name
@@ -306,7 +311,8 @@ class Advisor:
     def _courses(self, *, is_measured: bool) -> Iterable[MemberCourse]:
         """The predicted motion of each robot: the trajectory that it intends to drive.
 
-        Robots that drive in stages report no intention, and they stop and go. Their recent mean speed is used.
+        A robot that drives in stages (stop and go) reports no intended trajectory. Its recent mean speed is used
+        instead.
         """
         before_s, before = [*self._seen][-3:][0]
         now_s, states = self._seen[-1]
@@ -405,7 +411,11 @@ def _count_spares(order: DeploymentOrder) -> int:
 
 
 def _find_unreached(state: State, task: RobotTask | None) -> Point | None:
-    """The goal of a late robot, or else None. A robot without a post is late while it drives or is held up."""
+    """The goal of a robot that has not arrived yet; None for any other robot.
+
+    The goal is the post (the position at which the leader tells the robot to stop). A robot without a post has the end
+    of its path as its goal, but only while it drives or is held up.
+    """
     goal = state.path[-1] if state.path else state.position
     if task is not None and not task.escorts:
         goal = task.goal

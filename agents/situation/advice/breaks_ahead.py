@@ -1,8 +1,8 @@
 """Predicts how long contact would be broken if the person walked on for a moment, and then stood still.
 
-An advice can be taken back a moment later. So it is enough that the person stays in contact until they can have
-stopped, and at the position where they then stand. The person's paths are those of the forecast, and the robots drive
-on as they have just done. This is the thesis' governed agent, for a person who reacts late and announces nothing.
+An advice can be taken back a moment later. So contact only has to hold until the person can stop, and at the position
+where they stop. The person's paths are those of the forecast, and the robots drive on as they have just done. The
+method is the thesis' *governed agent*, adapted to a person who reacts late and announces nothing.
 
 A *pace* is a share of the person's full speed. The *members* are the base station and the robots.
 """
@@ -43,8 +43,8 @@ PLACED_M: Final = 2.5
 """Greatest error of a position that still shows on which side of a corner the person is."""
 
 STEPPED_M: Final = 5.0
-"""Greatest error at which a track with steps is still of use. Its forecast knows the heading, and weighs both sides of
-a corner."""
+"""Greatest position error at which a track is still useful if it includes the person's steps. The forecast from such a
+track knows the heading, and considers both sides of a corner."""
 
 FRONTIER_M: Final = 1.5
 """The person's next steps may lead into unexplored space that is within this distance."""
@@ -56,16 +56,19 @@ AROUND_M = 6.0
 """A break lies within this walking distance of where the person was thought to be."""
 
 MOVED_M = 1.0
-"""A robot has to move at least this far to improve the link at a break, whatever the model says."""
+"""The link at a break counts as improved only if a robot has moved at least this far, whatever the radio model
+predicts."""
 
 PATH_SPACING_M: Final = 2.0
 """Spacing of the positions at which a robot's path is sampled. A robot may help before it has reached its goal."""
 
 OPEN_M = 2.5
-"""Walking distance around a break within which the margins show whether the break is in the open."""
+"""The margins within this walking distance of a break are checked, to tell whether an obstacle can explain the
+break."""
 
 OPEN_DB = 28.0
-"""A break is *in the open* if at least this margin is expected everywhere within ``OPEN_M``."""
+"""A break is *in the open* if at least this margin is expected everywhere within ``OPEN_M``. No known obstacle explains
+such a break."""
 
 
 class Stride(NamedTuple):
@@ -189,13 +192,14 @@ class BreaksAhead:
     ) -> tuple[float, float, bool]:
         """How much the margin at the weakest spots around a failure has risen, and how much more it will rise.
 
-        The weakest spots are the 30 % that had the least expected margin at the time of the failure.
+        The weakest spots are those 30 % of the spots within ``AROUND_M`` that had the least expected margin at the time
+        of the failure.
 
         Returns:
             The mean gain of these spots since the failure, dB.
-            Their further mean gain as the robots drive to ``goals``, dB. After a large gain, only what the spots still
-                lack of an ample margin counts.
-            Whether the position of the failure does not explain it, because it is in the open or unknown.
+            Their further mean gain as the robots drive to ``goals``, dB. After a large gain, margin above ``AMPLE_DB``
+                does not count.
+            Whether the failure is unexplained: its position is unknown, or in the open (``OPEN_DB``).
         """
         if request is None or failure.place is None:
             return 0.0, 0.0, True
@@ -225,7 +229,7 @@ class BreaksAhead:
         return gained_db, float((soon_db - now_db)[is_weak].mean()), bool(is_open)
 
     def is_at_frontier(self, position: Point) -> bool:
-        """Whether unexplored space is near. The person may hide that space from the scanners as long as they stand."""
+        """Whether unexplored space is near. A standing person may hide that space from the scanners."""
         frontier = self._roadmap.world.frontier
         return bool(len(frontier)) and float(frontier_distances_m(frontier, np.array([position]))[0]) < FRONTIER_M
 

@@ -22,21 +22,22 @@ from planning.radio.coverage import LIVE_SHARE
 from protocol.messages import Advice, Heartbeat, Point, State
 
 SILENT_S: Final = 0.7
-"""A device that has heard no voter for this long is out of contact. Peers publish at least twice a second."""
+"""A device is out of contact if it has heard no voter (the base station or a robot) for this long. Peers publish at
+least twice a second."""
 
 AWAIT_CONTACT_S = 1.3
 """With links by sight, a person who has lost contact waits for this long before the device sends them back."""
 
 AWAIT_ESCORT_S = 3.5
-"""Replaces ``AWAIT_CONTACT_S`` for a person who has just had an escort. That robot comes round the corner meanwhile,
-and does not expect to meet the person there."""
+"""Replaces ``AWAIT_CONTACT_S`` if a robot has just been escorting the person. The robot needs this time to come round
+the corner, and it does not expect the person to walk back towards it."""
 
 REPEAT_S: Final = 0.5
 """Time between two repetitions of the advice for other programs."""
 
 RETRACES_S: Final = 3.0
-"""A radio link that has not returned after a walk back of this duration was not lost by walking. A relay may have
-failed."""
+"""If the person has walked back for this long and the radio link has not returned, their walk did not cause the break.
+A relay may have failed."""
 
 RESUMES_S: Final = 1.0
 """The device sends the person back until a radio link has worked for this long. At the edge of its range, a link
@@ -82,7 +83,7 @@ class Device:
         rates: say how often the voters are heard.
         now_s: the present time.
         by_radio: whether links are by radio, so that no robot need be near.
-        carried: returns the routers that are still carried. A link to one of them is no contact.
+        carried: returns the routers that are still carried. A link to such a router does not count as contact.
         is_leaving: says whether the person has said that they are leaving. The team may not know that yet.
     """
 
@@ -140,7 +141,10 @@ class Device:
         return advice.way[-1] if advice.way and ends_in_wait else None
 
     def _counts(self, sender: str, advice: Advice, now_s: float) -> bool:
-        """Whether to accept an advice. One sender is kept until its advice expires or a newer leader sends one."""
+        """Whether to accept an advice.
+
+        The device stays with one sender until that sender's advice expires, or a newer leader sends an advice.
+        """
         if (given := self._given) is None or now_s >= self._void_s:
             return True
         if advice.is_acting:

@@ -1,11 +1,20 @@
 """Chooses the person's pace from the foreseen breaks of contact. The leader runs these pure functions as a job.
 
 The person may walk at the fastest pace at which almost no break is expected. If even a slow pace leads to a break, the
-person waits, as long as waiting helps. It does not help when a robot is right behind the person and no other robot is
-coming: robots keep their distance from a standing person, and follow through a door only after the person has passed
-it.
+person waits, as long as waiting helps. Waiting does not help if a robot is right behind the person and no other robot
+is coming. Robots keep their distance from a standing person, and follow through a door only after the person has passed
+that door.
 
-The *expected break* is the expected time without contact, in seconds (:meth:`BreaksAhead.expect_s`).
+The *expected break* is the expected time without contact, in seconds (:meth:`BreaksAhead.expect_s`). A *pace* is a
+share of the person's full speed.
+
+To test a pace, the person is assumed to react, to walk at that pace for ``for_s``, and then to stop. With ``least_s``
+for ``GOES_ON_S`` or ``SETS_OFF_S``::
+
+    for_s = margin_s / pace + least_s      if the link has no measured margin
+    for_s = (margin_s + least_s) / pace    if the link has a measured margin
+
+So with a measured link, the person walks the same distance at either pace if ``least_s`` is the same.
 """
 
 from __future__ import annotations
@@ -21,11 +30,11 @@ from agents.tracking.target import Target
 from protocol.messages import Point
 
 GOES_ON_S: Final = 0.4
-"""How long the person walks until the advice can be taken back, at a pace that is no faster than the advice in
-force."""
+"""Time for which the person is assumed to walk before the next advice can stop them. It applies if the tested pace is
+no faster than the present advice. With a measured link, it is divided by the pace."""
 
 SETS_OFF_S: Final = 0.8
-"""How long the person walks until the advice can be taken back, at a pace that is faster than the advice in force."""
+"""Replaces ``GOES_ON_S`` if the tested pace is faster than the present advice."""
 
 GO_BREAK_S: Final = 0.1
 """Greatest expected break at which the person may go on at full pace."""
@@ -40,11 +49,12 @@ FOLLOWED_M: Final = 2.2
 """A robot that sees the person from within this distance is right behind them. Without such a robot, waiting helps."""
 
 MARGIN_S: Final = 0.8
-"""The person may be ahead of their estimate by about this walking time. It is allowed for where a mistake is costly,
-that is, where the nearest robot is far away."""
+"""The person may be ahead of their estimate by about this walking time. This time is added to the tested walk only if
+the nearest robot is far away, because a break would then last long."""
 
 FULL_MARGIN_LATE_S: Final = 8.0
-"""All of ``MARGIN_S`` is allowed for if the nearest robot needs this much longer than ``MENDED_S`` to come."""
+"""The added share of ``MARGIN_S`` rises linearly with the time that the nearest robot needs to reach the person. The
+share is 0 at ``MENDED_S``, and 1 at ``MENDED_S`` plus this time."""
 
 RADIO_BREAK_S: Final = 0.4
 """With radio links, an expected break up to this length is ignored: the errors of the model and the track explain
@@ -55,10 +65,11 @@ STEPS_MARGIN_S: Final = 1.5
 earlier."""
 
 ARRIVED_S: Final = 3600.0
-"""A head start after which every robot is at the end of its path."""
+"""A head start for the robots that is long enough for each robot to reach the end of its path."""
 
 MENDED_S: Final = 2.0
-"""The time within which robots should end a break. A person is sent back from a longer one."""
+"""The time within which robots should end a break. If a longer break is expected, a person without contact is sent
+back."""
 
 
 class ChosenPace(NamedTuple):
@@ -127,7 +138,10 @@ def choose_pace_by_radio(breaks: BreaksAhead, request: AdviceRequest, before: Co
 
 
 def choose_return(breaks: BreaksAhead, request: AdviceRequest, linked_at: Point | None) -> ChosenPace:
-    """The advice for a person who is out of contact and still hears the leader, given where they last had contact."""
+    """The advice for a person who is out of contact but still hears the leader.
+
+    ``linked_at`` is where the person last had contact, metres; None if that is unknown.
+    """
     if linked_at is None or breaks.expect_s(request, (Stride(0.0, 0.0),))[0] <= MENDED_S:
         return ChosenPace("wait")
     return ChosenPace("back", breaks.way_back(request.position, linked_at))

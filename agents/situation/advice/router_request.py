@@ -1,6 +1,6 @@
-"""The rule that asks a person to put a router down. It adds to the advice of the other rules, which stays in force.
+"""The rule that asks a person to put a router down. The advice of the other rules stays in force.
 
-A router gets the link that the person has where they put it down, so the person is asked while that link is still good.
+A router will have the same link as the person has at that spot. So the person is asked while their link is still good.
 The map shows where the link will end, and which of the spots before that point covers most of the person's likely
 paths. The measured margin decides if the person's position is in doubt, and whenever the map has been wrong.
 
@@ -8,8 +8,9 @@ The *gain* of a router at a spot s is the expected number of sampled positions t
 
     gain(s) = Σ chance(path) · cover(s, x)
 
-The sum runs over the likely paths, and over their positions x at the distances ``GAIN_DISTANCES_M`` at which the team's
-best margin is below ``GOOD_DB``. ``cover`` is the probability that the router reaches a person at x.
+The sum runs over the likely paths, and over the positions x on each path at the distances ``GAIN_DISTANCES_M``. A
+position counts only if the team's best margin there is below ``GOOD_DB``. ``cover`` is the probability that the router
+reaches a person at x.
 """
 
 from __future__ import annotations
@@ -29,21 +30,22 @@ from planning.paths.polyline import walk
 from planning.world.router_spots import choose_spots
 
 ASKING_MARGIN_DB: Final = 10.0
-"""The person is asked below this margin. The link is then still good after the two steps that they need to stop."""
+"""The person is asked for a router when the margin of their link falls below this value. The link is then still good
+after the two steps that they need to stop."""
 
 AHEAD_M: Final = np.arange(0.0, 8.1, 1.0)
 """Distances of the spots that are compared, measured from where the person can stop."""
 
 SPOT_WITHIN_M: Final = 3.0
-"""The person is asked when a good spot is within this distance. They still find it if their position is a little
+"""The person is asked when a good spot is within this distance. They still find the spot if their position is a little
 off."""
 
 LEAST_SPEED_M_S: Final = 0.5
-"""Least speed of a track with steps at which the map chooses a spot. A slower track does not show where the person is
-going, and its forecast leads into every room around."""
+"""If the track includes the person's steps, a spot is chosen from the map only while the track is at least this fast. A
+slower track does not show where the person is going, and its forecast leads into every room around."""
 
 BREAK_CHANCE: Final = 0.6
-"""A router is spent on a break that has at least this probability if the person walks on."""
+"""A router is asked for if walking on would break the link with at least this probability."""
 
 MOST_PATHS: Final = 8
 """Greatest number of likely paths whose spots are compared."""
@@ -58,16 +60,16 @@ TWO_STEPS_M: Final = 1.5
 """The length of two steps. The person walks this far before a postponed request can stop them."""
 
 LATER_M: Final = SPOT_WITHIN_M + TWO_STEPS_M
-"""For a better spot beyond this distance, there is time to ask after two more steps."""
+"""If a better spot lies beyond this distance, the request can wait until the person has taken two more steps."""
 
 ROBOTS_HELP_S: Final = 4.0
-"""No router is spent on a link that the robots will improve within this time."""
+"""No router is asked for if the robots will improve the link within this time."""
 
 LEAST_SHOWN_S: Final = 3.0
-"""A request stands for at least this time."""
+"""A request is shown for at least this time."""
 
 JOINS_S: Final = 4.0
-"""Time after which the links of a new router have been measured. No further router is asked for before."""
+"""Time after which the links of a new router have been measured. Until then, no further router is asked for."""
 
 
 def ask_for_router(now: AdviceSnapshot) -> str:
@@ -83,7 +85,7 @@ def ask_for_router(now: AdviceSnapshot) -> str:
 
     is_placed = request is not None and request.is_placed
     has_failed = now.before is not None and (now.before.source == RuleName.FAILED_LINK or now.before.is_at_limit)
-    # An escort's path ends at the person, so the map would not show that it follows round the corner ahead.
+    # A following robot's path ends at the person, so the prediction misses that it will also round the next corner.
     robots_follow = now.is_followed and now.spares > 0
     is_weak = margin_db < ASKING_MARGIN_DB and not robots_follow
     is_at_end = is_weak or has_failed
@@ -132,7 +134,7 @@ def _is_best_spot(now: AdviceSnapshot, request: AdviceRequest) -> bool:
     if not _is_break_likely(paths, chances, ends, ahead_db):
         return False
 
-    # The likeliest path may lead into a room with a small chance, and must not hide the corner that lies beyond.
+    # Compare several paths: even the likeliest has a small chance, and may enter a room before the critical corner.
     rows = np.argsort(-chances * ends, kind="stable")[: min(MOST_PATHS, np.count_nonzero(ends))]
     spots_by_path = [_list_linked_spots(request, one) for one in paths[rows]]
     if not len(spots_by_path[0]):
@@ -172,7 +174,7 @@ def _list_linked_spots(request: AdviceRequest, path: Floats) -> Floats:
 
 
 def _measure_gains(now: AdviceSnapshot, request: AdviceRequest, spots: Floats) -> Floats:
-    """The gain (n,) of a router at each spot (n, 2). The rooms that the person has passed add nothing to it."""
+    """The gain (n,) of a router at each spot (n, 2). Rooms that the person has passed do not count."""
     paths, chances = now.breaks.forecast_paths(request.person, GAIN_DISTANCES_M)
     ahead = paths.reshape(-1, 2)
     weights = np.repeat(chances, len(GAIN_DISTANCES_M)) * (_best_db(request, ahead, ROBOTS_HELP_S) < GOOD_DB)

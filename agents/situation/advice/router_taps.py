@@ -1,6 +1,7 @@
 """Turns the tap by which a person confirms a router into the message ``router_down``.
 
-The phone sends the tap as a text. So the operator reads it too, and it outlasts a restart of the person's peer.
+The phone sends the tap as a text. So the operator reads the confirmation too, and the confirmation outlasts a restart
+of the person's peer.
 """
 
 from __future__ import annotations

@@ -9,7 +9,8 @@ class RuleName(StrEnum):
     """The rule that has decided on an advice.
 
     Messages and records carry the ``value`` in their field ``source``, as a plain string. A member is equal to its
-    value, so that field can be compared with a member, even if another program has sent a name that is unknown here.
+    value, so that field can be compared with a member. This also works if another program has sent a name that is
+    unknown here.
     """
 
     # The leader's rules. The strictest one wins.

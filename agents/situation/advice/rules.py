@@ -1,12 +1,15 @@
 """The rules that choose the advice for a person: go on, slow down, wait or go back.
 
 Each rule is a pure function of one snapshot. The strictest rule wins, and the advice names it in ``source``. A *relief*
-sees what the rules have found, and overrules them so that a person may walk whom they would stop.
+gets the advice of all rules, and may overrule it so that the person can walk on.
 
 Two breaks of a link count as being at the same position if the uncertainty of the person's position can explain the
 distance between them. After a break, the person waits until the robots have improved the margin there and have arrived.
-After the first break at a position, the person need not wait for that arrival if their link is ample and the robots
-will improve it no further.
+The first break at a position is an exception: the person may go on before the robots arrive, if the margin is at least
+``AMPLE_DB`` and the robots will not improve it further.
+
+A *gap* is where the chain has lost a relay or a link. The team is *at its limit* when it cannot extend the chain any
+farther.
 """
 
 from __future__ import annotations
@@ -44,7 +47,7 @@ HEADWAY_S: Final = 5.0
 """With radio links, a person who has been told to walk on is stopped within this time only for an urgent cause."""
 
 ADVICE_STANDS_S: Final = 0.7
-"""Least time for which an advice stands before a milder one may follow."""
+"""Least time for which an advice stays in force before a milder advice may follow."""
 
 SLOWED_S: Final = 2.0
 """A person with a measured link keeps walking slowly for this long after the last cause to slow down."""
@@ -54,31 +57,33 @@ RESTLESS_SLOWED_S: Final = 6.0
 step."""
 
 IDLE_S: Final = 1.5
-"""The robots count as standing when no robot has moved for this long. They also get this long to react to a break."""
+"""The robots count as standing when no robot has moved for this long. The robots also get this long to react to a break
+before the person is sent back."""
 
 UNEXPLAINED_S: Final = 5.0
 """How long a person waits at a gap that the robots cannot close. If no robot is silent, such a gap may close by itself.
 At stairs, the robots count as coming for this long after the last one has moved."""
 
 LEAST_COVER_CHANCE: Final = 0.8
-"""A person waits at a gap only if the robots, once they have closed it, still reach the person with this
-probability."""
+"""Robots have to move to close a gap. The person waits only if the robots will reach them from the new positions with
+at least this probability. Otherwise the person is sent back."""
 
 PROMISED_DB: Final = 2.0
 """A person keeps waiting for robots that will add at least this margin. So the person waits once, not at every step."""
 
 FAILURE_OVER_S: Final = 3.0
-"""A failure that its position does not explain is over when the link has been ample for this long."""
+"""Some link failures have no cause at their position. Such a failure is over when the margin has been ample for this
+long."""
 
 STRANDED_S = 15.0
-"""A person who still stands at the team's limit after this time may have no other route. If their link has failed there
-only briefly, they may try that position again."""
+"""A person who still stands at the team's limit after this time is *stranded*: they may have no other route. If their
+link has failed there only briefly, they may try that position again."""
 
 RETRY_S = 6.0
 """Time that a stranded person gets to reach the position where their link has failed."""
 
 STRANDED: Final = "link has not broken for long here"
-"""The end of the reason with which a stranded person is allowed to try again."""
+"""The last words of the ``reason`` of an advice that lets a stranded person try again."""
 
 
 def door(now: AdviceSnapshot) -> Iterator[Advice]:
@@ -121,7 +126,7 @@ def crew(now: AdviceSnapshot) -> Iterator[Advice]:
 
 
 def failed_link(now: AdviceSnapshot) -> Iterator[Advice]:
-    """A person goes back until their link holds. They go on when the robots are better placed, and not before."""
+    """A person goes back until their link holds. They go on only when the robots are in better positions."""
     if (failure := now.failure) is None or (failure.state == "holds" and now.put_down_s > failure.began_s):
         return
 
@@ -149,7 +154,7 @@ def _await_gain(now: AdviceSnapshot, failure: LinkFailure, *, is_repeated: bool)
     is_again = is_repeated or (failure.has_broken and failure.had_broken)
     has_passed = (is_open or not failure.has_broken) and now.now_s > failure.weak_s + FAILURE_OVER_S
 
-    # A doubtful position is tried again only after the robots have arrived. Until then, one may wait for the person.
+    # A doubtful position is tried again only after the robots have arrived. A robot may be waiting for the person.
     is_doubtful = is_repeated or (is_again and gained_db < AMPLE_DB) or (failure.has_broken and margin_db < AMPLE_DB)
     has_gained = gained_db >= GAINED_DB and not (is_doubtful and now.drives)
     is_mended = (has_gained or (has_passed and not is_repeated)) and margin_db >= GOOD_DB
@@ -196,7 +201,10 @@ def stairs(now: AdviceSnapshot) -> Iterator[Advice]:
 
 
 def contact(now: AdviceSnapshot) -> Iterator[Advice]:
-    """A person without contact waits. A person whom no robot ranges goes back, after the robots had time to react."""
+    """A person without contact waits.
+
+    If no robot ranges the person, they may be sent back. The robots first get ``IDLE_S`` to react.
+    """
     if now.in_contact or (now.request is None and now.margin_db is None):
         return
     yield wait(now, "the chain is broken")
@@ -247,7 +255,8 @@ def forecast(now: AdviceSnapshot) -> Iterator[Advice]:
 def steadiness(now: AdviceSnapshot) -> Iterator[Advice]:
     """The last advice stays in force for a moment, so that the advice does not flicker.
 
-    A step back from a door turns into a wait, because it would otherwise send the person farther than is needed.
+    After the advice to step back from a door, the person is told to wait. Repeating that advice would send them farther
+    than is needed.
     """
     if (before := now.before) is None:
         return
@@ -260,7 +269,10 @@ def steadiness(now: AdviceSnapshot) -> Iterator[Advice]:
 
 
 def headway(now: AdviceSnapshot, found: Sequence[Advice]) -> Iterator[Advice]:
-    """With radio links, a person who has just set off only slows down for a weak link or a foreseen break."""
+    """With radio links, a weak link or a foreseen break does not stop a person who has just set off.
+
+    The person is told to slow down instead.
+    """
     has_set_off = now.before is not None and PACES[now.before.what] and now.now_s < now.released_s + HEADWAY_S
     is_failing = not now.in_contact or (now.margin_db is not None and now.margin_db < FAILING_DB)
     holding = [one for one in found if not PACES[one.what]]

@@ -37,11 +37,12 @@ class AdviceSnapshot:
     by_radio: bool = False
     """Whether links are by radio, and not by sight."""
     margin_db: float | None = None
-    """The margin of the person's link; None if it is not measured, or is a line of sight to robots that follow."""
+    """The margin of the person's link; None if it is not measured. It is also None if links are by sight and the robots
+    simply follow the person."""
     failure: LinkFailure | None = None
     """Where and when the person's link has lately become weak or has broken."""
     gap: Gap | None = None
-    """The gap that has cut the person off."""
+    """The gap (a lost relay or link) that has cut the person off from the base station."""
     is_cut_off: bool = False
     """Whether a gap has cut the person off, or the advisor does not hear the base station."""
     has_robots: bool = True
@@ -49,13 +50,15 @@ class AdviceSnapshot:
     is_held: bool = False
     """Whether an operator keeps the robots from following."""
     branch: str = "kept"
-    """The state of the person's branch in the plan."""
+    """Whether the plan keeps contact with this person, for example ``kept``, ``at_risk`` or ``given_up``."""
     spares: int = 0
     """How many robots the plan does not need; negative if it lacks some."""
     is_followed: bool = False
-    """Whether robots that keep up with the person follow them, instead of taking posts."""
+    """Whether the robots follow the person and are fast enough to keep up. Otherwise they may drive to *posts*: the
+    positions at which the leader tells them to stop."""
     late: Sequence[str] = ()
-    """The robots that have yet to reach their posts, or the ends of their leashes."""
+    """The robots that have not yet reached their posts. A robot without a post is late until it has driven as far as
+    its links allow."""
     goals: Sequence[Point] = ()
     """Where each robot will be when the late robots have arrived."""
     cornered: Point | None = None
@@ -75,7 +78,8 @@ class AdviceSnapshot:
     is_restless: bool = False
     """Whether the advice has changed often in the last seconds."""
     freed_s: float = -math.inf
-    """When the person was last allowed to walk on. A wait that is only postponed does not count."""
+    """When the person was last allowed to walk on. It does not count if the rule ``headway`` has only postponed a
+    wait."""
     released_s: float = -math.inf
     """When the person's last wait, or walk back, has ended."""
     risked_s: float = -math.inf

@@ -1,8 +1,9 @@
 """The advice and the warning for a person at stairs.
 
 Robots are slower on stairs than people. So a person who takes the stairs ahead of the robots is told to wait on the
-landing at the far end, in line with the flight, if the robots behind still reach them there. A person who walks towards
-a robot on a flight is warned, since a flight leaves little room and a turn hides the robot.
+landing at the far end, in line with the flight. This advice is given only if the robots behind still reach the person
+there. A person who walks towards a robot on a flight is warned, since a flight leaves little room and a turn hides the
+robot.
 """
 
 from __future__ import annotations

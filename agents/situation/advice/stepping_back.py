@@ -18,7 +18,8 @@ _STEPS_M: Final = np.outer((1.5, 0.75), np.exp(2.0j * np.pi * np.arange(16) / 16
 """The candidate steps back as complex numbers: two lengths in each of 16 directions."""
 
 FREE_STEP_FACTOR: Final = 1.3
-"""The floor has to be free for this multiple of the length of a step, which leaves room for the person's body."""
+"""The floor has to be free for this multiple of the length of a step. The extra length leaves room for the person's
+body."""
 
 PASSING_AHEAD_M = 4.0
 """Length of a robot's path ahead that is checked for a person in its way."""

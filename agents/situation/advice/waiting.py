@@ -1,8 +1,9 @@
 """The advice for a person who has to wait for the robots: for how long, where, and whether waiting helps at all.
 
-The team is *at its limit* when it cannot extend the chain any farther. If the person's link is measured, it must have
-failed for that. If it is only weak, a team with robots lets the person go on slowly. A line of sight to an escort has
-no margin, so there a foreseen break is enough if no robot is spare.
+The team is *at its limit* when it cannot extend the chain any farther. If the person's link has a measured margin, the
+team is at its limit only after that link has failed. If the link is only weak, a team with robots lets the person go on
+slowly. An *escort* is a robot that stays with the person. A link by sight to an escort has no margin. In that case, the
+team is at its limit if a break is foreseen and no robot is spare.
 
 A robot is *late* until it has reached its goal. The team is not at its limit while a robot is late or held up, and the
 limit ends when a robot sets off. An escort that waits beside a door for the person to pass does not count as late.
@@ -28,7 +29,7 @@ STANDING_SHARE: Final = 0.15
 """A person or robot that is no faster than this share of their speed counts as standing."""
 
 TURNED_BACK_M_S: Final = 0.5
-"""A person who has been told to wait or turn back, and walks at least this fast, has turned back."""
+"""After the advice to wait or turn back, a person who walks at least this fast is assumed to have turned back."""
 
 ROBOTS_SETTLED_S = 4.0
 """The robots have done all that they can when no robot has been late or has made progress for this long."""
@@ -41,7 +42,7 @@ STEPPED_ASIDE_M: Final = 0.7
 
 
 def await_robots(now: AdviceSnapshot, reason: str, since_s: float = 0.0, *, helps: bool = False) -> Advice:
-    """The advice for a person who cannot go on. Only this function finds the team at its limit.
+    """The advice for a person who cannot go on. Only this function decides that the team is at its limit.
 
     A person who has been allowed to turn back keeps that choice while robots follow.
 

@@ -30,7 +30,7 @@ AHEAD_M: Final = 1.0
 """An announced route is followed for this distance to see where the person is heading."""
 
 TURNED_M: Final = 3.0
-"""A person has left the way out if it has become longer by this distance plus the error of their position."""
+"""A person has left the way out if its length has grown by more than this distance plus the error of their position."""
 
 
 def leaving(now: AdviceSnapshot, found: Sequence[Advice]) -> Iterator[Advice]:
@@ -49,7 +49,9 @@ def leaving(now: AdviceSnapshot, found: Sequence[Advice]) -> Iterator[Advice]:
 
 
 def way_out(now: AdviceSnapshot, found: Sequence[Advice]) -> Iterator[Advice]:
-    """A person who is stopped on the way out for a long time may walk slowly through the break, even without a tap.
+    """A person who is stopped for a long time on the way out may walk slowly through the break.
+
+    The person need not have said that they are leaving.
 
     This relief lasts until the break lies behind the person, or they walk farther into the building. The advice carries
     the shortest way out that the person has had meanwhile.
@@ -76,7 +78,7 @@ def way_out(now: AdviceSnapshot, found: Sequence[Advice]) -> Iterator[Advice]:
 
 
 def _find_barred(now: AdviceSnapshot, request: AdviceRequest) -> Point:
-    """The position that the advice keeps the person from reaching: where their link broke, or else just ahead."""
+    """The position that the person is told not to reach: where their link broke, or otherwise just ahead of them."""
     if now.failure is not None and now.failure.has_broken and now.failure.place is not None:
         return now.failure.place
     if (track := request.person.track) is None:
