@@ -15,7 +15,7 @@ class Abilities:
     """Whether the policy plans for several persons. It then reads them from ``request.targets``, and returns a branch
     of the relay tree for each."""
     fleets: bool = False
-    """Whether the policy allows for each robot's own size and speed, with the roadmaps in ``site.roadmap.fleet``.
+    """Whether the policy plans with each robot's own size and speed, with the roadmaps in ``site.roadmap.fleet``.
     Otherwise every robot is treated as if it were as large as the largest and as slow as the slowest."""
     batteries: bool = False
     """Whether the policy brings the robots of ``request.homeward`` to their charging positions. Otherwise the leader

@@ -18,7 +18,7 @@ class Assignment(RobotTask, frozen=True, kw_only=True):
     """A task together with the robot's mode. Only the leader has it: peers receive its :attr:`message`."""
 
     why: Transition
-    """The transition that the last plan has taken."""
+    """Why the robot is in its mode: the transition that the last plan has chosen for it."""
     since_s: float = 0.0
     """The mission time at which the robot entered its mode, as far as this leader knows."""
 

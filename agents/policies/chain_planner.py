@@ -30,13 +30,13 @@ class ChainPlanner(Protocol):
     ) -> dict[str, Point] | None:
         """The relays of the cheapest chain, from the base station outward; None if the robots cannot form a chain.
 
-        ``standing`` names the current relays in that order. No relay is posted at one of the ``obstacles``.
+        ``standing`` names the current relays in that order. No relay is placed at one of the ``obstacles``.
         """
 
     def relays_for(self, aim: Aim, /) -> int:
-        """Least number of relays of a chain that reaches the positions of an aim; ``NO_CHAIN`` if no chain does."""
+        """Least number of relays that reach the positions in ``aim``; ``NO_CHAIN`` if no chain reaches them."""
 
     def plan(
         self, agent: Whereabouts, robots: Mapping[str, Point], previous: Plan | None, obstacles: Sequence[Point], /
     ) -> Plan:
-        """The whole deployment: the chain that holds longest, and the spares."""
+        """The whole deployment: the chain that holds longest, and the robots that it does not need."""

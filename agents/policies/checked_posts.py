@@ -108,7 +108,7 @@ class _Check:
         return posts
 
     def _spares(self, situation: Situation, posts: Posts, taken: Iterable[Point]) -> list[Placement]:
-        """A position for each robot that is not a relay. A goal that may be moved is kept clear of all others."""
+        """A position for each robot that is not a relay. A movable goal is kept clear of all other goals."""
         sent = (
             {}
             if situation.previous is None

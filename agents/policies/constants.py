@@ -19,9 +19,10 @@ class ChainConstants:
     metres_per_weight: float = 3.0
     """Metres of driving that cost as much as a virtual weight of 1 (thesis eq. 25-26). Chosen."""
     relay_m: float = 1.5
-    """Extra metres of driving that are accepted to save a relay, besides what its link costs. Chosen."""
+    """Cost of a relay, in metres of driving. The cost of the relay's link is added to it. Chosen."""
     lateness: float = 3.0
-    """Factor for metres that a robot drives while the person already needs that robot at its post. Chosen."""
+    """Extra cost factor for the metres that a robot drives late, when the person already needs it at its goal.
+    Chosen."""
     unseen_m: float = 60.0
     """Penalty, in metres of driving, if the last relay sees none of the positions that it should see. Chosen: high, so
     that sight comes first."""
@@ -32,8 +33,9 @@ class ChainConstants:
     keeping_s: float = 0.3
     """A proposed chain replaces the current chain only if it holds longer by at least this time. Chosen."""
     transmission_s: float = 0.5
-    """Value of saving one transmission for each packet, in seconds for which a chain holds. It applies if links are
-    weighted by radio. Chosen: two good links then replace a link that needs four transmissions."""
+    """One transmission less for each packet is worth as much as a chain that holds longer by this time. This applies
+    only if links are weighted by radio quality. Chosen: two good links then replace a link that needs four
+    transmissions."""
     most_cells: int = 6000
     """Greatest number of map cells in which relays can stand. Computed: a matrix over all pairs of these cells takes
     0.29 GB, and both the placement graph and the planner keep such a matrix."""
@@ -44,16 +46,17 @@ class ReachConstants:
     """Constants for the possible paths of a person who announces no path (:mod:`agents.policies.reachable_ways`)."""
 
     unknown: int = 100
-    """Number of positions that represent the whole map before the first range. Chosen."""
+    """Number of positions that represent the whole map before the first range measurement. Chosen."""
     growths_m: tuple[float, ...] = (1.5, 4.0, 8.0)
     """Distances that the person may have walked from the estimate; a chain is proposed for each. Chosen: these are the
     middle values of ``previews_m``."""
     reach_s: float = 8.0
-    """Duration of the person's possible paths at top speed. Chosen."""
+    """A possible path is at most as long as the person walks in this time at top speed. Chosen."""
     ways: int = 12
     """Greatest number of possible paths. Chosen."""
     aimed: int = 3
-    """Number of the likeliest paths for which a chain is proposed that sees the whole path. Chosen."""
+    """Number of paths that get a proposed chain of their own, which sees the whole path. The likeliest paths are taken.
+    Chosen."""
     stays: float = 0.2
     """Probability that the person stays where they are. Chosen."""
     staying: int = 4
@@ -62,7 +65,8 @@ class ReachConstants:
     """For a person at top speed, a path straight ahead is exp(``insistence``) times as likely as a path at right
     angles. Chosen."""
     heading_m: float = 1.5
-    """The direction of a path is measured after this distance. Paths that end closer together count as one. Chosen."""
+    """The direction of a path is measured after this distance. Two paths count as one if their ends are closer together
+    than this distance. Chosen."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,13 +8,16 @@ from protocol.messages import Point
 
 
 class Convoy:
-    """A policy without a forecast. The spares follow the person, so one of them is at each corner to become a relay."""
+    """A policy without a forecast. All robots that are not relays (the *spares*) follow the person.
+
+    So a spare is at hand at each corner, and can become a relay there.
+    """
 
     def __init__(self, site: Site) -> None:
         self._site = site
 
     def plan(self, situation: Situation) -> Posts:
-        """Post the cheapest chain's relays, or keep the current relays if there is no chain. The spares follow."""
+        """Place the cheapest chain's relays, or keep the current relays if there is no chain. The spares follow."""
         relays = self._site.chain(situation, situation.agent)
         if relays is None:
             relays = self._find_joined(situation)

@@ -24,13 +24,13 @@ from planning.world.corrected_floor import floor_like
 from protocol.messages import Capsule, Point
 
 Blocked: TypeAlias = tuple[Capsule, ...]
-"""The reserved areas of the robots that do not move; metres, map frame."""
+"""The areas that are reserved for robots that do not move. No other robot may enter them. Metres, map frame."""
 
 CACHED_STARTS: Final = 1024
 """Number of start positions for which the path lengths to all placements are cached."""
 
 INSIDE_M: Final = 0.02
-"""A position outside the remaining free space is moved this far inside its border."""
+"""A position outside the remaining free space is moved into that space, to this distance from the border."""
 
 
 @lru_cache(maxsize=8)
@@ -115,7 +115,10 @@ class Detours:
         return x, y
 
     def _part_at(self, position: Point) -> tuple[GeodesicTable, Ints] | None:
-        """The path table and the placements' rows for the part of the floor at a position; None if it is invalid."""
+        """The path table and the placements' rows for the part of the floor at a position.
+
+        Returns None if that part is not a valid polygon.
+        """
         position = self._pull_inside(position)
         placements = self._graph.positions
         for part in self._parts:

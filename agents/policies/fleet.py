@@ -17,7 +17,7 @@ from planning.world.door_radii import SAME_M
 from planning.world.world import World
 
 KEEPS_UP: Final = 0.75
-"""A robot can escort a person only if its top speed is at least this share of the person's."""
+"""A robot can escort a person only if its top speed is at least this share of the person's top speed."""
 
 
 @dataclass(frozen=True)
@@ -26,7 +26,7 @@ class RobotKind:
 
     speed_m_s: float
     clear_radius_m: float
-    """The robot's radius plus its margin."""
+    """The robot's radius plus its safety margin."""
     braking_s: float
     graph: PlacementGraph
     """Where the robot can drive. A placement has the same index in the graphs of all kinds of a team."""
@@ -35,7 +35,7 @@ class RobotKind:
 
     @property
     def stretch(self) -> float:
-        """The time that the robot loses on each metre of stairs, in metres of driving on a level floor."""
+        """The extra time for a metre of stairs, divided by the time for a metre of level floor."""
         return 0.0 if self.climb_m_s is None else max(self.speed_m_s / self.climb_m_s - 1.0, 0.0)
 
 
@@ -58,7 +58,7 @@ def alike(team: Team, graph: PlacementGraph) -> Fleet:
 def each_its_own(team: Team, graph: PlacementGraph, world: World) -> Fleet:
     """The fleet in which every robot has its own size and speed.
 
-    ``graph`` is the graph of the smallest robot, on the map in which the team's lines of sight are planned.
+    ``graph`` is the graph of the smallest robot. It lies on the map that is used for planning lines of sight.
 
     Raises:
         NothingLeft: a robot has no room near the base station.

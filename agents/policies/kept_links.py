@@ -1,11 +1,11 @@
 """Tests whether the team keeps its links while a robot drives. All planners use this one test.
 
 The *leash* (:mod:`agents.leading.planner.leash`) applies the test to the next metres of each robot, and holds back a
-robot that fails it. The planner of posts, the mender and the default policy apply it to whole drives, and so avoid
-goals that the leash would forbid.
+robot that fails it. The planners apply the test to whole drives, and so avoid goals that the leash would forbid.
 
-A drive is tested in steps. The margin of a route from the base station is that of its weakest link, by the team's
-belief about links. A step is permitted if the best route to each member of the team satisfies
+A drive is tested in steps. The *margin* of a link is its expected signal above the receiver's sensitivity. A route from
+the base station has the margin of its weakest link. A step is permitted if the best route to each member of the team
+satisfies
 
     route_db(step) >= min(GOOD_DB, route_db(now) - SLACK_DB)
 
@@ -13,9 +13,9 @@ A short dip below that limit is permitted too. If the driving robot is a relay, 
 uncertainty that the drive adds to them.
 
 Links to persons are the hardest to predict, so for them the rule is *make before break*, as in the thesis. A robot on a
-person's only measured route is *tied* to that person (:mod:`agents.policies.ties`). It may follow the person or come
-nearer. It drives away only when another route is measured to be good, or as far as its link towards the person keeps an
-ample margin.
+person's only measured route is *tied* to that person (:mod:`agents.policies.ties`). The robot may follow the person or
+come nearer. It may drive away once another route is measured to be good. Until then, it may drive away only while its
+link towards the person keeps an ample margin.
 """
 
 from __future__ import annotations
@@ -45,13 +45,14 @@ STEPS: Final = 10
 """Number of steps into which the tested stretch of path is divided."""
 
 SLACK_DB: Final = 1.0
-"""Margin that a route may lose although it is weak already."""
+"""A route that is weak already may still lose this much margin."""
 
 DIP_STEPS: Final = 2
-"""Number of steps for which a route may be weak, as in the shadow of a corner, if it does not fail there."""
+"""Number of steps for which a route may be weak, as in the shadow of a corner. The route must not fail there."""
 
 TRIES: Final = 3
-"""Greatest number of times in one plan that a planner excludes the goals beyond a :class:`Break` and tries again."""
+"""Greatest number of attempts in one plan. After each attempt, a planner excludes the goals beyond the :class:`Break`
+that it has found."""
 
 
 class Trial(NamedTuple):
@@ -95,7 +96,7 @@ class KeptLinks:
     Args:
         roadmap: provides the robots' paths.
         request: provides the positions, and the belief about links.
-        relays: the planned relays. These robots and the current relays keep a reserve on their links.
+        relays: the planned relays. Their links count as weaker while they drive, as do those of the current relays.
 
     Attributes:
         names: the names of the m members.
@@ -122,7 +123,7 @@ class KeptLinks:
     def regains_route(self, robot: str, goal: Point) -> bool:
         """Whether a robot's radio route to the base station is failing, and would be good at its goal.
 
-        Such a robot is exempt from the test. Each step adds uncertainty, so the test would hold it in place for ever.
+        Such a robot is exempt from the test. Each step adds uncertainty, so the test would never let the robot move.
         """
         request = self._request
         if request.links.radio is None or self._routes_db[self.names.index(robot)] >= FAILING_DB:
@@ -135,7 +136,7 @@ class KeptLinks:
     def try_steps(self, robot: str, steps: Floats, *, carries: bool = False) -> Trial:
         """Predict the links at some steps (k, 2) of a robot. The first step is its current position.
 
-        With ``carries``, the robot keeps the reserve of a relay even if it is not one.
+        With ``carries``, the robot counts as a relay in any case: its links are weakened by their added uncertainty.
         """
         request = self._request
         row = self.names.index(robot)
@@ -153,7 +154,7 @@ class KeptLinks:
         if route and {*self.names, *request.links.working_routers}.issuperset(route):
             is_weak[:, row] |= routes_db[:, row] < FAILING_DB
 
-        # The model is poor within a stairwell, and a waiting robot blocks it. So only measurements stop a robot there.
+        # The model is poor within a stairwell, and a waiting robot blocks it. Only measurements stop a robot there.
         is_ample = request.margins.routes_db.get(robot, 0.0) >= AMPLE_DB
         is_exempt = is_ample & np.logical_or.accumulate(request.world.free.space.are_on_stairs(steps))
 
@@ -191,8 +192,8 @@ class KeptLinks:
     def drive(self, goals: Mapping[str, Point]) -> Break | None:
         """Simulate robots that drive towards their goals in turns, each as far as the test permits.
 
-        Returns the first break that a tie causes, or else the break that is farthest from its goal. Returns None if all
-        robots arrive. The simulation changes :attr:`places`.
+        Returns the first break that a tie causes. Without such a break, returns the break that is farthest from its
+        goal. Returns None if all robots arrive. The simulation changes :attr:`places`.
         """
         heard_goals = {name: goal for name, goal in goals.items() if name in self.names}
         paths = {name: self._list_steps(name, goal) for name, goal in heard_goals.items()}
@@ -233,7 +234,10 @@ class KeptLinks:
 
 
 def find_break(roadmap: Roadmap, request: PlanRequest, posts: Mapping[str, Point]) -> Break | None:
-    """Where the leash would stop a relay on the path to its post; None if it would not, or if there is no leash."""
+    """Where the leash would stop a relay on the path to its goal in ``posts``.
+
+    Returns None if all relays arrive. Also returns None without contact to the base station, since no leash acts then.
+    """
     return None if roadmap.team.base in request.unheard else KeptLinks(roadmap, request, posts).drive(posts)
 
 

@@ -30,7 +30,11 @@ WHOLE_DEPLOYMENTS: Final = "agents.thesis.deployments.policy:WholeDeployments"
 
 
 def policy_of(planning: PlanningChoices) -> PolicyChoice:
-    """The policy that a mission names. Without one: the default, or the reference policy if a thesis method is set."""
+    """The policy that a mission names.
+
+    If the mission names no policy but sets a method of the thesis, the result is the reference policy. If it does
+    neither, the result is the default policy.
+    """
     if planning.policy is not None:
         return planning.policy
     asks_for_reference = (planning.placements, planning.search, planning.topology) != ("points", "chain", "optimum")
@@ -38,7 +42,10 @@ def policy_of(planning: PlanningChoices) -> PolicyChoice:
 
 
 def abilities_of(planning: PlanningChoices) -> Abilities:
-    """The abilities of the mission's policy. The defaults if it cannot be loaded: building it reports that error."""
+    """The abilities of the mission's policy.
+
+    Returns the defaults if the policy cannot be loaded. That error is reported later, when the policy is built.
+    """
     try:
         return stated_abilities(check_policy(policy_of(planning)))
     except UnfitPlugIn:

@@ -17,7 +17,7 @@ from agents.wording import describe_place
 from protocol.messages import MemberWay, OrderedMotion, Point
 
 SAME_PLACE_M = 1e-9
-"""Greatest gap between the end of the kept stages and the start of the next motion."""
+"""Greatest gap between the end of the unfinished stages and the start of the next motion."""
 
 
 class Discontinuity(ValueError):
@@ -34,9 +34,9 @@ class Onset:
     first_stage: int
     """Number of the first stage of ``kept``, or of the new motion."""
     places: Mapping[str, Point]
-    """The position of every scheduled member."""
+    """The position of every *scheduled* member, which is a member that moves by the stages."""
     kept: OrderedMotion | None = None
-    """Stages before the onset that are released and not yet finished by all."""
+    """The stages before the onset that the leader has released, but that some robot has not finished yet."""
     backlog_s: Mapping[str, float] = field(default_factory=dict)
     """Robot → the time that it needs, at full speed, for the kept stages that it has not finished."""
     stays: Mapping[str, Point] = field(default_factory=dict)
@@ -49,9 +49,9 @@ class Onset:
     def continued(self, motion: OrderedMotion) -> OrderedMotion:
         """The kept stages followed by ``motion``, which begins at ``places``. Plan and stage numbers are the onset's.
 
-        A stage without motion separates them, so that no two successive stages were planned apart. Unscheduled members
-        and the certified lines of sight are those of ``motion``. A robot that joins the plan stands during the kept
-        stages.
+        A stage without motion separates the two parts. So two successive stages with motion always come from one plan.
+        Unscheduled members and the certified lines of sight are those of ``motion``. A robot that joins the plan stands
+        during the kept stages.
 
         Raises:
             Discontinuity: the motion begins elsewhere, or has other members.

@@ -1,8 +1,8 @@
 """The interface of a policy: it receives the state of the team, and returns a goal for each robot.
 
-Sightline does the rest. It turns the goals into a plan. The robots drive there within areas that are reserved for one
-robot each (:mod:`agents.steering`), or in stages that are certified to be free of collisions. So no policy can make
-robots collide.
+Sightline does the rest. It turns the goals into a plan. Each robot drives to its goal within an area that is reserved
+for it (:mod:`agents.steering`). Alternatively, the team drives in stages that are certified to be free of collisions.
+So no policy can make robots collide.
 """
 
 from __future__ import annotations

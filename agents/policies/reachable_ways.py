@@ -110,7 +110,7 @@ class ReachableWays:
 
         Complexity: one row of the geodesic table for each sample of the set, and one shortest path for each way.
         """
-        # Sample where the person is now: from the search map if it has positions, and else from the feasible set.
+        # Sample where the person is now: from the search map if it has positions, otherwise from the feasible set.
         hiding = np.empty((0, 2))
         if searched is not None and (target is not None or now_s - searched.begun_s >= SEARCH.silent_s):
             hiding = self.search_maps.hiding_places(searched, target, now_s)
@@ -151,7 +151,9 @@ class ReachableWays:
         return Whereabouts((x, y), ways, likely, aims, announced=False)
 
     def _aims(self, why: ChainReason, now: Floats, lengths: Floats, likeliest: list[Floats]) -> tuple[Aim, ...]:
-        """The aims for the set itself, for the grown sets, and for the set with each of the likeliest paths.
+        """The *aims*: the groups of positions that the last relay of a proposed chain should see.
+
+        There is an aim for the feasible set, for each grown set, and for each of the likeliest paths.
 
         ``lengths`` (n,) has the path length from the set to each node, in metres.
         """
@@ -170,8 +172,8 @@ class ReachableWays:
     def _anywhere(self) -> Whereabouts:
         """The whereabouts of a person before the first range, or once they are lost: the whole map.
 
-        Chains are then made to see as much of the map as they can. The link to the person is taken to hold, because no
-        position is known to be out of reach.
+        Chains are then made to see as much of the map as they can. The link to the person is assumed to hold, because
+        no position is known to be out of reach.
         """
         places = thin(self._nodes, self._constants.unknown)
         ways = tuple(place[None] for place in thin(places, self._constants.ways))

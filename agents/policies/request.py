@@ -27,7 +27,7 @@ from protocol.messages import Capsule, Gap, Offer, Plan, Point, RobotTask
 
 @dataclass(frozen=True)
 class Rung:
-    """The step of the recovery ladder that a cut-off partition has reached (:mod:`agents.leading.planner.ladder`)."""
+    """The recovery step that a group of cut-off robots has reached (:mod:`agents.leading.planner.ladder`)."""
 
     name: Literal["mending", "returning", "going_home", "failed"]
     robot: str = ""
@@ -35,9 +35,9 @@ class Rung:
     goal: Point | None = None
     """The goal of the robot that drives back; metres, map frame."""
     until_s: float = 0.0
-    """The mission time at which the next rung follows."""
+    """The mission time at which the next step follows."""
     left_m: float = 0.0
-    """The distance that the mender's robots still had to drive when they last made progress."""
+    """For robots that close a gap in the chain: the distance that remained to drive when they last made progress."""
     is_second: bool = False
     """Whether both ``mending`` and ``returning`` have now been tried. Either of them can come first."""
     late: tuple[str, ...] = ()
@@ -51,11 +51,11 @@ class DoorTimer:
     middle: Point
     """The middle of the door; metres, map frame."""
     due_s: float
-    """The mission time from which a spare may be sent."""
+    """The mission time from which a spare robot may be sent to the door."""
     checks: int = 0
     """How often a spare has been sent."""
     seen_s: float = math.inf
-    """The mission time since which the spare that was sent last has had the door in view."""
+    """The mission time at which the door came into view of the spare that was sent last."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -72,19 +72,22 @@ class PlanMemory:
     """Person → where they can be although no radio ranges them. A person who is ranged, or announces a path, has no
     entry."""
     closing: Mapping[str, tuple[Mapping[str, Point], Point]] = field(default_factory=dict)
-    """Person → the posts that close the gap in their chain, and the position beyond the gap that these posts reach."""
+    """Person → the robots' goals that close the gap in the person's chain, and the position that the chain then reaches
+    beyond the gap."""
     rung: Rung | None = None
     """The current step of the recovery ladder; None while the robots have good contact with the base station."""
     keeps_links: bool = False
-    """Whether the leash protected the links of the last plan, so that the robots did not have to."""
+    """Whether the leader's *leash* was active in the last plan. The leash holds a robot back before it loses a link, so
+    the robots need not check their links themselves."""
     contact_s: Mapping[str, float] = field(default_factory=dict)
     """Person → the last mission time at which a measured radio route led to them."""
     of_posts: object = None
-    """The memory of the last plan of posts (:mod:`agents.policies.covering.memory`)."""
+    """The memory of the last plan of *posts*, in which robots stop at fixed positions and do not follow the person
+    (:mod:`agents.policies.covering.memory`)."""
     posts_until_s: float = -math.inf
     """The mission time until which the robots take posts (:mod:`agents.leading.planner.who_plans`)."""
     held_s: float = math.inf
-    """The mission time since which the leash has left the persons without an escort."""
+    """The mission time since which the leash has held the escort far from the person; inf if it does not."""
     posts_why: Transition = Transition.POSTS_KEPT
     """Why the robots take posts."""
     doors: tuple[DoorTimer, ...] = ()
@@ -101,7 +104,8 @@ class Bids:
     """The outcome of an auction."""
 
     aims: tuple[Aim, ...]
-    """The aims of the auction lot. The offers refer to the positions of these aims, in this order."""
+    """The *aims* that were auctioned: groups of positions that the last relay should see. The offers refer to these
+    positions, in this order."""
     offers: Mapping[str, Sequence[Offer]]
     """Bidder → its offers."""
 
@@ -119,8 +123,8 @@ class PlanRequest:
     robots: Mapping[str, RobotTraits]
     """The traits of each robot on the roster."""
     onset: Onset
-    """The start state: where the available robots will be when they get their tasks, or when they can begin a new
-    motion in stages."""
+    """The start state: where the available robots will be when they get their tasks. If the team drives in *stages*
+    (sections of a joint motion), it is where the next motion can begin."""
     time_s: float = 0.0
     """Mission time of the request."""
     lead_s: float = 0.0
@@ -131,34 +135,34 @@ class PlanRequest:
     """The goals of the current motion in stages. Empty if that motion ends before its goals, or if the robots follow
     :attr:`tasks` instead."""
     lost: Mapping[str, Floats] = field(default_factory=dict)
-    """Robot that takes no part, because it is lost or set aside → positions where it may be, (m, 2) float."""
+    """For each robot that is lost or excluded from planning: its possible positions, (m, 2) float."""
     in_way: Floats | None = None
     """Always None. Robots make way for the person by themselves, so the leader does not plan for that."""
     sent: Mapping[str, Point] = field(default_factory=dict)
     """Robot that an operator has sent somewhere → its goal. The chain is planned without these robots."""
     homeward: Mapping[str, Point] = field(default_factory=dict)
-    """Robots that have to be replaced because their batteries are low, and where they charge. No chain should count on
+    """Robot whose battery is low → its charging position. These robots have to be replaced, so no chain should rely on
     them."""
     recalled: frozenset[str] = frozenset()
     """The robots in :attr:`sent` that must go home at once to charge. No operator has sent them."""
     must_arrive: bool = False
     """Whether a robot has been sent home and has to get there even if the chain breaks."""
     tree_rests: bool = False
-    """Whether the tree of a team that drives in stages has just changed. The tree is then kept, unless it gives no
-    chain."""
+    """Whether the tree of links has just changed. The tree is then kept, unless it gives no chain. This applies only to
+    a team that drives in stages."""
     bids: Bids | None = None
     """The offers of the auction that preceded this request; None if there was no auction."""
     memory: PlanMemory = field(default_factory=PlanMemory)
     tasks: tuple[RobotTask, ...] = ()
     """The tasks that the robots follow at present; empty if they drive in stages."""
     unheard: Mapping[str, Unheard] = field(default_factory=dict)
-    """The voters that the leader does not hear; empty if the robots drive in stages."""
+    """The members (robots or base station) that the leader does not hear; empty if the robots drive in stages."""
     gap: Gap | None = None
     """The gap in the chain that the present tasks are to close."""
     held_up: frozenset[str] = frozenset()
     """The robots that have lately made no progress towards a gap."""
     blocked: tuple[Capsule, ...] = ()
-    """The reserved areas of the robots that are silent, lost or stuck. No other robot drives through them."""
+    """The areas that are reserved for robots that are silent, lost or stuck. No other robot drives through them."""
     margins: Margins = field(default_factory=Margins)
     """The measured margins of the links; empty if the robots drive in stages."""
 
@@ -198,7 +202,7 @@ class PlanRequest:
 
     @property
     def least_able(self) -> RobotTraits:
-        """Traits that every robot meets: the team is planned as if all were the largest, slowest and least exact."""
+        """The worst traits in the team: the largest radius, the lowest speed, the greatest errors and braking."""
         robots = self.robots.values()
         return RobotTraits(
             radius_m=max(robot.radius_m for robot in robots),
@@ -211,7 +215,7 @@ class PlanRequest:
 
     @property
     def lost_for_s(self) -> float:
-        """Time since the team lost the person's position; 0 if it has not lost it."""
+        """Time since the team lost the person's position; 0 while the position is known."""
         search_map = self.memory.search_map
         return 0.0 if search_map is None else self.time_s - search_map.begun_s
 

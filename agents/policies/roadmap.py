@@ -43,10 +43,10 @@ PLACEMENTS_PER_LINK: Final = 4.0
 """Number of placements along the longest link. It sets the spacing of the placements if links are short."""
 
 MOST_GRID_POINTS: Final = 1500
-"""Short links make the grid of placements finer only up to this number of points."""
+"""The grid of placements is made finer for short links, but only until it has this number of points."""
 
 LEAST_RADIUS_M: Final = 0.02
-"""Least radius for which placements are made.
+"""Least robot radius for which placements are made.
 
 Links are planned in a map that is shrunk by the margin of the least accurate robot. A small and accurate robot stays at
 least this far inside that map.
@@ -123,7 +123,7 @@ class Roadmap:
         return planner not in OPTIONAL_PLANNERS or planner not in self.briefing.planning.without
 
     def park(self, robot: str, position: Point) -> Point:
-        """Where a robot parks if it has to wait at a position: there, or just outside the mouth of a door. Metres."""
+        """Where a robot parks if it has to wait at a position: there, or just outside a door's area. Metres."""
         graph = self.fleet[robot].graph
         x, y = self.mouths.move_out(np.array([position]), graph.free, graph.environment)[0].tolist()
         return x, y
@@ -136,7 +136,7 @@ class Roadmap:
         return alike(self.team, self.graph)
 
     def routes(self, robot: str) -> GeodesicMap:
-        """The shortest paths of one robot's centre. Unless the robots differ, they need no placements."""
+        """The shortest paths of one robot's centre. For equal robots, the placements are usually not built."""
         if self._tells_apart or self.placement_kind == "cells" or self.world.free.building is not None:
             return self.fleet[robot].graph.geodesics
         return self._compiled.geodesics
@@ -188,7 +188,7 @@ class Roadmap:
                 default, :attr:`ends_in_sight` decides.
         """
         positions = np.array(points, dtype=np.float64).reshape(-1, 2)
-        if self._robots.margin_m:  # a person may be nearer to a wall than sight is planned
+        if self._robots.margin_m:  # the map for sight is shrunk by the margin, so a person may be outside it
             positions = pulled_inside(self.links.sight, positions)
         return np.where(self.links.sight.contains(positions), self._count_relays(positions, among, is_ranged), NO_CHAIN)
 
@@ -239,7 +239,7 @@ class Roadmap:
             radius_m=radius_m,
             containing=self.team.base_position,
             drivable=world.drivable and world.sight(margin_m, drivable=True),
-            # The goals of other policies come from the planner of deployments, and have to lie in the same space.
+            # The goals of other policies come from the planner of deployments, and must lie in its free space.
             is_passing=world.is_revised and self.abilities.fleets,
             lanes=world.lanes(self.team.door_radii, radius_m + margin_m),
         )

@@ -3,6 +3,9 @@
 A row gives the mode that follows from a condition, and the ``source`` and ``reason`` that the robot's task then has.
 :data:`agents.leading.planner.team_planner.STEPS` says which step of a plan tests each condition, and in which order.
 ``make docs`` makes the manual's tables from that list and from this table.
+
+An *escort* is a robot that stays with a person. A team that cannot spare an escort takes *posts*: fixed positions that
+cover the floor. The *leash* holds a robot back before it loses a link. A *route* is a path of radio links.
 """
 
 from __future__ import annotations
@@ -16,21 +19,22 @@ LISTENS_S: Final = 2.0
 """Time for which a robot that has driven back listens for the base station."""
 
 STALLED_S: Final = 5.0
-"""Robots give up closing a gap when none of them has come nearer to its post for this time."""
+"""Robots give up closing a gap when none of them has come nearer to its goal for this time."""
 
 STALLED_BY_SIGHT_S: Final = 15.0
-"""Time without progress after which a large team with links by sight gives up closing a gap. Such a team may have good
-reason to wait for a robot that was still driving when it fell silent."""
+"""Replaces ``STALLED_S`` for a large team whose links need a line of sight. In such a team, a robot may have fallen
+silent while it was still driving, so it is worth waiting longer."""
 
 OUTAGE_S: Final = 60.0
-"""Time for which robots without a person or a majority wait before they go home, if the base station has failed. If
-peers do not forward messages, every short outage looks like such a failure."""
+"""If the base station has failed, robots wait for this time before they go home. This applies only to a minority of the
+team that has no person with it. The wait is needed because a short outage looks like such a failure if peers do not
+forward messages."""
 
 FINISHES_S: Final = 30.0
 """Longest time for which a robot that closes a gap drives on after its route has failed."""
 
 RETURNS_S: Final = 4.0
-"""Time that the robots of a failed route get to return, in addition to the time for a short drive."""
+"""When a route fails, its robots have this time to drive back. The time for a short drive is added."""
 
 AWAITS_PERSON_S: Final = 30.0
 """Time for which the robots of a failed route wait for a person whose device tells them to go back."""
@@ -42,23 +46,24 @@ HELD_WITH_SPARE_S: Final = 12.0
 """Time for which the leash may hold the escort far from the person while a spare is on its way."""
 
 STAYS_S: Final = 10.0
-"""Time for which robots keep to posts after the last reason for posts, so that two planners do not alternate."""
+"""Robots stay at posts for this time after the need for posts has ended. Otherwise two planners would alternate."""
 
 STAYS_BY_SIGHT_S: Final = 2.0
-"""Time for which robots with links by sight keep to posts after the last reason for posts. It is short, because the
-person is lost at the next corner unless an escort follows soon."""
+"""Replaces ``STAYS_S`` if links need a line of sight. This time is short, because the person is lost at the next corner
+unless an escort follows soon."""
 
 DOOR_WAITS_S: Final = 20.0
-"""Time before a shut door is checked. Each check doubles it, so a door that stays shut causes few drives."""
+"""Time before a shut door is checked. Each check doubles this time, so a door that stays shut causes few drives."""
 
 SPARED_S: Final = 10.0
-"""A robot checks a door only while the other robots can keep contact wherever the person walks within this time."""
+"""A robot checks a door only while the other robots suffice for the chain. They must suffice for every position that
+the person can reach within this time."""
 
 LOOKS_S: Final = 3.0
 """Time for which a robot looks at a shut door. It takes eight scans to clear an obstacle from the map."""
 
 CHECKS_S: Final = 60.0
-"""A robot gives up a check after this time. It sets out only if the drive takes at most half as long."""
+"""A robot gives up a check after this time. The robot sets out only if the drive takes at most half of this time."""
 
 
 class Mode(Enum):

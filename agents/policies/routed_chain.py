@@ -56,7 +56,7 @@ class RoutedChain:
             self.graph = link_over_routers(graph, self.routers, robot, None if may_end else base[1])
 
     def reaches(self, place: Point, agent: Whereabouts) -> bool:
-        """Whether routers link ``place`` with a position where the person may be or go. It needs ``may_end``."""
+        """Whether routers link ``place`` with a position where the person may be or go. False unless ``may_end``."""
         if not self._names or not self.may_end:
             return False
         return any(np.isfinite(self.graph.direct_weights(place, aim.places)).any() for aim in agent.aims)
@@ -83,8 +83,8 @@ class RoutedChain:
     ) -> tuple[tuple[NamedEdge, ...], tuple[Router, ...]]:
         """The lines of sight of a chain, from the base station outward, and the routers that it runs over.
 
-        A chain may pass a router twice, if it visits a relay that waits for where the person will be soon. That relay
-        then becomes a side branch, so the links still form a tree.
+        A relay may already stand where the person will need it soon. A chain over that relay may pass a router twice.
+        That relay then becomes a side branch, so the links still form a tree.
         """
         stops = self.stops(relays, agent)
         joined = {stops[0][0]}

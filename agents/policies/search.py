@@ -1,4 +1,4 @@
-"""Plans the search for a team's only person when no radio ranges them. Any policy may fall back on this plan."""
+"""Plans the search for a team's only person when no radio ranges them. Any policy may use this plan."""
 
 from __future__ import annotations
 

@@ -127,7 +127,7 @@ class Site:
         return Posts({relay.robot: relay.position for relay in plan.relays}, spares)
 
     def search(self, situation: Situation, *, keeps_relays: bool) -> PlannedPosts:
-        """The posts of robots that search for a person whom no radio ranges (:mod:`agents.policies.search`)."""
+        """The goals of robots that search for a person whom no radio ranges (:mod:`agents.policies.search`)."""
         return PlannedPosts.of(plan_search(self.roadmap, situation, keeps_relays=keeps_relays))
 
     def relays_needed(self, whereabouts: Whereabouts) -> int:
@@ -135,7 +135,7 @@ class Site:
         return self._planner.relays_for(whereabouts.aims[0])
 
     def may_be_floor(self, place: Point) -> bool:
-        """Whether the person can be at a position off the map's floor: in unexplored space, or among obstacles."""
+        """Whether a position outside the map's free space may still be floor, as in unexplored space."""
         if not isinstance(self._source, Roadmap):
             return False
         world = self._source.world

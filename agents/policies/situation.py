@@ -15,7 +15,7 @@ from protocol.messages import Plan, Point
 
 
 class _OnDemand:
-    """A field of :class:`Situation` that takes whereabouts, or a function that is called when they are first read."""
+    """A field of :class:`Situation` that holds whereabouts, or a function that computes them at the first read."""
 
     def __get__(self, situation: Situation | None, _: object = None) -> Whereabouts:
         if situation is None:
@@ -97,13 +97,12 @@ class Posts:
     """The goals of other robots. A robot that is left out keeps its goal. An occupied goal is moved to the nearest free
     position."""
     attended: Collection[str] = ()
-    """The persons near whom the policy places robots itself. Sightline sends no robots of its own choice to follow
-    them."""
+    """The persons near whom the policy places robots itself. Sightline then sends no escort to follow these persons."""
 
 
 @dataclass(frozen=True, eq=False, kw_only=True)
 class PlannedPosts(Posts):
-    """Posts together with their plan, from a policy that names its links and reasons itself."""
+    """Goals together with their plan. A policy returns this class if it chooses the links and the reasons itself."""
 
     plan: Plan
     short_moves: bool = False

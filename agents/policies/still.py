@@ -19,7 +19,7 @@ class Still:
     def plan(self, situation: Situation) -> Posts:
         """Leave every robot out, and ask for no escort."""
         persons = [] if situation.request is None else [one.name for one in situation.request.targets]
-        if len(persons) > 1:  # the leader makes a plan of plain posts only for one person
+        if len(persons) > 1:  # with several persons, the leader cannot complete plain goals to a plan
             return PlannedPosts.of(_keep_goals(situation), attended=persons)
         return Posts({}, attended=persons)
 

@@ -1,8 +1,8 @@
 """Finds the robots on a person's only measured route, and the moves that would take them away from that person.
 
 Such a robot is *tied* to the person, whom the code calls ``agent``. A robot has driven away if its path to the person
-has grown. It has also driven away if it has put a wall between itself and the next member of the route without coming
-nearer. This second test is needed because a path hardly grows in the first metres behind a corner.
+has grown. The robot has also driven away if it has come no nearer, and a new wall lies between it and the next member
+of the route. This second test is needed because a path hardly grows in the first metres behind a corner.
 
 :mod:`agents.policies.kept_links` forbids such moves, and :mod:`agents.leading.planner.going_back` undoes them.
 """
@@ -32,19 +32,21 @@ ASIDE_M: Final = 2.0
 """A move that changes the path length to the person by at most this much is a step aside, such as out of a door."""
 
 WALL_LOSS_DB: Final = 4.0
-"""If a link loses this much margin on a step aside, by the link model, it now crosses another wall."""
+"""A link is assumed to cross another wall if a step aside lowers its modelled margin by more than this amount."""
 
 DRIVEN_AWAY_M: Final = 0.5
-"""After a route has failed, a robot has driven away from a person if its path to them has grown by this length."""
+"""A robot has driven away if its path to the person has grown by this length. This limit applies after a route has
+failed."""
 
 DRIVEN_AWAY_CHANCE: Final = 0.9
 """Least probability with which a robot must have driven away before it counts as having left.
 
-The value is high, so that a track that has split does not turn back a robot that drives in the right direction.
+The value is high, because the estimate of the person's position may split into several groups. A wrong group must not
+turn back a robot that drives in the right direction.
 """
 
 WALKED_ON_M: Final = 4.0
-"""A person who is located this far beyond the position where their link failed is not coming back."""
+"""A person is assumed not to come back once they are this far beyond the position where their link failed."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -54,7 +56,8 @@ class Tie:
     agent: str
     """The person's name."""
     place: Point
-    """The free point nearest to the person. If they have no position, the next member's or the robot's is used."""
+    """The free point nearest to the person. If the person's position is unknown, the position of the next member is
+    used, or failing that the position of the robot."""
     away_m: float
     """The length of the path from ``place`` to the robot."""
     served: Floats
@@ -66,7 +69,10 @@ class Tie:
     """The measured margin of the link from the robot to the next member."""
 
     def find_leaving(self, places: Floats, away_m: Floats) -> Bools:
-        """At which ``places`` (n, 2) the robot would have left the person. ``away_m`` (n,) has their path lengths."""
+        """At which ``places`` (n, 2) the robot would have left the person.
+
+        ``away_m`` (n,) has the path length from the person to each of these positions.
+        """
         is_leaving = np.zeros(len(places), dtype=np.bool_)
         rows = np.flatnonzero(away_m > self.away_m - ASIDE_M)
         model_db = _predict_db(self.links, places[rows], self.served)
@@ -93,7 +99,8 @@ class Tie:
     def _stays_ample(self, model_db: Floats) -> Bools:
         """Whether the link has an ample margin now, and keeps it at positions with these modelled margins (n,).
 
-        A measurement below the model lowers the prediction by the difference. One above the model does not raise it.
+        A measurement below the model lowers the prediction by the difference. A measurement above the model does not
+        raise the prediction.
         """
         if self.measured_db < AMPLE_DB:
             return np.zeros(len(model_db), dtype=np.bool_)
@@ -105,7 +112,7 @@ def find_ties(roadmap: Roadmap, request: PlanRequest) -> dict[str, list[Tie]]:
     ties: dict[str, list[Tie]] = {}
     for agent in (one for one in request.targets if not one.is_meeting_place):
         for robot, served, measured_db in _list_carriers(roadmap, request, agent):
-            # The range of the link to a person without a position is unknown. Robots may test it until it fails once.
+            # Without a position of the person, the range of their link is unknown. Robots may go on until it fails.
             may_test_range = measured_db >= AMPLE_DB and agent.name not in request.margins.failures
             if not len(served) and may_test_range:
                 continue
@@ -119,7 +126,10 @@ def find_ties(roadmap: Roadmap, request: PlanRequest) -> dict[str, list[Tie]]:
 
 
 def is_awaited(roadmap: Roadmap, request: PlanRequest, agent: Target) -> bool:
-    """Whether a person's route has lately failed although its robots are heard, and the person may be coming back."""
+    """Whether the robots should wait for a person who may be coming back.
+
+    That is so if the person's route has lately failed, and the leader still hears all robots of that route.
+    """
     route = request.margins.good_routes.get(agent.name)
     if route is None or not request.unheard.keys().isdisjoint(route.robots):
         return False

@@ -1,9 +1,9 @@
 """Plans posts for a team that cannot spare an escort. Contact comes first, and locating the person second.
 
-This is a part of the default policy. Each robot gets a *post*, at which it stops. The posts are joined to the base
-station, and cover most of the floor towards which the person is heading (:mod:`agents.policies.covering.demand`). A
-post from which a robot ranges the person has a little more value, so a fast robot follows as far as its own link
-allows. A slow robot goes ahead, and stays there.
+This is a part of the default policy. An *escort* is a robot that stays with the person. Each robot gets a *post*, at
+which it stops. The posts are joined to the base station, and cover most of the floor towards which the person is
+heading (:mod:`agents.policies.covering.demand`). A post from which a robot ranges the person has a little more value,
+so a fast robot follows as far as its own link allows. A slow robot goes ahead, and stays there.
 
 A *stop* is a candidate for a post. A *spot* is a sample point of the floor. A person has three kinds of *needs*: a link
 at each spot ahead, a link at each of their possible positions, and a range to each of these positions. The planner
@@ -17,14 +17,15 @@ at each spot ahead, a link at each of their possible positions, and a range to e
            + CHANGE_COST, unless the stop is the robot's previous post
            + TURN_BACK_COST, DOOR_COST, CORNER_COST and BESIDE_PERSON_COST, as far as they apply
 
-``covers``, from 0 to 1, says how well a robot at the stop meets the need. ``already`` is the part of it that the robot
-also meets from its current position. ``late_s`` is the time by which the robot arrives after the person could.
-``weights`` has only the part of each need that the base station does not meet.
+``covers``, from 0 to 1, says how well a robot at the stop meets the need. ``already`` is the part of ``covers`` that
+the robot also meets from its current position. ``late_s`` is the time by which the robot arrives after the person
+could. ``weights`` has only the part of each need that the base station does not meet.
 
 When a person loses contact, their path back stays covered for 10 s. While their link is weak, the robots come nearer as
-far as their own links allow. In a crew, covering a person has half the value of covering the person with the next
-higher priority. No new post lies where the leash would not let a robot go (:mod:`agents.policies.kept_links`). A robot
-that has to charge gets no post, and the leash holds it until the other robots have taken over.
+far as their own links allow. With several persons, each person has half the weight of the person before them in
+priority. The *leash* holds a robot back before it loses a link (:mod:`agents.policies.kept_links`). No new post lies
+where the leash would not let a robot go. A robot that has to charge gets no post, and the leash holds it until the
+other robots have taken over.
 
 A person who is sent back after a failed link still wants to go on, so the robots keep to that direction. For 10 s after
 a robot has set off for a distant post, it turns back only if that would cover much more.
@@ -64,13 +65,14 @@ from planning.placements.wider_placements import WiderPlacements
 from protocol.messages import Point
 
 MOST_ROBOTS_BY_SIGHT: Final = 4
-"""Largest team of fast robots that takes posts if links are by sight. A larger team keeps its escort."""
+"""Largest team of fast robots that takes posts if links need a line of sight. A larger team keeps its escort."""
 
 LEFT_BEHIND_M: Final = 4.0
 """A person has left the team behind if all its members are farther from them than this distance."""
 
 MOST_SPOTS: Final = 200
-"""Number of spots that are weighed: those with the greatest demand that the base station does not meet."""
+"""Number of spots that enter the cost. The spots are ranked by the part of their demand that the base station does not
+meet."""
 
 CONTACT_WEIGHT: Final = 1.0
 """Weight of covering the person's current position. All spots ahead together have the weight 1."""
@@ -113,7 +115,8 @@ TURN_BACK_COST: Final = 0.2
 so a robot that follows each change of the estimate arrives nowhere."""
 
 TURN_BACK_M: Final = 8.0
-"""A stop costs the full ``TURN_BACK_COST`` if it is this much nearer to the abandoned post than the current post is."""
+"""Scale of ``TURN_BACK_COST``. That cost grows as a stop lies nearer to the abandoned post than the current post does.
+It is complete at a difference of this length."""
 
 LEAST_EXCHANGE_SAVING: Final = 0.05
 """Robots exchange their posts if that saves this share of their squared driving times."""
@@ -122,7 +125,7 @@ MOST_EXCHANGE_COST: Final = 0.15
 """An exchange of posts may raise the total cost by at most this amount."""
 
 DISTANCE_COST_PER_M: Final = 0.002
-"""Cost of each metre between a post and the person. It draws a robot nearer that covers nothing yet."""
+"""Cost of each metre between a post and the person. If a robot covers nothing yet, this cost draws it nearer."""
 
 WEAK_DISTANCE_COST_PER_M: Final = 0.015
 """Cost of each metre between a post and the person after the person's link has been weak. A shorter link then helps,
@@ -132,7 +135,7 @@ AFTER_WEAK_LINK_S: Final = 10.0
 """Time after a weak link for which ``WEAK_DISTANCE_COST_PER_M`` applies."""
 
 HYSTERESIS_DB: Final = 3.0
-"""A link between current positions or posts may fall short of the required margin by this much."""
+"""The required margin is lower by this amount for links between the robots' current positions or posts."""
 
 DOOR_COST: Final = 0.15
 """Cost of a post in line with a door."""
@@ -144,7 +147,8 @@ CORNER_M: Final = 0.4
 """A post is at a corner if the gap between the robot and the corner is less than this distance."""
 
 BESIDE_PERSON_COST: Final = 0.15
-"""Cost of a new post beside the person. The guard may not let a robot turn there when it has to leave."""
+"""Cost of a new post beside the person. The collision monitor (*guard*) might keep a robot from turning there when the
+robot has to leave."""
 
 BESIDE_PERSON_M: Final = 2.5
 """A post is beside the person within this distance."""
@@ -153,7 +157,8 @@ STANDING_M_S: Final = 0.3
 """A person below this speed counts as standing: they will still be there when the robot arrives."""
 
 BESIDE_BREAK_M: Final = 1.5
-"""A post lies beyond a break if the path through the break exceeds the shortest path by at most this length."""
+"""A *break* is the point at which the leash would stop a robot. A post lies beyond the break if a path through the
+break is at most this much longer than the shortest path."""
 
 
 class _Needs(NamedTuple):
@@ -192,9 +197,10 @@ class Covering:
         return self._team.speed_of(robot) < KEEPS_UP * self._team.person_speed_m_s
 
     def _stands_with_tag(self, person: Target) -> bool:
-        """Whether a person stands and wears a tag. A nearby robot's guard may then expect them on every side.
+        """Whether a person stands and wears a tag. A nearby robot may then be unable to move.
 
-        Scans identify only persons who walk, and the range to a worn tag reads too long.
+        Scans identify only persons who walk, and the range to a worn tag reads too long. So the robot's guard may have
+        to assume that the person is on any side of the robot.
         """
         if self._roadmap.briefing.ranging.tag is None or person.track is None:
             return False
@@ -206,7 +212,7 @@ class Covering:
         return len(self._rows) > 0
 
     def is_due(self, request: PlanRequest, robots: Collection[str], *, has_begun: bool) -> bool:
-        """Whether these robots have to take posts: none keeps up with a person, or the chains may need all of them.
+        """Whether these robots have to take posts, because they are all too slow or may all be needed as relays.
 
         If a second chain is requested and the robots suffice for it, they can spare an escort. ``has_begun`` says
         whether the robots take posts already.
@@ -231,7 +237,7 @@ class Covering:
         return is_slow or self._needs_all(request, count, has_begun=has_begun)
 
     def _needs_all(self, request: PlanRequest, robots: int, *, has_begun: bool) -> bool:
-        """Whether this number of fast robots cannot spare an escort, because their chain cannot end beside a person.
+        """Whether this number of fast robots is too small for a chain that ends with an escort beside a person.
 
         If the chain needs exactly all robots, the range of the links decides. Following the person is better while
         links are long. Once the leash holds a robot, the links have proved short, and posts make better use of them. A
@@ -241,7 +247,7 @@ class Covering:
         places = [one.likely_position for one in request.targets if one.likely_position]
         is_spent = request.previous is not None and len(request.previous.relays) == robots
         if request.links.radio is None and is_spent and all(is_left_behind(request, one) for one in request.targets):
-            return True  # another chain may do with fewer, but this one has no robot left
+            return True  # another chain may need fewer robots, but the current chain has none left
 
         needed = max(map(tables.robots_to, places), default=0)
         is_short = request.links.radio is not None and (has_begun or bool(request.in_mode(Mode.HELD)))
@@ -301,7 +307,7 @@ class Covering:
         weights = np.concatenate([NEXT_PERSON_FACTOR**rank * one.weights for rank, one in enumerate(crew)])
         is_taken = cdist(stops, np.reshape(situation.obstacles, (-1, 2))) < self._roadmap.apart_m
 
-        # The costs that all robots share. They accept weaker links of their own only when the person needs that.
+        # The costs that all robots share. The robots accept weaker links only after the person's link was weak.
         was_weak = request.time_s < memory.weak_s + AFTER_WEAK_LINK_S
         cost_per_m = WEAK_DISTANCE_COST_PER_M if was_weak else DISTANCE_COST_PER_M
         needed_db = GOOD_DB if was_weak else AMPLE_DB
@@ -348,7 +354,7 @@ class Covering:
         problem = CoverProblem(linked, is_apart, misses, costs, weights)
         previous_stops = [*range(1 + count, len(own))]
 
-        # One poor reading must not turn a robot round, so posts that are being driven to are not judged again.
+        # One poor reading must not turn a robot round, so a post is not tested again while a robot drives to it.
         is_under_way = bool(memory.posts) and not all_stand(request)
         for _ in range(TRIES):
             chosen = improve_cover(problem, previous_stops) or improve_cover(problem, range(1, 1 + count))
@@ -369,14 +375,18 @@ class Covering:
             is_beyond[: len(own) if is_under_way else 1 + count] = False
             costs[row if found.is_tied else slice(None), is_beyond] = math.inf
 
-        # No posts were found. Each robot keeps its previous post if that is allowed, and else stays where it is.
+        # No posts were found. Each robot keeps its previous post if that is allowed, and otherwise stays in place.
         stays = {name: self._roadmap.park(name, at) for name, at in robots.items()}
         return stays | {
             name: previous_posts[row] for row, name in enumerate(robots) if costs[row, previous_stops[row]] < math.inf
         }
 
     def _find_leaving(self, tie: Tie, stops: Floats, own: int) -> Bools:
-        """At which stops (s, 2) a tied robot would have left its person. Those after the first ``own`` are posts."""
+        """At which stops (s, 2) a tied robot would have left its person.
+
+        A robot is *tied* if it is on the person's only measured route. The first ``own`` stops are the base station,
+        the robots' positions and their previous posts. The remaining stops are the candidate posts.
+        """
         near_m = measure_away_m(self._roadmap, tie.place, stops[:own])
         far_m = np.minimum(self._roadmap.graph.distances_from(tie.place)[self._rows], NO_WAY_M)
         return tie.find_leaving(stops, np.append(near_m, far_m))
@@ -384,7 +394,7 @@ class Covering:
     def _list_needs(self, person: Target, demand: Demand, request: PlanRequest, own: Floats, stops: Floats) -> _Needs:
         """The needs of one person: links at the spots ahead, links at their position, and ranges.
 
-        ``own`` has the first of the ``stops``, which are not in the tables.
+        ``own`` has the first rows of ``stops``. The cached tables do not contain these rows.
         """
         tables = self._tables_of(request)
         cover = request.belief.cover
@@ -401,7 +411,8 @@ class Covering:
         here = cover(stops, demand.guesses)
         ranges = _price_ranging(tables, stops, demand.guesses)
 
-        # Routers cover for the base station if they reach it, and otherwise for any robot that joins them to it.
+        # The coverage of routers counts for the base station if they are linked with it. Otherwise it counts for each
+        # stop that is linked with them.
         for group, of_group, rows in zip(groups, of_groups, reaches, strict=True):
             served = [0] if rows[0] else rows
             ahead[served] = np.maximum(ahead[served], of_group[columns])
@@ -475,7 +486,10 @@ def is_left_behind(request: PlanRequest, person: Target) -> bool:
 
 
 def _reach_routers(request: PlanRequest, stops: Floats, needed_db: Floats | float) -> Bools:
-    """Which groups of routers reach which stops (g, s). Stop 0, the base station, cannot move and needs no reserve."""
+    """Which groups of routers reach which stops (g, s).
+
+    A stop needs the margin ``needed_db``. Stop 0 is the base station, which cannot move, so ``FAILING_DB`` suffices.
+    """
     return request.belief.reach_routers_db(stops) >= np.where(np.arange(len(stops)), needed_db, FAILING_DB)
 
 
@@ -483,7 +497,8 @@ def _hand_out(problem: CoverProblem, drives_s: Floats, chosen: list[int]) -> lis
     """Assign the k chosen stops to the robots by the least sum of squared driving times ``drives_s`` (k, k).
 
     So the robot in front goes on, and the next robot takes its post. That is quicker, and no robot has to overtake. But
-    an exchange must not lose the coverage that the stops were chosen for, or the next plan would undo it.
+    an exchange must not lose the coverage that the stops were chosen for, because the next plan would then undo the
+    exchange.
     """
     squares = np.minimum(drives_s, 1e4) ** 2 * (1.0 - LEAST_EXCHANGE_SAVING * np.eye(len(chosen)))
     handed = [chosen[column] for column in linear_sum_assignment(squares)[1]]

@@ -28,12 +28,14 @@ GUESSES: Final = 12
 """Number of the track's particles that represent the person's position."""
 
 TRAIL_M: Final = 3.0
-"""Spacing of the two past positions (the *trail*) that give the person's heading. So a wait does not erase it."""
+"""Distance between the two past positions (the *trail*) that give the person's heading. The trail advances by distance
+and not by time, so the heading stays known while the person waits."""
 
 DETOUR_M = 1.5
-"""A goal is e times less likely for each detour of this length that the person's last steps would have been."""
+"""Scale for the chance of a goal. The person's last steps may be a detour on the path to that goal. The chance then
+falls by the factor exp(-detour / ``DETOUR_M``)."""
 TURNING_CHANCE = 0.04
-"""Relative chance that every goal keeps, because the person may turn round."""
+"""Relative chance that is added to every goal, because the person may turn round."""
 
 ASIDE_M: Final = 0.5
 """A spot lies on the path to a goal if passing it makes that path at most this much longer."""
@@ -42,7 +44,8 @@ DISCOUNT_M: Final = 20.0
 """The weight of a spot falls to 1/e over this distance from the person."""
 
 SENT_BACK_M: Final = 6.0
-"""A person within this distance behind the position where their link failed has been sent back, and wants to go on."""
+"""When a person's link fails, the team tells them to go back. Within this distance of the failure, the person is
+assumed to follow that advice, and still to want to go on."""
 
 GOES_BACK_S: Final = 10.0
 """Longest time that a person who is sent back needs to regain contact."""
@@ -68,7 +71,7 @@ class Demand:
     weights: Floats
     """(n,), sum 1: the demand of each spot."""
     linked: Floats
-    """(3, 2): the trail and the middle when the person last had contact."""
+    """(3, 2): the values of ``trail`` and ``middle`` at the time when the person last had contact."""
     linked_s: float
     """The mission time at which the person last had contact."""
 

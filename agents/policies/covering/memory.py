@@ -1,4 +1,7 @@
-"""The state that one plan of posts passes to the next: which posts to keep, and which persons to keep covered."""
+"""The state that one plan of posts passes to the next: which posts to keep, and which persons to keep covered.
+
+A *post* is a position at which a robot stops.
+"""
 
 from __future__ import annotations
 
@@ -20,7 +23,7 @@ MOST_AGE_S: Final = 3.0
 """Greatest age of a memory. An older memory is discarded, because another planner has given the goals since."""
 
 DISTANT_POST_M: Final = 8.0
-"""An abandoned post is remembered if the robot's new post is farther from it than this distance."""
+"""An abandoned post is remembered only if the distance to the robot's new post exceeds this value."""
 
 ABANDONED_POST_S: Final = 10.0
 """Time for which an abandoned post is remembered."""
@@ -40,7 +43,7 @@ class CoverMemory:
     left: Mapping[str, tuple[Point, float]] = field(default_factory=dict)
     """Robot → the post that it has lately abandoned for a distant post, and when."""
     weak_s: float = -math.inf
-    """When the first person's own link last had no margin to spare."""
+    """The last time at which the link of the person with the highest priority was weak."""
 
 
 def recall(request: PlanRequest) -> CoverMemory:
@@ -82,9 +85,10 @@ def note_posts(memory: CoverMemory, posts: Mapping[str, Point], now_s: float) ->
 
 
 def list_covered(request: PlanRequest, memory: object) -> list[Floats]:
-    """The groups of positions (m, 2) that must stay covered. ``memory`` is that of the plan of posts, if any.
+    """The groups of positions (m, 2) that must stay covered. ``memory`` may be a :class:`CoverMemory`.
 
-    The list ends at the first person in need. So persons of lower priority do not hold robots back from that person.
+    The list ends at the first person who needs help to regain contact. So persons of lower priority do not hold back
+    the robots that could help.
     """
     if not isinstance(memory, CoverMemory) or any(one.name not in memory.demands for one in request.targets):
         persons = takewhile(lambda one: is_linked(one, request) and not one.is_meeting_place, request.targets)

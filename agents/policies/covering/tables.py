@@ -25,7 +25,7 @@ MOST_POSTS: Final = 500
 """Approximate greatest number of candidate posts on a floor. It sets their spacing."""
 
 REACHED_SHARE: Final = 0.9
-"""Share of the candidate posts that a chain must reach for its robots to count as enough for the floor."""
+"""The robots count as enough for the floor if their chain can reach this share of the candidate posts."""
 
 
 def find_in_the_way(roadmap: Roadmap, places: Floats) -> Bools:

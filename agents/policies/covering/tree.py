@@ -31,14 +31,14 @@ HOMEWARD_COST: Final = 0.5
 """Extra cost of a link if one of its ends is a robot that has to charge."""
 
 LEAST_COVER_CHANCE: Final = 0.1
-"""A person whom the posts cover with a smaller chance is reported as at risk or given up."""
+"""A person is reported as at risk or given up if their chance of a link is below this value."""
 
 
 def read_tree(team: Team, request: PlanRequest, demands: Mapping[str, Demand], goals: Mapping[str, Point]) -> Plan:
     """The plan with these goals, whose chains are the routes that will lose the fewest packets.
 
-    ``goals`` are metres in the map frame. A robot that has to charge relays from its current position while no other
-    robot can.
+    ``goals`` are metres in the map frame. A robot that has to charge stays a relay at its current position until
+    another robot can replace it.
     """
     routers = request.links.working_routers
     persons = {name: tuple(one.middle.tolist()) for name, one in demands.items()}

@@ -1,14 +1,16 @@
 """Allots the robots to the persons of a crew: first the relays, by a Steiner tree, and then the spares.
 
-The robots that serve one person are that person's *branch*. The tree joins the base station and the persons over
-*stops*, which are candidate positions for relays. It is the thesis' minimal movement Steiner tree (§3.5, eq. 42).
-Measured in relays, each stop of the tree costs
+A *crew* is a group of several persons, and a *spare* is a robot that no chain needs. The robots that serve one person
+are that person's *branch*. The tree joins the base station and the persons over *stops*, which are candidate positions
+for relays. It is the thesis' minimal movement Steiner tree (§3.5, eq. 42). Measured in relays, each stop of the tree
+costs
 
     1 + (driving time of the nearest robot to the stop) / RELAY_S
 
-The thesis' search over the robots is exponential in their number. So the tree is found for the nearest robots, by the
-algorithm of Dreyfus and Wagner, and the robots are then assigned to its stops. The current relays need no driving time,
-and a robot pays ``SWITCH_S`` for changing its branch. So the tree changes only for a clear gain.
+The thesis' search over the robots is exponential in their number. So this module assumes the nearest robot for each
+stop, and finds the tree by the algorithm of Dreyfus and Wagner. It then assigns the robots to the tree's stops. The
+current relays need no driving time, and a robot pays ``SWITCH_S`` for changing its branch. So the tree changes only for
+a clear gain.
 
 The spares even out the branches: each spare goes to the person who has the fewest robots. Persons who walk together
 share all their robots. If the robots are too few for the tree, persons are left out, the lowest priority first.
@@ -112,12 +114,12 @@ class Brancher:
         return Allotment(robots, states, len(relays))
 
     def _choose_persons(self, demands: Sequence[BranchDemand]) -> tuple[list[BranchDemand], dict[str, BranchState]]:
-        """The persons that the robots suffice for, and the state of each."""
+        """The persons for whom there are enough robots, and the state of each person."""
         states: dict[str, BranchState] = {person.name: "sought" if person.is_sought else "kept" for person in demands}
         if max(self._count(demands, later=False), self._count(demands, later=True)) <= len(self._names):
             return list(demands), states
 
-        # Add persons by priority. The kept ones are served now, and the safe ones can also be served in some seconds.
+        # Add persons by priority. Those in `kept` are served now. Those in `safe` can also be served in some seconds.
         kept = list(demands[:1])
         safe = list(demands[:1])
         for person in demands[1:]:
@@ -144,13 +146,14 @@ class Brancher:
         """The fewest relays for these persons: at their current positions, or with ``later`` in some seconds."""
         ends = {one.name: one.reached_later_from if later else one.reached_from for one in demands}
 
-        # A person who was given up and is not located counts one more relay, so that a guess takes no robots away.
+        # Count one more relay for each person who was given up and is not located. Their position is only a guess,
+        # which should not take robots from other persons.
         before = {} if self._before is None else self._before.states
         guessed = sum(not one.is_located and before.get(one.name) == "given_up" for one in demands)
         return len(self._search(ends, 0.0)) + guessed
 
     def _find_tree(self, ends: Mapping[str, Bools]) -> dict[int, set[str]]:
-        """The tree of least movement, or that of the fewest relays if the robots are too few for the former."""
+        """The tree of least movement. If the robots are too few for it, the tree with the fewest relays."""
         relays = self._search(ends, 1.0 / RELAY_S)
         return relays if len(relays) <= len(self._names) else self._search(ends, 0.1 / NEVER_S / len(self._linked))
 

@@ -7,8 +7,9 @@ The chain is the cheapest path from the base station to the person (the *target*
     to a router:    router
     to the person:  unseen · (chance that the link misses the person + 1 if the member has no ranging radio)
 
-Each link also costs its expected retransmissions, if the radio matters, and ``new_link`` if the previous plan lacks it.
-So the chain has few robots, few new links, and an end that is linked with most of the person's likely positions.
+If the radio quality matters, the expected retransmissions are added to the cost of each link. ``new_link`` is added if
+the previous plan lacks the link. So the chain has few robots, few new links, and an end that is linked with most of the
+person's likely positions.
 
 If the goals make no chain to the person, the chain leads as near to them as possible. The chains of a crew are derived
 one after the other, and each may branch off from the chains before it.

@@ -30,11 +30,12 @@ class ChosenMove(NamedTuple):
     costs: dict[str, float]
     """Name of each cost term that applied → its cost of the move that the robot chose, before any exchange of goals."""
     chosen_by: int | None = None
-    """The row of the robot that chose this goal, which is another robot after an exchange. None means this robot."""
+    """The row of the robot that chose this goal. After an exchange of goals, that is another robot. None means this
+    robot."""
 
 
 class _ForEachPerson(CostTerm):
-    """The sum of one kind of term over the persons of a crew. A term of a branch is multiplied by its weight."""
+    """The sum of one kind of cost term over all persons. A ``branch`` term is multiplied by the person's weight."""
 
     def __init__(self, scene: MoveScene, kind: type[CostTerm]) -> None:
         super().__init__(scene)
@@ -57,7 +58,8 @@ class _ForEachPerson(CostTerm):
 def choose_moves(scene: MoveScene, leash: Callable[[], KeptLinks] | None = None) -> list[ChosenMove]:
     """The move of each robot, by its row in the lineup, given the scene of the first person.
 
-    ``leash`` returns the team's present links, if a leash will follow the plan.
+    The *leash* holds a robot back before it loses a link. If the leash will check this plan, pass ``leash``: a function
+    that returns the team's present links.
 
     Complexity: O(k e M) for k robots, e links among the stops, and M positions of the forecast.
     """
@@ -104,9 +106,9 @@ def _was_ousted(scene: MoveScene, robot: RobotMoves) -> bool:
 
 
 def _keep_joined(scene: MoveScene, terms: Mapping[str, CostTerm]) -> None:
-    """Make each robot that would be cut off follow the others. If it cannot keep up, the others wait for it.
+    """Make each robot that would be cut off follow the other robots. If it cannot keep up, they wait for it.
 
-    If the others waited from the start, that robot would never have a reason to come.
+    The order matters. If the other robots waited from the start, that robot would never have a reason to come.
     """
     cut_off = _find_cut_off(scene)
     if not cut_off.any():

@@ -1,11 +1,12 @@
 """The weights of the default policy's costs, and how far it looks ahead.
 
 A *move* is a robot's drive of a few metres, and a *moment* is a time step of a move or of a forecast. The *standing*
-chain is that of the last plan. The *named* chain is the one that the new plan reports.
+chain is that of the last plan. The *named* chain is the one that the new plan reports. A *spare* is a robot that the
+chain does not need.
 
-Costs have no unit; only their ratios count. *Tried* means that other values held the chain no longer, or only for much
-more driving, in tours and wanderings; the documents say where figures have the same seeds. *Chosen* means set by
-judgement.
+Costs have no unit; only their ratios count. *Tried* means that other values were tested in simulated walks. They did
+not hold the chain longer, or they needed much more driving. The documents say which figures come from the same seeds.
+*Chosen* means set by judgement.
 """
 
 from __future__ import annotations
@@ -20,10 +21,10 @@ class Urgency(NamedTuple):
     broken: float
     """Cost of a second in which the chain is broken, or a robot is not joined to the base station."""
     pace: float
-    """Share of the time until a forecast moment that robots can use for driving. It is below 1 because they learn only
-    gradually where the person goes, and because they wait for each other."""
+    """Share of the time until a forecast moment that robots can use for driving. The share is below 1 because robots
+    learn only gradually where the person goes, and because they wait for each other."""
     grace_s: float
-    """Time that robots have in addition to the share ``pace``."""
+    """Time that is added to the robots' usable driving time: have_s = grace_s + pace · due_s."""
     late: float
     """Cost of a second by which the team is too late, at the worst moment of a forecast path."""
     fading_s: float
@@ -31,8 +32,9 @@ class Urgency(NamedTuple):
     reserve: float
     """Cost of the first second by which a spare is too late to join the standing chain."""
     delays: float
-    """A robot delays a chain by at least this share of its own move, however far the other robots have to drive.
-    Without that, faster robots would leave late, and then all at once."""
+    """A robot that puts off its move delays a chain by at least this multiple of the move's duration. That holds
+    however far the other robots have to drive. Without this rule, faster robots would leave late, and then all at
+    once."""
 
     def towards(self, other: Urgency, share: float) -> Urgency:
         """Interpolate between these weights (``share`` 0) and the other ones (``share`` 1)."""
@@ -48,13 +50,15 @@ class ForesightConstants:
     move_s: tuple[float, float] = (2.0, 6.0)
     """Shortest and longest duration of a move. Chosen."""
     lead_s: tuple[float, float] = (0.4, 0.9)
-    """Time from a plan to the start of its moves: without braking time, and at most with braking time. Tried."""
+    """Time from a plan to the start of its moves: min(lead_s[0] + braking time, lead_s[1]). Tried."""
     reported_s: float = 0.13
-    """A robot's remaining driving time is shorter by this time than its unfinished stages suggest. Measured."""
+    """Time that is subtracted from a robot's reported remaining driving time, because the report overstates it.
+    Measured."""
     moments: int = 5
     """Number of moments in a move at which lines of sight are checked. Chosen."""
     parted_at_first: float = 0.15
-    """Cost of a second in which a robot is not joined to the base station, before its turn to follow. Chosen."""
+    """Cost of a second in which a robot is not joined to the base station, in the first round of choices. In the second
+    round, such a robot has to follow the others, and the cost is ``Urgency.broken``. Chosen."""
     metre: float = 0.03
     """Cost of a metre of driving. Faster robots can wait and see, so the cost grows with the square of the ratio of the
     robots' speed to the person's. Tried."""
@@ -63,20 +67,23 @@ class ForesightConstants:
     change: float = 0.11
     """Cost of changing a robot's goal. Tried."""
     through: float = 0.5
-    """Two robots drive through each other if they come nearer than this share of their least distance. Chosen."""
+    """Two tracks count as a collision if the robots come nearer than this share of their least permitted distance.
+    Chosen."""
     unsure_m: float = 0.15
-    """Distance that a robot keeps from the person in addition to what the person can have walked unnoticed. Tried."""
+    """Extra distance that a robot keeps from the person. It is added to the distance that the person can have walked
+    unnoticed. Tried."""
     barred: float = 60.0
     """Cost of a second at the position of a lost robot or of a standing person, because neither makes way. Chosen: more
-    than a move can gain, or robots would try to get past."""
+    than a move can gain. Otherwise robots would try to get past."""
     standing: float = 0.4
-    """A person who announces nothing counts as standing if this share of the particles stands. Chosen: some particles
-    always try setting off."""
+    """A person without an announced path counts as standing if this share of the tracker's particles stands. Chosen:
+    below 1, because some particles always start to walk."""
     pause_s: float = 3.5
     """Until a person has stood for this time, robots expect them to walk on, and do not turn away. Chosen."""
 
     later_s: tuple[float, ...] = (0.0, 1.5, 3.0, 5.0, 8.0, 12.0, 18.0, 27.0, 40.0, 60.0, 90.0)
-    """Moments after the moves for which the team should be ready. Tried: with 24 s at most, spares come too late."""
+    """Moments after the moves for which the team should be ready. Tried: if the last moment is at 24 s, spares come too
+    late."""
     set_off_m: float = 1.5
     """Setting off counts as this distance of driving. Tried."""
     unready: float = 1.0
@@ -86,28 +93,30 @@ class ForesightConstants:
     early: float = 0.8
     """Share of the available time within which a spare should be ready to join the chain. Tried."""
     trail: float = 0.55
-    """For a spare that is behind the person, the travel time along the person's own path has this weight in its time
-    estimate. On other paths the spare may find no link. Tried."""
+    """A spare that is behind the person may find no link on the shortest path. So its driving time is a weighted mean
+    of two times: on the shortest path, and along the chain and the person's path. The second time has this weight.
+    Tried."""
     astray: float = 3.5
     """Factor for each metre that a robot drives towards the person out of the chain's sight. The robot would have to
     wait there. Tried."""
     lags: tuple[float, float] = (3.4, 1.7)
-    """Cost of each second by which the first and the second robot are late at the point where the person leaves the
-    chain's sight. Tried. Robots that are no faster than the person lose that time again at each corner."""
+    """Cost of each second of lateness at the point where the person leaves the chain's sight. The two values are for
+    the first and the second robot that get there. Robots that are no faster than the person lose that time again at
+    each corner. Tried."""
     lag_from: int = 2
     """Index of the first moment of ``later_s`` that counts for ``lags``. Chosen: nearer positions show no direction."""
     made_up_s: float = 25.0
-    """The weight of lateness at a future moment falls to 1/e if faster robots gain this much time on the person until
-    then. Tried."""
+    """Faster robots can make up for lateness. So the weight of lateness at a future moment is exp(-gain / made_up_s).
+    The gain is the time that the robots gain on the person until that moment. Tried."""
     more_robots: int = 3
-    """Number of robots that are considered for chains, beyond the number that the map can need. All further robots only
+    """Chains may use as many robots as the longest chain on the map needs, plus this number. All further robots only
     make way, and stay joined to the base station. Chosen."""
 
     repeat: float = 20.0
-    """Cost of one more transmission for each packet over the chain. Chosen: with the default radio a spare then takes
-    the middle of a link of some 55 m, which loses a packet in twelve."""
+    """Cost of one more transmission for each packet over the chain. Chosen: with the default radio, a spare then moves
+    to the middle of a link of about 55 m. Such a link loses one packet in twelve."""
     second_chain: float = 1.0
-    """Cost of each second that the spares need to make a second chain. Chosen: well below that of lateness."""
+    """Cost of each second that the spares need to make a second chain. Chosen: well below the cost of lateness."""
     router: float = 0.1
     """Cost of a router in the named chain, in relays. Chosen: low, so that a router sets a robot free."""
     borrowed: float = 2.0
@@ -124,17 +133,21 @@ class ForesightConstants:
     new_link: float = 0.6
     """Extra cost, in links, of a link that still has to be negotiated. Chosen."""
     standby: float = 0.4
-    """Cost of each second that the nearest spare would need to close the worst gap. Chosen: so low that a spare waits
-    there only while the person does not need it."""
+    """Cost of each second that the nearest spare would need to close the worst gap that a failed relay can leave.
+    Chosen: low, so that a spare waits near a possible gap only while the person does not need it."""
     longest_gap_s: float = 60.0
     """Greatest duration of a gap that counts for ``standby``."""
     in_door: float = 2.0
-    """Cost of a goal in a door. Chosen: more than a step aside, and far less than a link."""
+    """Cost of a goal in a door. Chosen: more than the cost of a step aside, and far less than the cost of a broken
+    link."""
 
 
 @dataclass(frozen=True, slots=True)
 class ItineraryConstants:
-    """Constants of the itinerary for an announced path. A moment with a whole chain has value 1. All are chosen."""
+    """Constants of the *itinerary*: the robots' planned paths while the person walks an announced path.
+
+    A moment with a whole chain has the value 1. All constants are chosen.
+    """
 
     broken: float = 20.0
     """Cost of a second in which the chain is broken. Such a break is certain, so it outweighs guessed lateness."""
@@ -146,9 +159,11 @@ class ItineraryConstants:
     rounds: int = 3
     """Greatest number of times that each robot improves its path when the person announces a new path."""
     tries: int = 8
-    """Number of times that some robots plan afresh if a new itinerary has a break. Each later plan tries once more."""
+    """Number of attempts to remove a break of the chain from a new itinerary. In each attempt, some robots plan afresh.
+    Each later plan makes one more attempt."""
     better_s: float = 1.0
-    """A fresh attempt must shorten the breaks by this time. New paths leave out some delays, and so look better."""
+    """A fresh attempt must shorten the breaks by this time. New paths leave out some delays, so they look better than
+    they are."""
     partly: float = 0.2
     """Value of a moment at which one relay is missing. It halves with each further missing relay."""
     parted: float = 0.4
@@ -167,7 +182,7 @@ class ItineraryConstants:
     delay: float = 3.0
     """Number of moments by which a robot may be delayed."""
     delayed: float = 0.25
-    """Probability that a robot is delayed by ``delay``. It keeps a robot from leaving at the last moment."""
+    """Probability that a robot is delayed by ``delay``. This risk makes a robot leave before the last moment."""
 
 
 FORESIGHT_COSTS = ForesightConstants()
@@ -175,7 +190,9 @@ FORESIGHT_COSTS = ForesightConstants()
 ITINERARY = ItineraryConstants()
 
 PRESSED = Urgency(broken=10.0, pace=0.6, grace_s=0.5, late=6.0, fading_s=30.0, reserve=4.5, delays=1.0)
-"""The weights for robots that are no faster than a person with far goals, and never make up for a delay. Tried."""
+"""The weights for robots that are no faster than the person, while the person walks to far goals. Such robots never
+make up for a delay. Tried."""
 
 RELAXED = Urgency(broken=4.0, pace=0.85, grace_s=1.0, late=3.0, fading_s=15.0, reserve=2.5, delays=1.4)
-"""The weights for robots that reach the speed ratio ``at_leisure``, or whose person strolls. Tried."""
+"""The weights for robots that are at least ``at_leisure`` times as fast as the person. They also apply while the person
+only looks around nearby. Tried."""

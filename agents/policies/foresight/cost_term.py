@@ -25,8 +25,8 @@ class CostTerm(ABC):
     name: ClassVar[str]
     """The name under which the recording shows the term."""
     scope: ClassVar[Literal["team", "person", "branch"]] = "team"
-    """``team``: one term for the plan, with the scene of the first person. ``person``: one for each person.
-    ``branch``: one for each person, which only the robots of that person's branch pay."""
+    """How many terms are built. ``team``: one term for the plan, with the data of the first person. ``person``: one
+    term for each person. ``branch``: one term for each person, and only the robots that serve this person pay it."""
     follows_others: ClassVar[bool] = False
     """Whether the term is evaluated again when a robot reconsiders its move, because other robots have changed
     theirs."""

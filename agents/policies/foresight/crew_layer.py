@@ -44,7 +44,7 @@ SEARCH_DISCOUNT_M: Final = 20.0
 """The value of a hideout falls to 1/e over this distance from the nearest robot."""
 
 KEPT_HIDEOUT_FACTOR: Final = 3.0
-"""The search turns to another hideout only if that has this many times the value of the current hideout."""
+"""Factor for the value of the current hideout. So the search turns only to a much better hideout."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -129,7 +129,7 @@ def allot_robots(
         return Allotment({name: tuple(moves)}, {name: state}, crew[0].relays_needed or 0)
 
     network = crew[0].network
-    # The tree needs no finer stops than the placements, and those where the base station and the robots are.
+    # Coarse stops suffice for the tree: the placements, the base station and the robots' positions.
     rows = np.array([0, *(1 + robot.row for robot in moves.values()), *range(-placements, 0)])
     linked = network.linked[np.ix_(rows, rows)]
     joined = _joined(linked)
@@ -156,7 +156,10 @@ def _joined(linked: Bools) -> Bools:
 
 
 def _reached_from(person: Expected, rows: Ints, joined: Bools, position: Floats) -> Bools:
-    """Which of the stops ``rows`` are linked with the person at ``position``; the nearest if no chain gets there."""
+    """Which of the stops ``rows`` are linked with the person at ``position``.
+
+    Only stops that a chain can join to the base station count. If none of them is linked, the nearest is marked.
+    """
     network = person.network
     position = pulled_inside(network.links.sight, position)
     reaching = network.reaching(position)[rows, 0] & joined

@@ -40,7 +40,7 @@ class GoalChange(CostTerm):
     name = "goal_change"
 
     def cost(self, robot: RobotMoves) -> Floats:
-        """Every goal other than the previous one has the same cost."""
+        """Every goal other than the previous goal has the same cost."""
         changes = np.hypot(*(robot.goals - self.scene.team.goals[robot.row]).T) > SAME_M
         return np.asarray(FORESIGHT_COSTS.change * changes)
 
@@ -79,7 +79,10 @@ class TakenGoal(CostTerm):
     follows_others = True
 
     def cost(self, robot: RobotMoves) -> Floats:
-        """The cost (c,) of each move. While ``scene.ousts``, a robot may take a goal that it clearly reaches first."""
+        """The cost (c,) of each move.
+
+        While ``scene.ousts`` is true, a robot may take another robot's goal if it clearly gets there first.
+        """
         taken = np.zeros(len(robot.goals), dtype=np.bool_)
         reach_m = robot.lengths_m.max()
         for other in self.scene.others(robot):

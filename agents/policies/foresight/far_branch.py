@@ -1,9 +1,9 @@
-"""The cost term that sends spares which a person has left behind along the other side of a ring of corridors.
+"""The cost term that sends spare robots the other way round a ring of corridors, if the person has left them behind.
 
-With links by sight, such spares are too late wherever the current chain needs them. But they can form a *far chain*,
-which meets the person from the other side. The other terms judge one robot at a time. So the spare that would reach a
-corner of the far chain turns back for lack of a relay, and the spare that should be that relay has no reason to go.
-This term gives all of these spares their posts at once.
+If links need a line of sight, such spares are too late wherever the current chain needs them. But they can form a *far
+chain*, which meets the person from the other side. The other terms judge one robot at a time, so they never build that
+chain. The front spare turns back because it has no relay, and the next spare has no reason to become that relay. This
+term gives all of these spares their *posts* (positions in the far chain) at once.
 """
 
 from __future__ import annotations
@@ -23,7 +23,8 @@ LEFT_BEHIND_S: Final = 8.0
 """A spare is left behind if it would need more than this time to drive to the person's position."""
 
 LEAST_CHANCE: Final = 0.15
-"""Least chance that the end of a far chain sees the person at a moment at which the current chain does not."""
+"""A far chain is useful if its end sees the person while the current chain does not. The chance of that must be at
+least this value."""
 
 DISCOUNT_S: Final = 60.0
 """The value of a far chain falls to 1/e if it takes this time to form. So the spares finish a chain once begun."""

@@ -7,8 +7,9 @@ Each plan has four steps:
 3. Let each robot take its cheapest move (:mod:`agents.policies.foresight.choice`).
 4. Derive the tree of links from the goals (:mod:`agents.policies.foresight.chain`).
 
-A team that cannot spare an escort takes posts instead (:mod:`agents.leading.planner.who_plans`).
-Other features need no special cases here. The table shows how each of them is modelled:
+A team that cannot spare a robot to follow the person takes fixed *posts* instead
+(:mod:`agents.leading.planner.who_plans`). Other features need no special cases here. The table shows how each of them
+is modelled:
 
 ==================  ==========================================================================
 router, node        a link of the link model
@@ -53,10 +54,10 @@ from planning.environment.certain_sight import pulled_inside
 from protocol.messages import Branch, ChainReason, Plan, Point
 
 STATE_WEIGHTS: Final = {"at_risk": FORESIGHT_COSTS.at_risk, "given_up": FORESIGHT_COSTS.given_up}
-"""State of a person for whom the robots are too few → the weight of that person's costs."""
+"""The weight of a person's costs if the robots are too few for that person, by the person's state."""
 
 FIRST_RANGE_S: Final = 1.0
-"""Time to wait for the first range before a person who has just come in is reported as sought."""
+"""A person who has just come in is reported as sought only if no range is measured within this time."""
 
 
 class Foresight:

@@ -13,17 +13,18 @@ from planning.arrays import Floats
 from planning.trees.relays import count_links
 
 COST_PER_M: Final = 1.0
-"""Cost of each metre that remains. A whole move outweighs turns and crowding, but not a second of broken chain."""
+"""Cost of each metre that remains. The gain of a whole move then outweighs the costs of turns and crowding. It does not
+outweigh a second with a broken chain."""
 
 AT_HOME_M: Final = 0.6
 """All goals within this distance of the charging position cost the same, because goals lie on a lattice."""
 
 NEEDED_CHANCE: Final = 0.2
-"""A robot stays while it raises the chance that a person is in contact by more than this amount."""
+"""A robot does not leave to charge if that would lower a person's chance of contact by more than this amount."""
 
 
 class WayHome(CostTerm):
-    """The cost of the distance that a robot which has to charge still has to drive after the move.
+    """For a robot that has to charge: the cost of the distance that remains after the move.
 
         cost = COST_PER_M · (left_m - least left_m of all moves)
 
@@ -34,7 +35,10 @@ class WayHome(CostTerm):
     name = "way_home"
 
     def cost(self, robot: RobotMoves) -> Floats | None:
-        """The cost (c,) of each move; None until the robot is relieved, or it would stretch the chain too far."""
+        """The cost (c,) of each move; None until another robot has replaced this robot.
+
+        A robot that left earlier would stretch the chain too far.
+        """
         home = self.scene.homeward.get(robot.row)
         if home is None or any(robot.row in one.team.relays for one in self.scene.crew):
             return None
@@ -47,7 +51,10 @@ class WayHome(CostTerm):
 
 
 def _is_needed(scene: MoveScene, robot: RobotMoves) -> bool:
-    """Whether the person's contact still depends on the robot. The tree lists a relieving robot before it arrives."""
+    """Whether the person's contact still depends on the robot.
+
+    The planned tree cannot tell this, because it lists the replacing robot before that robot has arrived.
+    """
     positions = np.vstack([scene.model.base, scene.team.positions])
     network = scene.network
     linked = network.links.linked(positions, positions)

@@ -4,9 +4,9 @@ A *moment* is one time step. The outlook (:mod:`agents.policies.foresight.outloo
 not know which robot can relieve which, nor that robots have to stay in sight of each other while they drive. The
 itinerary knows both.
 
-The *value* of a move is the sum of the values of all moments (:mod:`planning.readiness.worth`) if the robot takes its
-best path after the move, while the other robots keep to their paths. A moment with a whole chain has the value 1. With
-the constants of ``ITINERARY``:
+The *value* of a move is the sum of the values of all moments (:mod:`planning.readiness.worth`). The robot is assumed to
+take its best path after the move, while the other robots keep to their paths. A moment with a whole chain has the
+value 1. With the constants of ``ITINERARY``:
 
     value = (1 - delayed) · value if the robot is on time + delayed · value if it is ``delay`` moments late
     cost  = broken · step_s · (greatest value of all moves - value)
@@ -186,9 +186,9 @@ class Draft:
     def rethink(self, moves: list[RobotMoves], tries: int) -> Draft:
         """Try new paths for two to four robots at once. Returns a clearly better draft, or else this draft.
 
-        A single robot never leaves a position where it is needed, and no other robot comes to relieve it. So the drawn
-        robots drop their paths together: each stays, or counts as absent, until it has its turn. Equal arguments give
-        equal random draws.
+        Improving one path at a time can get stuck: a robot never leaves a position where it is needed, so no other
+        robot comes to relieve it. Here some robots are drawn at random, and drop their paths together. Each of them
+        stays in place, or counts as absent, until its turn. Equal arguments give equal random draws.
         """
         best = self
         least_s = self.loss_s() - ITINERARY.better_s
@@ -245,14 +245,14 @@ class Draft:
         self._update_links(valued.member)
 
     def _value(self, row: int, own: RobotMoves, among: slice, bound: float) -> Valued:
-        """Find the values of some moves of a robot that cannot change its goal for ``bound`` moments."""
+        """Find the values of some of a robot's moves. The robot cannot change its goal for ``bound`` moments."""
         maker = self._maker
         member = FIRST_ROBOT + row
         parted = ITINERARY.parted
         groups = worth.find_groups(self._links, member)
         worths, partly = worth.weigh_places(self._lacking, self._links, groups, self._moment_values, parted)
         away = own.onward_m[among] / np.float32(maker.step_s * own.kind.speed_m_s)
-        # The slack allows for a robot that has set off already, and for the rounded durations of legs.
+        # The slack is for a robot that has set off already, and for the rounded durations of legs.
         earliest = np.minimum(0.9 * away[0], len(worths)).astype(np.int64) - 3
         values, sums, takes = find_values(worths, self._in_way, earliest, *maker.legs(own.kind), ITINERARY.driving)
 

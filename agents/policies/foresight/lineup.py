@@ -40,7 +40,10 @@ def line_up(situation: Situation, request: PlanRequest, lead_s: float) -> Lineup
 
 
 def _find_standing(target: Target) -> list[Point]:
-    """The person's position if they probably stand. A robot that tried to drive through would hold up the team."""
+    """The person's position as an obstacle, if they probably stand; otherwise an empty list.
+
+    A robot that tried to drive through that position would hold up the team.
+    """
     track = target.track
     if track is None:
         return list(target.announced_path[:1]) if len(set(target.announced_path)) == 1 else []

@@ -38,11 +38,14 @@ class BrokenLinks(CostTerm):
         self._broken = np.concatenate(
             [one.weight * scene.model.step_s * one.urgency.broken * one.soon.chances for one in scene.crew]
         )
-        # Only a member in sight ends the chain to a ranged person. With one such person in the crew, that goes for all.
+        # The chain to a ranged person must end in sight of them. If any person is ranged, this rule is used for all.
         self._target_links = min(scene.crew, key=lambda one: bool(one.target.announced_path)).network.target_links
 
     def cost(self, robot: RobotMoves) -> Floats:
-        """The cost (c,) of each move. It is exact for the cheapest move; other sums stop once they exceed that one."""
+        """The cost (c,) of each move.
+
+        Only the cost of the cheapest move is exact. The sum for any other move stops once it exceeds the least total.
+        """
         scene = self.scene
         step_s = self.scene.model.step_s
         network = self.scene.network
@@ -55,7 +58,7 @@ class BrokenLinks(CostTerm):
 
 
 class Rejoining(CostTerm):
-    """The cost of the time that a robot which would be cut off needs, after the move, to rejoin the other robots.
+    """For a robot that would be cut off: the cost of the time that it needs after the move to rejoin the others.
 
     cost = broken · driving time from the goal to the nearest stop that is linked with the joined members
     """
@@ -119,7 +122,7 @@ def _repeats(radio: RadioModel, links: LinkModel, starts: Floats, ends: Floats) 
 def count_repeats(radio: RadioModel, links: LinkModel, starts: Floats, ends: Floats) -> Floats:
     """Expected retransmissions (m, n) of a packet between positions (m, 2) and (n, 2), as if all were linked.
 
-    A link by radio is taken to be as weak as the planning margin allows.
+    A link by radio is assumed to be as weak as the planning margin allows.
     """
     if links.radio is not None:
         return 1.0 / links.sure_share(starts[:, None], ends) - 1.0

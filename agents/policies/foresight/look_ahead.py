@@ -1,4 +1,4 @@
-"""The cost term that takes spares along towards unexplored space.
+"""The cost term that draws spare robots after a person who walks towards unexplored space.
 
 The *frontier* is the border of the explored floor. The other terms see no corner beyond it, so they would leave the
 spares behind a person who walks there.
@@ -28,7 +28,7 @@ NEXT_SPARE_M: Final = 1.5
 """Additional distance that each further spare may keep without cost."""
 
 COST_PER_M: Final = 0.6
-"""Cost of each further metre for the nearest spare. It is high enough for a move to outweigh a change of goal."""
+"""Cost of each further metre for the nearest spare. The gain of a move then outweighs the cost of changing the goal."""
 
 
 class LookAhead(CostTerm):

@@ -32,14 +32,14 @@ ROWS: Final = 3.75
 """Number of lattice rows that a robot crosses in one move. So a robot has about fifty moves, at any speed."""
 
 EXTRA_ROWS: Final = 0.7
-"""Number of lattice rows by which goals may lie beyond the distance that a robot drives in one move. Without them, the
-robot would zigzag to whichever goal is just in reach."""
+"""Number of lattice rows by which goals may lie beyond the distance that a robot drives in one move. Without these
+rows, the robot would zigzag to whichever goal is just in reach."""
 
 SAME_M: Final = 1e-6
 """Two positions or lengths that differ by less than this tolerance count as equal."""
 
 MOST_DETOUR_M: Final = 1.0
-"""A goal is dropped if robots that block a passage make the path to it longer by this length."""
+"""Robots that block a passage may force a detour. A goal is dropped if its detour is at least this long."""
 
 TURN_DELAY_FACTOR: Final = 0.5 + 0.25 * np.pi
 """A robot on wheels loses this multiple of its braking time when it turns to set off."""
@@ -177,8 +177,8 @@ class MoveModel:
     def are_taken(self, goals: Floats, others: Floats, apart_m: float | None = None) -> Bools:
         """Which goals (c, 2) are too near to any of the positions ``others`` (m, 2), metres: (c,) bool.
 
-        ``apart_m`` is that of the robot that has these goals; by default, that of the largest robot. The positions are
-        taken to be occupied by robots of the largest size.
+        ``apart_m`` is the least distance between two robots of the kind that has these goals. The default is the value
+        for the largest kind. The positions ``others`` are assumed to be occupied by robots of the largest kind.
         """
         least_m = 0.5 * (self.apart_m + (apart_m or self.apart_m)) - SAME_M
         return np.asarray((np.square(goals[:, None] - others).sum(axis=2) < least_m**2).any(axis=1))
@@ -189,7 +189,7 @@ class MoveModel:
     def _are_own_stops(self, around: Neighbourhood) -> Bools:
         """Which positions (c,) need a stop of their own, because they are not exactly at a placement.
 
-        A wide robot stands beside the placements that are near to walls.
+        A wide robot does not fit on a placement near a wall, so it stands a little beside that placement.
         """
         return np.asarray(
             (around.placements < 0) | (around.positions != self.graph.positions[around.placements]).any(1)
@@ -207,7 +207,7 @@ class MoveModel:
         return leaves_s + lengths_m / kind.speed_m_s, tracks
 
     def _add_climbing(self, kind: RobotKind, goals: Floats, onward_m: Float32s) -> Float32s:
-        """The lengths (c, N) from goals to placements, with those on stairs stretched by the robot's slower pace."""
+        """The path lengths (c, N) from goals to placements, with an extra length for the slower pace on stairs."""
         if (building := self.graph.free.building) is None or kind.climb_m_s is None or not building.flights:
             return onward_m
         stretch = kind.stretch * building.run_per_rise

@@ -43,7 +43,10 @@ class StopNetwork:
 
     @cached_property
     def as_drawn(self) -> LinkModel:
-        """The links between members on the map as drawn, without a margin. An existing link may graze a corner."""
+        """The links between members on the original map, whose walls have no safety margin.
+
+        A link that exists already may pass closer to a corner than a planned link may.
+        """
         return replace(self.links, sight=self.target_links.sight)
 
     def reaching(self, targets: Floats) -> Bools:

@@ -1,9 +1,9 @@
 """The terminal cost of the next moves (the *outlook*): how late the team would be for what the person does afterwards.
 
-Later plans will be made with more knowledge. So the outlook only compares, for each position where the person may be (a
-*target*), the time that robots need to form a chain to it with the time that they have. The *effort* of a chain is the
-sum of its robots' squared driving times. Its root is a little more than the time of the slowest robot, so each robot
-gains by coming nearer.
+Later plans will be made with more knowledge. So the outlook is a rough estimate. A *target* is a position where the
+person may be. For each target, the outlook compares two times: the time that robots need to form a chain to it, and the
+time that they have. The *effort* of a chain is the sum of its robots' squared driving times. The square root of the
+effort is a little more than the time of the slowest robot, so each robot gains by coming nearer.
 
 For each of p forecast paths and each moment of ``later_s``, with the constants of ``FORESIGHT_COSTS`` and ``urgency``:
 
@@ -39,7 +39,8 @@ TARGET_GRID_M: Final = 0.5
 """Forecast positions of the person in one square of this size are merged into one target."""
 
 LAST_LEG_FACTOR: Final = 1.2
-"""Factor for the straight line from a stop in sight to the person, since that line may be too narrow to drive."""
+"""Factor for the straight distance from a stop to the person in its sight. It is above 1, because the line of sight may
+pass a gap that is too narrow for a robot."""
 
 NEVER_S: Final = 600.0
 """The time that is assumed for a chain that cannot be formed."""
@@ -135,10 +136,10 @@ class Outlook:
     def price_reserves(self, chain: Ints, spares: Sequence[tuple[Float32s, int]]) -> list[Floats]:
         """For each spare, the cost (c,) of being too late to join the current chain after each of its moves.
 
-        On each path, the nearest free spare is called for each moment at which the chain lacks one more relay.
-        ``need_s`` is the time until that spare sees the person's position at that moment. If the spare is behind the
-        person, ``need_s`` is blended, by the share ``trail``, with its time along the chain and the person's path. With
-        ``late_s`` as in the module's equations, but for ``early · have_s``:
+        On each path, the nearest free spare is called whenever the chain comes to lack one more relay. ``need_s`` is
+        the time until that spare sees the person's position at that moment. If the spare is behind the person,
+        ``need_s`` is blended, by the share ``trail``, with its time along the chain and the person's path. ``late_s``
+        is as in the module's equations, with ``early · have_s`` in place of ``have_s``:
 
             cost = reserve · Σ_paths chance · discount · hopeless_s · ln(1 + late_s / hopeless_s)
 
@@ -167,7 +168,7 @@ class Outlook:
             to_agent_s = along_s[costs.argmin(axis=1)] + _time_s(costs.min(axis=1))  # from the goal of each move
             trail_s = to_agent_s[:, None] + self._from_agent_s[due]
             if network.links.sight.building is not None and to_agent_s[chosen] >= NEVER_S:
-                trail_s = need_s  # the chain leads through a floor, where no robot can follow it
+                trail_s = need_s  # a link passes through a ceiling, so no robot can drive along the chain
             need_s += FORESIGHT_COSTS.trail * (need_s[chosen] > self._from_agent_s[due]) * (trail_s - need_s)
 
             weights = self._reserve * self._chances * self._discounts[due] * (moments >= 0)

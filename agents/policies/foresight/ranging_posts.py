@@ -1,9 +1,10 @@
-"""Chooses posts from which robots range a standing person, so that the feasible set is no ring and has no mirror image.
+"""Chooses *posts* (positions to stop at) from which robots can locate a standing person well by ranging.
 
-The *feasible set* has all positions that agree with the ranges. Its *reach* is how far it extends from the person
-(:mod:`agents.tracking.ambiguity`). While the reach would stay large, the robot that reduces it most gets a post beside
-the person. That may be a distant spare, a relay that can take a step, or the only robot that sees the person. No post
-cuts a member off from the base station. Robots that keep the set small keep their posts until the person walks on.
+The *feasible set* has all positions that agree with the ranges. From poor posts, this set is a ring or has a mirror
+image. Its *reach* is how far it extends from the person (:mod:`agents.tracking.ambiguity`). While the reach would stay
+large, the robot that reduces it most gets a post beside the person. That robot may be a distant spare, a relay that can
+take a step, or the only robot that sees the person. No post cuts a member off from the base station. Robots that keep
+the set small keep their posts until the person walks on.
 """
 
 from __future__ import annotations
@@ -34,7 +35,7 @@ GOOD_REACH_M: Final = 1.2
 """A feasible set with at most this reach is small enough."""
 
 NARROWING_SHARE: Final = 0.7
-"""A robot takes another post only if that reduces the set's reach to less than this share."""
+"""A robot takes another post only if that reduces the set's reach to less than this share of its current value."""
 
 STANDING_S: Final = 20.0
 """Time for which the person is expected to stand. So a fair post nearby is better than a perfect post far away."""
@@ -50,7 +51,8 @@ RETRY_S: Final = 8.0
 def choose_posts(scene: MoveScene, before: RangingPosts | None) -> RangingPosts | None:
     """The posts of this plan; None unless the person stands and is in contact.
 
-    A worn tag leaves no thin rings, so :mod:`agents.policies.foresight.spread_term` places its robots instead.
+    Ranges to a tag that is worn on the body are too inexact for this method. With such a tag,
+    :mod:`agents.policies.foresight.spread_term` places the robots instead.
 
     Complexity: O(k² p) for k robots and p stops near the person.
     """
@@ -77,7 +79,7 @@ def choose_posts(scene: MoveScene, before: RangingPosts | None) -> RangingPosts 
 class _Team:
     """The team among the stops near a person. Member 0 is the base station, and member 1 + r the robot of row r.
 
-    A robot that has a post counts as being there.
+    A robot that has a post is assumed to stand at that post.
     """
 
     def __init__(self, scene: MoveScene, person: Floats, possible: Floats, posts: Mapping[int, Floats]) -> None:
@@ -213,7 +215,10 @@ def _path_length_m(robot: RobotMoves, position: Floats) -> float:
 
 
 def aim_at_posts(scene: MoveScene, chosen: Sequence[ChosenMove]) -> list[ChosenMove]:
-    """The chosen moves, with the post as the goal of each robot that is near it. Posts rarely lie on its lattice."""
+    """The chosen moves, with the post as the goal of each robot that is near it.
+
+    This is needed because the goals of moves lie on a lattice, and posts rarely do.
+    """
     posts = {} if scene.ranging_posts is None else scene.ranging_posts.of_row
     near = {
         robot.row: post

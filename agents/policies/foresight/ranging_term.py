@@ -1,4 +1,4 @@
-"""The cost term that draws robots to the posts from which they range a person who stands."""
+"""The cost term that draws robots to their *posts*: the positions from which they range a standing person."""
 
 from __future__ import annotations
 
@@ -13,7 +13,8 @@ from agents.policies.foresight.moves import RobotMoves
 from planning.arrays import Floats
 
 COST_PER_M: Final = 10.0
-"""Cost of each metre that remains to the post. It outweighs being ready for a walk that the person has not begun."""
+"""Cost of each metre that remains to the post. It outweighs the costs of lateness, since the person has not begun to
+walk."""
 
 
 class RangingPost(CostTerm):

@@ -39,7 +39,11 @@ class ChainLateness(CostTerm):
         self._efforts = scene.best_order[1]
 
     def cost(self, robot: RobotMoves) -> Floats | None:
-        """The cost (c,) of each move. Robots nearer to the person count with new goals, the rest with old goals."""
+        """The cost (c,) of each move.
+
+        Robots nearer to the person have chosen already, so their new goals are used. The other robots' old goals are
+        used.
+        """
         scene = self.scene
         if robot not in scene.members:
             return None
@@ -58,7 +62,8 @@ class SpareLateness(CostTerm):
         cost = reserve · Σ_paths chance · discount · hopeless_s · ln(1 + late_s / hopeless_s)
 
     :meth:`agents.policies.foresight.outlook.Outlook.price_reserves` defines these quantities. :class:`ChainLateness`
-    judges one moment at a time, and may count on one robot for two corners. This term calls another spare for each.
+    judges one moment at a time, and may count on one robot for two corners. This term calls a separate spare for each
+    corner.
     """
 
     name = "spare_lateness"
@@ -183,9 +188,10 @@ class SecondChain(CostTerm):
 def _stress(efforts_s2: Float32s, move_s: float, share: float) -> Float32s:
     """Raise the efforts (c, M) after each move of a robot, so that the robot's own part of them counts.
 
-    Beside the long path of another robot, a short path adds almost nothing to a sum of squares. But that other robot
-    may be unable to set off before this robot is in position. So ``share`` of the move that is left undone counts as a
-    delay. With move 0 as staying in place, and ``least_s2`` as the least effort of all moves:
+    Compared with the long path of another robot, a short path adds almost nothing to a sum of squares. But that other
+    robot may be unable to set off before this robot is in position. So the part of its move that this robot leaves
+    undone counts as a delay, multiplied by ``share``. With move 0 as staying in place, and ``least_s2`` as the least
+    effort of all moves:
 
         own_s2   = efforts_s2 - least_s2
         delays_s = share · min(sqrt(own_s2[0]), move_s) · min(own_s2 / own_s2[0], 2)

@@ -59,7 +59,8 @@ class MoveScene:
     person: PathForecast
     """Where the person may be at the moments of a move."""
     aim: PathForecast
-    """Where the chain has to reach at the model's forecast times: the person, or the farthest stop towards them."""
+    """The positions that the chain has to reach at the model's forecast times. They are those of the person. If the
+    robots are too few, the aim is the farthest stop that they reach towards the person."""
     radio: RadioModel | None
     """Tells how many packets a link of some length loses; None if the length does not matter."""
     ranging: Ranging
@@ -73,7 +74,7 @@ class MoveScene:
     weight: float = 1.0
     """How much this person's costs count. Persons who walk together share a weight of 1."""
     homeward: Mapping[int, Point] = field(default_factory=dict)
-    """Row of each robot that is to charge → where."""
+    """Row of each robot that has to charge → its charging position."""
     crew: Sequence[MoveScene] = ()
     """The scenes of all persons, this one included, by falling priority."""
     frontier: Floats = field(default_factory=lambda: np.empty((0, 2, 2)))
@@ -125,9 +126,9 @@ class MoveScene:
     def is_attended(self) -> bool:
         """Whether the person needs no escort.
 
-        That is so if the plan itself places robots beside a standing person. It is also so if the target is a robot
-        that reports its pose and is beyond the team's reach. No radio has to range such a target, so an escort would
-        only leave the chain.
+        No escort is needed if the plan itself places robots beside a standing person. Nor is an escort needed for a
+        target that reports its own pose, such as a robot, while it is beyond the team's reach. No radio has to range
+        such a target, so an escort would only leave the chain.
         """
         if self.target.reports_pose and not self.is_aim_person:
             return True

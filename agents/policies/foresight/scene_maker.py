@@ -85,7 +85,10 @@ class SceneMaker:
         robots: Collection[str],
         weight: float,
     ) -> MoveScene:
-        """The scene of one person, whom ``robots`` serve. If they are too few, the chain aims as far as it reaches."""
+        """The scene of one person, whom ``robots`` serve.
+
+        If these robots are too few, the chain aims at the farthest stop that they reach towards the person.
+        """
         request = situation.plan_request
         radio = self._radio
         aim = person.forecast
@@ -145,7 +148,7 @@ class SceneMaker:
         return dict(zip(situation.robots, chosen, strict=True))
 
     def forecast(self, target: Target, hideout: Point | None = None) -> PathForecast:
-        """Where a target may be at the model's forecast times. A sought target is taken to stand at ``hideout``."""
+        """Where a target may be at the model's forecast times. A sought target is assumed to stand at ``hideout``."""
         forecaster = self._forecaster(self._speed_m_s(target))
         times_s = self.model.forecast_times_s
         if hideout is not None:
@@ -178,7 +181,7 @@ class SceneMaker:
         return crew
 
     def _link_by_radio(self, stops: Stops, links: LinkModel, request: PlanRequest) -> Bools | None:
-        """The direct links among the stops; None if they follow from the lines of sight, which the stops have."""
+        """The direct links among the stops; None if links are by sight, since ``stops.visible`` then gives them."""
         if links.radio is None:
             return None
         linked = self._link_memory(links.without_routers).matrix(stops.positions[: -len(self.model.graph)])
@@ -207,7 +210,7 @@ def keep(scene: MoveScene, chosen: Mapping[str, ChosenMove]) -> Itinerary | Rang
 
 
 def _links_to(target: Target, links: LinkModel, floor: Environment) -> LinkModel:
-    """The link model between a member and the target, on the map as drawn.
+    """The link model between a member and the target, on the map without a safety margin.
 
     The chain to a ranged person has to end at a member in sight of them, and not at a router.
     """
@@ -215,7 +218,10 @@ def _links_to(target: Target, links: LinkModel, floor: Environment) -> LinkModel
 
 
 def _keeps_off_m(team: Team, rates: Rates, ranging: Ranging) -> float:
-    """Approximate distance of centres within which a robot has to wait for the person (:mod:`agents.scene.hazards`)."""
+    """The approximate distance between the centres of a robot and the person at which the robot has to wait.
+
+    See :mod:`agents.scene.hazards`.
+    """
     unnoticed_s = 2.0 / rates.control_hz + (0.0 if team.all_announce else 1.0 / ranging.rate_hz)
     touching_m = team.envelope.clear_radius_m + team.person_radius_m
     return touching_m + team.person_speed_m_s * unnoticed_s + FORESIGHT_COSTS.unsure_m

@@ -21,7 +21,7 @@ BESIDE_M: Final = 1.5
 """A spare within this distance of a relay can replace it at once."""
 
 PASSING_SHARE: Final = 0.7
-"""A robot gets its next goal before it has driven this share of a move."""
+"""A robot gets its next goal before it has driven this share of a full move. So it does not stop at a farther goal."""
 
 
 class Standby(CostTerm):
@@ -75,7 +75,7 @@ class InDoor(CostTerm):
         self._gaps = find_doors(scene.network.target_links.sight).gaps(scene.model.apart_m)
 
     def cost(self, robot: RobotMoves) -> Floats:
-        """The cost (c,) of each move. A goal that lies most of a move away is only driven through, not parked at."""
+        """The cost (c,) of each move. A robot does not park at a far goal, because it gets a new goal first."""
         model = self.scene.model
         parks = model.mouths.contain(robot.goals) & (
             robot.lengths_m < PASSING_SHARE * model.move_s * robot.kind.speed_m_s
@@ -84,7 +84,7 @@ class InDoor(CostTerm):
 
 
 def _find_bridges(scene: MoveScene) -> list[Bools]:
-    """For each relay that the standing chain cannot do without, the stops (n,) that join its neighbours."""
+    """For each relay that the current chain depends on: which stops (n,) are linked with both of its neighbours."""
     linked = scene.network.linked
     positions = scene.network.stops.positions
     chain = scene.standing_chain.tolist()
@@ -94,7 +94,7 @@ def _find_bridges(scene: MoveScene) -> list[Bools]:
     for place, stop in enumerate(chain[1:], 1):
         stops = sides[place - 1] & sides[place + 1]
         stops[stop] = False
-        if not stops.any():  # as before a door; a spare then waits by the relay
+        if not stops.any():  # as in front of a door; a spare then waits beside the relay
             stops = linked[stop] & (np.hypot(*(positions - positions[stop]).T) < BESIDE_M)
             stops[stop] = False
         if stops.any() and not sides[place + 1][chain[place - 1]]:

@@ -1,9 +1,9 @@
 """The cost term that gives slow robots the posts near the base station, on the *trunk* that all chains share.
 
 A robot that is much slower than the person and than its teammates is too late wherever the other terms would call it.
-So it takes the post at which it saves the fast robots most relays, wherever the person goes, and stays there like a
-router. It stays joined to the base station without the fast robots. Otherwise they would have to wait whenever it falls
-behind.
+So the slow robot takes a *post*, and stays there like a router. The post is chosen to save most relays, on average over
+all positions to which the person may go. The slow robot stays joined to the base station without the fast robots.
+Otherwise the fast robots would have to wait whenever it falls behind.
 """
 
 from __future__ import annotations
@@ -25,7 +25,8 @@ SLOW_SHARE: Final = 0.6
 """A slow robot has less than this share of the speed of the fastest robot."""
 
 COST_PER_S: Final = 1.0
-"""Cost of each second of driving to the post. It is high enough for a move to outweigh a turn and a change of goal."""
+"""Cost of each second of driving to the post. The gain of a move then outweighs the costs of a turn and of changing the
+goal."""
 
 DISCOUNT_S: Final = 60.0
 """The value of a post falls to 1/e at this driving time. So a robot leaves its post only for a clearly better post."""
@@ -125,7 +126,7 @@ class TrunkPost(CostTerm):
         stops = network.stops.positions
         is_in_way = KDTree(corners).query(stops)[0] < scene.model.apart_m if len(corners) else False
         discounts = {robot.row: np.exp(-np.sqrt(robot.efforts_s2[0]) / DISCOUNT_S) for robot in self._slow}
-        # A fast robot leaves its post only when it is needed elsewhere. So a slow one relieves it from a stop nearby.
+        # A fast robot leaves its post only when it is needed elsewhere. So a slow robot takes a stop nearby.
         held = [robot.goals[0] for robot in scene.moves if robot.chosen == 0 and robot not in self._slow]
         is_free = ~scene.model.are_taken(stops, np.reshape(held, (-1, 2)))
 

@@ -14,16 +14,17 @@ from agents.policies.foresight.scene import MoveScene
 from planning.arrays import Floats, Ints
 
 PARKS_S: Final = 0.7
-"""A robot that reaches its goal within this time stops there. A farther goal moves on with the next plan."""
+"""A robot that reaches its goal within this time stops there. A farther goal is replaced by the next plan before the
+robot arrives."""
 
 
 def uncross(scene: MoveScene) -> Ints:
     """For each robot (k,), the row of the robot whose goal it takes.
 
     Two robots whose paths meet exchange their goals if that lowers the sum of their squared driving times. Otherwise
-    the first robot in a door would have to wait there for a robot behind it that goes farther. A robot that stays is
-    sent on only by a robot that would drive through it. No robot takes a goal where it does not fit. Nor does it take a
-    goal that would park it in a narrow door which the other robot would only have driven through.
+    the first robot in a door would have to wait there for a robot behind it that goes farther. A robot that stays in
+    place exchanges its goal only with a robot that would collide with it. No robot takes a goal where it does not fit.
+    Nor does an exchange make a robot park in a narrow door.
     """
     moves = scene.moves
     own_m = np.array([robot.apart_m for robot in moves])
